@@ -109,13 +109,21 @@ export function composeCallControl(options: CallControlOptions): CallControlPart
         parts.dialer,
         parts.surge,
         parts.phoneWatch,
+        parts.callbackHandOver,
       ])
         part.start();
     },
     stop: () => {
       for (const part of [seats, trunks, lines, afterHours, registrar, load, blf, acd, speech, recording])
         part.stop();
-      for (const part of [parts.conferences, parts.dialer, parts.surge, parts.phoneWatch]) part.stop();
+      for (const part of [
+        parts.conferences,
+        parts.dialer,
+        parts.surge,
+        parts.phoneWatch,
+        parts.callbackHandOver,
+      ])
+        part.stop();
     },
     onClockSet: (byMs) => {
       options.log.warn({ byMs }, 'the system clock was stepped');

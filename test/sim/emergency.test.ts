@@ -80,6 +80,18 @@ class Scene {
     return this.sites.answer(extension);
   }
 
+  /** Connects an agent to a patient who has abandoned an emergency call. */
+  async callBack(): Promise<void> {
+    const { sites, entry, phones } = this;
+    await sites.logIn(entry, phones.first);
+    const abandoned = sites.dial(entry, PATIENT, EMERGENCY);
+    await sites.clock.advance(STEP_MS);
+    sites.hangUp(abandoned, 'cancelled');
+    while (sites.ringing(phones.first).length === 0) await sites.clock.advance(STEP_MS);
+    await sites.answer(phones.first);
+    this.caller = await sites.answer(sites.ringing().find(({ party }) => party.endsWith(PATIENT))!.party);
+  }
+
   async command(action: 'hold' | 'transfer' | 'consult', to: object = {}): Promise<void> {
     const command = { action, callId: this.call!.callId, to } as PhoneCommand;
     const outcome = this.control.phones.command(`seat-${this.phones.first}`, { kind: 'phone', command });
@@ -102,9 +114,13 @@ class Scene {
 /** Sets a call up while every node serves. The returned step leaves its caller alone, and returns the time to notice. */
 type CallScript = (scene: Scene) => Promise<() => Promise<number> | number>;
 
-function transfer(to: (scene: Scene) => object, findMs = TRANSFER): CallScript {
+function transfer(
+  to: (scene: Scene) => object,
+  findMs = TRANSFER,
+  connect = (scene: Scene): Promise<unknown> => scene.connect(),
+): CallScript {
   return async (scene) => {
-    await scene.connect();
+    await connect(scene);
     scene.sites.holderOf(scene.entry)?.register(scene.phones.ward);
     return async () => {
       scene.leaveAfterCall();
@@ -148,15 +164,21 @@ const CALL_STATES: Readonly<Record<string, CallScript>> = {
     return () => scene.phoneDies();
   },
   'called back, phone dies': async (scene) => {
-    const { sites, entry, phones } = scene;
-    await sites.logIn(entry, phones.first);
-    const abandoned = sites.dial(entry, PATIENT, EMERGENCY);
-    await sites.clock.advance(STEP_MS);
-    sites.hangUp(abandoned, 'cancelled');
-    while (sites.ringing(phones.first).length === 0) await sites.clock.advance(STEP_MS);
-    await sites.answer(phones.first);
-    scene.caller = await sites.answer(sites.ringing().find(({ party }) => party.endsWith(PATIENT))!.party);
+    await scene.callBack();
     return () => scene.phoneDies();
+  },
+  'called back, transferred to an ordinary queue': transfer(
+    () => ({ departmentId: 'complaints' }),
+    TRANSFER,
+    (scene) => scene.callBack(),
+  ),
+  'losing its media as the phone dies': async (scene) => {
+    await scene.connect();
+    return () => {
+      const findMs = scene.phoneDies();
+      scene.control.legs.onMedia({ kind: 'lost', mediaCallId: scene.call!.mediaCallId });
+      return findMs;
+    };
   },
   'escalated by an agent, who hangs up': async (scene) => {
     const { ordinary } = scene.phones;

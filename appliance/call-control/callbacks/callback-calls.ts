@@ -5,6 +5,7 @@
 import type { Log } from '#cluster/base/log.js';
 import type { WaitingVoicemail } from '#cluster/contracts/call-control.js';
 import type { Acd } from '../acd/acd.js';
+import { isLeftAlone } from '../calls/model/call-attendance.js';
 import type { QueueEntry } from '../acd/model/queue-entry.js';
 import { findTalkEndWallMs } from '../calls/model/call-survey.js';
 import type { CallRegistry } from '../calls/call-registry.js';
@@ -12,6 +13,7 @@ import type { CallSession } from '../calls/call-session.js';
 import type { LegEnded, LegRouter } from '../calls/leg-router.js';
 import type { CallbackRequest, CallState, Party, QueuePosition } from '../calls/model/call-types.js';
 import { isUrgent } from '../calls/model/shown-number.js';
+import { isOfferedByOtherNode } from '../calls/model/tie-trunk.js';
 import type { DialPlan } from '../routing/dial-plan.js';
 import type { TrunkSelector } from '../trunks/trunk-selector.js';
 import { numberOf, type CallbackService, type CallbackServiceOptions } from './callback-service.js';
@@ -80,7 +82,8 @@ export class CallbackCalls {
 
   /** Requests a callback if the call was dropped or is an unanswered emergency. */
   onCallerGone(state: CallState, { cause, isLost }: LegEnded): void {
-    const isMissedEmergency = isUnansweredEmergency(state) && !isServedElsewhere(state, cause);
+    const isElsewhere = cause === 'sent elsewhere' || isOfferedByOtherNode(state);
+    const isMissedEmergency = isUnansweredEmergency(state) && !isElsewhere;
     // A connected call had finished normally; only the caller's BYE was missed.
     const isServed = cause === 'the SIP engine has lost the call' && state.name === 'talking';
     const { callbacks } = this.#options;
@@ -177,18 +180,9 @@ function missedReasonOf({ answeredWallMs }: CallState): 'lost' | 'abandoned' {
 
 /**
  * Whether this is an emergency that no agent has answered, including one that was raised in the survey after a
- * conversation. A caller who abandons such a call may be unable to speak.
+ * conversation, or whose caller has been left alone. A caller who abandons such a call may be unable to speak.
  */
 function isUnansweredEmergency(call: CallState): boolean {
   const isUnheard = call.answeredWallMs === undefined || findTalkEndWallMs(call) !== undefined;
-  return call.queuePosition?.trigger !== undefined && isUnheard;
-}
-
-/** Whether another node has this unanswered caller, or will make the callback (ADR 90). */
-function isServedElsewhere({ handedOverBy, ringing }: CallState, cause: string): boolean {
-  if (cause === 'sent elsewhere') return true;
-  if (handedOverBy !== undefined) return cause === 'answered elsewhere' || !handedOverBy.leavesCallback;
-  return Object.values(ringing).some(
-    ({ hasRung, target }) => hasRung && target.kind === 'trunk' && target.leavesCallback === true,
-  );
+  return (call.queuePosition?.trigger !== undefined && isUnheard) || isLeftAlone(call);
 }

@@ -214,7 +214,9 @@ export class CallbackService implements LegOwner {
   requestForLostCall(state: CallState, reason: 'lost' | 'abandoned' = 'lost'): void {
     const { departmentId, openedWallMs, direction } = state;
     const isServed = state.application?.name === SURVEY_APPLICATION && !state.isEmergency;
-    if (departmentId === undefined || direction !== 'inbound' || isServed) return;
+    // A patient who was reached by an emergency callback and has been left alone is owed another one.
+    const isOwed = direction === 'inbound' || (state.callback !== undefined && state.isEmergency);
+    if (departmentId === undefined || !isOwed || isServed) return;
     const known = state.queuePosition ?? {
       departmentId,
       priority: 0,
@@ -276,6 +278,23 @@ export class CallbackService implements LegOwner {
       dueWallMs: nowWallMs,
     });
     return true;
+  }
+
+  /** Creates an emergency callback that a node which is out of service has handed over. */
+  requestForOtherNode(
+    departmentId: string,
+    arrivedWallMs: number,
+    request: Omit<Callback, 'attempts' | 'dueWallMs'>,
+  ): void {
+    const { nextCallId, clock } = this.#options;
+    const queuePosition = {
+      departmentId,
+      priority: LOST_PRIORITY,
+      skills: [],
+      arrivedWallMs,
+      trigger: 'handedOver',
+    };
+    this.#add(nextCallId(), queuePosition, { ...request, attempts: 0, dueWallMs: clock.wallMs() });
   }
 
   /** Lists the entry IDs of a service address's waiting requests. */

@@ -348,7 +348,7 @@ export class CallSession {
     this.#dtmf.update();
     this.#player.forgetDepartedLegs();
     this.#bridge.forgetOffers(Object.keys(state.ringing).concat(state.joining?.leg.legId ?? []));
-    this.#recovery.resumePendingRekey(state);
+    this.#recovery.update(state);
   }
 
   #run(effect: CallEffect): void {

@@ -61,6 +61,8 @@ export class MediaRecovery {
   readonly #reinvitePending = new Set<string>();
   /** The new media call ID of a pending SRTP rekey. */
   #pendingRekeyId: string | undefined;
+  /** Ends the wait for the last re-INVITE on each leg, keyed by leg ID. */
+  readonly #abandon = new Map<string, () => void>();
 
   constructor(call: CallContext, options: CallSessionOptions, player: PromptPlayer) {
     this.#call = call;
@@ -193,7 +195,7 @@ export class MediaRecovery {
       const leg = connectedLegs(this.#call.state()).find((one) => one.legId === legId);
       const offer = leg && offerOwnEventType(signalling.lastSentSdp(legId) ?? '', leg.sdp);
       if (offer === undefined) return;
-      const sdp = await signalling.renegotiate(legId, offer, true);
+      const sdp = await this.#renegotiate(legId, offer, true);
       if (sdp === '' || !this.#call.isHere(legId)) return;
       this.#call.apply({ kind: 'mediaRenewed', mediaCallId: this.#call.state().mediaCallId, legId, sdp });
       if (connectedLegs(this.#call.state()).length > 0) await this.#restoreBridge(true);
@@ -210,9 +212,31 @@ export class MediaRecovery {
     });
   }
 
-  /** Schedules a deferred rekey if the two parties are now connected and neither is on hold. */
-  resumePendingRekey(state: CallState): void {
+  /** Call this after each transition. A deferred rekey starts once two parties are connected and neither is on hold. */
+  update(state: CallState): void {
+    this.#abandon.get(state.silentLegId ?? '')?.();
     if (this.#pendingRekeyId !== undefined && isTwoWayAudio(state)) this.#rekeyLater(this.#pendingRekeyId);
+  }
+
+  /**
+   * Sends one re-INVITE. A silent phone is dropped instead: it has no audio without the new media, and no colleague can be
+   * connected while the renewal waits for it.
+   * @throws For a silent phone, and as `SignallingPort.renegotiate`.
+   */
+  async #renegotiate(legId: string, sdp: string | undefined, hasNewTypes?: boolean): Promise<string> {
+    const { signalling, services } = this.#options;
+    const abandoned = new Promise<undefined>((resolve) => {
+      this.#abandon.set(legId, () => {
+        resolve(undefined);
+      });
+    });
+    const isSilent = this.#call.state().silentLegId === legId;
+    const answer = isSilent
+      ? undefined
+      : await Promise.race([signalling.renegotiate(legId, sdp, hasNewTypes), abandoned]);
+    if (answer !== undefined) return answer;
+    services.partyLost(legId);
+    throw new Error('the phone is silent and has been dropped');
   }
 
   /** Delays the rekey, because a party that has just resumed from hold has not received our answer yet. */
@@ -361,7 +385,7 @@ export class MediaRecovery {
     if (sdp !== undefined) this.#reinvitePending.add(legId);
     for (let triesLeft = tries; ; triesLeft -= 1) {
       try {
-        const answered = await this.#options.signalling.renegotiate(legId, sdp);
+        const answered = await this.#renegotiate(legId, sdp);
         this.#reinvitePending.delete(legId);
         const { mediaCallId } = this.#call.state();
         if (answered !== '') this.#call.apply({ kind: 'mediaRenewed', mediaCallId, legId, sdp: answered });
@@ -434,7 +458,7 @@ export class MediaRecovery {
     const encrypted = this.#replacementLeg(srtp, rekeyId);
     const agreed = this.#call.agreed(rtp);
     const offer = await this.#call.inOrder(() => media.offerFrom(plain, agreed, srtp.legId, 'srtp'));
-    const sdp = await signalling.renegotiate(srtp.legId, offer);
+    const sdp = await this.#renegotiate(srtp.legId, offer);
     const answered = withOfferedEvents(sdp, signalling.lastSentSdp(srtp.legId));
     const answer = await this.#call.inOrder(() =>
       media.joinTo(plain, agreed, encrypted, answered, undefined),
@@ -448,10 +472,10 @@ export class MediaRecovery {
    * stays unchanged (measured).
    */
   async #rekeyBoth(rekeyId: string, caller: Leg, other: Leg): Promise<void> {
-    const { media, signalling } = this.#options;
+    const { media } = this.#options;
     const own = this.#replacementLeg(caller, rekeyId);
     const first = await this.#call.inOrder(() => media.offerAlone(own, 'srtp'));
-    const sdp = await signalling.renegotiate(caller.legId, first);
+    const sdp = await this.#renegotiate(caller.legId, first);
     await this.#call.inOrder(() => media.answerAlone(own, sdp));
     this.#call.apply({ kind: 'mediaRenewed', mediaCallId: rekeyId, legId: caller.legId, sdp });
     try {

@@ -7,6 +7,7 @@ import type { QueueEntry } from '../acd/model/queue-entry.js';
 import type { CallEvents } from '../calls/call-events.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { CallSession } from '../calls/call-session.js';
+import type { LegRouter } from '../calls/leg-router.js';
 import type { CallState } from '../calls/model/call-types.js';
 import { isUrgent } from '../calls/model/shown-number.js';
 import { findTieNodeId, isOfferedByOtherNode, tieTarget } from '../calls/model/tie-trunk.js';
@@ -20,9 +21,9 @@ export interface EmergencySupervisorOptions {
   readonly calls: Pick<CallRegistry, 'sessions' | 'states'>;
   readonly acd: Pick<Acd, 'apply' | 'state'>;
   readonly dialPlan: Pick<DialPlan, 'routing'>;
-  readonly ties: Pick<TieTrunks, 'poll'>;
+  readonly ties: Pick<TieTrunks, 'poll' | 'unheardMs'>;
+  readonly legs: Pick<LegRouter, 'endLostLeg'>;
   readonly isFenced: () => boolean;
-  readonly isStandby: () => boolean;
   /** Whether the call is being adopted and cannot be changed yet. */
   readonly isExpected: (callId: string) => boolean;
   readonly clock: Clock;
@@ -30,6 +31,7 @@ export interface EmergencySupervisorOptions {
 }
 
 interface Supervised {
+  readonly sinceMs: number;
   timer?: Timer;
   /** The last offer to each node, keyed by node ID. */
   readonly offers: Map<string, { readonly count: number; readonly atMs: number }>;
@@ -39,6 +41,8 @@ const REVIEW_INTERVAL_MS = 250;
 /** Each offer takes rtpengine ports until the call ends, so a node that keeps rejecting it is tried less and less often. */
 const OFFER_AGAIN_MS = 1000;
 const OFFER_AGAIN_MS_MAX = 30_000;
+/** A node that has offered a call and then stops asking for this long has failed, or cannot be reached. */
+const OFFER_LOST_MS = 15_000;
 /** A caller who gives up takes the cause of the alarm away, so the alarm stays for long enough to be seen and sent. */
 const UNANSWERED_SHOWN_MS = 5 * 60_000;
 
@@ -68,7 +72,10 @@ export class EmergencySupervisor {
   /** Reviews the call from a timer, so that the effects of its current transition have run. */
   #reviewIn(delayMs: number, callId: string): void {
     const { calls, clock, log } = this.#options;
-    const supervised: Supervised = this.#supervised.get(callId) ?? { offers: new Map() };
+    const supervised: Supervised = this.#supervised.get(callId) ?? {
+      sinceMs: clock.monotonicMs(),
+      offers: new Map(),
+    };
     this.#supervised.set(callId, supervised);
     supervised.timer?.cancel();
     supervised.timer = clock.schedule(delayMs, () => {
@@ -91,9 +98,15 @@ export class EmergencySupervisor {
   }
 
   #review(call: CallSession, supervised: Supervised): void {
-    const { acd, dialPlan, isExpected, clock, log } = this.#options;
+    const { acd, dialPlan, ties, legs, isExpected, clock, log } = this.#options;
     const { callId, supervision: before } = call.state;
     if (isExpected(callId)) return;
+    const unheardMs = Math.min(ties.unheardMs, clock.monotonicMs() - supervised.sinceMs);
+    if (isOfferedByOtherNode(call.state) && unheardMs >= OFFER_LOST_MS) {
+      // The CANCEL may never arrive. Nobody knows what has become of the caller, who is therefore called back.
+      legs.endLostLeg(call.state.caller.legId);
+      return;
+    }
     const entry = this.#findEntry(callId);
     const elsewhere = entry && this.#offerElsewhere(call, entry, supervised);
     if (entry !== undefined && entry.emergency?.agentsElsewhere !== elsewhere)
@@ -129,7 +142,7 @@ export class EmergencySupervisor {
    * @returns Whether agents outside this ACD have the call, and whether one of them is free.
    */
   #offerElsewhere(call: CallSession, entry: QueueEntry, { offers }: Supervised): 'free' | 'busy' | undefined {
-    const { acd, ties, isFenced, isStandby, clock } = this.#options;
+    const { acd, ties, isFenced, clock } = this.#options;
     const { callId, name } = call.state;
     // The other node may have agents at the phones that look unattended here.
     if (isOfferedByOtherNode(call.state)) return findStaffing(acd.state) === 'phones' ? undefined : 'busy';
@@ -153,8 +166,7 @@ export class EmergencySupervisor {
       if (name !== 'waiting' || offered.has(nodeId) || !isDue) continue;
       offers.set(nodeId, { count: count + 1, atMs: clock.monotonicMs() });
       this.#options.log.info({ call: callId, to: nodeId }, 'offering an emergency call to another node');
-      // A node that is out of service has no agents for a callback.
-      call.apply({ kind: 'externalRequested', target: tieTarget(nodeId, isFenced() || isStandby()) });
+      call.apply({ kind: 'externalRequested', target: tieTarget(nodeId) });
     }
     const staffings = new Set<Staffing | undefined>(
       [...tieLegsOf(call.state).keys()].map((id) => others.get(id)),

@@ -1,10 +1,12 @@
 /**
- * The header with which a node describes an emergency call that it offers to another node. The signature shows that the
+ * The header with which a node describes an emergency call, or a callback, that it offers to another node. The signature shows that the
  * sender has the site's secret. The header names no symptom, because SIP between the sites is not encrypted.
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
+import type { Callback } from '../acd/model/queue-entry.js';
 
 export interface OfferedCall {
+  readonly kind: 'call';
   /** The node that keeps the caller's leg. */
   readonly nodeId: string;
   /** The trunk on which the call arrived, and on which a callback is made; empty for a call from a seat. */
@@ -15,24 +17,29 @@ export interface OfferedCall {
   readonly departmentId: string;
   /** How long the call has been on the ladder. A duration, because the clocks of the sites may differ. */
   readonly waitedMs: number;
-  readonly leavesCallback: boolean;
+}
+
+export interface OfferedCallback extends Pick<Callback, 'number' | 'trunkId' | 'reason' | 'ofCallId'> {
+  readonly kind: 'callback';
+  readonly departmentId: string;
+  readonly waitedMs: number;
 }
 
 function sign(key: Buffer, text: string): string {
   return createHmac('sha256', key).update(text).digest('base64url');
 }
 
-export function writeHandOver(key: Buffer, call: OfferedCall): string {
-  const payload = Buffer.from(JSON.stringify(call)).toString('base64url');
+export function writeHandOver(key: Buffer, offered: OfferedCall | OfferedCallback): string {
+  const payload = Buffer.from(JSON.stringify(offered)).toString('base64url');
   return `${payload}.${sign(key, payload)}`;
 }
 
 /** @returns Undefined unless a node of this site has written the value. */
-export function readHandOver(key: Buffer, value: string): OfferedCall | undefined {
+export function readHandOver(key: Buffer, value: string): OfferedCall | OfferedCallback | undefined {
   const [payload = '', signature = ''] = value.split('.');
   const [given, expected] = [Buffer.from(signature), Buffer.from(sign(key, payload))];
   if (given.length !== expected.length || !timingSafeEqual(given, expected)) return undefined;
-  return JSON.parse(Buffer.from(payload, 'base64url').toString()) as OfferedCall;
+  return JSON.parse(Buffer.from(payload, 'base64url').toString()) as OfferedCall | OfferedCallback;
 }
 
 /** Returns the SIP user at which the nodes call each other. An outsider who does not know it learns nothing by OPTIONS. */

@@ -10,6 +10,7 @@ import type { Log } from '#cluster/base/log.js';
 import type { Acd } from '../acd/acd.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallbackCalls } from '../callbacks/callback-calls.js';
+import type { CallbackService } from '../callbacks/callback-service.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { Route } from '../calls/call-session.js';
 import type { LegRouter } from '../calls/leg-router.js';
@@ -18,7 +19,7 @@ import { openCall } from '../calls/model/next-call-state.js';
 import { HAND_OVER_HEADER, type IncomingCall, type SignallingPort } from '../ports/signalling-port.js';
 import type { ServiceAddresses } from '../routing/destination-resolver.js';
 import { findStaffing, STAFFINGS, type Staffing } from './model/choose-nodes.js';
-import { readHandOver, tieUserOf, writeHandOver } from './hand-over-header.js';
+import { readHandOver, tieUserOf, writeHandOver, type OfferedCallback } from './hand-over-header.js';
 
 export interface TieTrunksOptions {
   readonly node: string;
@@ -31,6 +32,9 @@ export interface TieTrunksOptions {
   readonly seats: Pick<SeatRegistry, 'findSeat' | 'isHolder' | 'nodes'>;
   readonly calls: Pick<CallRegistry, 'newMediaCallId' | 'open'>;
   readonly legs: Pick<LegRouter, 'attach'>;
+  readonly callbacks: Pick<CallbackService, 'requestForOtherNode'>;
+  /** Whether this node is fenced or on standby. */
+  readonly isOutOfService: () => boolean;
   readonly callbackCalls: Pick<CallbackCalls, 'inheritPosition'>;
   readonly signalling: Pick<SignallingPort, 'probe' | 'refuse'>;
   readonly clock: Clock;
@@ -42,6 +46,8 @@ const ASK_INTERVAL_MS = 1000;
 const ANSWER_LIFE_MS = 5000;
 /** The supervisor cancels the leg when it is no longer needed. */
 const RING_MS = 3_600_000;
+/** The reply of a node that has queued an offered callback. */
+const TAKEN = 'taken';
 
 export class TieTrunks {
   readonly #options: TieTrunksOptions;
@@ -49,6 +55,7 @@ export class TieTrunks {
   /** The last answer of each node, keyed by home node ID. */
   readonly #answers = new Map<string, { readonly staffing: Staffing; readonly atMs: number }>();
   #askedMs = -Infinity;
+  #heardMs = -Infinity;
 
   constructor(options: TieTrunksOptions) {
     this.#options = options;
@@ -85,7 +92,7 @@ export class TieTrunks {
   async #ask(nodeId: string): Promise<void> {
     const { signalling, clock } = this.#options;
     const answer = await signalling.probe(this.#uriOf(nodeId));
-    const staffing = STAFFINGS.find((one) => one === answer.staffing);
+    const staffing = STAFFINGS.find((one) => one === answer.nodeReply);
     if (staffing !== undefined) this.#answers.set(nodeId, { staffing, atMs: clock.monotonicMs() });
     else if (answer.status === 200) this.#answers.delete(nodeId);
   }
@@ -94,21 +101,55 @@ export class TieTrunks {
     return `sip:${this.#user}@${this.#options.nodeEndpoints.get(nodeId) ?? ''}`;
   }
 
-  /** Answers another node's OPTIONS. A pair that shares its seats answers only at its first address, to get each call once. */
-  describeStaffing(user: string, localAddress: string): Staffing | undefined {
-    const { seats, acd, node } = this.#options;
-    const [firstNodeId = node] = seats.nodes;
-    const isCovered = this.#homeNodeIdOf(localAddress) !== firstNodeId && this.#knowsSeatsOf(firstNodeId);
-    return user !== this.#user || isCovered ? undefined : findStaffing(acd.state);
+  /** Time since another node last asked. It does so every second for as long as it has a call ringing here. */
+  get unheardMs(): number {
+    return this.#options.clock.monotonicMs() - this.#heardMs;
   }
 
-  findRoute(nodeId: string, call: CallState, leavesCallback: boolean): Route | undefined {
+  /** @returns Whether the node has queued the callback. Safe to repeat, because a number has at most one request. */
+  async offerCallback(nodeId: string, request: Omit<OfferedCallback, 'kind'>): Promise<boolean> {
+    const { signalling, key } = this.#options;
+    const answer = await signalling.probe(
+      this.#uriOf(nodeId),
+      writeHandOver(key, { kind: 'callback', ...request }),
+    );
+    return answer.nodeReply === TAKEN;
+  }
+
+  /** Answers another node's OPTIONS. A pair that shares its seats answers only at its first address, to get each call once. */
+  answerNode(user: string, localAddress: string, handOver?: string): string | undefined {
+    const { seats, acd, node } = this.#options;
+    if (user !== this.#user) return undefined;
+    this.#heardMs = this.#options.clock.monotonicMs();
+    const [firstNodeId = node] = seats.nodes;
+    const homeNodeId = this.#homeNodeIdOf(localAddress);
+    if (homeNodeId !== firstNodeId && this.#knowsSeatsOf(firstNodeId)) return undefined;
+    return handOver === undefined ? findStaffing(acd.state) : this.#takeCallback(handOver, homeNodeId);
+  }
+
+  #takeCallback(handOver: string, homeNodeId: string): string | undefined {
+    const { key, callbacks, isOutOfService, clock } = this.#options;
+    const offered = readHandOver(key, handOver);
+    if (offered?.kind !== 'callback' || isOutOfService()) return undefined;
+    const { departmentId, waitedMs, number, trunkId, reason, ofCallId } = offered;
+    callbacks.requestForOtherNode(departmentId, clock.wallMs() - waitedMs, {
+      number,
+      trunkId,
+      reason,
+      ofCallId,
+      homeNodeId,
+    });
+    return TAKEN;
+  }
+
+  findRoute(nodeId: string, call: CallState): Route | undefined {
     const { node, nodeEndpoints, serviceAddresses, key, seats, clock } = this.#options;
     const { caller, queuePosition, dialled, homeNodeId } = call;
     if (queuePosition === undefined || !nodeEndpoints.has(nodeId)) return undefined;
     const { party } = caller;
     const nowWallMs = clock.wallMs();
     const header = writeHandOver(key, {
+      kind: 'call',
       nodeId: node,
       trunkId: party.kind === 'trunk' ? party.trunkId : '',
       number:
@@ -119,7 +160,6 @@ export class TieTrunks {
       dialled,
       departmentId: queuePosition.departmentId,
       waitedMs: nowWallMs - (queuePosition.urgentSinceWallMs ?? nowWallMs),
-      leavesCallback,
     });
     return {
       devices: [[this.#uriOf(nodeId)]],
@@ -140,11 +180,11 @@ export class TieTrunks {
     const { key, calls, legs, callbackCalls, signalling, clock, log } = this.#options;
     if (dialled !== this.#user) return false;
     const offered = readHandOver(key, handOver);
-    if (offered === undefined) {
+    if (offered?.kind !== 'call') {
       signalling.refuse(legId, 403, undefined, 'the call was not signed by a node of this site');
       return true;
     }
-    const { nodeId, trunkId, number, isWithheld, departmentId, waitedMs, leavesCallback } = offered;
+    const { nodeId, trunkId, number, isWithheld, departmentId, waitedMs } = offered;
     log.warn({ call: callId, from: nodeId }, 'another node has handed over an emergency call');
     const opened = openCall(
       {
@@ -163,7 +203,7 @@ export class TieTrunks {
       },
       clock.wallMs(),
     );
-    const call = calls.open({ ...opened, handedOverBy: { nodeId, leavesCallback } });
+    const call = calls.open({ ...opened, handedOverBy: nodeId });
     legs.attach(legId, call);
     const sinceWallMs = opened.openedWallMs - waitedMs;
     const position = {

@@ -3,6 +3,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import type { ServiceAlarm } from '#cluster/contracts/recorder.js';
 import type { CallbackCalls } from '../callbacks/callback-calls.js';
+import { isLeftAlone } from '../calls/model/call-attendance.js';
 import type { CallState, EndReason } from '../calls/model/call-types.js';
 import { isUrgent } from '../calls/model/shown-number.js';
 
@@ -37,7 +38,7 @@ export class RejectedEmergencies {
     const { callbackCalls, clock, log } = this.#options;
     const { callId, answeredWallMs, callback } = call;
     const isUnanswered = isUrgent(call) && answeredWallMs === undefined && callback === undefined;
-    if (!isUnanswered || !REJECTIONS.includes(reason)) return;
+    if (!(isUnanswered || isLeftAlone(call)) || !REJECTIONS.includes(reason)) return;
     log.error({ call: callId, reason }, 'an emergency call was rejected');
     this.#rejected = [...this.#rejected, { callId, atMs: clock.monotonicMs() }].slice(-CALLS_MAX);
     callbackCalls.onEmergencyRejected(call);

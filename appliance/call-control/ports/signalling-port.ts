@@ -4,7 +4,7 @@
  * to the listener. Every SDP that is sent gets its dialog's origin and version (RFC 3264 8).
  */
 
-/** Describes an emergency call that one node offers to another (emergency/tie-trunks.ts). */
+/** Describes an emergency call or callback that one node offers to another (emergency/tie-trunks.ts). */
 export const HAND_OVER_HEADER = 'X-Wardline-Hand-Over';
 
 /** Media that the callee sends before answering, such as ringback or an announcement (RFC 3960). */
@@ -198,9 +198,10 @@ export interface SignallingListener {
   onReferral(legId: string, referral: Referral): number;
   /**
    * Handles an out-of-dialog OPTIONS to `user`.
-   * @returns What the sender gets as `ProbeAnswer.staffing`; undefined unless it is another node.
+   * @param handOver The value of `HAND_OVER_HEADER`. Not verified.
+   * @returns What the sender gets as `ProbeAnswer.nodeReply`; undefined unless it is another node.
    */
-  describeStaffing(user: string, localAddress: string): string | undefined;
+  answerNode(user: string, localAddress: string, handOver?: string): string | undefined;
   onRegister(request: RegisterRequest): RegisterAnswer;
   /**
    * Authorises a SUBSCRIBE. `target` is the user part of the Request-URI.
@@ -281,8 +282,8 @@ export interface ProbeAnswer {
   readonly status: number;
   /** The request was not sent because the peer's certificate is not trusted. */
   readonly isUntrusted: boolean;
-  /** Sent only by another Wardline node that could take an emergency call. */
-  readonly staffing?: string | undefined;
+  /** Sent only by another Wardline node. */
+  readonly nodeReply?: string | undefined;
 }
 
 export interface SignallingPort {
@@ -403,8 +404,8 @@ export interface SignallingPort {
   register(
     registration: OutgoingRegistration,
   ): Promise<{ readonly status: number; readonly expiresSeconds: number }>;
-  /** Sends an out-of-dialog OPTIONS. */
-  probe(uri: string): Promise<ProbeAnswer>;
+  /** Sends an out-of-dialog OPTIONS, with `handOver` as the value of `HAND_OVER_HEADER`. */
+  probe(uri: string, handOver?: string): Promise<ProbeAnswer>;
   /** Sends an out-of-dialog NOTIFY with `Event: check-sync`, which makes a desk phone fetch its configuration. */
   checkSync(uri: string): Promise<ProbeAnswer>;
 }

@@ -52,7 +52,7 @@ export interface DestinationResolverOptions {
   readonly addresses: ServiceAddresses;
   readonly credentialsOf: (trunkId: string) => Credentials | undefined;
   /** Resolves the tie trunk to another node. */
-  readonly findTieRoute: (nodeId: string, call: CallState, leavesCallback: boolean) => Route | undefined;
+  readonly findTieRoute: (nodeId: string, call: CallState) => Route | undefined;
 }
 
 export class DestinationResolver {
@@ -66,8 +66,7 @@ export class DestinationResolver {
   find(target: Target, state: CallState): Route | undefined {
     if (target.kind === 'seat') return this.#findSeat(target.seatId, state);
     const nodeId = findTieNodeId(target);
-    if (nodeId !== undefined)
-      return this.#options.findTieRoute(nodeId, state, target.leavesCallback === true);
+    if (nodeId !== undefined) return this.#options.findTieRoute(nodeId, state);
     return this.#findTrunk(target, state.homeNodeId, state.caller.party);
   }
 

@@ -274,8 +274,8 @@ export class DrachtioSignalling implements SignallingPort {
     this.#subscriptions.forgetAt(localAddress);
   }
 
-  probe(uri: string): Promise<ProbeAnswer> {
-    return this.#outOfDialog.probe(uri);
+  probe(uri: string, handOver?: string): Promise<ProbeAnswer> {
+    return this.#outOfDialog.probe(uri, handOver);
   }
 
   checkSync(uri: string): Promise<ProbeAnswer> {

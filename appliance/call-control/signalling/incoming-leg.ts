@@ -40,12 +40,6 @@ const REDELIVERY_TIMEOUT_MS = 3000;
 const SERVING_INTERVAL_MS = 500;
 const UPDATE_RETRY_SECONDS = '2';
 
-function causeOfCancel(reason: string): string {
-  // Our own engine cancels an INVITE that it has rerouted to the fallback.
-  if (reason.includes('Sent elsewhere')) return 'sent elsewhere';
-  return /\bcause=200\b/.test(reason) ? 'answered elsewhere' : 'cancelled';
-}
-
 export class IncomingLegs {
   readonly #options: IncomingLegsOptions;
   readonly #srf: SrfApi;
@@ -332,7 +326,9 @@ export class IncomingLegs {
     request.on('cancel', (cancel: SrfMessage) => {
       if (leg.incoming === undefined) return;
       delete leg.incoming;
-      this.#legs.ended(leg.legId, causeOfCancel(header(cancel, 'Reason') ?? ''));
+      // Our own engine cancels an INVITE that it has rerouted to the fallback.
+      const isElsewhere = header(cancel, 'Reason')?.includes('Sent elsewhere') === true;
+      this.#legs.ended(leg.legId, isElsewhere ? 'sent elsewhere' : 'cancelled');
     });
   }
 }

@@ -1,11 +1,12 @@
 /** Sends and receives the requests that create no dialog: OPTIONS, REGISTER and unsolicited NOTIFY. */
 import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
-import type {
-  OutgoingRegistration,
-  ProbeAnswer,
-  RegisterAnswer,
-  SignallingListener,
+import {
+  HAND_OVER_HEADER,
+  type OutgoingRegistration,
+  type ProbeAnswer,
+  type RegisterAnswer,
+  type SignallingListener,
 } from '../ports/signalling-port.js';
 import { answerOnce } from './answer-challenge.js';
 import { CAPABILITY_HEADERS } from './outgoing-leg.js';
@@ -14,7 +15,7 @@ import { authenticatedUser, grantedSeconds, readContacts, userOf } from './sip-v
 import type { SrfApi, SrfRequest, SrfResponse } from './srf-types.js';
 
 const PROBE_TIMEOUT_MS = 4000;
-const STAFFING_HEADER = 'X-Wardline-Staffing';
+const NODE_REPLY_HEADER = 'X-Wardline-Reply';
 /** The reason phrase with which our engine reports an untrusted certificate (docs/integrator/sip-engine.md). */
 const UNTRUSTED = 'Certificate Not Trusted';
 /** Maximum number of contacts in one REGISTER, which the limit on bindings does not cover. */
@@ -39,8 +40,12 @@ export class OutOfDialogRequests {
   }
 
   onOptions(request: SrfRequest, response: SrfResponse, listener: SignallingListener): void {
-    const staffing = listener.describeStaffing(userOf(request.uri), localAddressOf(request));
-    const forNodes = staffing === undefined ? {} : { [STAFFING_HEADER]: staffing };
+    const nodeReply = listener.answerNode(
+      userOf(request.uri),
+      localAddressOf(request),
+      header(request, HAND_OVER_HEADER),
+    );
+    const forNodes = nodeReply === undefined ? {} : { [NODE_REPLY_HEADER]: nodeReply };
     response.send(200, undefined, {
       headers: { ...CAPABILITY_HEADERS, Accept: SDP_CONTENT_TYPE, ...forNodes },
     });
@@ -70,8 +75,9 @@ export class OutOfDialogRequests {
     response.send(answer.status, undefined, { headers: registerHeaders(answer) });
   }
 
-  probe(uri: string): Promise<ProbeAnswer> {
-    return this.#ask(uri, { method: 'OPTIONS', headers: {} });
+  probe(uri: string, handOver?: string): Promise<ProbeAnswer> {
+    const headers = handOver === undefined ? {} : { [HAND_OVER_HEADER]: handOver };
+    return this.#ask(uri, { method: 'OPTIONS', headers });
   }
 
   checkSync(uri: string): Promise<ProbeAnswer> {
@@ -84,12 +90,12 @@ export class OutOfDialogRequests {
       const timer = this.#clock.schedule(PROBE_TIMEOUT_MS, () => {
         resolve({ status: 408, isUntrusted: false });
       });
-      const end = (status: number, reason = '', staffing?: string): void => {
+      const end = (status: number, reason = '', nodeReply?: string): void => {
         timer.cancel();
         resolve({
           status,
           isUntrusted: reason === UNTRUSTED,
-          ...(staffing === undefined ? {} : { staffing }),
+          ...(nodeReply === undefined ? {} : { nodeReply }),
         });
       };
       // Avoid the promise form: a response read together with the request's echo is emitted before a listener could be
@@ -99,7 +105,7 @@ export class OutOfDialogRequests {
         else
           request.on('response', (response: SrfResponse) => {
             if (response.status >= 200)
-              end(response.status, response.reason, header(response, STAFFING_HEADER));
+              end(response.status, response.reason, header(response, NODE_REPLY_HEADER));
           });
       });
     });

@@ -1,5 +1,6 @@
 /** Wires the parts that keep a caller from being left alone. */
 import { makeTieKey } from '#firmware-config/secrets/telephony-secrets.js';
+import { CallbackHandOver } from '../emergency/callback-hand-over.js';
 import { EmergencySupervisor } from '../emergency/emergency-supervisor.js';
 import { PhoneWatch } from '../emergency/phone-watch.js';
 import { TieTrunks } from '../emergency/tie-trunks.js';
@@ -9,13 +10,23 @@ export function wireEmergencies(
   options: CallControlOptions,
   parts: Pick<
     Parts,
-    'acd' | 'callbackCalls' | 'calls' | 'dialPlan' | 'events' | 'legs' | 'partner' | 'recovery' | 'seats'
+    | 'acd'
+    | 'callbackCalls'
+    | 'callbacks'
+    | 'calls'
+    | 'dialPlan'
+    | 'events'
+    | 'legs'
+    | 'partner'
+    | 'recovery'
+    | 'seats'
   >,
-): Pick<Parts, 'ties' | 'emergencies' | 'phoneWatch'> {
-  const { acd, callbackCalls, calls, dialPlan, events, legs, partner, recovery, seats } = parts;
+): Pick<Parts, 'ties' | 'callbackHandOver' | 'emergencies' | 'phoneWatch'> {
+  const { acd, callbackCalls, callbacks, calls, dialPlan, events, legs, partner, recovery, seats } = parts;
   const { node, serviceAddresses, nodeEndpoints, isFenced, isStandby, media, signalling, clock, log } =
     options;
   const isExpected = recovery.isExpected.bind(recovery);
+  const isOutOfService = (): boolean => isFenced() || isStandby();
   const ties = new TieTrunks({
     node,
     serviceAddresses,
@@ -25,6 +36,8 @@ export function wireEmergencies(
     seats,
     calls,
     legs,
+    callbacks,
+    isOutOfService,
     callbackCalls,
     signalling,
     clock,
@@ -36,8 +49,8 @@ export function wireEmergencies(
     acd,
     dialPlan,
     ties,
+    legs,
     isFenced,
-    isStandby,
     isExpected,
     clock,
     log,
@@ -54,5 +67,6 @@ export function wireEmergencies(
     clock,
     log,
   });
-  return { ties, emergencies, phoneWatch };
+  const callbackHandOver = new CallbackHandOver({ isOutOfService, acd, callbacks, ties, clock });
+  return { ties, callbackHandOver, emergencies, phoneWatch };
 }

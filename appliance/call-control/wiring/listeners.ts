@@ -109,7 +109,7 @@ export function createSignallingListener({
     credentialsFor: legs.credentialsFor.bind(legs),
     onOfferAsked: withSendRecv,
     onReferral: refer.onReferral.bind(refer),
-    describeStaffing: ties.describeStaffing.bind(ties),
+    answerNode: ties.answerNode.bind(ties),
     onRegister: phones.onRegister.bind(phones),
     onSubscribe: phones.onSubscribe.bind(phones),
     onSubscribed: blf.add.bind(blf),

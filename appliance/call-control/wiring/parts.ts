@@ -39,6 +39,7 @@ import type { FlowSource } from '../config/flow-config.js';
 import type { TestCalls, TonePartyPort } from '../diagnostics/test-calls.js';
 import type { Dialer } from '../dialer/dialer.js';
 import type { OutboundRings } from '../dialer/outbound-rings.js';
+import type { CallbackHandOver } from '../emergency/callback-hand-over.js';
 import type { EmergencySupervisor } from '../emergency/emergency-supervisor.js';
 import type { PhoneWatch } from '../emergency/phone-watch.js';
 import type { TieTrunks } from '../emergency/tie-trunks.js';
@@ -149,6 +150,7 @@ export interface Parts {
   readonly blf: BlfNotifier;
   readonly callbackCalls: CallbackCalls;
   readonly abandonedEmergencies: AbandonedEmergencies;
+  readonly callbackHandOver: CallbackHandOver;
   readonly callbacks: CallbackService;
   readonly calls: CallRegistry;
   readonly conferenceCommands: ConferenceCommands;

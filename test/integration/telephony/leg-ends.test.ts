@@ -40,7 +40,7 @@ class Listener implements SignallingListener {
   onReferral = (): number => 603;
   onRegister = (): { status: number; contacts: [] } => ({ status: 403, contacts: [] });
   onSubscribe = (): number => 403;
-  describeStaffing = (): undefined => undefined;
+  answerNode = (): undefined => undefined;
   onSubscribed = (): void => undefined;
   onRefreshed = (): void => undefined;
   onUnsubscribed = (): void => undefined;

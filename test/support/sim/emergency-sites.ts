@@ -9,6 +9,7 @@ import {
   type OutgoingCall,
   type ProbeAnswer,
 } from '#appliance/call-control/ports/signalling-port.js';
+import { signallingErrors } from '#appliance/call-control/signalling/errors.js';
 import { userOf } from '#appliance/call-control/signalling/sip-values.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
@@ -21,6 +22,7 @@ export type NodeId = (typeof NODE_IDS)[number];
 const ADDRESSES: Readonly<Record<NodeId, string>> = { a: '10.77.0.11', b: '10.77.0.12', d: '10.78.0.11' };
 const NO_RESPONSE_MS = 2000;
 const TIMEOUT_MS = 4000;
+const TRANSACTION_MS = 32_000;
 const NO_ANSWER: ProbeAnswer = { status: 408, isUntrusted: false };
 
 export interface ModelLeg {
@@ -136,7 +138,7 @@ export class EmergencySites {
     this.#clocks.get(id)!.isDead = true;
     this.nodes[id].disconnect();
     const lost = [...this.legs.values()].filter((leg) => leg.homeNodeId === id && leg.state === 'ringing');
-    for (const leg of lost) if (!leg.isIncoming) this.#end(leg.legId, false);
+    for (const leg of lost) if (!leg.isIncoming) this.#end(leg.legId);
     if (id === 'd') return;
     const partnerId = id === 'a' ? 'b' : 'a';
     const partner = this.nodes[partnerId];
@@ -249,15 +251,15 @@ export class EmergencySites {
     });
   }
 
-  #end(legId: string, isTaken: boolean): void {
+  #end(legId: string): void {
     const leg = this.legs.get(legId);
     if (leg !== undefined) leg.state = 'over';
     this.#forward(legId, (farEnd) => {
-      this.hangUp(farEnd, isTaken ? 'answered elsewhere' : 'cancelled');
+      this.hangUp(farEnd, 'cancelled');
     });
   }
 
-  #probe(id: NodeId, uri: string): Promise<ProbeAnswer> {
+  #probe(id: NodeId, uri: string, handOver: string | undefined): Promise<ProbeAnswer> {
     const to = nodeAt(uri);
     if (to === undefined) return Promise.resolve({ status: 200, isUntrusted: false });
     return new Promise((resolve) => {
@@ -265,9 +267,9 @@ export class EmergencySites {
         resolve(NO_ANSWER);
       });
       this.#send(id, to, ({ control }) => {
-        const staffing = control.sip.describeStaffing(userOf(uri), ADDRESSES[to]);
+        const nodeReply = control.sip.answerNode(userOf(uri), ADDRESSES[to], handOver);
         this.#send(to, id, () => {
-          resolve({ status: 200, isUntrusted: false, staffing });
+          resolve({ status: 200, isUntrusted: false, nodeReply });
         });
       });
     });
@@ -306,12 +308,18 @@ export class EmergencySites {
           return Promise.resolve(true);
         },
         refuse: (legId) => {
-          this.#end(legId, false);
+          this.#end(legId);
         },
-        end: (legId, isTaken = false) => {
-          this.#end(legId, isTaken);
+        end: (legId) => {
+          this.#end(legId);
         },
-        probe: (uri) => this.#probe(id, uri),
+        probe: (uri, handOver) => this.#probe(id, uri, handOver),
+        renegotiate: async (legId) => {
+          const responds = this.#responds(this.legs.get(legId)!);
+          await this.clock.sleep(responds ? 10 : TRANSACTION_MS);
+          if (!responds) throw signallingErrors.SIGNALLING_REFUSED({ leg: legId, status: 408 });
+          return 'answer';
+        },
         pingDialog: async (legId) => {
           const responds = this.#responds(this.legs.get(legId)!);
           await this.clock.sleep(responds ? 10 : TIMEOUT_MS);

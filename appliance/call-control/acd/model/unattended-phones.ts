@@ -13,11 +13,10 @@ export function chooseUnattendedPhones(
   seats: readonly Seat[],
 ): readonly Seat[] {
   const { emergency, callback } = entry;
-  // A phone that is registered at both sites looks unattended here while its agent is logged in there.
-  if (emergency === undefined || callback !== undefined || emergency.agentsElsewhere !== undefined) return [];
-  const hasAgents = draft.seats
-    .values()
-    .some(({ state, isReachable }) => state !== 'loggedOut' && isReachable);
+  if (emergency === undefined || callback !== undefined) return [];
+  const hasAgents =
+    emergency.agentsElsewhere !== undefined ||
+    draft.seats.values().some(({ state, isReachable }) => state !== 'loggedOut' && isReachable);
   const delayMs = hasAgents ? draft.settings.emergencyExternalAfterMs : ASK_OTHERS_MS;
   if (draft.nowWallMs < emergency.sinceWallMs + delayMs) return [];
   return seats.filter(

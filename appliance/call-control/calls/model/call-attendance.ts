@@ -32,3 +32,8 @@ export function decideAttendance(call: CallState, own: Leg): Attendance {
   if (helper === undefined || helper.legId === silentLegId) return 'alone';
   return helper.isHolding ? 'held' : 'talking';
 }
+
+/** Whether an emergency caller has talked to a person, and is now without one. Still true once the call has ended. */
+export function isLeftAlone({ supervision, answeredWallMs }: CallState): boolean {
+  return answeredWallMs !== undefined && supervision?.attendance === 'alone';
+}

@@ -51,6 +51,10 @@ export function consultationEnded(draft: CallDraft, event: EventOf<'consultation
   // Colleagues are ringing because the agent's phone fell silent. They stop unless the caller is still alone.
   if (draft.state.queuePosition !== undefined) {
     if (handover === undefined || handover.kind === 'unanswered') return;
+    if (handover.leg.legId === draft.state.silentLegId) {
+      draft.do({ kind: 'endLeg', legId: handover.leg.legId });
+      return;
+    }
     stopSeeking(draft);
   }
   if (handover === undefined) returnToWaiting(draft);

@@ -67,6 +67,6 @@ export function tieDropped(draft: CallDraft, event: EventOf<'tieDropped'>): void
     draft.ignore(event, 'the leg is not ringing');
     return;
   }
-  draft.do({ kind: 'endLeg', legId, isTaken: true });
+  draft.do({ kind: 'endLeg', legId });
   draft.forget(legId);
 }

@@ -27,8 +27,7 @@ export function queue(
   const { departmentId: department, priority } = queuePosition;
   const { handedOverBy, caller } = draft.state;
   // Reports count the wait once, at the node that has the caller.
-  if (handedOverBy !== undefined && !caller.isAnswered)
-    draft.note('handedOver', { node: handedOverBy.nodeId });
+  if (handedOverBy !== undefined && !caller.isAnswered) draft.note('handedOver', { node: handedOverBy });
   else
     draft.note('queued', { department, priority: String(priority), ...(rule === undefined ? {} : { rule }) });
   draft.change({ queuePosition, departmentId: queuePosition.departmentId, fallback: undefined });
@@ -340,7 +339,7 @@ export function applyToJoin(draft: CallDraft, event: JoinEvent): void {
 
 function joined(draft: CallDraft, leg: Leg): void {
   const before = draft.state;
-  const { caller, other, answeredWallMs, isEmergency, queuePosition } = before;
+  const { caller, other, answeredWallMs, queuePosition } = before;
   draft.note('answered', describeParty(leg.party));
   notifyTransfer(draft, 200);
   // The transferor is no longer needed.
@@ -357,7 +356,7 @@ function joined(draft: CallDraft, leg: Leg): void {
     ...(queuePosition === undefined ? {} : { priority: queuePosition.priority }),
     caller: { ...caller, isAnswered: true },
     answeredWallMs: answeredWallMs ?? draft.nowWallMs,
-    isEmergency: isEmergency || queuePosition?.trigger !== undefined,
+    isEmergency: isUrgent(before),
   });
   markIdentitiesDue(draft, before, leg);
   if (caller.isHolding) draft.do({ kind: 'startMusic', legId: leg.legId });
@@ -389,8 +388,7 @@ export function resumeConversation(draft: CallDraft): void {
 function stopRingingExternal(draft: CallDraft): void {
   for (const { legId, target } of Object.values(draft.state.ringing)) {
     if (target.kind !== 'trunk') continue;
-    // Otherwise the other node would treat the cancellation as a caller who has hung up.
-    draft.do({ kind: 'endLeg', legId, ...(findTieNodeId(target) === undefined ? {} : { isTaken: true }) });
+    draft.do({ kind: 'endLeg', legId });
     draft.forget(legId);
   }
 }

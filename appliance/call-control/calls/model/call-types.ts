@@ -50,8 +50,6 @@ export type Target =
       readonly trunkIds: readonly string[];
       readonly number: string;
       readonly redirect?: TrunkRedirect;
-      /** Only for a tie trunk: the other node calls back a caller who hangs up unanswered. */
-      readonly leavesCallback?: boolean;
     };
 
 /** Where the carrier of a target's first trunk has redirected the call. */
@@ -348,11 +346,8 @@ export interface CallState {
   readonly supervision?: Supervision | undefined;
   /** The agent's leg in an emergency, while that phone sends no audio and does not respond. */
   readonly silentLegId?: string | undefined;
-  /**
-   * Set on an emergency that another node has offered to this one.
-   * @property leavesCallback Whether this node, rather than that one, calls back a caller who hangs up unanswered.
-   */
-  readonly handedOverBy?: { readonly nodeId: string; readonly leavesCallback: boolean };
+  /** The node that has offered this emergency to this one. */
+  readonly handedOverBy?: string;
   readonly endReason: EndReason | undefined;
 }
 

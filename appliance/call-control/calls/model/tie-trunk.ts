@@ -6,8 +6,8 @@ import type { CallState, Party, Target } from './call-types.js';
 
 const PREFIX = 'node:';
 
-export function tieTarget(nodeId: string, leavesCallback: boolean): Target {
-  return { kind: 'trunk', trunkIds: [`${PREFIX}${nodeId}`], number: '', leavesCallback };
+export function tieTarget(nodeId: string): Target {
+  return { kind: 'trunk', trunkIds: [`${PREFIX}${nodeId}`], number: '' };
 }
 
 /** Returns the node at the far end; undefined for a seat or a carrier. */

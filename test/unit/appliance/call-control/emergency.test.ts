@@ -167,6 +167,33 @@ spec("an agent's phone that falls silent", (it) => {
     assert.equal([agent.state, call()?.name, call()?.isEmergency], ['over', 'talking', true]);
   });
 
+  it('leaves a callback if the caller hangs up before a colleague answers', async () => {
+    const { sites, a, clock, caller } = await connect();
+    sites.dead.add('8001');
+    await clock.advance(8000);
+    sites.hangUp(caller);
+    assert.equal(
+      a.control.queue.waiting.map(({ callback }) => callback?.reason),
+      ['lost'],
+    );
+  });
+
+  it('does not get the emergency back from a consultation that the doctor has ended', async () => {
+    const { sites, a, clock, call } = await connect();
+    a.register('8009');
+    const command = { action: 'consult', callId: call()!.callId, to: { number: '8009' } } as const;
+    void a.control.phones.command('seat-8001', { kind: 'phone', command });
+    await clock.advance(100);
+    const doctor = await sites.answer('8009');
+    await sites.logIn('b', '8002');
+    sites.dead.add('8001');
+    await clock.advance(8000);
+    sites.hangUp(doctor);
+    await clock.advance(100);
+    await sites.answer('8002');
+    assert.equal([call()?.name, call()?.other?.party], ['talking', { kind: 'seat', seatId: 'seat-8002' }]);
+  });
+
   it('gets the emergency back if it recovers first', async () => {
     const { sites, a, clock, agent, call } = await connect();
     await sites.logIn('b', '8002');
@@ -275,8 +302,36 @@ spec('an emergency at a fenced node', (it) => {
   it('is called back once, by the DR site, if the caller hangs up', async () => {
     const { sites, a, d, caller } = await callFencedNode();
     sites.hangUp(caller, 'cancelled');
-    await sites.clock.advance(200);
+    await sites.clock.advance(3000);
     assert.equal([callbacksOf(a), callbacksOf(d)], [0, 1]);
+  });
+
+  it('is called back by the DR site if its line is lost during the conversation', async () => {
+    const { sites, a, d, caller } = await callFencedNode();
+    await sites.answer('8001');
+    sites.emit(caller, { kind: 'ended', legId: caller.legId, cause: 'session expired', isLost: true });
+    await sites.clock.advance(3000);
+    assert.equal([callbacksOf(a), callbacksOf(d)], [0, 1]);
+  });
+
+  it('leaves one callback and no queued call at the DR site if the caller hangs up while the WAN is cut', async () => {
+    const { sites, a, d, caller } = await callFencedNode();
+    sites.isWanCut = true;
+    sites.hangUp(caller, 'cancelled');
+    await sites.clock.advance(20_000);
+    assert.equal([callbacksOf(a), d.control.calls.states], [1, []]);
+    sites.isWanCut = false;
+    await sites.clock.advance(6000);
+    assert.equal([callbacksOf(a), callbacksOf(d)], [0, 1]);
+  });
+
+  it("rings the local emergency phones with the external number while the DR site's agents are all busy", async () => {
+    const { sites, a } = await callFencedNode();
+    await sites.answer('8001');
+    a.register('8003');
+    sites.dial('a', '13900139000', EMERGENCY);
+    await sites.clock.advance(16_000);
+    assert.ok(partiesOf(sites.ringing()).includes('8003'));
   });
 
   it('is not called back if it is answered at the fenced node', async () => {
@@ -316,13 +371,13 @@ spec('the tie trunks', (it) => {
     await sites.logIn('d', '8001');
     const forged = sites.dial('d', PATIENT, tieUserOf(makeTieKey(d.telephony)));
     assert.equal([forged.state, d.control.calls.opened], ['over', 0]);
-    assert.is(d.control.sip.describeStaffing('tie-0', '10.78.0.11'), undefined);
+    assert.is(d.control.sip.answerNode('tie-0', '10.78.0.11'), undefined);
   });
 
   it("accept only a header that is unchanged and signed with the site's key", () => {
     const [key, otherKey] = [Buffer.alloc(32, 1), Buffer.alloc(32, 2)];
     const call = { nodeId: 'a', trunkId: 'main', number: PATIENT, isWithheld: false, dialled: EMERGENCY };
-    const offered = { ...call, departmentId: 'emergency', waitedMs: 0, leavesCallback: true };
+    const offered = { ...call, kind: 'call', departmentId: 'emergency', waitedMs: 0 } as const;
     const value = writeHandOver(key, offered);
     assert.equal(readHandOver(key, value), offered);
     for (const bad of [

@@ -49,7 +49,7 @@ spec('admin method: calls', (it) => {
     const reported = adminMethods(parts)['calls']!({}) as readonly { readonly caller: object }[];
     assert.equal(
       reported.map(({ caller }) => caller),
-      ['', '13800138000'].map((number) => ({ kind: 'trunk', trunkId: 'main', number })),
+      ['', '13800138000'].map((number) => ({ kind: 'trunk', trunkId: 'main', number, nodeId: undefined })),
     );
   });
 

@@ -169,7 +169,7 @@ async function open(t: TestContext) {
     onIncoming: ({ legId }) => void calls.push(legId),
     onLeg: (event) => void events.push(event),
     onReferral: () => 202,
-    describeStaffing: () => undefined,
+    answerNode: () => undefined,
     credentialsFor: () => ({ username: 'house', password: 'secret' }),
     onEngine: (isConnected) => {
       isThere = isConnected;
