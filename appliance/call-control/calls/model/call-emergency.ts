@@ -43,7 +43,7 @@ export function phoneRecovered(draft: CallDraft, event: EventOf<'phoneRecovered'
     draft.ignore(event, 'the phone is not silent, or a colleague has answered');
     return;
   }
-  // An escalation that the agent had started before the silence goes on.
+  // An escalation that the agent had started before the silence continues.
   if (queuePosition?.trigger === 'phoneSilent') {
     draft.note('phoneRecovered');
     resumeConversation(draft);
