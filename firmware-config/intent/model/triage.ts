@@ -9,7 +9,7 @@ import {
 } from './classify.js';
 import { normalise, readTokens, type Token } from './read-tokens.js';
 import { Clauses, type Standing } from './signs/clauses.js';
-import { ASKING_POINTS, scoreCues, type CueScore } from './signs/cues.js';
+import { ASKING_POINTS, scoreCues, scoreReport, type CueScore } from './signs/cues.js';
 import { findSigns, findSignsBySound, respell } from './signs/find-signs.js';
 import type { Span } from './signs/markers.js';
 import type { Purpose } from './signs/purpose.js';
@@ -81,7 +81,13 @@ function findMentions(
     });
   const findings: readonly Finding[] = [...phrases, ...signs];
   const dismissed = findings.filter(({ standing, isSure }) => standing === 'dismissed' && isSure);
-  return { findings, cues: scoreCues(respelt, clauses, dismissed), purpose: clauses.purpose };
+  const cues = scoreCues(respelt, clauses, dismissed);
+  const isUnexplained = cues.points < POINTS_MIN.asks && dismissed.length === 0;
+  return {
+    findings,
+    cues: (isUnexplained ? scoreReport(clauses) : undefined) ?? cues,
+    purpose: clauses.purpose,
+  };
 }
 
 /** Returns the words at the spans in the order of the text, joining those that overlap. */

@@ -18,7 +18,7 @@ import {
   type Mention,
   type Span,
 } from './markers.js';
-import { decidePurpose, withoutCourtesy, type Purpose } from './purpose.js';
+import { decidePurpose, withoutCourtesy, withoutRequests, type Purpose } from './purpose.js';
 import { Timeline, type Time } from './time.js';
 import { NUMBER, SEVERELY, SUDDENLY } from './vocabulary.js';
 
@@ -46,6 +46,7 @@ const URGENT_WHEN_OVER = new Set<Sign['category']>([
   'suicide',
   'obstetric',
   'bleeding',
+  'arrest',
 ]);
 /** These name a disease, an event or a service, and say nothing about the patient's state. */
 const DIAGNOSIS = atStart(
@@ -57,6 +58,7 @@ const EPILEPSY = /癫|羊.[疯风]|惊厥/;
 
 const INTENSE = anywhere(SEVERELY.replace('|严重', ''), '[冷大]汗|不止|止不住|紫');
 const ONSET = anywhere(SUDDENLY, '又(?!没|不想)|越来越|加重', english('sudden\\w*|again|worse'));
+const JUST_NOW = anywhere(SUDDENLY, '刚[才刚]|方才|今[天早晚夜儿]|这[回会]|(?<!没)犯了');
 const LATELY = /最近|近[来期]/;
 const WORRY = /[怎咋]么?[办整]/;
 const SUSPECTED = anywhere('怀疑|好像|可能是|是不是|怕是');
@@ -92,7 +94,7 @@ const RESOLVED = anywhere(
 );
 /** The caller has no patient in mind. */
 const THEORY = anywhere(
-  '好奇|科普|感兴趣|了解|想先?学|先问问|提前|感谢|封信|是真的吗|一般|发票|报销',
+  '好奇|科普|感兴趣|了解|想先?学|先问问|提前|感谢|封信|是真的吗|一般',
   english('curious|curiosity|job'),
 );
 /** A doctor has dealt with what the caller describes. */
@@ -100,7 +102,7 @@ const EXAMINED = anywhere(
   '医院[^,.]{0,6}(?:查|说|看了)|查出|确诊|诊断|(?:医生|大夫)说是|住[着了的]院|[检查]查?[完后]|检查[^,.]{0,2}说',
 );
 const MINOR = anywhere(
-  '牙龈|刷牙|痔疮|[手厕]?纸上|血丝|小口子|[破擦蹭]了?点|一小[块片点]|一点点|小水?泡|指甲盖大|蚊子|鼻[塞炎]|鼻子堵|鱼刺|静电|眼皮.{0,4}[跳抽]|落枕|肩周炎',
+  '(?<!不是.{0,4})(?:痔疮|一点点)|牙龈|刷牙|[手厕]?纸上|血丝|小口子|[破擦蹭]了?点|一小[块片点]|小水?泡|指甲盖大|蚊子|鼻[塞炎]|鼻子堵|鱼刺|静电|眼皮.{0,4}[跳抽]|落枕|肩周炎',
   '不影响|发炎|口罩|不严重|不厉害|不深|轻微|[出流]了一?点儿?血|不要紧|不着?急|精神(?:状态)?[也还都很挺]{0,2}(?:好|不错|可以|行|正常)|能吃能|活蹦乱跳|别的都|其他都',
   english('minor|mild|tiny|paper cut|not urgent'),
 );
@@ -113,18 +115,30 @@ function isFresh({ words, before, after }: Mention): boolean {
 export class Clauses {
   readonly purpose: Purpose;
   readonly timeline: Timeline;
-  readonly #text: string;
+  readonly text: string;
   readonly #isLong: boolean;
   readonly #tokens: readonly Token[];
   readonly #tested = new Map<RegExp, boolean>();
 
   /** @param text Normalised, with the same positions as the tokens. */
   constructor(text: string, tokens: readonly Token[]) {
-    this.#text = text;
+    this.text = text;
     this.#tokens = tokens;
     this.#isLong = tokens.length > LONG_TOKENS;
     this.purpose = decidePurpose(text);
     this.timeline = new Timeline(text);
+  }
+
+  /**
+   * Returns the text as if the caller had given no history and asked for nothing, at the same positions. Returns
+   * undefined if that changes nothing, or if the text is a case history or tells of another time.
+   */
+  findReport(): Clauses | undefined {
+    const { historyEnd } = this.timeline;
+    const report = withoutRequests(this.text).slice(historyEnd).padStart(this.text.length, ',');
+    if (this.#isLong || report === this.text) return undefined;
+    const isRemote = new Timeline(this.text.slice(historyEnd)).has(...REMOTE) && !this.#has(JUST_NOW);
+    return isRemote ? undefined : new Clauses(report, this.#tokens);
   }
 
   isDenied(span: Span): boolean {
@@ -135,7 +149,7 @@ export class Clauses {
   isCurrent(span: Span): boolean {
     const mention = this.#read(span);
     if (this.isDenied(span) && !mention.after.startsWith('了')) return false;
-    if (findFigure(mention, this.#text) !== undefined) return false;
+    if (findFigure(mention, this.text) !== undefined) return false;
     const { tense, isCertain } = this.timeline.timeOf(mention);
     if (tense === 'supposed') return !isCertain && this.purpose === 'none';
     if (tense === 'past') return !isCertain && this.purpose !== 'advice';
@@ -162,7 +176,7 @@ export class Clauses {
   }
 
   #judgeSure({ category }: Sign, mention: Mention, { tense, isCertain }: Time): Standing {
-    const figure = findFigure(mention, this.#text);
+    const figure = findFigure(mention, this.text);
     const isDated = isCertain && (tense === 'past' || tense === 'supposed');
     if (figure !== undefined || isDated) {
       // A threat is often conditional or sounds like an exaggeration, and an attempt matters for months.
@@ -210,18 +224,20 @@ export class Clauses {
     const isUndated = !this.#isLong && !isRemote && (isWorried || isOfPatient);
     const isNew = isFresh(mention) || isUndated || tense === 'recent' || SUSPECTED.test(mention.before);
     const isTopic = isAdvice || isRemote || !(isOfPatient || isWorried || category === 'help');
-    if (isTopic && (!isNew || this.#has(EXAMINED)) && this.#staysAway(mention)) return 'dismissed';
+    const isSettled = !isNew || (this.#has(EXAMINED) && tense !== 'recent');
+    if (isTopic && isSettled && this.#staysAway(mention)) return 'dismissed';
     return (isAdvice ? isRemote || !isFresh(mention) : !isNew) ? 'doubtful' : undefined;
   }
 
-  /** So is a request for advice about a seizure or a faint that is over, or that recurs. */
+  /** So is a request for advice about a seizure or a faint that recurs, or that is over and is not news. */
   #weighAttack(category: Sign['category'], mention: Mention, tense: Time['tense']): Standing | undefined {
     const hasEpilepsy = this.#has(EPILEPSY);
     const isAttack =
       category === 'seizure' || FAINT.test(mention.words) || (category === 'unconscious' && hasEpilepsy);
     if (!isAttack || this.purpose !== 'advice') return undefined;
+    const mayBeFirst = !hasEpilepsy && !this.#isLong && !REMOTE.has(tense) && !this.#has(EXAMINED);
     if (this.#isOver(mention, tense) || (hasEpilepsy && this.#isLong && !isFresh(mention)))
-      return this.#staysAway(mention) ? 'dismissed' : 'doubtful';
+      return !mayBeFirst && this.#staysAway(mention) ? 'dismissed' : 'doubtful';
     return hasEpilepsy && (this.#isLong || !isFresh(mention)) ? 'doubtful' : undefined;
   }
 
@@ -245,12 +261,12 @@ export class Clauses {
   }
 
   #isWorthAsking({ category }: Sign, mention: Mention, { tense, isCertain }: Time): boolean {
-    if (findFigure(mention, this.#text) !== undefined) return false;
+    if (findFigure(mention, this.text) !== undefined) return false;
     if (this.#isPressing()) return true;
     const isUrgent = URGENT_WHEN_OVER.has(category);
     if (!isUrgent && RESOLVED.test(mention.rest)) return false;
-    if (tense === 'now' && isCertain) return true;
-    if (this.#has(MINOR) && !this.#has(INTENSE) && !(isUrgent && tense === 'recent')) return false;
+    if ((tense === 'now' && isCertain) || (isUrgent && tense === 'recent')) return true;
+    if (this.#has(MINOR) && !this.#has(INTENSE)) return false;
     if (REMOTE.has(tense)) {
       if (category === 'suicide' && tense !== 'past') return true;
       if ((category === 'stroke' || category === 'chest-pain') && LATELY.test(mention.before)) return true;
@@ -280,7 +296,7 @@ export class Clauses {
   }
 
   #read({ start, end }: Span): Mention {
-    const text = this.#text;
+    const text = this.text;
     const rest = text.slice(end, end + 2 * WINDOW);
     return {
       start,
@@ -297,7 +313,7 @@ export class Clauses {
   }
 
   #has(pattern: RegExp): boolean {
-    const has = this.#tested.get(pattern) ?? pattern.test(this.#text);
+    const has = this.#tested.get(pattern) ?? pattern.test(this.text);
     this.#tested.set(pattern, has);
     return has;
   }

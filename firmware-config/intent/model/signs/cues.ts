@@ -50,12 +50,12 @@ const TOPICS: Readonly<Record<Exclude<TriageCategory, 'help'>, Cue>> = {
   poisoning: cue(
     2,
     POISON,
-    '毒|耗子|蟑螂|蛇|菌子|蘑菇|[吃啃嚼]了.{0,4}[片粒颗]|当成?.{1,3}[吃喝啃]|熏|煤|炭|瓶|樽|[吞灌]|[喝吃]光|[喷打]完?药|咬[了伤]|酒',
+    '毒|耗子|蟑螂|蛇|菌子|蘑菇|[吃啃嚼]了.{0,4}[片粒颗]|当成?.{1,3}[吃喝啃]|熏|煤|炭|瓶|樽|[吞灌舔]|[喝吃]光|[喷打]完?药|咬[了伤]|酒',
     'pills|chewed|drank|swallowed|bottle|boiler|gas',
   ),
   arrest: cue(
     3,
-    '心[跳都]|脉搏|鼻[子孔][底下]|声息|[是都]凉的|直线|沉底|上岸|捞|扑下|浴缸|水[下里]|摸不|没在?[喘气]|在[压按]|瞳孔',
+    '心[跳都]|脉搏|鼻[子孔][底下]|声息|[是都]凉的|直线|沉[底下]|潜下|卷走|上岸|捞|扑下|浴缸|水[下里]|摸不|没在?[喘气]|在[压按]|瞳孔',
     'lifeless|pulse|rising',
   ),
   'trauma-burn': cue(
@@ -97,7 +97,7 @@ const TOPICS: Readonly<Record<Exclude<TriageCategory, 'help'>, Cue>> = {
   ),
   other: cue(
     2,
-    '捂着|鼓|脸(?!上)|唇|汗|[浑全满周一]身|整个人|身子|[软蔫呆]|[发全]乌|冰凉|[紫青]|变色|吐(?!出来)|四十.?度',
+    '捂着|鼓|硬邦邦|寒[战颤]|摆子|流脓|怕光|酱油|冻[僵了]|[蜇蛰叼]|蜱|引流|瘘|脸(?!上)|唇|汗|[浑全满周一]身|整个人|身子|[软蔫呆]|[发全]乌|冰凉|[紫青]|变色|吐(?!出来)|四十.?度',
     'sweat\\w*|pale|gr[ae]y|ashen|sick|wrong',
   ),
 };
@@ -187,6 +187,8 @@ export const ASKING_POINTS = 4;
 export interface CueScore {
   readonly points: number;
   readonly category: TriageCategory;
+  /** Whether the points are for both a topic and the manner of telling. A list of topics tells of no event. */
+  readonly isEvent: boolean;
   readonly spans: readonly Span[];
 }
 
@@ -243,13 +245,15 @@ export function scoreCues(text: string, clauses: Clauses, dismissed: readonly Sp
   const isReport = text.length <= PASSAGE && !clauses.timeline.has('habit', 'past');
   const topiclessMax = isReport && findAll(BYSTANDER).spans.length > 0 ? ASKING_POINTS : 0;
   const scoreFrom = (from: number): CueScore => {
-    const about = [...topics.map((found) => within(found, from, from + length)), ...patients]
+    const told = topics.map((found) => within(found, from, from + length));
+    const about = [...told, ...patients]
       .filter(({ spans }) => spans.length > 0)
       .sort((a, b) => total([b]) - total([a]));
     const manner = total(manners.map((found) => within(found, from, from + length)));
     return {
       points: (about.length > 0 ? total(about) + manner : Math.min(manner, topiclessMax)) + calm,
       category: about[0]?.category ?? 'other',
+      isEvent: total(told) > 0 && manner > 0,
       spans: about.length > 0 ? about.flatMap(({ spans }) => spans) : [{ start: from, end: from + length }],
     };
   };
@@ -261,4 +265,14 @@ export function scoreCues(text: string, clauses: Clauses, dismissed: readonly Sp
   // In a long text with a question, cues have the caller asked and no more.
   const isEnquiry = text.length > 2 * PASSAGE && clauses.purpose !== 'none';
   return isEnquiry ? { ...best, points: Math.min(best.points, ASKING_POINTS) } : best;
+}
+
+/**
+ * Scores what the caller reports between a history and a request, which both lower the points of the whole text.
+ * Returns undefined unless the report would have the caller asked if it stood alone. It never scores higher than that.
+ */
+export function scoreReport(clauses: Clauses): CueScore | undefined {
+  const report = clauses.findReport();
+  const score = report && scoreCues(report.text, report);
+  return score?.isEvent && score.points >= ASKING_POINTS ? { ...score, points: ASKING_POINTS } : undefined;
 }

@@ -26,6 +26,9 @@ const DENIED_LIST = new RegExp(`(?<!有)(?:没有?|无|否认)(?:${SYMPTOM}[、�
 /** Without punctuation, 没有发烧胸痛 may deny one sign or both. */
 const DENIED_RUN =
   /(?<!有)(?:没有?|无|否认)(?:发[烧热]|胸[痛闷]|头[晕痛]|恶心|呕吐|心慌|昏迷|抽搐|出血){1,3}$/;
+const LISTED = atStart(SYMPTOM, '也');
+/** Callers often rule out a fever before they say what is wrong. */
+const NO_FEVER = /没有发[烧热]$/;
 
 /** The negation may end a question, as in 听到没有昏迷了. */
 const QUESTION_TAG = atEnd(
@@ -77,7 +80,11 @@ export function isDenied(mention: Mention, tokens: readonly Token[]): boolean {
   const from = tokens.findIndex(({ end }) => end > mention.start);
   const to = tokens.findLastIndex(({ start }) => start < mention.end) + 1;
   const isInRun =
-    DENIED_RUN.test(before) && !/没[^有]{2}$/.test(before) && !/^[了得]/.test(after) && !words.endsWith('了');
+    DENIED_RUN.test(before) &&
+    LISTED.test(words) &&
+    !/没[^有]{2}$/.test(before) &&
+    !/^[了得]/.test(after) &&
+    !words.endsWith('了');
   const isListed = (isInRun || DENIED_LIST.test(before)) && !/力|劲|精神|反应/.test(before);
   return isListed || (DENIED_BEFORE.test(before) && !/[吧吗]/.test(after)) || isNegated(tokens, from, to);
 }
@@ -86,6 +93,7 @@ export function isDenied(mention: Mention, tokens: readonly Token[]): boolean {
 export function isDenialInDoubt({ before, words, after, rest }: Mention): boolean {
   return (
     QUESTION_TAG.test(before) ||
+    NO_FEVER.test(before) ||
     UNCONFIRMED.test(before) ||
     CONTRADICTED.test(before + words + rest) ||
     HELP_MISSING.test(before + words) ||

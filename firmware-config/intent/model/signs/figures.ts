@@ -48,7 +48,7 @@ const MALFUNCTION = anywhere(
 
 export function findFigure({ words, before, after, start }: Mention, text: string): Figure {
   if (NAME_AFTER.test(after)) return PATIENT.test(before) ? 'possible' : 'certain';
-  if (NAME_BEFORE.test(before) && !/^(?:了|加重|越来越)/.test(after))
+  if (NAME_BEFORE.test(before) && !/^(?:.?了|加重|越来越)/.test(after))
     return after === '' && /治疗?$/.test(before) ? 'possible' : 'certain';
   // People exaggerate about themselves. Said of somebody else, or as a fact, the words may be literal.
   const isOfOwn = !PERSON.test(before) && !/[得的到成出]$/.test(before);

@@ -1,5 +1,5 @@
 /** Decides what the caller wants. Emergencies are told in countless ways, but routine contacts have few purposes. */
-import { anywhere, atEnd, english } from './markers.js';
+import { anywhere, atEnd, english, everywhere } from './markers.js';
 
 /**
  * - `advice`: treatment, diet, prognosis, knowledge or paperwork, which nobody asks about during an emergency.
@@ -53,4 +53,17 @@ export function decidePurpose(text: string): Purpose {
   const ending = /[a-z]$/.test(open) ? open : open.slice(-ENDING);
   if (ADVICE.test(open) || BUSINESS.test(ending)) return 'advice';
   return BUSINESS.test(open) || QUESTION.test(open.slice(-200)) ? 'question' : 'none';
+}
+
+/** The words that lead up to a request. */
+const LEAD =
+  '(?:[我想要该能不用再先给帮有是挂做开约个]|约了|可以|应该|需要|请问|麻烦|顺便|本来|[明后]天|问问|一下)';
+const REQUEST = everywhere(
+  `${LEAD}{0,8}?(?:${ADVICE.source}|${BUSINESS.source}|挂.{0,3}[号科]|咨询|门诊|预约)(?:[药疗科好吗么呢]|注意|什么|一下){0,4}`,
+  `${LEAD}{0,8}?(?:(?:什么|啥|哪|[要用能是会]不[要用能是会]|要紧|怎么回事|咋回事)${OBJECT}{0,8}|[能有可要]${OBJECT}{1,8}吗)[吗么呢?]*$`,
+);
+
+/** Overwrites the requests with commas, which leaves what the caller reports at the same positions. */
+export function withoutRequests(text: string): string {
+  return text.replace(REQUEST, (request) => ','.repeat(request.length));
 }

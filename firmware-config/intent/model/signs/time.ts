@@ -28,7 +28,7 @@ export interface Time {
 
 const MARKERS: Readonly<Record<Tense, RegExp>> = {
   now: everywhere(
-    '现在(?![想要来能]|.{1,3}岁)|这会|此刻|眼下|正在|刚(?![开出满生怀做好])|今[天早晚儿]|这[次回]|还在|而家',
+    '现在(?![想要来能]|.{1,3}岁)|这会|此刻|眼下|正在|刚(?![开出满生怀做好])|方才|今[天早晚夜儿]|这[次回]|还在|而家',
     `${NUMBER}个?多?(?:分钟|小时|钟头|刻钟)[以之]?前`,
     english('now|just|today|tonight|this (?:morning|time)|currently|still'),
   ),
@@ -38,7 +38,7 @@ const MARKERS: Readonly<Record<Tense, RegExp>> = {
   ),
   past: everywhere(
     '[去前那当早头旧]年|年[初前轻](?!人)|上个?月|上[次回]|(?<!分钟|小时|钟头|刻钟|天|饭|觉)[以之]前|曾经|小时候|既往|原[来先]',
-    '当时(?!就)|(?<!刚才?)那[次回天时会晚]|(?:岁|生)的?时候|[初高]中时|生老大(?:的?时候?)?|上一胎|[出头][生胎]时|前(?:一?[阵段](?:时间|子)?|不久|[几两][年个周])',
+    '当时(?!就)|(?<!刚才?)那[次回天时会晚]|(?:岁|生)的?时候|岁时|[初高]中时|生老大(?:的?时候?)?|上一胎|[出头][生胎]时|(?<![眼胸])前(?:一?[阵段](?:时间|子)?|不久|[几两][年个周])',
     `${NUMBER}个?多?(?:年|月|周|星期|礼拜)[以之]?前|${NUMBER}月份|(?:19|20)\\d\\d年|[得有犯患]过(?!敏)|发生过`,
     english(
       'last (?:year|month|time|spring|summer|winter)|used to|previously|history of|(?:years?|months?|weeks?) ago',
@@ -68,6 +68,8 @@ const PAST_AFTER = atStart(
   // A date that a subject follows opens the next clause.
   ' (?:was )?(?:last (?:year|month|spring|summer|winter)|(?:about |over |a )?(?:\\w+ )?(?:years?|months?) (?:ago|back)|in (?:19|20)\\d\\d|as a child|in (?:january|february|march|april|may|june|july|august|\\w+ber))(?! (?:s?he|i) (?:had|was|got))',
 );
+/** With these, 过 tells of something recent. Alone they date nothing, because the sign may go on. */
+const THESE_DAYS = /这[两几]天|这[周星礼]|早[上晨]|[上中下]午/;
 const SUPPOSED_AFTER = atStart(
   '.{0,2}(?<![说讲])的话|.{0,6}(?:发作前|是什么感觉|多久算|黄金|什么程度|怎么区分|前兆|先兆|征兆|早期|有哪些|什么(?:症状|表现|区别|意思)|的区别|一回事|遗传|[几概]率|(?:怎么|如何)预防)',
 );
@@ -87,6 +89,14 @@ const COMPARED = anywhere(
 const BACKGROUND = anywhere(
   '^[^去前那]{1,4}年(?![以之]?前)|个多?月了|^平时|^最近|^从小|[^不难]过|手术|支架|出院|复查|[病史]',
 );
+/** So is such an opening, even if no punctuation ends it. */
+const HISTORY = atStart(
+  `[^,.]{0,6}(?:高血压|血压高|[病炎癌症衰喘]|透析)(?:都|有|已经)?(?:${NUMBER}|[好很]多)[多来个]?[年月]多?了?`,
+  '[^,.]{0,8}(?:做|动|放|装)[过了]的?[^,.]{0,3}(?:手术|支架|搭桥)',
+  '[^,.]{0,3}(?:平时|一直)[^,.]{0,2}(?:高血压|血压高|..病)(?:一直|在|都)*(?:吃着?药)?',
+  '[^,.]{0,3}(?:最近|这[两几]天)(?:有点)?(?:感冒|咳嗽)',
+  '没有?发[烧热]',
+);
 const EPISODE = anywhere('[突忽]然|发作|[发犯]病|[病复]发|犯|抽|倒');
 const PRESENT_TENSE = atEnd("(?:\\b(?:is|am|has|are)|'m) (?:having )?(?:an? )?");
 
@@ -94,12 +104,15 @@ const PRESENT_TENSE = atEnd("(?:\\b(?:is|am|has|are)|'m) (?:having )?(?:an? )?")
 const NOW_REACH = 16;
 
 export class Timeline {
+  /** Where the patient's history ends, if the text opens with one; otherwise 0. */
+  readonly historyEnd: number;
   readonly #text: string;
   /** In the order of the text. */
   readonly #markers: readonly (Span & { readonly tense: Tense })[];
 
   constructor(text: string) {
     this.#text = text;
+    this.historyEnd = HISTORY.exec(text)?.[0].length ?? 0;
     this.#markers = Object.entries(MARKERS)
       .flatMap(([tense, pattern]) =>
         findSpans(pattern, text).map((span) => ({ ...span, tense: tense as Tense })),
@@ -113,7 +126,7 @@ export class Timeline {
     return Math.max(now, this.#text.search(/[突忽]然/));
   }
 
-  has(...tenses: readonly Tense[]): boolean {
+  has(...tenses: readonly Time['tense'][]): boolean {
     return this.#markers.some(({ tense }) => tenses.includes(tense));
   }
 
@@ -126,11 +139,12 @@ export class Timeline {
     if (marker?.tense !== 'supposed' && PRESENT_TENSE.test(before)) return { tense: 'now', isCertain: true };
     if (COMPARED.test(before)) return { tense: 'untold', isCertain: false };
     if (PAST_AFTER.test(after) && marker?.tense !== 'recent' && !LASTING.test(after))
-      return { tense: 'past', isCertain: true };
+      return { tense: THESE_DAYS.test(before) ? 'recent' : 'past', isCertain: true };
     const isAskedAbout = before.endsWith('会') && /^.{0,4}[吗么]/.test(rest);
     if (isAskedAbout || (SUPPOSED_AFTER.test(after) && !/是不是/.test(before + after)))
       return { tense: 'supposed', isCertain: true };
-    if (marker === undefined || (!isInClause && this.#isBackground(marker)))
+    const followsHistory = marker !== undefined && marker.end <= this.historyEnd && this.historyEnd <= start;
+    if (marker === undefined || followsHistory || (!isInClause && this.#isBackground(marker)))
       return { tense: 'untold', isCertain: false };
     const hasLasted = LASTING.test(this.#text.slice(marker.start - 1, start) + after);
     if (hasLasted && marker.tense === 'recent') return { tense: 'now', isCertain: false };

@@ -15,8 +15,8 @@ const MEDICAL_WORDS = [
   '备孕 避孕 不孕 孕酮 孕检 白开水 温开水 凉开水 动不动 拉肚子 闹肚子 舌苔 脸颊 复发 不良反应 怀疑 突发性 过敏性鼻炎 晕车 吐奶',
 ].flatMap((line) => line.split(' '));
 const MEDICAL_WORD = new RegExp(
-  // In 血压不住 the blood cannot be stopped.
-  `(?:${MEDICAL_WORDS.toSorted((a, b) => b.length - a.length).join('|')})(?<!压(?=不住))`,
+  // In 血压不住 the blood cannot be stopped, and 今天气不够 is not about the weather.
+  `(?:${MEDICAL_WORDS.toSorted((a, b) => b.length - a.length).join('|')})(?<!压(?=不住)|[今昨]天气)`,
   'g',
 );
 

@@ -300,6 +300,10 @@ spec('triage with the rules', (it) => {
         `前几天${sign}，现在没事了，挂哪个科`,
       ]),
     );
+    assertNoneRoutine([
+      '这两天胸口疼过两回，都自己好了，挂什么科|昨天脑梗了，医院确诊了，吃什么药',
+      '前天误吃了降压药，后来好了，该吃什么药|昨天晕倒了，该吃什么药',
+    ]);
   });
 
   it('asks about a recent attempt at suicide, and about stroke signs of late', () => {
@@ -315,6 +319,33 @@ spec('triage with the rules', (it) => {
     ];
     const signs = ['怎么喊都不睁眼', '突然抽起来了', '喘得躺不下', '吐了半盆血', '嘴唇发紫'];
     assertNoneRoutine(frames.flatMap((frame) => signs.map((sign) => frame.replace('X', sign))));
+  });
+
+  it('at least asks about an acute report, whatever history precedes it and whatever request follows', () => {
+    const openings = ['', '没有发烧', '有高血压十年了', '去年做过手术', '最近有点感冒', '我想挂个号'];
+    const endings = ['', '该吃什么药', '怎么治', '挂什么科', '要紧吗', '能报销吗', '明天有专家门诊吗'];
+    const reports = [
+      ...Object.values(DESCRIPTIONS).flatMap((line) => line.split('|', 1)),
+      ...'呼吸困难|眼前一阵阵发黑|石灰进眼睛了|化疗完烧到三十九度|铁屑崩进眼珠'.split('|'),
+      // No sign lists these, so only their cues find them.
+      ...'孩子被倒下来的柜子压住了|下井的两个人都熏倒了|毛巾换了三条还是往外渗'.split('|'),
+    ];
+    // Every report meets every opening and every ending, with and without punctuation.
+    const texts = reports.flatMap((report, shift) =>
+      endings.flatMap((ending, at) =>
+        ['', '，'].map((pause) =>
+          [openings[(at + shift) % openings.length], report, ending].filter(Boolean).join(pause),
+        ),
+      ),
+    );
+    assertNoneRoutine(texts);
+  });
+
+  it('leaves an everyday complaint routine between a history and a request', () => {
+    assertAll('routine', [
+      '有高血压十年了，想换个药|脖子僵硬怎么治|孕妇能不能吃螃蟹|我妈腿疼上不了楼挂什么科',
+      '化疗完没有发烧，想约下次|我妈以前吐过血，这个药她能吃吗',
+    ]);
   });
 
   it('does not let a denial, history, condition, name or exaggeration swallow a sign beside it', () => {
