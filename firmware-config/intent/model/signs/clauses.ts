@@ -137,8 +137,8 @@ export class Clauses {
     const { historyEnd } = this.timeline;
     const report = withoutRequests(this.text).slice(historyEnd).padStart(this.text.length, ',');
     if (this.#isLong || report === this.text) return undefined;
-    const isRemote = new Timeline(this.text.slice(historyEnd)).has(...REMOTE) && !this.#has(JUST_NOW);
-    return isRemote ? undefined : new Clauses(report, this.#tokens);
+    const clauses = new Clauses(report, this.#tokens);
+    return clauses.timeline.has(...REMOTE) && !this.#has(JUST_NOW) ? undefined : clauses;
   }
 
   isDenied(span: Span): boolean {

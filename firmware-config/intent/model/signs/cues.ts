@@ -5,7 +5,7 @@
 import type { TriageCategory } from '../triage-types.js';
 import type { Clauses } from './clauses.js';
 import { findSpans, type Span } from './markers.js';
-import type { Purpose } from './purpose.js';
+import { ERRAND_WORDS, QUESTION_WORDS, type Purpose } from './purpose.js';
 import { anyOf, BABY, BLOOD, ONE_SIDE, POISON, PREGNANT, SEVERELY, SUDDENLY } from './vocabulary.js';
 import { Words } from './words.js';
 
@@ -151,14 +151,10 @@ const MANNERS: readonly Cue[] = [
 /** What speaks against an emergency. */
 const ERRAND = cue(
   -4,
-  '挂.{0,4}号|[的个]号|科|门诊|专家|约|复[查诊印](?!完)|体检|检查|报告|化验|[b彩]超|病[历房]|医保|报销|发票|费(?![劲力])|钱|证明|手续|投诉|态度|护士(?!你|您)|道歉|安排|价|窗口|排队|系统|几[点楼]|[开配续拿取]点?.{0,2}药|调理|中医|咨询|出院|建档|谢谢|^好的|再见(?!了)|[上下]班|迟到|晚到|取消|改天|去不了|来不了|没人接|听不[清见]你|结果|疫苗|停车',
+  ERRAND_WORDS,
   'appointment|book|results?|bill|insurance|refill|clinic|records|scan|vaccin\\w+|see someone|website|visit\\w*|complain\\w*',
 );
-const QUESTION = cue(
-  -2,
-  '(?<!要紧|危险|有事)吗|想[问查看做了配给学办买请]|问[一下问]|哪|多[久少](?!能?到)|能不能|要不要(?!去|送)|是不是|可以|[用吃做带是意有]什么(?!都)|(?<![不没])怎[么样](?![办都也叫喊推拍摇弄吸回做了])|如何',
-  'can i|do you|how|what|when|where',
-);
+const QUESTION = cue(-2, QUESTION_WORDS, 'can i|do you|how|what|when|where');
 /** These two are background, and do not count, once the caller has turned to the present. */
 const BACKGROUND: readonly Cue[] = [
   // An everyday complaint.

@@ -1,5 +1,6 @@
 /** Decides what the caller wants. Emergencies are told in countless ways, but routine contacts have few purposes. */
 import { anywhere, atEnd, english, everywhere } from './markers.js';
+import { anyOf } from './vocabulary.js';
 
 /**
  * - `advice`: treatment, diet, prognosis, knowledge or paperwork, which nobody asks about during an emergency.
@@ -55,15 +56,30 @@ export function decidePurpose(text: string): Purpose {
   return BUSINESS.test(open) || QUESTION.test(open.slice(-200)) ? 'question' : 'none';
 }
 
+/** Single words of an errand and of a question. They do not decide the purpose, but weigh against the cues. */
+export const ERRAND_WORDS =
+  '挂.{0,4}号|[的个]号|科|门诊|专家|约|复[查诊印](?!完)|体检|检查|报告|化验|[b彩]超|病[历房]|医保|报销|发票|费(?![劲力])|钱|证明|手续|投诉|态度|护士(?!你|您)|道歉|安排|价|窗口|排队|系统|几[点楼]|[开配续拿取]点?.{0,2}药|调理|中医|咨询|出院|建档|谢谢|^好的|再见(?!了)|[上下]班|迟到|晚到|取消|改天|去不了|来不了|没人接|听不[清见]你|结果|疫苗|停车';
+export const QUESTION_WORDS =
+  '(?<!要紧|危险|有事)吗|想[问查看做了配给学办买请]|问[一下问]|哪|多[久少](?!能?到)|能不能|要不要(?!去|送)|是不是|可以|[用吃做带是意有]什么(?!都)|(?<![不没])怎[么样](?![办都也叫喊推拍摇弄吸回做了])|如何';
+
 /** The words that lead up to a request. */
 const LEAD =
   '(?:[我想要该能不用再先给帮有是挂做开约个]|约了|可以|应该|需要|请问|麻烦|顺便|本来|[明后]天|问问|一下)';
-const REQUEST = everywhere(
-  `${LEAD}{0,8}?(?:${ADVICE.source}|${BUSINESS.source}|挂.{0,3}[号科]|咨询|门诊|预约)(?:[药疗科好吗么呢]|注意|什么|一下){0,4}`,
-  `${LEAD}{0,8}?(?:(?:什么|啥|哪|[要用能是会]不[要用能是会]|要紧|怎么回事|咋回事)${OBJECT}{0,8}|[能有可要]${OBJECT}{1,8}吗)[吗么呢?]*$`,
+const REQUEST = anyOf(
+  ADVICE.source,
+  BUSINESS.source,
+  ERRAND_WORDS,
+  QUESTION_WORDS,
+  '什么|啥|咋回事|要紧|[行好会用]不[行好会用]',
+);
+/** A request in the middle of a text stays, because the words around it are probably part of it. */
+const OUTER_REQUESTS = everywhere(
+  `^[^,.]{0,4}(?:想|问|帮我|本来|一直在)[^,.]{0,6}${REQUEST}(?:一下)?`,
+  `^[^,.]{0,7}${REQUEST}[^,.]{0,6},`,
+  `(?<=.{5})${LEAD}{0,8}?${REQUEST}[^,.]{0,9}[.?]?$`,
 );
 
-/** Overwrites the requests with commas, which leaves what the caller reports at the same positions. */
+/** Overwrites an opening and a closing request with commas, which leaves what the caller reports at the same positions. */
 export function withoutRequests(text: string): string {
-  return text.replace(REQUEST, (request) => ','.repeat(request.length));
+  return text.replace(OUTER_REQUESTS, (request) => ','.repeat(request.length));
 }

@@ -68,7 +68,7 @@ const PAST_AFTER = atStart(
   // A date that a subject follows opens the next clause.
   ' (?:was )?(?:last (?:year|month|spring|summer|winter)|(?:about |over |a )?(?:\\w+ )?(?:years?|months?) (?:ago|back)|in (?:19|20)\\d\\d|as a child|in (?:january|february|march|april|may|june|july|august|\\w+ber))(?! (?:s?he|i) (?:had|was|got))',
 );
-/** With these, 过 tells of something recent. Alone they date nothing, because the sign may go on. */
+/** After these words, 过 marks a recent event. They are not markers, because the sign may still be present. */
 const THESE_DAYS = /这[两几]天|这[周星礼]|早[上晨]|[上中下]午/;
 const SUPPOSED_AFTER = atStart(
   '.{0,2}(?<![说讲])的话|.{0,6}(?:发作前|是什么感觉|多久算|黄金|什么程度|怎么区分|前兆|先兆|征兆|早期|有哪些|什么(?:症状|表现|区别|意思)|的区别|一回事|遗传|[几概]率|(?:怎么|如何)预防)',
@@ -95,7 +95,8 @@ const HISTORY = atStart(
   '[^,.]{0,8}(?:做|动|放|装)[过了]的?[^,.]{0,3}(?:手术|支架|搭桥)',
   '[^,.]{0,3}(?:平时|一直)[^,.]{0,2}(?:高血压|血压高|..病)(?:一直|在|都)*(?:吃着?药)?',
   '[^,.]{0,3}(?:最近|这[两几]天)(?:有点)?(?:感冒|咳嗽)',
-  '没有?发[烧热]',
+  '[^,.]{0,3}(?:以前|平时|一直)身体.?好的?|[^,.]{0,6}出的?院',
+  '(?:也?(?:没有?|不)(?:发[烧热]|咳嗽|拉肚子)){1,3}',
 );
 const EPISODE = anywhere('[突忽]然|发作|[发犯]病|[病复]发|犯|抽|倒');
 const PRESENT_TENSE = atEnd("(?:\\b(?:is|am|has|are)|'m) (?:having )?(?:an? )?");

@@ -323,7 +323,17 @@ spec('triage with the rules', (it) => {
 
   it('at least asks about an acute report, whatever history precedes it and whatever request follows', () => {
     const openings = ['', '没有发烧', '有高血压十年了', '去年做过手术', '最近有点感冒', '我想挂个号'];
-    const endings = ['', '该吃什么药', '怎么治', '挂什么科', '要紧吗', '能报销吗', '明天有专家门诊吗'];
+    const endings = [
+      '',
+      '该吃什么药',
+      '怎么治',
+      '挂什么科',
+      '要紧吗',
+      '能报销吗',
+      '明天有专家门诊吗',
+      '得花多少钱',
+      '会不会留后遗症',
+    ];
     const reports = [
       ...Object.values(DESCRIPTIONS).flatMap((line) => line.split('|', 1)),
       ...'呼吸困难|眼前一阵阵发黑|石灰进眼睛了|化疗完烧到三十九度|铁屑崩进眼珠'.split('|'),
