@@ -619,6 +619,7 @@ async function main(): Promise<void> {
 
   const rejectedMedia = new RejectedMediaMonitor({
     calls: () => control.calls.states,
+    onRejected: control.phoneWatch.setRejected.bind(control.phoneWatch),
     signalling,
     media,
     isPinned,

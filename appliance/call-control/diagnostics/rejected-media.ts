@@ -16,6 +16,8 @@ export interface RejectedMediaOptions {
   readonly signalling: Pick<SignallingPort, 'lastSentSdp'>;
   readonly media: Pick<RtpengineMedia, 'findSource'>;
   readonly isPinned: (sdpAddress: string) => boolean;
+  /** Called after each report, with the legs whose audio has been rejected in it and in the one before. */
+  readonly onRejected?: (legIds: ReadonlySet<string>) => void;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -89,6 +91,7 @@ export class RejectedMediaMonitor {
       suspectLegIds.add(leg.legId);
       if (this.#suspectLegIds.has(leg.legId)) this.#keep(finding);
     }
+    this.#options.onRejected?.(new Set([...suspectLegIds].filter((id) => this.#suspectLegIds.has(id))));
     this.#suspectLegIds = suspectLegIds;
   }
 

@@ -49,7 +49,8 @@ const UNANSWERED_SHOWN_MS = 5 * 60_000;
 export class EmergencySupervisor {
   readonly #options: EmergencySupervisorOptions;
   readonly #supervised = new Map<string, Supervised>();
-  #unanswered: { readonly callId: string; readonly atMs: number } | undefined;
+  /** When an unanswered caller was last seen waiting. */
+  #unansweredMs = -Infinity;
 
   constructor(options: EmergencySupervisorOptions) {
     this.#options = options;
@@ -60,13 +61,10 @@ export class EmergencySupervisor {
 
   get alarms(): readonly ServiceAlarm[] {
     const { calls, clock } = this.#options;
-    const held = calls.states.filter(({ supervision }) => supervision?.alert === 'held');
-    const { callId = '', atMs = -Infinity } = this.#unanswered ?? {};
-    const isUnanswered = clock.monotonicMs() - atMs < UNANSWERED_SHOWN_MS;
-    return [
-      ...(isUnanswered ? [{ code: 'emergencyUnanswered', detail: callId }] : []),
-      ...held.map((call) => ({ code: 'emergencyHeld', detail: call.callId })),
-    ];
+    const isHeld = calls.states.some(({ supervision }) => supervision?.alert === 'held');
+    const isUnanswered = clock.monotonicMs() - this.#unansweredMs < UNANSWERED_SHOWN_MS;
+    const codes = [...(isUnanswered ? ['emergencyUnanswered'] : []), ...(isHeld ? ['emergencyHeld'] : [])];
+    return codes.map((code) => ({ code, detail: '' }));
   }
 
   /** Reviews the call from a timer, so that the effects of its current transition have run. */
@@ -124,7 +122,7 @@ export class EmergencySupervisor {
       },
       clock.wallMs(),
     );
-    if (supervision?.alert === 'unanswered') this.#unanswered = { callId, atMs: clock.monotonicMs() };
+    if (supervision?.alert === 'unanswered') this.#unansweredMs = clock.monotonicMs();
     if (supervision?.alert !== undefined && before?.alert === undefined)
       log.warn({ call: callId, alert: supervision.alert }, 'an emergency caller is waiting too long');
     if (supervision !== before) call.apply({ kind: 'supervisionChanged', supervision });

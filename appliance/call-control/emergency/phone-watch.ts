@@ -11,12 +11,19 @@ import type { CallEvents } from '../calls/call-events.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { LegRouter } from '../calls/leg-router.js';
-import { findEmergencyLeg, hasParticipant } from '../calls/model/call-attendance.js';
+import { findEmergencyLeg } from '../calls/model/call-attendance.js';
+import { guestsOf } from '../calls/model/call-guests.js';
 import type { CallState, Leg } from '../calls/model/call-types.js';
 import { findTieNodeId } from '../calls/model/tie-trunk.js';
 import type { MediaPort, MediaStatistics } from '../ports/media-port.js';
 import type { SignallingPort } from '../ports/signalling-port.js';
-import { EMERGENCY_LIMITS, nextLiveness, ORDINARY_LIMITS, type Liveness } from './model/phone-liveness.js';
+import {
+  EMERGENCY_LIMITS,
+  nextLiveness,
+  ORDINARY_LIMITS,
+  type Liveness,
+  type LivenessLimits,
+} from './model/phone-liveness.js';
 
 export interface PhoneWatchOptions {
   readonly events: CallEvents;
@@ -50,6 +57,7 @@ export class PhoneWatch {
   /** When audio or a response last arrived from any party. */
   #anySignMs = -Infinity;
   #connectionsLostMs = -Infinity;
+  #rejectedLegIds: ReadonlySet<string> = new Set();
 
   constructor(options: PhoneWatchOptions) {
     this.#options = options;
@@ -74,6 +82,11 @@ export class PhoneWatch {
     this.#connectionsLostMs = this.#nowMs;
   }
 
+  /** Sets the legs whose audio reaches this node but is all rejected (diagnostics/rejected-media.ts). */
+  setRejected(legIds: ReadonlySet<string>): void {
+    this.#rejectedLegIds = legIds;
+  }
+
   /** Never rejects. */
   async #check(call: CallSession): Promise<void> {
     const { media, isExpected, log } = this.#options;
@@ -95,7 +108,16 @@ export class PhoneWatch {
       for (const [legId, { packets }] of Object.entries(statistics))
         if (packets > (watched.statistics[legId]?.packets ?? Infinity)) this.#onSign(call, watched, legId);
       watched.statistics = statistics;
-      for (const leg of watchedLegsOf(call.state)) this.#checkLeg(call, watched, leg);
+      const emergency = this.#findEmergency(call);
+      const isAtRisk = emergency !== undefined && !this.#hasLiveParticipant(call, watched);
+      const agentLegId = call.state.consultation?.legId;
+      for (const leg of watchedLegsOf(call.state))
+        this.#checkLeg(
+          call,
+          watched,
+          leg,
+          isAtRisk && leg.legId === (agentLegId ?? leg.legId) ? emergency : undefined,
+        );
     } catch (error) {
       log.error({ err: error, call: callId }, 'failed to check the phones of a call');
     } finally {
@@ -103,14 +125,13 @@ export class PhoneWatch {
     }
   }
 
-  /** Returns the emergency whose caller depends on the phones of this call: the call itself, or one that waits for it. */
+  /** Returns the emergency that the phones of this call serve: the call itself, or one that waits for it. */
   #findEmergency(call: CallSession): CallSession | undefined {
     const { consultation } = call.state;
     const held = consultation && this.#options.calls.sessions.get(consultation.ofCallId);
     const isWaiting = held?.state.transfer?.consultationCallId === call.state.callId;
     const served = consultation === undefined ? call : isWaiting ? held : undefined;
-    const isAtRisk = served && findEmergencyLeg(served.state) !== undefined && !hasParticipant(served.state);
-    return isAtRisk === true ? served : undefined;
+    return served && findEmergencyLeg(served.state) !== undefined ? served : undefined;
   }
 
   #onSign(call: CallSession, watched: WatchedCall, legId: string): void {
@@ -120,21 +141,40 @@ export class PhoneWatch {
     if (emergency?.state.silentLegId === legId) emergency.apply({ kind: 'phoneRecovered', legId });
   }
 
-  #checkLeg(call: CallSession, watched: WatchedCall, leg: Leg): void {
-    const { signalling, legs, isPartnerUp, clock, log } = this.#options;
-    const { legId } = leg;
-    const isConsulted = (call.state.consultation?.legId ?? legId) !== legId;
-    const emergency = isConsulted ? undefined : this.#findEmergency(call);
-    const limits = emergency === undefined ? ORDINARY_LIMITS : EMERGENCY_LIMITS;
-    const before = watched.legs.get(legId) ?? { signMs: this.#nowMs };
-    const { liveness, verdict } = nextLiveness(before, limits, this.#nowMs);
-    watched.legs.set(legId, liveness);
-    if (verdict === 'alive') return;
-    void signalling.pingDialog(legId).then((outcome) => {
-      if (outcome === 'responded') this.#onSign(call, watched, legId);
+  /** Whether a clinician who was added to the call is still there, so that the caller does not depend on the agent. */
+  #hasLiveParticipant(call: CallSession, watched: WatchedCall): boolean {
+    const participants = guestsOf(call.state).filter(
+      ({ leg, role }) => role === 'participant' && leg.isAnswered,
+    );
+    const dead = participants.filter(
+      ({ leg }) =>
+        leg.party.kind === 'seat' &&
+        this.#judge(call, watched, leg.legId, EMERGENCY_LIMITS).verdict === 'dead',
+    );
+    return participants.length > dead.length;
+  }
+
+  /** Decides whether the phone is there, and asks it unless it has just given a sign. */
+  #judge(call: CallSession, watched: WatchedCall, legId: string, limits: LivenessLimits) {
+    const step = nextLiveness(watched.legs.get(legId) ?? { signMs: this.#nowMs }, limits, this.#nowMs);
+    watched.legs.set(legId, step.liveness);
+    if (step.verdict === 'alive') return step;
+    void this.#options.signalling.pingDialog(legId).then((outcome) => {
+      // An agent who is speaking in vain is no help in an emergency, however well the phone responds.
+      const isInaudible = limits === EMERGENCY_LIMITS && this.#rejectedLegIds.has(legId);
+      if (outcome === 'responded' && !isInaudible) this.#onSign(call, watched, legId);
       else if (outcome === 'notAsked') watched.legs.set(legId, { signMs: this.#nowMs });
     });
-    if (verdict === 'quiet' || this.#mayBeReconnecting(leg, limits.reconnectMs)) return;
+    return step;
+  }
+
+  /** @param emergency Set if an emergency caller depends on this phone. */
+  #checkLeg(call: CallSession, watched: WatchedCall, leg: Leg, emergency: CallSession | undefined): void {
+    const { legs, isPartnerUp, clock, log } = this.#options;
+    const { legId } = leg;
+    const limits = emergency === undefined ? ORDINARY_LIMITS : EMERGENCY_LIMITS;
+    const { liveness, verdict } = this.#judge(call, watched, legId, limits);
+    if (verdict !== 'dead' || this.#mayBeReconnecting(leg, limits.reconnectMs)) return;
     if (emergency === undefined) {
       // A node that hears nobody may be cut off itself, and its partner may be serving the call.
       if (!isPartnerUp() && this.#anySignMs <= liveness.signMs) return;

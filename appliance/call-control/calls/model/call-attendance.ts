@@ -1,5 +1,4 @@
 /** Describes who is with an emergency caller, from the call's state. */
-import { guestsOf } from './call-guests.js';
 import { connectedLegs } from './call-media.js';
 import { callerLegId } from './call-draft.js';
 import type { Attendance, CallState, Leg } from './call-types.js';
@@ -17,11 +16,6 @@ export function findEmergencyLeg(call: CallState): Leg | undefined {
   const external = legs.find(({ party }) => party.kind === 'trunk' && findTieNodeId(party) === undefined);
   if (call.direction !== 'internal') return external;
   return legs.find(({ legId }) => legId === callerLegId(call.callId)) ?? external ?? call.caller;
-}
-
-/** Whether an added clinician or external party has answered, so that the call does not depend on its agent. */
-export function hasParticipant(call: CallState): boolean {
-  return guestsOf(call).some(({ leg, role }) => role === 'participant' && leg.isAnswered);
 }
 
 /** @param own The leg from `findEmergencyLeg`. */

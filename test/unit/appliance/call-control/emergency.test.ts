@@ -194,6 +194,33 @@ spec("an agent's phone that falls silent", (it) => {
     assert.equal([call()?.name, call()?.other?.party], ['talking', { kind: 'seat', seatId: 'seat-8002' }]);
   });
 
+  it('is replaced in an emergency if the node rejects its audio, although it responds', async () => {
+    const { sites, a, clock, agent } = await connect();
+    await sites.logIn('b', '8002');
+    sites.muted.add('8001');
+    a.control.phoneWatch.setRejected(new Set([agent.legId]));
+    await clock.advance(20_000);
+    assert.equal([partiesOf(sites.ringing('8002')), countOf(a, 'reconnecting')], [['8002'], 1]);
+  });
+
+  it('leaves an emergency with an added clinician, until that phone dies too', async () => {
+    const { sites, a, clock, caller, agent } = await connect();
+    await sites.logIn('b', '8002');
+    a.register('8009');
+    const { legId } = sites.dial('a', '8009', MAIN);
+    const party = { kind: 'seat', seatId: 'seat-8009' } as const;
+    const leg = { legId, party, sdp: '', isAnswered: true, isHolding: false };
+    const guest = { leg, role: 'participant', mediaCallId: 'guest', agentLegId: agent.legId } as const;
+    a.control.legs.findCall(caller.legId)?.apply({ kind: 'guestAdded', guest });
+    const isOnLadder = () => a.control.legs.findCall(caller.legId)?.state.queuePosition !== undefined;
+    sites.dead.add('8001');
+    await clock.advance(10_000);
+    assert.not(isOnLadder());
+    sites.dead.add('8009');
+    await clock.advance(9000);
+    assert.ok(isOnLadder());
+  });
+
   it('gets the emergency back if it recovers first', async () => {
     const { sites, a, clock, agent, call } = await connect();
     await sites.logIn('b', '8002');

@@ -144,7 +144,7 @@ export const en: Record<keyof typeof zh, string> = {
     'Make sure that the caller has been reached. A callback is queued if the call came from a trunk with a number that can be dialled. Find the call in the call history, and its cause in the call control log.',
   'alarm.calls.emergencyUnanswered': 'Nobody answered an emergency call on node {node}',
   'alarm.calls.emergencyUnanswered.next':
-    'Get someone to an emergency phone now. The caller has been told how to get other help, and stays in the queue or is called back. This alarm clears five minutes after the wait has ended.',
+    'If the caller is still waiting, get someone to an emergency phone now. Otherwise check under Contacts that the caller was reached. This alarm clears five minutes after the wait has ended.',
   'alarm.calls.emergencyHeld': 'An emergency caller on node {node} has been on hold for over a minute',
   'alarm.calls.emergencyHeld.next':
     'Find the call on the Calls page, and ask its agent to return to the caller.',

@@ -122,7 +122,7 @@ export const zh = {
     '请确认已联系上来电者。若呼叫来自中继且号码可以拨打，系统已自动安排回拨。请在通话记录中查找该呼叫，并在呼叫控制日志中查看原因。',
   'alarm.calls.emergencyUnanswered': '节点 {node} 上有急救来电无人接听',
   'alarm.calls.emergencyUnanswered.next':
-    '请立即安排人员到急救话机接听。系统已告知来电者其他求助方式，来电仍在排队，挂机后会安排回拨。等待结束五分钟后，本告警自动解除。',
+    '若来电者仍在等待，请立即安排人员到急救话机接听；否则请在联络记录中确认已联系上来电者。等待结束五分钟后，本告警自动解除。',
   'alarm.calls.emergencyHeld': '节点 {node} 上有急救来电被保持超过一分钟',
   'alarm.calls.emergencyHeld.next': '请在“通话”页找到该通话，并提醒坐席恢复通话。',
   'alarm.calls.notRecorded': '节点 {node} 上有通话应当录音，但未保存任何音频',

@@ -27,7 +27,7 @@ interface AlarmText {
   readonly title: string;
   /** The operator's next action. */
   readonly next: string;
-  /** The cause, in the words of the reporting process. */
+  /** The cause, in the words of the reporting process, unless the title already gives it. */
   readonly detail: string | undefined;
   /** How long the alarm has been active; empty if unknown. */
   readonly since: string;
@@ -41,7 +41,9 @@ function useAlarmText(): (alarm: Alarm) => AlarmText {
     const { params, sinceWallMs } = alarm;
     const since =
       sinceWallMs === undefined ? '' : t('alarm.since', { time: durationText(nowMs - sinceWallMs) });
-    return { ...wordsOf(alarm), detail: params['detail'], since };
+    const words = wordsOf(alarm);
+    const { detail = '' } = params;
+    return { ...words, detail: words.title.includes(detail) ? undefined : detail, since };
   };
 }
 
