@@ -25,7 +25,7 @@ export const metrics: Metrics = {
     unit: '%',
     help: 'emergency calls for which a seat rang within 10 s of simulated hospital time',
   },
-  simulatedWithin10s: { unit: '%', help: 'the same figure from a simulation of the same rules' },
+  simulatedWithin10s: { unit: '%', help: 'the same figure from a simulation without the one-ring calls' },
   emergencyWaitMs: {
     unit: 'ms',
     help: 'time from the trunk INVITE to the INVITE at a seat, in simulated hospital time',
