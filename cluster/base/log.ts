@@ -6,6 +6,7 @@
  */
 import { pino, stdTimeFunctions, type DestinationStream, type Logger } from 'pino';
 import { describeErrorChain, errorChain, OperatingError } from './errors.js';
+import { maskNumber } from './masks.js';
 
 export type Log = Logger;
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error' | 'silent';
@@ -81,6 +82,11 @@ function serialiseError(error: unknown): unknown {
   return { ...first, message: describeErrorChain(error), ...(causes.length > 0 ? { causes } : {}) };
 }
 
+/** A dialled number may be a patient's. It is masked, not redacted, because its prefix explains the routing. */
+function maskDialled(dialled: unknown): unknown {
+  return typeof dialled === 'string' ? maskNumber(dialled) : CENSOR;
+}
+
 export interface LogOptions {
   /** Process name, such as `node` or `admin`. */
   readonly name: string;
@@ -101,7 +107,7 @@ export function openLog(options: LogOptions): Log {
     level,
     base: node === undefined ? { name } : { name, node },
     redact: { paths: [...REDACTED_PATHS], censor: CENSOR },
-    serializers: { err: serialiseError, error: serialiseError, cause: serialiseError },
+    serializers: { err: serialiseError, error: serialiseError, cause: serialiseError, dialled: maskDialled },
     formatters: { level: (label: string) => ({ level: label }) },
     hooks: { logMethod: logWithoutInterpolation },
     timestamp: stdTimeFunctions.isoTime,

@@ -33,6 +33,16 @@ function assertNothingLeaks(write: (log: Log, secret: Record<string, unknown>, f
 }
 
 spec('the log', (it) => {
+  it('masks a dialled number, but not an extension or a service code', () => {
+    const { log, records } = openTestLog();
+    for (const dialled of ['13800130901', '+85221234567', '8001', '120'])
+      log.info({ dialled }, 'call rejected');
+    assert.equal(
+      records().map((record) => record['dialled']),
+      ['138****0901', '+852****4567', '8001', '120'],
+    );
+  });
+
   it('writes one JSON line with name, node, level and time', () => {
     const { log, lines, records } = openTestLog();
     log.info({ callId: 'c1' }, 'call started');

@@ -8,6 +8,7 @@ import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { askEveryNode } from '../../patients/his/business-nodes.js';
+import { auditNumberSearch } from '../../telephony/calls/number-search.js';
 
 const DAY_MINUTES = 1440;
 
@@ -74,7 +75,9 @@ function addSettingsRoutes(routes: RouteRegistry, parts: RouteParts): void {
   });
 }
 
-function addMessageRoutes(routes: RouteRegistry, { context: { business, audit } }: RouteParts): void {
+function addMessageRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { business, audit } = parts.context;
+
   routes.add('POST /api/sms/messages', async ({ body, session: { account } }) => {
     const { key, validMinutes = DAY_MINUTES, number, values, templateId } = body;
     const {
@@ -88,9 +91,10 @@ function addMessageRoutes(routes: RouteRegistry, { context: { business, audit } 
     return { id };
   });
 
-  routes.add('POST /api/sms/messages/search', async ({ body, session: { account } }) =>
-    masked((await business('smsMessages', body)).entries, account),
-  );
+  routes.add('POST /api/sms/messages/search', async ({ body, session: { account } }) => {
+    auditNumberSearch(parts, account, body.number);
+    return masked((await business('smsMessages', body)).entries, account);
+  });
 
   routes.add('GET /api/sms/messages/:id', async ({ params, session: { account } }) => {
     const content = await business('smsText', params);
@@ -104,9 +108,10 @@ function addMessageRoutes(routes: RouteRegistry, { context: { business, audit } 
     return { done: true };
   });
 
-  routes.add('POST /api/sms/opt-outs/search', async ({ body, session: { account } }) =>
-    masked((await business('smsOptOuts', body)).entries, account),
-  );
+  routes.add('POST /api/sms/opt-outs/search', async ({ body, session: { account } }) => {
+    auditNumberSearch(parts, account, body.number);
+    return masked((await business('smsOptOuts', body)).entries, account);
+  });
 
   routes.add('POST /api/sms/opt-outs', async ({ body, session: { account } }) => {
     await business('setSmsOptOut', { ...body, by: account.name });

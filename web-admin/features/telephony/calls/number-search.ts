@@ -19,7 +19,16 @@ export function digitsToFind(parts: RouteParts, account: AccountRecord, typed: s
     const fix = 'Enter the whole phone number, or only its last four digits.';
     throw badField('number', problem, fix);
   }
-  if (kind === 'whole')
-    parts.identity.audit(account.accountId, 'numberSearched', maskNumber(digits), 'done', {});
+  if (kind === 'whole') auditNumberSearch(parts, account, digits);
   return digits;
+}
+
+/** Audits a search for a whole number by a user who sees masked numbers, because a hit reveals the masked digits. */
+export function auditNumberSearch(
+  parts: RouteParts,
+  account: AccountRecord,
+  number: string | undefined,
+): void {
+  if (number === undefined || seesFullNumbers(account.roles)) return;
+  parts.identity.audit(account.accountId, 'numberSearched', maskNumber(number), 'done', {});
 }

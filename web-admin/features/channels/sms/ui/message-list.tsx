@@ -1,6 +1,7 @@
 /** Lists the sent, waiting and received messages. */
 import { Badge, Input, Select, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { seesFullNumbers } from '#appliance/business/base/model/actor.ts';
 import type { SmsEntry } from '#cluster/contracts/sms.ts';
 import { SMS_STATES, type SmsState } from '#firmware-config/schema/sms-states.ts';
 import type { SmsSettings } from '#firmware-config/schema/sms.ts';
@@ -34,7 +35,12 @@ export function MessageList({ settings }: { readonly settings: SmsSettings }): R
   const [number, setNumber] = useState('');
   const [texts, setTexts] = useState<Readonly<Record<string, string>>>({});
   const body = { ...(state !== undefined && { state }), ...(number !== '' && { number }) };
-  const query = useApi('POST /api/sms/messages/search', { body, refetchInterval: REFRESH_MS });
+  // Each refresh of an audited search would add an entry to the audit log.
+  const isAudited = number !== '' && !seesFullNumbers(account.roles);
+  const query = useApi('POST /api/sms/messages/search', {
+    body,
+    ...(!isAudited && { refetchInterval: REFRESH_MS }),
+  });
   const { notice, send } = useSubmission();
   const maySend = hasRole(account, ...SMS_SENDERS);
   const reload = (): void => void query.refetch();

@@ -25,6 +25,23 @@ spec('SMS in the panel', (it) => {
     assert.is(panel.store.entries.at(-1)?.action, 'smsRead');
   });
 
+  it('audits a search by number of a user who sees masked numbers', async () => {
+    const panel = await openPanel();
+    const headers = panel.headers(await panel.logIn(['auditor']));
+    panel.answers.set('smsMessages', { entries: [] });
+    panel.answers.set('smsOptOuts', { entries: [] });
+    for (const url of ['/api/sms/messages/search', '/api/sms/opt-outs/search'])
+      for (const payload of [{}, { number: '13800130901' }]) {
+        const { statusCode } = await panel.server.inject({ url, headers, method: 'POST', payload });
+        assert.is(statusCode, 200);
+      }
+    const searches = panel.store.entries.filter(({ action }) => action === 'numberSearched');
+    assert.equal(
+      searches.map(({ subject }) => subject),
+      ['138****0901', '138****0901'],
+    );
+  });
+
   it('does not repeat an alert that has reached some of its numbers', async () => {
     const commands = commandsOver((_process, _method, { number }) =>
       number === 'bad' ? Promise.reject(new Error('refused')) : Promise.resolve({ problem: null }),
