@@ -42,6 +42,11 @@ export interface Slot {
   readonly endWallMs?: number;
   readonly department?: HisDepartment;
   readonly doctor?: string;
+  /**
+   * The HIS's ID of the doctor, which tells two doctors with one name apart. A message that names a doctor without an ID
+   * must clear it with an empty string, or the ID of the previous doctor would stay.
+   */
+  readonly doctorId?: string;
   readonly location?: string;
 }
 
@@ -75,17 +80,31 @@ export interface Medication {
   readonly date?: string;
 }
 
-/** A stay or an outpatient visit. Each message of the HIS states only some of the fields. */
+/**
+ * A stay or an outpatient visit. An absent field keeps its stored value, because an HL7 message states only some.
+ *
+ * A source of snapshots, such as FHIR, gives `status`, `isInpatient`, `departments`, `diagnoses` and `finalDiagnoses`
+ * every time, with empty lists for none, and the times that it knows. It gives `reopened` for any encounter in
+ * progress, `cancelled` for one that is only planned or was entered in error, and leaves out `isAdmitted`.
+ */
 export interface Encounter {
   readonly id: string;
   readonly isInpatient?: boolean;
-  /** `reopened`: the discharge was cancelled. Absent until the encounter has ended or been cancelled. */
+  /** `reopened`: in progress, and an earlier discharge is void. HL7 states none until a discharge or a cancellation. */
   readonly status?: 'ended' | 'reopened' | 'cancelled';
+  /** Whether an admission or a registration has followed the last `status`. It revives a cancelled encounter. */
+  readonly isAdmitted?: boolean;
   readonly startWallMs?: number;
+  /** Counts only while the status is `ended`. */
   readonly endWallMs?: number;
   /** The codes and names of the ward and the service. */
   readonly departments?: readonly string[];
+  /** The codes of the most definite kind that is stated: final or without a type, else working, else admitting. */
   readonly diagnoses?: readonly string[];
+  /** The final or discharge diagnoses. If there are any, `diagnoses` does not count. */
+  readonly finalDiagnoses?: readonly string[];
+  /** The HIS gave no visit number, so its admission and its discharge may be stored as two encounters. */
+  readonly isUnnumbered?: true;
   /** The live feed has announced it. An encounter that is known only from a file starts no follow-up. */
   readonly isLive?: true;
 }
