@@ -4,6 +4,8 @@ import type { ArchiveRule } from './archive/series.js';
 import type { Row, Statement } from './store-port.js';
 
 export interface TableRules<Field extends string = string> {
+  /** A table is authority if a made-up row could grant a right, approve something or name a destination. */
+  readonly content: 'data' | Authority;
   readonly retention: Retention;
   /**
    * What a failback does with the rows of the old site.
@@ -36,6 +38,17 @@ export interface TableRules<Field extends string = string> {
   readonly hashes?: HashRule<Field>;
   /** For a table whose rows grant authority (docs/adr/0070). */
   readonly seal?: SealRule;
+}
+
+/**
+ * What stops a row that a process without the keys has written to the store.
+ * - sealed: the table has a `seal`, and only the panel writes it.
+ * - encrypted: what the row grants or names is in an `encrypted` field, and `decrypt` refuses clear text.
+ * - signed: the row carries a signature that its reader verifies.
+ * - unprotected: nothing. The threat model must say what such a row achieves.
+ */
+interface Authority {
+  readonly authority: 'sealed' | 'encrypted' | 'signed' | 'unprotected';
 }
 
 /**

@@ -42,6 +42,7 @@ export const ACCOUNTS_TABLES = defineTables({
   },
   tables: {
     accounts: {
+      content: { authority: 'sealed' },
       retention: {
         forever: {
           en: 'The audit log names them. A former employee’s account is disabled.',
@@ -64,6 +65,7 @@ export const ACCOUNTS_TABLES = defineTables({
       },
     },
     panel_nodes: {
+      content: { authority: 'sealed' },
       retention: 'bounded',
       merge: 'ignore',
       restore: 'never',
@@ -71,6 +73,7 @@ export const ACCOUNTS_TABLES = defineTables({
       seal: { key: ['node_id'] },
     },
     session_revocations: {
+      content: { authority: 'sealed' },
       retention: {
         expire: [
           { days: 2, after: 'before_wall_ms', where: 'subject NOT IN (SELECT account_id FROM accounts)' },
@@ -90,6 +93,7 @@ export const ACCOUNTS_TABLES = defineTables({
       },
     },
     approvals: {
+      content: { authority: 'sealed' },
       retention: {
         expire: [
           { days: 3653, after: 'requested_wall_ms', where: `approval_id NOT GLOB '${OVERRIDE_ID_PREFIX}*'` },

@@ -26,6 +26,7 @@ export const ARCHIVE_TABLES = defineTables({
   },
   tables: {
     archive_files: {
+      content: { authority: 'signed' },
       retention: {
         forever: {
           en: 'One row for each file. It shows that a file existed, and which one has replaced it.',
@@ -38,6 +39,7 @@ export const ARCHIVE_TABLES = defineTables({
       reencryption: { skipsTable: true },
     },
     archive_batch: {
+      content: 'data',
       retention: 'bounded',
       merge: 'ignore',
       restore: 'never',
@@ -45,12 +47,14 @@ export const ARCHIVE_TABLES = defineTables({
       reencryption: { skipsTable: true },
     },
     archive_pauses: {
+      content: 'data',
       retention: 'bounded',
       merge: 'ignore',
       restore: 'never',
       encrypted: [],
     },
     archive_keys: {
+      content: { authority: 'encrypted' },
       retention: 'bounded',
       merge: { order: 119, since: ALWAYS, version: [] },
       restore: 'protections',

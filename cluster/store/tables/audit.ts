@@ -57,12 +57,14 @@ END`,
   },
   tables: {
     panel_audit: {
+      content: 'data',
       retention: 'bounded',
       merge: 'review',
       restore: 'records',
       encrypted: [],
     },
     audit_inbox: {
+      content: 'data',
       retention: 'bounded',
       merge: { order: 316, since: ALWAYS, version: [] },
       restore: 'records',
@@ -70,6 +72,7 @@ END`,
       reencryption: { skipsTable: true },
     },
     audit_entries: {
+      content: 'data',
       retention: {
         archive: {
           series: 'audit',
@@ -91,6 +94,7 @@ END`,
       reencryption: { skipsTable: true },
     },
     audit_heads: {
+      content: 'data',
       retention: {
         forever: {
           en: 'They prove that the audit log has not been altered.',

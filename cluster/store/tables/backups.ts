@@ -36,6 +36,7 @@ export const BACKUPS_TABLES = defineTables({
   },
   tables: {
     backup_target: {
+      content: { authority: 'sealed' },
       retention: 'bounded',
       merge: 'review',
       // A restore must not send later backups to a destination that has been given up.
@@ -45,6 +46,7 @@ export const BACKUPS_TABLES = defineTables({
       seal: { key: ['target_id'] },
     },
     backup_schedule: {
+      content: { authority: 'sealed' },
       retention: 'bounded',
       merge: 'review',
       restore: 'settings',
@@ -52,8 +54,15 @@ export const BACKUPS_TABLES = defineTables({
       // Otherwise a writer could stop the backups, or have the older ones deleted.
       seal: { key: ['name'] },
     },
-    backup_progress: { retention: 'bounded', merge: 'ignore', restore: 'never', encrypted: [] },
+    backup_progress: {
+      content: 'data',
+      retention: 'bounded',
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
+    },
     backup_retries: {
+      content: 'data',
       retention: {
         custom: {
           en: 'Until the recording is on the backup target, or has left it.',
@@ -65,6 +74,7 @@ export const BACKUPS_TABLES = defineTables({
       encrypted: [],
     },
     backup_keys: {
+      content: { authority: 'encrypted' },
       retention: {
         forever: { en: 'An old backup cannot be opened without its key.', zh: '旧备份须用其密钥才能打开。' },
       },
@@ -73,6 +83,7 @@ export const BACKUPS_TABLES = defineTables({
       encrypted: ['backup_keys.sealed'],
     },
     backup_settings: {
+      content: 'data',
       retention: 'bounded',
       merge: 'review',
       restore: 'never',

@@ -129,6 +129,7 @@ export const CALLS_TABLES = defineTables({
   },
   tables: {
     calls: {
+      content: 'data',
       retention: withCall('opened_wall_ms', 'number_hashes', 'party_hash'),
       merge: {
         order: 300,
@@ -141,30 +142,35 @@ export const CALLS_TABLES = defineTables({
       hashes: { columns: ['number_hashes', 'party_hash'], fields: ['calls.caller', 'calls.dialled'] },
     },
     call_steps: {
+      content: 'data',
       retention: withCall('wall_ms'),
       merge: { order: 302, since: 'wall_ms >= ?', version: [] },
       restore: 'records',
       encrypted: ['call_steps.number'],
     },
     open_voicemails: {
+      content: 'data',
       retention: 'bounded',
       merge: 'ignore',
       restore: 'never',
       encrypted: [],
     },
     trigger_log: {
+      content: 'data',
       retention: withCall('wall_ms'),
       merge: { order: 307, since: 'wall_ms >= ?', separate: ['undone_wall_ms'], version: [] },
       restore: 'records',
       encrypted: [],
     },
     queue_entries: {
+      content: { authority: 'unprotected' },
       retention: withCall('arrived_wall_ms'),
       merge: { order: 308, since: 'changed_wall_ms >= ?', version: ['generation', 'revision'] },
       restore: 'records',
       encrypted: ['queue_entries.number'],
     },
     seat_logins: {
+      content: { authority: 'unprotected' },
       retention: 'bounded',
       merge: 'ignore',
       restore: 'never',

@@ -125,6 +125,7 @@ export const CAMPAIGNS_TABLES = defineTables({
   },
   tables: {
     campaign_recipients: {
+      content: { authority: 'encrypted' },
       retention: {
         expire: [{ days: 180, after: 'changed_wall_ms', where: "+state <> 'waiting'" }],
         note: { en: 'Not while the recipient is waiting.', zh: '等待中的对象不删除。' },
@@ -148,6 +149,7 @@ export const CAMPAIGNS_TABLES = defineTables({
       },
     },
     campaigns: {
+      content: { authority: 'unprotected' },
       retention: {
         expire: [
           {
@@ -169,6 +171,7 @@ export const CAMPAIGNS_TABLES = defineTables({
       encrypted: [],
     },
     reminder_answers: {
+      content: 'data',
       retention: { expire: [{ days: 7, after: 'wall_ms' }] },
       merge: { order: 210, since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'] },
       // The recipient keeps the answer. An old request must not change an appointment now.
@@ -176,12 +179,14 @@ export const CAMPAIGNS_TABLES = defineTables({
       encrypted: ['reminder_answers.sealed'],
     },
     attendance_days: {
+      content: 'data',
       retention: { expire: [{ days: 800, after: 'wall_ms' }] },
       merge: { order: 365, since: 'wall_ms >= ?', version: ['wall_ms'] },
       restore: 'records',
       encrypted: [],
     },
     campaign_counts: {
+      content: 'data',
       retention: {
         expire: [{ where: 'campaign_id NOT IN (SELECT id FROM campaigns) AND count = 0' }],
         note: { en: 'With the campaign.', zh: '随任务一并删除。' },

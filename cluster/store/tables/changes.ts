@@ -54,6 +54,7 @@ export const CHANGES_TABLES = defineTables({
   },
   tables: {
     change_revisions: {
+      content: 'data',
       retention: 'bounded',
       merge: 'ignore',
       restore: 'never',

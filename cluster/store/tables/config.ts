@@ -37,6 +37,7 @@ export const CONFIG_TABLES = defineTables({
   },
   tables: {
     config_versions: {
+      content: { authority: 'encrypted' },
       retention: {
         custom: {
           en: 'Settings that change in small steps keep their last 50 versions, and the others all.',
@@ -48,12 +49,14 @@ export const CONFIG_TABLES = defineTables({
       encrypted: ['config_versions.json'],
     },
     flow_drafts: {
+      content: 'data',
       retention: 'bounded',
       merge: 'review',
       restore: 'never',
       encrypted: [],
     },
     crypto_profile: {
+      content: 'data',
       retention: 'bounded',
       merge: { order: 301, since: ALWAYS, version: ['changed_wall_ms'] },
       restore: 'records',

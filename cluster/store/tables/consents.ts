@@ -66,6 +66,7 @@ export const CONSENTS_TABLES = defineTables({
   },
   tables: {
     consent_templates: {
+      content: 'data',
       retention: {
         forever: { en: 'They hold the wording that patients have signed.', zh: '保存患者签署时的文本。' },
       },
@@ -74,6 +75,7 @@ export const CONSENTS_TABLES = defineTables({
       encrypted: [],
     },
     consents: {
+      content: { authority: 'encrypted' },
       retention: {
         archive: {
           series: 'consents',
@@ -97,6 +99,7 @@ export const CONSENTS_TABLES = defineTables({
       encrypted: ['consents.sealed', 'consents.summary'],
     },
     consent_links: {
+      content: { authority: 'unprotected' },
       retention: {
         expire: [{ days: 0, after: 'expires_wall_ms' }],
         note: { en: 'When the link expires.', zh: '链接过期时删除。' },
@@ -106,6 +109,7 @@ export const CONSENTS_TABLES = defineTables({
       encrypted: [],
     },
     consent_documents: {
+      content: { authority: 'encrypted' },
       retention: {
         archive: {
           series: 'documents',

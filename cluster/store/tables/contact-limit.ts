@@ -17,6 +17,7 @@ export const CONTACT_LIMIT_TABLES = defineTables({
   },
   tables: {
     counted_contacts: {
+      content: 'data',
       retention: { expire: [{ days: 8, after: 'wall_ms' }] },
       merge: { order: 150, since: 'wall_ms >= ?', version: ['wall_ms'] },
       restore: 'records',

@@ -72,6 +72,7 @@ export const CONVERSATIONS_TABLES = defineTables({
   },
   tables: {
     conversations: {
+      content: 'data',
       retention: {
         expire: [{ days: { sql: RETENTION_DAYS }, after: 'changed_wall_ms', where: "state = 'ended'" }],
         note: {
@@ -89,6 +90,7 @@ export const CONVERSATIONS_TABLES = defineTables({
       hashes: { columns: ['phone_hash'], fields: ['conversations.phone'] },
     },
     conversation_messages: {
+      content: 'data',
       retention: { with: 'conversations' },
       merge: { order: 327, since: 'wall_ms >= ?', version: [] },
       restore: 'records',

@@ -28,6 +28,7 @@ export const DESK_TABLES = defineTables({
   },
   tables: {
     bookings: {
+      content: 'data',
       retention: { expire: [{ days: 800, after: 'wall_ms' }] },
       merge: { order: 361, since: 'wall_ms >= ?', version: [] },
       restore: 'records',
@@ -35,6 +36,7 @@ export const DESK_TABLES = defineTables({
     },
     // A check serves only its contact. The audit log keeps the lasting record.
     desk_identity_checks: {
+      content: { authority: 'unprotected' },
       retention: { expire: [{ days: 7, after: 'wall_ms' }] },
       merge: 'ignore',
       restore: 'never',

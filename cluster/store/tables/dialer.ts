@@ -24,6 +24,7 @@ export const DIALER_TABLES = defineTables({
   },
   tables: {
     outbound_calls: {
+      content: { authority: 'encrypted' },
       retention: { expire: [{ days: 180, after: 'created_wall_ms' }] },
       merge: {
         order: 206,

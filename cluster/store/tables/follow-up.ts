@@ -112,12 +112,14 @@ export const FOLLOW_UP_TABLES = defineTables({
   },
   tables: {
     follow_up_plans: {
+      content: 'data',
       retention: 'bounded',
       merge: { order: 219, since: ALWAYS, version: ['changed_wall_ms'] },
       restore: 'records',
       encrypted: [],
     },
     follow_up_versions: {
+      content: { authority: 'unprotected' },
       retention: {
         forever: { en: 'They show what a clinician has approved.', zh: '证明医师审核过的内容。' },
       },
@@ -126,6 +128,7 @@ export const FOLLOW_UP_TABLES = defineTables({
       encrypted: [],
     },
     follow_up_contacts: {
+      content: { authority: 'unprotected' },
       retention: { expire: [{ days: KEPT_DAYS, after: 'expires_wall_ms' }] },
       // Answers outrank a later change, such as the expiry at a site that has not seen them.
       merge: { order: 217, since: 'changed_wall_ms >= ?', version: ['answer_count', 'changed_wall_ms'] },
@@ -133,12 +136,14 @@ export const FOLLOW_UP_TABLES = defineTables({
       encrypted: ['follow_up_contacts.sealed'],
     },
     follow_up_enrolments: {
+      content: 'data',
       retention: { expire: [{ days: KEPT_DAYS, after: 'ends_wall_ms' }] },
       merge: { order: 218, since: 'changed_wall_ms >= ?', version: ['is_final', 'changed_wall_ms'] },
       restore: 'records',
       encrypted: [],
     },
     follow_up_checks: {
+      content: 'data',
       retention: 'bounded',
       merge: 'ignore',
       restore: 'never',

@@ -138,6 +138,7 @@ export const HIS_TABLES = defineTables({
   },
   tables: {
     his_patients: {
+      content: { authority: 'encrypted' },
       retention: {
         forever: {
           en: 'One card for each patient. Archived records name it, and it holds deaths and requests not to be contacted.',
@@ -155,6 +156,7 @@ export const HIS_TABLES = defineTables({
       encrypted: ['his_patients.fields'],
     },
     his_lookup: {
+      content: 'data',
       retention: {
         custom: { en: 'As long as the patient’s card has the value.', zh: '保留至患者档案卡中不再有该值。' },
       },
@@ -163,6 +165,7 @@ export const HIS_TABLES = defineTables({
       encrypted: [],
     },
     his_items: {
+      content: 'data',
       retention: {
         expire: [
           { days: 400, after: 'changed_wall_ms', where: `(COALESCE(day, 0) + 1) * ${String(DAY_MS)} <= ?1` },
@@ -180,6 +183,7 @@ export const HIS_TABLES = defineTables({
       encrypted: ['his_items.fields'],
     },
     his_messages: {
+      content: 'data',
       retention: {
         expire: [
           { where: 'id <= (SELECT MAX(id) FROM his_messages) - 50000' },
@@ -192,12 +196,14 @@ export const HIS_TABLES = defineTables({
       encrypted: ['his_messages.sealed'],
     },
     his_identity_checks: {
+      content: { authority: 'unprotected' },
       retention: { expire: [{ days: 7, after: 'wall_ms' }] },
       merge: 'ignore',
       restore: 'never',
       encrypted: [],
     },
     his_outbox: {
+      content: { authority: 'encrypted' },
       retention: {
         expire: [{ days: 30, after: 'due_wall_ms', where: "state IN ('done', 'failed', 'discarded')" }],
         note: { en: 'Only finished writes.', zh: '仅删除已结束的写入。' },
@@ -210,6 +216,7 @@ export const HIS_TABLES = defineTables({
       encrypted: ['his_outbox.sealed'],
     },
     his_reviews: {
+      content: 'data',
       retention: {
         expire: [
           { days: 90, after: 'wall_ms' },
@@ -228,18 +235,21 @@ export const HIS_TABLES = defineTables({
       encrypted: ['his_reviews.sealed'],
     },
     his_input_counts: {
+      content: 'data',
       retention: { expire: [{ days: 30, after: 'wall_ms' }] },
       merge: { order: 318, since: 'wall_ms >= ?', version: ['count'] },
       restore: 'records',
       encrypted: [],
     },
     his_conflicts: {
+      content: 'data',
       retention: 'bounded',
       merge: { order: 120, since: ALWAYS, pageRows: 100, version: [] },
       restore: 'records',
       encrypted: ['his_patients.fields', 'his_items.fields'],
     },
     his_removals: {
+      content: 'data',
       retention: {
         expire: [{ days: 400, after: 'wall_ms', where: 'person IS NULL' }],
         note: {
@@ -252,6 +262,7 @@ export const HIS_TABLES = defineTables({
       encrypted: [],
     },
     his_review_parts: {
+      content: 'data',
       retention: {
         expire: [
           // The parts are written before their entry.

@@ -83,6 +83,7 @@ export const KEY_CUSTODY_TABLES = defineTables({
   },
   tables: {
     approval_keys: {
+      content: { authority: 'sealed' },
       retention: { forever: { en: 'They verify old approvals.', zh: '用于验证以往的审批签名。' } },
       merge: { order: 105, since: ALWAYS, version: ['revoked_wall_ms'] },
       restore: 'protections',
@@ -90,6 +91,7 @@ export const KEY_CUSTODY_TABLES = defineTables({
       seal: { key: ['credential_id'], merge: endedBy('revoked_wall_ms') },
     },
     approval_key_endorsements: {
+      content: { authority: 'signed' },
       retention: {
         forever: { en: 'They show who vouched for an approval key.', zh: '记录审批密钥的担保人。' },
       },
@@ -98,6 +100,7 @@ export const KEY_CUSTODY_TABLES = defineTables({
       encrypted: [],
     },
     retention_changes: {
+      content: { authority: 'signed' },
       retention: {
         forever: { en: 'They show which periods applied when.', zh: '证明各时期适用的保存期限。' },
       },
@@ -107,6 +110,7 @@ export const KEY_CUSTODY_TABLES = defineTables({
       encrypted: [],
     },
     legal_holds: {
+      content: { authority: 'sealed' },
       retention: {
         forever: { en: 'They show why a record outlived its period.', zh: '证明记录超期保存的依据。' },
       },
@@ -128,6 +132,7 @@ export const KEY_CUSTODY_TABLES = defineTables({
       },
     },
     raised_classes: {
+      content: { authority: 'sealed' },
       retention: {
         forever: { en: 'They show why a recording outlived its period.', zh: '证明录音超期保存的依据。' },
       },
@@ -137,12 +142,14 @@ export const KEY_CUSTODY_TABLES = defineTables({
       seal: { key: ['call_id', 'retention_class'] },
     },
     rewrapped_calls: {
+      content: 'data',
       retention: { custom: { en: 'Until the recording is erased.', zh: '保留至录音被删除。' } },
       merge: 'review',
       restore: 'records',
       encrypted: [],
     },
     key_destruction_calls: {
+      content: 'data',
       retention: {
         // A certificate states the hash of its list, which must therefore stay complete.
         archive: { series: 'calls', key: 'call_id', lookups: ['fingerprint'], isPermanent: true },
@@ -157,6 +164,7 @@ export const KEY_CUSTODY_TABLES = defineTables({
       encrypted: [],
     },
     key_destructions: {
+      content: 'data',
       retention: {
         forever: {
           en: 'The destruction certificates: one for each vault, class and quarter.',
@@ -169,6 +177,7 @@ export const KEY_CUSTODY_TABLES = defineTables({
       encrypted: [],
     },
     expired_recordings: {
+      content: 'data',
       retention: withCall('started_wall_ms'),
       // A destruction that was only planned is not merged, because this site may have placed a hold since.
       merge: { order: 115, since: 'erased_wall_ms >= ?', version: ['erased_wall_ms'] },

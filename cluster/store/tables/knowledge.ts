@@ -47,6 +47,7 @@ export const KNOWLEDGE_TABLES = defineTables({
   },
   tables: {
     article_versions: {
+      content: 'data',
       retention: {
         forever: {
           en: 'They show which advice was in force at the time of a call.',

@@ -23,12 +23,14 @@ export const MONITORING_TABLES = defineTables({
   },
   tables: {
     storage_samples: {
+      content: 'data',
       retention: { expire: [{ days: 180, after: 'day', isDate: true }] },
       merge: 'ignore',
       restore: 'never',
       encrypted: [],
     },
     alert_channels: {
+      content: { authority: 'sealed' },
       retention: 'bounded',
       merge: 'review',
       restore: 'settings',
@@ -37,6 +39,7 @@ export const MONITORING_TABLES = defineTables({
       seal: { key: ['channel_id'] },
     },
     alerts: {
+      content: 'data',
       retention: { expire: [{ days: 1096, after: 'raised_wall_ms' }] },
       merge: 'review',
       restore: 'records',
@@ -45,6 +48,7 @@ export const MONITORING_TABLES = defineTables({
       encrypted: [],
     },
     replica_samples: {
+      content: 'data',
       retention: 'bounded',
       merge: 'ignore',
       restore: 'never',
@@ -52,6 +56,7 @@ export const MONITORING_TABLES = defineTables({
       reencryption: { skipsTable: true },
     },
     replica_checks: {
+      content: 'data',
       retention: 'bounded',
       merge: 'ignore',
       restore: 'never',

@@ -31,6 +31,7 @@ export const OPERATIONS_TABLES = defineTables({
   },
   tables: {
     operations: {
+      content: { authority: 'sealed' },
       retention: {
         forever: {
           en: 'They list the signed reports of drills, promotions and restores.',
@@ -53,12 +54,14 @@ export const OPERATIONS_TABLES = defineTables({
       },
     },
     operation_reports: {
+      content: 'data',
       retention: { archive: { series: 'reports', key: 'operation_id', isFinal: true } },
       merge: 'review',
       restore: 'records',
       encrypted: [],
     },
     drill_schedules: {
+      content: { authority: 'sealed' },
       retention: 'bounded',
       merge: 'review',
       restore: 'settings',
@@ -66,6 +69,7 @@ export const OPERATIONS_TABLES = defineTables({
       seal: { key: ['kind'] },
     },
     drill_marker: {
+      content: 'data',
       retention: 'bounded',
       merge: 'review',
       restore: 'never',

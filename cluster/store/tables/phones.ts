@@ -26,6 +26,7 @@ export const PHONES_TABLES = defineTables({
   },
   tables: {
     provisioning_requests: {
+      content: 'data',
       retention: {
         expire: [{ days: 7, after: 'seen_wall_ms', where: 'is_served = 0 AND approved_until_wall_ms < ?1' }],
         note: { en: 'A phone that was served keeps one row.', zh: '已下发配置的话机保留一条记录。' },
@@ -35,6 +36,7 @@ export const PHONES_TABLES = defineTables({
       encrypted: [],
     },
     phone_approvals: {
+      content: { authority: 'sealed' },
       retention: 'bounded',
       merge: 'review',
       restore: 'never',

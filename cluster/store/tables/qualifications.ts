@@ -65,6 +65,7 @@ export const QUALIFICATIONS_TABLES = defineTables({
   },
   tables: {
     licences: {
+      content: { authority: 'unprotected' },
       retention: {
         forever: {
           en: 'They show who was qualified to take a past call.',
@@ -76,12 +77,14 @@ export const QUALIFICATIONS_TABLES = defineTables({
       encrypted: ['licences.sealed'],
     },
     courses: {
+      content: 'data',
       retention: { forever: { en: 'Training records name them.', zh: '培训记录引用课程。' } },
       merge: { order: 323, since: ALWAYS, version: ['changed_wall_ms'] },
       restore: 'records',
       encrypted: [],
     },
     course_attempts: {
+      content: { authority: 'unprotected' },
       retention: {
         expire: [{ days: 1827, after: 'wall_ms', where: 'NOT is_passed' }],
         note: {
@@ -94,12 +97,14 @@ export const QUALIFICATIONS_TABLES = defineTables({
       encrypted: [],
     },
     qualification_overrides: {
+      content: { authority: 'unprotected' },
       retention: 'bounded',
       merge: { order: 325, since: ALWAYS, version: ['changed_wall_ms'] },
       restore: 'records',
       encrypted: [],
     },
     qualification_settings: {
+      content: { authority: 'encrypted' },
       retention: 'bounded',
       merge: 'review',
       restore: 'settings',

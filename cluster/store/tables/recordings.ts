@@ -39,6 +39,7 @@ export const RECORDINGS_TABLES = defineTables({
   },
   tables: {
     recording_parts: {
+      content: 'data',
       retention: withCall('started_wall_ms'),
       merge: { order: 311, since: 'started_wall_ms >= ?', version: ['duration_ms'] },
       restore: 'records',
@@ -46,6 +47,7 @@ export const RECORDINGS_TABLES = defineTables({
       reencryption: { skipsTable: true },
     },
     recording_copies: {
+      content: 'data',
       retention: { archive: { series: 'calls', key: 'part_id' } },
       merge: { order: 312, since: OF_RECENT_PART, version: [] },
       restore: 'records',
@@ -53,6 +55,7 @@ export const RECORDINGS_TABLES = defineTables({
       reencryption: { skipsTable: true },
     },
     recording_keys: {
+      content: 'data',
       retention: {
         archive: { series: 'calls', key: 'part_id', isObsolete: IS_UNDER_DESTROYED_KEY },
       },

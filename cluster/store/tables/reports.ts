@@ -189,6 +189,7 @@ export const REPORTS_TABLES = defineTables({
   },
   tables: {
     agent_states: {
+      content: 'data',
       retention: {
         archive: { series: 'activity', key: 'from_wall_ms', time: 'from_wall_ms' },
       },
@@ -197,6 +198,7 @@ export const REPORTS_TABLES = defineTables({
       encrypted: [],
     },
     report_periods: {
+      content: 'data',
       retention: {
         expire: [{ days: 400, after: 'start_wall_ms', where: 'changes <= rolled_up' }],
         note: { en: 'Only once the period is in the totals.', zh: '仅在该时段已汇总后删除。' },
@@ -206,42 +208,49 @@ export const REPORTS_TABLES = defineTables({
       encrypted: [],
     },
     report_segments: {
+      content: 'data',
       retention: { archive: { series: 'activity', key: 'wall_ms', time: 'wall_ms' } },
       merge: 'ignore',
       restore: 'never',
       encrypted: [],
     },
     report_days: {
+      content: 'data',
       retention: rollUpRetention('day, department, agent, channel'),
       merge: 'ignore',
       restore: 'never',
       encrypted: [],
     },
     report_labels: {
+      content: 'data',
       retention: rollUpRetention('day, department, agent, channel, dimension, label'),
       merge: 'ignore',
       restore: 'never',
       encrypted: [],
     },
     report_half_hours: {
+      content: 'data',
       retention: rollUpRetention('day, slot, department, channel'),
       merge: 'ignore',
       restore: 'never',
       encrypted: [],
     },
     report_agent_days: {
+      content: 'data',
       retention: rollUpRetention('day, agent'),
       merge: 'ignore',
       restore: 'never',
       encrypted: [],
     },
     report_trunk_days: {
+      content: 'data',
       retention: rollUpRetention('day, trunk'),
       merge: 'ignore',
       restore: 'never',
       encrypted: [],
     },
     report_schedules: {
+      content: { authority: 'unprotected' },
       retention: 'bounded',
       merge: 'review',
       restore: 'records',

@@ -67,6 +67,7 @@ export const RISK_TABLES = defineTables({
   },
   tables: {
     risk_numbers: {
+      content: 'data',
       retention: {
         expire: [
           // The row stays for a time, so that a restore does not revive the entry.
@@ -95,12 +96,14 @@ export const RISK_TABLES = defineTables({
       },
     },
     risk_revision: {
+      content: 'data',
       retention: 'bounded',
       merge: 'ignore',
       restore: 'never',
       encrypted: [],
     },
     risk_events: {
+      content: 'data',
       retention: { expire: [{ days: 180, after: 'wall_ms' }] },
       merge: { order: 330, since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'] },
       restore: 'records',
@@ -108,6 +111,7 @@ export const RISK_TABLES = defineTables({
       hashes: { columns: ['number_key', 'subject'], fields: ['risk_events.number'] },
     },
     risk_packs: {
+      content: { authority: 'unprotected' },
       retention: {
         forever: {
           en: 'They show which rules were in force when an event was raised.',
@@ -119,12 +123,14 @@ export const RISK_TABLES = defineTables({
       encrypted: [],
     },
     risk_settings: {
+      content: { authority: 'unprotected' },
       retention: 'bounded',
       merge: { order: 332, since: ALWAYS, version: ['changed_wall_ms'] },
       restore: 'records',
       encrypted: [],
     },
     sip_login_failures: {
+      content: 'data',
       retention: { expire: [{ days: 8, after: 'wall_ms' }] },
       merge: 'ignore',
       restore: 'never',

@@ -32,12 +32,14 @@ export const SCREEN_POP_TABLES = defineTables({
   },
   tables: {
     call_patients: {
+      content: 'data',
       retention: withCall('wall_ms', 'patient_ref'),
       merge: { order: 304, since: 'wall_ms >= ?', version: ['wall_ms'] },
       restore: 'records',
       encrypted: [],
     },
     call_notes: {
+      content: 'data',
       retention: withCall('wall_ms', 'patient_ref'),
       merge: { order: 305, since: 'wall_ms >= ?', version: ['wall_ms'] },
       restore: 'records',

@@ -29,6 +29,7 @@ export const SEALS_TABLES = defineTables({
   },
   tables: {
     sealed_rows: {
+      content: { authority: 'signed' },
       retention: {
         custom: {
           en: 'Until a later version replaces it, or its row grants nothing any more.',

@@ -45,6 +45,7 @@ export const SHARING_TABLES = defineTables({
   },
   tables: {
     sharing_partners: {
+      content: { authority: 'sealed' },
       retention: {
         forever: { en: 'They show to whom data was disclosed.', zh: '证明数据曾提供给哪些机构。' },
       },
@@ -54,6 +55,7 @@ export const SHARING_TABLES = defineTables({
       seal: { key: ['partner_id'], merge: endedBy('removed_wall_ms') },
     },
     sharing_agreements: {
+      content: { authority: 'sealed' },
       retention: {
         forever: { en: 'They are the legal basis of past disclosures.', zh: '是以往数据提供的法律依据。' },
       },
@@ -69,6 +71,7 @@ export const SHARING_TABLES = defineTables({
       },
     },
     sharing_consents: {
+      content: { authority: 'sealed' },
       retention: {
         forever: {
           en: 'They are the legal basis of past disclosures, and a withdrawal must stay in force.',

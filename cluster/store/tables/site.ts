@@ -39,6 +39,7 @@ export const SITE_TABLES = defineTables({
   },
   tables: {
     clock_guard: {
+      content: 'data',
       retention: 'bounded',
       merge: 'ignore',
       // New machines have no history by which to judge their clocks, so the backup supplies it.
@@ -46,24 +47,28 @@ export const SITE_TABLES = defineTables({
       encrypted: [],
     },
     schema_version: {
+      content: 'data',
       retention: 'bounded',
       merge: 'ignore',
       restore: 'never',
       encrypted: [],
     },
     site_lease: {
+      content: 'data',
       retention: 'bounded',
       merge: 'ignore',
       restore: 'never',
       encrypted: [],
     },
     failback_setting: {
+      content: 'data',
       retention: 'bounded',
       merge: 'review',
       restore: 'settings',
       encrypted: [],
     },
     site_merges: {
+      content: 'data',
       retention: {
         forever: {
           en: 'One row for each promotion and old node.',

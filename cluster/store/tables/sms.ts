@@ -82,6 +82,7 @@ export const SMS_TABLES = defineTables({
   },
   tables: {
     sms_messages: {
+      content: { authority: 'encrypted' },
       retention: { expire: [{ days: 180, after: 'created_wall_ms' }] },
       merge: {
         order: 203,
@@ -96,18 +97,21 @@ export const SMS_TABLES = defineTables({
       hashes: { columns: ['number_hash'], fields: ['sms_messages.sealed'], property: 'number' },
     },
     sms_receipts: {
+      content: 'data',
       retention: { expire: [{ days: 7, after: 'wall_ms' }] },
       merge: 'ignore',
       restore: 'never',
       encrypted: [],
     },
     sms_parts: {
+      content: { authority: 'encrypted' },
       retention: 'bounded',
       merge: 'ignore',
       restore: 'never',
       encrypted: ['sms_messages.sealed'],
     },
     sms_opt_outs: {
+      content: 'data',
       retention: {
         forever: {
           en: 'An opt-out applies until the patient reverses it.',
@@ -125,12 +129,14 @@ export const SMS_TABLES = defineTables({
       },
     },
     sms_submissions: {
+      content: 'data',
       retention: { expire: [{ days: 7, after: 'wall_ms' }] },
       merge: { order: 204, since: 'wall_ms >= ?', rank: 'status IS NOT NULL', version: [] },
       restore: 'never',
       encrypted: [],
     },
     sms_unmatched_receipts: {
+      content: 'data',
       retention: { expire: [{ days: 7, after: 'wall_ms' }] },
       merge: { order: 205, since: 'wall_ms >= ?', version: [] },
       restore: 'never',

@@ -18,6 +18,7 @@ export const STAFFING_TABLES = defineTables({
   },
   tables: {
     rosters: {
+      content: 'data',
       retention: { expire: [{ days: 1096, after: 'week', isDate: true }] },
       merge: { order: 310, since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'] },
       restore: 'records',

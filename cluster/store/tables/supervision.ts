@@ -33,12 +33,14 @@ export const SUPERVISION_TABLES = defineTables({
   },
   tables: {
     department_settings: {
+      content: 'data',
       retention: 'bounded',
       merge: 'review',
       restore: 'settings',
       encrypted: [],
     },
     quality_reviews: {
+      content: 'data',
       retention: { expire: [{ days: 1096, after: 'call_wall_ms' }] },
       merge: { order: 309, since: 'changed_wall_ms >= ?', version: ['revision', 'changed_wall_ms'] },
       restore: 'records',

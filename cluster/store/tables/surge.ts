@@ -21,6 +21,7 @@ export const SURGE_TABLES = defineTables({
   },
   tables: {
     surges: {
+      content: 'data',
       retention: { expire: [{ days: 1827, after: 'started_wall_ms' }] },
       merge: 'ignore',
       restore: 'records',

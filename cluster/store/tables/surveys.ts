@@ -43,6 +43,7 @@ export const SURVEYS_TABLES = defineTables({
   },
   tables: {
     survey_responses: {
+      content: 'data',
       retention: {
         expire: [
           // This is also the longest `repeatAfterDays`.
@@ -68,6 +69,7 @@ export const SURVEYS_TABLES = defineTables({
       hashes: { columns: ['phone_hash'], fields: ['survey_responses.sealed'], property: 'phone' },
     },
     survey_links: {
+      content: { authority: 'encrypted' },
       retention: {
         expire: [
           {

@@ -95,6 +95,7 @@ export const TICKETS_TABLES = defineTables({
   },
   tables: {
     tickets: {
+      content: 'data',
       retention: {
         forever: {
           en: 'A closed ticket can be searched and reopened.',
@@ -112,12 +113,14 @@ export const TICKETS_TABLES = defineTables({
       hashes: { columns: ['phone_hash'], fields: ['tickets.phone'] },
     },
     ticket_events: {
+      content: 'data',
       retention: { forever: { en: 'They are the history of a ticket.', zh: '工单的处理记录。' } },
       merge: { order: 321, since: 'wall_ms >= ?', version: [] },
       restore: 'records',
       encrypted: ['ticket_events.text'],
     },
     ticket_attachments: {
+      content: 'data',
       retention: {
         forever: {
           en: 'The list of files. A node deletes a file only when it is listed as removed.',
@@ -129,12 +132,14 @@ export const TICKETS_TABLES = defineTables({
       encrypted: ['ticket_attachments.sealed'],
     },
     ticket_targets: {
+      content: 'data',
       retention: 'bounded',
       merge: 'review',
       restore: 'settings',
       encrypted: [],
     },
     voicemail_grants: {
+      content: { authority: 'sealed' },
       retention: { forever: { en: 'They show who was allowed to listen.', zh: '证明何人曾获准收听留言。' } },
       merge: { order: 109, since: ALWAYS, version: ['revoked_wall_ms'] },
       restore: 'records',

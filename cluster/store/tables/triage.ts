@@ -38,12 +38,14 @@ export const TRIAGE_TABLES = defineTables({
   },
   tables: {
     triage_cases: {
+      content: 'data',
       retention: { expire: [{ days: 30, after: 'wall_ms' }] },
       merge: { order: 385, since: ALWAYS, version: ['reviewed_wall_ms'] },
       restore: 'records',
       encrypted: ['triage_cases.text'],
     },
     triage_examples: {
+      content: 'data',
       retention: {
         expire: [{ days: 365, after: 'changed_wall_ms', where: 'text IS NULL' }],
         note: { en: 'Only removed examples.', zh: '仅删除已移除的示例。' },
@@ -53,6 +55,7 @@ export const TRIAGE_TABLES = defineTables({
       encrypted: ['triage_examples.text'],
     },
     triage_versions: {
+      content: { authority: 'unprotected' },
       retention: {
         expire: [{ days: 365, after: 'wall_ms', where: `id <> (SELECT id ${LATEST_TRIAGE_VERSION})` }],
         note: { en: 'The latest version stays.', zh: '最新版本保留。' },
