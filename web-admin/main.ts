@@ -186,7 +186,6 @@ async function openIdentity(
   const panelNodes = new PanelNodes({
     memberIds: site.nodes.filter(({ role }) => role === 'full').map(({ id }) => id),
     readCredentials: () => readCredentials(pkiFiles(node, 'admin')),
-    isOpen: () => seals.isOpen,
   });
   const accounts = new RqliteIdentity({ seals, selectTrusted: (nodes) => panelNodes.selectTrusted(nodes) });
   const cache = new IdentityCache({

@@ -22,7 +22,6 @@ import {
 import { Accesses } from './access/accesses.js';
 import { Approvers } from './access/approvers.js';
 import { AuditWitness } from './access/audit-witness.js';
-import { LegacyGrants } from './access/legacy-grants.js';
 import { Refusals } from './access/refusals.js';
 import { decideAlarms } from './alarms.js';
 import { refusal, vaultErrors } from './errors.js';
@@ -85,13 +84,11 @@ function createParts(options: VaultOptions) {
   const approvers = new Approvers(journal, options.isDemoLogin);
   const retention = new Retention({ siteId, vaultId, keyring, approvers, journal, clock });
   const witness = new AuditWitness({ nodeIds, credentials, journal, clock });
-  const legacyGrants = new LegacyGrants(journal);
   const accesses = new Accesses({
     siteId,
     vaultId,
     keyring,
     approvers,
-    legacyGrants,
     witness,
     journal,
     clock,
@@ -131,7 +128,6 @@ function createParts(options: VaultOptions) {
     retention,
     witness,
     accesses,
-    legacyGrants,
     certificates,
     rewrapper,
     drillKey: new DrillKey(token, journal),
@@ -155,7 +151,6 @@ function describe(parts: Parts): VaultStatus {
     approvers: approvers.list(),
     auditHeads: witness.heads,
     breakGlass: accesses.breakGlass,
-    legacyGrantsEndWallMs: parts.legacyGrants.endWallMs,
     alarms: decideAlarms({
       nowWallMs: clock.wallMs(),
       state: seal.state,
@@ -314,7 +309,6 @@ export function createVault(options: VaultOptions): Vault {
     accesses.sweep();
     try {
       journal.ensureWritable();
-      parts.legacyGrants.recordUpgrade();
       await seal.refresh();
       if (isAutoInit && seal.state === 'unsealed' && !keyExports.hasCode) keyExports.showCode(['automatic']);
       lastProblem = undefined;

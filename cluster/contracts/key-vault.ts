@@ -40,7 +40,7 @@ export const grant = object({
    */
   kind: oneOf('grant', 'voicemail'),
   mailbox: optional(text(64)),
-  /** The accounts that may use a voicemail grant. A grant of release 1.0 has none. */
+  /** The accounts that may use a voicemail grant. */
   listenerIds: optional(array(text(64))),
   grantId: text(64),
   siteId: text(32),
@@ -77,10 +77,7 @@ const approval = object(approvalFields);
 
 export type Approval = ValueOf<typeof approval>;
 
-/**
- * The signatures of a grant's requester and approver, in either order. One is nested in the other for rolling upgrades:
- * a 1.0 panel forwards the whole object, and a 1.0 vault verifies the outer signature.
- */
+/** The signatures of a grant's requester and approver, in either order. */
 const grantApproval = object({ ...approvalFields, cosignature: optional(approval) });
 
 export type GrantApproval = ValueOf<typeof grantApproval>;
@@ -170,8 +167,6 @@ export interface VaultStatus {
     readonly callId: string;
     readonly wallMs: number;
   }[];
-  /** When the vault stops accepting the voicemail grants of release 1.0. A 1.0 vault omits it. */
-  readonly legacyGrantsEndWallMs?: number;
   readonly alarms: readonly ServiceAlarm<VaultAlarmCode>[];
 }
 

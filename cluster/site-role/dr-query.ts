@@ -1,14 +1,13 @@
 /**
  * The query by which a node asks another for its epoch, and the DR site whether it serves the hospital. Both sides
- * need the site key. A new connection returns one line of JSON. If both sides have negotiated `REPEATED`, it stays open and
- * returns another line for each byte; with release 1.0 on either side it closes.
+ * need the site key. A new connection returns one line of JSON, and another line for each byte that the client sends.
  */
 import { createHmac } from 'node:crypto';
 import { connect, createServer, type ConnectionOptions, type TLSSocket } from 'node:tls';
 import { waitAtMost, type Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
 import type { EpochReport } from '../contracts/node-service.js';
-import { FIRST_EPOCH, isPrimarySiteActive } from '../dr/epoch-state.js';
+import { isPrimarySiteActive } from '../dr/epoch-state.js';
 import { LINK_TLS } from '../node-link/node-link.js';
 import type { DrRole } from './decide-site-role.js';
 
@@ -25,7 +24,7 @@ export interface DrQueryOptions {
 const QUERY_TIMEOUT_MS = 2000;
 const LISTEN_RETRY_MS = 1000;
 const LENGTH_MAX = 65_536;
-/** An ALPN protocol name (RFC 7301). */
+/** An ALPN protocol name (RFC 7301). Release 1.1 keeps a connection only if it has been negotiated. */
 const REPEATED = 'wardline-epoch/2';
 /** A kept connection that is silent for this long may be half-open, so a new one is tried beside it. */
 const DOUBT_MS = 200;
@@ -41,12 +40,9 @@ export function drRoleOf({ phase }: Pick<EpochReport, 'phase'>): DrRole {
   return isPrimarySiteActive(phase) ? 'waiting' : 'serving';
 }
 
-/** A release that predates epochs sends only `siteRole`. */
 function readAnswer(text: string): EpochReport | undefined {
   try {
-    const { siteRole, report } = JSON.parse(text) as { siteRole?: unknown; report?: EpochReport };
-    if (siteRole !== 'waiting' && siteRole !== 'serving') return undefined;
-    return report ?? { ...FIRST_EPOCH, phase: siteRole, wallMs: 0, isStoreReady: false };
+    return (JSON.parse(text) as { report?: EpochReport }).report;
   } catch {
     return undefined;
   }
@@ -66,17 +62,16 @@ export function serveDrQueries(options: DrQueryOptions, readReport: () => EpochR
     socket.on('error', () => socket.destroy());
     const answer = (): void => {
       const report = readReport();
+      // Release 1.1 ignores an answer without this.
       const siteRole = isPrimarySiteActive(report.phase) ? 'waiting' : 'serving';
       if (isClosed) socket.destroy();
       else socket.write(`${JSON.stringify({ siteRole, report })}\n`);
     };
     answer();
-    if (socket.alpnProtocol === REPEATED)
-      socket
-        .on('data', answer)
-        .setTimeout(IDLE_MS, () => socket.destroy())
-        .unref();
-    else socket.end();
+    socket
+      .on('data', answer)
+      .setTimeout(IDLE_MS, () => socket.destroy())
+      .unref();
   });
   server.on('tlsClientError', (error) => {
     log.debug({ err: error }, 'rejected a DR status query');
@@ -162,8 +157,7 @@ export class DrQueryClient {
     }
     answer ??= await attempt(dial(this.#options, address), endMs - clock.monotonicMs());
     for (const socket of attempts.keys()) {
-      const isKept =
-        socket === answer?.socket && socket.alpnProtocol === REPEATED && !this.#idle.has(address);
+      const isKept = socket === answer?.socket && !this.#idle.has(address);
       if (isKept) this.#idle.set(address, socket);
       else socket.destroy();
     }

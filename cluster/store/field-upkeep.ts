@@ -3,12 +3,10 @@
  * have different keys. Each update applies only if the row is unchanged, so it is safe beside any other writer.
  */
 import type { Clock } from '../base/clock.js';
-import { DAY_MS } from '../base/durations.js';
 import type { Log } from '../base/log.js';
 import type { Job } from '../jobs/job.js';
 import { encryptCallNumbers, PARTY, partyHashes, showParty } from './cdr/call-numbers.js';
 import type { DataKey } from './data-key.js';
-import { SCAN_DEADLINE_MS } from './query-batcher.js';
 import type { Row, Statement, StorePort } from './store-port.js';
 import { IN_CLEAR } from './tables/calls.js';
 
@@ -29,12 +27,6 @@ const BUSY_PAUSE_MS = 500;
 const KEYS_IN_USE = `SELECT DISTINCT substr(value, 5, 8) AS id FROM (
   SELECT iif(number_hashes IS NULL, '', caller) AS value FROM calls ORDER BY opened_wall_ms DESC LIMIT 1000)
   WHERE value GLOB 'enc:*'`;
-
-/** As far back as a caller's history goes. */
-const UNHASHED_MS = 30 * DAY_MS;
-const UNHASHED = `SELECT call_id, opened_wall_ms, direction, ${PARTY} AS party FROM calls INDEXED BY calls_opened
-  WHERE opened_wall_ms >= ?1 AND (opened_wall_ms, call_id) > (?1, ?2) AND party_hash IS NULL
-    AND number_hashes IS NOT NULL AND direction <> 'internal' ORDER BY opened_wall_ms, call_id LIMIT ?3`;
 
 function partyHashOf({ direction, party }: Row, dataKey: DataKey): string | null {
   return partyHashes(dataKey, showParty(dataKey, String(direction), String(party)))[0] ?? null;
@@ -94,12 +86,9 @@ export class FieldUpkeep implements Job {
   readonly pauseMs = 15_000;
   readonly #options: FieldUpkeepOptions;
   #unknownKeyIds: readonly string[] = [];
-  /** How far `#addPartyHashes` has come. Undefined when it has finished. */
-  #cursor: readonly [openedWallMs: number, callId: string] | undefined;
 
   constructor(options: FieldUpkeepOptions) {
     this.#options = options;
-    this.#cursor = [Math.floor(options.clock.wallMs()) - UNHASHED_MS, ''];
   }
 
   /** IDs of the keys that the latest 1,000 calls use and that this node lacks. */
@@ -127,30 +116,10 @@ export class FieldUpkeep implements Job {
       const rows = await store.query([`${find} LIMIT ?`, BATCH], 'weak', DEADLINE_MS);
       statements.push(...rows.map((row) => plan(row, dataKey)));
     }
-    if (statements.length === 0) return this.#addPartyHashes();
+    if (statements.length === 0) return false;
     await store.execute(statements, DEADLINE_MS);
     const hasMore = statements.length >= BATCH;
     if (!hasMore) log.info('encrypted the last fields that were stored in clear');
     return hasMore;
-  }
-
-  /**
-   * Release 1.0 encrypted a CDR that was stored in clear without adding `party_hash`. This makes one pass after each
-   * start, because a withheld number never gets a hash.
-   * @returns Whether there may be more.
-   */
-  async #addPartyHashes(): Promise<boolean> {
-    const { store, dataKey } = this.#options;
-    if (this.#cursor === undefined) return false;
-    const rows = await store.query([UNHASHED, ...this.#cursor, BATCH], 'none', SCAN_DEADLINE_MS);
-    const statements = rows.flatMap((row): Statement[] => {
-      const hash = partyHashOf(row, dataKey);
-      const sql = 'UPDATE calls SET party_hash = ? WHERE call_id = ? AND party_hash IS NULL';
-      return hash === null ? [] : [[sql, hash, String(row['call_id'])]];
-    });
-    if (statements.length > 0) await store.execute(statements, DEADLINE_MS);
-    const last = rows[BATCH - 1];
-    this.#cursor = last && [Number(last['opened_wall_ms']), String(last['call_id'])];
-    return last !== undefined;
   }
 }

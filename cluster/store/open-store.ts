@@ -23,17 +23,13 @@ export interface OpenStoreOptions {
   readonly clock: Clock;
 }
 
-/**
- * The password file holds the password, or `<user>:<password>` to log in under another name.
- * @throws PKI_UNREADABLE
- */
+/** @throws PKI_UNREADABLE */
 export async function readLogin(login: StoreLogin): Promise<StoreCredentials> {
   const tls = await readCredentials(login);
   const text = await readFile(login.password, 'utf8').catch((error: unknown) => {
     throw pkiErrors.PKI_UNREADABLE({ path: login.password, problem: (error as Error).message }, error);
   });
-  const [password = '', username = login.user] = text.trim().split(':').toReversed();
-  return { tls, username, password };
+  return { tls, username: login.user, password: text.trim() };
 }
 
 /**

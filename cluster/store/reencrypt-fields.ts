@@ -126,7 +126,7 @@ async function readPage(options: ReencryptOptions, table: string, after: readonl
     columns,
     isRow: `(${keyList}) = (${marks})`,
     keyOf: (row: Row) => key.map((_, index) => row[`key_${String(index)}`] as SqlValue),
-    // A pass that release 1.0 started lists the sealed tables too.
+    // A pass that the previous release started may list a table that is sealed now.
     rows: described.length === 0 || isSkipped(table) ? [] : await query(options, sql, ...after, PAGE_ROWS),
   };
 }

@@ -35,6 +35,7 @@ import { refuseLeadingZeros } from '../schema/leading-zeros.js';
 import { findClockOffsetMs, readPanelDate } from './partner-clock.js';
 import { readHostFacts } from './read-host-facts.js';
 import { findRtpengineWarning } from './rtpengine-version.js';
+import { assertUpgradable } from './upgrade-origin.js';
 import type { HostFacts } from './host-facts.js';
 
 const USAGE =
@@ -101,6 +102,7 @@ async function main(): Promise<number> {
     return 2;
   }
   if (calls !== undefined) await checkPanelChangesSurvive({ ...calls, site }, dataPath(node.paths, 'calls'));
+  await assertUpgradable(node, new RealClock());
   const { mtimeMs: builtAtMs } = await stat(fileURLToPath(import.meta.url));
   const facts = await readHostFacts({
     site,

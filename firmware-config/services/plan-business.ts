@@ -25,11 +25,7 @@ export function planBusiness(node: NodeConfig): ServiceSpec {
     name: 'business',
     description: 'hospital interfaces, patient index and self-service',
     command: ourCommand(node, 'business', BUSINESS_FLAGS),
-    prepare: [
-      // Release 1.0 kept copies of call control's keys here, and an upgrade does not reboot.
-      ['rm', '-rf', `${node.paths.run}/business-secrets`],
-      grantStoreLogin(node, 'business', BUSINESS_USER),
-    ],
+    prepare: [grantStoreLogin(node, 'business', BUSINESS_USER)],
     user: BUSINESS_USER,
     group: BUSINESS_USER,
     // The triage model's ONNX Runtime reads /proc/cpuinfo.

@@ -281,37 +281,18 @@ function planNodeService(site: Site, node: NodeConfig, hasPartner: boolean): Ser
   };
 }
 
-/**
- * Installs the panel's certificate at every start, because the site certificate changes with the site's addresses.
- *
- * Release 1.0 took the hospital's certificate from the panel's folder, and one there still comes before the site's. If
- * only root can read it, the copy that 1.0 made stays in use.
- */
+/** Installs the panel's certificate at every start, because the site certificate changes with the site's addresses. */
 function planPanelCertificate(node: NodeConfig): Readonly<Record<'asRoot' | 'asService', Command>> {
   const files = panelFiles(node);
   const copy = [`${files.secretsFolder}/key.pem`, `${files.secretsFolder}/certificate.pem`] as const;
-  const former = [`${files.folder}/hospital-key.pem`, `${files.folder}/hospital-certificate.pem`];
-  const script =
-    'umask 077; if [ -s "$6" ] && cmp -s "$4" "$7"; then ' +
-    'if [ -r "$5" ] && [ -r "$6" ]; then set -- "$1" "$2" "$5" "$6"; ' +
-    'else echo "cannot read $5 or its certificate; move them to $8 and $9" >&2; [ ! -r "$1" ] || exit 0; fi; fi; ' +
-    'rm -f "$1" "$2" && cat "$3" >"$1" && cat "$4" >"$2"';
-  const hospital = [files.hospitalKey, files.hospitalCertificate] as const;
-  const paths = [
-    files.tlsKey,
-    files.tlsCertificate,
-    ...copy,
-    ...former,
-    files.siteTlsCertificate,
-    ...hospital,
-  ];
+  const script = 'umask 077; rm -f "$1" "$2" && cat "$3" >"$1" && cat "$4" >"$2"';
   return {
     asRoot: installCertificate(ADMIN_USER, {
       copy,
       site: [files.siteTlsKey, files.siteTlsCertificate],
-      hospital,
+      hospital: [files.hospitalKey, files.hospitalCertificate],
     }),
-    asService: ['sh', '-c', script, 'sh', ...paths],
+    asService: ['sh', '-c', script, 'sh', files.tlsKey, files.tlsCertificate, ...copy],
   };
 }
 

@@ -20,7 +20,7 @@ import { applyMigrations } from '#cluster/store/migrations.js';
 import { readLogin } from '#cluster/store/open-store.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
-import { exportSealed, readUnsealed } from '#cluster/store/seals/seal-upkeep.js';
+import { exportSealed } from '#cluster/store/seals/seal-upkeep.js';
 import type { RowVersion } from '#cluster/store/seals/row-version.js';
 import { ID_PATTERN, type BackupFolder } from './backup-folder.js';
 import type { BackupHost } from './backup-host.js';
@@ -53,8 +53,7 @@ const MANIFEST = {
   /** The SHA-256 of the cluster CA's certificate. */
   ca: schema.text(64),
   storeBytes: schema.integer(0),
-  /** Absent in a backup of release 1.0. */
-  sealedBytes: schema.optional(schema.integer(0)),
+  sealedBytes: schema.integer(0),
   prompts: schema.array(schema.text(64)),
 };
 type Manifest = schema.ObjectOf<typeof MANIFEST>;
@@ -160,6 +159,7 @@ export async function writeBackupFile(
 function parseManifest(json: string, { host, release }: BackupFileOptions): Manifest {
   const value = findJson(json);
   const { format = 0, release: made = '' } = (value ?? {}) as Partial<Manifest>;
+  if (made.startsWith('1.0.')) throw backupErrors.BACKUP_RELEASE_TOO_OLD({ release: made });
   if (format > FORMAT || made.localeCompare(release, 'en', { numeric: true }) > 0)
     throw backupErrors.BACKUP_NEWER_RELEASE({ release: made });
   const manifest = value as Manifest;
@@ -199,8 +199,8 @@ function explain(error: unknown): unknown {
 
 /**
  * Decrypts a backup, verifies its signature and restores it into a temporary store. The caller must close it.
- * @throws BACKUP_DAMAGED, BACKUP_UNKNOWN_KEY, BACKUP_OTHER_SITE, BACKUP_NEWER_RELEASE, BACKUP_DISK_FULL,
- *   BACKUP_TRIAL_FAILED
+ * @throws BACKUP_DAMAGED, BACKUP_UNKNOWN_KEY, BACKUP_OTHER_SITE, BACKUP_NEWER_RELEASE, BACKUP_RELEASE_TOO_OLD,
+ *   BACKUP_DISK_FULL, BACKUP_TRIAL_FAILED
  */
 export async function openBackupFile(
   options: BackupFileOptions,
@@ -245,10 +245,9 @@ export async function openBackupFile(
     trial = await startTrialStore(host, work, clock);
     await trial.load(member('store.sqlite', manifest.storeBytes), signal);
     const counts = await checkDatabase(trial.store, clock);
-    const sealed =
-      manifest.sealedBytes === undefined
-        ? await readUnsealed(trial.store, manifest.createdWallMs)
-        : (JSON.parse(await text(member('sealed-rows.json', manifest.sealedBytes))) as readonly RowVersion[]);
+    const sealed = JSON.parse(
+      await text(member('sealed-rows.json', manifest.sealedBytes)),
+    ) as readonly RowVersion[];
     const isOfOtherCa = !(await readCas(host)).includes(manifest.ca);
     signal.throwIfAborted();
     return { ...counts, manifest, keyId, isOfOtherCa, store: trial.store, sealed, readPrompt, close };

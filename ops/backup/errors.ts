@@ -23,6 +23,11 @@ export const backupErrors = defineErrors({
     action: 'Use a file of this site, or install the nodes with the original site ID. Nothing was changed.',
     retryable: false,
   },
+  BACKUP_RELEASE_TOO_OLD: {
+    message: 'the backup was made by release {release}, and this release restores backups from 1.1 onwards',
+    action: 'Restore it on an installation of release 1.1, and upgrade that. Nothing was changed.',
+    retryable: false,
+  },
   BACKUP_NEWER_RELEASE: {
     message: 'the backup was made by release {release}, which is newer than the installed one',
     action: 'Upgrade the nodes first. Nothing was changed.',

@@ -50,7 +50,7 @@ export interface OverrideOptions {
   readonly confirmedBy?: string;
 }
 
-/** Like `addOverrideOption`, and accepts `--confirmed-by`, which the runbooks of release 1.0 use. */
+/** Like `addOverrideOption`, and accepts the name of a witness. */
 export function addWitnessedOverrideOptions(command: Command): Command {
   return addOverrideOption(command).option(
     '--confirmed-by <name>',

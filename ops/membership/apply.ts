@@ -14,7 +14,11 @@ import { getHost } from '#firmware-config/derive/site-nodes.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { readCallConfigs } from '#firmware-config/load/read-config.js';
 import { PKI_SERVICES, pkiFiles, pkiFolder } from '#firmware-config/paths/recording-files.js';
-import { storeLogin } from '#firmware-config/paths/store-files.js';
+import {
+  assertUpgradable,
+  hasStoreUsersOf10,
+  originErrors,
+} from '#firmware-config/preflight/upgrade-origin.js';
 import { renderNode, type RenderedFile } from '#firmware-config/render/render-node.js';
 import { renderSystem } from '#firmware-config/render/render-system.js';
 import { unitName } from '#firmware-config/render/systemd-unit.js';
@@ -22,7 +26,7 @@ import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { planServices } from '#firmware-config/services/plan-services.js';
 import { CALLS_USER } from '#firmware-config/services/plan-telephony.js';
 import { repairSnapshot } from './repair-snapshot.js';
-import { lacksBusinessUser, mustBorrowFile, withBusinessLogin } from './business-login.js';
+import { findStoredLeftovers } from '../upgrade/stored-leftovers.js';
 import { planRestarts } from './plan-restarts.js';
 import {
   isRenewalDue,
@@ -65,8 +69,8 @@ export async function renderPkiFolder(
     })),
     { path: `${folder}/${MEMBERS_FILE}`, content: `${JSON.stringify(membersOf(state))}\n` },
     // The two files that mark the folder as current are written last.
-    ...(await withBusinessLogin(node, issued))
-      .filter(({ path }) => isStale || !existsSync(path) || path === storeLogin(node, 'business').password)
+    ...issued
+      .filter(({ path }) => isStale || !existsSync(path))
       .toSorted((one, other) => renewedLast(one) - renewedLast(other)),
     { path: `${folder}/stamp`, content: stamp, isSecret: true },
   ];
@@ -113,7 +117,8 @@ export async function listServiceUnits(): Promise<string[]> {
 }
 
 async function applyState(state: SiteState, node: NodeConfig, run: Run, clock: Clock): Promise<void> {
-  if (await lacksBusinessUser(node)) await mustBorrowFile(node).write(true);
+  // The package was purged and installed again, which keeps the data and runs no upgrade.
+  if (await hasStoreUsersOf10(node)) throw originErrors.UPGRADE_RELEASE_TOO_OLD();
   const files = await renderAll(state, node, clock.wallMs());
   const changed: RenderedFile[] = [];
   for (const file of files) if ((await findFileText(file.path)) !== file.content) changed.push(file);
@@ -166,13 +171,14 @@ async function retire({ site }: SiteState, node: NodeConfig, run: Run): Promise<
 }
 
 /**
- * Renders everything without writing it, and makes the store safe to restart. The latter belongs here because an upgrade
- * is run by the old release, which calls nothing else of the new one before it stops rqlited.
- * @throws SITE_NOT_MANAGED, CONFIG_INVALID, UPGRADE_SNAPSHOT_FAILED
+ * Refuses a site that is too old, renders everything without writing it, and makes the store safe to restart. All three
+ * belong here because an upgrade is run by the old release, which calls nothing else of the new one before it switches.
+ * @throws SITE_NOT_MANAGED, CONFIG_INVALID, UPGRADE_RELEASE_TOO_OLD, UPGRADE_LEFTOVERS, UPGRADE_SNAPSHOT_FAILED
  */
 export async function checkSite(node: NodeConfig, clock: Clock): Promise<void> {
   const state = await stateFile(node).get();
   const site = parseSite(state.site);
+  await assertUpgradable(node, clock, () => findStoredLeftovers(site, node, clock));
   await renderAll({ ...state, site }, node, clock.wallMs());
   await repairSnapshot(site, node, clock);
 }

@@ -53,8 +53,6 @@ export const JOIN_CONTRACT = {
 /** For the host services of the site. */
 export const PEER_CONTRACT = {
   ping: method({}).returns<null>(),
-  /** See business-login.ts. Release 1.0 does not have this method. */
-  acceptsBusinessLogin: method({}).returns<boolean>(),
   /**
    * Returns the state for the caller if it is newer than `revision`.
    * @param isRequested The caller was asked to fetch. Otherwise nothing is returned while hosts are updated in turn.
@@ -81,7 +79,7 @@ export const UPGRADE_PEER_CONTRACT = {
 
 export type UpgradePeerContract = typeof UPGRADE_PEER_CONTRACT;
 
-/** For the host services of the full nodes. Release 1.0 does not have it. */
+/** For the host services of the full nodes. */
 export const INSPECTION_PEER_CONTRACT = { inspect: method({}).returns<HostInspection>() };
 
 /** Everything that one host service can ask of another. */

@@ -22,12 +22,6 @@ import { createMtlsServer, mtlsClient } from '#cluster/pki/mtls-rpc.js';
 import { getHost, hostsOf } from '#firmware-config/derive/site-nodes.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { opsErrors } from '../errors.js';
-import {
-  acceptsBusinessLogin,
-  isLoginBorrowed,
-  lacksBusinessUser,
-  mustBorrowFile,
-} from './business-login.js';
 import { JOIN_CONTRACT, PEER_CONTRACT, type HostPeerContract, type Versions } from './contract.js';
 import { membershipErrors } from './errors.js';
 import { Invitations } from './invitations.js';
@@ -148,27 +142,11 @@ export class MembershipService {
     await this.#openFirewall();
     const { site, secrets } = await stateFile(node).get();
     const { problem } = await this.#ensureApplied();
-    if (problem === undefined && (await isLoginBorrowed(node))) await this.#endBorrowedLogin();
     if (clock.monotonicMs() - this.#retriedMs < RETRY_MS) return;
-    // A witness still has 1.0's store users if it reached no full node just before its upgrade.
-    const isDue = (await isRenewalDue(site, node, clock.wallMs())) || (await lacksBusinessUser(node));
+    const isDue = await isRenewalDue(site, node, clock.wallMs());
     if (problem === undefined && !isDue) return;
     this.#retriedMs = clock.monotonicMs();
     if (isDue && secrets === undefined) await this.#fetchFromAll(0);
-    await startApply();
-  }
-
-  async #endBorrowedLogin(): Promise<void> {
-    const { node, startApply, log } = this.#options;
-    const state = await stateFile(node).get();
-    const answers = state.site.nodes.map(({ id }) =>
-      id === node.nodeId
-        ? acceptsBusinessLogin(node)
-        : this.#clientOf(state, id)('acceptsBusinessLogin').catch(() => false),
-    );
-    if ((await Promise.all(answers)).includes(false)) return;
-    log.info('every node is upgraded; restarting the business process with its own store login');
-    await mustBorrowFile(node).write(false);
     await startApply();
   }
 
@@ -233,7 +211,6 @@ export class MembershipService {
       PEER_CONTRACT,
       {
         ping: () => null,
-        acceptsBusinessLogin: () => acceptsBusinessLogin(node),
         appliedDigest: () => this.#appliedDigest(),
         advanceRotation: async (request) => {
           if (getHost((await getFullState(node)).site, hostId).role !== 'full')

@@ -135,7 +135,8 @@ export async function buildPackage(options: PackageOptions): Promise<Release & {
     await symlink(`../${UPGRADE_UNIT}`, `${root}/${UNITS}/multi-user.target.wants/${UPGRADE_UNIT}`);
     const sizeKiB = Number.parseInt(await run('du', '-sk', root));
     await cp(`${project}/ops/package/debian`, `${root}/DEBIAN`, { recursive: true });
-    for (const script of ['postinst', 'prerm', 'postrm']) await chmod(`${root}/DEBIAN/${script}`, 0o755);
+    for (const script of ['preinst', 'postinst', 'prerm', 'postrm'])
+      await chmod(`${root}/DEBIAN/${script}`, 0o755);
     await writeFile(`${root}/DEBIAN/control`, renderControl(release, sizeKiB));
     // The services run as their own users, whatever the builder's umask was.
     await run('chmod', '-R', 'u+w,go+rX,go-w', root);

@@ -10,8 +10,6 @@ export interface PanelNodesOptions {
   readonly memberIds: readonly string[];
   /** @throws PKI_UNREADABLE */
   readonly readCredentials: () => Promise<Credentials>;
-  /** Whether panels of release 1.0, which sign nothing, may still run. */
-  readonly isOpen: () => boolean;
 }
 
 const PURPOSE = 'panel node';
@@ -35,9 +33,8 @@ export class PanelNodes {
 
   /** @throws PKI_UNREADABLE */
   async selectTrusted(records: readonly PanelNodeRecord[]): Promise<readonly PanelNodeRecord[]> {
-    const { memberIds, readCredentials, isOpen } = this.#options;
+    const { memberIds, readCredentials } = this.#options;
     const members = records.filter(({ nodeId }) => memberIds.includes(nodeId));
-    if (isOpen()) return members;
     const credentials = (this.#credentials ??= await readCredentials());
     const inputs = JSON.stringify([credentials.ca, credentials.members, members]);
     if (inputs !== this.#verified.inputs)

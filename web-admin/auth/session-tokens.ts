@@ -40,7 +40,7 @@ export interface SessionClaims {
   readonly expiresWallMs: number;
   /** The account's revision when the token was issued. Another node may not have that revision yet. */
   readonly revision: number;
-  /** The enrolment of the account to which the login belongs. API keys and tokens of release 1.0 have none. */
+  /** The enrolment of the account to which the login belongs. API keys have none. */
   readonly enrolmentId?: string;
 }
 
@@ -133,11 +133,7 @@ export class SessionTokens {
   /** Verifies a token and returns its claims, or undefined if it is not valid for this audience. */
   async find(audience: 'twoFactor' | 'session', token: string): Promise<SessionClaims | undefined> {
     const payload = await this.#verify(audience, token);
-    // Tokens from the previous release have no revision.
-    const { sub, sid, ims, sms, exp, enr, rev = 0 } = payload ?? {};
-    // They have no valid-since time either, so use the login time, which errs on the safe side. A user who has since
-    // revoked other sessions or changed the password must log in again.
-    const vms = payload?.['vms'] ?? sms;
+    const { sub, sid, ims, sms, vms, exp, enr, rev } = payload ?? {};
     if (typeof sub !== 'string' || typeof sid !== 'string' || typeof exp !== 'number') return undefined;
     if (typeof ims !== 'number' || typeof sms !== 'number' || typeof rev !== 'number') return undefined;
     if (typeof vms !== 'number') return undefined;

@@ -20,7 +20,7 @@ export function followRings(nodeId: string, { live, wait, clock, signal }: Follo
   let known = { rings: 0 };
   every(RESUME_MS, { clock, signal }, async () => {
     while (live.workspaces.local.length > 0 && !signal.aborted) {
-      // The regular polls report a node that is down. Release 1.0 does not have the method.
+      // The regular polls report a node that is down.
       const next = await wait(known).catch(() => undefined);
       if (next === undefined) return;
       if (next.rings === known.rings) continue;

@@ -70,7 +70,7 @@ export interface ListedTest extends TestCallStatus {
 
 /** Announces a running test to a node on which the call may come back. */
 export interface TestNotice {
-  /** The test's mark. Release 1.0 sends a call ID. */
+  /** The test's mark. */
   readonly testId: string;
   readonly number: string;
   readonly callerId: string;

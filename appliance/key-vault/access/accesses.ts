@@ -18,7 +18,6 @@ import type { Keyring } from '../keys/keyring.js';
 import type { Approvers } from './approvers.js';
 import type { AuditWitness } from './audit-witness.js';
 import { findEntryProblem, findGrantProblem } from './check-grant.js';
-import type { LegacyGrants } from './legacy-grants.js';
 
 const ACCESS_LIFETIME_MS = 30 * 60_000;
 /** A session key is forgotten once it has not been used for this long. */
@@ -47,7 +46,6 @@ export interface AccessesOptions {
   readonly vaultId: string;
   readonly keyring: Keyring;
   readonly approvers: Approvers;
-  readonly legacyGrants: LegacyGrants;
   readonly witness: AuditWitness;
   readonly journal: Journal;
   readonly clock: Clock;
@@ -103,7 +101,7 @@ export class Accesses {
   }
 
   open(peer: string, request: Request<'openAccess'>): { accessId: string; expiresWallMs: number } {
-    const { siteId, vaultId, legacyGrants, witness, journal, clock } = this.#options;
+    const { siteId, vaultId, witness, journal, clock } = this.#options;
     const { grant, approval, callId, action, audit } = request;
     const { grantId, isBreakGlass } = grant;
     const signatures = approval.cosignature === undefined ? [approval] : [approval, approval.cosignature];
@@ -117,7 +115,6 @@ export class Accesses {
     const use = {
       grant,
       signerIds,
-      isLegacy: legacyGrants.accepts(grant, approval.credentialId, nowWallMs),
       callId,
       action,
       earlierUses,

@@ -15,8 +15,6 @@ export interface GrantUse {
   readonly grant: Grant;
   /** The accounts whose pinned credentials have signed the grant. */
   readonly signerIds: readonly string[];
-  /** True for a voicemail grant of release 1.0 that the vault still honours. */
-  readonly isLegacy: boolean;
   readonly callId: string;
   readonly action: Grant['actions'][number];
   readonly earlierUses: number;
@@ -31,18 +29,18 @@ function findBroken(rules: readonly Rule[]): string | undefined {
   return rules.find(([isMet]) => !isMet)?.[1];
 }
 
-function signerRules({ grant, signerIds, isLegacy }: GrantUse): readonly Rule[] {
+function signerRules({ grant, signerIds }: GrantUse): readonly Rule[] {
   const isApproved = signerIds.some((id) => id !== grant.requesterId);
   return [
     [signerIds.includes(grant.requesterId), 'the grant must be signed by its requester, with a pinned key'],
     [
-      isApproved || grant.isBreakGlass || isLegacy,
+      isApproved || grant.isBreakGlass,
       'a second person must sign, because requesters cannot approve their own grant',
     ],
   ];
 }
 
-function kindRules({ grant, isLegacy }: GrantUse): readonly Rule[] {
+function kindRules({ grant }: GrantUse): readonly Rule[] {
   const lifetimeMs = grant.expiresWallMs - grant.notBeforeWallMs;
   const isPlaybackOnly = grant.actions.every((action) => action === 'play');
   if (grant.isBreakGlass) {
@@ -56,7 +54,7 @@ function kindRules({ grant, isLegacy }: GrantUse): readonly Rule[] {
   if (grant.kind === 'voicemail') {
     return [
       [grant.mailbox !== undefined, 'a voicemail grant must name a department'],
-      [grant.listenerIds !== undefined || isLegacy, 'a voicemail grant must name its listeners'],
+      [grant.listenerIds !== undefined, 'a voicemail grant must name its listeners'],
       [isPlaybackOnly, 'a voicemail grant allows only playback'],
       [lifetimeMs <= VOICEMAIL_GRANT_LIFETIME_MS_MAX, 'the voicemail grant is valid for more than a year'],
     ];
@@ -83,7 +81,7 @@ export function findGrantProblem(use: GrantUse): string | undefined {
 export function findEntryProblem(use: GrantUse, entry: AuditProof['entry']): string | undefined {
   const { grant } = use;
   const isStanding = grant.kind === 'voicemail';
-  const isListener = grant.listenerIds?.includes(entry.actor) ?? entry.actor !== grant.requesterId;
+  const isListener = grant.listenerIds?.includes(entry.actor) === true;
   const isMatch =
     entry.action === 'recordingAccessed' &&
     entry.outcome === 'done' &&

@@ -33,7 +33,9 @@ export interface AccessOpened {
 export type VaultEvent =
   | { readonly type: 'ceremonyStarted' | 'initialised' | 'tokenAbandoned'; readonly custodians: Custodians }
   | { readonly type: 'recoveryCodeShown' | 'restored'; readonly custodians: Custodians }
-  | { readonly type: 'sealed' | 'unsealed' | 'pinRejected' | 'journalRecovered' | 'twoSignaturesRequired' }
+  | { readonly type: 'sealed' | 'unsealed' | 'pinRejected' | 'journalRecovered' }
+  /** Only in journals that release 1.1 has written to. */
+  | { readonly type: 'twoSignaturesRequired' }
   | {
       readonly type: 'keyAdded';
       readonly label: string;

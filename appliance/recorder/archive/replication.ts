@@ -142,7 +142,7 @@ export class Supplier {
   async announce(): Promise<void> {
     if (this.#restsAt === undefined) return;
     if (this.#restsAt === revisionOf(this.#options) && ownPartsOf(this.#options).length === 0) return;
-    // The puller reports an unreachable peer. Release 1.0 refuses the request, but polls anyway.
+    // The puller reports an unreachable peer.
     await this.#peer.request('wake').catch(() => undefined);
   }
 }

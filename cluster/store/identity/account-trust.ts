@@ -2,7 +2,7 @@
  * How an account gains and loses its confirmation (docs/administrator/two-people.md). Pure.
  *
  * Invariant: `roles` holds only the roles in effect. A role that awaits confirmation is in `trust.pendingRoles`, so no
- * role check, including those of release 1.0, can honour it by mistake.
+ * role check can honour it by mistake.
  */
 import type { AccountRecord, AccountTrust } from './identity-port.js';
 

@@ -92,7 +92,7 @@ export interface PanelNodeRecord {
   readonly tokenKey: string;
   /** Certificate that verifies the node's TLS connections (PEM). */
   readonly certificate: string;
-  /** By the panel's cluster key, over the other fields. Release 1.0 has none. */
+  /** By the panel's cluster key, over the other fields. A record without one is ignored. */
   readonly signature?: Signature;
 }
 

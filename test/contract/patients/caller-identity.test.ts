@@ -224,15 +224,6 @@ spec('caller identity', { deadlineMs: 30_000 }, (it, before) => {
       );
     });
 
-  it('gives no level to a check that a node of release 1.0 has passed', async (t) => {
-    const { ask } = await openSite(t);
-    await store.execute(
-      [["UPDATE his_identity_checks SET outcome = 'verified', level = NULL, claimed_ref = NULL"]],
-      5000,
-    );
-    assert.is(await ask('cancelAppointment', 'set-up'), 'notVerified');
-  });
-
   it('sends codes again after one request to an HTTP gateway has failed', async (t) => {
     let status = 500;
     const gateway = await serveHttp(t, () => ({ status }));

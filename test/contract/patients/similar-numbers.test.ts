@@ -244,11 +244,8 @@ spec('numbers with the same last digits', { deadlineMs: 60_000 }, (it, before) =
     assert.equal(await column(sql), ['sms-m0', 'open']);
   });
 
-  it('are found in CDRs that were written without the data key, also if release 1.0 has encrypted them', async () => {
+  it('are found in CDRs that were written without the data key', async () => {
     const upkeep = new FieldUpkeep({ store: port, dataKey, isOurs: () => true, clock, log });
-    await startWith(...callsFrom(MOBILE, ...SIMILAR), ['UPDATE calls SET party_hash = NULL']);
-    await upkeep.run();
-    assert.equal(await earlierCalls(), ['c0']);
     await startWith(...callsFrom(MOBILE), [
       "UPDATE calls SET party_hash = NULL, number_hashes = NULL, direction = 'outbound', caller = '8001', dialled = ?",
       MOBILE,

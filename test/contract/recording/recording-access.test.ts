@@ -2,7 +2,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { decodeALaw } from '#cluster/base/tone.js';
-import type { GrantApproval } from '#cluster/contracts/key-vault.js';
 import { signManifest } from '#cluster/recording/manifest.js';
 import type {
   BreakGlassView,
@@ -178,7 +177,7 @@ spec('access to recordings', { deadlineMs: 60_000 }, (it, before) => {
     ]);
   });
 
-  it('waits for the signature of a requester, also if release 1.0 has approved the request', async () => {
+  it('waits for the signature of a requester', async () => {
     await site.addPart('old', minute(40), 1);
     const asked = await officer.call<RequestView>('recording-requests', {
       callId: 'old',
@@ -190,24 +189,12 @@ spec('access to recordings', { deadlineMs: 60_000 }, (it, before) => {
     await assertRejects(decide(manager, asked, 'sign'), /only the requester/);
     await assertRejects(decide({ ...officer, sign: manager.sign }, asked, 'sign'), /PANEL_SIGNER_NOT_PINNED/);
 
-    const { cache } = site.panel.identity.options;
-    const stored = () => cache.approvals.find(({ approvalId }) => approvalId === asked.requestId)!;
-    const details = { ...stored().details, approval: JSON.stringify(manager.sign(asked.grant)) };
-    cache.merge({
-      approvals: [{ ...stored(), revision: 2, state: 'approved', decidedBy: manager.accountId, details }],
-    });
-    await assertRejects(open('old'), /PANEL_REQUEST_UNSIGNED/);
-    assert.is((await decide(officer, asked, 'sign')).state, 'approved');
+    assert.is((await decide(officer, asked, 'sign')).state, 'pending');
+    assert.is((await decide(manager, asked, 'approve')).state, 'approved');
     assert.is((await open('old')).durationMs, 200);
-    // A 1.0 panel forwards this field, and a 1.0 vault expects the approver's signature outside.
-    const { credentialId, cosignature } = JSON.parse(stored().details['approval']!) as GrantApproval;
-    assert.equal(
-      [credentialId, cosignature?.credentialId],
-      [manager, officer].map(({ credential }) => credential.credentialId),
-    );
     await waitFor(
       'each refusal is in the audit log',
-      async () => (await site.audit.search({ subject: 'old', outcome: 'refused', limit: 50 })).length === 4,
+      async () => (await site.audit.search({ subject: 'old', outcome: 'refused', limit: 50 })).length === 3,
     );
   });
 

@@ -69,16 +69,6 @@ export const READS: Readonly<Record<string, Read>> = {
   },
   'a legal hold': { path: 'retention/holds', shows: [{ callId: HELD_CALL, caseNumber: 'YJ-2026-017' }] },
   'an erasure': { path: 'retention/expiry', shows: { lateErasures: [{ callId: 'expired-2' }] } },
-  'a voicemail grant': {
-    path: 'voicemail-grants',
-    shows: [
-      {
-        department: 'reception',
-        renewalReason: 'oneSignature',
-        listenerNames: ['坐席 Agent', '坐席主管 Supervisor'],
-      },
-    ],
-  },
 
   'a patient by phone number': {
     path: 'calls/live/patient',

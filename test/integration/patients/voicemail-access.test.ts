@@ -14,8 +14,6 @@ import {
 } from '#test/support/panel/recording-site.js';
 import { assert, spec } from '#test/support/spec.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
-import { sealAsUpgrade } from '#test/support/store/test-seals.js';
-import { createGrant } from '#test/support/vault/test-approver.js';
 import { waitFor } from '#test/support/wait.js';
 
 const BASE = Date.now() - 3_600_000;
@@ -79,43 +77,10 @@ spec('voicemail and missed calls', { deadlineMs: 120_000 }, (it, before) => {
     await Promise.all([site.panel.vaults.refresh(), site.panel.live.refreshDirectory()]);
   });
 
-  it('keeps a grant of release 1.0 for the members of that time, and asks for its renewal', async () => {
+  it('plays only the message of a call, only to listeners, and only while the grant is in force', async () => {
     await addMessage('mixed', 0);
     await site.addPart('mixed', minute(0), 3);
     await site.addPart('mixed', minute(0) + 20_000, 2, 2, 'reception');
-    const old = createGrant(minute(30), {
-      kind: 'voicemail',
-      mailbox: 'reception',
-      siteId: 'box',
-      callIds: ['mixed'],
-      requesterId: manager.accountId,
-    });
-    await site.execute([
-      `INSERT INTO voicemail_grants (grant_id, department, statement, approval, expires_wall_ms, legacy_listeners)
-        VALUES (?, 'reception', ?, ?, ?, ?)`,
-      old.grantId,
-      JSON.stringify(old),
-      JSON.stringify(manager.sign(old)),
-      old.expiresWallMs,
-      JSON.stringify([agent.accountId]),
-    ]);
-    assert.match(await play(agent, 'mixed'), 'VOICEMAIL_NO_GRANT');
-    await sealAsUpgrade(site.panel.seals);
-    assert.match(await play(agent, 'mixed'), 'a second person must sign');
-    await site.vaults[0].upgrade();
-    assert.is(await play(agent, 'mixed'), '0.4');
-    assert.match(await play(await site.logIn('agent', ['reception']), 'mixed'), 'VOICEMAIL_NO_GRANT');
-    const isDue = async (): Promise<boolean> => {
-      await site.panel.tasks.find(({ name }) => name === 'voicemail-grants')!.run();
-      return (await site.panel.live.snapshot()).alarms!.some(({ code }) => code === 'voicemailGrantDue');
-    };
-    assert.ok(await isDue());
-    await grant(manager);
-    assert.not(await isDue());
-    await manager.send('DELETE', 'voicemail-grants/reception');
-  });
-
-  it('plays only the message of a call, only to listeners, and only while the grant is in force', async () => {
     assert.match(await play(agent, 'mixed'), 'VOICEMAIL_NO_GRANT');
     await grant(manager);
     assert.is(await play(agent, 'mixed'), '0.4');

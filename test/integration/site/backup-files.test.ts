@@ -6,7 +6,7 @@ import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { RqliteCallbacks } from '#appliance/call-control/cdr/rqlite-callbacks.js';
 import { runCommand } from '#cluster/base/run-command.js';
-import { decryptBackup, encryptBackup } from '#cluster/openpgp/backup.js';
+import { encryptBackup } from '#cluster/openpgp/backup.js';
 import { encryptCallNumbers } from '#cluster/store/cdr/call-numbers.js';
 import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versions.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
@@ -20,7 +20,7 @@ import { assertRejects } from '#test/support/assert.js';
 import { openBackupNode, runPlan } from '#test/support/backup/backup-node.js';
 import { assert, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
-import { createSeals, identityOver, sealAsUpgrade } from '#test/support/store/test-seals.js';
+import { createSeals, sealAsUpgrade } from '#test/support/store/test-seals.js';
 
 const DEADLINE_MS = 60_000;
 const PASSPHRASE = 'correct horse battery staple';
@@ -242,27 +242,14 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
     );
   });
 
-  it('restores and seals the accounts and holds of a 1.0 backup', async (t) => {
-    const old = await openBackupNode(t, 38);
-    const totpKey = old.dataKey.encrypt('accounts.totpKey', 'SECRET');
-    await old.store.execute([putAccount('old-1', 'li.na', 1, { totpKey }), putHold('saved')], DEADLINE_MS);
-    const key = await old.keyring.getOwn();
+  it('refuses a backup of release 1.0, and says where to restore it', async (t) => {
+    const key = await node.keyring.getOwn();
     const request = { backupId, createdWallMs: Date.now(), key, work: makeFolder(t) };
-    const written = await writeBackupFile({ ...old, seals: node.seals }, request, t.signal);
-    await writeFile(
-      `${folder}/old`,
-      decryptBackup(createReadStream(written), () => key),
+    const written = await writeBackupFile({ ...node, release: '1.0.0' }, request, t.signal);
+    await assertRejects(
+      runPlan(restorePlan(node), await upload(node, await buffer(createReadStream(written)))),
+      /made by release 1\.0\.0, and this release restores backups from 1\.1 onwards/,
     );
-    await shell('tar -xzf old; sed -i /sealedBytes/d manifest.json; tar -czf old manifest.json store.sqlite');
-    const content = await buffer(encryptBackup(createReadStream(`${folder}/old`), key));
-
-    const empty = await openBackupNode(t);
-    await empty.keyring.importKit(kitKeysOf(await old.keyring.readKitFiles()));
-    await runPlan(restorePlan(empty), await upload(empty, content));
-    const account = await identityOver(empty.seals).findAccount('old-1');
-    assert.is(empty.seals.decrypt('accounts.totpKey', account?.totpKey ?? ''), 'SECRET');
-    assert.is((await empty.seals.read('legal_holds', 'weak')).length, 1);
-    assert.ok((await compareStore(empty.seals, 'strong')).every(isIntact));
   });
 
   it('restores onto an empty store with another data key, twice, and pauses the expiry of recordings', async (t) => {

@@ -4,7 +4,6 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import type { VaultEvent } from '#appliance/key-vault/journal/events.js';
-import { Journal } from '#appliance/key-vault/journal/journal.js';
 import { SOFT_HSM_MODULE, softHsmConfigFile } from '#appliance/key-vault/token/soft-hsm.js';
 import { createVault, type Vault, type VaultOptions } from '#appliance/key-vault/vault.js';
 import { RealClock } from '#cluster/base/clock.js';
@@ -40,8 +39,6 @@ export interface TestVault {
   readonly maintain: () => Promise<void>;
   /** Discards everything that is not on the disk. */
   readonly restart: (changes?: Partial<VaultOptions>) => Promise<void>;
-  /** Restarts the vault as if release 1.0 had written its journal. */
-  readonly upgrade: () => Promise<void>;
   readonly journalEvents: () => readonly VaultEvent[];
 }
 
@@ -127,14 +124,6 @@ export async function startTestVault(
       vault.close();
       vault = createVault({ ...settings, ...changes });
       await vault.start();
-    },
-    upgrade: async () => {
-      const events = started.journalEvents().filter(({ type }) => type !== 'twoSignaturesRequired');
-      rmSync(`${folder}/journal.jsonl`);
-      const journal = new Journal(`${folder}/journal.jsonl`, settings.clock, settings.log);
-      await journal.load();
-      for (const event of events) journal.append(event);
-      await started.restart();
     },
     journalEvents: () =>
       readFileSync(`${folder}/journal.jsonl`, 'utf8')

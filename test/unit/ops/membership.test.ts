@@ -6,13 +6,9 @@ import { RealClock } from '#cluster/base/clock.js';
 import type { InvitationRequest } from '#cluster/contracts/membership.js';
 import type { Credentials } from '#cluster/pki/credentials.js';
 import { mtlsClient } from '#cluster/pki/mtls-rpc.js';
-import { readLogin } from '#cluster/store/open-store.js';
 import { getHost } from '#firmware-config/derive/site-nodes.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { pkiFolder } from '#firmware-config/paths/recording-files.js';
-import { rqlitedFiles, storeLogin } from '#firmware-config/paths/store-files.js';
-import { writeRendered } from '#firmware-config/render/write-rendered.js';
 import { createClusterCa, issueCertificate } from '#firmware-config/secrets/cluster-ca.js';
 import { planServices } from '#firmware-config/services/plan-services.js';
 import { parseAnswers } from '#ops/init/answers.js';
@@ -21,14 +17,12 @@ import { devicesOf } from '#firmware-config/derive/devices.js';
 import { mediaNetworksOf } from '#firmware-config/derive/media-networks.js';
 import { sipFallback } from '#firmware-config/render/sip-fallback.js';
 import { planConfigs } from '#ops/init/plan-configs.js';
-import { mustBorrowFile, withBusinessLogin } from '#ops/membership/business-login.js';
 import type { PeerContract } from '#ops/membership/contract.js';
 import { requestAdmission, type JoinOptions } from '#ops/membership/join-client.js';
 import { createJoinKey } from '#ops/membership/join-key.js';
 import { MembershipService } from '#ops/membership/membership-service.js';
 import { planRestarts } from '#ops/membership/plan-restarts.js';
 import {
-  attemptFile,
   createPrivatePem,
   getFullState,
   issueFiles,
@@ -228,40 +222,6 @@ spec('joining a site', (it) => {
       deadlineMs: 5000,
     });
     await assertRejects(thief('fetchState', { revision: 0, isRequested: true }), /may not call/);
-  });
-});
-
-spec('the business process after an upgrade from 1.0', (it) => {
-  it("borrows call control's login until no node can return to 1.0, and is refused by its peers", async (t) => {
-    const { a, site, open, join } = await openSite(t);
-    const b = await makeMachine(t, 'b');
-    await join(PARTNER, b);
-    const { service } = await open(b);
-    const { files } = issueFiles(await getFullState(b.node), 'b', Date.now());
-    const issued = files.map((file) => ({ ...file, path: pkiFolder(b.node) + file.path }));
-    const loginWhenPartnerHas = async (username: string, phase: 'trial' | 'confirmed' | 'finished') => {
-      await writeRendered([{ path: rqlitedFiles(a.node).users, content: JSON.stringify([{ username }]) }]);
-      await attemptFile(a.node).write({ attemptId: '1', version: '1.1.0', previous: '1.0.0', phase });
-      await service.maintain();
-      await writeRendered(await withBusinessLogin(b.node, issued));
-      return readLogin(storeLogin(b.node, 'business'));
-    };
-    await mustBorrowFile(b.node).write(true);
-    await writeRendered(await withBusinessLogin(b.node, issued));
-    assert.is((await loginWhenPartnerHas('calls', 'finished')).username, 'calls');
-    assert.is((await loginWhenPartnerHas('business', 'trial')).username, 'calls');
-    assert.is((await loginWhenPartnerHas('business', 'confirmed')).username, 'calls');
-    const { username, tls } = await loginWhenPartnerHas('business', 'finished');
-    assert.is(username, 'business');
-
-    const business = mtlsClient<PeerContract>({
-      credentials: tls,
-      peer: { service: 'host', hostId: 'a' },
-      address: '127.77.0.1',
-      port: site.ports.host,
-      deadlineMs: 5000,
-    });
-    await assertRejects(business('ping'), /business\.b may not call/);
   });
 });
 

@@ -174,30 +174,4 @@ spec('a key vault with two people', { deadlineMs: 30_000 }, (it) => {
     scene.clock.jumpWall(7 * DAY_MS);
     assert.equal(await alarmCodesOf(vault), []);
   });
-
-  it('honours a voicemail grant of release 1.0 for 30 days, or until its replacement is used', async (t) => {
-    const scene = new VaultScene();
-    const { alice, bob, clock } = scene;
-    const vault = await startVault(t, scene);
-    clock.jumpWall(DAY_MS);
-    await vault.upgrade();
-    const old = { ...VOICEMAIL, notBeforeWallMs: START_WALL_MS, expiresWallMs: START_WALL_MS + 365 * DAY_MS };
-    const open = (terms: Partial<Grant> = {}, signer = alice) =>
-      scene.open(vault, { grant: { ...old, ...terms }, signer, cosigner: null, entry: { actor: 'agent' } });
-    const refuses = (work: Promise<unknown>) => assertRefused(vault, work, /second person/);
-    await open();
-    await refuses(open({ kind: 'grant' }));
-    await refuses(open({ notBeforeWallMs: clock.wallMs() }));
-    const later = createApprover('alice');
-    await pinKey(vault, later.credential, bob);
-    await refuses(open({}, later));
-
-    await scene.open(vault, { grant: { ...VOICEMAIL, mailbox: 'pharmacy', listenerIds: ['alice'] } });
-    await refuses(open({ mailbox: 'pharmacy' }));
-    clock.jumpWall(29 * DAY_MS);
-    await vault.restart();
-    await open();
-    clock.jumpWall(DAY_MS);
-    await refuses(open());
-  });
 });

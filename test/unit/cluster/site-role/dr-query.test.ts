@@ -1,11 +1,7 @@
-import { createHmac } from 'node:crypto';
 import { once } from 'node:events';
 import * as net from 'node:net';
-import { text } from 'node:stream/consumers';
-import * as tls from 'node:tls';
 import { FakeClock } from '#cluster/base/clock.js';
 import { FIRST_EPOCH } from '#cluster/dr/epoch-state.js';
-import { LINK_TLS } from '#cluster/node-link/node-link.js';
 import { DrQueryClient, serveDrQueries } from '#cluster/site-role/dr-query.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { openLog } from '#cluster/base/log.js';
@@ -13,7 +9,6 @@ import { findFreePort } from '#test/support/free-port.js';
 
 const log = openLog({ name: 'test', level: 'silent' });
 const HOST = '127.0.0.1';
-const PSK = createHmac('sha256', 'key').update('wardline standing').digest();
 const LINK = { own: { id: 'a', address: HOST }, siteKey: 'key', log };
 
 async function clientOf(t: TestContext, server: net.Server, clock: FakeClock): Promise<DrQueryClient> {
@@ -85,26 +80,5 @@ spec('kept connections of the epoch query', (it) => {
     assert.is(await asked, undefined);
     path.isCut = false;
     assert.is(await ask(), 2);
-  });
-
-  it('ends the connection for a client of release 1.0', async (t) => {
-    const { port } = await open(t);
-    const socket = tls.connect({
-      ...LINK_TLS,
-      host: HOST,
-      port,
-      pskCallback: () => ({ psk: PSK, identity: 'b' }),
-      checkServerIdentity: () => undefined,
-    });
-    assert.match(await text(socket), /^\{"siteRole":"waiting".*\}\n$/);
-  });
-
-  it('queries a server of release 1.0 repeatedly', async (t) => {
-    const server = tls.createServer({ ...LINK_TLS, pskCallback: () => PSK }, (socket) => {
-      socket.on('error', () => undefined).end('{"siteRole":"serving"}\n');
-    });
-    const client = await clientOf(t, server, new FakeClock());
-    assert.is((await client.query(HOST))?.phase, 'serving');
-    assert.is((await client.query(HOST))?.phase, 'serving');
   });
 });

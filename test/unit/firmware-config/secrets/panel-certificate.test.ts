@@ -83,9 +83,6 @@ spec('panel certificate', (it) => {
     writeFileSync(files.siteTlsKey, 'key of the site');
     writeFileSync(files.siteTlsCertificate, 'certificate of the site');
     assert.equal(start(), ['key of the site', 'certificate of the site']);
-    for (const name of ['key', 'certificate'])
-      writeFileSync(`${files.folder}/hospital-${name}.pem`, `${name} of 1.0`);
-    assert.equal(start(), ['key of 1.0', 'certificate of 1.0']);
     writeFileSync(files.hospitalKey, 'key of the hospital');
     writeFileSync(files.hospitalCertificate, 'certificate of the hospital');
     assert.equal(start(), ['key of the hospital', 'certificate of the hospital']);

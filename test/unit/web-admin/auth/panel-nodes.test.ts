@@ -9,8 +9,8 @@ const issue = createTestCa();
 const admitted = issue('admin.b');
 const UNSIGNED = { nodeId: 'b', tokenKey: 'key', certificate: 'certificate' };
 
-const open = (credentials: Credentials, isOpen = false): PanelNodes =>
-  new PanelNodes({ memberIds: ['a', 'b'], readCredentials: async () => credentials, isOpen: () => isOpen });
+const open = (credentials: Credentials): PanelNodes =>
+  new PanelNodes({ memberIds: ['a', 'b'], readCredentials: async () => credentials });
 
 async function publish(
   signer: Credentials,
@@ -44,12 +44,6 @@ spec("the panels' keys", (it) => {
       await open({ ...admitted, members: { pins, revoked: [] } }).selectTrusted([...stolen, ...valid]),
       valid,
     );
-  });
-
-  it('need no signature during an upgrade from 1.0, but must belong to a member', async () => {
-    assert.equal(await open(admitted, true).selectTrusted([UNSIGNED, { ...UNSIGNED, nodeId: 'x' }]), [
-      UNSIGNED,
-    ]);
   });
 
   it('are signed again only when the certificate has changed', async () => {

@@ -1,4 +1,3 @@
-/** Nodes are upgraded one at a time, so tokens from the previous release must be accepted until their sessions end. */
 import { generateKeyPairSync, sign } from 'node:crypto';
 import { FakeClock } from '#cluster/base/clock.js';
 import { SessionTokens } from '#web-admin/auth/session-tokens.js';
@@ -26,13 +25,6 @@ function openTokens() {
 }
 
 spec('session token', (it) => {
-  it('is treated as valid since login if the previous release issued it, regardless of renewals', async () => {
-    const { tokens, signAsBefore } = openTokens();
-    const times = { ims: WALL_MS, sms: WALL_MS - 7_200_000, exp: WALL_MS / 1000 + 60 };
-    const found = await tokens.find('session', signAsBefore({ sub: 'li', sid: 's', rev: 3, ...times }));
-    assert.is(found?.validSinceWallMs, WALL_MS - 7_200_000);
-  });
-
   it("is refused as soon as it expires or its node's key is withdrawn or replaced, although it was verified before", async () => {
     const changes: ((opened: ReturnType<typeof openTokens>) => unknown)[] = [
       ({ clock }) => clock.advance(3_600_000),

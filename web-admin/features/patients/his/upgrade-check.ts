@@ -5,7 +5,6 @@ import type { Findings } from '#ops/runner/plan.js';
 import type { UpgradeCheck } from '../../site/upgrade/checks.js';
 import { askEveryNode, type BusinessNodes } from './business-nodes.js';
 import { interfaceErrors } from './errors.js';
-import { findCause } from './model/diagnose.js';
 
 /** Long enough for the HIS to restart, so that a coincidence does not roll the site back. */
 const RETRY_FOR_MS = 120_000;
@@ -23,7 +22,6 @@ async function testAll(nodes: BusinessNodes) {
   return {
     working: namesOf(({ isOk }) => isOk),
     failing: namesOf(({ isOk }) => !isOk),
-    refused: namesOf(({ detail }) => findCause(detail) === 'outbound'),
     untested,
   };
 }
@@ -44,10 +42,8 @@ export function checkInterfaces(parts: BusinessNodes & { readonly clock: Clock }
       const endMs = clock.monotonicMs() + RETRY_FOR_MS;
       for (;;) {
         const now = await testAll(parts);
-        // Release 1.0 rejects `outboundExceptions`, so root can allow a local interface only after the upgrade.
-        const failing = now.failing.filter((name) => !now.refused.includes(name));
         const broken = worked.filter(
-          (name) => failing.includes(name) || now.untested.some((nodeId) => name.endsWith(`@${nodeId}`)),
+          (name) => now.failing.includes(name) || now.untested.some((nodeId) => name.endsWith(`@${nodeId}`)),
         );
         if (broken.length === 0) return findingsOf(now);
         if (clock.monotonicMs() >= endMs)

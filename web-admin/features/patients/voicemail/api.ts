@@ -40,7 +40,7 @@ export const VOICEMAIL_API = {
       Type.Object({
         department: Type.String(),
         signerName: Type.String(),
-        approverName: nullable(Type.String({ description: 'Null for a grant of release 1.0.' })),
+        approverName: Type.String(),
         listenerNames: Type.Array(Type.String(), { description: 'The listeners who can use the grant now.' }),
         renewalReason: nullable(Type.Enum([...RENEWAL_REASONS])),
         expiresWallMs: Type.Number(),

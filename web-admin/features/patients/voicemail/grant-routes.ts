@@ -18,7 +18,6 @@ import { findRecordings } from '../../recording/recordings/recording-index.js';
 import { voicemailErrors } from './errors.js';
 import { readStandingGrants, revokeStandingGrant } from './grant-store.js';
 import {
-  endOf,
   findRenewalReason,
   isMember,
   mayPlay,
@@ -107,10 +106,10 @@ export function addGrantRoutes(routes: RouteRegistry, parts: RouteParts): void {
     (await readStandingGrants(parts)).map((standing) => ({
       department: standing.grant.mailbox ?? '',
       signerName: cache.nameOf(standing.grant.requesterId),
-      approverName: standing.approverId === undefined ? null : cache.nameOf(standing.approverId),
+      approverName: cache.nameOf(standing.approverId),
       listenerNames: cache.accounts.filter((one) => mayPlay(one, standing)).map((one) => one.displayName),
       renewalReason: findRenewalReason(standing, statusesOf(parts), clock.wallMs()) ?? null,
-      expiresWallMs: endOf(standing, statusesOf(parts)),
+      expiresWallMs: standing.grant.expiresWallMs,
       mayPlay: mayPlay(account, standing),
     })),
   );

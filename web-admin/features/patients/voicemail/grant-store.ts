@@ -10,16 +10,13 @@ export async function readStandingGrants(parts: RouteParts): Promise<readonly St
   return (await parts.seals.read('voicemail_grants', 'latest'))
     .filter((row) => row['revoked_wall_ms'] === null && Number(row['expires_wall_ms']) > parts.clock.wallMs())
     .toSorted((a, b) => Number(b['expires_wall_ms']) - Number(a['expires_wall_ms']))
-    .map((row) => {
+    .flatMap((row) => {
       const grant = JSON.parse(String(row['statement'])) as Grant;
-      const { approved_by: approverId, legacy_listeners: legacy } = row;
-      return {
-        grant,
-        approval: JSON.parse(String(row['approval'])) as GrantApproval,
-        approverId: typeof approverId === 'string' ? approverId : undefined,
-        listenerIds:
-          grant.listenerIds ?? (typeof legacy === 'string' ? (JSON.parse(legacy) as string[]) : []),
-      };
+      const { listenerIds } = grant;
+      // No vault honours a grant without listeners, which a restore of old rows can bring back.
+      if (listenerIds === undefined) return [];
+      const approval = JSON.parse(String(row['approval'])) as GrantApproval;
+      return [{ grant, approval, approverId: String(row['approved_by']), listenerIds }];
     });
 }
 

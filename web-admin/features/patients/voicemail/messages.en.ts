@@ -70,7 +70,6 @@ export const en: Record<keyof typeof zh, string> = {
     'No audio is stored for this message yet. Try again shortly. A message from before the last upgrade must be requested as a recording.',
   'missedCalls.call': 'Call back',
   'voicemailRenewal.keyRevoked': 'A signer’s key was revoked: renew to play again',
-  'voicemailRenewal.oneSignature': 'One signature, from before the upgrade: renew',
   'voicemailRenewal.expiring': 'Expires soon',
   'alarm.voicemailGrantDue': 'Standing voicemail grants need renewal',
   'alarm.voicemailGrantDue.next':

@@ -64,7 +64,6 @@ export const zh = {
   'error.VOICEMAIL_NO_AUDIO': '暂无该留言的录音，请稍后重试。升级前的留言须按普通录音申请调阅。',
   'missedCalls.call': '回拨',
   'voicemailRenewal.keyRevoked': '签署人的密钥已吊销，续期后方可播放',
-  'voicemailRenewal.oneSignature': '升级前的单人授权，请续期',
   'voicemailRenewal.expiring': '即将到期',
   'alarm.voicemailGrantDue': '有科室的留言长期授权需要续期',
   'alarm.voicemailGrantDue.next': '请值班主任或合规专员在“语音留言 > 长期授权”中续期，并由另一人审批。',

@@ -8,7 +8,7 @@ import type { Body } from '#web-admin/http/contract.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { auditRefusal } from '../keys/audit-refusal.js';
 import { enforce, findRequest } from './access-rules.js';
-import { combineSignatures, requestsIn, stateOf, type AccessRequest } from './model/access-request.js';
+import { requestsIn, stateOf, type AccessRequest } from './model/access-request.js';
 
 type Decided = Body<'POST /api/recording-requests/:requestId/decision'>;
 
@@ -118,7 +118,7 @@ function checkState(request: AccessRequest, by: string, { decision }: Decided, n
 /** Returns the next revision of the request's record. */
 function planDecision(request: AccessRequest, by: string, body: Decided, nowWallMs: number): ApprovalRecord {
   const { decision, approval: signed, note = '' } = body;
-  const { record, grant, requesterSignature, approval } = request;
+  const { record, requesterSignature } = request;
   const revise = (details: ApprovalRecord['details']): ApprovalRecord => ({
     ...record,
     revision: record.revision + 1,
@@ -131,12 +131,10 @@ function planDecision(request: AccessRequest, by: string, body: Decided, nowWall
   if (decision === 'refuse') return { ...revise({}), ...decided, state: 'refused' };
   if (signed === undefined) throw badField('approval', 'it is missing', 'Send the signature over the grant.');
   if (decision === 'approve') {
-    const both = combineSignatures(grant, requesterSignature, signed);
+    const both = { ...signed, cosignature: requesterSignature };
     return { ...revise({ approval: JSON.stringify(both) }), ...decided, state: 'approved' };
   }
-  // Release 1.0 may have approved the request already.
-  const both = approval && { approval: JSON.stringify(combineSignatures(grant, signed, approval)) };
-  return revise({ signature: JSON.stringify(signed), ...both });
+  return revise({ signature: JSON.stringify(signed) });
 }
 
 function getRequest(parts: RouteParts, id: string): AccessRequest {

@@ -105,6 +105,7 @@ export const en: Record<keyof typeof zh, string> = {
   'error.BACKUP_DAMAGED': '{message}. {action}',
   'error.BACKUP_UNKNOWN_KEY': '{message}. {action}',
   'error.BACKUP_OTHER_SITE': '{message}. {action}',
+  'error.BACKUP_RELEASE_TOO_OLD': '{message}. {action}',
   'error.BACKUP_NEWER_RELEASE': '{message}. {action}',
   'error.BACKUP_DISK_FULL': '{message}. {action}',
   'error.BACKUP_STORE_DOWN': '{message}. {action}',

@@ -101,6 +101,8 @@ export const zh = {
   'error.BACKUP_UNKNOWN_KEY':
     '该备份使用密钥 {keyId} 加密，属于其他站点或此前的安装。如确为本站点的备份，请先导入对应的恢复包。未做任何更改。',
   'error.BACKUP_OTHER_SITE': '该文件属于其他站点。请使用本站点的文件，或以原站点 ID 安装节点。未做任何更改。',
+  'error.BACKUP_RELEASE_TOO_OLD':
+    '该备份由 {release} 版生成，本版本只能恢复 1.1 及以后的备份。请安装 1.1 版并在其上恢复，然后升级。未做任何更改。',
   'error.BACKUP_NEWER_RELEASE': '该备份由更新的版本 {release} 生成。请先升级节点。未做任何更改。',
   'error.BACKUP_DISK_FULL': '节点磁盘空间不足，请清理数据盘或减少备份保留份数。详情：{message}',
   'error.BACKUP_STORE_DOWN':

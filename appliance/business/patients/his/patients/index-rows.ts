@@ -50,7 +50,7 @@ function encryptState(
   return [eventWallMs, dataKey.encrypt(field, JSON.stringify(state))];
 }
 
-/** Undefined if release 1.0 has written the row last, as it also does during an upgrade and after a rollback. */
+/** Undefined if release 1.0 has written the row last. */
 function findState(dataKey: DataKeyPort, field: EncryptedField, row: Row): unknown {
   const { state } = JSON.parse(String(row['fields'])) as { readonly state?: ReturnType<typeof encryptState> };
   return state !== undefined && state[0] === row['event_wall_ms']

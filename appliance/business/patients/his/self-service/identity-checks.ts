@@ -34,7 +34,6 @@ interface Parts {
 interface CheckRow {
   readonly id: string;
   readonly number_key: string;
-  /** Null also in a check that release 1.0 has passed. */
   readonly level: IdentityLevel | null;
   readonly claimed_ref: string | null;
   readonly code_wall_ms: number | null;

@@ -9,13 +9,12 @@ const LIFETIME_MS = 365 * DAY_MS;
 const REQUEST_LIFETIME_MS = 7 * DAY_MS;
 const RENEWAL_MS = 14 * DAY_MS;
 
-export const RENEWAL_REASONS = ['keyRevoked', 'oneSignature', 'expiring'] as const;
+export const RENEWAL_REASONS = ['keyRevoked', 'expiring'] as const;
 
 export interface StandingGrant {
   readonly grant: Grant;
   readonly approval: GrantApproval;
-  /** Undefined for a grant of release 1.0. */
-  readonly approverId: string | undefined;
+  readonly approverId: string;
   readonly listenerIds: readonly string[];
 }
 
@@ -69,13 +68,6 @@ export function mayPlay(account: AccountRecord, { grant, listenerIds }: Standing
   );
 }
 
-/** Returns the time from which none of the vaults accepts the grant. */
-export function endOf({ grant }: StandingGrant, vaults: readonly VaultStatus[]): number {
-  if (grant.listenerIds !== undefined || vaults.length === 0) return grant.expiresWallMs;
-  const ends = vaults.map(({ legacyGrantsEndWallMs = Infinity }) => legacyGrantsEndWallMs);
-  return Math.min(grant.expiresWallMs, Math.max(grant.notBeforeWallMs, ...ends));
-}
-
 export function findRenewalReason(
   { grant, approval }: StandingGrant,
   vaults: readonly VaultStatus[],
@@ -85,6 +77,5 @@ export function findRenewalReason(
   const keys = vaults.flatMap(({ approvers }) => approvers);
   if (keys.some(({ credential, state }) => state === 'revoked' && keyIds.includes(credential.credentialId)))
     return 'keyRevoked';
-  if (grant.listenerIds === undefined) return 'oneSignature';
   return grant.expiresWallMs - nowWallMs < RENEWAL_MS ? 'expiring' : undefined;
 }

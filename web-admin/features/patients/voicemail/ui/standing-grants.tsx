@@ -79,7 +79,7 @@ function GrantSummary({ grant }: { readonly grant: GrantView | undefined }): Rea
   const { zone } = useSite().settings;
   if (grant === undefined) return <span className="hint">{t('voicemail.noGrant')}</span>;
   const { signerName, approverName, listenerNames, renewalReason, expiresWallMs } = grant;
-  const name = approverName === null ? signerName : `${signerName}, ${approverName}`;
+  const name = `${signerName}, ${approverName}`;
   return (
     <>
       <div>{listenerNames.join(', ')}</div>

@@ -58,18 +58,6 @@ export interface AccessRequest {
   readonly revokedBy: string | undefined;
 }
 
-/** Puts outside the signature that a 1.0 vault verifies: the requester's for voicemail, otherwise the approver's. */
-export function combineSignatures(
-  { kind }: Grant,
-  requester: Approval | undefined,
-  approver: GrantApproval,
-): GrantApproval {
-  if (requester === undefined || approver.cosignature !== undefined) return approver;
-  return kind === 'voicemail'
-    ? { ...requester, cosignature: approver }
-    : { ...approver, cosignature: requester };
-}
-
 /** Returns the requests among approval records of any kind. */
 export function requestsIn(records: readonly ApprovalRecord[]): readonly AccessRequest[] {
   return records.flatMap((record) => {
@@ -88,11 +76,7 @@ export function requestsIn(records: readonly ApprovalRecord[]): readonly AccessR
       record,
       grant,
       requesterSignature,
-      // A 1.0 panel stores only the approver's signature here.
-      approval:
-        approval === undefined
-          ? undefined
-          : combineSignatures(grant, requesterSignature, JSON.parse(approval) as GrantApproval),
+      approval: approval === undefined ? undefined : (JSON.parse(approval) as GrantApproval),
       departments: JSON.parse(departments) as string[],
       recordedWallMs: recordedWallMs === undefined ? undefined : Number(recordedWallMs),
       revokedBy,
