@@ -1,5 +1,5 @@
 /**
- * A lab site archives its past, part of which release 1.0 wrote, under calls. It then loses its primary site, and serves that
+ * A lab site archives its past, part of which earlier releases wrote, under calls. It then loses its primary site, and serves that
  * past at the promoted DR site.
  */
 import { firstIdAt } from '#cluster/base/ids.js';
@@ -9,7 +9,7 @@ import type { ApiResponse } from '#web-admin/http/contract.js';
 import { AgedSite } from '#test/support/box/aged-site.js';
 import { DR_ADDRESS, DrSite, failuresOf, SLOW } from '#test/support/box/dr-site.js';
 import { CARRIER_HZ, hears, SEAT_HZ } from '#test/support/box/hearing.js';
-import { Release10Past } from '#test/support/box/release-1.0-past.js';
+import { DataSetPast } from '#test/support/box/data-set-past.js';
 import { clock, NODE_ADDRESSES } from '#test/support/box/test-box.js';
 import { RecordingClient, tonesOf } from '#test/support/panel/recording-client.js';
 import { runOnNode } from '#test/support/recording/run-on-node.js';
@@ -18,7 +18,7 @@ import { notYet, waitFor } from '#test/support/wait.js';
 
 const DAYS_AGO = 70;
 const CALLS = 20;
-/** The 1.0 data set is dated to the day before. */
+/** The 1.1 data set is dated to the day before. */
 const RELEASE_1_0 = { calls: 16, recordings: 11, caller: '13900000005' };
 
 spec('the archive at a DR site', { deadlineMs: 400_000 }, (it) => {
@@ -36,7 +36,7 @@ spec('the archive at a DR site', { deadlineMs: 400_000 }, (it) => {
     const callId = `${firstIdAt(wallMs)}a-------00000000000`;
     await aged.pause();
     await aged.addDay(DAYS_AGO, CALLS);
-    const past = await Release10Past.open(t, aged.wallMsOf(DAYS_AGO + 1));
+    const past = await DataSetPast.open(t, aged.wallMsOf(DAYS_AGO + 1));
     await aged.write(...(await past.planCopy(box)));
     // The first of these calls gets real audio.
     await aged.write(
@@ -86,7 +86,7 @@ spec('the archive at a DR site', { deadlineMs: 400_000 }, (it) => {
     await site.lab.trunk.command({ do: 'hangUp', call: call.id });
     assert.is((await site.endReasons('a')).length, 1);
     await waitFor(
-      'the DR node has every row of 1.0 once, and only the unanswered consent form in its store',
+      'the DR node has every row of the data set once, and only the unanswered consent form in its store',
       async () => {
         const others = (await past.locateRows(box, 'd')).filter(({ places }) => places !== 'archive');
         return (others.length === 1 && others[0]!.places === 'store') || notYet(others);

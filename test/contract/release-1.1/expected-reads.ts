@@ -1,4 +1,4 @@
-/** What the panel's API must show of the 1.0 data set. */
+/** What the panel's API must show of the 1.1 data set. */
 import type { DemoRole } from '#appliance/business/base/model/roles.js';
 
 export interface Read {
@@ -100,7 +100,7 @@ export const READS: Readonly<Record<string, Read>> = {
   },
   'a HIS interface': {
     path: 'his/interfaces',
-    shows: { interfaces: [{ config: { id: 'demo-his', charset: 'gb18030' } }] },
+    shows: { interfaces: [{ config: { id: 'demo-his', charset: 'gb18030' } }, { config: { id: 'emr' } }] },
   },
   'a HIS message': { path: 'his/messages', shows: [{ type: 'MDM^T02', outcome: 'ok' }] },
   'the HIS outbox': { path: 'his/outbox', shows: [{ kind: 'callNote', state: 'waiting' }] },

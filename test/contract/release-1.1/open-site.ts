@@ -1,18 +1,17 @@
-/** Runs the panel, the business features and call control's configuration on a store that holds the 1.0 data set. */
+/** Runs the panel, the business features and call control's configuration on a store that holds the 1.1 data set. */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { openConfig, type RuntimeConfig } from '#appliance/call-control/config/open-config.js';
 import { AuditLog } from '#cluster/audit/audit-log.js';
 import { LocalLog } from '#cluster/audit/local-log.js';
 import { FakeClock } from '#cluster/base/clock.js';
-import { createDataKeyFile, dataKeyId } from '#cluster/base/data-key-file.js';
+import { dataKeyId } from '#cluster/base/data-key-file.js';
 import { openLog } from '#cluster/base/log.js';
 import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
 import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versions.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { SealKey } from '#cluster/store/seals/seal-key.js';
-import { reencryptSealed } from '#cluster/store/seals/seal-upkeep.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { checkConfigChange } from '#firmware-config/changes/check-change.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
@@ -25,17 +24,21 @@ import { createTestCa } from '#test/support/pki/test-credentials.js';
 import { projectRoot } from '#test/support/project-files.js';
 import type { TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
-import { createSeals, identityOver, sealAsUpgrade } from '#test/support/store/test-seals.js';
+import { createSeals, identityOver } from '#test/support/store/test-seals.js';
 
 /** Every clock starts here, a few minutes after the last row was written. */
-export const NOW_WALL_MS = Date.parse('2026-12-28T09:45:00+08:00');
+export const NOW_WALL_MS = Date.parse('2026-12-28T09:50:00+08:00');
 export const DEADLINE_MS = 30_000;
 
-const secret = createHash('sha256').update('Wardline 1.0 data set').digest();
+function deriveKeyFile(text: string): string {
+  const secret = createHash('sha256').update(text).digest();
+  return `${dataKeyId(secret)}:${secret.toString('hex')}\n`;
+}
+
 /** The contents of the site's key files. */
 export const KEY_FILES = {
-  data: `${dataKeyId(secret)}:${secret.toString('hex')}\n`,
-  seal: createDataKeyFile(),
+  data: deriveKeyFile('Wardline 1.0 data set'),
+  seal: deriveKeyFile('Wardline 1.1 data set'),
 };
 export const dataKey = DataKey.parse(KEY_FILES.data);
 // The data set has the certificate of its CA, which is enough to verify, but not the key.
@@ -43,7 +46,16 @@ const credentials = { ...createTestCa()('admin.a'), ca: readFixture('cluster-ca.
 const log = openLog({ name: 'test', level: 'silent' });
 
 export function readFixture(name: string): string {
-  return readFileSync(`${projectRoot}/test/contract/release-1.0/${name}`, 'utf8');
+  return readFileSync(`${projectRoot}/test/contract/release-1.1/${name}`, 'utf8');
+}
+
+/** Fills an empty store with the dump, without migrating it. */
+export function loadDump(store: StorePort, dump = readFixture('store.sql')): Promise<void> {
+  const statements = dump.split('\n').filter((line) => line.endsWith(';'));
+  return store.execute(
+    statements.map((sql) => [sql]),
+    DEADLINE_MS,
+  );
 }
 
 async function openStoredConfig(
@@ -114,7 +126,7 @@ function callControlAnswers({ routing, settings, flows, telephony }: RuntimeConf
   };
 }
 
-/** @param rotatedKeys Replace the data set's keys. The rows must then be sealed already. */
+/** @param rotatedKeys Replace the data set's keys. */
 export async function openSite(
   t: TestContext,
   store: StorePort,
@@ -131,10 +143,6 @@ export async function openSite(
   await node.tick();
   const config = await openStoredConfig(t, store, dataKey, clock);
   const seals = createSeals(store, { key: new SealKey(keys.seal), dataKey, clock });
-  if (rotatedKeys === undefined) {
-    await sealAsUpgrade(seals);
-    await reencryptSealed(seals);
-  }
   const panel = await openPanel({
     seals,
     clock,

@@ -1,4 +1,4 @@
-/** Gives a running lab site the records of the 1.0 data set as its past, and finds them again in its store and archive. */
+/** Gives a running lab site the records of the 1.1 data set as its past, and finds them again in its store and archive. */
 import { withArchiveFolder } from '#cluster/archive/archive-reader.js';
 import { tablesOf } from '#cluster/archive/record-sql.js';
 import { FakeClock } from '#cluster/base/clock.js';
@@ -10,7 +10,13 @@ import { DataKey } from '#cluster/store/data-key.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import type { Row, SqlValue, Statement, StorePort } from '#cluster/store/store-port.js';
 import type { Box } from '#ops/lab/box.js';
-import { DEADLINE_MS, KEY_FILES, NOW_WALL_MS, readFixture } from '#test/contract/release-1.0/open-site.js';
+import {
+  DEADLINE_MS,
+  KEY_FILES,
+  loadDump,
+  NOW_WALL_MS,
+  readFixture,
+} from '#test/contract/release-1.1/open-site.js';
 import type { TestContext } from '../spec.js';
 import { startRqlited } from '../store/rqlited-group.js';
 import { requestStore } from './test-box.js';
@@ -23,15 +29,12 @@ const LEFT_OUT = ['audit_entries', 'report_segments', 'expired_recordings', 'key
 const TABLES = SERIES_NAMES.flatMap(tablesOf).filter(({ name }) => !LEFT_OUT.includes(name));
 
 /** Moves every time and ID of the dump. */
-function shiftDump(shiftMs: number): readonly Statement[] {
+function shiftDump(shiftMs: number): string {
   return readFixture('store.sql')
     .replaceAll(/\b179\d{10}\b/g, (wallMs) => String(Number(wallMs) + shiftMs))
     .replaceAll(/\b01\w{8}(?=a-------)/g, (time) =>
       firstIdAt(idTimeMs(`${time}a-------00000000000`) + shiftMs),
-    )
-    .split('\n')
-    .filter((line) => line.endsWith(';'))
-    .map((sql) => [sql]);
+    );
 }
 
 function replicaOf(box: Box, node: string): StorePort {
@@ -49,7 +52,7 @@ function replicaOf(box: Box, node: string): StorePort {
   };
 }
 
-export class Release10Past {
+export class DataSetPast {
   readonly #store: StorePort;
 
   private constructor(store: StorePort) {
@@ -57,21 +60,21 @@ export class Release10Past {
   }
 
   /** Loads the data set, dated to the UTC day that begins at `dayWallMs`, and migrates it as an upgrade does. */
-  static async open(t: TestContext, dayWallMs: number): Promise<Release10Past> {
+  static async open(t: TestContext, dayWallMs: number): Promise<DataSetPast> {
     const { client: store } = await startRqlited(t);
-    await store.execute(shiftDump(dayWallMs - (NOW_WALL_MS - (NOW_WALL_MS % DAY_MS))), DEADLINE_MS);
+    await loadDump(store, shiftDump(dayWallMs - (NOW_WALL_MS - (NOW_WALL_MS % DAY_MS))));
     await applyMigrations(store, { nowWallMs: dayWallMs, deadlineMs: DEADLINE_MS });
     // The dump was taken during calls, which would have ended long ago.
     const upkeep = new RqliteRecordUpkeep({ store, node: 'a', deadlineMs: DEADLINE_MS });
     await upkeep.closeAbandoned(dayWallMs + DAY_MS, dayWallMs + DAY_MS);
     await store.execute([["UPDATE queue_entries SET state = 'givenUp'"]], DEADLINE_MS);
-    return new Release10Past(store);
+    return new DataSetPast(store);
   }
 
   /** Returns the statements that add the records to a site, with the data key that opens them. */
   async planCopy(box: Box): Promise<readonly Statement[]> {
     const sealedKey = DataKey.parse(box.dataKey).encrypt('archive_keys.sealed', KEY_FILES.data.trim());
-    const statements: Statement[] = [["INSERT INTO archive_keys VALUES ('1.0', ?)", sealedKey]];
+    const statements: Statement[] = [["INSERT INTO archive_keys VALUES ('data set', ?)", sealedKey]];
     for (const { name } of TABLES)
       for (const row of await this.#read(`SELECT * FROM ${name}`)) {
         const columns = Object.keys(row);

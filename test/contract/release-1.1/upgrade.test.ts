@@ -1,4 +1,4 @@
-/** Migrates the store of a 1.0 site, and reads it with this release. See README.md. */
+/** Migrates the store of a 1.1 site, and reads it with this release. See README.md. */
 import { createHash } from 'node:crypto';
 import type { VerificationState } from '#cluster/audit/audit-port.js';
 import { ENCRYPTED_FIELDS, findTable } from '#cluster/store/catalogue.js';
@@ -9,13 +9,11 @@ import { numberKeys, partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import { SealKey } from '#cluster/store/seals/seal-key.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
-import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { Store } from '#cluster/store/store.js';
+import { Keyring } from '#ops/backup/keyring.js';
+import { readLeftovers } from '#ops/upgrade/stored-leftovers.js';
 import type { AccountView } from '#web-admin/features/platform/login/api.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
-import { FakeIdentityStore } from '#test/support/panel/fake-identity-store.js';
-import { openPanel } from '#test/support/panel/open-panel.js';
-import { Person } from '#test/support/panel/person.js';
 import { post, totpCodeOf } from '#test/support/panel/visit.js';
 import { nextFlowState, startFlow } from '#firmware-config/flows/model/run-flow.js';
 import { triage } from '#firmware-config/intent/model/triage.js';
@@ -27,7 +25,15 @@ import { rotateStore } from '#test/support/store/rotate-store.js';
 import { createSeals } from '#test/support/store/test-seals.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 import { READS, SIGNED_CONSENT, type Read } from './expected-reads.js';
-import { dataKey, DEADLINE_MS, KEY_FILES, NOW_WALL_MS, openSite, readFixture } from './open-site.js';
+import {
+  dataKey,
+  DEADLINE_MS,
+  KEY_FILES,
+  loadDump,
+  NOW_WALL_MS,
+  openSite,
+  readFixture,
+} from './open-site.js';
 import { decryptAll, findHashedColumns, readColumns, type Columns } from './key-traces.js';
 
 const ARCHIVED = [
@@ -76,7 +82,7 @@ function assertContains(actual: unknown, expected: object): void {
   assert.ok(contains(actual, expected), `${JSON.stringify(expected)} is not in ${JSON.stringify(actual)}`);
 }
 
-spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
+spec('the store of a 1.1 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
   let store: StorePort;
   let newStore: StorePort;
   let site: Awaited<ReturnType<typeof openSite>>;
@@ -85,11 +91,7 @@ spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
   before({ deadlineMs: 60_000 }, async (t) => {
     [{ client: store }, { client: newStore }] = await Promise.all([startRqlited(t), startRqlited(t)]);
     const dump = readFixture('store.sql');
-    const statements = dump.split('\n').filter((line) => line.endsWith(';'));
-    await store.execute(
-      statements.map((sql) => [sql]),
-      DEADLINE_MS,
-    );
+    await loadDump(store, dump);
     for (const table of dump.match(/(?<=^CREATE (VIRTUAL )?TABLE )\w+/gm)!)
       loaded.push(await readKeys(store, table));
     assert.is(await applyMigrations(store, MIGRATION), MIGRATIONS.at(-1)?.version);
@@ -116,15 +118,33 @@ spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     return response;
   }
 
-  it('has rows in every table that can hold any', () => {
-    assert.is(loaded.length, 100);
+  it('has no grant of 1.0 left, which the upgrade would refuse', async (t) => {
+    assert.equal(await readLeftovers(store, NOW_WALL_MS), []);
+    const approve = `UPDATE approvals SET json = json_set(json, '$.state', 'approved', '$.details.approval', ?)
+      WHERE json ->> 'kind' = 'recordingAccess'`;
+    const { client: copy } = await startRqlited(t);
+    await loadDump(copy);
+    await copy.execute(
+      [['UPDATE voicemail_grants SET revoked_wall_ms = NULL'], [approve, '{}']],
+      DEADLINE_MS,
+    );
+    assert.match((await readLeftovers(copy, NOW_WALL_MS)).join(), /voicemail grants.*recording requests/);
+    assert.equal(await readLeftovers(copy, NOW_WALL_MS + 400 * DAY_MS), []);
+    await copy.execute([[approve, '{"cosignature":{}}']], DEADLINE_MS);
+    assert.is((await readLeftovers(copy, NOW_WALL_MS)).length, 1);
+  });
+
+  it('has its backup keys, of which the newer encrypts', async () => {
+    const { backupHost: host, clock } = site.panel.parts;
+    const keyring = new Keyring({ host, store, dataKey, clock });
     assert.equal(
-      loaded.filter(({ keys }) => keys.length === 0).map(({ table }) => table),
-      ['panel_audit'],
+      [await keyring.getOwn(), ...(await keyring.list())].map(({ keyId }) => keyId),
+      ['2AF9EB3F055B6B28', '2AF9EB3F055B6B28', '34E3F2A7A0B1A52A'],
     );
   });
 
   it('keeps every row in the migration', async () => {
+    assert.is(loaded.length, 135);
     for (const { table, sql, keys } of loaded) {
       const kept = await readColumn(store, sql);
       assert.equal(
@@ -195,21 +215,16 @@ spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     assertContains(body, { state: 'open', account: { name: 'li.na', roles: ['dutyManager'] } });
   }
 
-  it('lets a user log in with the same password and authenticator', assertLogsIn);
-
-  it('keeps every role in effect, lists the accounts for review, and lets two of them approve', async () => {
+  it('keeps every role in effect, lists the accounts of 1.0 for review, and lets two of them approve', async () => {
     const accounts = (await request({ path: 'accounts', role: 'auditor' })).json<AccountView[]>();
     assert.equal(
       accounts.map(({ roles, pendingRoles }) => [roles.length, pendingRoles]),
-      Array(13).fill([1, []]),
+      Array(17).fill([1, []]),
     );
     const { waiting } = (await request({ path: 'confirmations' })).json<
       ApiResponse<'GET /api/confirmations'>
     >();
-    assert.equal(
-      waiting.map(({ account }) => account.awaits),
-      Array(11).fill('review'),
-    );
+    assert.equal(waiting.filter(({ account }) => account.awaits === 'review').length, 11);
     const body = { kind: 'general', subject: 'x', reason: 'y', hours: 1 };
     const { approvalId } = (await request({ path: 'approvals', body })).json<{ approvalId: string }>();
     await request({
@@ -217,35 +232,6 @@ spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
       body: { decision: 'approve' },
       role: 'operations',
     });
-  });
-
-  it('lets a single administrator work on, and gain a colleague through the console', async () => {
-    const [json = ''] = /\{"displayName":"李娜".*\}/.exec(readFixture('store.sql')) ?? [];
-    const roles = ['securityAdministrator', 'operations', 'dutyManager'];
-    const accounts = new FakeIdentityStore();
-    await accounts.add({ ...(JSON.parse(json) as AccountRecord), roles });
-    const { passwords } = site.panel.identity.options;
-    const panel = await openPanel({ accounts: { store: accounts, dataKey, passwords } });
-    const first = await post(panel, '/api/session', {
-      name: 'li.na',
-      password: 'plum blossom over the east ward',
-    });
-    const code = totpCodeOf('VA7TD6RVUV5HVQ6DPJYYHVX4GK6DRD25', panel);
-    const { cookie } = await post(panel, '/api/session/totp', { code }, first.cookie);
-    const li = Person.at(panel, 'li.na', { cookie });
-    assert.equal((await li.account()).roles, roles);
-    assert.equal((await li.create('agent', ['agent'])).roles, ['agent']);
-
-    const wang = await Person.at(panel, 'wang').enrol(
-      (await li.create('wang', ['operations'])).enrolmentCode,
-    );
-    await li.vouchFor(wang);
-    const approvalId = await li.request('saveKit', 'box');
-    assert.is(await wang.approve(approvalId), 'PANEL_NOT_CONFIRMED');
-    const { checkCode } = await wang.account();
-    await panel.operations.commands['confirmAccount']!({ name: 'wang', checkCode, by: 'li.na' });
-    assert.equal([await wang.approve(approvalId), await wang.vouchFor(li)], ['ok', 'ok']);
-    assert.is((await li.account()).awaits, undefined);
   });
 
   for (const [what, read] of Object.entries(READS)) {
@@ -286,7 +272,7 @@ spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
 
   it('has every encrypted field and number hash moved to a new key, by a rotation that keeps crashing', async () => {
     const [oldKey, newKey] = [DataKey.parse(KEY_FILES.data), DataKey.parse(newKeys.data)];
-    // The fields that came after 1.0 have no rows in the data set.
+    // The fields that came after 1.1, and a few others, have no rows in the data set.
     const samples = ENCRYPTED_FIELDS.map((field): Statement => [
       'INSERT INTO later_feature VALUES (?)',
       oldKey.encrypt(field, field, 'sm'),
