@@ -1,6 +1,11 @@
 import type { CountedContact } from '#cluster/contracts/sms.js';
 import type { ContactBar } from '#firmware-config/schema/campaign-states.js';
 
+/** The problem of an entry that its campaign or plan has taken back, usually to replace it with a current one. */
+export const WITHDRAWN = 'withdrawn by its campaign';
+
+export type SendBar = ContactBar | typeof WITHDRAWN;
+
 /**
  * The check that an outbox makes between claiming its entries and sending them (campaigns/contact-check.ts).
  * @returns The reason for each entry that must not be sent, keyed by ID.
@@ -12,4 +17,4 @@ export type SendCheck = (
     readonly number: string;
     readonly contact?: CountedContact | undefined;
   }[],
-) => Promise<ReadonlyMap<string, ContactBar>>;
+) => Promise<ReadonlyMap<string, SendBar>>;

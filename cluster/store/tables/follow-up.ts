@@ -109,6 +109,11 @@ export const FOLLOW_UP_TABLES = defineTables({
       ...trackChanges('follow_up_checks'),
       ...trackChanges('follow_up_contacts'),
     ],
+    // A plan continues when its patient's number leaves the do-not-contact list.
+    50: ['INSERT', 'UPDATE'].map(
+      (event) => `CREATE TRIGGER follow_up_opt_in_${event.toLowerCase()} AFTER ${event} ON sms_opt_outs
+  WHEN NOT NEW.is_opted_out AND ${HAS_PLANS} ${queueCheck('number', 'NEW.number_hash', 'NEW.wall_ms')}`,
+    ),
   },
   tables: {
     follow_up_plans: {

@@ -1,4 +1,8 @@
 /** Two business processes with a fake HIS and an SMS centre. The test plays the part of call control. */
+import { frame, FrameReader } from '#appliance/business/base/hl7/mllp-frames.js';
+import { Timestamps } from '#appliance/business/base/hl7/timestamp.js';
+import { CampaignsFeature } from '#appliance/business/channels/campaigns/feature.js';
+import { receiveFrame } from '#appliance/business/patients/his/hl7/receiver.js';
 import type { HisEvent } from '#appliance/business/patients/his/his-adapter.js';
 import type { CampaignDetail, CampaignSettings } from '#cluster/contracts/campaigns.js';
 import { createClient, type Client } from '#cluster/base/contract.js';
@@ -14,6 +18,7 @@ import { HisScene } from './his-scene.js';
 export const HOUR_MS = 3_600_000;
 const HOST = '127.0.0.1';
 const WAIT = { deadlineMs: 30_000, intervalMs: 200 };
+const TIMESTAMPS = new Timestamps('Asia/Shanghai');
 
 export const REMINDER: CampaignSettings = {
   name: '门诊预约提醒',
@@ -31,6 +36,7 @@ export class CampaignScene {
   readonly site: HisScene;
   readonly dialer: Client<DialerContract>;
   readonly #store: StorePort;
+  #sequence = 0;
 
   static async open(t: TestContext, store: StorePort): Promise<CampaignScene> {
     const scene = new CampaignScene(await HisScene.open(t, store, true), store);
@@ -59,6 +65,14 @@ export class CampaignScene {
     await Promise.all([this.site.a.tick(), this.site.b.tick()]);
   }
 
+  /** Lets two minutes pass, and resolves when every campaign has read the changes of the index. */
+  async catchUp(): Promise<void> {
+    this.skip(120_000);
+    await this.tick();
+    const features = [...this.site.a.features, ...this.site.b.features];
+    await Promise.all(features.filter((one) => one instanceof CampaignsFeature).map((one) => one.settle()));
+  }
+
   skip(ms: number): void {
     for (const { clock } of [this.site.a, this.site.b]) clock.shiftMs += ms;
   }
@@ -71,6 +85,32 @@ export class CampaignScene {
 
   async feed(...events: readonly HisEvent[]): Promise<void> {
     await this.site.feed(this.nowWallMs, ...events);
+  }
+
+  /** Returns a local time as HL7 writes it. @param time `HHMM`. */
+  hl7Time(daysAhead: number, time: string): string {
+    return `${TIMESTAMPS.format(this.nowWallMs + daysAhead * 24 * HOUR_MS).slice(0, 8)}${time}00`;
+  }
+
+  /** Builds an HL7 message that is a second later than the one before. */
+  writeHl7(type: string, ...segments: readonly string[]): string {
+    this.#sequence += 1;
+    this.skip(1000);
+    const time = TIMESTAMPS.format(this.nowWallMs - 1000).slice(0, 14);
+    return [`MSH|^~\\&|HIS|DEMO|||${time}||${type}|H${this.#sequence}|P|2.5`, ...segments].join('\r');
+  }
+
+  /** Passes a message through the product's HL7 receiver, without a socket. */
+  async deliverHl7(message: string): Promise<void> {
+    const [[sink], { clock }] = [this.site.his.sinks, this.site.a];
+    const [received] = new FrameReader().read(frame(Buffer.from(message)));
+    const dialect = { timestamps: TIMESTAMPS, assigningAuthority: undefined };
+    const answer = String(await receiveFrame(received!, { sink: sink!, charset: 'utf-8', dialect, clock }));
+    if (!answer.includes('MSA|AA')) throw new Error(`the message was refused: ${answer}`);
+  }
+
+  sendHl7(type: string, ...segments: readonly string[]): Promise<void> {
+    return this.deliverHl7(this.writeHl7(type, ...segments));
   }
 
   /** Feeds patient `P<index>`, whose number ends in the index, with appointment `A<index>`. */

@@ -153,6 +153,11 @@ export class CampaignsFeature implements Feature {
     };
   }
 
+  /** Resolves when no selection of recipients is in progress. */
+  settle(): Promise<void> {
+    return this.#selector.settle();
+  }
+
   async stop(): Promise<void> {
     this.#isStopped = true;
     await Promise.all([this.#sender.stop(), this.#selector.stop()]);

@@ -104,7 +104,7 @@ const CLOSE = `UPDATE follow_up_contacts SET revision = revision + 1, changed_wa
     state = iif(answer_count > 0, 'partial', 'cancelled'), due_wall_ms = iif(answer_count > 0, ?1, NULL)
   WHERE enrolment_id = ?2 AND state IN ('scheduled', 'open') AND ${HAS_ENDED}`;
 const REOPEN = `UPDATE follow_up_contacts SET revision = revision + 1, changed_wall_ms = ?1, state = 'scheduled', step = 0,
-    due_wall_ms = MAX(opens_wall_ms, ?1)
+    delivery_id = NULL, due_wall_ms = MAX(opens_wall_ms, ?1)
   WHERE enrolment_id = ?2 AND state = 'cancelled' AND expires_wall_ms > ?1 AND NOT ${HAS_ENDED}`;
 
 /** Ends an enrolment and its unfinished contacts or, with null, continues them. A final end stays. Safe to repeat. */

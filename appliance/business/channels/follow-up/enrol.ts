@@ -21,6 +21,16 @@ interface Check {
   readonly sealed: string | null;
 }
 
+type Invitation = Readonly<
+  Record<'id' | 'patientRef' | 'deliveryId', string> & Record<'sms' | 'call', string | null>
+>;
+type Stored<T> = Omit<T, 'plan'> & { readonly content: string };
+
+const withPlan = <T extends { readonly content: string }>({ content, ...row }: T) => ({
+  ...row,
+  plan: JSON.parse(content) as Plan,
+});
+
 /** Kept small because a write blocks all others. */
 const BATCH = 50;
 const CHECKS = `SELECT kind, key, c.wall_ms AS wallMs, o.sealed FROM follow_up_checks c
@@ -34,11 +44,18 @@ const ENROLLING = `SELECT p.id AS planId, version_id AS versionId, content, enro
 /** Violates NOT NULL if a version has begun to enrol meanwhile. Its catch-up relies on the checks that were pending. */
 const ASSERT_VERSIONS = `INSERT INTO follow_up_checks SELECT NULL, NULL, NULL FROM (${ENROLLING})
   WHERE versionId NOT IN ${LISTED}`;
-const ENROLMENTS = `SELECT e.id, e.plan_id AS planId, content ->> 'trigger' AS "trigger", day, end_reason AS endReason,
+const ENROLMENTS = `SELECT e.id, e.plan_id AS planId, content, day, end_reason AS endReason,
     ends_wall_ms AS endsWallMs,
     (SELECT TOTAL(step + 100 * answer_count) FROM follow_up_contacts WHERE enrolment_id = e.id) AS progress
   FROM follow_up_enrolments e CROSS JOIN follow_up_versions v ON v.id = version_id
   WHERE patient_ref IN ${LISTED} ORDER BY created_wall_ms, e.id`;
+/** The unanswered invitations of some patients, by SMS or by automated call. */
+const INVITATIONS = `SELECT c.id, e.patient_ref AS patientRef, delivery_id AS deliveryId, m.sealed AS sms, o.sealed AS call
+  FROM follow_up_enrolments e CROSS JOIN follow_up_contacts c ON c.enrolment_id = e.id
+  LEFT JOIN sms_messages m ON m.id = delivery_id LEFT JOIN outbound_calls o ON o.id = delivery_id
+  WHERE e.patient_ref IN ${LISTED} AND c.state = 'open' AND answer_count = 0 AND IFNULL(m.id, o.id) IS NOT NULL`;
+const INVITE_AGAIN = `UPDATE follow_up_contacts SET revision = revision + 1, changed_wall_ms = ?1, due_wall_ms = ?1, step = 0,
+  delivery_id = NULL WHERE id = ?2 AND delivery_id = ?3 AND state = 'open'`;
 const ADD_ENROLMENT = `INSERT INTO follow_up_enrolments
     (id, plan_id, version_id, department, patient_ref, day, end_reason, is_final, ends_wall_ms, created_wall_ms, changed_wall_ms)
   VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?10) ON CONFLICT DO NOTHING`;
@@ -56,7 +73,8 @@ function planAdd(
   // Both sites derive the same ID, so a failback joins their rows.
   const id = his.outreach.keys.hash('enrolment', planId, patientRef, day);
   const identity = [id, planId, versionId, plan.department, patientRef, day];
-  const windows = endReason === null ? windowsOf(plan, day, timeZone) : [];
+  // An opt-out may end, or turn out to be that of another person's number.
+  const windows = isFinal(endReason) ? [] : windowsOf(plan, day, timeZone);
   return [
     [ADD_ENROLMENT, ...identity, endReason, Number(isFinal(endReason)), endsWallMs, nowWallMs],
     ...windows
@@ -74,6 +92,7 @@ function planAdd(
           nowWallMs,
         ];
       }),
+    ...(endReason === null ? [] : planEnd(id, endReason, nowWallMs)),
   ];
 }
 
@@ -93,6 +112,25 @@ async function listPatients(
   return [...new Map(found.flatMap((one) => (one === undefined ? [] : [[one.ref, one] as const]))).values()];
 }
 
+/** Starts the channels again for each invitation that has gone, or would go, to a number that is no longer the patient's. */
+async function planReinvitations(
+  { store, dataKey, clock }: FollowUpParts,
+  patients: readonly FollowedPatient[],
+): Promise<readonly Statement[]> {
+  const numbers = new Map(
+    patients.flatMap(({ ref, mergedRefs, number }) =>
+      [ref, ...mergedRefs].map((one) => [one, number] as const),
+    ),
+  );
+  const invitations = await store.read<Invitation>([INVITATIONS, JSON.stringify([...numbers.keys()])]);
+  return invitations.flatMap(({ id, patientRef, deliveryId, sms, call }): Statement[] => {
+    const content =
+      sms === null ? dataKey.decrypt('outbound_calls.sealed', call ?? '') : dataKey.decrypt(SEALED, sms);
+    const { number } = JSON.parse(content) as { number: string };
+    return number === numbers.get(patientRef) ? [] : [[INVITE_AGAIN, nowOf(clock), id, deliveryId]];
+  });
+}
+
 /** @returns Whether more checks may be waiting. */
 async function handleBatch(parts: FollowUpParts): Promise<boolean> {
   const { store, his, patients, clock, timeZone } = parts;
@@ -100,23 +138,23 @@ async function handleBatch(parts: FollowUpParts): Promise<boolean> {
   if (checks.length === 0 || !(await patients.load())) return false;
   await his.outreach.catchUp();
   const [rows, settings, changed] = await Promise.all([
-    store.read<Omit<EnrollingPlan, 'plan'> & { content: string }>([ENROLLING]),
+    store.read<Stored<EnrollingPlan>>([ENROLLING]),
     readFollowUpSettings(parts),
     listPatients(parts, checks),
   ]);
-  const plans = rows.map(({ content, ...row }) => ({ ...row, plan: JSON.parse(content) as Plan }));
+  const plans = rows.map(withPlan);
   const optedOut = await new RecipientStore(parts).filterDoNotContact(changed.map(({ number }) => number));
   const planPatient = async (followed: FollowedPatient): Promise<readonly Statement[]> => {
     const { ref, mergedRefs, patient, number } = followed;
     const [encounters, enrolments] = await Promise.all([
       patients.listEncounters(followed),
-      store.read<Enrolment>([ENROLMENTS, JSON.stringify([ref, ...mergedRefs])]),
+      store.read<Stored<Enrolment>>([ENROLMENTS, JSON.stringify([ref, ...mergedRefs])]),
     ]);
     const facts = {
       isDeceased: patient.isDeceased === true,
       isOptedOut: optedOut.has(number),
       encounters,
-      enrolments,
+      enrolments: enrolments.map(withPlan),
     };
     const { added, current } = decideEnrolments(facts, plans, nowOf(clock), timeZone);
     return [
@@ -124,7 +162,9 @@ async function handleBatch(parts: FollowUpParts): Promise<boolean> {
       ...current.flatMap(({ id, endReason }) => planEnd(id, endReason, nowOf(clock))),
     ];
   };
-  const statements = (await Promise.all(changed.map(planPatient))).flat();
+  const statements = (
+    await Promise.all([planReinvitations(parts, changed), ...changed.map(planPatient)])
+  ).flat();
   const handled = JSON.stringify(checks.map(({ kind, key, wallMs }) => [kind, key, wallMs]));
   await store.write([
     [ASSERT_PENDING, handled],

@@ -6,14 +6,13 @@ import {
 } from '#cluster/contracts/follow-up.js';
 import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
 import { LISTED } from '#cluster/store/store.js';
-import type { ContactBar } from '#firmware-config/schema/campaign-states.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
-import type { SendCheck } from '../../base/send-check.js';
+import { WITHDRAWN, type SendBar, type SendCheck } from '../../base/send-check.js';
 import { agentHandlers } from './agent-calls.js';
 import { ContactStore, retryIfChanged } from './contact-store.js';
 import { updateEnrolments } from './enrol.js';
 import { FollowedPatients } from './followed-patients.js';
-import { handleDueContacts } from './invite.js';
+import { handleDueContacts, INVITATION_KEY } from './invite.js';
 import { continueCall } from './keypad.js';
 import { serveLinkPage } from './link-page.js';
 import type { FollowUpParts, FollowUpServices } from './parts.js';
@@ -22,7 +21,6 @@ import type { FollowUpParts, FollowUpServices } from './parts.js';
 const PAUSE_MS = 1000;
 const NEXT_DUE = `SELECT iif(EXISTS (SELECT 1 FROM follow_up_checks), 0,
   (SELECT MIN(due_wall_ms) FROM follow_up_contacts WHERE due_wall_ms IS NOT NULL)) AS due`;
-const HAS_ENTRIES = `SELECT 1 FROM follow_up_contacts WHERE delivery_id IN ${LISTED} LIMIT 1`;
 
 export class FollowUpFeature implements Feature {
   readonly rpc: FeatureRpc;
@@ -61,16 +59,21 @@ export class FollowUpFeature implements Feature {
     ];
   }
 
-  /** Adds to an outbox's check: an invitation is dropped if its plan has ended or it has been answered meanwhile. */
+  /** Adds to an outbox's check: an invitation is dropped if its plan has ended, or it has been answered or replaced. */
   async check(entries: Parameters<SendCheck>[0], next: SendCheck): ReturnType<SendCheck> {
-    const { store, contacts } = this.#parts;
-    const ids = JSON.stringify(entries.map(({ id }) => id));
-    const mayBeOurs = entries.some(({ contact }) => contact !== undefined);
-    if (!mayBeOurs || (await store.read([HAS_ENTRIES, ids])).length === 0) return next(entries);
+    const invitations = entries.flatMap(({ id, contact }) =>
+      contact?.key.startsWith(INVITATION_KEY) === true ? { id, contactId: contact.key.split(' ')[1] } : [],
+    );
+    if (invitations.length === 0) return next(entries);
     await updateEnrolments(this.#parts);
-    const bars = new Map<string, ContactBar>();
-    for (const { deliveryId, state, endReason } of await contacts.list(`delivery_id IN ${LISTED}`, ids))
-      if (state !== 'open' || endReason !== null) bars.set(deliveryId ?? '', 'followUpEnded');
+    const contactIds = JSON.stringify(invitations.map(({ contactId }) => contactId));
+    const contacts = await this.#parts.contacts.list(`c.id IN ${LISTED}`, contactIds);
+    const bars = new Map<string, SendBar>();
+    for (const { id, contactId } of invitations) {
+      const contact = contacts.find((one) => one.id === contactId);
+      if (contact?.state !== 'open' || contact.endReason !== null) bars.set(id, 'followUpEnded');
+      else if (contact.deliveryId !== id) bars.set(id, WITHDRAWN);
+    }
     return new Map([...bars, ...(await next(entries.filter(({ id }) => !bars.has(id))))]);
   }
 

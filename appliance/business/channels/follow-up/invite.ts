@@ -27,6 +27,8 @@ interface Invitation {
   readonly draft: SmsDraft | undefined;
 }
 
+/** Starts the key of each invitation. The contact's ID and a space follow. */
+export const INVITATION_KEY = 'follow-up ';
 /** Kept small because a write blocks all others. */
 const BATCH = 100;
 /** A missing number, gateway or interface may be supplied while the contact is open. */
@@ -169,7 +171,10 @@ async function send(
   const { sms, dialer, contacts, clock, timeZone } = parts;
   const keyed = invitations.map((invitation) => {
     const { contact, patient } = invitation;
-    const counted = { key: `follow-up ${contact.id} ${String(contact.revision)}`, patientRef: patient.ref };
+    const counted = {
+      key: `${INVITATION_KEY}${contact.id} ${String(contact.revision)}`,
+      patientRef: patient.ref,
+    };
     return { ...invitation, counted, key: counted.key, number: patient.number };
   });
   const held = await admitContacts(

@@ -10,8 +10,8 @@ import { IDLE } from '#cluster/jobs/job.js';
 import { LISTED } from '#cluster/store/store.js';
 import { SMS_PURPOSES, type SmsPurpose } from '#firmware-config/schema/sms-states.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import type { ContactBar } from '#firmware-config/schema/campaign-states.js';
 import type { FeatureContext } from '../../base/feature.js';
+import type { SendBar } from '../../base/send-check.js';
 import type { SmsContent, SubmitResult } from './gateways/sms-gateway.js';
 import { normaliseId } from './match-receipt.js';
 
@@ -29,7 +29,7 @@ export interface Claim {
   readonly messages: readonly (OutgoingSms & { readonly isOptional: boolean })[];
 }
 
-export type SendResult = SubmitResult | { readonly outcome: 'barred'; readonly problem: ContactBar };
+export type SendResult = SubmitResult | { readonly outcome: 'barred'; readonly problem: SendBar };
 
 export interface Backlog {
   readonly waiting: number;

@@ -28,15 +28,23 @@ export const CONTACT_PROBLEMS = [
 ] as const;
 export type ContactProblem = (typeof CONTACT_PROBLEMS)[number];
 
-/** The ends that a person has decided. The others follow the HIS, and are undone if it corrects itself. */
-export const FINAL_REASONS = ['optedOut', 'declined', 'stopped'] as const;
+/** The ends that a person has decided. The others follow the HIS and the do-not-contact list, and are undone with their cause. */
+export const FINAL_REASONS = ['declined', 'stopped'] as const;
 
 /**
- * - `withdrawn`: the HIS has cancelled the discharge or the visit, or moved it to another day.
+ * - `withdrawn`: the HIS has cancelled the discharge or the visit, moved it to another day, or corrected it so that
+ *   it is no longer one of the plan's.
  * - `superseded`: the plan has started again for the patient, or a merged record is in it already.
  * - `optedOut`: the number is on the do-not-contact list. `declined`: the patient has refused this plan.
  */
-export const END_REASONS = ['deceased', 'readmitted', 'withdrawn', 'superseded', ...FINAL_REASONS] as const;
+export const END_REASONS = [
+  'deceased',
+  'readmitted',
+  'withdrawn',
+  'superseded',
+  'optedOut',
+  ...FINAL_REASONS,
+] as const;
 export type EndReason = (typeof END_REASONS)[number];
 
 export function isFinal(reason: EndReason | null): boolean {

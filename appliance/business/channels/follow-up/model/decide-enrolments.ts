@@ -3,6 +3,7 @@
  * the HIS's messages have arrived, or on how often. Pure.
  */
 import { dayOf } from '#cluster/base/calendar.js';
+import { DAY_MS } from '#cluster/base/durations.js';
 import { foldKeyword } from '#cluster/base/written-text.js';
 import type { Encounter } from '#cluster/contracts/patient.js';
 import type { Plan } from '../schemas.js';
@@ -19,7 +20,8 @@ export interface EnrollingPlan {
 export interface Enrolment {
   readonly id: string;
   readonly planId: string;
-  readonly trigger: Plan['trigger'];
+  /** The version that the patient was enrolled in. */
+  readonly plan: Plan;
   /** The local date of the discharge or visit. With the plan and the person, it identifies an enrolment. */
   readonly day: string;
   readonly endReason: EndReason | null;
@@ -39,11 +41,14 @@ export interface PatientFacts {
 
 type NewEnrolment = Enrolment & EnrollingPlan;
 
+const isCancelled = ({ status, isAdmitted }: Encounter): boolean =>
+  status === 'cancelled' && isAdmitted !== true;
+
 /** Returns the time from which a plan counts its days, if the encounter is of the plan's kind. */
 function findAnchor(encounter: Encounter, trigger: Plan['trigger']): number | undefined {
   const { isInpatient, status, startWallMs, endWallMs } = encounter;
   if (trigger === 'discharge') return isInpatient === true && status === 'ended' ? endWallMs : undefined;
-  return isInpatient === false && status !== 'cancelled' ? (startWallMs ?? endWallMs) : undefined;
+  return isInpatient === false && !isCancelled(encounter) ? (startWallMs ?? endWallMs) : undefined;
 }
 
 /** Systems write ICD codes with and without their point. */
@@ -51,7 +56,8 @@ const foldCode = (code: string): string => code.normalize('NFKC').replaceAll(/[.
 
 function matches({ hisDepartments, diagnoses }: Plan, encounter: Encounter): boolean {
   const departments = (encounter.departments ?? []).map(foldKeyword);
-  const codes = (encounter.diagnoses ?? []).map(foldCode);
+  const { finalDiagnoses = [], diagnoses: others = [] } = encounter;
+  const codes = (finalDiagnoses.length > 0 ? finalDiagnoses : others).map(foldCode);
   return (
     (hisDepartments.length === 0 || hisDepartments.some((one) => departments.includes(foldKeyword(one)))) &&
     (diagnoses.length === 0 || diagnoses.some((one) => codes.some((code) => code.startsWith(foldCode(one)))))
@@ -76,7 +82,6 @@ function listCandidates(
     .map((day) => ({
       ...enrolling,
       id: '',
-      trigger: plan.trigger,
       day,
       endReason: null,
       endsWallMs: windowsOf(plan, day, zone).at(-1)?.expiresWallMs ?? 0,
@@ -84,27 +89,39 @@ function listCandidates(
     }));
 }
 
-function listAnchors({ encounters }: PatientFacts, { trigger, day }: Enrolment, zone: string): number[] {
-  return encounters
-    .flatMap((encounter) => findAnchor(encounter, trigger) ?? [])
-    .filter((wallMs) => dayOf(wallMs, zone) === day);
+interface Anchor {
+  readonly wallMs: number;
+  readonly encounter: Encounter;
 }
 
-/** A later stay counts even if only its discharge is known. One that ended on the same day is the same discharge. */
-function isReadmitted(
-  facts: PatientFacts,
-  enrolment: Enrolment,
-  anchorWallMs: number,
+/** Returns the discharges or visits that justify an enrolment as they are now recorded, latest first. */
+function listAnchors(
+  { encounters }: PatientFacts,
+  { plan, day }: Enrolment,
   zone: string,
-): boolean {
-  return facts.encounters.some((encounter) => {
-    const { isInpatient, status, startWallMs } = encounter;
-    if (isInpatient !== true || status === 'cancelled') return false;
-    const dischargedWallMs = findAnchor(encounter, 'discharge');
-    if (dischargedWallMs === undefined) return (startWallMs ?? 0) > anchorWallMs;
+): readonly Anchor[] {
+  return encounters
+    .flatMap((encounter) => {
+      const wallMs = findAnchor(encounter, plan.trigger);
+      const isOwn = wallMs !== undefined && dayOf(wallMs, zone) === day && matches(plan, encounter);
+      return isOwn ? { wallMs, encounter } : [];
+    })
+    .toSorted((a, b) => b.wallMs - a.wallMs);
+}
+
+/** Whether a stay has kept the patient in hospital, or brought the patient back, after a discharge or a visit. */
+function isReadmission(stay: Encounter, anchor: Anchor, zone: string): boolean {
+  const { isInpatient, status, isAdmitted, startWallMs, endWallMs = 0 } = stay;
+  if (isInpatient !== true || isCancelled(stay)) return false;
+  if (status === 'ended') {
     // A HIS that keeps one number for all stays of a patient moves the start of the stay that has ended.
-    return dayOf(Math.max(dischargedWallMs, startWallMs ?? 0), zone) > enrolment.day;
-  });
+    const hasRestarted = isAdmitted === true && (startWallMs ?? 0) >= Math.max(endWallMs, anchor.wallMs);
+    // A stay that ended on the same day is the same discharge.
+    return hasRestarted || dayOf(Math.max(endWallMs, startWallMs ?? 0), zone) > dayOf(anchor.wallMs, zone);
+  }
+  // In a transfer, the new ward often admits before the old one discharges. An older stay has only lost its discharge.
+  const overlapMs = stay.isUnnumbered === true || anchor.encounter.isUnnumbered === true ? 0 : DAY_MS;
+  return (startWallMs ?? endWallMs) >= anchor.wallMs - overlapMs;
 }
 
 function decideEnd(
@@ -115,9 +132,9 @@ function decideEnd(
 ): EndReason | null {
   if (isFinal(enrolment.endReason)) return enrolment.endReason;
   if (facts.isDeceased) return 'deceased';
-  const anchors = listAnchors(facts, enrolment, zone);
-  if (anchors.length === 0) return 'withdrawn';
-  if (isReadmitted(facts, enrolment, Math.max(...anchors), zone)) return 'readmitted';
+  const [anchor] = listAnchors(facts, enrolment, zone);
+  if (anchor === undefined) return 'withdrawn';
+  if (facts.encounters.some((stay) => isReadmission(stay, anchor, zone))) return 'readmitted';
   const ofPlan = all.filter(({ planId }) => planId === enrolment.planId);
   const [kept] = ofPlan
     .filter(({ day }) => day === enrolment.day)
@@ -147,7 +164,9 @@ export function decideEnrolments(
       .filter(({ endsWallMs }) => endsWallMs > nowWallMs)
       .map((enrolment) => ({ ...enrolment, endReason: decideEnd(facts, enrolment, all, zone) }));
   return {
-    added: decide(candidates).filter(({ endReason }) => endReason === null || isFinal(endReason)),
+    added: decide(candidates).filter(
+      ({ endReason }) => endReason === null || endReason === 'optedOut' || isFinal(endReason),
+    ),
     current: decide(facts.enrolments),
   };
 }

@@ -76,11 +76,14 @@ const PUT_REPORT = `INSERT INTO his_items (ref, patient_ref, kind, day, fields, 
 const PUT_HOLDER = `INSERT INTO his_items (ref, patient_ref, kind, day, fields, event_wall_ms, changed_wall_ms)
   VALUES (?, ?, 'holder', ?, ?, ?, ?) ON CONFLICT (ref) DO UPDATE SET patient_ref = excluded.patient_ref,
   day = COALESCE(excluded.day, day), ${IF_UNCHANGED}`;
-const LATER_STATUS = `iif(excluded.fields ->> '$.stated.status[0]' > fields ->> '$.stated.status[0]', json_object(
-  'status', excluded.fields ->> 'status', 'stated', json_object('status', excluded.fields -> '$.stated.status')), '{}')`;
-/** A late event only fills in the fields that are missing, and a status that the later events did not state. */
-const MERGE_FIELDS = `fields = iif(? OR excluded.event_wall_ms >= event_wall_ms,
-    json_patch(fields, excluded.fields), json_patch(json_patch(excluded.fields, fields), ${LATER_STATUS})),
+/** Whether the event is at least as recent as the one that last stated the field with this name. */
+const isLatest = (name: string): string => `(? OR fields ->> ${name} IS NULL
+  OR excluded.event_wall_ms >= IFNULL(fields -> 'stated' -> ${name} ->> 0, event_wall_ms))`;
+/** Each field has the value of the latest event that states it, in whatever order the events arrive. */
+const MERGE_FIELDS = `fields = json_patch(fields, (
+    SELECT json_set(json_group_object(key, excluded.fields ->> key), '$.stated',
+      json(json_group_object(key, json(value))))
+    FROM json_each(excluded.fields, '$.stated') WHERE ${isLatest('key')})),
   event_wall_ms = MAX(event_wall_ms, excluded.event_wall_ms), changed_wall_ms = excluded.changed_wall_ms`;
 const PUT_PATIENT = `INSERT INTO his_patients (ref, fields, event_wall_ms, changed_wall_ms) VALUES (?, ?, ?, ?)
   ON CONFLICT (ref) DO UPDATE SET ${IF_UNCHANGED}`;
@@ -88,7 +91,8 @@ const ADD_PATIENT = `INSERT INTO his_patients (ref, fields, event_wall_ms, chang
   ON CONFLICT (ref) DO NOTHING`;
 const PUT_ITEM = `INSERT INTO his_items (ref, patient_ref, kind, day, fields, event_wall_ms, changed_wall_ms)
   VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (ref) DO UPDATE SET ${MERGE_FIELDS},
-  day = iif(? OR excluded.event_wall_ms >= event_wall_ms, COALESCE(excluded.day, day), COALESCE(day, excluded.day))`;
+  day = iif(${isLatest("iif(kind = 'medication', 'wallMs', 'startWallMs')")},
+    COALESCE(excluded.day, day), COALESCE(day, excluded.day))`;
 /** A merge in the opposite direction replaces the earlier one. */
 const UNDO_OPPOSITE_MERGE = `UPDATE his_patients SET merged_into = NULL, changed_wall_ms = ?
   WHERE ref = ? AND merged_into = ? AND merged_wall_ms <= ?`;
