@@ -64,6 +64,8 @@ const SETTINGS = {
 export interface CancelledSession {
   readonly departmentCode: string;
   readonly doctor: string;
+  /** Empty if the HIS gives none. Absent in a cancellation from release 1.1, which compares only names. */
+  readonly doctorId?: string;
   readonly fromWallMs: number;
   /** Exclusive. */
   readonly toWallMs: number;

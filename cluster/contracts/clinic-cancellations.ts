@@ -1,10 +1,29 @@
 /** The methods of the business process for a clinic cancellation, which then runs as a campaign. Nothing is masked. */
 import { SESSION_PARTS, type CampaignChannel } from '#firmware-config/schema/campaign-states.js';
 import { method, type Done } from '../base/contract.js';
-import { boolean, integer, object, oneOf, optional, string, text, type ObjectOf } from '../base/params.js';
+import {
+  array,
+  boolean,
+  integer,
+  object,
+  oneOf,
+  optional,
+  string,
+  text,
+  type ObjectOf,
+} from '../base/params.js';
 
-/** The department and the doctor are empty if the HIS names none. A morning ends at 12:00. */
-const CHOICE = { day: text(10), part: oneOf(...SESSION_PARTS), departmentCode: string, doctor: string };
+/**
+ * The department, the doctor and the doctor's ID are empty if the HIS gives none. The ID may be left out if the name
+ * identifies the doctor. A morning ends at 12:00.
+ */
+const CHOICE = {
+  day: text(10),
+  part: oneOf(...SESSION_PARTS),
+  departmentCode: string,
+  doctor: string,
+  doctorId: optional(string),
+};
 export type SessionChoice = ObjectOf<typeof CHOICE>;
 
 /** A doctor's day, with the number of its open and cancelled appointments. */
@@ -12,6 +31,7 @@ export interface ClinicSession {
   readonly departmentCode: string;
   readonly departmentName: string;
   readonly doctor: string;
+  readonly doctorId: string;
   readonly morning: number;
   readonly afternoon: number;
 }
@@ -22,6 +42,8 @@ export interface AffectedPatient {
   readonly startWallMs: number;
   /** Whether the HIS has already cancelled the appointment, for the patient or for the hospital. */
   readonly isCancelled: boolean;
+  /** Null if the appointment is certainly the doctor's. Otherwise the patient is notified only if this is in `chosen`. */
+  readonly choice: string | null;
   /** The first channel, or why there is none. */
   readonly firstStep: CampaignChannel | 'noNumber' | 'deceased';
 }
@@ -43,10 +65,12 @@ export const CLINIC_CONTRACT = {
   /**
    * Starts to notify the patients, and returns the campaign's ID. It changes nothing in the HIS.
    * @param waitMinutes The wait for a reply to the SMS, and between the calls of agents.
-   * @throws PANEL_BAD_REQUEST if the session has no appointments, or overlaps one that is already cancelled.
+   * @throws PANEL_BAD_REQUEST if the session has no appointments, overlaps one that is already cancelled, or has no
+   *   patient who is certain or chosen.
    */
   cancelClinic: method({
     session,
+    chosen: optional(array(text(64))),
     includesCancelled: boolean,
     waitMinutes: integer(1),
     callsAtNight: boolean,

@@ -113,6 +113,26 @@ spec('clinic cancellations in the panel', { deadlineMs: 120_000 }, (it, before) 
     assert.equal([...new Set(actions)], ['clinicPreviewed', 'clinicCancelled', 'clinicPatientInformed']);
   });
 
+  it('says that the doctor is unknown, and notifies only the selected patient', async () => {
+    const { page } = pages;
+    const startWallMs = Math.floor(scene.nowWallMs / HOUR_MS + 23) * HOUR_MS;
+    for (const index of [7, 8]) await scene.book(index, startWallMs, 'booked', { name: `患者${index}` });
+    await pages.goTo('clinic-cancellations');
+    await click('Cancel a clinic');
+    await page.getByLabel('Day', { exact: true }).fill(day);
+    await page.keyboard.press('Tab');
+    await page.getByLabel('Doctor').click();
+    await page.getByTitle('心内科 Doctor unknown').click();
+    await see(/has not said whose patients/);
+    await click('Notify patients (0)');
+    await see(/choose those of the doctor/);
+    await page.getByRole('checkbox', { name: '患者8' }).check();
+    await inspect('clinic-cancellation-unknown');
+    await click('Notify patients (1)');
+    await scene.untilSms('13911110008', /停诊/);
+    assert.equal(scene.readSms('13911110007'), []);
+  });
+
   it('masks the patients for a supervisor, and refuses an agent', async () => {
     const { server, headers, logIn } = pages.panel;
     const payload = { day, part: 'morning', departmentCode: 'CARD', doctor: '陈明' };

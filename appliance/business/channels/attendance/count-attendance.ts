@@ -7,7 +7,7 @@ import { LISTED } from '#cluster/store/store.js';
 import type { DataContext } from '../../base/context.js';
 import { scanAppointments } from '../../patients/his/patients/scan-appointments.js';
 import { CampaignStore } from '../campaigns/campaign-store.js';
-import { isInSession } from '../campaigns/clinic/clinic-rules.js';
+import { matchSession } from '../campaigns/clinic/clinic-rules.js';
 import { planSaveAttendance } from './attendance.js';
 
 /** A HIS may report a no-show this many days late. */
@@ -32,7 +32,7 @@ async function countDay(context: DataContext, day: string): Promise<void> {
     (one) =>
       one.status !== 'cancelled' &&
       one.status !== 'requested' &&
-      !sessions.some((session) => isInSession(session, one)),
+      !sessions.some((session) => matchSession(session, one) === 'yes'),
   );
   const reminded = new Set<string>();
   for (const batch of batchesOf(due, PATIENTS_AT_ONCE)) {

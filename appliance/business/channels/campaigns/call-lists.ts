@@ -5,7 +5,7 @@ import type { ParamsOf, ResultOf } from '#cluster/base/contract.js';
 import { businessErrors } from '../../errors.js';
 import { writeAnswer } from './appointment-reminders.js';
 import { isQuiet, screen } from './campaign-dispatcher.js';
-import { writeText } from './campaign-messages.js';
+import { withTextsFor, writeText } from './campaign-messages.js';
 import type { CampaignParts } from './campaign-parts.js';
 import { decideRetry } from './campaign-rules.js';
 import type { StoredCampaign } from './campaign-store.js';
@@ -70,10 +70,10 @@ export async function dialTask(parts: CampaignParts, request: Params<'dialCallTa
   const campaign = await campaigns.get(recipient.campaignId);
   const isOpen = campaign.state === 'running' && !isQuiet(parts, campaign.settings);
   // The task stays reserved, so that the agent sees the reason and can record the result of an earlier call.
-  const isBarred = (await checkRecipients(parts, [recipient])).size > 0;
-  if (!isOpen || isBarred || (await screen(parts, campaign, [recipient])).length === 0)
-    throw businessErrors.CAMPAIGN_TASK_WITHDRAWN();
-  await recipients.save([{ ...recipient, result: 'dialled', dueWallMs: nowWallMs() + RESERVATION_MS }]);
+  const isBarred = (await checkRecipients(parts, [recipient])).bars.size > 0;
+  const [current] = isOpen && !isBarred ? await screen(parts, campaign, [recipient]) : [];
+  if (current === undefined) throw businessErrors.CAMPAIGN_TASK_WITHDRAWN();
+  await recipients.save([{ ...current, result: 'dialled', dueWallMs: nowWallMs() + RESERVATION_MS }]);
   return recipient.content.number;
 }
 
@@ -83,7 +83,7 @@ export async function finishTask(parts: CampaignParts, request: Params<'finishCa
   const recipient = await getReserved(parts, request);
   const { settings } = await campaigns.get(recipient.campaignId);
   const bar =
-    result === undefined ? (await checkRecipients(parts, [recipient])).get(recipient.id) : undefined;
+    result === undefined ? (await checkRecipients(parts, [recipient])).bars.get(recipient.id) : undefined;
   const decide = (): Recipient => {
     if (bar !== undefined) return { ...recipient, state: 'cancelled', result: bar };
     // A returned recipient goes to the end of the list.
@@ -126,8 +126,11 @@ async function getReserved(parts: CampaignParts, request: Params<'dialCallTask'>
 async function findTask(parts: CampaignParts, agent: Agent): Promise<CallTask | null> {
   const [recipient] = await listReserved(parts, agent);
   if (recipient === undefined) return null;
-  const { id, campaignId, attempts, content } = recipient;
-  const { name, kind, callText, asksAnswer = false } = (await parts.campaigns.get(campaignId)).settings;
+  const { id, campaignId, attempts } = recipient;
+  const { bars, revised } = await checkRecipients(parts, [recipient]);
+  const { content } = revised.get(id) ?? recipient;
+  const { settings } = await parts.campaigns.get(campaignId);
+  const { name, kind, callText, asksAnswer = false } = withTextsFor(settings, content);
   return {
     id,
     campaignName: name,
@@ -136,6 +139,6 @@ async function findTask(parts: CampaignParts, agent: Agent): Promise<CallTask | 
     script: writeText(kind === 'clinic' ? NOTICE_SCRIPT : callText, content.values),
     asksAnswer,
     attempts,
-    bar: (await checkRecipients(parts, [recipient])).get(id) ?? null,
+    bar: bars.get(id) ?? null,
   };
 }

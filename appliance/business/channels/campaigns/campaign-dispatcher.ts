@@ -1,10 +1,11 @@
 /** Hands due recipients to the SMS outbox and the dialer, and records what became of them. */
-import { MINUTE_MS } from '#cluster/base/durations.js';
+import { HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
+import { LISTED } from '#cluster/store/store.js';
 import { admitContacts } from '../contact-limit/contact-limit.js';
-import { writeAnswer } from './appointment-reminders.js';
-import { findSpeech, planSms } from './campaign-messages.js';
+import { IS_CORRECTION_SMS, writeAnswer } from './appointment-reminders.js';
+import { findSpeech, planSms, withTextsFor } from './campaign-messages.js';
 import type { CampaignParts } from './campaign-parts.js';
 import { decideOutcome, findCountedContact, untilQuietMs } from './campaign-rules.js';
 import type { StoredCampaign } from './campaign-store.js';
@@ -16,6 +17,10 @@ import type { Recipient } from './recipient-store.js';
 const WINDOWS = { sms: 1000, call: 100 };
 const BATCH = 250;
 const NEWS_AT_ONCE = 1000;
+/** A patient may set off this long before an appointment. */
+const JOURNEY_MS = 3 * HOUR_MS;
+const URGENT_CORRECTIONS = `state = 'waiting' AND campaign_id = ? AND channel = 'sms' AND due_wall_ms <= ?
+  AND +expires_wall_ms <= ? AND ${IS_CORRECTION_SMS} LIMIT ${String(BATCH)}`;
 
 /** Processes the new states of messages and calls. @returns Whether there were any. */
 export async function settleNews(parts: CampaignParts): Promise<boolean> {
@@ -34,7 +39,7 @@ export async function settleNews(parts: CampaignParts): Promise<boolean> {
 /** Fills the windows of a running campaign. @returns Whether any recipient was due. */
 export async function dispatch(parts: CampaignParts, campaign: StoredCampaign): Promise<boolean> {
   const { recipients } = parts;
-  let wasDue = false;
+  let wasDue = await dispatchUrgentCorrections(parts, campaign);
   for (const channel of campaign.settings.channels) {
     if (channel === 'agent') continue;
     const settings = settingsFor(channel, campaign.settings);
@@ -49,17 +54,49 @@ export async function dispatch(parts: CampaignParts, campaign: StoredCampaign): 
   return wasDue;
 }
 
+const atAnyHour = ({ quietFrom, quietUntil, ...settings }: CampaignSettings): CampaignSettings => settings;
+
 /** The SMS of a clinic cancellation goes out at any hour, because the patient may set off early. */
 function settingsFor(channel: 'sms' | 'call', settings: CampaignSettings): CampaignSettings {
-  const { quietFrom, quietUntil, ...atAnyHour } = settings;
-  return settings.kind === 'clinic' && channel === 'sms' ? atAnyHour : settings;
+  return settings.kind === 'clinic' && channel === 'sms' ? atAnyHour(settings) : settings;
+}
+
+/** In the quiet hours, sends the corrections that would otherwise come too late. @returns Whether there were any. */
+async function dispatchUrgentCorrections(parts: CampaignParts, campaign: StoredCampaign): Promise<boolean> {
+  const { id, settings } = campaign;
+  const { kind, quietFrom = '', quietUntil = '' } = settings;
+  if (kind !== 'appointment' || !isQuiet(parts, settings)) return false;
+  const now = parts.nowWallMs();
+  const leftMs = untilQuietMs(
+    { ...settings, quietFrom: quietUntil, quietUntil: quietFrom },
+    now,
+    parts.timestamps,
+  );
+  const due = await parts.recipients.list(URGENT_CORRECTIONS, id, now, now + leftMs + JOURNEY_MS);
+  const awake = { ...campaign, settings: atAnyHour(settings) };
+  return due.length > 0 && handOver(parts, awake, 'sms', await screen(parts, awake, due));
 }
 
 export function isQuiet(parts: CampaignParts, settings: CampaignSettings): boolean {
   return untilQuietMs(settings, parts.nowWallMs(), parts.timestamps) === 0;
 }
 
-/** Closes or defers the recipients that must not be contacted now, and returns the others. */
+/** Stores the current content of some recipients. Returns those that are still due as they were, and so can go ahead. */
+async function revise(
+  { recipients }: CampaignParts,
+  due: readonly Recipient[],
+  revised: readonly Recipient[],
+): Promise<readonly Recipient[]> {
+  if (revised.length === 0) return [];
+  await recipients.saveWithContent(revised);
+  const stored = await recipients.list(`id IN ${LISTED}`, JSON.stringify(revised.map(({ id }) => id)));
+  const turnOf = ({ id, channel, state, agent, dueWallMs, content }: Recipient): string =>
+    JSON.stringify([id, channel, state, agent, dueWallMs, content.number]);
+  const turns = new Set(due.map(turnOf));
+  return stored.filter((one) => turns.has(turnOf(one)));
+}
+
+/** Closes or defers the recipients that must not be contacted now, and returns the others with their current content. */
 export async function screen(
   parts: CampaignParts,
   campaign: StoredCampaign,
@@ -67,9 +104,13 @@ export async function screen(
 ): Promise<readonly Recipient[]> {
   const { recipients, nowWallMs } = parts;
   const { settings, endsWallMs } = campaign;
-  const bars = await checkRecipients(parts, due);
+  const { bars, revised } = await checkRecipients(parts, due);
+  const current = [
+    ...due.filter(({ id }) => !revised.has(id)),
+    ...(await revise(parts, due, [...revised.values()])),
+  ];
   const [passed, closed]: [Recipient[], Recipient[]] = [[], []];
-  for (const recipient of due) {
+  for (const recipient of current) {
     const result = bars.get(recipient.id);
     if (result === 'doNotContact' && settings.kind === 'clinic')
       closed.push(escalate(recipient, result, nowWallMs()));
@@ -134,27 +175,28 @@ async function handOver(
   const keyOf = ({ id, revision }: Recipient): string => `campaign ${id} ${String(revision)}`;
   const keyed = valid.map((one) => ({
     ...one.content,
+    texts: withTextsFor(settings, one.content),
     id: one.id,
     key: keyOf(one),
     contact: findCountedContact(settings, one),
   }));
   const planRest = (ids: readonly string[]) => recipients.planHandOver(channel, valid, ids);
   if (channel === 'sms') {
-    const messages = keyed.map(({ id, key, number, values, contact }) => ({
+    const messages = keyed.map(({ id, key, number, values, contact, texts }) => ({
       key,
-      ...planSms(settings, number, values),
+      ...planSms(texts, number, values),
       ...(!['broadcast', 'followUp'].includes(settings.kind) && { about: id }),
       ...(contact && { contact }),
     }));
     await sms.queue({ purpose, validMs, messages }, planRest);
   } else {
     const keys = settings.asksAnswer === true || isNotice ? '12' : '';
-    const calls = keyed.map(({ key, number, values, contact }) => ({
+    const calls = keyed.map(({ key, number, values, contact, texts }) => ({
       key,
       number,
       contact,
       keys,
-      speech: findSpeech(settings, values) ?? [],
+      speech: findSpeech(texts, values) ?? [],
     }));
     await dialer.queue({ purpose, validMs, calls }, planRest);
   }
@@ -166,9 +208,10 @@ async function hasMessage(
   settings: CampaignSettings,
   { channel, content }: Recipient,
 ): Promise<boolean> {
-  if (channel !== 'sms') return findSpeech(settings, content.values) !== undefined;
+  const texts = withTextsFor(settings, content);
+  if (channel !== 'sms') return findSpeech(texts, content.values) !== undefined;
   try {
-    await parts.sms.preview(planSms(settings, content.number, content.values));
+    await parts.sms.preview(planSms(texts, content.number, content.values));
     return true;
   } catch (error) {
     if (isOperatingError(error, 'SMS_INVALID')) return false;

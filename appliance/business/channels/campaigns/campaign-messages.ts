@@ -10,12 +10,14 @@ import { present } from '../../patients/his/records.js';
 import { SPEECH_CHARACTERS_MAX } from '../dialer/feature.js';
 import { draftSms, type SmsDraft } from '../sms/model/sms-draft.js';
 import { variablesOf } from './campaign-rules.js';
+import type { Content } from './recipient-store.js';
 
 /** `date` is `YYYY-MM-DD`, and `time` is `HH:MM`. */
 export type Values = Readonly<Partial<Record<CampaignVariable, string>>>;
 
 const KEYS_PROMPT = '确认请按1，取消请按2。';
 const REPLY_PROMPT = '确认请回复1，取消请回复2。';
+const CORRECTION_PREFIX = '预约信息有变更，请以本次通知为准：';
 /** Carriers require this to be the end of a message. */
 const OPT_OUT_HINT = /(?:退订请?回复?TD?|拒收请回复R)?$/;
 const SAMPLE = {
@@ -63,6 +65,19 @@ function written(values: Values): Readonly<Record<string, string>> {
 export function writeText(template: string | undefined = '', values: Values = {}): string {
   const blanks = Object.fromEntries(listVariables(template).map((name) => [name, '']));
   return fillVariables(template, { ...blanks, ...written(values) });
+}
+
+/** Returns the settings with the texts that one recipient gets. */
+export function withTextsFor(settings: CampaignSettings, { correction }: Content): CampaignSettings {
+  if (correction === undefined) return settings;
+  const { smsText, callText } = settings;
+  return {
+    ...settings,
+    ...present({
+      smsText: smsText && CORRECTION_PREFIX + smsText,
+      callText: callText && CORRECTION_PREFIX + callText,
+    }),
+  };
 }
 
 /** A text that already explains how to reply stays as it is. */

@@ -14,12 +14,11 @@ import {
   type RecipientState,
 } from '#firmware-config/schema/campaign-states.js';
 import { isMobileNumber, listVariables } from '#firmware-config/sms/model/sms-text.js';
+import { WITHDRAWN } from '../../base/send-check.js';
 import { businessErrors } from '../../errors.js';
 import { decideNoticeOutcome } from './clinic/clinic-rules.js';
 import type { Recipient } from './recipient-store.js';
 
-/** The `problem` of a queued message or call that its campaign has taken back. */
-export const WITHDRAWN = 'withdrawn by its campaign';
 /** After this time a message without a receipt counts as unknown. A later receipt still corrects that. */
 const RECEIPT_WAIT_MS = 30 * MINUTE_MS;
 const DEFAULT_HOURS = 24;
@@ -33,12 +32,13 @@ export function followsHis({ kind }: CampaignSettings): boolean {
   return kind === 'appointment' || kind === 'followUp';
 }
 
-/** Undefined if the campaign is exempt from the contact limit. The channels of one contact count once. */
+/** Undefined if the campaign or the message is exempt from the contact limit. The channels of one contact count once. */
 export function findCountedContact(
   { kind, quietFrom, isUrgent = quietFrom === undefined }: CampaignSettings,
-  { id, patientRef }: Recipient,
+  { id, patientRef, content }: Recipient,
 ): CountedContact | undefined {
-  if (kind === 'clinic' || (kind === 'broadcast' && isUrgent)) return undefined;
+  if (kind === 'clinic' || (kind === 'broadcast' && isUrgent) || content.correction !== undefined)
+    return undefined;
   return { key: `campaign ${id.replace(/\.\w+$/, '')}`, ...(patientRef !== null && { patientRef }) };
 }
 

@@ -22,6 +22,10 @@ export interface StoredCampaign extends Campaign {
   readonly endsWallMs: number | null;
 }
 
+export interface StoredSession extends CancelledSession {
+  readonly campaignId: string;
+}
+
 type CampaignRow = Omit<StoredCampaign, 'settings' | 'selection'> & Record<'settings' | 'selection', string>;
 
 const TRANSITIONS = {
@@ -38,7 +42,7 @@ const CONTROL = `UPDATE campaigns SET state = ?, changed_wall_ms = ? WHERE id = 
 const START = `UPDATE campaigns SET started_wall_ms = ?, ends_wall_ms = ?, approved_by = ? WHERE id = ? AND state = 'draft'`;
 
 /** Stopping a clinic cancellation withdraws it. `?1` is a time before the end of the session. */
-const CANCELLED_SESSIONS = `SELECT settings ->> 'session' AS session FROM campaigns
+const CANCELLED_SESSIONS = `SELECT json_set(settings ->> 'session', '$.campaignId', id) AS session FROM campaigns
   WHERE kind = 'clinic' AND state <> 'stopped' AND settings ->> '$.session.toWallMs' > ?1`;
 
 export class CampaignStore {
@@ -83,20 +87,31 @@ export class CampaignStore {
   }
 
   /** Returns the cancelled sessions that end after a time. It asks the leader, because a reminder may be about to go out. */
-  async listCancelledSessions(afterWallMs: number): Promise<readonly CancelledSession[]> {
+  async listCancelledSessions(afterWallMs: number): Promise<readonly StoredSession[]> {
     const rows = await this.#context.store.read<{ session: string }>([CANCELLED_SESSIONS, afterWallMs]);
-    return rows.map(({ session }) => JSON.parse(session) as CancelledSession);
+    return rows.map(({ session }) => JSON.parse(session) as StoredSession);
   }
 
-  /** Adds a running clinic cancellation, unless the doctor has one that overlaps it. */
-  planAddClinic(id: string, settings: CampaignSettings, session: CancelledSession, by: string): Statement {
-    const { fromWallMs, toWallMs, departmentCode, doctor } = session;
+  /**
+   * Adds a running clinic cancellation, unless the doctor has one that overlaps it.
+   * @param besideIds The cancellations that it may overlap, because it has other patients.
+   */
+  planAddClinic(
+    id: string,
+    settings: CampaignSettings & { readonly session: CancelledSession },
+    by: string,
+    besideIds: readonly string[],
+  ): Statement {
+    const { fromWallMs, toWallMs, departmentCode, doctor, doctorId = '' } = settings.session;
     const sql = `INSERT INTO campaigns (id, kind, state, settings, created_by, created_wall_ms, changed_wall_ms, started_wall_ms)
-      SELECT ?5, 'clinic', 'running', ?6, ?7, ?8, ?8, ?8 WHERE NOT EXISTS (SELECT 1 FROM (${CANCELLED_SESSIONS})
-        WHERE session ->> 'fromWallMs' < ?2 AND session ->> 'departmentCode' = ?3 AND session ->> 'doctor' = ?4)
+      SELECT ?6, 'clinic', 'running', ?7, ?8, ?9, ?9, ?9 WHERE NOT EXISTS (SELECT 1 FROM (${CANCELLED_SESSIONS})
+        WHERE session ->> 'fromWallMs' < ?2 AND session ->> 'departmentCode' = ?3 AND IFNULL(session ->> 'doctorId', ?5) = ?5
+          AND (session ->> 'doctorId' <> '' OR session ->> 'doctor' = ?4)
+          AND session ->> 'campaignId' NOT IN (SELECT value FROM json_each(?10)))
       ON CONFLICT DO NOTHING`;
+    const session = [fromWallMs, toWallMs, departmentCode, doctor, doctorId];
     const now = nowOf(this.#context.clock);
-    return [sql, fromWallMs, toWallMs, departmentCode, doctor, id, JSON.stringify(settings), by, now];
+    return [sql, ...session, id, JSON.stringify(settings), by, now, JSON.stringify(besideIds)];
   }
 
   /** Records the progress of a preparation, unless another node has got further. */

@@ -3,14 +3,19 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { ContactBar } from '#firmware-config/schema/campaign-states.js';
-import type { SendCheck } from '../../base/send-check.js';
+import { WITHDRAWN, type SendBar, type SendCheck } from '../../base/send-check.js';
 import { admitContacts } from '../contact-limit/contact-limit.js';
-import { isCurrent } from './appointment-reminders.js';
 import type { CampaignParts } from './campaign-parts.js';
+import { findCurrent, isSameMessage } from './current-recipient.js';
 import type { Recipient } from './recipient-store.js';
 
-/** The reason for each recipient or outbox entry that must not be contacted, keyed by ID. */
-type Bars = ReadonlyMap<string, ContactBar>;
+/** Both are keyed by the ID of the recipient or the outbox entry. */
+interface Verdicts {
+  /** Why a patient must not be contacted. */
+  readonly bars: ReadonlyMap<string, ContactBar>;
+  /** The recipients whose stored message is out of date, as they are now to be contacted. */
+  readonly revised: ReadonlyMap<string, Recipient>;
+}
 
 interface Subject {
   readonly id: string;
@@ -19,11 +24,15 @@ interface Subject {
   readonly recipient: Recipient | undefined;
 }
 
-export async function checkOutbox(parts: CampaignParts, entries: Parameters<SendCheck>[0]): Promise<Bars> {
+/** An entry that is out of date is withdrawn. Its recipient then waits again, and is handed over with the current text. */
+export async function checkOutbox(
+  parts: CampaignParts,
+  entries: Parameters<SendCheck>[0],
+): ReturnType<SendCheck> {
   if (entries.length === 0) return new Map();
   const ids = JSON.stringify(entries.map(({ id }) => id));
   const found = await parts.recipients.list(`delivery_id IN ${LISTED}`, ids);
-  const bars = await check(
+  const verdicts = await check(
     parts,
     entries.map(({ id, number }) => ({
       id,
@@ -31,6 +40,8 @@ export async function checkOutbox(parts: CampaignParts, entries: Parameters<Send
       recipient: found.find(({ deliveryId }) => deliveryId === id),
     })),
   );
+  const bars = new Map<string, SendBar>(verdicts.bars);
+  for (const id of verdicts.revised.keys()) bars.set(id, WITHDRAWN);
   const counted = entries.flatMap(({ id, number, contact }) =>
     contact === undefined || bars.has(id) ? [] : { ...contact, id, number },
   );
@@ -40,17 +51,18 @@ export async function checkOutbox(parts: CampaignParts, entries: Parameters<Send
 }
 
 /** Leaves out the contact limit, because asking it counts as a contact. */
-export function checkRecipients(parts: CampaignParts, recipients: readonly Recipient[]): Promise<Bars> {
+export function checkRecipients(parts: CampaignParts, recipients: readonly Recipient[]): Promise<Verdicts> {
   return check(
     parts,
     recipients.map((recipient) => ({ id: recipient.id, number: recipient.content.number, recipient })),
   );
 }
 
-async function check(parts: CampaignParts, subjects: readonly Subject[]): Promise<Map<string, ContactBar>> {
+async function check(parts: CampaignParts, subjects: readonly Subject[]): Promise<Verdicts> {
   const { his, campaigns, recipients } = parts;
   await his.catchUp();
   const bars = new Map<string, ContactBar>();
+  const revised = new Map<string, Recipient>();
   const known = new Map<string, CampaignSettings>();
   const dates = subjects.flatMap(({ recipient }) => recipient?.content.values.date ?? []);
   // A day earlier covers every time zone.
@@ -62,7 +74,9 @@ async function check(parts: CampaignParts, subjects: readonly Subject[]): Promis
     if (recipient?.content.values.date === undefined) continue;
     const settings = known.get(recipient.campaignId) ?? (await campaigns.get(recipient.campaignId)).settings;
     known.set(recipient.campaignId, settings);
-    if (!(await isCurrent(parts, recipient, settings, sessions))) bars.set(id, 'appointmentChanged');
+    const current = await findCurrent(parts, recipient, settings, sessions);
+    if (current === undefined) bars.set(id, 'appointmentChanged');
+    else if (!isSameMessage(current, recipient)) revised.set(id, current);
   }
   const [optedOut, areDeceased] = await Promise.all([
     recipients.filterDoNotContact(subjects.map(({ number }) => number)),
@@ -78,7 +92,9 @@ async function check(parts: CampaignParts, subjects: readonly Subject[]): Promis
     // An opt-out stops the automated notices of a clinic cancellation, but an agent must still tell the patient.
     const isOwed = recipient?.channel === 'agent' && known.get(recipient.campaignId)?.kind === 'clinic';
     if (areDeceased[index] === true) bars.set(id, 'deceased');
-    else if (optedOut.has(number) && !isOwed) bars.set(id, 'doNotContact');
+    else if (optedOut.has(number) && !isOwed && (revised.get(id)?.content.number ?? number) === number)
+      bars.set(id, 'doNotContact');
+    if (bars.has(id)) revised.delete(id);
   }
-  return bars;
+  return { bars, revised };
 }

@@ -1,4 +1,4 @@
-/** The tickets for patients whose answer needs a call from the staff. */
+/** The tickets for patients whose answer or notice needs a call from the staff. */
 import { sha256Of } from '#cluster/base/sha256.js';
 import { mainDepartmentOf } from '#firmware-config/derive/dispatch-settings.js';
 import { planOpenTicket } from '../../patients/tickets/open-ticket.js';
@@ -9,6 +9,7 @@ import type { Recipient } from './recipient-store.js';
 const SUBJECTS = {
   rebooking: '停诊改约 Rebook after a clinic cancellation',
   notCancelled: '患者要求取消，HIS 未确认 Cancellation not confirmed by the HIS',
+  toldInError: '已通知停诊，但预约仍然有效 Told of a clinic cancellation, but the appointment stands',
   notChosen: '患者要求取消，未指明哪个预约 Asked to cancel, without saying which appointment',
 };
 

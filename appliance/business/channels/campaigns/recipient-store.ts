@@ -16,18 +16,20 @@ import type {
 import type { SmsState } from '#firmware-config/schema/sms-states.js';
 import { isMobileNumber } from '#firmware-config/sms/model/sms-text.js';
 import type { FeatureContext } from '../../base/feature.js';
+import { WITHDRAWN } from '../../base/send-check.js';
 import type { AppointmentLink } from '../../patients/his/patients/outreach-index.js';
 import type { Values } from './campaign-messages.js';
-import { WITHDRAWN } from './campaign-rules.js';
 
-/** The encrypted part of a recipient. */
-interface Content {
+/** The encrypted part of a recipient. Pass it through `findCurrent` before telling a patient anything. */
+export interface Content {
   /** In E.164 form, or empty if the patient has no number. */
   readonly number: string;
   readonly values: Values;
   readonly link?: AppointmentLink | undefined;
   /** In a clinic cancellation, the appointments that the patient already had (see `needsNotice`). */
   readonly knownIds?: readonly string[];
+  /** For a reminder that replaces one which has gone out: its place among the corrections, and what that one said. */
+  readonly correction?: { readonly count: number; readonly told: Values };
 }
 
 /** One patient, who becomes a recipient for each channel. */
@@ -80,7 +82,7 @@ const SELECT = `SELECT id, campaign_id AS campaignId, revision, channel, state, 
 /** A DR merge adds the recipients before their campaign. */
 const HAS_CAMPAIGN = 'EXISTS (SELECT 1 FROM campaigns c WHERE c.id = campaign_id)';
 /** A reminder is due again if its appointment is booked again, or a death was recorded in error. */
-const IS_REVIVABLE = "result IN ('appointmentChanged', 'deceased') AND attempts = 0";
+const IS_REVIVABLE = "result IN ('appointmentChanged', 'deceased')";
 const ADD = `INSERT INTO campaign_recipients
     (campaign_id, changed_wall_ms, id, channel, state, result, number_hash, patient_ref, due_wall_ms, expires_wall_ms, sealed)
   SELECT ?, ?, ${given('id', 'channel', 'state', 'result', 'hash', 'patientRef', 'due', 'expires', 'sealed')}
@@ -92,6 +94,7 @@ const SAVE = `UPDATE campaign_recipients SET revision = revision + 1, changed_wa
     (channel, state, result, attempts, due_wall_ms, agent, write_id)
       = (${given('channel', 'state', 'result', 'attempts', 'dueWallMs', 'agent', 'writeId')}),
     delivery_id = iif(${given('state')} = 'waiting', NULL, delivery_id),
+    sealed = IFNULL(${given('sealed')}, sealed), number_hash = IFNULL(${given('hash')}, number_hash),
     problem = NULLIF(problem, '${WITHDRAWN}')
   FROM json_each(?) given WHERE ${IS_UNCHANGED}`;
 const handOver = (
@@ -180,11 +183,9 @@ export class RecipientStore {
 
   /** Adds the contacts whose keys are new. Only a campaign that follows the HIS takes any after its preparation. */
   planAdd(campaignId: string, channels: readonly CampaignChannel[], contacts: readonly Contact[]): Statement {
-    const { dataKey } = this.#context;
     const rows = contacts.flatMap((contact) => {
       const { content, patientRef, dueWallMs: due, expiresWallMs: expires } = contact;
-      const [hash] = dataKey.hashes(content.number);
-      const sealed = dataKey.encrypt(SEALED, JSON.stringify(content));
+      const { hash, sealed } = this.#seal(content);
       return channels.map((listed) => {
         const { firstChannel: channel = listed, isDeceased = false } = contact;
         const result = isDeceased ? 'deceased' : findObstacle(content.number, channel);
@@ -219,8 +220,15 @@ export class RecipientStore {
       'dueWallMs',
       'agent',
       'writeId',
+      'sealed',
+      'hash',
     ];
     await this.#context.store.write([[SAVE, nowOf(this.#context.clock), JSON.stringify(recipients, fields)]]);
+  }
+
+  /** Like `save`, and stores their content too. */
+  saveWithContent(recipients: readonly Recipient[]): Promise<void> {
+    return this.save(recipients.map((one) => ({ ...one, ...this.#seal(one.content) })));
   }
 
   /**
@@ -294,6 +302,14 @@ export class RecipientStore {
         appointmentWallMs,
       } as RecipientEntry;
     });
+  }
+
+  #seal(content: Content): { readonly hash: string | undefined; readonly sealed: string } {
+    const { dataKey } = this.#context;
+    return {
+      hash: dataKey.hashes(content.number)[0],
+      sealed: dataKey.encrypt(SEALED, JSON.stringify(content)),
+    };
   }
 
   #open(sealed: unknown): Content {

@@ -12,6 +12,7 @@ const SESSION = {
   part: Type.Enum(SESSION_PARTS, { description: LISTED_FIX }),
   departmentCode: text(250, LISTED_FIX, 0),
   doctor: text(250, LISTED_FIX, 0),
+  doctorId: Type.Optional(text(250, LISTED_FIX, 0)),
 };
 
 export const CLINIC_API = {
@@ -27,6 +28,7 @@ export const CLINIC_API = {
             departmentCode: Type.String(),
             departmentName: Type.String(),
             doctor: Type.String(),
+            doctorId: Type.String({ description: 'If it and the name are empty, the doctor is unknown.' }),
             morning: Type.Integer(),
             afternoon: Type.Integer(),
           }),
@@ -47,6 +49,11 @@ export const CLINIC_API = {
             number: Type.String({ description: 'Masked, like the name, for a supervisor.' }),
             startWallMs: Type.Number(),
             isCancelled: Type.Boolean(),
+            choice: nullable(
+              Type.String({
+                description: 'The doctor is uncertain. To notify this patient, pass the value in `chosen`.',
+              }),
+            ),
             firstStep: Type.Enum([...CAMPAIGN_CHANNELS, 'noNumber', 'deceased']),
           }),
         ),
@@ -60,6 +67,7 @@ export const CLINIC_API = {
     body: Type.Object(
       {
         ...SESSION,
+        chosen: Type.Optional(Type.Array(text(64, LISTED_FIX), { maxItems: 2000, description: LISTED_FIX })),
         includesCancelled: flag,
         waitMinutes: Type.Integer({
           minimum: 1,

@@ -10,7 +10,12 @@ export const en: Record<keyof typeof zh, string> = {
   'clinic.day': 'Day',
   'clinic.doctor': 'Doctor',
   'clinic.part': 'Time of day',
-  'clinic.noDoctor': 'No named doctor',
+  'clinic.noDoctor': 'Doctor unknown',
+  'clinic.chooseUnknown':
+    'The HIS has not said whose patients these are. Check in the HIS, and select those of the doctor whose session is cancelled. Only they are notified.',
+  'clinic.chooseUncertain':
+    'Appointments that may be with this doctor: {count}. The HIS gives no doctor for them, or only a name that another doctor may share. Check in the HIS, and select the patients to notify.',
+  'clinic.uncertain': 'Doctor uncertain',
   'clinic.noSessions': 'The HIS has sent no appointments for this day.',
   'clinic.incomplete':
     'The HIS sends no feed, so only patients who have been looked up are listed. Compare with the HIS, and contact the others with a CSV reminder list.',

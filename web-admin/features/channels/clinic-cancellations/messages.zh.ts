@@ -7,7 +7,12 @@ export const zh = {
   'clinic.day': '日期',
   'clinic.doctor': '医生',
   'clinic.part': '时段',
-  'clinic.noDoctor': '未指定医生',
+  'clinic.noDoctor': '医生不详',
+  'clinic.chooseUnknown':
+    'HIS 未提供这些预约的医生。请在 HIS 中核对，并勾选停诊医生的患者；只有勾选的患者会收到通知。',
+  'clinic.chooseUncertain':
+    '另有 {count} 个预约可能属于该医生：HIS 未提供医生，或只提供了可能重名的姓名。请在 HIS 中核对，并勾选需要通知的患者。',
+  'clinic.uncertain': '医生待核实',
   'clinic.noSessions': 'HIS 尚未推送当天的预约。',
   'clinic.incomplete':
     'HIS 未推送数据，此处只列出查询过的患者。请与 HIS 核对，并通过 CSV 提醒任务通知其余患者。',

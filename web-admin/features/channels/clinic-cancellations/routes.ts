@@ -7,8 +7,8 @@ import {
 import type { SessionChoice } from '#cluster/contracts/clinic-cancellations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 
-const nameOf = ({ day, departmentCode, doctor }: SessionChoice): string =>
-  [day, departmentCode, doctor].join(' ').trim();
+const nameOf = ({ day, departmentCode, doctor, doctorId }: SessionChoice): string =>
+  [day, departmentCode, doctor, doctorId].filter(Boolean).join(' ');
 
 export function addClinicRoutes(routes: RouteRegistry, { context }: RouteParts): void {
   const { audit } = context;
@@ -22,10 +22,13 @@ export function addClinicRoutes(routes: RouteRegistry, { context }: RouteParts):
   });
 
   routes.add('POST /api/clinic-cancellations', async ({ body, session: { account } }) => {
-    const { day, part, departmentCode, doctor, ...options } = body;
-    const session = { day, part, departmentCode, doctor };
+    const { day, part, departmentCode, doctor, doctorId, ...options } = body;
+    const session = { day, part, departmentCode, doctor, ...(doctorId !== undefined && { doctorId }) };
     const id = await cancelClinic(context, account, { session, ...options });
-    audit(account.accountId, 'clinicCancelled', id, 'done', { name: nameOf(session) });
+    audit(account.accountId, 'clinicCancelled', id, 'done', {
+      name: nameOf(session),
+      ...(body.chosen && { count: String(body.chosen.length) }),
+    });
     return { id };
   });
 

@@ -12,21 +12,29 @@ import type {
   SessionChoice,
 } from '#cluster/contracts/clinic-cancellations.js';
 import type { Appointment } from '#cluster/contracts/patient.js';
-import { LISTED } from '#cluster/store/store.js';
 import { isMobileNumber } from '#firmware-config/sms/model/sms-text.js';
 import { businessErrors } from '../../../errors.js';
-import { scanAppointments } from '../../../patients/his/patients/scan-appointments.js';
+import type { PatientSchedule } from '../../../patients/his/patients/outreach-index.js';
 import { isOpen, present } from '../../../patients/his/records.js';
-import { planSms, valuesOf, writeDate } from '../campaign-messages.js';
+import { planSms, writeDate } from '../campaign-messages.js';
 import type { CampaignParts } from '../campaign-parts.js';
-import { findPatientNumber } from '../campaign-rules.js';
-import type { StoredCampaign } from '../campaign-store.js';
-import { planResult, type Contact } from '../recipient-store.js';
+import type { StoredCampaign, StoredSession } from '../campaign-store.js';
 import {
-  isInSession,
+  deriveContent,
+  findCurrentNotice,
+  isChosenForNotice,
+  listRecipientsOf,
+} from '../current-recipient.js';
+import { openPatientTicket } from '../patient-tickets.js';
+import { planResult, type Contact, type Recipient } from '../recipient-store.js';
+import {
+  hasDoctor,
+  matchSession,
+  needsRestart,
   NOTICE_ATTEMPTS,
   NOTICE_CALL,
   NOTICE_TEMPLATE,
+  restartNotice,
   writeNoticeSms,
 } from './clinic-rules.js';
 
@@ -34,7 +42,8 @@ import {
 interface Affected extends Omit<Contact, 'key'> {
   readonly appointment: Appointment;
   readonly patientId: string;
-  readonly mergedRefs: readonly string[];
+  /** See `AffectedPatient`. */
+  readonly choice: string | null;
 }
 
 const ENROL_INTERVAL_MS = MINUTE_MS;
@@ -42,6 +51,8 @@ const ENROL_INTERVAL_MS = MINUTE_MS;
 const CHANGE_MARGIN_MS = 30_000;
 const OFFERS_MAX = 3;
 const OFFER_PERIOD_MS = 14 * DAY_MS;
+const LISTED_FIX = 'Choose one of the listed values.';
+const CHOOSE_FIX = 'List the patients again, and choose those of the doctor whose session is cancelled.';
 const PART_NAMES = { morning: '上午', afternoon: '下午', wholeDay: '全天' };
 /** The channel in the ID of every recipient. */
 const ID_CHANNELS = ['sms'] as const;
@@ -49,7 +60,7 @@ const ID_CHANNELS = ['sms'] as const;
 export class ClinicCancellations {
   readonly #parts: CampaignParts;
   readonly #onStarted: () => void;
-  /** When this process last looked for new appointments, by campaign. */
+  /** When this process last looked for changes, by campaign. */
   readonly #enrolledWallMs = new Map<string, number>();
 
   constructor(parts: CampaignParts, onStarted: () => void) {
@@ -75,27 +86,48 @@ export class ClinicCancellations {
     };
   }
 
-  /** Adds the patients who have been booked into the session since it was cancelled. Does so at most once a minute. */
+  /** Adds the patients who have come into the session, and revises the notices of the others. At most once a minute. */
   async enrol({ id, settings: { session }, createdWallMs }: StoredCampaign): Promise<void> {
-    const { store, recipients, his, nowWallMs } = this.#parts;
+    const { store, campaigns, recipients, his, nowWallMs } = this.#parts;
     const [lastWallMs, now] = [this.#enrolledWallMs.get(id) ?? createdWallMs, nowWallMs()];
     if (session === undefined || Math.abs(now - lastWallMs) < ENROL_INTERVAL_MS || !(await his.isReady()))
       return;
-    const affected = await this.#listAffected(session, lastWallMs - CHANGE_MARGIN_MS);
-    // A merge changes the patient's ID, and with it the key of a patient who is listed already.
-    const merged = await recipients.list(
-      `patient_ref IN ${LISTED} AND campaign_id = ?`,
-      JSON.stringify(affected.flatMap(({ mergedRefs }) => mergedRefs)),
-      id,
-    );
-    const isListed = ({ mergedRefs, appointment }: Affected): boolean =>
-      merged.some(
-        (one) => mergedRefs.includes(one.patientRef ?? '') && one.content.link?.id === appointment.id,
+    const known = { toWallMs: session.toWallMs, wallMs: lastWallMs - CHANGE_MARGIN_MS };
+    const schedules = await this.#listSchedules(await his.listWithAppointments(session, known));
+    const [notices, cancelled] = await Promise.all([
+      listRecipientsOf(this.#parts, [id], ...schedules),
+      campaigns.listCancelledSessions(session.fromWallMs),
+    ]);
+    const added: Affected[] = [];
+    for (const schedule of schedules) {
+      const own = notices.filter(({ patientRef }) =>
+        [schedule.ref, ...schedule.mergedRefs].includes(patientRef ?? ''),
       );
-    const open = affected.filter((one) => isOpen(one.appointment) && !isListed(one));
-    const added = await recipients.filterNew(ID_CHANNELS, this.#contactsOf(id, open));
-    if (added.length > 0) await store.write([recipients.planAdd(id, ID_CHANNELS, added)]);
+      for (const notice of own) await this.#revise(notice, session, schedule);
+      const isNew = ({ appointment, choice }: Affected): boolean =>
+        choice === null &&
+        isOpen(appointment) &&
+        !own.some(({ content }) => content.link?.id === appointment.id);
+      added.push(...(await this.#listAffectedOf(schedule, session, cancelled)).filter(isNew));
+    }
+    if (added.length > 0)
+      await store.write([recipients.planAdd(id, ID_CHANNELS, this.#contactsOf(id, added))]);
     this.#enrolledWallMs.set(id, now);
+  }
+
+  async #revise(notice: Recipient, session: CancelledSession, schedule: PatientSchedule): Promise<void> {
+    if (schedule.patient.isDeceased === true) return;
+    const current = await findCurrentNotice(this.#parts, notice, session, schedule);
+    if (current !== undefined) {
+      if (needsRestart(notice, current))
+        await this.#parts.recipients.saveWithContent([restartNotice(current)]);
+      return;
+    }
+    // The patient would stay at home, and may have booked elsewhere by now, so a person must call.
+    const isExpected = schedule.appointments.some(
+      (one) => isOpen(one) && one.startWallMs === notice.content.link?.startWallMs,
+    );
+    if (isExpected && notice.attempts > 0) await openPatientTicket(this.#parts, 'toldInError', notice);
   }
 
   /** @throws PANEL_BAD_REQUEST, HIS_NO_INTERFACE */
@@ -116,57 +148,91 @@ export class ClinicCancellations {
     const period = await this.#getPeriod(day, 'wholeDay');
     const noonWallMs = instantOf(`${day} 12:00:00`, this.#parts.timeZone);
     const sessions = new Map<string, ClinicSession>();
-    for (const { department, doctor = '', startWallMs, status } of await scanAppointments(
-      this.#parts,
-      period,
-    )) {
+    for (const appointment of await this.#parts.his.scanAppointments(period)) {
+      const { department, doctor = '', doctorId = '', startWallMs, status } = appointment;
       if (!isOpen({ status }) && status !== 'cancelled') continue;
       const { code: departmentCode = '', name: departmentName = departmentCode } = department ?? {};
-      const key = JSON.stringify([departmentCode, doctor]);
-      const known = sessions.get(key) ?? { departmentCode, departmentName, doctor, morning: 0, afternoon: 0 };
+      const key = JSON.stringify([departmentCode, doctorId, doctorId === '' ? doctor : '']);
+      const known = sessions.get(key) ?? {
+        departmentCode,
+        departmentName,
+        doctor,
+        doctorId,
+        morning: 0,
+        afternoon: 0,
+      };
       const part = startWallMs < noonWallMs ? 'morning' : 'afternoon';
-      sessions.set(key, { ...known, [part]: known[part] + 1 });
+      sessions.set(key, { ...known, doctor: known.doctor || doctor, [part]: known[part] + 1 });
     }
-    return [...sessions].toSorted(([a], [b]) => a.localeCompare(b, 'zh')).map(([, session]) => session);
+    const orderOf = (one: ClinicSession): string => [one.departmentCode, one.doctor, one.doctorId].join(' ');
+    return [...sessions.values()].toSorted((a, b) => orderOf(a).localeCompare(orderOf(b), 'zh'));
   }
 
-  /** Returns the open and the cancelled appointments of a session, earliest first. */
-  async #listAffected(session: CancelledSession, changedSinceWallMs = 0): Promise<readonly Affected[]> {
-    const { his, timestamps, getNumberPlan } = this.#parts;
-    const plan = await getNumberPlan();
-    // After a merge of two patients, a row may hold only the time. The schedule joins it with the rest.
-    const candidates = (await scanAppointments(this.#parts, session, changedSinceWallMs)).filter(
-      (one) => isInSession(session, one) || (one.department ?? one.doctor) === undefined,
+  /** @throws PANEL_BAD_REQUEST if the ID is left out and the name has several sessions. */
+  async #getDoctorId({ day, departmentCode, doctor, doctorId }: SessionChoice): Promise<string> {
+    if (doctorId !== undefined || doctor === '') return doctorId ?? '';
+    const named = (await this.#listSessions(day)).filter(
+      (one) => one.departmentCode === departmentCode && one.doctor === doctor,
     );
-    const affected = new Map<string, Affected>();
-    for (const patientRef of new Set(candidates.map((one) => one.patientRef))) {
-      const schedule = await his.findSchedule(patientRef);
-      if (schedule === undefined) continue;
-      const { ref, mergedRefs, patient, appointments } = schedule;
-      const number = findPatientNumber(patient, plan) ?? '';
-      for (const appointment of appointments) {
-        const { id, startWallMs, status } = appointment;
-        if (!isInSession(session, appointment) || (!isOpen(appointment) && status !== 'cancelled')) continue;
-        affected.set(JSON.stringify([ref, id]), {
-          appointment,
-          patientId: patient.id,
-          mergedRefs,
-          content: {
-            number,
-            values: valuesOf(patient, appointment, timestamps),
-            link: { patientId: patient.id, id, startWallMs },
-            knownIds: appointments.map((one) => one.id),
-          },
-          patientRef: ref,
-          firstChannel: isMobileNumber(number) ? 'sms' : 'call',
-          isDeceased: patient.isDeceased === true,
-          dueWallMs: 0,
-          // A patient may be on the way, or already waiting, after the time of the appointment.
-          expiresWallMs: session.toWallMs,
-        });
-      }
+    if (named.length > 1)
+      throw badField('doctorId', 'is missing, and several doctors have this name', LISTED_FIX);
+    return named[0]?.doctorId ?? '';
+  }
+
+  /** Returns each patient once, even if several of the refs have been merged. */
+  async #listSchedules(refs: readonly string[]): Promise<readonly PatientSchedule[]> {
+    const schedules = new Map<string, PatientSchedule>();
+    for (const ref of new Set(refs)) {
+      const schedule = await this.#parts.his.findSchedule(ref);
+      if (schedule !== undefined) schedules.set(schedule.ref, schedule);
     }
-    return [...affected.values()].toSorted((a, b) => a.appointment.startWallMs - b.appointment.startWallMs);
+    return [...schedules.values()];
+  }
+
+  /** Returns a patient's open and cancelled appointments that are or may be in a session. */
+  async #listAffectedOf(
+    schedule: PatientSchedule,
+    session: CancelledSession,
+    cancelled: readonly StoredSession[],
+  ): Promise<readonly Affected[]> {
+    const parts = this.#parts;
+    const { ref, patient, appointments } = schedule;
+    const affected: Affected[] = [];
+    for (const appointment of appointments) {
+      const match = matchSession(session, appointment);
+      const isOffered = match !== 'no' && (hasDoctor(session) || !hasDoctor(appointment));
+      if (!isOffered || (!isOpen(appointment) && appointment.status !== 'cancelled')) continue;
+      if (await isChosenForNotice(parts, cancelled, schedule, appointment)) continue;
+      const content = await deriveContent(parts, schedule, appointment);
+      affected.push({
+        appointment,
+        patientId: patient.id,
+        choice: match === 'yes' ? null : parts.his.keys.hash('clinic', ref, appointment.id),
+        content: { ...content, knownIds: appointments.map(({ id }) => id) },
+        patientRef: ref,
+        firstChannel: isMobileNumber(content.number) ? 'sms' : 'call',
+        isDeceased: patient.isDeceased === true,
+        dueWallMs: 0,
+        // A patient may be on the way, or already waiting, after the time of the appointment.
+        expiresWallMs: session.toWallMs,
+      });
+    }
+    return affected;
+  }
+
+  /** Earliest first. */
+  async #listAffected(
+    session: CancelledSession,
+    cancelled: readonly StoredSession[],
+  ): Promise<readonly Affected[]> {
+    // After a merge of two patients, a row may hold only the time. The schedule joins it with the rest.
+    const candidates = (await this.#parts.his.scanAppointments(session)).filter(
+      (one) => matchSession(session, one) !== 'no' || one.department === undefined,
+    );
+    const affected: Affected[] = [];
+    for (const schedule of await this.#listSchedules(candidates.map(({ patientRef }) => patientRef)))
+      affected.push(...(await this.#listAffectedOf(schedule, session, cancelled)));
+    return affected.toSorted((a, b) => a.appointment.startWallMs - b.appointment.startWallMs);
   }
 
   #contactsOf(campaignId: string, affected: readonly Affected[]): readonly Contact[] {
@@ -178,8 +244,11 @@ export class ClinicCancellations {
   }
 
   /** Returns the first free time in each of the next half days of the department. Empty if the HIS offers none. */
-  async #listOffers(session: CancelledSession): Promise<readonly string[]> {
-    const { slots, campaigns, timeZone } = this.#parts;
+  async #listOffers(
+    session: CancelledSession,
+    cancelled: readonly StoredSession[],
+  ): Promise<readonly string[]> {
+    const { slots, timeZone } = this.#parts;
     const { departmentCode, fromWallMs, toWallMs } = session;
     if (departmentCode === '') return [];
     const find = async (period: Record<'fromWallMs' | 'toWallMs', number>) => {
@@ -191,16 +260,20 @@ export class ClinicCancellations {
         throw error;
       }
     };
-    const [cancelled, during, after] = await Promise.all([
-      campaigns.listCancelledSessions(fromWallMs),
+    const [during, after] = await Promise.all([
       find({ fromWallMs, toWallMs }),
       find({ fromWallMs: toWallMs, toWallMs: toWallMs + OFFER_PERIOD_MS }),
     ]);
     const offers = new Map<string, string>();
     for (const slot of [...during, ...after]) {
       // The HIS may not have closed the session yet, and a slot without a doctor may belong to it.
-      const isCancelled = [session, ...cancelled].some((one) =>
-        isInSession(one, { department: { code: departmentCode, name: '' }, doctor: one.doctor, ...slot }),
+      const isCancelled = [session, ...cancelled].some(
+        (one) =>
+          matchSession(one, {
+            department: { code: departmentCode, name: '' },
+            doctor: one.doctor,
+            ...slot,
+          }) !== 'no',
       );
       const day = dayOf(slot.startWallMs, timeZone);
       const time = dateTimeText(slot.startWallMs, timeZone).slice(11, 16);
@@ -210,13 +283,19 @@ export class ClinicCancellations {
     return [...offers.values()].slice(0, OFFERS_MAX);
   }
 
-  async #prepare({ day, part, departmentCode, doctor }: SessionChoice) {
-    const { sms } = this.#parts;
-    const period = { departmentCode, doctor, ...(await this.#getPeriod(day, part)) };
-    const [affected, offers] = await Promise.all([this.#listAffected(period), this.#listOffers(period)]);
+  async #prepare(choice: SessionChoice) {
+    const { sms, campaigns } = this.#parts;
+    const { day, part, departmentCode, doctor } = choice;
+    const period = await this.#getPeriod(day, part);
+    const session = { departmentCode, doctor, doctorId: await this.#getDoctorId(choice), ...period };
+    const cancelled = await campaigns.listCancelledSessions(session.fromWallMs);
+    const [affected, offers] = await Promise.all([
+      this.#listAffected(session, cancelled),
+      this.#listOffers(session, cancelled),
+    ]);
     const departmentName = affected[0]?.appointment.department?.name ?? departmentCode;
     const settings: CampaignSettings = {
-      name: [day, PART_NAMES[part], departmentName, doctor].filter(Boolean).join(' '),
+      name: [day, PART_NAMES[part], departmentName, doctor || session.doctorId].filter(Boolean).join(' '),
       kind: 'clinic',
       channels: ['sms', 'call', 'agent'],
       ...(sms.getTemplate(NOTICE_TEMPLATE) !== '' && { templateId: NOTICE_TEMPLATE }),
@@ -224,9 +303,8 @@ export class ClinicCancellations {
       callText: NOTICE_CALL,
       attemptsMax: NOTICE_ATTEMPTS,
       retryMinutes: 1,
-      session: period,
     };
-    return { settings, session: period, affected };
+    return { settings: { ...settings, session }, affected, cancelled };
   }
 
   async #preview(choice: SessionChoice) {
@@ -234,13 +312,14 @@ export class ClinicCancellations {
     const { settings, affected } = await this.#prepare(choice);
     const optedOut = await recipients.filterDoNotContact(affected.map(({ content }) => content.number));
     const patients = affected.map(
-      ({ appointment, content: { number, values }, isDeceased, firstChannel = 'sms' }) => {
+      ({ appointment, content: { number, values }, isDeceased, firstChannel = 'sms', choice }) => {
         const channel = optedOut.has(number) ? 'agent' : firstChannel;
         return {
           name: values.name ?? '',
           number,
           startWallMs: appointment.startWallMs,
           isCancelled: !isOpen(appointment),
+          choice,
           firstStep: isDeceased === true ? 'deceased' : number === '' ? 'noNumber' : channel,
         } as const;
       },
@@ -254,11 +333,21 @@ export class ClinicCancellations {
   /** The campaign and its recipients are stored in one transaction, so a node that fails leaves all or nothing. */
   async #start(request: ParamsOf<ClinicContract['cancelClinic']>): Promise<string> {
     const { store, campaigns, recipients } = this.#parts;
-    const { includesCancelled, waitMinutes, callsAtNight, departmentId, by } = request;
+    const { chosen = [], includesCancelled, waitMinutes, callsAtNight, departmentId, by } = request;
     const prepared = await this.#prepare(request.session);
-    const affected = prepared.affected.filter(({ appointment }) => includesCancelled || isOpen(appointment));
     if (prepared.affected.length === 0)
-      throw badField('doctor', 'has no appointments in this session', 'Choose one of the listed values.');
+      throw badField('doctor', 'has no appointments in this session', LISTED_FIX);
+    if (chosen.some((one) => !prepared.affected.some(({ choice }) => choice === one)))
+      throw badField('chosen', 'has a chosen patient who is no longer in the list', CHOOSE_FIX);
+    const meant = prepared.affected.filter(({ choice }) => choice === null || chosen.includes(choice));
+    if (meant.length === 0) throw badField('chosen', 'is empty, and the doctor is unknown', CHOOSE_FIX);
+    const affected = meant.filter(
+      ({ appointment, choice }) => includesCancelled || choice !== null || isOpen(appointment),
+    );
+    // The appointments without a doctor may belong to several, and those that are notified already were left out.
+    const besideIds = hasDoctor(prepared.settings.session)
+      ? []
+      : prepared.cancelled.map(({ campaignId }) => campaignId);
     const id = randomBytes(6).toString('hex');
     const settings = {
       ...prepared.settings,
@@ -267,7 +356,7 @@ export class ClinicCancellations {
       ...present({ departmentId }),
     };
     await store.write([
-      campaigns.planAddClinic(id, settings, prepared.session, by),
+      campaigns.planAddClinic(id, settings, by, besideIds),
       recipients.planAdd(id, ID_CHANNELS, this.#contactsOf(id, affected)),
     ]);
     if ((await store.read(['SELECT 1 FROM campaigns WHERE id = ?', id])).length === 0)

@@ -6,6 +6,7 @@ import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { CampaignSettings, CancelledSession } from '#cluster/contracts/campaigns.js';
 import type { Appointment, Slot } from '#cluster/contracts/patient.js';
 import type { RecipientResult } from '#firmware-config/schema/campaign-states.js';
+import { isMobileNumber } from '#firmware-config/sms/model/sms-text.js';
 import { isOpen } from '../../../patients/his/records.js';
 import type { Recipient } from '../recipient-store.js';
 
@@ -26,16 +27,26 @@ export function writeNoticeSms(offers: readonly string[]): string {
   return `您或家人预约的{date} {time}门诊停诊，请勿按原时间到院，非常抱歉。${offer}已知悉请回复1，需要改约请回复2。`;
 }
 
-export function isInSession(
+type Doctor = Pick<Slot, 'doctor' | 'doctorId'>;
+
+export const hasDoctor = ({ doctor = '', doctorId = '' }: Doctor): boolean => doctor + doctorId !== '';
+
+/**
+ * @returns `maybe` if the clinic and the time match and the doctor cannot be compared: one side names none, or only one
+ *   side has an ID for the name that both have. Only a user can then decide.
+ */
+export function matchSession(
   session: CancelledSession,
-  { startWallMs, department, doctor = '' }: Omit<Slot, 'id'>,
-): boolean {
-  return (
-    startWallMs >= session.fromWallMs &&
-    startWallMs < session.toWallMs &&
-    doctor === session.doctor &&
-    (department?.code ?? '') === session.departmentCode
-  );
+  { startWallMs, department, doctor = '', doctorId = '' }: Omit<Slot, 'id'>,
+): 'yes' | 'maybe' | 'no' {
+  const isInPeriod = startWallMs >= session.fromWallMs && startWallMs < session.toWallMs;
+  if (!isInPeriod || (department?.code ?? '') !== session.departmentCode) return 'no';
+  const { doctorId: sessionId } = session;
+  if (sessionId === undefined) return doctor === session.doctor ? 'yes' : 'no';
+  if (sessionId !== '' && doctorId !== '') return doctorId === sessionId ? 'yes' : 'no';
+  if (doctor === '' || session.doctor === '') return 'maybe';
+  if (doctor !== session.doctor) return 'no';
+  return doctorId === sessionId ? 'yes' : 'maybe';
 }
 
 /**
@@ -50,13 +61,39 @@ export function needsNotice(
 ): boolean {
   const own = appointments.find(({ id }) => id === link?.id);
   if (own === undefined) return true;
-  if (!isInSession(session, own) || own.status === 'fulfilled') return false;
+  if (matchSession(session, own) === 'no' || own.status === 'fulfilled') return false;
   const isReplacement = (other: Appointment): boolean =>
     isOpen(other) &&
     (!knownIds.includes(other.id) || other.startWallMs === own.startWallMs) &&
     (other.department?.code ?? '') === session.departmentCode &&
-    !isInSession(session, other);
+    matchSession(session, other) !== 'yes';
   return isOpen(own) || !appointments.some(isReplacement);
+}
+
+/** Returns a notice to its first channel. */
+export function restartNotice(recipient: Recipient): Recipient {
+  const { number } = recipient.content;
+  return {
+    ...recipient,
+    channel: isMobileNumber(number) ? 'sms' : 'call',
+    state: number === '' ? 'failed' : 'waiting',
+    result: number === '' ? 'noNumber' : null,
+    attempts: 0,
+    agent: null,
+    dueWallMs: 0,
+  };
+}
+
+/**
+ * Whether a correction has voided what a notice has achieved or failed at. One that is in an outbox or with an agent is
+ * left to the check at that place.
+ * @param current The notice as `findCurrentNotice` has derived it.
+ */
+export function needsRestart({ state, result, content }: Recipient, current: Recipient): boolean {
+  if (state === 'queued' || result === 'held') return false;
+  if (state === 'cancelled') return result === 'appointmentChanged' || result === 'deceased';
+  if (state === 'delivered') return current.content.link?.startWallMs !== content.link?.startWallMs;
+  return current.content.number !== content.number;
 }
 
 /** Passes a recipient on to the next channel. */

@@ -3,8 +3,8 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import { foldKeyword } from '#cluster/base/written-text.js';
 import { LISTED } from '#cluster/store/store.js';
 import { SEALED, type OutgoingSms } from '../../sms/sms-outbox.js';
-import { isCurrent } from '../appointment-reminders.js';
 import type { CampaignParts } from '../campaign-parts.js';
+import { findCurrent } from '../current-recipient.js';
 import type { Recipient } from '../recipient-store.js';
 import { readAnswers, type StoredAnswer } from './answer-rows.js';
 import type { Thread, Visit } from './decide-reply.js';
@@ -48,7 +48,7 @@ async function readVisits(parts: CampaignParts, sent: readonly Sent[]): Promise<
     JSON.stringify(sent.flatMap(({ about }) => about ?? [])),
   );
   const sessions = await campaigns.listCancelledSessions(nowWallMs() - DAY_MS);
-  const describe = async (recipient: Recipient, { text }: Sent, isAhead: boolean): Promise<Visit> => {
+  const describe = async (recipient: Recipient, { text, number }: Sent, isAhead: boolean): Promise<Visit> => {
     const { settings, state } = await campaigns.get(recipient.campaignId);
     const isNotice = settings.kind === 'clinic';
     const isAsked = isNotice ? state !== 'stopped' : settings.asksAnswer === true;
@@ -58,7 +58,10 @@ async function readVisits(parts: CampaignParts, sent: readonly Sent[]): Promise<
       isNotice,
       label: labelOf(recipient.content.values, text),
       isAnswerable:
-        isAsked && isAhead && !isDeclined && (await isCurrent(parts, recipient, settings, sessions)),
+        isAsked &&
+        isAhead &&
+        !isDeclined &&
+        (await findCurrent(parts, recipient, settings, sessions))?.content.number === number,
       hasKeys: KEYS_PROMPT.test(foldKeyword(text)),
       isConfirmed: CONFIRMED.includes(recipient.result ?? ''),
       wantsRebooking: recipient.result === 'wantsRebooking',

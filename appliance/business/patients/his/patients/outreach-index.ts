@@ -11,6 +11,7 @@ import type { IndexConflicts } from './index-conflicts.js';
 import type { IndexKeys } from './index-keys.js';
 import type { IndexedPatient, PatientPage } from './index-reader.js';
 import type { PatientDirectory } from './patient-directory.js';
+import { scanAppointments, type ScannedAppointment } from './scan-appointments.js';
 
 /** Identifies the appointment that a reminder announces. */
 export interface AppointmentLink {
@@ -37,7 +38,12 @@ const QUERY_MS = 5000;
 const DISCARD_WAITING = "UPDATE his_outbox SET state = 'discarded' WHERE target = ? AND +state = 'waiting'";
 const WITH_APPOINTMENTS = `SELECT DISTINCT patient_ref FROM his_items i INDEXED BY his_items_appointments
   WHERE kind = 'appointment' AND day BETWEEN ? AND ? AND (day > ? OR changed_wall_ms >= ?
-    OR (SELECT changed_wall_ms FROM his_patients WHERE ref = i.patient_ref) >= ?)`;
+    OR (SELECT MAX(own.changed_wall_ms, p.changed_wall_ms) FROM his_patients own
+      CROSS JOIN his_patients p ON p.ref = COALESCE(own.merged_into, own.ref) WHERE own.ref = i.patient_ref) >= ?)`;
+const WITH_CHANGED_APPOINTMENTS = `SELECT DISTINCT p.ref FROM his_items i INDEXED BY his_items_changed
+  CROSS JOIN his_patients own ON own.ref = i.patient_ref
+  CROSS JOIN his_patients p ON p.ref = COALESCE(own.merged_into, own.ref) OR p.merged_into = COALESCE(own.merged_into, own.ref)
+  WHERE i.changed_wall_ms >= ? AND i.kind = 'appointment'`;
 
 /** The patients with the given refs or phone keys. A death may have been recorded before a merge, on either record. */
 const VITAL_STATES = `SELECT asked.key, p.fields ->> 'name' AS name,
@@ -134,6 +140,20 @@ export class OutreachIndex {
       known.wallMs,
     ]);
     return rows.map((row) => String(row['patient_ref']));
+  }
+
+  /** Returns the refs of the patients whose appointments have changed since a time, and those of their merged records. */
+  async listWithChangedAppointments(sinceWallMs: number): Promise<readonly string[]> {
+    const rows = await this.#context.store.read<{ ref: string }>([WITH_CHANGED_APPOINTMENTS, sinceWallMs]);
+    return rows.map(({ ref }) => ref);
+  }
+
+  /** See `scanAppointments`. */
+  scanAppointments(period: {
+    readonly fromWallMs: number;
+    readonly toWallMs: number;
+  }): Promise<readonly ScannedAppointment[]> {
+    return scanAppointments(this.#context, period);
   }
 
   findEach(refs: readonly string[]): Promise<ReadonlyMap<string, Patient>> {

@@ -5,27 +5,30 @@ import type { DataContext } from '../../../base/context.js';
 import { present } from '../records.js';
 import { decryptFields } from './index-rows.js';
 
-export type ScannedAppointment = Pick<Appointment, 'startWallMs' | 'status' | 'department' | 'doctor'> & {
+export type ScannedAppointment = Pick<
+  Appointment,
+  'startWallMs' | 'status' | 'department' | 'doctor' | 'doctorId'
+> & {
   readonly patientRef: string;
 };
 
 /** Decrypting a page holds up the process for a few tens of milliseconds. */
 const PAGE_ROWS = 1000;
 const PAGE = `SELECT rowid AS position, patient_ref, json_patch('{}', json_object('startWallMs', fields ->> 'startWallMs',
-    'status', fields ->> 'status', 'department', fields ->> 'department', 'doctor', fields ->> 'doctor')) AS fields
+    'status', fields ->> 'status', 'department', fields ->> 'department', 'doctor', fields ->> 'doctor',
+    'doctorId', fields ->> 'doctorId')) AS fields
   FROM his_items INDEXED BY his_items_appointments
-  WHERE kind = 'appointment' AND day = ? AND rowid > ? AND changed_wall_ms >= ? ORDER BY rowid LIMIT ?`;
+  WHERE kind = 'appointment' AND day = ? AND rowid > ? ORDER BY rowid LIMIT ?`;
 
 /** It does not follow merges, so an appointment of a merged patient may appear twice. */
 export async function scanAppointments(
   { store, dataKey }: DataContext,
   { fromWallMs, toWallMs }: { readonly fromWallMs: number; readonly toWallMs: number },
-  changedSinceWallMs = 0,
 ): Promise<readonly ScannedAppointment[]> {
   const found: ScannedAppointment[] = [];
   for (let day = Math.floor(fromWallMs / DAY_MS); day * DAY_MS < toWallMs; day += 1)
     for (let position: number | undefined = 0; position !== undefined;) {
-      const rows = await store.readLatest([PAGE, day, position, changedSinceWallMs, PAGE_ROWS]);
+      const rows = await store.readLatest([PAGE, day, position, PAGE_ROWS]);
       for (const row of rows) {
         const fields = present(decryptFields(dataKey, 'his_items.fields', row) as Partial<Appointment>);
         const { startWallMs = NaN, status = 'booked' } = fields;

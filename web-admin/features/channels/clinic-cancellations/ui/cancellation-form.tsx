@@ -1,6 +1,6 @@
 /** The dialog that chooses a session, previews its patients and starts to notify them. */
 import { Flex, Form, Tag } from 'antd';
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { addDays, dayOf } from '#cluster/base/calendar.ts';
 import type { AffectedPatient, SessionChoice } from '#cluster/contracts/clinic-cancellations.ts';
 import { SESSION_PARTS } from '#firmware-config/schema/campaign-states.ts';
@@ -17,7 +17,7 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { DateField } from '#web-admin/ui/date-fields.tsx';
 
 interface Values extends Pick<SessionChoice, 'day' | 'part'> {
-  /** The department's code and the doctor, as a JSON array. */
+  /** The department's code, the doctor and the doctor's ID, as a JSON array. */
   readonly doctor: string | undefined;
   readonly includesCancelled?: boolean;
   readonly waitMinutes: number;
@@ -26,8 +26,8 @@ interface Values extends Pick<SessionChoice, 'day' | 'part'> {
 }
 
 function sessionOf({ day = '', part = 'morning', doctor: chosen = '[]' }: Partial<Values>): SessionChoice {
-  const [departmentCode = '', doctor = ''] = JSON.parse(chosen) as readonly string[];
-  return { day, part, departmentCode, doctor };
+  const [departmentCode = '', doctor = '', doctorId = ''] = JSON.parse(chosen) as readonly string[];
+  return { day, part, departmentCode, doctor, doctorId };
 }
 
 function SessionFields({
@@ -42,7 +42,7 @@ function SessionFields({
   const query = useApi('GET /api/clinic-sessions', { query: { day }, enabled: day !== '' });
   const sessions = (query.data?.sessions ?? []).map((one) => ({
     ...one,
-    value: JSON.stringify([one.departmentCode, one.doctor]),
+    value: JSON.stringify([one.departmentCode, one.doctor, one.doctorId]),
   }));
   const { morning = 0, afternoon = 0 } = sessions.find(({ value }) => value === chosen) ?? {};
   const counts = { morning, afternoon, wholeDay: morning + afternoon };
@@ -63,9 +63,15 @@ function SessionFields({
           loading={query.isFetching}
           showSearch={{ optionFilterProp: 'label' }}
           notFoundContent={query.isSuccess ? t('clinic.noSessions') : null}
-          options={sessions.map(({ value, departmentName, doctor }) => ({
+          options={sessions.map(({ value, departmentName, doctor, doctorId }) => ({
             value,
-            label: `${departmentName} ${doctor === '' ? t('clinic.noDoctor') : doctor}`,
+            label: [
+              departmentName,
+              doctor + doctorId === '' ? t('clinic.noDoctor') : doctor,
+              doctorId && `(${doctorId})`,
+            ]
+              .filter(Boolean)
+              .join(' '),
           }))}
         />
         <RadioField
@@ -84,20 +90,47 @@ function SessionFields({
   );
 }
 
-function Patients({ patients }: { readonly patients: readonly AffectedPatient[] }): ReactNode {
+function Patients(props: {
+  readonly patients: readonly AffectedPatient[];
+  readonly isDoctorKnown: boolean;
+  readonly chosen: readonly string[];
+  readonly choose: (chosen: readonly string[]) => void;
+}): ReactNode {
+  const { patients, isDoctorKnown, chosen, choose } = props;
   const { t, minute, phone } = useTranslator();
-  const cancelled = patients.filter(({ isCancelled }) => isCancelled).length;
+  const cancelled = patients.filter(({ isCancelled, choice }) => isCancelled && choice === null).length;
+  const uncertain = patients.filter(({ choice }) => choice !== null).length;
+  const rows = patients.map((one, at) => ({ ...one, key: one.choice ?? String(at) }));
   return (
     <>
-      <DataTable<AffectedPatient & { readonly key: number }>
+      {uncertain > 0 && (
+        <Notice
+          type="warning"
+          title={
+            isDoctorKnown ? t('clinic.chooseUncertain', { count: uncertain }) : t('clinic.chooseUnknown')
+          }
+        />
+      )}
+      <DataTable<AffectedPatient & { readonly key: string }>
         className="gap-below"
-        rows={patients.map((one, key) => ({ ...one, key }))}
+        rows={rows}
+        {...(uncertain > 0 && {
+          rowSelection: {
+            selectedRowKeys: rows.flatMap(({ key, choice }) =>
+              choice === null || chosen.includes(key) ? key : [],
+            ),
+            getCheckboxProps: ({ choice, name }) => ({ disabled: choice === null, 'aria-label': name }),
+            onChange: (_, selected) => {
+              choose(selected.flatMap(({ choice }) => choice ?? []));
+            },
+          },
+        })}
         pageSize={5}
         columns={[
           column(t('common.patient'), 'name'),
           column(t('common.number'), (one) => phone(one.number)),
           column(t('campaign.appointment'), (one) => minute(one.startWallMs)),
-          column(t('clinic.firstStep'), ({ firstStep: step, isCancelled }) => (
+          column(t('clinic.firstStep'), ({ firstStep: step, isCancelled, choice }) => (
             <>
               {t(
                 step === 'noNumber' || step === 'deceased'
@@ -105,6 +138,7 @@ function Patients({ patients }: { readonly patients: readonly AffectedPatient[] 
                   : `campaignChannel.${step}`,
               )}{' '}
               {isCancelled && <Tag>{t('clinic.cancelledInHis')}</Tag>}
+              {choice !== null && isDoctorKnown && <Tag>{t('clinic.uncertain')}</Tag>}
             </>
           )),
         ]}
@@ -128,13 +162,24 @@ export function CancellationForm(props: {
   const session = sessionOf(current ?? {});
   const isChosen = current?.doctor !== undefined;
   const preview = useApi('POST /api/clinic-sessions/preview', { body: session, enabled: isChosen });
-  const notified = (preview.data?.patients ?? []).filter(
-    ({ isCancelled, firstStep }) =>
-      firstStep !== 'deceased' && (current?.includesCancelled !== false || !isCancelled),
+  const [selected, setSelected] = useState<readonly string[]>([]);
+  const listed = preview.data?.patients ?? [];
+  // A selection counts only while its patient is listed, because the user may switch to another session.
+  const chosen = selected.filter((one) => listed.some(({ choice }) => choice === one));
+  const notified = listed.filter(
+    ({ isCancelled, firstStep, choice }) =>
+      firstStep !== 'deceased' &&
+      (choice === null ? current?.includesCancelled !== false || !isCancelled : chosen.includes(choice)),
   );
   const send = async (values: Values): Promise<void> => {
     const { includesCancelled = true, waitMinutes, callsAtNight, departmentId } = values;
-    const options = { includesCancelled, waitMinutes, callsAtNight, ...(departmentId && { departmentId }) };
+    const options = {
+      chosen,
+      includesCancelled,
+      waitMinutes,
+      callsAtNight,
+      ...(departmentId && { departmentId }),
+    };
     started(
       (await callApi('POST /api/clinic-cancellations', { body: { ...sessionOf(values), ...options } })).id,
     );
@@ -165,7 +210,12 @@ export function CancellationForm(props: {
         >
           {({ patients, smsText }) => (
             <>
-              <Patients patients={patients} />
+              <Patients
+                patients={patients}
+                isDoctorKnown={session.doctor !== '' || session.doctorId !== ''}
+                chosen={chosen}
+                choose={setSelected}
+              />
               <Notice type="info" showIcon={false} title={smsText ?? t('clinic.noSms')} />
             </>
           )}

@@ -1,0 +1,138 @@
+/**
+ * Derives what a recipient is to be told from the current record of the HIS (docs/adr/0098). Every use of a recipient
+ * asks here first. The stored content identifies the appointment, and records what was last handed to a channel.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import type { CampaignSettings, CancelledSession } from '#cluster/contracts/campaigns.js';
+import type { Appointment } from '#cluster/contracts/patient.js';
+import { LISTED } from '#cluster/store/store.js';
+import type { Timestamps } from '../../base/hl7/timestamp.js';
+import type { PatientSchedule } from '../../patients/his/patients/outreach-index.js';
+import { present } from '../../patients/his/records.js';
+import { valuesOf, type Values } from './campaign-messages.js';
+import type { CampaignParts } from './campaign-parts.js';
+import { findPatientNumber, followsHis } from './campaign-rules.js';
+import type { StoredSession } from './campaign-store.js';
+import { matchSession, needsNotice, restartNotice } from './clinic/clinic-rules.js';
+import type { Content, Recipient } from './recipient-store.js';
+import { isInClinics, isWanted, needsCorrection } from './reminder-rules.js';
+
+export async function deriveContent(
+  { timestamps, getNumberPlan }: CampaignParts,
+  { patient }: PatientSchedule,
+  appointment: Appointment,
+): Promise<Content> {
+  return {
+    number: findPatientNumber(patient, await getNumberPlan()) ?? '',
+    values: valuesOf(patient, appointment, timestamps),
+    link: { patientId: patient.id, id: appointment.id, startWallMs: appointment.startWallMs },
+  };
+}
+
+/** Whether both would send the same message to the same number. */
+export function isSameMessage({ content: one }: Recipient, { content: other }: Recipient): boolean {
+  return one.number === other.number && isDeepStrictEqual(one.values, other.values);
+}
+
+/** Returns the recipients of a patient in some campaigns, including those of merged records, oldest first. */
+export function listRecipientsOf(
+  { recipients }: CampaignParts,
+  campaignIds: readonly string[],
+  ...schedules: readonly PatientSchedule[]
+): Promise<readonly Recipient[]> {
+  return recipients.list(
+    `patient_ref IN ${LISTED} AND +campaign_id IN ${LISTED} ORDER BY rowid`,
+    JSON.stringify(schedules.flatMap(({ ref, mergedRefs }) => [ref, ...mergedRefs])),
+    JSON.stringify(campaignIds),
+  );
+}
+
+/** Whether a user has chosen an appointment whose doctor is uncertain for one of the cancelled sessions. */
+export async function isChosenForNotice(
+  parts: CampaignParts,
+  sessions: readonly StoredSession[],
+  schedule: PatientSchedule,
+  appointment: Appointment,
+): Promise<boolean> {
+  const ids = sessions.flatMap((one) => (matchSession(one, appointment) === 'maybe' ? one.campaignId : []));
+  const notices = ids.length === 0 ? [] : await listRecipientsOf(parts, ids, schedule);
+  return notices.some(({ content }) => content.link?.id === appointment.id);
+}
+
+/** For a row of a list that the index does not know. A list names a department in its own words. */
+function isListedIn(
+  session: CancelledSession,
+  { date, time, doctor }: Values,
+  timestamps: Timestamps,
+): boolean {
+  const wallMs = date && time && timestamps.find(`${date}${time}`.replaceAll(/\D/g, ''));
+  return (
+    doctor === session.doctor && Number(wallMs) >= session.fromWallMs && Number(wallMs) < session.toWallMs
+  );
+}
+
+/** Returns a notice as it is now to be given, or undefined if the patient needs none. */
+export async function findCurrentNotice(
+  parts: CampaignParts,
+  recipient: Recipient,
+  session: CancelledSession,
+  schedule: PatientSchedule,
+): Promise<Recipient | undefined> {
+  const { content } = recipient;
+  if (!needsNotice(session, content, schedule.appointments)) return undefined;
+  const appointment = schedule.appointments.find(({ id }) => id === content.link?.id);
+  if (appointment === undefined) return recipient;
+  const current = {
+    ...recipient,
+    content: { ...content, ...(await deriveContent(parts, schedule, appointment)) },
+  };
+  return current.content.number === content.number ? current : restartNotice(current);
+}
+
+/**
+ * Returns a reminder or a notice as it is now to be given, or undefined if it is no longer wanted. A reminder for another
+ * time or number is another recipient. A list is trusted where the index knows nothing.
+ * @param sessions The cancelled sessions, whose appointments get no reminder even while the HIS has them as booked.
+ */
+export async function findCurrent(
+  parts: CampaignParts,
+  recipient: Recipient,
+  settings: CampaignSettings,
+  sessions: readonly StoredSession[] = [],
+): Promise<Recipient | undefined> {
+  const { his, sms, timestamps } = parts;
+  const { content, patientRef, channel } = recipient;
+  const { link, values, correction } = content;
+  const schedule = link === undefined || patientRef === null ? undefined : await his.findSchedule(patientRef);
+  if (settings.session !== undefined)
+    return schedule === undefined
+      ? recipient
+      : findCurrentNotice(parts, recipient, settings.session, schedule);
+  const appointment = schedule?.appointments.find(({ id }) => id === link?.id);
+  if (schedule === undefined || appointment === undefined)
+    return followsHis(settings) || sessions.some((one) => isListedIn(one, values, timestamps))
+      ? undefined
+      : recipient;
+  if (!isWanted(appointment, settings) || appointment.startWallMs !== link?.startWallMs) return undefined;
+  if (sessions.some((session) => matchSession(session, appointment) === 'yes')) return undefined;
+  if (await isChosenForNotice(parts, sessions, schedule, appointment)) return undefined;
+  if (!followsHis(settings)) {
+    // Without a feed, the file may be more recent than the index.
+    const known = his.hasFeed ? present({ doctor: appointment.doctor, location: appointment.location }) : {};
+    return { ...recipient, content: { ...content, values: { ...values, ...known } } };
+  }
+  const derived = await deriveContent(parts, schedule, appointment);
+  const isDue =
+    correction === undefined
+      ? isInClinics(appointment, settings)
+      : needsCorrection(
+          correction.told,
+          derived.values,
+          channel,
+          settings,
+          sms.getTemplate(settings.templateId),
+        );
+  return isDue && derived.number === content.number
+    ? { ...recipient, content: { ...content, ...derived } }
+    : undefined;
+}

@@ -1,0 +1,274 @@
+/** Reminders and clinic cancellations under corrections, on two business processes and a real store. */
+import { dayOf } from '#cluster/base/calendar.js';
+import { DAY_MS } from '#cluster/base/durations.js';
+import { seededRng, type Rng } from '#cluster/base/rng.js';
+import type { Appointment } from '#cluster/contracts/patient.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';
+import { line, pid } from '#test/support/his/hl7-text.js';
+import { reorderWithRepeats } from '#test/support/his/reorder.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+
+const TEXT = '{name}请于{time}到{location}，{doctor}医生。';
+const REMINDER = { smsText: TEXT, callText: TEXT };
+const BOOKED = {
+  days: 1,
+  time: '1400',
+  place: 'CARD^东院302',
+  doctor: 'D1^陈^甲',
+  status: 'Booked',
+  name: '测^甲',
+  phone: 0,
+  death: 'N',
+  idSuffix: '',
+};
+type Booking = typeof BOOKED;
+type Step = readonly [type: string, booking: Booking];
+const MOVED = { place: 'CARD^西院105', doctor: 'D2^林^乙' };
+const FIRST = '测甲请于14:00到东院302，陈甲医生。';
+const SECOND = '测甲请于14:00到西院105，林乙医生。';
+const CORRECTED = '预约信息有变更，请以本次通知为准：';
+const numberOf = (index: number): string => String(13_911_110_000 + index);
+
+let store: StorePort;
+
+async function open(t: TestContext, hour = 10) {
+  const scene = await CampaignScene.open(t, store);
+  await store.execute([['DELETE FROM tickets']], 5000);
+  scene.skipTo(hour);
+  const dates = [0, 1, 2, 3].map((days) => scene.hl7Time(days, '').slice(0, 8));
+  const write = (index: number, [type, booking]: Step): string => {
+    const { days, time, place, doctor, status, name, phone, death, idSuffix } = booking;
+    const patient = pid(`P${index}${idSuffix}`, name, {
+      7: '19500517',
+      13: numberOf(index + phone),
+      30: death,
+    });
+    if (type === 'ADT^A40') return scene.writeHl7(type, patient, `MRG|P${index}`);
+    if (type.startsWith('ADT')) return scene.writeHl7(type, patient);
+    const timing = line('TQ1', { 7: `${dates[days]!}${time}00` });
+    const booked = line('SCH', { 2: `A${index}`, 25: status });
+    return scene.writeHl7(type, booked, timing, patient, `AIL|1||${place}`, `AIP|1||${doctor}`);
+  };
+  const send = (index: number, type: string, changes: Partial<Booking> = {}) =>
+    scene.deliverHl7(write(index, [type, { ...BOOKED, ...changes }]));
+  const read = (index: number): string[] =>
+    scene.readSms(numberOf(index)).map((text) => text.replace(/【.*】/, ''));
+  const settle = async (): Promise<void> => {
+    await scene.catchUp();
+    const pending = `SELECT 1 FROM campaign_recipients
+      WHERE news IS NOT NULL OR (channel = 'sms' AND (state = 'queued' OR (state = 'waiting' AND due_wall_ms <= ?)))`;
+    await scene.untilTrue(
+      'all SMS are out',
+      async () => (await store.query([pending, scene.nowWallMs], 'weak', 5000)).length === 0,
+    );
+  };
+  return { scene, write, send, read, settle };
+}
+
+/** Returns the random history of an appointment and its patient. */
+function makeHistory(rng: Rng): readonly Step[] {
+  let booking = { ...BOOKED, place: rng.pick([BOOKED.place, BOOKED.place, 'NEUR^南院8']) };
+  const steps: Step[] = [['SIU^S12', booking]];
+  while (steps.length < 5) {
+    const isBooked = booking.status === 'Booked';
+    const [type, change] = rng.pick<[string, Partial<Booking>]>([
+      ['SIU^S14', { place: rng.pick([BOOKED.place, MOVED.place, 'NEUR^南院8']) }],
+      ['SIU^S14', { place: MOVED.place }],
+      ['SIU^S14', { doctor: booking.doctor === MOVED.doctor ? BOOKED.doctor : MOVED.doctor }],
+      ['SIU^S13', { time: rng.pick(['1400', '1430']), days: rng.pick([1, 1, 1, 3]), status: 'Booked' }],
+      isBooked ? ['SIU^S15', { status: 'Cancelled' }] : ['SIU^S12', { status: 'Booked' }],
+      ['ADT^A08', { phone: 500 - booking.phone }],
+      ['ADT^A08', { name: '测^丙' }],
+      ['ADT^A08', { death: booking.death === 'N' && rng.fraction() < 0.5 ? 'Y' : 'N' }],
+      ['ADT^A40', { idSuffix: 'M' }],
+    ]);
+    booking = { ...booking, ...change };
+    steps.push([type, booking]);
+  }
+  return steps;
+}
+
+spec('reminders and notices under corrections', { deadlineMs: 60_000 }, (it, before) => {
+  before({ deadlineMs: 30_000 }, async (t) => {
+    store = (await startRqlited(t)).client;
+  });
+
+  it('names the corrected place and doctor, and corrects a reminder that has gone out', async (t) => {
+    const { scene, send, read, settle } = await open(t);
+    for (const index of [1, 2, 3]) await send(index, 'SIU^S12');
+    await scene.until(await scene.start(REMINDER), { waiting: 3 });
+    await send(1, 'SIU^S14', MOVED);
+    scene.skip(4 * HOUR_MS);
+    await settle();
+    assert.equal(read(1), [SECOND]);
+
+    await send(2, 'SIU^S14', MOVED);
+    await send(3, 'ADT^A08', { name: '测^丙' });
+    await settle();
+    await send(2, 'SIU^S14');
+    await settle();
+    assert.equal([1, 2, 3].map(read), [[SECOND], [FIRST, CORRECTED + SECOND, CORRECTED + FIRST], [FIRST]]);
+  });
+
+  it('sends a correction in the quiet hours only if the patient would set off before they end', async (t) => {
+    const { scene, send, read, settle } = await open(t, 15);
+    await send(1, 'SIU^S12', { time: '0830' });
+    await send(2, 'SIU^S12');
+    const id = await scene.start({ ...REMINDER, quietFrom: '21:00', quietUntil: '08:00' });
+    await settle();
+    scene.skipTo(22);
+    await send(1, 'SIU^S14', { ...MOVED, time: '0830' });
+    await send(2, 'SIU^S14', MOVED);
+    await scene.until(id, { delivered: 3, waiting: 1 });
+    assert.match(read(1)[1] ?? '', '08:30到西院105');
+    // The HIS takes back the change before the patient has heard of it.
+    await send(2, 'SIU^S14');
+    scene.skipTo(8);
+    await settle();
+    assert.equal(read(2), [FIRST]);
+  });
+
+  it('speaks the current place in a call that was already queued, and shows it to an agent', async (t) => {
+    const { scene, send } = await open(t, 15);
+    await send(1, 'SIU^S12');
+    await scene.until(await scene.start({ ...REMINDER, channels: ['call'] }), { queued: 1 });
+    const id = await scene.start({ ...REMINDER, channels: ['agent'] });
+    await scene.until(id, { waiting: 1 });
+    await scene.site.a.panel('takeCallTask', { id, agent: 'li' });
+    await send(1, 'SIU^S14', MOVED);
+    assert.equal((await scene.dialer('claimOutboundCalls', { lines: 9, bulkLines: 9 })).calls, []);
+    assert.is((await scene.site.b.panel('callLists', { agent: 'li' })).task?.script, SECOND);
+    await scene.untilTrue('the call names the new place', async () =>
+      JSON.stringify(await scene.claimCalls()).includes('西院105'),
+    );
+  });
+
+  it('gives any history of an appointment, in any order, the reminders of its final state alone', async (t) => {
+    const { scene, write, read, settle } = await open(t);
+    const rng = seededRng('corrected appointments');
+    const cases = Array.from({ length: 24 }, () => makeHistory(rng));
+    const feeds = cases.flatMap((steps, at) => {
+      const [, final] = steps.at(-1)!;
+      const writeAll = (index: number): string[] => steps.map((step) => write(index, step));
+      const [registration, ...rest] = [write(200 + at, ['ADT^A04', BOOKED]), ...writeAll(200 + at)];
+      // The index refuses a booking under another name, and a HIS announces a merge before it uses the new ID.
+      const needsOrder = final.idSuffix !== '' || final.name !== BOOKED.name;
+      return [
+        [write(at, [final.status === 'Booked' ? 'SIU^S12' : 'SIU^S15', final])],
+        writeAll(100 + at),
+        [registration, ...(needsOrder ? rest : reorderWithRepeats(rest, rng))],
+      ];
+    });
+    await scene.start({ ...REMINDER, hisDepartments: ['CARD'] });
+    for (let step = 0; feeds.some(({ length }) => step < length); step += 1) {
+      await Promise.all(feeds.flatMap((own) => own[step] ?? []).map((one) => scene.deliverHl7(one)));
+      // The later corrections find the reminders in the outbox.
+      if (step === 2) {
+        await scene.centre.setSmsMode({ mode: 'down' });
+        scene.skip(5 * HOUR_MS);
+      }
+      if (step < 4) await scene.catchUp();
+    }
+    await scene.centre.setSmsMode({ mode: 'up' });
+    await settle();
+    const [final = [], inOrder, reordered] = [0, 100, 200].map((first) =>
+      cases.map((_, at) => [read(first + at), read(first + at + 500)]),
+    );
+    assert.ok(new Set(final.map(String)).size > 6, 'the cases are too alike');
+    assert.equal({ inOrder, reordered }, { inOrder: final, reordered: final });
+  });
+
+  it('notifies a corrected number, and has the staff call a patient who was told in error', async (t) => {
+    const { scene, send, read, settle } = await open(t);
+    for (const index of [1, 2, 3]) await send(index, 'SIU^S12');
+    await send(4, 'SIU^S12', MOVED);
+    const day = dayOf(scene.nowWallMs + DAY_MS, 'Asia/Shanghai');
+    const { sessions } = await scene.site.a.panel('clinicSessions', { day });
+    const session = { ...sessions.find(({ doctor }) => doctor === '陈甲')!, day, part: 'afternoon' } as const;
+    const options = { session, includesCancelled: true, waitMinutes: 600, callsAtNight: true, by: 'test' };
+    await scene.site.a.panel('cancelClinic', options);
+    await settle();
+    await send(1, 'ADT^A08', { phone: 500 });
+    await send(2, 'SIU^S14', MOVED);
+    await send(4, 'SIU^S14');
+    await settle();
+    assert.equal(
+      [1, 501, 2, 3, 4].map((index) => read(index).length),
+      [1, 1, 1, 1, 1],
+    );
+    const tickets = await store.query(['SELECT 1 FROM tickets'], 'weak', 5000);
+    assert.is(tickets.length, 1);
+    // Whoever has the former number cannot acknowledge for the patient.
+    await scene.reply(numberOf(1), '1');
+    const acknowledged = "SELECT 1 FROM campaign_recipients WHERE result = 'acknowledged'";
+    assert.equal(await store.query([acknowledged], 'weak', 5000), []);
+  });
+
+  it('tells doctors apart by their IDs, and has the user choose where the doctor is unknown', async (t) => {
+    const { scene, read, settle } = await open(t);
+    const { a } = scene.site;
+    const startWallMs = scene.nowWallMs + DAY_MS;
+    const book = (index: number, doctor: Pick<Appointment, 'doctor' | 'doctorId'> = {}) =>
+      scene.feed(
+        { kind: 'patient', patient: { id: `P${index}`, name: String(index), phones: [numberOf(index)] } },
+        {
+          kind: 'appointment',
+          patientId: `P${index}`,
+          // Some systems number the appointments of each doctor from 1.
+          appointment: { id: 'A1', startWallMs, department: { code: 'CARD', name: '心内科' }, ...doctor },
+        },
+      );
+    await book(1, { doctor: '陈甲', doctorId: 'D1' });
+    await book(2, { doctor: '陈甲', doctorId: 'D2' });
+    await book(3, { doctor: '陈甲' });
+    for (const index of [4, 5, 6]) await book(index);
+    const day = dayOf(startWallMs, 'Asia/Shanghai');
+    assert.equal(
+      (await a.panel('clinicSessions', { day })).sessions.map((one) => [
+        one.doctor,
+        one.doctorId,
+        one.morning,
+      ]),
+      [
+        ['', '', 3],
+        ['陈甲', '', 1],
+        ['陈甲', 'D1', 1],
+        ['陈甲', 'D2', 1],
+      ],
+    );
+    const unknown = { day, part: 'morning', departmentCode: 'CARD', doctor: '' } as const;
+    const named = { ...unknown, doctor: '陈甲', doctorId: 'D1' };
+    const listChoices = async (session: typeof unknown | typeof named) => {
+      const { patients } = await a.panel('previewClinicCancellation', { session });
+      return Object.fromEntries(patients.map(({ name, choice }) => [name, choice]));
+    };
+    const options = { includesCancelled: true, waitMinutes: 600, callsAtNight: true, by: 'test' };
+    await assertRejects(a.panel('cancelClinic', { ...options, session: unknown }), /doctor is unknown/);
+    await assertRejects(a.panel('cancelClinic', { ...options, session: named, chosen: ['x'] }), /chosen/);
+
+    await assertRejects(
+      a.panel('cancelClinic', { ...options, session: { ...unknown, doctor: '陈甲' } }),
+      /several doctors/,
+    );
+
+    const choices = await listChoices(named);
+    assert.equal([Object.keys(choices), choices['1']], [['1', '3', '4', '5', '6'], null]);
+    await a.panel('cancelClinic', { ...options, session: named, chosen: [choices['3']!] });
+    await a.panel('cancelClinic', { ...options, session: unknown, chosen: [choices['4']!] });
+    await book(7);
+    assert.equal(Object.keys(await listChoices(unknown)), ['5', '6', '7']);
+    await a.panel('cancelClinic', { ...options, session: unknown, chosen: [choices['5']!] });
+    await scene.start({ smsText: '提醒' });
+    await settle();
+    assert.equal(
+      [1, 2, 3, 4, 5, 6, 7].map((index) =>
+        read(index)
+          .map((text) => /停诊|提醒/.exec(text)?.[0])
+          .join(),
+      ),
+      ['停诊', '提醒', '停诊', '停诊', '停诊', '提醒', '提醒'],
+    );
+  });
+});
