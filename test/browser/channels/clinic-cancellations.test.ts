@@ -125,7 +125,7 @@ spec('clinic cancellations in the panel', { deadlineMs: 120_000 }, (it, before) 
     await page.getByTitle('心内科 Doctor unknown').click();
     await see(/has not said whose patients/);
     await click('Notify patients (0)');
-    await see(/choose those of the doctor/);
+    await see(/Select the patients of the doctor/);
     await page.getByRole('checkbox', { name: '患者8' }).check();
     await inspect('clinic-cancellation-unknown');
     await click('Notify patients (1)');

@@ -52,7 +52,6 @@ const CHANGE_MARGIN_MS = 30_000;
 const OFFERS_MAX = 3;
 const OFFER_PERIOD_MS = 14 * DAY_MS;
 const LISTED_FIX = 'Choose one of the listed values.';
-const CHOOSE_FIX = 'List the patients again, and choose those of the doctor whose session is cancelled.';
 const PART_NAMES = { morning: '上午', afternoon: '下午', wholeDay: '全天' };
 /** The channel in the ID of every recipient. */
 const ID_CHANNELS = ['sms'] as const;
@@ -338,9 +337,18 @@ export class ClinicCancellations {
     if (prepared.affected.length === 0)
       throw badField('doctor', 'has no appointments in this session', LISTED_FIX);
     if (chosen.some((one) => !prepared.affected.some(({ choice }) => choice === one)))
-      throw badField('chosen', 'has a chosen patient who is no longer in the list', CHOOSE_FIX);
+      throw badField(
+        'chosen',
+        'has a chosen patient who is no longer in the list',
+        'List the patients again, because the HIS has changed their appointments.',
+      );
     const meant = prepared.affected.filter(({ choice }) => choice === null || chosen.includes(choice));
-    if (meant.length === 0) throw badField('chosen', 'is empty, and the doctor is unknown', CHOOSE_FIX);
+    if (meant.length === 0)
+      throw badField(
+        'chosen',
+        'is empty, and the doctor is unknown',
+        'Select the patients of the doctor whose session is cancelled.',
+      );
     const affected = meant.filter(
       ({ appointment, choice }) => includesCancelled || choice !== null || isOpen(appointment),
     );

@@ -1,6 +1,6 @@
 /** The dialog that chooses a session, previews its patients and starts to notify them. */
 import { Flex, Form, Tag } from 'antd';
-import { useState, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { addDays, dayOf } from '#cluster/base/calendar.ts';
 import type { AffectedPatient, SessionChoice } from '#cluster/contracts/clinic-cancellations.ts';
 import { SESSION_PARTS } from '#firmware-config/schema/campaign-states.ts';
@@ -19,6 +19,7 @@ import { DateField } from '#web-admin/ui/date-fields.tsx';
 interface Values extends Pick<SessionChoice, 'day' | 'part'> {
   /** The department's code, the doctor and the doctor's ID, as a JSON array. */
   readonly doctor: string | undefined;
+  readonly chosen?: readonly string[];
   readonly includesCancelled?: boolean;
   readonly waitMinutes: number;
   readonly callsAtNight: boolean;
@@ -90,13 +91,14 @@ function SessionFields({
   );
 }
 
+/** The control of the field `chosen`. The patients who are certainly the doctor's cannot be deselected. */
 function Patients(props: {
   readonly patients: readonly AffectedPatient[];
   readonly isDoctorKnown: boolean;
-  readonly chosen: readonly string[];
-  readonly choose: (chosen: readonly string[]) => void;
+  readonly value?: readonly string[];
+  readonly onChange?: (chosen: readonly string[]) => void;
 }): ReactNode {
-  const { patients, isDoctorKnown, chosen, choose } = props;
+  const { patients, isDoctorKnown, value: chosen = [], onChange } = props;
   const { t, minute, phone } = useTranslator();
   const cancelled = patients.filter(({ isCancelled, choice }) => isCancelled && choice === null).length;
   const uncertain = patients.filter(({ choice }) => choice !== null).length;
@@ -121,7 +123,7 @@ function Patients(props: {
             ),
             getCheckboxProps: ({ choice, name }) => ({ disabled: choice === null, 'aria-label': name }),
             onChange: (_, selected) => {
-              choose(selected.flatMap(({ choice }) => choice ?? []));
+              onChange?.(selected.flatMap(({ choice }) => choice ?? []));
             },
           },
         })}
@@ -162,10 +164,9 @@ export function CancellationForm(props: {
   const session = sessionOf(current ?? {});
   const isChosen = current?.doctor !== undefined;
   const preview = useApi('POST /api/clinic-sessions/preview', { body: session, enabled: isChosen });
-  const [selected, setSelected] = useState<readonly string[]>([]);
   const listed = preview.data?.patients ?? [];
   // A selection counts only while its patient is listed, because the user may switch to another session.
-  const chosen = selected.filter((one) => listed.some(({ choice }) => choice === one));
+  const chosen = (current?.chosen ?? []).filter((one) => listed.some(({ choice }) => choice === one));
   const notified = listed.filter(
     ({ isCancelled, firstStep, choice }) =>
       firstStep !== 'deceased' &&
@@ -210,12 +211,12 @@ export function CancellationForm(props: {
         >
           {({ patients, smsText }) => (
             <>
-              <Patients
-                patients={patients}
-                isDoctorKnown={session.doctor !== '' || session.doctorId !== ''}
-                chosen={chosen}
-                choose={setSelected}
-              />
+              <Form.Item name="chosen" style={{ marginBottom: 0 }}>
+                <Patients
+                  patients={patients}
+                  isDoctorKnown={session.doctor !== '' || session.doctorId !== ''}
+                />
+              </Form.Item>
               <Notice type="info" showIcon={false} title={smsText ?? t('clinic.noSms')} />
             </>
           )}
