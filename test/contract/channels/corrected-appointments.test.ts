@@ -37,7 +37,7 @@ async function open(t: TestContext, hour = 10) {
   const scene = await CampaignScene.open(t, store);
   await store.execute([['DELETE FROM tickets']], 5000);
   scene.skipTo(hour);
-  const dates = [0, 1, 2, 3].map((days) => scene.hl7Time(days, '').slice(0, 8));
+  const dates = [0, 1, 2, 3, 4, 5, 6].map((days) => scene.hl7Time(days, '').slice(0, 8));
   const write = (index: number, [type, booking]: Step): string => {
     const { days, time, place, doctor, status, name, phone, death, idSuffix } = booking;
     const patient = pid(`P${index}${idSuffix}`, name, {
@@ -110,6 +110,33 @@ spec('reminders and notices under corrections', { deadlineMs: 60_000 }, (it, bef
     await send(2, 'SIU^S14');
     await settle();
     assert.equal([1, 2, 3].map(read), [[SECOND], [FIRST, CORRECTED + SECOND, CORRECTED + FIRST], [FIRST]]);
+  });
+
+  it('tells a reminded patient of a move to a later day at once, and reminds again before it', async (t) => {
+    const { scene, send, read, settle } = await open(t, 15);
+    await send(1, 'SIU^S12');
+    await scene.start(REMINDER);
+    await settle();
+    await send(1, 'SIU^S13', { days: 6, time: '0900' });
+    await settle();
+    const moved = FIRST.replace('14:00', '09:00');
+    assert.equal(read(1), [FIRST, CORRECTED + moved]);
+    scene.skip(5 * DAY_MS);
+    await settle();
+    assert.equal(read(1), [FIRST, CORRECTED + moved, moved]);
+  });
+
+  it('takes the place and the doctor of a listed appointment from the feed', async (t) => {
+    const { scene, send, read, settle } = await open(t);
+    await send(1, 'SIU^S12');
+    const day = dayOf(scene.nowWallMs + DAY_MS, 'Asia/Shanghai');
+    await scene.start({ ...REMINDER, kind: 'list' }, [
+      `${numberOf(1)},测甲,${day},14:00,,陈甲,东院302,,P1,A1`,
+    ]);
+    await send(1, 'SIU^S14', MOVED);
+    scene.skip(4 * HOUR_MS);
+    await settle();
+    assert.equal(read(1), [SECOND]);
   });
 
   it('sends a correction in the quiet hours only if the patient would set off before they end', async (t) => {

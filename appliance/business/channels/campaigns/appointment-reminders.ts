@@ -10,8 +10,8 @@ import { offsetMsOf, validMsOf } from './campaign-rules.js';
 import type { StoredCampaign } from './campaign-store.js';
 import { deriveContent, findCurrent, listRecipientsOf } from './current-recipient.js';
 import { openPatientTicket } from './patient-tickets.js';
-import { planWithdrawal, type Contact, type Content, type Recipient } from './recipient-store.js';
-import { decideReminder, isWanted } from './reminder-rules.js';
+import { planWithdrawal, type Contact, type Recipient } from './recipient-store.js';
+import { decideReminder, isWanted, type Reminder, type ReminderRound } from './reminder-rules.js';
 
 interface Enrolment {
   readonly toWallMs: number;
@@ -27,6 +27,7 @@ const CHANGE_MARGIN_MS = 30_000;
 const CHECK_INTERVAL_MS = 4000;
 const PATIENTS_AT_ONCE = 100;
 const REFS_AT_ONCE = 1000;
+const AHEAD_OF_PATIENTS = `patient_ref IN ${LISTED} AND +campaign_id = ? AND +expires_wall_ms > ?`;
 const PENDING_OF_PATIENTS = `+state IN ('waiting', 'queued') AND patient_ref IN ${LISTED}`;
 /**
  * A promoted site cannot tell a lost primary site from one that still enrols and sends the same reminders. The primary
@@ -36,7 +37,7 @@ const HOLD_UNTIL_MERGED = `UPDATE campaign_recipients SET state = 'unknown', res
   WHERE EXISTS (SELECT 1 FROM site_merges m WHERE m.state = 'pending' AND NOT is_released)
     AND state = 'waiting' AND campaign_id = ?`;
 
-/** Selects the SMS that correct a reminder. `#contactOf` marks them in the ID, because the content is encrypted. */
+/** Selects the SMS that correct a reminder. `#keyOf` marks them in the ID, because the content is encrypted. */
 export const IS_CORRECTION_SMS = "id GLOB '*.c[0-9]*.sms'";
 
 export class AppointmentReminders {
@@ -51,7 +52,7 @@ export class AppointmentReminders {
 
   /** Adds the reminders and corrections that become due within a day. Does so at most once a minute. */
   async enrol(campaign: StoredCampaign, isWorking: () => boolean): Promise<void> {
-    const { his, store, nowWallMs } = this.#parts;
+    const { his, sms, store, nowWallMs } = this.#parts;
     const { id, settings } = campaign;
     const [known, now] = [this.#enrolled.get(id), nowWallMs()];
     const isRecent =
@@ -61,25 +62,28 @@ export class AppointmentReminders {
     const fromWallMs = isBefore ? now : now - offsetMsOf(settings) - validMsOf(settings);
     const toWallMs = now + DAY_MS + (isBefore ? 1 : -1) * offsetMsOf(settings);
     const changed = await his.listWithAppointments({ fromWallMs, toWallMs }, known);
-    const refs = [...new Set([...changed, ...(known?.undecidedRefs ?? [])])];
+    const reminded = isBefore ? await this.#listReminded(id, known?.wallMs ?? now - HOUR_MS) : [];
+    const refs = [...new Set([...changed, ...reminded, ...(known?.undecidedRefs ?? [])])];
     // The index finds appointments by their UTC day, and the next enrolment skips this one's last day.
     const endWallMs = (Math.floor(toWallMs / DAY_MS) + 1) * DAY_MS;
-    const isInPeriod = ({ startWallMs }: Appointment): boolean =>
-      startWallMs > fromWallMs && startWallMs < endWallMs;
+    const round = { settings, smsTemplate: sms.getTemplate(settings.templateId), nowWallMs: now, endWallMs };
     const undecidedRefs: string[] = [];
     for (const batch of batchesOf(refs, PATIENTS_AT_ONCE)) {
       if (!isWorking()) return;
       const schedules: PatientSchedule[] = [];
       for (const ref of batch) {
         const schedule = await his.findSchedule(ref);
-        if (schedule !== undefined)
-          schedules.push({ ...schedule, appointments: schedule.appointments.filter(isInPeriod) });
+        if (schedule === undefined) continue;
+        const appointments = schedule.appointments.filter(
+          (one) => one.startWallMs > fromWallMs && isWanted(one, settings),
+        );
+        schedules.push({ ...schedule, appointments });
       }
       const earlier = await listRecipientsOf(this.#parts, [id], ...schedules);
       undecidedRefs.push(
         ...earlier.flatMap(({ state, patientRef }) => (state === 'queued' ? (patientRef ?? []) : [])),
       );
-      const additions = await this.#planMissing(campaign, schedules, earlier);
+      const additions = await this.#planMissing(id, round, schedules, earlier);
       if (additions.length > 0) await store.write([...additions, [HOLD_UNTIL_MERGED, id]]);
     }
     // Nothing was added if the campaign has been paused meanwhile.
@@ -113,27 +117,41 @@ export class AppointmentReminders {
     this.#checkedWallMs = now;
   }
 
+  /** Returns the patients with a reminder whose appointments have changed, perhaps to a day outside the period. */
+  async #listReminded(campaignId: string, sinceWallMs: number): Promise<readonly string[]> {
+    const { his, recipients, nowWallMs } = this.#parts;
+    const reminded: Recipient[] = [];
+    for (const refs of batchesOf(await his.listWithChangedAppointments(sinceWallMs), REFS_AT_ONCE))
+      reminded.push(
+        ...(await recipients.list(AHEAD_OF_PATIENTS, JSON.stringify(refs), campaignId, nowWallMs())),
+      );
+    return reminded.flatMap(({ patientRef }) => patientRef ?? []);
+  }
+
   async #planMissing(
-    campaign: StoredCampaign,
+    id: string,
+    round: ReminderRound,
     schedules: readonly PatientSchedule[],
     recipients: readonly Recipient[],
   ): Promise<readonly Statement[]> {
     const parts = this.#parts;
-    const { id, settings } = campaign;
-    const template = parts.sms.getTemplate(settings.templateId);
     const statements: Statement[] = [];
-    for (const channel of settings.channels) {
+    for (const channel of round.settings.channels) {
       const contacts: Contact[] = [];
       for (const schedule of schedules) {
         const refs = [schedule.ref, ...schedule.mergedRefs];
         const earlier = recipients.filter(
           (one) => one.channel === channel && refs.includes(one.patientRef ?? ''),
         );
-        for (const appointment of schedule.appointments.filter((one) => isWanted(one, settings))) {
+        for (const appointment of schedule.appointments) {
           const current = await deriveContent(parts, schedule, appointment);
-          const content = decideReminder(appointment, current, earlier, settings, template);
-          if (content !== undefined)
-            contacts.push(this.#contactOf(campaign, schedule.ref, appointment, content));
+          const reminder = decideReminder(appointment, current, earlier, round);
+          if (reminder !== undefined)
+            contacts.push({
+              ...reminder,
+              key: this.#keyOf(id, appointment, reminder),
+              patientRef: schedule.ref,
+            });
         }
       }
       const added = await parts.recipients.filterNew([channel], contacts);
@@ -142,24 +160,11 @@ export class AppointmentReminders {
     return statements;
   }
 
-  #contactOf(
-    { id: campaignId, settings }: StoredCampaign,
-    patientRef: string,
-    { id, startWallMs }: Appointment,
-    content: Content,
-  ): Contact {
-    const { number, correction } = content;
-    const isBefore = settings.kind === 'appointment';
-    const dueWallMs = startWallMs + (isBefore ? -1 : 1) * offsetMsOf(settings);
-    // The patient's ID is left out, because a merge changes it.
+  /** Both nodes and both sites derive the same key. The patient's ID is left out, because a merge changes it. */
+  #keyOf(campaignId: string, { id, startWallMs }: Appointment, { content }: Reminder): string {
+    const { number, sequence, corrects } = content;
     const key = this.#parts.his.keys.hash('reminder', campaignId, id, String(startWallMs), number);
-    return {
-      key: correction === undefined ? key : `${key}.c${String(correction.count)}`,
-      content,
-      patientRef,
-      dueWallMs,
-      expiresWallMs: isBefore ? startWallMs : dueWallMs + validMsOf(settings),
-    };
+    return sequence === undefined ? key : `${key}.${corrects === undefined ? 'r' : 'c'}${String(sequence)}`;
   }
 }
 

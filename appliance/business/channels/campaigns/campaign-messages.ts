@@ -68,8 +68,8 @@ export function writeText(template: string | undefined = '', values: Values = {}
 }
 
 /** Returns the settings with the texts that one recipient gets. */
-export function withTextsFor(settings: CampaignSettings, { correction }: Content): CampaignSettings {
-  if (correction === undefined) return settings;
+export function withTextsFor(settings: CampaignSettings, { corrects }: Content): CampaignSettings {
+  if (corrects === undefined) return settings;
   const { smsText, callText } = settings;
   return {
     ...settings,

@@ -37,7 +37,7 @@ export function findCountedContact(
   { kind, quietFrom, isUrgent = quietFrom === undefined }: CampaignSettings,
   { id, patientRef, content }: Recipient,
 ): CountedContact | undefined {
-  if (kind === 'clinic' || (kind === 'broadcast' && isUrgent) || content.correction !== undefined)
+  if (kind === 'clinic' || (kind === 'broadcast' && isUrgent) || content.corrects !== undefined)
     return undefined;
   return { key: `campaign ${id.replace(/\.\w+$/, '')}`, ...(patientRef !== null && { patientRef }) };
 }

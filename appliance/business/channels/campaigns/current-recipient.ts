@@ -102,7 +102,7 @@ export async function findCurrent(
 ): Promise<Recipient | undefined> {
   const { his, sms, timestamps } = parts;
   const { content, patientRef, channel } = recipient;
-  const { link, values, correction } = content;
+  const { link, values, corrects } = content;
   const schedule = link === undefined || patientRef === null ? undefined : await his.findSchedule(patientRef);
   if (settings.session !== undefined)
     return schedule === undefined
@@ -123,15 +123,9 @@ export async function findCurrent(
   }
   const derived = await deriveContent(parts, schedule, appointment);
   const isDue =
-    correction === undefined
+    corrects === undefined
       ? isInClinics(appointment, settings)
-      : needsCorrection(
-          correction.told,
-          derived.values,
-          channel,
-          settings,
-          sms.getTemplate(settings.templateId),
-        );
+      : needsCorrection(corrects, derived.values, channel, settings, sms.getTemplate(settings.templateId));
   return isDue && derived.number === content.number
     ? { ...recipient, content: { ...content, ...derived } }
     : undefined;

@@ -28,8 +28,12 @@ export interface Content {
   readonly link?: AppointmentLink | undefined;
   /** In a clinic cancellation, the appointments that the patient already had (see `needsNotice`). */
   readonly knownIds?: readonly string[];
-  /** For a reminder that replaces one which has gone out: its place among the corrections, and what that one said. */
-  readonly correction?: { readonly count: number; readonly told: Values };
+  /** How many reminders of the appointment have gone to this number before. Absent for none. */
+  readonly sequence?: number;
+  /** For a correction, what the reminder before it said. */
+  readonly corrects?: Values;
+  /** Marks a correction that goes out so long before the new time that the usual reminder still follows. */
+  readonly isEarly?: true;
 }
 
 /** One patient, who becomes a recipient for each channel. */

@@ -1,12 +1,27 @@
 /** Decides which reminder an appointment needs, given what its patient has been told. Pure. */
+import { HOUR_MS } from '#cluster/base/durations.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import type { Appointment } from '#cluster/contracts/patient.js';
 import type { CampaignChannel } from '#firmware-config/schema/campaign-states.js';
 import { listVariables } from '#firmware-config/sms/model/sms-text.js';
 import { isOpen } from '../../patients/his/records.js';
 import type { Values } from './campaign-messages.js';
-import type { Content, Recipient } from './recipient-store.js';
+import { offsetMsOf, validMsOf } from './campaign-rules.js';
+import type { Contact, Content, Recipient } from './recipient-store.js';
 
+export type Reminder = Pick<Contact, 'content' | 'dueWallMs' | 'expiresWallMs'>;
+
+export interface ReminderRound {
+  readonly settings: CampaignSettings;
+  /** The text of the campaign's SMS template. */
+  readonly smsTemplate: string;
+  readonly nowWallMs: number;
+  /** Only a correction is added for an appointment from this time on. */
+  readonly endWallMs: number;
+}
+
+/** A correction takes the place of a reminder that would be due within this time. */
+const REPLACES_MS = 12 * HOUR_MS;
 /** A corrected name does not change where the patient goes, so it is no reason for a second message. */
 const DIRECTIONS = ['department', 'doctor', 'location'] as const;
 
@@ -49,39 +64,52 @@ const isPending = ({ state, result }: Recipient): boolean =>
 /** A correction that has failed counts too, or it would be made again and again. */
 function mayHaveBeenTold(recipient: Recipient): boolean {
   const { state, result, content } = recipient;
-  if (state === 'failed') return result === 'hungUp' || content.correction !== undefined;
+  if (state === 'failed') return result === 'hungUp' || content.corrects !== undefined;
   return state !== 'cancelled' && !isPending(recipient);
 }
 
 /**
- * Returns the reminder that is missing on one channel: the first one, or the correction of the last one.
+ * Returns the reminder that is missing on one channel: the usual one, or the correction of the last one.
  * @param earlier The patient's recipients on that channel, oldest first.
  */
 export function decideReminder(
   appointment: Appointment,
   current: Content,
   earlier: readonly Recipient[],
-  settings: CampaignSettings,
-  smsTemplate: string,
-): Content | undefined {
-  const countOf = ({ content }: Recipient): number => content.correction?.count ?? 0;
-  const own = earlier.filter(
-    ({ content }) => content.link?.id === appointment.id && content.number === current.number,
-  );
+  { settings, smsTemplate, nowWallMs, endWallMs }: ReminderRound,
+): Reminder | undefined {
+  const { id, startWallMs } = appointment;
+  const own = earlier.filter(({ content }) => content.link?.id === id && content.number === current.number);
   // A pending reminder takes its values from the record when it goes out.
-  if (own.some((one) => isPending(one) && isSameTime(one.content.values, current.values))) return undefined;
+  if (own.some((one) => isPending(one) && one.content.link?.startWallMs === startWallMs)) return undefined;
+  const isBefore = settings.kind === 'appointment';
+  const dueWallMs = startWallMs + (isBefore ? -1 : 1) * offsetMsOf(settings);
+  const expiresWallMs = isBefore ? startWallMs : dueWallMs + validMsOf(settings);
+  const usual = (content: Content): Reminder | undefined =>
+    startWallMs < endWallMs && isInClinics(appointment, settings)
+      ? { content, dueWallMs, expiresWallMs }
+      : undefined;
   const last = own
     .filter(mayHaveBeenTold)
-    .toSorted((a, b) => countOf(a) - countOf(b))
+    .toSorted((a, b) => (a.content.sequence ?? 0) - (b.content.sequence ?? 0))
     .at(-1);
-  if (last === undefined || settings.kind !== 'appointment')
-    return isInClinics(appointment, settings) ? current : undefined;
-  const told = last.content.values;
-  // A patient who still expects to come at that time is told the new place even if it is another campaign's clinic.
-  const isConcerned = isSameTime(told, current.values)
-    ? last.result?.startsWith('declined') !== true
-    : isInClinics(appointment, settings);
-  return isConcerned && needsCorrection(told, current.values, last.channel, settings, smsTemplate)
-    ? { ...current, correction: { count: countOf(last) + 1, told } }
-    : undefined;
+  if (last === undefined || !isBefore) return usual(current);
+  const {
+    values: told,
+    link: { startWallMs: toldWallMs = 0 } = {},
+    sequence = 0,
+    isEarly = false,
+  } = last.content;
+  const next = { ...current, sequence: sequence + 1 };
+  // A patient who still means to come as told is corrected at once, even if the clinic is now another campaign's.
+  const isExpecting = toldWallMs > nowWallMs && last.result?.startsWith('declined') !== true;
+  if (!isExpecting || !needsCorrection(told, current.values, last.channel, settings, smsTemplate))
+    return isEarly || toldWallMs !== startWallMs ? usual(next) : undefined;
+  const content = { ...next, corrects: told };
+  if (dueWallMs < nowWallMs + REPLACES_MS) return { content, dueWallMs: nowWallMs, expiresWallMs };
+  return {
+    content: { ...content, isEarly: true },
+    dueWallMs: nowWallMs,
+    expiresWallMs: Math.min(toldWallMs, startWallMs),
+  };
 }
