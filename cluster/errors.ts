@@ -76,7 +76,7 @@ export const clusterErrors = defineErrors({
   DATA_KEY_DAMAGED_VALUE: {
     message: 'a value of {field} fails its integrity check',
     action:
-      'It was changed outside Wardline. Find out who had access to the store, and restore the value from a backup.',
+      'It was written outside Wardline, and is not used. Have a security administrator follow the steps under Store integrity.',
     retryable: false,
   },
   SEAL_KEY_MISSING: {

@@ -44,9 +44,10 @@ export function composeBusiness(
     for (const { statusFields } of features) Object.assign(result, statusFields);
     return result;
   };
+  const takeRefusals = () => ({ refusals: context.dataKey.takeRefusals() });
   return {
     callMethods: methodsOf(features, 'calls'),
-    panelMethods: { ...methodsOf(features, 'panel'), ...serve(STATUS_CONTRACT, { status }) },
+    panelMethods: { ...methodsOf(features, 'panel'), ...serve(STATUS_CONTRACT, { status, takeRefusals }) },
     publicMethods: methodsOf(features, 'public'),
     start: () => {
       every(CONNECTION_INTERVAL_MS, { clock, signal: stopping.signal }, () => {

@@ -163,8 +163,7 @@ export class Register {
     const sql = "SELECT sealed FROM archive_keys WHERE key_id GLOB 'ca *'";
     return (await this.#store.readReplica<{ sealed: string }>([sql])).flatMap(({ sealed }) => {
       try {
-        const ca = dataKey.decrypt('archive_keys.sealed', sealed);
-        return ca === sealed ? [] : ca;
+        return sealed === '' ? [] : dataKey.decrypt('archive_keys.sealed', sealed);
       } catch {
         return [];
       }

@@ -355,11 +355,16 @@ export type HisContract = typeof HIS_CONTRACT;
 export const STATUS_CONTRACT = {
   /** Answers from memory. */
   status: method({}).returns<BusinessStatus>(),
+  /** Returns the stored values that the process has refused since the last call. */
+  takeRefusals: method({}).returns<{
+    readonly refusals: readonly { readonly table: string; readonly id: string }[];
+  }>(),
 };
 
 /** A feature's contract file adds its methods with `declare module`, as a fastify plugin adds its decorators. */
 export interface PanelMethods extends HisContract {
   readonly status: (typeof STATUS_CONTRACT)['status'];
+  readonly takeRefusals: (typeof STATUS_CONTRACT)['takeRefusals'];
 }
 
 /** The panel checks roles and writes the audit entries. Any method but `status` may throw the errors of the store. */

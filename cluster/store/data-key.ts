@@ -20,7 +20,7 @@ import { JobRunner, type Changes, type Job, type JobContext } from '../jobs/job.
 import { RELOAD_INTERVAL_MS } from '../pki/credentials.js';
 import { profileJob } from './crypto-profile.js';
 import { decryptSm4, deriveSm4Keys, encryptSm4, type Sm4Keys } from '../sm/sm4.js';
-import type { DataKeyPort, EncryptedField } from './data-key-port.js';
+import type { DataKeyPort, EncryptedField, Refusal } from './data-key-port.js';
 import type { Statement, StorePort } from './store-port.js';
 
 const CIPHER = 'aes-256-gcm';
@@ -31,6 +31,14 @@ const TAG_BYTES = 16;
 const READ_DEADLINE_MS = 5000;
 const HASH_CHARACTERS = 8;
 const ENCRYPTED = /^enc:([0-9a-f]{8}):(sm4:)?([\w-]{38,})$/;
+const REFUSALS_MAX = 100;
+/** Call control writes these in clear if it has no key, rather than lose a CDR or a callback (docs/adr/0054). */
+const MAY_BE_CLEAR: ReadonlySet<EncryptedField> = new Set([
+  'calls.caller',
+  'calls.dialled',
+  'call_steps.number',
+  'queue_entries.number',
+]);
 
 interface Key {
   readonly id: string;
@@ -78,6 +86,7 @@ export class DataKey implements DataKeyPort {
   profile: CryptoProfile | undefined;
   #path: string | undefined;
   #nonces = Buffer.alloc(0);
+  readonly #refusals = new Map<string, Refusal>();
 
   /** @throws Error if the text is not the content of a key file. */
   static parse(text: string): DataKey {
@@ -125,10 +134,7 @@ export class DataKey implements DataKeyPort {
       const rows = await store.query(['SELECT sealed FROM archive_keys'], 'none', READ_DEADLINE_MS);
       this.#archiveKeys = rows.flatMap(({ sealed }) => {
         try {
-          // `decrypt` passes a text in clear, which any writer of the store could have chosen.
-          return ENCRYPTED.test(String(sealed))
-            ? parseKey(this.decrypt('archive_keys.sealed', String(sealed)))
-            : [];
+          return parseKey(this.decrypt('archive_keys.sealed', String(sealed)));
         } catch {
           return [];
         }
@@ -152,8 +158,16 @@ export class DataKey implements DataKeyPort {
   }
 
   decrypt(field: EncryptedField, stored: string): string {
+    const text = this.findDecrypted(field, stored);
+    if (text !== undefined) return text;
+    if (stored === '' || (MAY_BE_CLEAR.has(field) && !ENCRYPTED.test(stored))) return stored;
+    this.noteRefusal({ table: field.slice(0, field.indexOf('.')), id: field });
+    throw clusterErrors.DATA_KEY_DAMAGED_VALUE({ field });
+  }
+
+  findDecrypted(field: EncryptedField, stored: string): string | undefined {
     const [, keyId, algorithm, encoded = ''] = ENCRYPTED.exec(stored) ?? [];
-    if (keyId === undefined) return stored;
+    if (keyId === undefined) return undefined;
     const key = this.#getKeys().find(({ id }) => id === keyId);
     if (key === undefined) throw clusterErrors.DATA_KEY_WRONG({ field, keyId, own: this.ids.join(', ') });
     const sealed = Buffer.from(encoded, 'base64url');
@@ -161,9 +175,19 @@ export class DataKey implements DataKeyPort {
       return algorithm === undefined
         ? decryptAes(key, field, sealed).toString()
         : decryptSm4(key.getSm4Keys(), sm4ContextOf(keyId, field), sealed).toString();
-    } catch (error) {
-      throw clusterErrors.DATA_KEY_DAMAGED_VALUE({ field }, error);
+    } catch {
+      return undefined;
     }
+  }
+
+  noteRefusal(refusal: Refusal): void {
+    if (this.#refusals.size < REFUSALS_MAX) this.#refusals.set(JSON.stringify(refusal), refusal);
+  }
+
+  takeRefusals(): readonly Refusal[] {
+    const refusals = [...this.#refusals.values()];
+    this.#refusals.clear();
+    return refusals;
   }
 
   hashes(text: string): readonly string[] {

@@ -73,13 +73,13 @@ function findReencrypted(
   stored: string,
 ): string | undefined {
   const likely = findTable(table)?.encrypted ?? [];
-  for (const field of new Set([...likely, ...ENCRYPTED_FIELDS])) {
-    try {
-      return dataKey.encrypt(field, dataKey.decrypt(field, stored), profile);
-    } catch (error) {
-      if (isOperatingError(error, 'DATA_KEY_WRONG')) return undefined;
-      if (!isOperatingError(error, 'DATA_KEY_DAMAGED_VALUE')) throw error;
+  try {
+    for (const field of new Set([...likely, ...ENCRYPTED_FIELDS])) {
+      const text = dataKey.findDecrypted(field, stored);
+      if (text !== undefined) return dataKey.encrypt(field, text, profile);
     }
+  } catch (error) {
+    if (!isOperatingError(error, 'DATA_KEY_WRONG')) throw error;
   }
   return undefined;
 }

@@ -38,17 +38,20 @@ export interface TableRules<Field extends string = string> {
   readonly hashes?: HashRule<Field>;
   /** For a table whose rows grant authority (docs/adr/0070). */
   readonly seal?: SealRule;
+  /** For a table whose rows grant authority, and which the business process must verify or write (docs/adr/0097). */
+  readonly proof?: ProofRule;
 }
 
 /**
  * What stops a row that a process without the keys has written to the store.
  * - sealed: the table has a `seal`, and only the panel writes it.
+ * - proven: the table has a `proof`, which its readers check with `isProven`.
  * - encrypted: what the row grants or names is in an `encrypted` field, and `decrypt` refuses clear text.
  * - signed: the row carries a signature that its reader verifies.
  * - unprotected: nothing. The threat model must say what such a row achieves.
  */
 interface Authority {
-  readonly authority: 'sealed' | 'encrypted' | 'signed' | 'unprotected';
+  readonly authority: 'sealed' | 'proven' | 'encrypted' | 'signed' | 'unprotected';
 }
 
 /**
@@ -139,6 +142,16 @@ export interface SealRule {
   readonly window?: { readonly ms: number; readonly sql: string; readonly timeOf: (row: Row) => number };
   /** Like `beforeRestore`, for a sealed row. Returns undefined if it must not be restored. */
   readonly findRestorable?: (row: Row, nowWallMs: number) => Row | undefined;
+}
+
+/** The table has a column `proof`, and lists `row.proof` among its encrypted fields. */
+export interface ProofRule {
+  /** The columns that the proof covers. The first identifies the row. Changing the list invalidates the stored proofs. */
+  readonly columns: readonly [string, ...string[]];
+  /** Selects the rows that need a proof. Default: all. */
+  readonly where?: string;
+  /** Assignments that a repair makes instead of deleting a forged row. They must make `where` false. */
+  readonly erase?: string;
 }
 
 export interface HashRule<Field> {

@@ -54,6 +54,8 @@ const MANIFEST = {
   ca: schema.text(64),
   storeBytes: schema.integer(0),
   sealedBytes: schema.integer(0),
+  /** True unless the store may hold rows of release 1.1, which have no proof. */
+  hasProofs: schema.optional(schema.boolean),
   prompts: schema.array(schema.text(64)),
 };
 type Manifest = schema.ObjectOf<typeof MANIFEST>;
@@ -145,6 +147,7 @@ export async function writeBackupFile(
     ca: (await readCas(host))[0] ?? '',
     storeBytes: (await stat(`${work}/store.sqlite`)).size,
     sealedBytes: Buffer.byteLength(sealed),
+    hasProofs: !seals.isAdopting,
     prompts: included,
   };
   await writeFile(`${work}/manifest.json`, `${JSON.stringify(manifest, null, 2)}\n`);

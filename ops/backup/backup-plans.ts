@@ -222,6 +222,11 @@ async function checkConfiguration(
   }
 }
 
+async function readCreationTime(store: BackupServices['store']): Promise<unknown> {
+  const sql = 'SELECT applied_wall_ms FROM schema_version WHERE version = 1';
+  return (await store.query([sql], 'weak', STORE_TIMEOUT_MS))[0]?.['applied_wall_ms'];
+}
+
 /** Takes the parameter `backupId` or `uploadId`. */
 export function restorePlan(services: BackupServices): Plan {
   const { keyring, store, dataKey, prompts, clock } = services;
@@ -263,6 +268,7 @@ export function restorePlan(services: BackupServices): Plan {
       backup: backup.store,
       sealed: backup.sealed,
       seals: services.seals,
+      lacksProofs: backup.manifest.hasProofs !== true,
       createdWallMs: backup.manifest.createdWallMs,
       formerKey: former.trim() === '' ? undefined : DataKey.parse(former),
       store,
@@ -270,8 +276,9 @@ export function restorePlan(services: BackupServices): Plan {
       clock,
       signal,
     });
-    // A store that has the backup's key as its own is the one of which the backup was made.
-    return [restorer, !keys.some(({ keyId, isOwn }) => isOwn && keyId === backup.keyId)];
+    // The panels write the sealed keys back into an empty store, so the time of its creation counts too.
+    const [created, saved] = await Promise.all([store, backup.store].map(readCreationTime));
+    return [restorer, created !== saved || !keys.some(({ keyId, isOwn }) => isOwn && keyId === backup.keyId)];
   };
   const steps: readonly Step[] = [
     {

@@ -1,14 +1,14 @@
 /**
- * The backup keys, which are kept in the store, encrypted with the site data key. The site's own key encrypts new
+ * The backup keys, which are kept in sealed rows, encrypted with the site data key. The site's own key encrypts new
  * backups. Keys imported from a recovery kit only open older ones, and come with the data key of their installation.
  */
 import { readFile } from 'node:fs/promises';
-import type { Clock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { BackupKey } from '#cluster/openpgp/backup.js';
 import { DataKey } from '#cluster/store/data-key.js';
-import type { DataKeyPort } from '#cluster/store/data-key-port.js';
-import type { Statement, StorePort } from '#cluster/store/store-port.js';
+import { adoptBackupKeys } from '#cluster/store/seals/adoption.js';
+import type { Seals } from '#cluster/store/seals/seals.js';
+import type { ReadLevel, Row } from '#cluster/store/store-port.js';
 import type { BackupHost } from './backup-host.js';
 import type { KitFiles } from './contract.js';
 import { backupErrors } from './errors.js';
@@ -24,9 +24,7 @@ export interface KnownKey extends BackupKey {
 
 export interface KeyringOptions {
   readonly host: BackupHost;
-  readonly store: StorePort;
-  readonly dataKey: DataKeyPort;
-  readonly clock: Clock;
+  readonly seals: Seals;
 }
 
 export interface OwnKeyState {
@@ -39,7 +37,6 @@ export interface OwnKeyState {
 }
 
 const TIMEOUT_MS = 5000;
-const NEWEST_FIRST = 'ORDER BY created_wall_ms DESC, key_id';
 const linesOf = (text: string): readonly string[] => text.split(/\s+/).filter(Boolean);
 
 export class Keyring {
@@ -51,10 +48,13 @@ export class Keyring {
 
   /** Reads the local replica, and needs no data key. */
   async findOwnState(): Promise<OwnKeyState | undefined> {
-    const sql = `SELECT key_id AS keyId, created_wall_ms AS createdWallMs, kit_wall_ms AS kitWallMs
-      FROM backup_keys WHERE is_own ${NEWEST_FIRST}`;
-    const rows: readonly unknown[] = await this.#options.store.query([sql], 'none', TIMEOUT_MS);
-    const [newest, ...former] = rows as readonly Omit<OwnKeyState, 'formerKeyIds'>[];
+    const [newest, ...former] = (await this.#read('none'))
+      .filter((row) => row['is_own'] === 1)
+      .map((row) => ({
+        keyId: String(row['key_id']),
+        createdWallMs: Number(row['created_wall_ms']),
+        kitWallMs: row['kit_wall_ms'] as number | null,
+      }));
     return newest && { ...newest, formerKeyIds: former.map(({ keyId }) => keyId) };
   }
 
@@ -63,9 +63,8 @@ export class Keyring {
    * @throws STORE_..., DATA_KEY_MISSING
    */
   async list(): Promise<readonly KnownKey[]> {
-    const { store, dataKey } = this.#options;
-    const rows = await store.query([`SELECT * FROM backup_keys ${NEWEST_FIRST}`], 'weak', TIMEOUT_MS);
-    return rows.flatMap((row) => {
+    const { dataKey } = this.#options.seals.options;
+    return (await this.#read('weak')).flatMap((row) => {
       try {
         return [JSON.parse(dataKey.decrypt('backup_keys.sealed', String(row['sealed']))) as KnownKey];
       } catch (error) {
@@ -77,11 +76,11 @@ export class Keyring {
 
   /** Returns the site's own key, which is created on first use. */
   async getOwn(): Promise<KnownKey> {
-    const { host, store } = this.#options;
+    const { host } = this.#options;
     const known = (await this.list()).find(({ isOwn }) => isOwn);
     if (known !== undefined) return known;
     const key = { ...(await (await loadOpenPgp()).createBackupKey(host.siteId)), isOwn: true, dataKey: '' };
-    await store.execute([this.#planWrite(key)], TIMEOUT_MS);
+    await this.#write(key);
     return key;
   }
 
@@ -90,12 +89,12 @@ export class Keyring {
    * @returns The ID of that key.
    */
   async rotate(): Promise<string> {
-    const { host, store, dataKey } = this.#options;
-    const [rotatedWith] = dataKey.ids;
+    const { host, seals } = this.#options;
+    const [rotatedWith] = seals.options.dataKey.ids;
     const known = (await this.list()).find(({ isOwn }) => isOwn);
     if (known !== undefined && known.rotatedWith === rotatedWith) return known.keyId;
     const created = await (await loadOpenPgp()).createBackupKey(host.siteId);
-    await store.execute([this.#planWrite({ ...created, isOwn: true, dataKey: '', rotatedWith })], TIMEOUT_MS);
+    await this.#write({ ...created, isOwn: true, dataKey: '', rotatedWith });
     return created.keyId;
   }
 
@@ -116,18 +115,16 @@ export class Keyring {
     };
   }
 
-  markKitSaved(fileNames: readonly string[]): Promise<void> {
-    const { store, clock } = this.#options;
-    const sql = 'UPDATE backup_keys SET kit_wall_ms = ? WHERE key_id IN (SELECT value FROM json_each(?))';
-    return store.execute(
-      [[sql, Math.floor(clock.wallMs()), JSON.stringify(keyIdsOf(fileNames))]],
-      TIMEOUT_MS,
-    );
+  async markKitSaved(fileNames: readonly string[]): Promise<void> {
+    const { seals } = this.#options;
+    const saved = { kit_wall_ms: Math.floor(seals.options.clock.wallMs()) };
+    for (const keyId of keyIdsOf(fileNames))
+      await seals.update('backup_keys', { key_id: keyId }, (known) => known && { ...known, ...saved });
   }
 
   /** @throws BACKUP_OTHER_SITE, KIT_DAMAGED */
   async importKit({ siteId, dataKey, backupKeys }: KitKeys): Promise<void> {
-    const { host, store } = this.#options;
+    const { host } = this.#options;
     if (siteId !== host.siteId) throw backupErrors.BACKUP_OTHER_SITE({ siteId, ownSiteId: host.siteId });
     const parse = async (): Promise<readonly BackupKey[]> => {
       DataKey.parse(dataKey);
@@ -137,26 +134,36 @@ export class Keyring {
       throw backupErrors.KIT_DAMAGED({}, error);
     });
     const known = await this.list();
-    const writes = keys.flatMap((key) => {
+    for (const key of keys) {
       const before = known.find(({ keyId }) => keyId === key.keyId);
       const lines = new Set(linesOf(`${dataKey} ${before?.dataKey ?? ''}`));
-      return before?.isOwn === true
-        ? []
-        : [this.#planWrite({ ...key, isOwn: false, dataKey: [...lines].join('\n') })];
-    });
-    if (writes.length > 0) await store.execute(writes, TIMEOUT_MS);
+      if (before?.isOwn !== true) await this.#write({ ...key, isOwn: false, dataKey: [...lines].join('\n') });
+    }
   }
 
-  #planWrite(key: KnownKey): Statement {
-    const { dataKey, clock } = this.#options;
-    return [
+  /** Returns the rows, newest first. */
+  async #read(level: ReadLevel): Promise<readonly Row[]> {
+    const { seals } = this.#options;
+    // Otherwise the site's key of release 1.1 could be missed, and a second one created.
+    if (level !== 'none') await adoptBackupKeys(seals);
+    return (await seals.read('backup_keys', level, TIMEOUT_MS)).toSorted(
+      (a, b) =>
+        Number(b['created_wall_ms']) - Number(a['created_wall_ms']) ||
+        String(a['key_id']).localeCompare(String(b['key_id'])),
+    );
+  }
+
+  async #write(key: KnownKey): Promise<void> {
+    const { seals } = this.#options;
+    const { dataKey, clock } = seals.options;
+    const [newest] = await this.#read('weak');
+    await seals.put('backup_keys', {
+      key_id: key.keyId,
+      sealed: dataKey.encrypt('backup_keys.sealed', JSON.stringify(key)),
+      is_own: Number(key.isOwn),
       // The newest key encrypts, even if an older one was created under a wrong clock.
-      `INSERT OR REPLACE INTO backup_keys (key_id, sealed, is_own, created_wall_ms)
-        SELECT ?, ?, ?, MAX(?, COALESCE(MAX(created_wall_ms), 0) + 1) FROM backup_keys`,
-      key.keyId,
-      dataKey.encrypt('backup_keys.sealed', JSON.stringify(key)),
-      Number(key.isOwn),
-      Math.floor(clock.wallMs()),
-    ];
+      created_wall_ms: Math.max(Math.floor(clock.wallMs()), Number(newest?.['created_wall_ms'] ?? 0) + 1),
+      kit_wall_ms: null,
+    });
   }
 }

@@ -3,16 +3,28 @@
  * knows to be removed, and every method is safe to repeat.
  */
 import type { Clock } from '#cluster/base/clock.js';
-import { isOperatingError } from '#cluster/base/errors.js';
 import { dropOtherPeople, dropRemoved, flattenMerges } from '#cluster/dr/merge-patients.js';
 import { dropErased } from '#cluster/dr/merge-protections.js';
 import { comparePages, planMerge, readTables, type Table } from '#cluster/dr/salvage.js';
 import { BEFORE_RESTORE, ENCRYPTED_FIELDS, findMergeRule, findTable } from '#cluster/store/catalogue.js';
+import {
+  CALL_KINDS,
+  CONFIG_FIELD,
+  findProvenText,
+  findUnprovenText,
+  proveSettings,
+} from '#cluster/store/config/proven-settings.js';
 import { RESTART_REENCRYPTION } from '#cluster/store/crypto-profile.js';
-import { CIPHERTEXT, type DataKeyPort, type EncryptedField } from '#cluster/store/data-key-port.js';
+import {
+  CIPHERTEXT,
+  unlessUnknownKey,
+  type DataKeyPort,
+  type EncryptedField,
+} from '#cluster/store/data-key-port.js';
 import { accountOf, accountRowOf, renameAccount } from '#cluster/store/identity/account-rows.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { rehash } from '#cluster/store/lookup-hashes.js';
+import { adoptRows } from '#cluster/store/proofs.js';
 import { retryDuringElection } from '#cluster/store/retry-during-election.js';
 import type { Row, SqlValue, Statement, StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
@@ -31,6 +43,8 @@ export interface RestorerOptions {
   /** The backup's sealed rows. */
   readonly sealed: readonly RowVersion[];
   readonly seals: Seals;
+  /** The backup is of release 1.1. Its signed manifest says so, and its rows are then accepted as they are. */
+  readonly lacksProofs?: boolean;
   readonly createdWallMs: number;
   readonly store: StorePort;
   readonly dataKey: DataKeyPort;
@@ -163,9 +177,22 @@ export class Restorer {
         ON CONFLICT (kind, sha256) DO NOTHING`;
       await this.#store.execute([[add, ...columns.map((name) => row[name] as SqlValue), kind]], DEADLINE_MS);
       if (row['is_active'] !== 1) continue;
+      const text = await this.#findActivatable(kind, row);
+      if (text === undefined) {
+        this.#unreadable += 1;
+        continue;
+      }
       const sha256 = String(row['sha256']);
       kinds.push(kind);
       activations.push(
+        // The store's copy of this version may have been altered.
+        [
+          'UPDATE config_versions SET json = ?, proof = ? WHERE kind = ? AND sha256 = ?',
+          text.json,
+          text.proof,
+          kind,
+          sha256,
+        ],
         [
           'UPDATE config_versions SET is_active = 0 WHERE kind = ? AND is_active AND sha256 <> ?',
           kind,
@@ -202,6 +229,7 @@ export class Restorer {
     const { backup, store, createdWallMs, clock } = this.#options;
     await this.#dropUnfinished();
     if (store.archive !== undefined) await dropArchived(store.archive, new Store(backup, clock, DEADLINE_MS));
+    if (this.#options.lacksProofs === true) await adoptRows(backup, this.#options.dataKey);
     await dropErased(this.#store, backup, createdWallMs - CLOCK_MARGIN_MS);
     await dropRemoved(this.#store, backup, createdWallMs - CLOCK_MARGIN_MS);
     await dropRemoved(backup, this.#store, 0);
@@ -232,6 +260,36 @@ export class Restorer {
     });
   }
 
+  /** Returns a version of the backup with a proof that makes it the latest, or undefined if it is forged or unreadable. */
+  async #findActivatable(
+    kind: string,
+    row: Row,
+  ): Promise<{ readonly json: string; readonly proof: string | null } | undefined> {
+    const { dataKey, seals, clock, lacksProofs = false } = this.#options;
+    const stored = { json: String(row['json']), proof: String(row['proof']) };
+    if (
+      kind === 'devices' &&
+      unlessUnknownKey(() => dataKey.findDecrypted(CONFIG_FIELD, stored.json)) === undefined
+    )
+      return undefined;
+    if (CALL_KINDS.includes(kind)) return { json: stored.json, proof: null };
+    const json = unlessUnknownKey(() =>
+      lacksProofs
+        ? findUnprovenText(dataKey, kind, stored.json)
+        : findProvenText(dataKey, kind, stored)?.json,
+    );
+    if (json === undefined) return undefined;
+    const active = await new Store(this.#store, clock).configVersions.readActive(kind, 'weak');
+    const sealed = (await seals.read('active_settings', 'latest')).find((one) => one['kind'] === kind);
+    const present = active && unlessUnknownKey(() => findProvenText(dataKey, kind, active));
+    const sequence = Math.max(
+      Math.floor(clock.wallMs()),
+      (present?.sequence ?? 0) + 1,
+      Number(sealed?.['sequence'] ?? 0) + 1,
+    );
+    return proveSettings(dataKey, kind, { json, sequence });
+  }
+
   #withProblems(findings: Findings): Findings {
     return this.#unreadable === 0 ? findings : { ...findings, unreadableValues: this.#unreadable };
   }
@@ -260,7 +318,7 @@ export class Restorer {
       const isSuperseded = (): boolean =>
         includes(seals.options.ledger.entries(table).get(id)?.version.counters ?? {}, counters);
       const isSettings = group === 'settings';
-      if (!isSettings && !seals.isOpen && isSuperseded()) continue;
+      if (!isSettings && isSuperseded()) continue;
       const { findRestorable = (same: Row): Row => same } = SEAL_RULES[table];
       const saved = findRestorable(this.#convert(row), clock.wallMs());
       if (saved === undefined) continue;
@@ -268,7 +326,7 @@ export class Restorer {
       const change = (known: Row | undefined): Row => {
         before = known;
         if (known === undefined || isSettings) return saved;
-        return seals.isOpen || isSuperseded() ? known : (mergeRows(table, known, saved) ?? known);
+        return isSuperseded() ? known : (mergeRows(table, known, saved) ?? known);
       };
       if ((await seals.update(table, saved, change, { after: counters })) !== before) count += 1;
     }
@@ -346,11 +404,9 @@ export class Restorer {
     const { dataKey, formerKey } = this.#options;
     for (const key of [formerKey, dataKey])
       for (const field of this.#fields) {
-        try {
-          if (key !== undefined) return { field, text: key.decrypt(field, stored) };
-        } catch (error) {
-          if (!isOperatingError(error, 'DATA_KEY_DAMAGED_VALUE')) break;
-        }
+        const found = unlessUnknownKey(() => ({ text: key?.findDecrypted(field, stored) }));
+        if (found === undefined) break;
+        if (found.text !== undefined) return { field, text: found.text };
       }
     return undefined;
   }

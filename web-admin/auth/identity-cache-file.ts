@@ -20,12 +20,7 @@ export class IdentityCacheFile implements CacheFilePort {
     }
   }
 
-  /** Returns the content if release 1.0 wrote it. That release drops the marker, also after a rollback. */
-  async findUnsealed(): Promise<IdentitySnapshot | undefined> {
-    const snapshot = await this.read();
-    return snapshot === undefined || 'hasSeals' in snapshot ? undefined : snapshot;
-  }
-
+  /** Without the marker, release 1.1 would accept unsealed rows after a rollback. */
   write(snapshot: IdentitySnapshot): Promise<void> {
     return replaceFile(this.#path, JSON.stringify({ ...snapshot, hasSeals: true }));
   }

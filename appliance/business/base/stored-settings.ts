@@ -1,9 +1,10 @@
 import type { Job } from '#cluster/jobs/job.js';
-import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
+import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
+import type { SettingsVersions } from '#cluster/store/config/proven-settings.js';
 
 /** A feature's settings, which are versioned in the store. */
 export abstract class StoredSettings<Active> {
-  readonly #versions: ConfigVersionsPort;
+  readonly #versions: SettingsVersions;
   readonly #kind: string;
   readonly #initial: Active;
   #stored: StoredConfig | undefined;
@@ -11,7 +12,7 @@ export abstract class StoredSettings<Active> {
   active: Active;
 
   /** @param initial Applies until the settings are saved for the first time. */
-  protected constructor(versions: ConfigVersionsPort, kind: string, initial: Active) {
+  protected constructor(versions: SettingsVersions, kind: string, initial: Active) {
     this.#versions = versions;
     this.#kind = kind;
     this.#initial = initial;

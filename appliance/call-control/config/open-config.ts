@@ -4,8 +4,8 @@ import type { Log } from '#cluster/base/log.js';
 import { AGAIN, IDLE, JobRunner, type Changes } from '#cluster/jobs/job.js';
 import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
 import {
-  encryptedConfigVersions,
   withEncryptedCallerRules,
+  withEncryptedText,
 } from '#cluster/store/config/encrypted-config-versions.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import { devicesOf, retireNetworks, withDevices } from '#firmware-config/derive/devices.js';
@@ -128,7 +128,7 @@ class StoredRuntimeConfig implements RuntimeConfig {
       this.#onAccepted();
     };
     const shared = { configVersions, acceptTogether, clock };
-    this.#encrypted = encryptedConfigVersions(configVersions, options.dataKey);
+    this.#encrypted = withEncryptedText(configVersions, options.dataKey);
     this.#routingVersions = withEncryptedCallerRules(configVersions, options.dataKey);
     this.devices = new DeviceConfig({
       ...shared,

@@ -15,8 +15,18 @@ export interface RqliteConfigVersionsOptions {
   readonly deadlineMs: number;
 }
 
+/** A text as it is stored, and its proof if it has one (proven-settings.ts). */
+export interface ConfigText {
+  readonly json: string;
+  readonly proof?: string;
+}
+
 const ADD = `INSERT INTO config_versions (kind, version, sha256, json, created_by, created_wall_ms)
   SELECT ?, COALESCE(MAX(version), 0) + 1, ?, ?, ?, ? FROM config_versions WHERE kind = ?
+  ON CONFLICT (kind, sha256) DO NOTHING`;
+/** Call control does not use this statement, so it works before the migration that adds the column. */
+const ADD_PROVEN = `INSERT INTO config_versions (kind, version, sha256, json, created_by, created_wall_ms, proof)
+  SELECT ?1, COALESCE(MAX(version), 0) + 1, ?2, ?3, ?4, ?5, ?6 FROM config_versions WHERE kind = ?1
   ON CONFLICT (kind, sha256) DO NOTHING`;
 const ADD_FIRST = `INSERT INTO config_versions
   (kind, version, sha256, json, created_by, created_wall_ms, is_active, activated_by, activated_wall_ms)
@@ -65,8 +75,9 @@ function versionOf(row: Row): ConfigVersion {
   };
 }
 
-function configOf(row: Row): StoredConfig {
-  return { ...versionOf(row), json: String(row['json']) };
+function configOf(row: Row): StoredConfig & ConfigText {
+  const { json, proof } = row;
+  return { ...versionOf(row), json: String(json), ...(typeof proof === 'string' && { proof }) };
 }
 
 function isSameActivation(known: ConfigVersion, { version, sha256, activated_wall_ms }: Row): boolean {
@@ -82,9 +93,10 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
     this.#options = options;
   }
 
-  async add(kind: string, json: string, createdBy: string): Promise<ConfigVersion> {
-    const sha256 = sha256Of(json);
-    await this.#execute([[ADD, kind, sha256, json, createdBy, this.#wallMs(), kind]]);
+  async add(kind: string, json: string, createdBy: string, proof?: string): Promise<ConfigVersion> {
+    const sha256 = sha256Of(json + (proof ?? ''));
+    const values = [kind, sha256, json, createdBy, this.wallMs()];
+    await this.#execute([proof === undefined ? [ADD, ...values, kind] : [ADD_PROVEN, ...values, proof]]);
     const find = 'SELECT * FROM config_versions WHERE kind = ? AND sha256 = ?';
     const [row] = await this.#queryLeader([find, kind, sha256]);
     if (row === undefined) throw noSuchConfig(kind, 'newly added');
@@ -92,7 +104,7 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
   }
 
   async addFirst(kind: string, json: string, createdBy: string): Promise<void> {
-    const nowMs = this.#wallMs();
+    const nowMs = this.wallMs();
     const sha256 = sha256Of(json);
     await this.#execute([[ADD_FIRST, kind, sha256, json, createdBy, nowMs, createdBy, nowMs, kind]]);
   }
@@ -108,7 +120,7 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
       insteadOf === undefined
         ? [
             [DEACTIVATE, kind, version, kind, version],
-            [ACTIVATE, activatedBy, this.#wallMs(), kind, version],
+            [ACTIVATE, activatedBy, this.wallMs(), kind, version],
           ]
         : this.#planCompareAndSwap(kind, insteadOf, version, activatedBy),
     );
@@ -120,21 +132,31 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
     await this.#execute(
       versions.flatMap(({ kind, version }): Statement[] => [
         [DEACTIVATE, kind, version, kind, version],
-        [ACTIVATE, by, this.#wallMs(), kind, version],
+        [ACTIVATE, by, this.wallMs(), kind, version],
       ]),
     );
   }
 
-  async change(
+  change(
     kind: string,
     change: (json: string | undefined) => string | Promise<string>,
+    changedBy: string,
+  ): Promise<ConfigVersion> {
+    return this.replace(kind, async (before) => ({ json: await change(before?.json) }), changedBy);
+  }
+
+  /** Like `change`, with the proofs. */
+  async replace(
+    kind: string,
+    change: (before: (StoredConfig & ConfigText) | undefined) => ConfigText | Promise<ConfigText>,
     changedBy: string,
   ): Promise<ConfigVersion> {
     await this.#assertNoUpgrade();
     for (let tries = 0; tries < CHANGE_TRIES; tries += 1) {
       const [row] = await this.#queryLeader([ACTIVE, kind]);
       const before = row === undefined ? undefined : configOf(row);
-      const { version } = await this.add(kind, await change(before?.json), changedBy);
+      const { json, proof } = await change(before);
+      const { version } = await this.add(kind, json, changedBy, proof);
       await this.#execute([
         ...this.#planCompareAndSwap(kind, before?.version ?? 0, version, changedBy),
         [PRUNE, kind, version - CHANGES_KEPT],
@@ -156,7 +178,7 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
     // Use one transaction, or a concurrent rollback could return to the version that is being left.
     await this.#execute([
       ...this.#planCompareAndSwap(kind, left, version, activatedBy),
-      [NOTE_ROLLED_BACK, this.#wallMs(), kind, left, kind, version],
+      [NOTE_ROLLED_BACK, this.wallMs(), kind, left, kind, version],
     ]);
     return versionOf(await this.#getRow(kind, version));
   }
@@ -167,14 +189,19 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
     if (row === undefined) return undefined;
     const known = this.#lastRead.get(kind);
     if (known !== undefined && isSameActivation(known, row)) return known;
-    const read = await this.#findActive(kind, 'none');
+    const read = await this.readActive(kind, 'none');
     this.#lastRead.set(kind, read);
     return read;
   }
 
   /** Reads through the Raft log, because a newly elected leader may not have applied all of it yet. */
   findActiveAtLeader(kind: string): Promise<StoredConfig | undefined> {
-    return this.#findActive(kind, 'strong');
+    return this.readActive(kind, 'strong');
+  }
+
+  async readActive(kind: string, level: ReadLevel): Promise<(StoredConfig & ConfigText) | undefined> {
+    const [row] = await this.#query([ACTIVE, kind], level);
+    return row === undefined ? undefined : configOf(row);
   }
 
   async getVersion(kind: string, version: number): Promise<StoredConfig> {
@@ -198,11 +225,6 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
     if ((await this.#queryLeader([UPGRADING])).length > 0) throw clusterErrors.STORE_CONFIG_LOCKED();
   }
 
-  async #findActive(kind: string, level: ReadLevel): Promise<StoredConfig | undefined> {
-    const [row] = await this.#query([ACTIVE, kind], level);
-    return row === undefined ? undefined : configOf(row);
-  }
-
   /**
    * Plans a compare-and-swap in one transaction at the leader. If two users saw the same version, one of them is
    * rejected, whichever nodes they use.
@@ -210,7 +232,7 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
   #planCompareAndSwap(kind: string, before: number, version: number, by: string): readonly Statement[] {
     return [
       [DEACTIVATE_ONE, kind, before, version, kind, version],
-      [ACTIVATE_IF_NONE, by, this.#wallMs(), kind, version, kind],
+      [ACTIVATE_IF_NONE, by, this.wallMs(), kind, version, kind],
     ];
   }
 
@@ -244,7 +266,7 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
     return this.#options.store.query(statement, level, this.#options.deadlineMs);
   }
 
-  #wallMs(): number {
+  wallMs(): number {
     return Math.floor(this.#options.clock.wallMs());
   }
 }

@@ -77,9 +77,7 @@ export async function compareStore(seals: Seals, level: ReadLevel): Promise<read
     states.set(table + id, state);
     return state;
   };
-  // In the open phase, an unreadable table would be sealed as empty.
-  const onError = seals.isOpen ? undefined : ifDropped;
-  const stored = await seals.readSeals(0, level, ALL_SEALS_DEADLINE_MS).catch(onError);
+  const stored = await seals.readSeals(0, level, ALL_SEALS_DEADLINE_MS).catch(ifDropped);
   for (const seal of stored) stateOf(seal.table, seal.id).seals.push(seal);
   disableNamesakes(seals);
   const nowWallMs = clock.wallMs();
@@ -87,11 +85,11 @@ export async function compareStore(seals: Seals, level: ReadLevel): Promise<read
     SEALED_TABLES.map(async (table) => {
       ledger.dropHistory(table, nowWallMs);
       for (const [id, entry] of ledger.entries(table)) stateOf(table, id).known = entry;
-      for (const row of await store.query(selectPlain(table, nowWallMs), level, DEADLINE_MS).catch(onError))
+      for (const row of await store.query(selectPlain(table, nowWallMs), level, DEADLINE_MS).catch(ifDropped))
         stateOf(table, rowIdOf(table, row)).plain = row;
     }),
   );
-  const added = await seals.readSeals(lastSeqOf(stored), level, DEADLINE_MS).catch(onError);
+  const added = await seals.readSeals(lastSeqOf(stored), level, DEADLINE_MS).catch(ifDropped);
   for (const { table, id, version } of added) {
     if (version === undefined) continue;
     // A writer must not be able to hide a row from the check by replaying it again and again.
@@ -99,5 +97,6 @@ export async function compareStore(seals: Seals, level: ReadLevel): Promise<read
     if (includes(version.counters, counters) || !includes(counters, version.counters))
       states.delete(table + id);
   }
-  return [...states.values()];
+  // A panel of release 1.1 writes only the plain rows of this table.
+  return [...states.values()].filter(({ table }) => !seals.isAdopting || table !== 'backup_keys');
 }

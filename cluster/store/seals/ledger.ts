@@ -36,13 +36,15 @@ export interface SealFinding {
   readonly wallMs: number;
 }
 
+const PHASES = ['adopting', 'adopted', 'new'] as const;
+
 export interface LedgerState {
   /**
-   * - `open`: release 1.0 ran on this node and may still run on others, so rows count without a seal.
-   * - `upgraded`: the rows of release 1.0 have been sealed.
-   * - `installed`: release 1.0 never ran on this node.
+   * - `adopting`: release 1.1 ran on this node and may still run on others (adoption.ts).
+   * - `adopted`: that has ended.
+   * - `new`: release 1.1 never ran on this node.
    */
-  readonly phase: 'open' | 'upgraded' | 'installed';
+  readonly phase: (typeof PHASES)[number];
   readonly epoch: number;
   /** They stay until a security administrator clears them. */
   readonly findings: readonly SealFinding[];
@@ -54,7 +56,7 @@ export class Ledger {
   readonly #files: LedgerFiles;
   readonly #log: Log;
   readonly #tables = new Map<SealedTable, Map<string, LedgerEntry>>();
-  #state: LedgerState = { phase: 'installed', epoch: 0, findings: [] };
+  #state: LedgerState = { phase: 'new', epoch: 0, findings: [] };
   readonly #unsaved = new Set<SealedTable | typeof STATE>();
   #saving = Promise.resolve();
 
@@ -63,20 +65,16 @@ export class Ledger {
     this.#log = log;
   }
 
-  /**
-   * Never rejects. A damaged file is replaced from the store.
-   * @param isAfterUnsealedRelease Must come from this node's disk, never from the store.
-   */
-  async load(isAfterUnsealedRelease: boolean): Promise<void> {
-    this.#state = (await this.#read<LedgerState>(STATE)) ?? this.#state;
-    if (isAfterUnsealedRelease) this.change({ phase: 'open' });
-    for (const table of SEALED_TABLES) {
-      // Release 1.0 may have changed any row since the file was written.
-      if (this.#state.phase === 'open') this.#touch(table);
-      else
-        for (const entry of (await this.#read<readonly Omit<LedgerEntry, 'body'>[]>(table)) ?? [])
-          this.#entries(table).set(entry.version.id, { ...entry, body: JSON.stringify(entry.version) });
-    }
+  /** Never rejects. A damaged file is replaced from the store. */
+  async load(): Promise<void> {
+    for (const table of SEALED_TABLES)
+      for (const entry of (await this.#read<readonly Omit<LedgerEntry, 'body'>[]>(table, [])) ?? [])
+        this.#entries(table).set(entry.version.id, { ...entry, body: JSON.stringify(entry.version) });
+    const saved = await this.#read(STATE, this.#state);
+    // Release 1.1 has other names for its phases, and writes this file only when it changes.
+    const hasRunBefore = saved !== undefined || this.#entries('panel_nodes').size > 0;
+    const phase = PHASES.find((one) => one === saved?.phase) ?? (hasRunBefore ? 'adopting' : 'new');
+    this.change({ ...saved, phase });
     await this.save();
   }
 
@@ -146,13 +144,14 @@ export class Ledger {
     return entries;
   }
 
-  async #read<T>(name: string): Promise<T | undefined> {
+  /** Returns undefined if the file does not exist. */
+  async #read<T>(name: string, ifDamaged: T): Promise<T | undefined> {
     try {
       const text = await this.#files.read(name);
       return text === undefined ? undefined : (JSON.parse(text) as T);
     } catch (error) {
       this.#log.error({ err: error, name }, 'cannot read the sealed rows on disk; using those in the store');
-      return undefined;
+      return ifDamaged;
     }
   }
 }

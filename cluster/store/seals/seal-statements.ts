@@ -1,5 +1,5 @@
 /** SQL for `sealed_rows`, and for the plain copy that each row has in its own table. Pure. */
-import type { Row, SqlValue, Statement } from '../store-port.js';
+import type { Statement } from '../store-port.js';
 import type { RowVersion } from './row-version.js';
 import type { SealKey } from './seal-key.js';
 import { SEAL_RULES, type SealedTable } from './sealed-tables.js';
@@ -20,14 +20,6 @@ export function onPlainRow(verb: string, table: SealedTable, id: string): Statem
   const { key } = SEAL_RULES[table];
   const matches = key.map((column, index) => `${column} = ? ->> ${String(index)}`);
   return [`${verb} FROM ${table} WHERE ${matches.join(' AND ')}`, ...key.map(() => id)];
-}
-
-/** A condition that the plain row is still as it was read. */
-export function isPlainUnchanged(table: SealedTable, id: string, row: Row | undefined): Statement {
-  const [select, ...key] = onPlainRow('SELECT 1', table, id);
-  if (row === undefined) return [`NOT EXISTS (${select})`, ...key];
-  const matches = Object.keys(row).map((column) => ` AND "${column}" IS ?`);
-  return [`EXISTS (${select}${matches.join('')})`, ...key, ...(Object.values(row) as SqlValue[])];
 }
 
 /** Adds a version beside the row's others. */

@@ -1,4 +1,4 @@
-/** Work on all sealed rows: checking and repairing them, sealing those of release 1.0, and replacing keys. */
+/** Work on all sealed rows: checking and repairing them, and replacing keys. */
 import { isOperatingError } from '../../base/errors.js';
 import { batchesOf } from '../../base/lists.js';
 import { clusterErrors } from '../../errors.js';
@@ -6,13 +6,13 @@ import { findTable } from '../catalogue.js';
 import { findTimeBeforeJump } from '../clock-guard.js';
 import { CIPHERTEXT, type EncryptedField } from '../data-key-port.js';
 import { accountOf, accountRowOf } from '../identity/account-rows.js';
-import type { Row, Statement, StorePort } from '../store-port.js';
+import type { Row, Statement } from '../store-port.js';
 import { Store } from '../store.js';
 import { compareStore, decideProblem, hasKnownSeal, isIntact, type RowState } from './compare-store.js';
 import type { SealFinding } from './ledger.js';
-import { countChange, isSameRow, type Counters, type RowVersion } from './row-version.js';
-import { OF_ROW, onPlainRow, planWrite, selectPlain } from './seal-statements.js';
-import { isHistory, rowIdOf, SEALED_TABLES, type SealedTable } from './sealed-tables.js';
+import { isSameRow, type RowVersion } from './row-version.js';
+import { OF_ROW, onPlainRow, planWrite } from './seal-statements.js';
+import { isHistory, SEALED_TABLES, type SealedTable } from './sealed-tables.js';
 import { lastSeqOf, type Seals } from './seals.js';
 
 export interface CheckResult {
@@ -27,9 +27,6 @@ const BATCH_ROWS = 50;
 const ROUNDS_MAX = 5;
 /** A seal outlives its window by this much, because another panel's clock may be behind. */
 const CLOCK_MARGIN_MS = 3_600_000;
-
-/** Rows of release 1.0 are ordered by the time at which they were read, so an older backup never wins. */
-const unsealedAt = (wallMs: number): Counters => ({ '1.0': Math.floor(wallMs) });
 
 async function execute({ options }: Seals, plans: readonly (readonly Statement[])[]): Promise<void> {
   for (const batch of batchesOf(plans, BATCH_ROWS)) await options.store.execute(batch.flat(), DEADLINE_MS);
@@ -67,7 +64,7 @@ async function converge(seals: Seals, plan: (state: RowState) => readonly Statem
  */
 export async function checkSeals(seals: Seals, report: (result: CheckResult) => void): Promise<void> {
   const { store, ledger, key, clock } = seals.options;
-  if (seals.isOpen || key.problem !== undefined) return;
+  if (key.problem !== undefined) return;
   const local = await compareStore(seals, 'none');
   const isUnchanged = (state: RowState): boolean =>
     isIntact(state) && (state.known === undefined || state.known.storedEpoch === ledger.state.epoch);
@@ -112,7 +109,6 @@ export async function checkSeals(seals: Seals, report: (result: CheckResult) => 
  */
 export async function removeForgeries(seals: Seals, keyIds: readonly string[]): Promise<void> {
   if (new Set(keyIds).size > 1) throw clusterErrors.SEAL_KEYS_DIFFER();
-  if (seals.isOpen) return;
   await converge(seals, (state) => {
     if (isIntact(state)) return [];
     return [
@@ -120,20 +116,6 @@ export async function removeForgeries(seals: Seals, keyIds: readonly string[]): 
       ...planRepair(seals, state),
     ];
   });
-}
-
-/** Seals the plain rows as they are, and ends the open phase. Call it only when no panel of release 1.0 can write. */
-export async function sealPlainRows(seals: Seals): Promise<void> {
-  const { node, ledger, key, clock } = seals.options;
-  await converge(seals, (state) => {
-    const { table, id, known, plain } = state;
-    if (!seals.isOpen || isIntact(state)) return [];
-    if (known === undefined && plain === null) return [planDropSeals(state)];
-    const counters = countChange(node, known?.version.counters, unsealedAt(clock.wallMs()));
-    return planWrite(key, seals.nextVersion(table, id, plain, counters), lastSeqOf(state.seals));
-  });
-  if (seals.isOpen) ledger.change({ phase: 'upgraded' });
-  await ledger.save();
 }
 
 /** Returns the row with each ciphertext replaced. One that cannot be decrypted stays. */
@@ -153,7 +135,6 @@ function convertRow(
     }
   };
   if (table !== 'accounts') return JSON.parse(JSON.stringify(row).replaceAll(CIPHERTEXT, tryConvert)) as Row;
-  // Before release 1.0, the secret was stored in clear.
   const account = accountOf(row);
   return account.totpKey === undefined
     ? row
@@ -202,24 +183,9 @@ export async function reseal(seals: Seals): Promise<void> {
   );
 }
 
-/** Reads the rows of a store that has no seals, such as a backup of release 1.0 that was made at `wallMs`. */
-export async function readUnsealed(store: StorePort, wallMs: number): Promise<readonly RowVersion[]> {
-  const read = async (table: SealedTable): Promise<readonly RowVersion[]> =>
-    (await store.query(selectPlain(table, wallMs), 'weak', DEADLINE_MS)).map((row) => ({
-      table,
-      id: rowIdOf(table, row),
-      counters: unsealedAt(wallMs),
-      epoch: 0,
-      wallMs,
-      row,
-    }));
-  return (await Promise.all(SEALED_TABLES.map(read))).flat();
-}
-
 /** Returns the valid rows for a backup. Its signature covers them and the data key opens them, so a restore needs no seal key. */
 export async function exportSealed(seals: Seals): Promise<readonly RowVersion[]> {
-  const { store, ledger, key, dataKey, clock } = seals.options;
-  if (seals.isOpen) return readUnsealed(store, clock.wallMs());
+  const { ledger, key, dataKey } = seals.options;
   if (key.problem !== undefined) throw clusterErrors.SEAL_KEY_MISSING({ problem: key.problem });
   await seals.readSeals(0, 'weak', DEADLINE_MS);
   const convert = (field: EncryptedField, stored: string): string =>

@@ -13,7 +13,7 @@ import { isHarmlessHistory } from './check-history.js';
 import type { Ledger } from './ledger.js';
 import { countChange, isSameRow, mergeRows, type Counters, type RowVersion } from './row-version.js';
 import type { SealKey } from './seal-key.js';
-import { isPlainUnchanged, OF_ROW, onPlainRow, planSeal, planWrite, selectPlain } from './seal-statements.js';
+import { OF_ROW, planSeal, planWrite } from './seal-statements.js';
 import { isHistory, isSealedTable, rowIdOf, SEAL_RULES, type SealedTable } from './sealed-tables.js';
 
 export interface SealsOptions {
@@ -73,9 +73,9 @@ export class Seals {
     this.options = options;
   }
 
-  /** True until an upgrade from release 1.0 has finished on all nodes. Meanwhile the plain rows count. */
-  get isOpen(): boolean {
-    return this.options.ledger.state.phase === 'open';
+  /** True until an upgrade from release 1.1 has finished on all nodes (adoption.ts). */
+  get isAdopting(): boolean {
+    return this.options.ledger.state.phase === 'adopting';
   }
 
   /**
@@ -87,9 +87,8 @@ export class Seals {
     level: ReadLevel | 'latest',
     deadlineMs = DEADLINE_MS,
   ): Promise<readonly Row[]> {
-    const { store, ledger, clock } = this.options;
+    const { ledger } = this.options;
     if (level === 'latest') return this.read(table, 'weak', deadlineMs).catch(() => this.read(table, 'none'));
-    if (this.isOpen) return store.query(selectPlain(table, clock.wallMs()), level, deadlineMs);
     await this.readSeals(this.#lastSeq, level, deadlineMs).catch(ifDropped);
     return [...ledger.entries(table).values()]
       .map(({ version }) => version.row)
@@ -155,10 +154,7 @@ export class Seals {
         changed ?? null,
         countChange(this.options.node, before.counters, after),
       );
-      const conditions = [
-        ...(condition === undefined ? [] : [condition]),
-        ...(this.isOpen ? [isPlainUnchanged(table, id, before.row)] : []),
-      ];
+      const conditions = condition === undefined ? [] : [condition];
       const statements = planWrite(this.#getKey(), version, lastSeqOf(before.seals), conditions);
       await retryDuringElection(clock, () => store.execute(statements, DEADLINE_MS));
       const now = await this.#readRow(table, id);
@@ -187,7 +183,7 @@ export class Seals {
     const merged = mergeRows(table, row, known?.row ?? null);
     const version =
       known !== undefined && isSameRow(known.row, merged) ? known : this.nextVersion(table, id, merged);
-    if (!this.isOpen) ledger.accept(version);
+    ledger.accept(version);
     return key.problem === undefined ? [planSeal(key, version)] : [];
   }
 
@@ -220,14 +216,10 @@ export class Seals {
     return seals;
   }
 
-  /** TOTP secrets use the seal key once no node can return to release 1.0. Other fields use the site data key. */
+  /** TOTP secrets use the seal key. Other fields use the site data key. */
   encrypt(field: EncryptedField, text: string): string {
     const { dataKey } = this.options;
-    return (field === TOTP && !this.isOpen ? this.#getKey().cipher : dataKey).encrypt(
-      field,
-      text,
-      dataKey.profile,
-    );
+    return (field === TOTP ? this.#getKey().cipher : dataKey).encrypt(field, text, dataKey.profile);
   }
 
   /** @throws DATA_KEY_..., SEAL_KEY_MISSING */
@@ -239,8 +231,7 @@ export class Seals {
 
   #getKey(): SealKey {
     const { key } = this.options;
-    if (key.problem !== undefined && !this.isOpen)
-      throw clusterErrors.SEAL_KEY_MISSING({ problem: key.problem });
+    if (key.problem !== undefined) throw clusterErrors.SEAL_KEY_MISSING({ problem: key.problem });
     return key;
   }
 
@@ -250,8 +241,7 @@ export class Seals {
       retryDuringElection(clock, () => store.query(statement, 'weak', DEADLINE_MS));
     const seals = this.#accept(await query([`SELECT * FROM sealed_rows WHERE ${OF_ROW}`, table, id]));
     const known = ledger.entries(table).get(id)?.version;
-    const [row] = this.isOpen ? await query(onPlainRow('SELECT *', table, id)) : [known?.row ?? undefined];
-    return { seals, row, counters: known?.counters };
+    return { seals, row: known?.row ?? undefined, counters: known?.counters };
   }
 
   #accept(rows: readonly Row[]): readonly StoredSeal[] {

@@ -74,13 +74,15 @@ export const BACKUPS_TABLES = defineTables({
       encrypted: [],
     },
     backup_keys: {
-      content: { authority: 'encrypted' },
+      content: { authority: 'sealed' },
       retention: {
         forever: { en: 'An old backup cannot be opened without its key.', zh: '旧备份须用其密钥才能打开。' },
       },
       merge: 'review',
       restore: 'separately',
       encrypted: ['backup_keys.sealed'],
+      // Otherwise a writer could bring back a key from before a rotation, or hide that no recovery kit has been saved.
+      seal: { key: ['key_id'] },
     },
     backup_settings: {
       content: 'data',

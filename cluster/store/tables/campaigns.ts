@@ -149,7 +149,7 @@ export const CAMPAIGNS_TABLES = defineTables({
       },
     },
     campaigns: {
-      content: { authority: 'unprotected' },
+      content: { authority: 'proven' },
       retention: {
         expire: [
           {
@@ -168,7 +168,8 @@ export const CAMPAIGNS_TABLES = defineTables({
       restore: 'records',
       beforeRestore: `UPDATE campaigns SET state = iif(kind IN ('list', 'broadcast'), 'stopped', iif(state = 'running', 'paused', state))
     WHERE state NOT IN ('stopped', 'finished')`,
-      encrypted: [],
+      encrypted: ['row.proof'],
+      proof: { columns: ['id', 'settings'] },
     },
     reminder_answers: {
       content: 'data',

@@ -46,7 +46,8 @@ export const CONFIG_TABLES = defineTables({
       },
       merge: 'review',
       restore: 'separately',
-      encrypted: ['config_versions.json'],
+      // The versions of all kinds but those of call control have a proof of their own (config/proven-settings.ts).
+      encrypted: ['config_versions.json', 'row.proof'],
     },
     flow_drafts: {
       content: 'data',

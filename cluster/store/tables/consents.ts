@@ -99,14 +99,15 @@ export const CONSENTS_TABLES = defineTables({
       encrypted: ['consents.sealed', 'consents.summary'],
     },
     consent_links: {
-      content: { authority: 'unprotected' },
+      content: { authority: 'proven' },
       retention: {
         expire: [{ days: 0, after: 'expires_wall_ms' }],
         note: { en: 'When the link expires.', zh: '链接过期时删除。' },
       },
       merge: 'ignore',
       restore: 'never',
-      encrypted: [],
+      encrypted: ['row.proof'],
+      proof: { columns: ['consent_id', 'purpose', 'token_hash', 'expires_wall_ms'] },
     },
     consent_documents: {
       content: { authority: 'encrypted' },

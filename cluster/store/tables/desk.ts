@@ -36,11 +36,15 @@ export const DESK_TABLES = defineTables({
     },
     // A check serves only its contact. The audit log keeps the lasting record.
     desk_identity_checks: {
-      content: { authority: 'unprotected' },
+      content: { authority: 'proven' },
       retention: { expire: [{ days: 7, after: 'wall_ms' }] },
       merge: 'ignore',
       restore: 'never',
-      encrypted: [],
+      encrypted: ['row.proof'],
+      proof: {
+        columns: ['id', 'call_id', 'account_id', 'patient_ref', 'method', 'is_relative'],
+        where: 'patient_ref IS NOT NULL',
+      },
     },
   },
 });

@@ -124,21 +124,27 @@ export const FOLLOW_UP_TABLES = defineTables({
       encrypted: [],
     },
     follow_up_versions: {
-      content: { authority: 'unprotected' },
+      content: { authority: 'proven' },
       retention: {
         forever: { en: 'They show what a clinician has approved.', zh: '证明医师审核过的内容。' },
       },
       merge: { order: 216, since: ALWAYS, version: [], pageRows: 10 },
       restore: 'records',
-      encrypted: [],
+      encrypted: ['row.proof'],
+      proof: { columns: ['id', 'content', 'approved_by'] },
     },
     follow_up_contacts: {
-      content: { authority: 'unprotected' },
+      content: { authority: 'proven' },
       retention: { expire: [{ days: KEPT_DAYS, after: 'expires_wall_ms' }] },
       // Answers outrank a later change, such as the expiry at a site that has not seen them.
       merge: { order: 217, since: 'changed_wall_ms >= ?', version: ['answer_count', 'changed_wall_ms'] },
       restore: 'records',
-      encrypted: ['follow_up_contacts.sealed'],
+      encrypted: ['follow_up_contacts.sealed', 'row.proof'],
+      proof: {
+        columns: ['id', 'token_hash', 'session_hash', 'session_until_wall_ms'],
+        where: 'token_hash IS NOT NULL OR session_hash IS NOT NULL',
+        erase: 'token_hash = NULL, session_hash = NULL',
+      },
     },
     follow_up_enrolments: {
       content: 'data',

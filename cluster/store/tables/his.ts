@@ -196,11 +196,12 @@ export const HIS_TABLES = defineTables({
       encrypted: ['his_messages.sealed'],
     },
     his_identity_checks: {
-      content: { authority: 'unprotected' },
+      content: { authority: 'proven' },
       retention: { expire: [{ days: 7, after: 'wall_ms' }] },
       merge: 'ignore',
       restore: 'never',
-      encrypted: [],
+      encrypted: ['row.proof'],
+      proof: { columns: ['id', 'call_id', 'claimed_ref', 'level'], where: 'claimed_ref IS NOT NULL' },
     },
     his_outbox: {
       content: { authority: 'encrypted' },

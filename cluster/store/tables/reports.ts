@@ -250,12 +250,13 @@ export const REPORTS_TABLES = defineTables({
       encrypted: [],
     },
     report_schedules: {
-      content: { authority: 'unprotected' },
+      content: { authority: 'proven' },
       retention: 'bounded',
       merge: 'review',
       restore: 'records',
       beforeRestore: 'UPDATE report_schedules SET due_wall_ms = 0',
-      encrypted: [],
+      encrypted: ['row.proof'],
+      proof: { columns: ['schedule_id', 'account_id', 'json'] },
     },
   },
 });

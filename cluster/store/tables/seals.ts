@@ -1,4 +1,5 @@
 /** The authentic versions of the rows that grant authority (cluster/store/seals). */
+import { greatest } from '../compare-rows.js';
 import type { Row, Statement } from '../store-port.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 import { OPERATION_START } from './operations.js';
@@ -26,8 +27,30 @@ export const SEALS_TABLES = defineTables({
       `CREATE INDEX operations_started ON operations (${OPERATION_START})`,
       'ALTER TABLE panel_nodes ADD COLUMN signature TEXT',
     ],
+    51: [
+      'CREATE TABLE active_settings (kind TEXT NOT NULL PRIMARY KEY, sequence INTEGER NOT NULL, sealed TEXT NOT NULL)',
+      ...[
+        'campaigns',
+        'config_versions',
+        'consent_links',
+        'desk_identity_checks',
+        'follow_up_contacts',
+        'follow_up_versions',
+        'his_identity_checks',
+        'report_schedules',
+      ].map((table) => `ALTER TABLE ${table} ADD COLUMN proof TEXT`),
+    ],
   },
   tables: {
+    // The latest version of each feature's settings that a panel has seen (seals/check-settings.ts).
+    active_settings: {
+      content: { authority: 'sealed' },
+      retention: 'bounded',
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: ['active_settings.sealed'],
+      seal: { key: ['kind'], merge: greatest(({ sequence }) => [sequence]) },
+    },
     sealed_rows: {
       content: { authority: 'signed' },
       retention: {
@@ -46,7 +69,13 @@ export const SEALS_TABLES = defineTables({
         version: [],
       },
       restore: 'separately',
-      encrypted: ['accounts.totpKey', 'alert_channels.sealed', 'sharing_consents.sealed'],
+      encrypted: [
+        'accounts.totpKey',
+        'active_settings.sealed',
+        'alert_channels.sealed',
+        'backup_keys.sealed',
+        'sharing_consents.sealed',
+      ],
       // A change in SQL would break the seals.
       reencryption: { skipsTable: true },
     },

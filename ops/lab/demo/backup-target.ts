@@ -6,14 +6,14 @@ import { findSetting, saveLocation } from '../../backup/target/target-setting.js
 import type { DemoContext } from './context.js';
 
 export async function addDemoBackupTarget(context: DemoContext): Promise<void> {
-  const { host, labFolder, store, dataKey, clock } = context;
+  const { host, labFolder, store } = context;
   if (labFolder === undefined) return;
   const services = { ...context, tables: store };
   const [own, lab] = await Promise.all([stat(dirname(host.folder)), stat(labFolder)]);
   // In single mode the node has no disk of its own, and a target on the same disk is refused.
   if (own.dev === lab.dev || (await findSetting(services, 'latest')) !== undefined) return;
   // The first copy needs the backup key, and a key without a recovery kit raises an alarm.
-  const keyring = new Keyring({ host, store: store.port, dataKey, clock });
+  const keyring = new Keyring({ host, seals: context.seals });
   await keyring.markKitSaved(Object.keys(await keyring.readKitFiles()));
   const folder = `${labFolder}/backup-target`;
   // This program runs as root, and the panels must be able to write beside its marker.

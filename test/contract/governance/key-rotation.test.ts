@@ -27,12 +27,8 @@ const { signal } = new AbortController();
 
 function withKey(node: BackupServices, keyFile: string): BackupServices {
   const dataKey = DataKey.parse(keyFile);
-  return {
-    ...node,
-    dataKey,
-    keyring: new Keyring({ ...node, dataKey }),
-    seals: createSeals(node.store, { dataKey }),
-  };
+  const seals = createSeals(node.store, { dataKey, key: node.seals.options.key });
+  return { ...node, dataKey, keyring: new Keyring({ host: node.host, seals }), seals };
 }
 
 function setOptOut(
@@ -148,7 +144,10 @@ spec('data after a key rotation', { deadlineMs: DEADLINE_MS }, (it, before) => {
 
   it('restores it onto a new installation with the new kit', async () => {
     const kit = kitKeysOf(await rotated.keyring.readKitFiles());
-    await old.store.execute([['DELETE FROM sms_opt_outs'], ['DELETE FROM backup_keys']], DEADLINE_MS);
+    await old.store.execute(
+      ['sms_opt_outs', 'backup_keys', 'sealed_rows'].map((table) => [`DELETE FROM ${table}`]),
+      DEADLINE_MS,
+    );
     const installed = withKey(old, createDataKeyFile());
     await installed.keyring.importKit(kit);
     await restore(installed, oldBackup);

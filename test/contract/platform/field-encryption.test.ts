@@ -12,7 +12,6 @@ import { FieldUpkeep } from '#cluster/store/field-upkeep.js';
 import type { RqliteIdentity } from '#cluster/store/identity/rqlite-identity.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
-import { reencryptSealed } from '#cluster/store/seals/seal-upkeep.js';
 import { LATEST_NUMBERS, withPlainNumbers } from '#ops/cli/plain-numbers.js';
 import { FIRST_CODE, openPanel } from '#test/support/panel/open-panel.js';
 import { post, totpCodeOf } from '#test/support/panel/visit.js';
@@ -172,34 +171,17 @@ spec('field encryption', { deadlineMs: 30_000 }, (it, before) => {
 
   it('reads what was stored without the key, and converts it only with the right key', async (t) => {
     await writeCall(t, 'old', '13700001111', noKey);
-    const {
-      accounts: [account],
-    } = await accounts.readSnapshot({ revokedWallMs: 0, requestedWallMs: 0 });
-    assert.ok(account);
-    await accounts.add({
-      ...account,
-      accountId: 'old',
-      name: 'old',
-      totpKey: 'GEZDGNBVGY3TQOJQ',
-      revision: 1,
-    });
     const wrong = openUpkeep(DataKey.parse(createDataKeyFile()));
     await wrong.turn();
     assert.equal(wrong.unknownKeyIds, dataKey.ids);
     assert.equal(await readNumbers('old', noKey), Array(3).fill('13700001111'));
     assert.is(await find('1111'), 'old');
-    assert.is((await dump('sql')).match(/13700001111|GEZDGNBV/g)?.length, 5);
+    assert.is((await dump('sql')).match(/13700001111/g)?.length, 3);
 
     await openUpkeep(dataKey).turn();
-    await reencryptSealed(seals);
-    assert.not.match(await dump('sql'), /13700001111|GEZDGNBV/);
+    assert.not.match(await dump('sql'), /13700001111/);
     assert.equal(await readNumbers('old'), Array(3).fill('13700001111'));
     assert.is(await find('1111'), 'old');
-    const converted = await accounts.findAccount('old');
-    assert.equal(
-      [seals.decrypt('accounts.totpKey', converted?.totpKey ?? ''), converted?.revision],
-      ['GEZDGNBVGY3TQOJQ', 2],
-    );
   });
 
   it('names a missing or wrong key, and reads everything once both keys are in the file', async (t) => {

@@ -27,7 +27,6 @@ import {
   startSecuredStore,
   type SealedPanel,
 } from '#test/support/store/sealed-site.js';
-import { dataKey } from '#test/support/store/test-data-key.js';
 import { identityOver } from '#test/support/store/test-seals.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 
@@ -353,54 +352,6 @@ spec('sealed rows', { deadlineMs: 60_000 }, (it, before) => {
       (await identityOver(b.seals).findApprovals(2 * NOW_WALL_MS, 9)).map(({ state }) => state),
       ['refused'],
     );
-  });
-
-  it('seals the rows of release 1.0 once, when no node can return to it', async (t) => {
-    const site = await openSite(t);
-    const putAsOldRelease = (revision: number) =>
-      write(
-        insertOf(
-          'accounts',
-          accountRowOf(exampleAccount('li', { revision, totpKey: dataKey.encrypt(TOTP, 'SECRET') })),
-        ),
-      );
-    const upgrade = { ...rowOf('operations', 'u'), kind: 'upgrade', state: 'running' };
-    await write(
-      insertOf('operations', upgrade),
-      ...SEALED_TABLES.map((table) => insertOf(table, rowOf(table, 'old'))),
-    );
-    for (const node of ['a', 'b']) await site.runOldRelease(node);
-    let a = await site.start('a', { key: await SealKey.read('/nonexistent') });
-    await putAsOldRelease(1);
-    assert.ok(await identityOver(a.seals).replace(exampleAccount('li', { revision: 2 })));
-    assert.equal(await query("SELECT revision FROM accounts WHERE name = 'li'"), [{ revision: 2 }]);
-
-    await site.runOldRelease('a');
-    await putAsOldRelease(3);
-    a = await site.start('a');
-    await site.start('b');
-    assert.equal([await a.check(), a.seals.isOpen], [[], true], 'the upgrade can still be undone');
-    assert.is(dataKey.decrypt(TOTP, a.seals.encrypt(TOTP, 'NEW')), 'NEW');
-    await a.seals.put('operations', { ...upgrade, state: 'passed' });
-    await site.stop('b');
-    assert.equal([await a.check(), a.seals.isOpen], [[], true], 'node b may run release 1.0');
-    const b = await site.start('b');
-    assert.equal([await a.check(), b.seals.isOpen, await b.check()], [[], false, []]);
-    const { totpKey = '' } = (await identityOver(b.seals).findAccount('li'))!;
-    assert.is(b.seals.decrypt(TOTP, totpKey), 'SECRET');
-    assert.throws(() => dataKey.decrypt(TOTP, totpKey));
-    assert.is((await readValid(await site.start('joined'))).flat().length, SEALED_TABLES.length + 2);
-
-    await write(
-      ['DELETE FROM sealed_rows'],
-      insertOf('operations', upgrade),
-      insertOf('accounts', rowOf('accounts', 'intruder')),
-    );
-    for (const node of ['later', 'a', 'b']) {
-      const { seals, check } = await site.start(node);
-      assert.ok((await check()).includes('accounts ["intruder"] forged'));
-      assert.is(await identityOver(seals).findAccount('intruder'), undefined);
-    }
   });
 
   it('moves to a new key, after which a panel with the old one can change nothing', async (t) => {

@@ -11,6 +11,7 @@ import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
 import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versions.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import type { StorePort } from '#cluster/store/store-port.js';
+import { adopt } from '#cluster/store/seals/adoption.js';
 import { SealKey } from '#cluster/store/seals/seal-key.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { checkConfigChange } from '#firmware-config/changes/check-change.js';
@@ -135,6 +136,12 @@ export async function openSite(
   const clock = new FakeClock({ wallMs: NOW_WALL_MS });
   const keys = rotatedKeys ?? KEY_FILES;
   const dataKey = DataKey.parse(keys.data);
+  const seals = createSeals(store, { key: new SealKey(keys.seal), dataKey, clock });
+  if (rotatedKeys === undefined) {
+    seals.options.ledger.change({ phase: 'adopting' });
+    await adopt(seals);
+    seals.options.ledger.change({ phase: 'adopted' });
+  }
   // The HIS is down, so every patient that is found comes from the data set.
   const node = new BusinessNode(t, store, () => Promise.reject(new Error('the HIS is down')), dataKey);
   node.clock.shiftMs = NOW_WALL_MS - Date.now();
@@ -142,7 +149,6 @@ export async function openSite(
   node.isServing = false;
   await node.tick();
   const config = await openStoredConfig(t, store, dataKey, clock);
-  const seals = createSeals(store, { key: new SealKey(keys.seal), dataKey, clock });
   const panel = await openPanel({
     seals,
     clock,

@@ -135,8 +135,8 @@ spec('the store of a 1.1 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
   });
 
   it('has its backup keys, of which the newer encrypts', async () => {
-    const { backupHost: host, clock } = site.panel.parts;
-    const keyring = new Keyring({ host, store, dataKey, clock });
+    const { backupHost: host, seals } = site.panel.parts;
+    const keyring = new Keyring({ host, seals });
     assert.equal(
       [await keyring.getOwn(), ...(await keyring.list())].map(({ keyId }) => keyId),
       ['2AF9EB3F055B6B28', '2AF9EB3F055B6B28', '34E3F2A7A0B1A52A'],

@@ -100,6 +100,16 @@ spec('the backup target in the panel', { deadlineMs: 60_000 }, (it) => {
     assert.is(await save(6, 3), 200);
     assert.equal(await readKept(), [6, 3]);
 
+    const stop = async (): Promise<number> =>
+      (
+        await send(
+          'PUT',
+          { every: 'never', time: '01:30', keepDays: 6, keepMonths: 3 },
+          '/api/backups/schedule',
+        )
+      ).statusCode;
+    assert.is(await stop(), 409, 'one person cannot switch the backups off');
+
     const { store } = panel.parts;
     const forge = (column: string) =>
       `${column} = json_set(${column}, '$.schedule.keepDays', 1, '$.keepDays', 1)`;

@@ -5,10 +5,13 @@ import { dayOf } from '#cluster/base/calendar.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { Appointment } from '#cluster/contracts/patient.js';
 import type { StorePort } from '#cluster/store/store-port.js';
+import { ProvenSettings } from '#cluster/store/config/proven-settings.js';
+import { Store } from '#cluster/store/store.js';
 import type { AgentResult } from '#firmware-config/schema/campaign-states.js';
 import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
 
 const DEPARTMENT = { code: 'PSY', name: '精神科' };
 const DOCTOR = '陈明';
@@ -182,14 +185,11 @@ spec('a clinic cancellation', { deadlineMs: 120_000 }, (it, before) => {
     const { scene, visit, patient, options, list } = await open(t, 22);
     const { a } = scene.site;
     await scene.feed(...[0, 1].flatMap((index) => [patient(index), visit(index)]));
-    await store.execute(
-      [
-        [
-          "INSERT INTO config_versions (kind, version, sha256, json, created_by, created_wall_ms, is_active) VALUES ('contact-limit', 1, '', ?, '', 0, 1)",
-          JSON.stringify({ perDay: 1, perWeek: 1 }),
-        ],
-      ],
-      5000,
+    const limit = JSON.stringify({ perDay: 1, perWeek: 1 });
+    await new ProvenSettings(new Store(store, a.clock).configVersions, dataKey).change(
+      'contact-limit',
+      () => limit,
+      'test',
     );
     await scene.until(await scene.start({ asksAnswer: true }), { delivered: 2 });
     const { id } = await a.panel('cancelClinic', options);

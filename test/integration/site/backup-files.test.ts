@@ -13,6 +13,9 @@ import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { removeForgeries } from '#cluster/store/seals/seal-upkeep.js';
 import { compareStore, isIntact } from '#cluster/store/seals/compare-store.js';
+import { findSettings, ProvenSettings } from '#cluster/store/config/proven-settings.js';
+import { isProven, type ProvenRow } from '#cluster/store/proofs.js';
+import { Store } from '#cluster/store/store.js';
 import { backupCheckPlan, backupPlan, restorePlan, type BackupServices } from '#ops/backup/backup-plans.js';
 import { writeBackupFile } from '#ops/backup/backup-file.js';
 import { kitKeysOf, openKit, sealKit } from '#ops/backup/recovery-kit.js';
@@ -301,6 +304,42 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
       2,
       'a new kit opens the old backups too',
     );
+  });
+
+  it('accepts the settings and campaigns of a 1.1 backup without proofs, but no clear text and no later forgery', async (t) => {
+    const site = await openBackupNode(t);
+    const { dataKey, seals } = site;
+    const store = new Store(site.store, site.clock, DEADLINE_MS);
+    const saveUnproven = async (name: string): Promise<void> => {
+      const json = dataKey.encrypt('config_versions.json', `"${name}"`);
+      await store.configVersions.change('sms', () => json, 'li');
+      const sql = `INSERT INTO campaigns (id, kind, state, settings, created_by, created_wall_ms, changed_wall_ms)
+        VALUES (?, 'appointment', 'running', '{}', '', 1, 1)`;
+      await store.write([[sql, name]]);
+    };
+    const backUp = async (): Promise<string> =>
+      String((await runPlan(backupPlan(site)))['makeBackup']?.['backupId']);
+    const restore = async (id: string) => {
+      await store.write([['DELETE FROM campaigns'], ['DELETE FROM config_versions']]);
+      await new ProvenSettings(store.configVersions, dataKey).change('sms', () => '"present"', 'li');
+      const { restoreConfiguration } = await runPlan(restorePlan(site), { backupId: id });
+      const campaigns = await store.read<ProvenRow<'campaigns'>>(['SELECT * FROM campaigns']);
+      return [
+        await findSettings(store, dataKey, 'sms'),
+        await findSettings(store, dataKey, 'surge'),
+        campaigns.filter((row) => isProven(dataKey, 'campaigns', row)).map((row) => row.id),
+        restoreConfiguration?.['unreadableValues'],
+      ];
+    };
+    seals.options.ledger.change({ phase: 'adopting' });
+    await saveUnproven('old');
+    await store.configVersions.change('surge', () => '"clear"', 'intruder');
+    const oldBackup = await backUp();
+    seals.options.ledger.change({ phase: 'adopted' });
+    assert.equal(await restore(oldBackup), ['"old"', undefined, ['old'], 1]);
+    assert.equal(await restore(await backUp()), ['"old"', undefined, ['old'], undefined]);
+    await saveUnproven('forged');
+    assert.equal(await restore(await backUp()), ['"present"', undefined, ['old'], 1]);
   });
 
   it('backs up a store that a rolled-back release has migrated, and restores it without those tables', async () => {

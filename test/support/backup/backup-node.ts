@@ -73,6 +73,7 @@ export async function openBackupNode(
     migrations: MIGRATIONS.slice(0, schemaVersion),
   });
   const dataKey = DataKey.parse(keyText);
+  const seals = createSeals(store, { dataKey, key: await SealKey.read(sealKeyFile(node)) });
   const folder = new BackupFolder(host.folder, 'a');
   const copies = new BackupCopies({
     host,
@@ -89,9 +90,9 @@ export async function openBackupNode(
     store,
     dataKey,
     clock,
-    seals: createSeals(store, { dataKey, key: await SealKey.read(sealKeyFile(node)) }),
+    seals,
     replica: store,
-    keyring: new Keyring({ host, store, dataKey, clock }),
+    keyring: new Keyring({ host, seals }),
     prompts: new RecordingFolder({ recordings: root, recordingsIndex: `${root}/index.json` }),
     release: '0.9.0',
     zone: 'UTC',

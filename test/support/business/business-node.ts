@@ -16,6 +16,7 @@ import { confirmClock } from '#cluster/store/clock-guard.js';
 import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versions.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
+import { adoptRows } from '#cluster/store/proofs.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
@@ -107,9 +108,10 @@ export async function resetStore(store: StorePort): Promise<void> {
 }
 
 /** Raises a matched caller to `verified`, for tests that are not about the SMS code. */
-export function skipCode(store: StorePort, callId: string): Promise<void> {
+export async function skipCode(store: StorePort, callId: string): Promise<void> {
   const sql = "UPDATE his_identity_checks SET level = 'verified' WHERE call_id = ? AND level = 'matched'";
-  return store.execute([[sql, callId]], DEADLINE_MS);
+  await store.execute([[sql, callId]], DEADLINE_MS);
+  await adoptRows(store, dataKey);
 }
 
 export function clientOf<C extends Contract>(methods: RpcMethods): Client<C> {

@@ -192,6 +192,7 @@ export const EMPTY_CONTROL: Readonly<Record<string, unknown>> = {
   trunks: [],
   queue: [],
   routingDryRun: null,
+  takeRefusals: { refusals: [] },
   directory: {
     departments: [{ id: 'reception', names: { zh: '总机', en: 'Reception' } }],
     seats: [],

@@ -1,5 +1,5 @@
 /** Panels with their own disks on an rqlited that has the production logins. */
-import { writeFile } from 'node:fs/promises';
+import { rm, writeFile } from 'node:fs/promises';
 import { RealClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { accountRowOf } from '#cluster/store/identity/account-rows.js';
@@ -75,7 +75,9 @@ export async function startSecuredStore(t: TestContext): Promise<(user: string) 
 
 export function emptyStore(store: StorePort): Promise<void> {
   return store.execute(
-    [...SEALED_TABLES, 'sealed_rows', 'site_merges'].map((table) => [`DELETE FROM ${table}`]),
+    [...SEALED_TABLES, 'sealed_rows', 'site_merges', 'config_versions'].map((table) => [
+      `DELETE FROM ${table}`,
+    ]),
     DEADLINE_MS,
   );
 }
@@ -136,7 +138,10 @@ export interface SealedPanel {
 export class SealedSite {
   wallMs = NOW_WALL_MS;
   /** Timers are real, so that a slow store is retried. */
-  readonly #clock = Object.assign(new RealClock(), { wallMs: () => this.wallMs });
+  readonly #clock = Object.assign(new RealClock(), {
+    wallMs: () => this.wallMs,
+    monotonicMs: () => this.wallMs - NOW_WALL_MS + performance.now(),
+  });
   readonly running = new Map<string, SealedPanel>();
   readonly #t: TestContext;
   readonly #folder: string;
@@ -148,13 +153,12 @@ export class SealedSite {
     this.#store = store;
   }
 
-  /** Leaves on a node's disk what a panel of release 1.0 leaves. */
+  /** Leaves on a node's disk what a panel of release 1.1 leaves. */
   async runOldRelease(node: string): Promise<void> {
+    const { seals } = await this.start(node);
+    await seals.put('panel_nodes', { node_id: node, token_key: '', certificate: '', signature: null });
     await this.stop(node);
-    await writeFile(
-      `${this.#folder}/${node}.json`,
-      '{"accounts":[],"nodes":[],"revocations":[],"approvals":[]}',
-    );
+    await rm(`${this.#folder}/${node}/state.json`);
   }
 
   async stop(node: string): Promise<void> {
@@ -166,7 +170,7 @@ export class SealedSite {
   async start(node: string, { store = this.#store, key = new SealKey(SEAL_KEY) } = {}): Promise<SealedPanel> {
     await this.stop(node);
     const clock = this.#clock;
-    const files = { accountsCache: `${this.#folder}/${node}.json`, sealedRows: `${this.#folder}/${node}` };
+    const files = { sealedRows: `${this.#folder}/${node}` };
     const seals = await openSeals(files, { node, store, key, dataKey, clock }, log);
     this.#t.defer(() => seals.options.ledger.save());
     const cache = { accounts: [] as readonly AccountRecord[] };
@@ -176,7 +180,7 @@ export class SealedSite {
       clock,
       log,
       identity: { audit: () => undefined, options: { cache } },
-      commands: { ask: async () => ({ own: { epoch: 0 } }) },
+      commands: { ask: async () => ({ own: { epoch: 0 }, refusals: [] }) },
       peers: {
         request: async ({ nodeId, body }: { nodeId: string; body: never }) =>
           this.running.get(nodeId)!.monitor.receive(body),

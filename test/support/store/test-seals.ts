@@ -5,7 +5,8 @@ import { openLog } from '#cluster/base/log.js';
 import { RqliteIdentity } from '#cluster/store/identity/rqlite-identity.js';
 import { Ledger } from '#cluster/store/seals/ledger.js';
 import { SealKey } from '#cluster/store/seals/seal-key.js';
-import { sealPlainRows } from '#cluster/store/seals/seal-upkeep.js';
+import { selectPlain } from '#cluster/store/seals/seal-statements.js';
+import { rowIdOf, SEALED_TABLES } from '#cluster/store/seals/sealed-tables.js';
 import { Seals, type SealsOptions } from '#cluster/store/seals/seals.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { dataKey } from './test-data-key.js';
@@ -18,10 +19,16 @@ export function createSeals(store: StorePort, options: Partial<SealsOptions> = {
   return new Seals({ node: 'a', store, ledger, key, dataKey, clock: new RealClock(), ...options });
 }
 
-/** Accepts the rows that a test has written with SQL, as the end of an upgrade does. */
-export function sealAsUpgrade(seals: Seals): Promise<void> {
-  seals.options.ledger.change({ phase: 'open' });
-  return sealPlainRows(seals);
+/** Seals the rows that a test has written or deleted with SQL. */
+export async function sealAsUpgrade(seals: Seals): Promise<void> {
+  const { store, clock } = seals.options;
+  for (const table of SEALED_TABLES) {
+    const plain = await store.query(selectPlain(table, clock.wallMs()), 'weak', 10_000);
+    for (const row of await seals.read(table, 'weak'))
+      if (plain.every((one) => rowIdOf(table, one) !== rowIdOf(table, row)))
+        await seals.update(table, row, () => undefined);
+    for (const row of plain) await seals.put(table, row);
+  }
 }
 
 export function identityOver(seals: Seals): RqliteIdentity {

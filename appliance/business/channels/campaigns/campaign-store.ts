@@ -9,6 +9,7 @@ import type {
 } from '#cluster/contracts/campaigns.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
+import { isProven, prove, type ProvenRow } from '#cluster/store/proofs.js';
 import type { CampaignState } from '#firmware-config/schema/campaign-states.js';
 import type { DataContext } from '../../base/context.js';
 import { businessErrors } from '../../errors.js';
@@ -26,7 +27,8 @@ export interface StoredSession extends CancelledSession {
   readonly campaignId: string;
 }
 
-type CampaignRow = Omit<StoredCampaign, 'settings' | 'selection'> & Record<'settings' | 'selection', string>;
+type CampaignRow = Omit<StoredCampaign, 'settings' | 'selection'> &
+  Record<'settings' | 'selection' | 'proof', string>;
 
 const TRANSITIONS = {
   start: { from: ['draft'], to: 'running' },
@@ -37,13 +39,13 @@ const TRANSITIONS = {
 
 const SELECT = `SELECT id, state, settings, selection, created_by AS createdBy, approved_by AS approvedBy,
   created_wall_ms AS createdWallMs, changed_wall_ms AS changedWallMs, started_wall_ms AS startedWallMs,
-  ends_wall_ms AS endsWallMs FROM campaigns`;
+  ends_wall_ms AS endsWallMs, proof FROM campaigns`;
 const CONTROL = `UPDATE campaigns SET state = ?, changed_wall_ms = ? WHERE id = ? AND state IN ${LISTED}`;
 const START = `UPDATE campaigns SET started_wall_ms = ?, ends_wall_ms = ?, approved_by = ? WHERE id = ? AND state = 'draft'`;
 
 /** Stopping a clinic cancellation withdraws it. `?1` is a time before the end of the session. */
-const CANCELLED_SESSIONS = `SELECT json_set(settings ->> 'session', '$.campaignId', id) AS session FROM campaigns
-  WHERE kind = 'clinic' AND state <> 'stopped' AND settings ->> '$.session.toWallMs' > ?1`;
+const CANCELLED_SESSIONS = `SELECT json_set(settings ->> 'session', '$.campaignId', id) AS session, id, settings, proof
+  FROM campaigns WHERE kind = 'clinic' AND state <> 'stopped' AND settings ->> '$.session.toWallMs' > ?1`;
 
 export class CampaignStore {
   readonly #context: DataContext;
@@ -80,16 +82,24 @@ export class CampaignStore {
 
   /** Adds a campaign in the state `preparing`. */
   add(id: string, settings: CampaignSettings, by: string): Promise<void> {
-    const sql = `INSERT INTO campaigns (id, kind, state, settings, created_by, created_wall_ms, changed_wall_ms)
-      VALUES (?, ?, 'preparing', ?, ?, ?, ?) ON CONFLICT DO NOTHING`;
+    const sql = `INSERT INTO campaigns (id, kind, state, settings, created_by, created_wall_ms, changed_wall_ms, proof)
+      VALUES (?, ?, 'preparing', ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`;
     const now = nowOf(this.#context.clock);
-    return this.#context.store.write([[sql, id, settings.kind, JSON.stringify(settings), by, now, now]]);
+    return this.#context.store.write([
+      [sql, id, settings.kind, JSON.stringify(settings), by, now, now, this.#prove(id, settings)],
+    ]);
   }
 
   /** Returns the cancelled sessions that end after a time. It asks the leader, because a reminder may be about to go out. */
   async listCancelledSessions(afterWallMs: number): Promise<readonly StoredSession[]> {
-    const rows = await this.#context.store.read<{ session: string }>([CANCELLED_SESSIONS, afterWallMs]);
-    return rows.map(({ session }) => JSON.parse(session) as StoredSession);
+    const { store, dataKey } = this.#context;
+    const rows = await store.read<ProvenRow<'campaigns'> & { session: string }>([
+      CANCELLED_SESSIONS,
+      afterWallMs,
+    ]);
+    return rows
+      .filter((row) => isProven(dataKey, 'campaigns', row))
+      .map(({ session }) => JSON.parse(session) as StoredSession);
   }
 
   /**
@@ -103,15 +113,24 @@ export class CampaignStore {
     besideIds: readonly string[],
   ): Statement {
     const { fromWallMs, toWallMs, departmentCode, doctor, doctorId = '' } = settings.session;
-    const sql = `INSERT INTO campaigns (id, kind, state, settings, created_by, created_wall_ms, changed_wall_ms, started_wall_ms)
-      SELECT ?6, 'clinic', 'running', ?7, ?8, ?9, ?9, ?9 WHERE NOT EXISTS (SELECT 1 FROM (${CANCELLED_SESSIONS})
+    const sql = `INSERT INTO campaigns (id, kind, state, settings, created_by, created_wall_ms, changed_wall_ms, started_wall_ms, proof)
+      SELECT ?6, 'clinic', 'running', ?7, ?8, ?9, ?9, ?9, ?11 WHERE NOT EXISTS (SELECT 1 FROM (${CANCELLED_SESSIONS})
         WHERE session ->> 'fromWallMs' < ?2 AND session ->> 'departmentCode' = ?3 AND IFNULL(session ->> 'doctorId', ?5) = ?5
           AND (session ->> 'doctorId' <> '' OR session ->> 'doctor' = ?4)
           AND session ->> 'campaignId' NOT IN (SELECT value FROM json_each(?10)))
       ON CONFLICT DO NOTHING`;
     const session = [fromWallMs, toWallMs, departmentCode, doctor, doctorId];
     const now = nowOf(this.#context.clock);
-    return [sql, ...session, id, JSON.stringify(settings), by, now, JSON.stringify(besideIds)];
+    return [
+      sql,
+      ...session,
+      id,
+      JSON.stringify(settings),
+      by,
+      now,
+      JSON.stringify(besideIds),
+      this.#prove(id, settings),
+    ];
   }
 
   /** Records the progress of a preparation, unless another node has got further. */
@@ -123,9 +142,9 @@ export class CampaignStore {
   }
 
   saveSettings(id: string, settings: CampaignSettings, effects: readonly Statement[]): Promise<void> {
-    const sql = 'UPDATE campaigns SET settings = ?, changed_wall_ms = ? WHERE id = ?';
+    const sql = 'UPDATE campaigns SET settings = ?, proof = ?, changed_wall_ms = ? WHERE id = ?';
     return this.#context.store.write([
-      [sql, JSON.stringify(settings), nowOf(this.#context.clock), id],
+      [sql, JSON.stringify(settings), this.#prove(id, settings), nowOf(this.#context.clock), id],
       ...effects,
     ]);
   }
@@ -154,12 +173,18 @@ export class CampaignStore {
     if (state !== to && state !== 'finished') throw businessErrors.CAMPAIGN_WRONG_STATE({ state });
   }
 
+  #prove(id: string, settings: CampaignSettings): string {
+    return prove(this.#context.dataKey, 'campaigns', { id, settings: JSON.stringify(settings) });
+  }
+
   async #list(...[clauses, ...values]: Statement): Promise<readonly StoredCampaign[]> {
     const rows = await this.#context.store.readLatest<CampaignRow>([`${SELECT} ${clauses}`, ...values]);
-    return rows.map((row) => ({
-      ...row,
-      settings: JSON.parse(row.settings) as CampaignSettings,
-      selection: JSON.parse(row.selection) as StoredCampaign['selection'],
-    }));
+    return rows
+      .filter((row) => isProven(this.#context.dataKey, 'campaigns', row))
+      .map(({ proof, ...row }) => ({
+        ...row,
+        settings: JSON.parse(row.settings) as CampaignSettings,
+        selection: JSON.parse(row.selection) as StoredCampaign['selection'],
+      }));
   }
 }

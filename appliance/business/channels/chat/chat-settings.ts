@@ -1,9 +1,11 @@
 /** Keeps the web chat's settings, which are versioned in the store. */
 import { isIPv4 } from 'node:net';
 import { CONVERSATION_DAYS_DEFAULT } from '#cluster/store/tables/conversations.js';
-import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
+import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
+import { ProvenSettings } from '#cluster/store/config/proven-settings.js';
 import type { ChatSettings } from '#firmware-config/schema/chat.js';
 import { invalidConfig, type Problem } from '#firmware-config/schema/problems.js';
+import type { DataContext } from '../../base/context.js';
 import { StoredSettings } from '../../base/stored-settings.js';
 import { businessErrors } from '../../errors.js';
 
@@ -57,8 +59,8 @@ function normalise(settings: ChatSettings): ChatSettings {
 }
 
 export class ChatSettingsStore extends StoredSettings<ActiveSettings> {
-  constructor(versions: ConfigVersionsPort) {
-    super(versions, KIND, { version: 0, settings: INITIAL });
+  constructor({ store, dataKey }: DataContext) {
+    super(new ProvenSettings(store.configVersions, dataKey), KIND, { version: 0, settings: INITIAL });
   }
 
   /** @throws CONFIG_INVALID, CHAT_SETTINGS_CHANGED */

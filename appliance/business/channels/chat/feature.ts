@@ -46,7 +46,7 @@ export class ChatFeature implements Feature {
   constructor(context: FeatureContext, parts: Parts) {
     this.#context = context;
     this.#parts = parts;
-    this.#settings = new ChatSettingsStore(context.store.configVersions);
+    this.#settings = new ChatSettingsStore(context);
     this.#articles = new PublicArticles(context);
     this.#bot = new Bot(context, { ...parts, articles: this.#articles });
     this.#chats = new PatientChats(context, { ...parts, settings: this.#settings, bot: this.#bot });

@@ -8,8 +8,8 @@ import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { badField } from '#cluster/base/request-errors.js';
 import type { CountedContact } from '#cluster/contracts/sms.js';
-import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
 import type { Statement } from '#cluster/store/store-port.js';
+import { findSettings, ProvenSettings } from '#cluster/store/config/proven-settings.js';
 import type { SmsSettings } from '#firmware-config/schema/sms.js';
 import type { DataContext } from '../../base/context.js';
 import type { ContactLimit } from './schemas.js';
@@ -49,24 +49,27 @@ function splitIntoRounds(contacts: readonly Addressed[]): readonly (readonly Add
 
 /** Until the limit is saved, a lower SMS limit applies, with which a site has limited its campaigns in release 1.0. */
 export async function readContactLimit({ store, dataKey }: DataContext): Promise<ContactLimit> {
-  const sql = 'SELECT json FROM config_versions WHERE kind = ? AND is_active = 1';
-  const [saved] = await store.readLatest<{ json: string }>([sql, KIND]);
-  if (saved !== undefined) return JSON.parse(saved.json) as ContactLimit;
-  const sms = await encryptedConfigVersions(store.configVersions, dataKey).findActive('sms');
+  const saved = await findSettings(store, dataKey, KIND);
+  if (saved !== undefined) return JSON.parse(saved) as ContactLimit;
+  const sms = await findSettings(store, dataKey, 'sms');
   if (sms === undefined) return DEFAULT_LIMIT;
-  const { perNumberPerDay } = (JSON.parse(sms.json) as { settings: SmsSettings }).settings;
+  const { perNumberPerDay } = (JSON.parse(sms) as { settings: SmsSettings }).settings;
   return { ...DEFAULT_LIMIT, perDay: Math.min(DEFAULT_LIMIT.perDay, perNumberPerDay) };
 }
 
 /** @throws PANEL_BAD_REQUEST */
 export async function saveContactLimit(
-  { store }: DataContext,
+  { store, dataKey }: DataContext,
   { perDay, perWeek }: ContactLimit,
   by: string,
 ): Promise<void> {
   if (perWeek < perDay)
     throw badField('perWeek', 'is below the daily limit', 'Enter at least the limit for 24 hours.');
-  await store.configVersions.change(KIND, () => JSON.stringify({ perDay, perWeek }), by);
+  await new ProvenSettings(store.configVersions, dataKey).change(
+    KIND,
+    () => JSON.stringify({ perDay, perWeek }),
+    by,
+  );
 }
 
 /**

@@ -20,6 +20,7 @@ import { claimDue, planExpiry, type AtMostOnce } from '#cluster/store/claim.js';
 import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
+import { openGenuine } from '#cluster/store/data-key-port.js';
 import { valueWords } from '#firmware-config/speech/model/value-words.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import type { SendCheck } from '../../base/send-check.js';
@@ -194,7 +195,7 @@ export class DialerFeature implements Feature {
       orderBy: 'priority, created_wall_ms',
       set: ['claimed_wall_ms = ?', now],
     });
-    const calls = rows.map(({ id, purpose, sealed }) => ({
+    const calls = openGenuine(rows, ({ id, purpose, sealed }) => ({
       ...(JSON.parse(dataKey.decrypt(SEALED, String(sealed))) as OutboundContent & Counted),
       id: String(id),
       claim,

@@ -5,6 +5,7 @@
 import { nowOf } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { Statement } from '#cluster/store/store-port.js';
+import { isProven, prove, type ProvenRow } from '#cluster/store/proofs.js';
 import type { DataContext } from '../../base/context.js';
 import {
   isFinal,
@@ -61,6 +62,7 @@ export interface Contact {
 type ContactRow = Omit<Contact, 'answers' | 'plan'> & {
   readonly sealed: string | null;
   readonly versionId: string;
+  readonly proof: string | null;
 };
 
 const SEALED = 'follow_up_contacts.sealed';
@@ -91,12 +93,12 @@ const COLUMNS = Object.entries(CHANGEABLE) as [keyof typeof CHANGEABLE, string][
 const SELECT = `SELECT c.id, enrolment_id AS enrolmentId, revision, c.day, opens_wall_ms AS opensWallMs,
     expires_wall_ms AS expiresWallMs, sealed, ${COLUMNS.map(([name, column]) => `${column} AS ${name}`).join(', ')},
     patient_ref AS patientRef, created_wall_ms AS enrolledWallMs, end_reason AS endReason, e.plan_id AS planId,
-    version_id AS versionId, version
+    version_id AS versionId, version, c.proof
   FROM follow_up_contacts c CROSS JOIN follow_up_enrolments e ON e.id = enrolment_id
   CROSS JOIN follow_up_versions v ON v.id = version_id`;
 /** Violates NOT NULL if the row has changed. */
 const SAVE = `UPDATE follow_up_contacts SET revision = iif(revision = ?, revision + 1, NULL), changed_wall_ms = ?,
-  answer_count = ?, sealed = ?, ${COLUMNS.map(([, column]) => `${column} = ?`).join(', ')} WHERE id = ?`;
+  answer_count = ?, sealed = ?, proof = ?, ${COLUMNS.map(([, column]) => `${column} = ?`).join(', ')} WHERE id = ?`;
 const SET_END = `UPDATE follow_up_enrolments SET end_reason = ?1, is_final = ?2, changed_wall_ms = ?3
   WHERE id = ?4 AND NOT is_final AND end_reason IS NOT ?1`;
 const HAS_ENDED = '(SELECT end_reason IS NOT NULL FROM follow_up_enrolments WHERE id = ?2)';
@@ -130,6 +132,11 @@ export async function retryIfChanged<Result>(work: () => Promise<Result>): Promi
   }
 }
 
+/** Returns the columns that open a questionnaire. */
+function accessOf({ id, tokenHash, sessionHash, sessionUntilWallMs }: Omit<Contact, 'answers' | 'plan'>) {
+  return { id, token_hash: tokenHash, session_hash: sessionHash, session_until_wall_ms: sessionUntilWallMs };
+}
+
 export class ContactStore {
   readonly #context: DataContext;
   /** Keyed by version ID. */
@@ -144,9 +151,13 @@ export class ContactStore {
     const { store, dataKey } = this.#context;
     const contacts: Contact[] = [];
     const rows = await store.read<ContactRow>([`${SELECT} WHERE ${condition}`, ...values]);
-    for (const { sealed, versionId, ...row } of rows) {
+    for (const { sealed, versionId, proof, ...row } of rows) {
+      const givesAccess = row.tokenHash !== null || row.sessionHash !== null;
+      if (givesAccess && !isProven(dataKey, 'follow_up_contacts', { ...accessOf(row), proof })) continue;
+      const plan = await this.#findPlan(versionId);
+      if (plan === undefined) continue;
       const answers = sealed === null ? [] : (JSON.parse(dataKey.decrypt(SEALED, sealed)) as Answer[]);
-      contacts.push({ ...row, answers, plan: await this.#getPlan(versionId) });
+      contacts.push({ ...row, answers, plan });
     }
     return contacts;
   }
@@ -166,7 +177,17 @@ export class ContactStore {
     const { id, revision, answers } = contact;
     const sealed = answers.length === 0 ? null : dataKey.encrypt(SEALED, JSON.stringify(answers));
     const count = answers.filter(({ value }) => value !== '').length;
-    return [SAVE, revision, nowOf(clock), count, sealed, ...COLUMNS.map(([name]) => contact[name]), id];
+    const proof = prove(dataKey, 'follow_up_contacts', accessOf(contact));
+    return [
+      SAVE,
+      revision,
+      nowOf(clock),
+      count,
+      sealed,
+      proof,
+      ...COLUMNS.map(([name]) => contact[name]),
+      id,
+    ];
   }
 
   /** @returns The contact as it is now stored. */
@@ -175,12 +196,13 @@ export class ContactStore {
     return { ...contact, revision: contact.revision + 1 };
   }
 
-  async #getPlan(versionId: string): Promise<Plan> {
+  async #findPlan(versionId: string): Promise<Plan | undefined> {
     let plan = this.#plans.get(versionId);
     if (plan === undefined) {
-      const sql = 'SELECT content FROM follow_up_versions WHERE id = ?';
-      const [row] = await this.#context.store.read([sql, versionId]);
-      plan = JSON.parse(String(row?.['content'])) as Plan;
+      const sql = 'SELECT * FROM follow_up_versions WHERE id = ?';
+      const [row] = await this.#context.store.read<ProvenRow<'follow_up_versions'>>([sql, versionId]);
+      if (row === undefined || !isProven(this.#context.dataKey, 'follow_up_versions', row)) return undefined;
+      plan = JSON.parse(String(row.content)) as Plan;
       this.#plans.set(versionId, plan);
     }
     return plan;

@@ -3,6 +3,7 @@ import { lastDays, periodOf } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { Statement } from '#cluster/store/store-port.js';
+import { prove } from '#cluster/store/proofs.js';
 import type { ServiceContext } from '../../base/context.js';
 import { DEPARTMENT_FIX, type Actor } from '../../base/model/actor.js';
 import { checkKnownDepartment } from '../../base/model/directory-lookups.js';
@@ -30,8 +31,8 @@ const PATIENTS = `SELECT plan_id AS planId, COUNT(*) AS count FROM follow_up_enr
   WHERE ends_wall_ms > ? AND end_reason IS NULL GROUP BY plan_id`;
 const SAVE = `INSERT INTO follow_up_plans (id, revision, draft, changed_wall_ms) VALUES (?1, ?2 + 1, ?3, ?4)
   ON CONFLICT DO UPDATE SET revision = ?2 + 1, draft = ?3, changed_wall_ms = ?4 WHERE revision = ?2`;
-const ADD_VERSION = `INSERT INTO follow_up_versions (id, plan_id, version, content, approved_by, wall_ms)
-  SELECT ?, id, (SELECT COUNT(*) + 1 FROM follow_up_versions WHERE plan_id = p.id), draft, ?, ?
+const ADD_VERSION = `INSERT INTO follow_up_versions (id, plan_id, version, content, approved_by, wall_ms, proof)
+  SELECT ?, id, (SELECT COUNT(*) + 1 FROM follow_up_versions WHERE plan_id = p.id), draft, ?, ?, ?
   FROM follow_up_plans p WHERE id = ? AND revision = ? ON CONFLICT DO NOTHING`;
 /** The first approval starts the plan. A later one leaves a paused plan paused. */
 const USE_VERSION = `UPDATE follow_up_plans SET revision = revision + 1, version_id = ?1, changed_wall_ms = ?2,
@@ -133,8 +134,13 @@ export async function approvePlan(
   if (!actor.departments.includes(parsePlan(draft).department))
     throw badField('department', 'is not a department of the clinician', DEPARTMENT_FIX);
   const [versionId, nowWallMs] = [context.nextId(), nowOf(context.clock)];
+  const proof = prove(context.dataKey, 'follow_up_versions', {
+    id: versionId,
+    content: draft,
+    approved_by: actor.accountId,
+  });
   await context.store.write([
-    [ADD_VERSION, versionId, actor.accountId, nowWallMs, id, revision],
+    [ADD_VERSION, versionId, actor.accountId, nowWallMs, proof, id, revision],
     [USE_VERSION, versionId, nowWallMs, id, revision],
     planCatchUp(context),
   ]);

@@ -2,6 +2,7 @@
 import type { ParamsOf, ResultOf } from '#cluster/base/contract.js';
 import type { SmsContract, SmsEntry } from '#cluster/contracts/sms.js';
 import { LISTED } from '#cluster/store/store.js';
+import { openGenuine } from '#cluster/store/data-key-port.js';
 import type { DataContext } from '../../base/context.js';
 import { businessErrors } from '../../errors.js';
 import type { SmsContent } from './gateways/sms-gateway.js';
@@ -23,7 +24,10 @@ export async function listMessages(
         problem, sealed FROM sms_messages WHERE ${ofNumber} AND state = COALESCE(?, state) AND created_wall_ms < ?
       ORDER BY created_wall_ms DESC LIMIT ?`;
   const rows = await context.store.readLatest([sql, ...hashes, state, beforeWallMs, LIST_MAX]);
-  return rows.map(({ sealed, ...entry }) => ({ ...entry, number: open(context, sealed).number }) as SmsEntry);
+  return openGenuine(
+    rows,
+    ({ sealed, ...entry }) => ({ ...entry, number: open(context, sealed).number }) as SmsEntry,
+  );
 }
 
 export async function countMessages(

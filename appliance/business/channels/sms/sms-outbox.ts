@@ -10,6 +10,7 @@ import { IDLE } from '#cluster/jobs/job.js';
 import { LISTED } from '#cluster/store/store.js';
 import { SMS_PURPOSES, type SmsPurpose } from '#firmware-config/schema/sms-states.js';
 import type { Statement } from '#cluster/store/store-port.js';
+import { openGenuine } from '#cluster/store/data-key-port.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { SendBar } from '../../base/send-check.js';
 import type { SmsContent, SubmitResult } from './gateways/sms-gateway.js';
@@ -146,7 +147,7 @@ export class SmsOutbox {
       orderBy: 'priority, created_wall_ms',
       set: ['claimed_wall_ms = ?, attempts = attempts + 1', now],
     });
-    const messages = rows.map(({ id, priority, sealed }) => ({
+    const messages = openGenuine(rows, ({ id, priority, sealed }) => ({
       id: String(id),
       isOptional: Number(priority) >= OPTIONAL_PRIORITY,
       content: JSON.parse(dataKey.decrypt(SEALED, String(sealed))) as OutgoingSms['content'],

@@ -6,7 +6,8 @@ import { randomBytes, randomInt, randomUUID } from 'node:crypto';
 import { HOUR_MS } from '#cluster/base/durations.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { Consent } from '#cluster/contracts/consents.js';
-import type { Statement } from '#cluster/store/store-port.js';
+import type { Row, Statement } from '#cluster/store/store-port.js';
+import { isProven, prove, type ProvenRow } from '#cluster/store/proofs.js';
 import type { ConsentSettings } from '#firmware-config/schema/consents.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { CODE_VALID_MS, type CodesPort, type SmsPort } from '../../base/sms-port.js';
@@ -67,12 +68,16 @@ export class ConsentLinks {
       values,
       ...(templateId !== undefined && { templateId }),
     };
+    const columns = {
+      consent_id: consent.id,
+      purpose: isToSign ? 'sign' : 'receipt',
+      token_hash: hashOf(token),
+      expires_wall_ms: isToSign ? consent.expiresWallMs : this.#nowWallMs + RECEIPT_VALID_MS,
+    };
     const row: Statement = [
-      'INSERT OR REPLACE INTO consent_links (consent_id, purpose, token_hash, expires_wall_ms) VALUES (?, ?, ?, ?)',
-      consent.id,
-      isToSign ? 'sign' : 'receipt',
-      hashOf(token),
-      isToSign ? consent.expiresWallMs : this.#nowWallMs + RECEIPT_VALID_MS,
+      'INSERT OR REPLACE INTO consent_links (consent_id, purpose, token_hash, expires_wall_ms, proof) VALUES (?, ?, ?, ?, ?)',
+      ...Object.values(columns),
+      prove(this.#context.dataKey, 'consent_links', columns),
     ];
     // The patient expects the message, so an opt-out of notices does not apply.
     await this.#sms.queue(
@@ -85,14 +90,18 @@ export class ConsentLinks {
   async find(token: string, session: string): Promise<Link | undefined> {
     const nowWallMs = this.#nowWallMs;
     const sql = 'SELECT * FROM consent_links WHERE token_hash = ? AND expires_wall_ms > ?';
-    const [row] = await this.#context.store.read([sql, hashOf(token), nowWallMs]);
-    if (row === undefined) return undefined;
+    const [row] = await this.#context.store.read<Row & ProvenRow<'consent_links'>>([
+      sql,
+      hashOf(token),
+      nowWallMs,
+    ]);
+    if (row === undefined || !isProven(this.#context.dataKey, 'consent_links', row)) return undefined;
     const verifiedWallMs = Number(row['verified_wall_ms']);
     const isVerified = row['session_hash'] === hashOf(session) && nowWallMs - verifiedWallMs < SESSION_MS;
     return {
       token,
-      consentId: String(row['consent_id']),
-      purpose: row['purpose'] as Link['purpose'],
+      consentId: String(row.consent_id),
+      purpose: row.purpose as Link['purpose'],
       isLocked: Number(row['failures']) >= FAILURES_MAX,
       hasCode: Number(row['code_expires_wall_ms']) > nowWallMs,
       verifiedWallMs: isVerified ? verifiedWallMs : undefined,

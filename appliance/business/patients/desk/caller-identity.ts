@@ -2,6 +2,7 @@
 import { nowOf } from '#cluster/base/clock.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import { LISTED } from '#cluster/store/store.js';
+import { isProven, prove, type ProvenRow } from '#cluster/store/proofs.js';
 import type { ServiceContext } from '../../base/context.js';
 import type { AgentCall, CallPatients } from '../screen-pop/index.js';
 import { deskErrors } from './errors.js';
@@ -18,11 +19,11 @@ export interface ConfirmedPatient {
 const FAILURES_MAX = 5;
 
 /** One statement checks the limit and counts the attempt, so parallel requests gain no attempts. */
-const RECORD = `INSERT INTO desk_identity_checks (id, call_id, account_id, patient_ref, method, is_relative, wall_ms)
-  SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7 WHERE ?5 IS 'registration' OR
+const RECORD = `INSERT INTO desk_identity_checks (id, call_id, account_id, patient_ref, method, is_relative, wall_ms, proof)
+  SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8 WHERE ?5 IS 'registration' OR
     (SELECT COUNT(*) FROM desk_identity_checks WHERE call_id = ?2 AND method IS NULL) < ${String(FAILURES_MAX)}
   ON CONFLICT (id) DO NOTHING`;
-const LAST_PASSED = `SELECT method, is_relative FROM desk_identity_checks
+const LAST_PASSED = `SELECT * FROM desk_identity_checks
   WHERE call_id = ? AND account_id = ? AND patient_ref IN ${LISTED} ORDER BY rowid DESC LIMIT 1`;
 
 export class CallerIdentity {
@@ -38,12 +39,14 @@ export class CallerIdentity {
   async find(call: AgentCall): Promise<ConfirmedPatient | undefined> {
     const { selected: card, isSoleCandidate } = await this.#patients.find(call);
     if (card === undefined) return undefined;
-    const [row] = await this.#context.store.readLatest<{ method: IdentityMethod; is_relative: number }>([
+    const { store, dataKey } = this.#context;
+    const [last] = await store.readLatest<ProvenRow<'desk_identity_checks'> & { method: IdentityMethod }>([
       LAST_PASSED,
       call.callId,
       call.account.accountId,
       JSON.stringify([card.ref, ...card.mergedRefs]),
     ]);
+    const row = last !== undefined && isProven(dataKey, 'desk_identity_checks', last) ? last : undefined;
     const isRelative = row?.is_relative === 1;
     if (card.isVerified) return { card, method: 'smsCode', isRelative, showsDetails: !isRelative };
     if (row === undefined) return undefined;
@@ -88,10 +91,18 @@ export class CallerIdentity {
     passed: { readonly ref: string; readonly method: IdentityMethod } | undefined,
     isRelative: boolean,
   ): Promise<void> {
-    const { store, clock, nextId, audit } = this.#context;
+    const { store, dataKey, clock, nextId, audit } = this.#context;
     const id = nextId();
+    const columns = {
+      id,
+      call_id: callId,
+      account_id: accountId,
+      patient_ref: passed?.ref ?? null,
+      method: passed?.method ?? null,
+      is_relative: Number(isRelative),
+    };
     await store.write([
-      [RECORD, id, callId, accountId, passed?.ref ?? null, passed?.method ?? null, isRelative, nowOf(clock)],
+      [RECORD, ...Object.values(columns), nowOf(clock), prove(dataKey, 'desk_identity_checks', columns)],
     ]);
     const isCounted = (await store.read(['SELECT 1 FROM desk_identity_checks WHERE id = ?', id])).length > 0;
     if (!isCounted || passed === undefined) {

@@ -9,6 +9,7 @@ import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { claimDue } from '#cluster/store/claim.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
+import { isProven, prove } from '#cluster/store/proofs.js';
 import type { ServiceContext } from '../../base/context.js';
 import { checkDepartment, type Actor } from '../../base/model/actor.js';
 import { callerScopeOf, isInScope } from '../../base/model/roles.js';
@@ -22,10 +23,11 @@ const RETRY_MS = 10 * 60_000;
 const SCHEDULES_MAX = 100;
 
 const SELECT = `SELECT schedule_id AS scheduleId, account_id AS accountId, json, due_wall_ms AS dueWallMs,
-  sent_wall_ms AS sentWallMs, problem FROM report_schedules`;
+  sent_wall_ms AS sentWallMs, problem, proof FROM report_schedules`;
 type ScheduleRow = Omit<Schedule, 'owner' | 'settings' | 'problem'> & {
   json: string;
   problem: string | null;
+  proof: string | null;
 };
 
 /** Words a report and sends it through one of the site's mail servers. */
@@ -49,7 +51,9 @@ export class Schedules {
 
   async list(actor: Actor): Promise<readonly Schedule[]> {
     const rows = await this.#context.store.readLatest<ScheduleRow>([`${SELECT} ORDER BY rowid`]);
-    return rows.filter((row) => mayManage(actor, row)).map((row) => this.#scheduleOf(row));
+    return rows
+      .filter((row) => mayManage(actor, row) && this.#isProven(row))
+      .map((row) => this.#scheduleOf(row));
   }
 
   async get(actor: Actor, scheduleId: string): Promise<Schedule> {
@@ -67,9 +71,11 @@ export class Schedules {
     checkDepartment(settings.department, callerScopeOf(actor));
     if (!(await this.#mailer.listServers()).some(({ id }) => id === settings.mailServerId))
       throw badField('mailServerId', 'is not valid', MAIL_SERVER_FIX);
-    const sql = `INSERT INTO report_schedules (schedule_id, account_id, json, due_wall_ms) VALUES (?1, ?2, ?3, ?4)
-      ON CONFLICT DO UPDATE SET account_id = ?2, json = ?3, due_wall_ms = ?4, claim = '', problem = NULL`;
-    return this.#write([sql, scheduleId, actor.accountId, JSON.stringify(settings), this.#nextDue(settings)]);
+    const sql = `INSERT INTO report_schedules (schedule_id, account_id, json, due_wall_ms, proof) VALUES (?1, ?2, ?3, ?4, ?5)
+      ON CONFLICT DO UPDATE SET account_id = ?2, json = ?3, due_wall_ms = ?4, proof = ?5, claim = '', problem = NULL`;
+    const row = { schedule_id: scheduleId, account_id: actor.accountId, json: JSON.stringify(settings) };
+    const proof = prove(this.#context.dataKey, 'report_schedules', row);
+    return this.#write([sql, scheduleId, actor.accountId, row.json, this.#nextDue(settings), proof]);
   }
 
   remove({ scheduleId }: Schedule): Promise<void> {
@@ -86,6 +92,7 @@ export class Schedules {
     // A report names the departments, which are unknown until call control has answered.
     if (directory().departments.length === 0) return AGAIN;
     for (const row of await store.scan<ScheduleRow>([`${SELECT} WHERE due_wall_ms <= ?`, nowOf(clock)])) {
+      if (!this.#isProven(row)) continue;
       const schedule = this.#scheduleOf(row);
       const { scheduleId, settings, dueWallMs } = schedule;
       const nextWallMs = this.#nextDue(settings);
@@ -158,7 +165,16 @@ export class Schedules {
     return nextDueWallMs(settings, this.#context.clock.wallMs(), this.#context.timeZone);
   }
 
-  #scheduleOf({ json, problem, ...row }: ScheduleRow): Schedule {
+  #isProven({ scheduleId, accountId, json, proof }: ScheduleRow): boolean {
+    return isProven(this.#context.dataKey, 'report_schedules', {
+      schedule_id: scheduleId,
+      account_id: accountId,
+      json,
+      proof,
+    });
+  }
+
+  #scheduleOf({ json, problem, proof, ...row }: ScheduleRow): Schedule {
     return {
       ...row,
       owner: this.#context.accounts.nameOf(row.accountId),

@@ -32,8 +32,8 @@ export async function startRotation(
   const { hostIds, rotation: next } = await commands.ask('host', 'rotationStatus');
   if (hostIds.length === 0) throw membershipErrors.SITE_NOT_MANAGED();
   if (rotation !== String(next)) throw membershipErrors.ROTATION_OUT_OF_ORDER({ rotation });
-  // A node could still return to release 1.0, which knows only one CA.
-  if (seals.isOpen) throw membershipErrors.ROTATION_HOST_NOT_READY({ hostId: settings.node });
+  // A node could still return to release 1.1, which would not move the sealed backup keys to the new keys.
+  if (seals.isAdopting) throw membershipErrors.ROTATION_HOST_NOT_READY({ hostId: settings.node });
   // The plan would wait for a missing machine instead of telling the approver.
   await commands.ask('host', 'checkRotation');
   await probeReplicas(nodeIdsOf(parts), parts.replicaOf);
@@ -86,7 +86,7 @@ function watchForStoppedRotation(parts: RouteParts): void {
 
 export function addKeyRotationRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { commands, operations, backupHost, seals, store, dataKey, clock } = parts;
-  const keyring = new Keyring({ host: backupHost, store: store.port, dataKey, clock });
+  const keyring = new Keyring({ host: backupHost, seals });
   operations.register(
     KIND,
     rotationPlan({

@@ -6,9 +6,11 @@ import { SEAL_READERS } from './model/roles.js';
 
 const NodeSeals = Type.Object({
   node: Type.String(),
-  phase: Type.Enum(['open', 'upgraded', 'installed'], {
-    description: '`open` until an upgrade from release 1.0 has finished. Rows then count without a seal.',
+  phase: Type.Enum(['adopting', 'adopted', 'new', 'upgraded', 'installed'], {
+    description:
+      '`adopting` until an upgrade from release 1.1 has finished. Only that release reports the last two.',
   }),
+  checksProofs: Type.Optional(Type.Boolean({ description: 'Absent if the node runs release 1.1.' })),
   keyId: Type.String({ description: 'Empty if the node has no seal key.' }),
   findings: Type.Array(
     Type.Object({
@@ -40,6 +42,7 @@ export const SEALS_API = {
     bodyBytesMax: 8 * 1024 * 1024,
     body: Type.Object(
       {
+        /** Release 1.1 requires it. */
         isUpgraded: Type.Boolean(),
         isCleared: Type.Optional(Type.Boolean()),
         withheld: Type.Optional(Type.Array(Type.Object({ body: Type.String(), seal: Type.String() }))),

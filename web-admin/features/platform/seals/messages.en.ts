@@ -4,7 +4,7 @@ import type { zh } from './messages.zh.js';
 export const en: Record<keyof typeof zh, string> = {
   'nav.seals': 'Store integrity',
   'seals.help':
-    'Accounts, approvals, legal holds and other records that grant rights are sealed by the panel. A change that was made directly in the store is ignored and listed here.',
+    'Accounts, approvals, settings, backup keys and other records that grant rights or name a destination are protected. A change that was made directly in the store is ignored and listed here.',
   'seals.intact': 'No change outside the panel has been found',
   'seals.silent': 'No answer from node {node}. Its findings are not shown.',
   'seals.next':
@@ -36,13 +36,26 @@ export const en: Record<keyof typeof zh, string> = {
   'sealedTable.backup_schedule': 'Backup schedule',
   'sealedTable.backup_target': 'Backup target',
   'sealedTable.alert_channels': 'Alert channel',
-  'alarm.sealBroken': 'Records that grant rights were changed directly in the store',
+  'sealedTable.active_settings': 'Latest settings',
+  'sealedTable.backup_keys': 'Backup key',
+  'sealedTable.config_versions': 'Settings',
+  'sealedTable.campaigns': 'Campaign',
+  'sealedTable.follow_up_versions': 'Approved follow-up plan',
+  'sealedTable.follow_up_contacts': 'Follow-up questionnaire',
+  'sealedTable.report_schedules': 'Scheduled report',
+  'sealedTable.his_identity_checks': 'Identity check in self-service',
+  'sealedTable.desk_identity_checks': 'Identity check by an agent',
+  'sealedTable.consent_links': 'Signing link',
+  'sealedTable.sms_messages': 'SMS',
+  'sealedTable.outbound_calls': 'Automated call',
+  'sealedTable.his_outbox': 'Write to the HIS',
+  'alarm.sealBroken': 'Protected records or settings were changed directly in the store',
   'alarm.sealBroken.next':
     'The changes are ignored, and calls are not affected. A security administrator must review them under Store integrity.',
   'alarm.sealKeyMissing': 'Node {node} has no seal key',
   'alarm.sealKeyMissing.next':
     'Run "wardline apply" there, or issue its files again with "wardline ca issue". Then restart its panel.',
-  'alarm.sealsOpen': 'Accounts and approvals are not sealed yet',
+  'alarm.sealsOpen': 'Settings and backup keys are not fully protected yet',
   'alarm.sealsOpen.next':
     'Finish the upgrade. The panels of all nodes must run the new release, respond and have the same seal key.',
   'audit.sealBroken': 'Change in the store ignored',

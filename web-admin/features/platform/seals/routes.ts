@@ -6,6 +6,8 @@ export function addSealRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { identity, live, schedule } = parts;
   const monitor = new SealMonitor(parts);
   schedule({ name: 'seals', cron: '*/10 * * * * *', run: () => monitor.tick() });
+  // The business process waits for its settings after the upgrade, so the first adoption must not wait for the check.
+  schedule({ name: 'adoption', topics: ['config_versions'], pauseMs: 1000, run: () => monitor.adopt() });
   live.addAlarms(() => monitor.alarms());
   routes.add('GET /api/seals', () => monitor.broadcast());
   routes.add('POST /api/seals/clear', async ({ session: { account } }) => {

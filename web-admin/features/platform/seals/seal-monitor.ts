@@ -1,13 +1,16 @@
-/** Checks the sealed rows regularly, raises the alarms, and ends the open phase after an upgrade from release 1.0. */
+/** Checks the sealed rows regularly, raises the alarms, and ends the adoption after an upgrade from release 1.1. */
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { batchesOf } from '#cluster/base/lists.js';
+import { PROOF_RULES } from '#cluster/store/proofs.js';
+import { adopt } from '#cluster/store/seals/adoption.js';
+import { checkSettings, removeForgedRows } from '#cluster/store/seals/check-settings.js';
+import type { SealFinding } from '#cluster/store/seals/ledger.js';
 import type { RowVersion } from '#cluster/store/seals/row-version.js';
 import {
   checkSeals,
   reencryptSealed,
   removeForgeries,
-  sealPlainRows,
   type CheckResult,
 } from '#cluster/store/seals/seal-upkeep.js';
 import { isSealedTable } from '#cluster/store/seals/sealed-tables.js';
@@ -23,10 +26,13 @@ const FINDINGS_MAX = 100;
 const VERSIONS_PER_REQUEST = 200;
 /** Longer than a rolling upgrade. */
 const OPEN_WARNING_MS = 2 * 3_600_000;
+/** Until the first adoption, the business process refuses valid rows. Those refusals must have been collected. */
+const ADOPTION_MS_MIN = 30_000;
 
 export class SealMonitor {
   readonly #parts: RouteParts;
   readonly #startedMs: number;
+  #firstAdoptedMs: number | undefined;
 
   constructor(parts: RouteParts) {
     this.#parts = parts;
@@ -38,53 +44,81 @@ export class SealMonitor {
     const { node, key, ledger } = seals.options;
     if (key.problem !== undefined)
       return [{ code: 'sealKeyMissing', severity: 'critical', params: { node, detail: key.problem } }];
-    if (seals.isOpen && clock.monotonicMs() - this.#startedMs > OPEN_WARNING_MS)
-      return [{ code: 'sealsOpen', severity: 'warning' }];
     const [first] = ledger.state.findings;
-    return first === undefined
-      ? []
-      : [{ code: 'sealBroken', severity: 'critical', sinceWallMs: first.wallMs }];
+    if (first !== undefined) return [{ code: 'sealBroken', severity: 'critical', sinceWallMs: first.wallMs }];
+    const isLate = seals.isAdopting && clock.monotonicMs() - this.#startedMs > OPEN_WARNING_MS;
+    return isLate ? [{ code: 'sealsOpen', severity: 'warning' }] : [];
   }
 
-  /** Does nothing while the store is unavailable, which has its own alarm. */
+  /** A step that fails does not stop the others. An unavailable store has its own alarm. */
   async tick(): Promise<void> {
     const { seals, log } = this.#parts;
     let sending = Promise.resolve();
-    try {
-      await this.#followEpoch();
-      if (seals.isOpen) await this.#finishUpgrade();
-      await checkSeals(seals, (result) => {
-        this.#note(result);
-        sending = this.#sendWithheld(result);
+    const steps = [
+      () => this.#followEpoch(),
+      () => this.#collectRefusals(),
+      () => this.adopt(),
+      () =>
+        checkSeals(seals, (result) => {
+          for (const finding of result.findings) this.#note(finding);
+          sending = this.#sendWithheld(result);
+        }),
+      () => this.#checkSettings(),
+      () => this.#protectTotpSecrets(),
+    ];
+    for (const step of steps)
+      await step().catch((error: unknown) => {
+        if (!isOperatingError(error)) throw error;
+        log.debug({ err: error }, 'cannot check the sealed rows now');
       });
-      await this.#protectTotpSecrets();
-    } catch (error) {
-      if (!isOperatingError(error)) throw error;
-      log.debug({ err: error }, 'cannot check the sealed rows now');
-    }
     await sending;
   }
 
+  /**
+   * Adopts the rows of release 1.1, for the last time once no node can write them any more.
+   * @throws STORE_..., DATA_KEY_MISSING, SEAL_KEY_MISSING
+   */
+  async adopt(): Promise<void> {
+    const { seals, identity, clock } = this.#parts;
+    const { ledger } = seals.options;
+    if (!seals.isAdopting) return;
+    const { nodes, silentNodes } = await this.broadcast();
+    if (nodes.every(({ phase }) => phase !== 'adopted')) {
+      const isLast = silentNodes.length === 0 && (await this.#hasUpgradeEnded(nodes));
+      await adopt(seals);
+      this.#firstAdoptedMs ??= clock.monotonicMs();
+      if (!isLast) return;
+      identity.audit('', 'rowsSealed', '', 'done', {});
+    } else await this.#collectRefusals();
+    ledger.change({ phase: 'adopted' });
+    await ledger.save();
+  }
+
   /** Applies another panel's message, and returns this panel's state. */
-  receive({ isUpgraded, isCleared, withheld = [] }: PeerMessage): NodeSealsView {
+  receive({ isCleared, withheld = [] }: PeerMessage): NodeSealsView {
     const { seals } = this.#parts;
     const { node, key, ledger } = seals.options;
-    if (isUpgraded && seals.isOpen) ledger.change({ phase: 'upgraded' });
     if (isCleared === true) ledger.change({ findings: [] });
     for (const { body } of withheld.filter((one) => key.verify(one.body, one.seal) === 'valid')) {
       const version = JSON.parse(body) as RowVersion;
       if (isSealedTable(version.table)) ledger.accept(version);
     }
     const { phase, findings } = ledger.state;
-    return { node, phase, findings, keyId: key.problem === undefined ? (key.cipher.ids[0] ?? '') : '' };
+    return {
+      node,
+      phase,
+      checksProofs: true,
+      findings,
+      keyId: key.problem === undefined ? (key.cipher.ids[0] ?? '') : '',
+    };
   }
 
-  /** Sends a message to all panels, including this one. A panel of release 1.0 counts as silent. */
+  /** Sends a message to all panels, including this one. */
   async broadcast(
     message: Omit<PeerMessage, 'isUpgraded'> = {},
   ): Promise<{ readonly nodes: readonly NodeSealsView[]; readonly silentNodes: readonly string[] }> {
-    const { seals, peers, backupHost } = this.#parts;
-    const body = { ...message, isUpgraded: seals.options.ledger.state.phase === 'upgraded' };
+    const { peers, backupHost } = this.#parts;
+    const body = { ...message, isUpgraded: true };
     const ask = (nodeId: string): Promise<readonly NodeSealsView[]> =>
       peers.request({ nodeId, method: 'POST', path: '/api/peer/seals', body, timeoutMs: TIMEOUT_MS }).then(
         (view) => [view as NodeSealsView],
@@ -97,7 +131,11 @@ export class SealMonitor {
   /** @throws SEAL_KEYS_DIFFER, SEAL_NOT_REPAIRED, STORE_... */
   async clear(): Promise<void> {
     const keyIds = (await this.broadcast()).nodes.map(({ keyId }) => keyId);
-    await removeForgeries(this.#parts.seals, keyIds);
+    const { seals } = this.#parts;
+    await removeForgeries(seals, keyIds);
+    // Until then, a row without a proof may be one that release 1.1 has just written.
+    if (!seals.isAdopting) await removeForgedRows(seals);
+    await this.#collectRefusals();
     await this.broadcast({ isCleared: true });
   }
 
@@ -117,36 +155,48 @@ export class SealMonitor {
     if (epoch > ledger.state.epoch) ledger.change({ epoch });
   }
 
-  async #finishUpgrade(): Promise<void> {
-    const { seals, identity } = this.#parts;
-    const { nodes, silentNodes } = await this.broadcast();
-    const own = this.receive({ isUpgraded: nodes.some(({ phase }) => phase === 'upgraded') });
-    const areAllReady =
-      silentNodes.length === 0 && nodes.every(({ keyId }) => keyId !== '' && keyId === own.keyId);
-    if (own.phase !== 'open' || !areAllReady) return;
-    // An unfinished upgrade can still return every node to release 1.0. Only the leader is sure to know of it.
-    const operations = await seals.read('operations', 'strong');
-    if (
-      operations.some(({ kind, state }) => kind === 'upgrade' && (state === 'running' || state === 'undoing'))
-    )
-      return;
-    await sealPlainRows(seals);
-    identity.audit('', 'rowsSealed', '', 'done', {});
-    await this.broadcast();
+  async #hasUpgradeEnded(nodes: readonly NodeSealsView[]): Promise<boolean> {
+    const { seals, clock } = this.#parts;
+    const [own] = nodes;
+    const areAllReady = nodes.every(
+      ({ checksProofs, keyId }) => checksProofs === true && keyId !== '' && keyId === own?.keyId,
+    );
+    if (!areAllReady || clock.monotonicMs() < (this.#firstAdoptedMs ?? Infinity) + ADOPTION_MS_MIN)
+      return false;
+    // An unfinished upgrade can still return every node to release 1.1. Only the leader is sure to know of it.
+    return (await seals.read('operations', 'strong')).every(
+      ({ kind, state }) => kind !== 'upgrade' || (state !== 'running' && state !== 'undoing'),
+    );
   }
 
-  #note({ findings }: CheckResult): void {
-    const { seals, identity, log } = this.#parts;
-    const { ledger } = seals.options;
-    for (const finding of findings) {
-      const { table, id, problem } = finding;
-      const known = ledger.state.findings;
-      if (known.length >= FINDINGS_MAX) return;
-      if (known.some((one) => one.table === table && one.id === id && one.problem === problem)) continue;
-      ledger.change({ findings: [...known, finding] });
-      log.warn({ table, problem }, 'a sealed row was changed outside the panel; ignoring the change');
-      identity.audit('', 'sealBroken', `${table} ${id}`, 'refused', { reason: problem });
+  async #checkSettings(): Promise<void> {
+    const { seals } = this.#parts;
+    if (seals.isAdopting) return;
+    await checkSettings(seals, (finding) => {
+      this.#note(finding);
+    });
+  }
+
+  /** Turns the values that this node's panel and business process have refused into findings. */
+  async #collectRefusals(): Promise<void> {
+    const { seals, commands } = this.#parts;
+    // A business process that is down has its own alarm.
+    const { refusals } = await commands.ask('business', 'takeRefusals').catch(() => ({ refusals: [] }));
+    for (const { table, id } of [...refusals, ...seals.options.dataKey.takeRefusals()]) {
+      const mayBeAdopted = seals.isAdopting && (table === 'config_versions' || table in PROOF_RULES);
+      if (!mayBeAdopted) this.#note({ table, id, problem: 'forged' });
     }
+  }
+
+  #note({ table, id, problem }: Omit<SealFinding, 'wallMs'>): void {
+    const { seals, identity, clock, log } = this.#parts;
+    const { ledger } = seals.options;
+    const known = ledger.state.findings;
+    if (known.length >= FINDINGS_MAX) return;
+    if (known.some((one) => one.table === table && one.id === id && one.problem === problem)) return;
+    ledger.change({ findings: [...known, { table, id, problem, wallMs: Math.floor(clock.wallMs()) }] });
+    log.warn({ table, problem }, 'a protected row was changed outside Wardline; ignoring the change');
+    identity.audit('', 'sealBroken', `${table} ${id}`, 'refused', { reason: problem });
   }
 
   /** A writer can keep a revocation out of the store, so it also goes to the other panels directly. */
@@ -158,7 +208,7 @@ export class SealMonitor {
     for (const batch of batchesOf(all, VERSIONS_PER_REQUEST)) await this.broadcast({ withheld: batch });
   }
 
-  /** Moves the TOTP secrets of release 1.0 from the site data key, which other processes hold, to the seal key. */
+  /** Moves the TOTP secrets of a restored backup from the site data key, which other processes hold, to the seal key. */
   async #protectTotpSecrets(): Promise<void> {
     const { seals, identity, isTaskRunner } = this.#parts;
     const { ids } = seals.options.key.cipher;
@@ -166,7 +216,7 @@ export class SealMonitor {
     const isDue = identity.options.cache.accounts.some(
       ({ totpKey }) => totpKey !== undefined && isExposed(totpKey),
     );
-    if (isDue && !seals.isOpen && isTaskRunner())
+    if (isDue && isTaskRunner())
       await reencryptSealed(seals, (field, stored) => field === 'accounts.totpKey' && isExposed(stored));
   }
 }

@@ -165,7 +165,6 @@ export class ExpiryJob {
   /** The job's SQL reads the plain rows, which any store writer can change. */
   async #checkHolds(): Promise<void> {
     const { seals } = this.#deps;
-    if (seals.isOpen) return;
     const states = await compareStore(seals, 'strong');
     if (states.some((state) => ['legal_holds', 'raised_classes'].includes(state.table) && !isIntact(state)))
       throw blocked('the legal holds or raised classes in the store differ from the sealed ones');

@@ -129,7 +129,7 @@ export const BACKUPS_API = {
   'POST /api/backups': { summary: 'Start a backup', access: OPERATOR_ROLES, response: Started },
   'PUT /api/backups/schedule': {
     summary:
-      'Set the time of the daily backup, and how many are kept; keeping fewer needs the approval `keepFewerBackups`',
+      'Set the time of the daily backup, and how many are kept; keeping fewer needs the approval `keepFewerBackups`, and `never` needs `stopBackups`',
     access: OPERATOR_ROLES,
     body: Schedule,
     response: Done,

@@ -81,18 +81,20 @@ export class BackupJob implements Job {
     return { ...state.schedule, keyId: state.key?.keyId, formerKeyIds: state.key?.formerKeyIds, nowWallMs };
   }
 
-  /**
-   * Returns whether a schedule keeps fewer daily or fewer monthly backups than the present one.
-   * @throws STORE_...
-   */
-  async keepsFewer({ keepDays, keepMonths }: BackupSchedule): Promise<boolean> {
-    const present = (await this.#findStored('latest'))?.schedule ?? DEFAULT_SCHEDULE;
-    return keepDays < present.keepDays || keepMonths < present.keepMonths;
+  /** @throws STORE_... */
+  async getSchedule(): Promise<BackupSchedule> {
+    return (await this.#findStored('latest'))?.schedule ?? DEFAULT_SCHEDULE;
   }
 
-  /** @throws STORE_... */
-  save(schedule: BackupSchedule): Promise<void> {
-    return this.#write('put', schedule, 0);
+  /**
+   * A running schedule keeps its start. Otherwise, one operator could put off every backup by changing the time each day.
+   * @throws STORE_...
+   */
+  async save(schedule: BackupSchedule): Promise<void> {
+    const stored = await this.#findStored('latest');
+    const nowWallMs = this.#parts.clock.wallMs();
+    const isRunning = stored?.schedule.every === 'day' && schedule.every === 'day';
+    await this.#write('put', schedule, isRunning ? Math.min(stored.sinceWallMs, nowWallMs) : nowWallMs);
   }
 
   readonly run = async (): Promise<number> => {
@@ -115,16 +117,17 @@ export class BackupJob implements Job {
             this.#parts.log.debug({ err: error }, 'cannot start the scheduled backup now');
           });
     }
-    if (!isStored && isTaskRunner()) await this.#write('add', DEFAULT_SCHEDULE, FIRST_DELAY_MS);
+    if (!isStored && isTaskRunner()) await this.#write('add', DEFAULT_SCHEDULE, this.#state.sinceWallMs);
     return isOwed ? AGAIN : changesWallMs;
   };
 
   #updateAlarms(): void {
-    const { key } = this.#state;
+    const { key, schedule, sinceWallMs: startWallMs } = this.#state;
     const { missedWallMs, failedWallMs } = this.#decide();
     const alarm = (code: string, sinceWallMs: number | undefined): FeatureAlarm[] =>
       sinceWallMs === undefined ? [] : [{ code, severity: 'warning', sinceWallMs }];
     this.#alarms = [
+      ...alarm('backupsOff', schedule.every === 'never' ? startWallMs : undefined),
       ...alarm('backupFailed', failedWallMs),
       ...alarm('backupOverdue', missedWallMs),
       ...alarm('recoveryKitMissing', key?.kitWallMs === null ? key.createdWallMs : undefined),
@@ -170,12 +173,12 @@ export class BackupJob implements Job {
     };
   }
 
-  async #write(method: 'put' | 'add', schedule: BackupSchedule, delayMs: number): Promise<void> {
-    const { seals, clock } = this.#parts;
+  async #write(method: 'put' | 'add', schedule: BackupSchedule, sinceWallMs: number): Promise<void> {
+    const { seals } = this.#parts;
     await seals[method]('backup_schedule', {
       name: 'schedule',
       schedule: JSON.stringify(schedule),
-      since_wall_ms: Math.floor(clock.wallMs()) + delayMs,
+      since_wall_ms: Math.floor(sinceWallMs),
     });
   }
 }

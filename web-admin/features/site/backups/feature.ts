@@ -15,6 +15,7 @@ export const backups: Feature = {
     backupTarget: BACKUP_APPROVALS.backupTarget,
     removeBackupTarget: BACKUP_APPROVALS.removeBackupTarget,
     keepFewerBackups: BACKUP_APPROVALS.keepFewerBackups,
+    stopBackups: BACKUP_APPROVALS.stopBackups,
     downloadBackup: { ...BACKUP_APPROVALS.downloadBackup, isKnown: hasBackup },
     saveKit: BACKUP_APPROVALS.saveKit,
   },

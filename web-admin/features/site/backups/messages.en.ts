@@ -94,6 +94,8 @@ export const en: Record<keyof typeof zh, string> = {
   'auditDetail.backupId': 'Backup: {value}',
   'alarm.backupFailed': 'The last backup failed',
   'alarm.backupFailed.next': 'Read the reason under Recovery → Backups, remove the cause and make a backup.',
+  'alarm.backupsOff': 'The daily backup is switched off',
+  'alarm.backupsOff.next': 'Switch it on under Recovery → Backups.',
   'alarm.backupOverdue': 'The scheduled backup is overdue',
   'alarm.backupOverdue.next': 'Make a backup under Recovery → Backups.',
   'alarm.backupNotCopied': 'Node {node} cannot copy a backup: {detail}',
@@ -119,6 +121,7 @@ export const en: Record<keyof typeof zh, string> = {
 
   'backups.askDownload': 'Request download',
   'backups.askKit': 'Request the kit',
+  'approvalAction.stopBackups': 'Switch off the daily backup, and keep {subject} daily/monthly backups',
   'approvalAction.keepFewerBackups': 'Keep only {subject} daily/monthly backups, and delete the older ones',
   'approvalAction.downloadBackup': 'Download backup {subject}',
   'approvalAction.saveKit': 'Save the recovery kit of site {subject}, which decrypts all its backups',

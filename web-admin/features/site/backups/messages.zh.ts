@@ -88,6 +88,8 @@ export const zh = {
   'auditDetail.backupId': '备份：{value}',
   'alarm.backupFailed': '最近一次备份失败',
   'alarm.backupFailed.next': '请在“容灾恢复 → 备份与恢复”页查看失败原因，排除故障后重新备份。',
+  'alarm.backupsOff': '每日备份已关闭',
+  'alarm.backupsOff.next': '请在“容灾恢复 → 备份与恢复”页重新开启。',
   'alarm.backupOverdue': '定时备份已逾期',
   'alarm.backupOverdue.next': '请在“容灾恢复 → 备份与恢复”页立即备份。',
   'alarm.backupNotCopied': '节点 {node} 无法复制备份：{detail}',
@@ -119,6 +121,7 @@ export const zh = {
 
   'backups.askDownload': '申请下载',
   'backups.askKit': '申请保存',
+  'approvalAction.stopBackups': '关闭每日备份，每日/每月备份保留 {subject} 份',
   'approvalAction.keepFewerBackups': '每日/每月备份仅保留 {subject} 份，并删除更早的备份',
   'approvalAction.downloadBackup': '下载备份 {subject}',
   'approvalAction.saveKit': '保存站点 {subject} 的恢复包（可解密其全部备份）',

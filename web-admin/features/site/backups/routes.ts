@@ -30,7 +30,7 @@ import { CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
 function openServices(parts: RouteParts): [TargetServices, BackupJob] {
   const { backupHost: host, store, dataKey, peers, commands, identity, audit, settings, clock, log } = parts;
   const folder = new BackupFolder(host.folder, host.nodeId);
-  const keyring = new Keyring({ host, store: store.port, dataKey, clock });
+  const keyring = new Keyring({ host, seals: parts.seals });
   const copies: BackupCopies = new BackupCopies({
     host,
     folder,
@@ -230,7 +230,11 @@ export function addBackupRoutes(routes: RouteRegistry, parts: RouteParts): void 
     const { every, time, keepDays, keepMonths } = body;
     const save = (): Promise<void> => job.save(body);
     const subject = `${String(keepDays)}/${String(keepMonths)}`;
-    if (await job.keepsFewer(body))
+    const present = await job.getSchedule();
+    const keepsFewer = keepDays < present.keepDays || keepMonths < present.keepMonths;
+    if (every === 'never' && (present.every !== 'never' || keepsFewer))
+      await withApproval(identity, session.account, { kind: 'stopBackups', subject }, save);
+    else if (keepsFewer)
       await withApproval(identity, session.account, { kind: 'keepFewerBackups', subject }, save);
     else await save();
     identity.audit(session.account.accountId, 'backupScheduled', '', 'done', {

@@ -37,8 +37,6 @@ const PRUNE = `DELETE FROM ${TABLE} WHERE is_served = 0 AND approved_until_wall_
 const LIST = `SELECT mac, address, user_agent AS userAgent, seen_wall_ms AS seenWallMs,
     CASE WHEN is_served = 1 THEN 'provisioned' WHEN approved_until_wall_ms > ? THEN 'approved' ELSE 'waiting' END AS state
   FROM ${TABLE} ORDER BY seen_wall_ms DESC`;
-const IS_APPROVED = `SELECT 1 FROM ${TABLE}
-  WHERE mac = ? AND address = ? AND approved_key = ? AND approved_until_wall_ms > ?`;
 
 const sha256 = (text: string): Buffer => createHash('sha256').update(text).digest();
 
@@ -156,11 +154,8 @@ export class Provisioning {
 
   /** Without the store's leader, nothing counts as approved. */
   async #isApproved(phone: Phone, address: string): Promise<boolean> {
-    const { store, seals, clock } = this.#parts;
+    const { seals, clock } = this.#parts;
     const [keyId, nowMs] = [keyIdOf(phone), clock.wallMs()];
-    // A panel of release 1.0 keeps the approval only in the request.
-    const query: Statement = [IS_APPROVED, phone.mac, address, keyId, nowMs];
-    if (seals.isOpen) return (await store.readOnce(query).catch(() => [])).length > 0;
     const approval = (await seals.read('phone_approvals', 'weak').catch(() => [])).find(
       ({ mac }) => mac === phone.mac,
     );

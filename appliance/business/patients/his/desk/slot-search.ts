@@ -75,10 +75,8 @@ export class SlotSearch {
 
   /** Returns undefined unless `offer` has issued the ref. */
   findOffered(ref: string): Slot | undefined {
-    // `decrypt` would return a text in clear as it is.
-    if (!ref.startsWith('enc:')) return undefined;
     try {
-      const slot = JSON.parse(this.#context.dataKey.decrypt(SLOT_FIELD, ref)) as Partial<Slot>;
+      const slot = JSON.parse(this.#context.dataKey.findDecrypted(SLOT_FIELD, ref) ?? '{}') as Partial<Slot>;
       return slot.startWallMs === undefined ? undefined : (slot as Slot);
     } catch {
       return undefined;

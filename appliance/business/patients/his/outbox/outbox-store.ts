@@ -18,6 +18,7 @@ import { claimDue, planExpiry, type AtMostOnce } from '#cluster/store/claim.js';
 import { IDLE } from '#cluster/jobs/job.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
+import { openGenuine } from '#cluster/store/data-key-port.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { businessErrors } from '../../../errors.js';
 import type { HisFailure } from '../his-adapter.js';
@@ -192,7 +193,9 @@ export class OutboxStore {
   async listOpen(targets: readonly string[]): Promise<readonly StoredWrite[]> {
     const sql = `SELECT * FROM his_outbox INDEXED BY his_outbox_target WHERE target IN ${LISTED} AND ${OPEN}
       ORDER BY created_wall_ms`;
-    return (await this.#context.store.read([sql, JSON.stringify(targets)])).map((row) => this.#open(row));
+    return openGenuine(await this.#context.store.read([sql, JSON.stringify(targets)]), (row) =>
+      this.#open(row),
+    );
   }
 
   async wasDone(target: string): Promise<boolean> {
@@ -235,7 +238,9 @@ export class OutboxStore {
   async listDue(): Promise<readonly StoredWrite[]> {
     const sql =
       "SELECT * FROM his_outbox WHERE state = 'waiting' AND due_wall_ms <= ? ORDER BY created_wall_ms LIMIT ?";
-    return (await this.#context.store.read([sql, this.#nowWallMs(), LIST_MAX])).map((row) => this.#open(row));
+    return openGenuine(await this.#context.store.read([sql, this.#nowWallMs(), LIST_MAX]), (row) =>
+      this.#open(row),
+    );
   }
 
   /**
@@ -245,7 +250,7 @@ export class OutboxStore {
   async listUnknown(sinceWallMs: number): Promise<readonly StoredWrite[]> {
     const sql = `SELECT * FROM his_outbox WHERE state = 'unknown' AND due_wall_ms > ?
       AND kind IN ('confirm', 'cancel', 'book', 'register') ORDER BY random() LIMIT 20`;
-    return (await this.#context.store.read([sql, sinceWallMs])).map((row) => this.#open(row));
+    return openGenuine(await this.#context.store.read([sql, sinceWallMs]), (row) => this.#open(row));
   }
 
   async list(filter: {
@@ -280,13 +285,15 @@ export class OutboxStore {
    * @throws HIS_NOT_FOUND
    */
   async decide(id: string, state: 'waiting' | 'discarded'): Promise<void> {
-    const stored = await this.find(id);
-    if (stored === undefined || !['waiting', 'dead', 'unknown'].includes(stored.entry.state))
+    // It is not decrypted, so that a forged write can be discarded.
+    const select = 'SELECT state, claim FROM his_outbox WHERE id = ?';
+    const [stored] = await this.#context.store.read<{ state: string; claim: string }>([select, id]);
+    if (stored === undefined || !['waiting', 'dead', 'unknown'].includes(stored.state))
       throw businessErrors.HIS_NOT_FOUND({ what: 'waiting write or dead letter' });
     const sql =
       'UPDATE his_outbox SET state = ?, claim = ?, due_wall_ms = ? WHERE id = ? AND claim = ? AND state = ?';
     await this.#context.store.write([
-      [sql, state, randomUUID(), this.#nowWallMs(), id, stored.claim, stored.entry.state],
+      [sql, state, randomUUID(), this.#nowWallMs(), id, stored.claim, stored.state],
     ]);
   }
 

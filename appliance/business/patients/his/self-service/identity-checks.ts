@@ -5,6 +5,7 @@
 import type { IdentityLevel, IdentityResult, Unproven } from '#cluster/contracts/business.js';
 import type { Patient } from '#cluster/contracts/patient.js';
 import { auditStatement } from '#cluster/store/identity/plan-panel-statements.js';
+import * as proofs from '#cluster/store/proofs.js';
 import type { Deadline } from '../../../base/deadline.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { CODE_VALID_MS, type PatientMessagesPort } from '../../../base/sms-port.js';
@@ -33,12 +34,14 @@ interface Parts {
 
 interface CheckRow {
   readonly id: string;
+  readonly call_id: string;
   readonly number_key: string;
   readonly level: IdentityLevel | null;
   readonly claimed_ref: string | null;
   readonly code_wall_ms: number | null;
   readonly code_guesses: number;
   readonly code_request: string | null;
+  readonly proof: string | null;
 }
 
 const FAILURES_PER_CALL = 3;
@@ -55,13 +58,13 @@ const ATTEMPTS_LEFT = `MIN(
     WHERE number_key = ? AND wall_ms > ? AND is_failure))`;
 /** One statement checks the limits and counts the attempt, so parallel calls gain no attempts. */
 const RECORD = `INSERT INTO his_identity_checks
-  (id, call_id, number_key, wall_ms, outcome, is_failure, patient_ref, level, claimed_ref, code_wall_ms)
-  SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ? WHERE ${ATTEMPTS_LEFT} > 0 ON CONFLICT (id) DO NOTHING`;
-const RESULT = `SELECT outcome, patient_ref, ${ATTEMPTS_LEFT} AS attempts_left FROM his_identity_checks WHERE id = ?`;
+  (id, call_id, number_key, wall_ms, outcome, is_failure, patient_ref, level, claimed_ref, code_wall_ms, proof)
+  SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ? WHERE ${ATTEMPTS_LEFT} > 0 ON CONFLICT (id) DO NOTHING`;
+const RESULT = `SELECT *, ${ATTEMPTS_LEFT} AS attempts_left FROM his_identity_checks WHERE id = ?`;
 /** A later failed check, such as one for a relative, ends the earlier verification. */
 const LAST_OF_CALL = 'SELECT * FROM his_identity_checks WHERE call_id = ? ORDER BY rowid DESC LIMIT 1';
 const START_CODE = 'UPDATE his_identity_checks SET code_wall_ms = COALESCE(code_wall_ms, ?) WHERE id = ?';
-const USE_CODE = `UPDATE his_identity_checks SET level = 'verified', patient_ref = claimed_ref, is_failure = 0, code_request = ?
+const USE_CODE = `UPDATE his_identity_checks SET level = 'verified', patient_ref = claimed_ref, is_failure = 0, code_request = ?, proof = ?
   WHERE id = ? AND ? AND code_request IS NULL AND code_guesses < ${String(CODE_GUESSES)}`;
 const COUNT_GUESS = 'UPDATE his_identity_checks SET code_guesses = code_guesses + 1 WHERE id = ?';
 
@@ -126,14 +129,21 @@ export class IdentityChecks {
         level,
         ref,
         codeWallMs,
+        this.#prove({ id, call_id: callId, claimed_ref: ref, level }),
         ...limits,
       ],
     ]);
-    const [row] = await store.read([RESULT, ...limits, id]);
+    const [row] = await store.read<CheckRow & { outcome: typeof outcome; attempts_left: number }>([
+      RESULT,
+      ...limits,
+      id,
+    ]);
     if (row === undefined) return { outcome: 'locked' };
-    const stored = row['outcome'] as typeof outcome;
+    const stored = row.outcome;
     if (stored === 'matched' || stored === 'verified')
-      return { outcome: stored, patientRef: String(row['patient_ref']) };
+      return row.level !== null && row.claimed_ref !== null && this.#isUsable(row)
+        ? { outcome: row.level, patientRef: row.claimed_ref }
+        : { outcome: 'locked' };
     if (stored === 'needsCode') {
       if (!patientMessages.canSendCodes) return this.#refuse(callId, 'callerCodeNotSent');
       // Not awaited, so that the timing does not show whether the details are right.
@@ -143,7 +153,7 @@ export class IdentityChecks {
         });
     }
     if (stored !== 'mismatch') return { outcome: stored };
-    const attemptsLeft = Number(row['attempts_left']);
+    const attemptsLeft = row.attempts_left;
     return attemptsLeft > 0 ? { outcome: stored, attemptsLeft } : { outcome: 'locked' };
   }
 
@@ -173,7 +183,7 @@ export class IdentityChecks {
     const isRight =
       (await this.#parts.patientMessages.wasCodeSent(smsKeyOf(check.id))) && code === this.#codeOf(check.id);
     await store.write([
-      [USE_CODE, requestKey, check.id, isRight],
+      [USE_CODE, requestKey, this.#prove({ ...check, level: 'verified' }), check.id, isRight],
       [COUNT_GUESS, check.id],
     ]);
     const after = await this.#findLast(callId);
@@ -188,8 +198,17 @@ export class IdentityChecks {
   }
 
   async #findLast(callId: string, read: 'read' | 'readReplica' = 'read'): Promise<CheckRow | undefined> {
-    const [row] = await this.#context.store[read]([LAST_OF_CALL, callId]);
-    return row as CheckRow | undefined;
+    const [row] = await this.#context.store[read]<CheckRow>([LAST_OF_CALL, callId]);
+    return row !== undefined && this.#isUsable(row) ? row : undefined;
+  }
+
+  #prove(check: Pick<CheckRow, 'id' | 'call_id' | 'claimed_ref' | 'level'>): string {
+    return proofs.prove(this.#context.dataKey, 'his_identity_checks', check);
+  }
+
+  /** A check that names no patient grants nothing, and needs no proof. */
+  #isUsable(check: CheckRow): boolean {
+    return check.claimed_ref === null || proofs.isProven(this.#context.dataKey, 'his_identity_checks', check);
   }
 
   #decide(

@@ -30,7 +30,7 @@ function Findings({
       findings.map((one, index) => ({ ...one, node, key: `${node} ${String(index)}` })),
     )
     .toSorted((a, b) => a.wallMs - b.wallMs);
-  if (nodes.some(({ phase }) => phase === 'open'))
+  if (rows.length === 0 && nodes.some(({ phase }) => phase === 'adopting'))
     return (
       <Alert type="warning" showIcon title={t('alarm.sealsOpen')} description={t('alarm.sealsOpen.next')} />
     );

@@ -24,6 +24,13 @@ export const BACKUP_APPROVALS = {
     isRepeated: true,
     isAllowedInSetUp: true,
   },
+  stopBackups: {
+    requesters: OPERATOR_ROLES,
+    approvers: DECIDERS,
+    summary: (counts) => `switch off the daily backup, and keep ${counts} daily/monthly backups`,
+    isRepeated: true,
+    isAllowedInSetUp: true,
+  },
   downloadBackup: {
     requesters: OPERATOR_ROLES,
     approvers: DECIDERS,

@@ -33,6 +33,7 @@ const APPROVED_KINDS = [
   'backupTarget',
   'removeBackupTarget',
   'keepFewerBackups',
+  'stopBackups',
 ];
 const KINDS = ['backup', 'backupCheck', 'restore', 'targetCheck', 'rebuild'];
 

@@ -11,9 +11,10 @@ const SCHEDULE = { every: 'day', time: '01:30', keepDays: 7, keepMonths: 3 };
 function openScheduler() {
   const clock = new FakeClock({ wallMs: MIDNIGHT });
   const site = { isStoreUp: true, isRunner: true, outcome: 'passed', own: [] as Partial<Operation>[] };
+  let row: object = { schedule: JSON.stringify(SCHEDULE), since_wall_ms: MIDNIGHT };
   const query = async (): Promise<object[]> => {
     if (!site.isStoreUp) throw clusterErrors.STORE_NO_LEADER({ host: 'a', port: 1 });
-    return [{ schedule: JSON.stringify(SCHEDULE), since_wall_ms: MIDNIGHT }];
+    return [row];
   };
   const listeners: (() => void)[] = [];
   const onFinished = (listener: () => void) => listeners.push(listener);
@@ -24,7 +25,7 @@ function openScheduler() {
   };
   const parts = {
     store: { readReplica: query },
-    seals: { read: query },
+    seals: { read: query, put: async (_: string, saved: object) => void (row = saved) },
     operations: { own: site.own, list: async () => [], start, onFinished },
     settings: { zone: 'UTC', node: 'a' },
     isTaskRunner: () => site.isRunner,
@@ -67,6 +68,20 @@ spec('the backup schedule', (it) => {
     assert.equal(await after(0.6), [1, 'backupFailed']);
     Object.assign(site, { isStoreUp: true, outcome: 'passed' });
     assert.equal(await after(24), [2]);
+  });
+
+  it('cannot be put off by moving its time into the past each day', async () => {
+    const { after, job } = openScheduler();
+    await job.save({ ...SCHEDULE, every: 'day', time: '23:50' });
+    assert.equal(await after(12), [0]);
+    await job.save({ ...SCHEDULE, every: 'day', time: '10:00' });
+    assert.equal(await after(0), [1]);
+  });
+
+  it('raises an alarm while it is switched off', async () => {
+    const { after, job } = openScheduler();
+    await job.save({ ...SCHEDULE, every: 'never' });
+    assert.equal(await after(48), [0, 'backupsOff']);
   });
 
   it('raises an alarm if no node has made the backup, and makes up for it', async () => {

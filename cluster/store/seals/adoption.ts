@@ -1,0 +1,42 @@
+/**
+ * Accepts what release 1.1 has written without a seal or a proof (docs/adr/0097). A panel does this only from its first start
+ * after the upgrade until no node can run 1.1 any more. Its own disk says so, and nothing in the store can start it again.
+ */
+import { unlessUnknownKey, type DataKeyPort } from '../data-key-port.js';
+import { adoptRows } from '../proofs.js';
+import type { Row } from '../store-port.js';
+import { adoptSettings, checkDevices } from './check-settings.js';
+import type { Seals } from './seals.js';
+
+const DEADLINE_MS = 10_000;
+
+/** A key under a data key that the site has lost opens nothing, but is no forgery. */
+function isEncrypted(dataKey: DataKeyPort, { sealed }: Row): boolean {
+  return (
+    unlessUnknownKey(() => dataKey.findDecrypted('backup_keys.sealed', String(sealed)) !== undefined) ?? true
+  );
+}
+
+/**
+ * Seals the backup keys, except any that is in clear. Does nothing once the adoption has ended.
+ * @throws STORE_..., DATA_KEY_MISSING, SEAL_KEY_MISSING
+ */
+export async function adoptBackupKeys(seals: Seals): Promise<void> {
+  if (!seals.isAdopting) return;
+  const { store, dataKey } = seals.options;
+  for (const row of await store.query(['SELECT * FROM backup_keys'], 'weak', DEADLINE_MS))
+    if (isEncrypted(dataKey, row)) await seals.put('backup_keys', row);
+}
+
+/**
+ * Does nothing once the adoption has ended.
+ * @throws STORE_..., DATA_KEY_MISSING, SEAL_KEY_MISSING
+ */
+export async function adopt(seals: Seals): Promise<void> {
+  if (!seals.isAdopting) return;
+  await checkDevices(seals);
+  // The business process starts to send once it has its settings, and must then find its campaigns.
+  await adoptRows(seals.options.store, seals.options.dataKey);
+  await adoptSettings(seals);
+  await adoptBackupKeys(seals);
+}
