@@ -41,13 +41,19 @@ export type UnusableValue =
   | 'death'
   | 'attachment'
   | 'longText'
-  | 'noOrder';
+  | 'noOrder'
+  | 'doctor'
+  | 'entry'
+  | 'reference';
 
 /** How often an interface has sent an authority, or a value that could not be used. */
 export interface InputCount {
   readonly interfaceId: string;
   readonly kind: 'authority' | UnusableValue;
-  /** Only for an authority: PID-3.4 and PID-3.5 joined by `^`, or a FHIR identifier system. */
+  /**
+   * For an authority: PID-3.4 and PID-3.5 joined by `^`, or a FHIR identifier system. For an entry of a list: the field
+   * that made it unusable. For a FHIR reference: the type of its target.
+   */
   readonly name: string;
   readonly count: number;
   readonly lastWallMs: number;

@@ -42,10 +42,7 @@ export interface Slot {
   readonly endWallMs?: number;
   readonly department?: HisDepartment;
   readonly doctor?: string;
-  /**
-   * The HIS's ID of the doctor, which tells two doctors with one name apart. A message that names a doctor without an ID
-   * must clear it with an empty string, or the ID of the previous doctor would stay.
-   */
+  /** The HIS's ID of the doctor, which tells two doctors with one name apart. A `doctor` without it clears the stored ID. */
   readonly doctorId?: string;
   readonly location?: string;
 }

@@ -38,6 +38,17 @@ export class HisError extends Error {
   }
 }
 
+/** One record of a response cannot be used. In a list, `readEach` counts it and keeps the others. */
+export class EntryError extends HisError {
+  /** Such as `Appointment.status`. It is shown on the interface page. */
+  readonly location: string;
+
+  constructor(location: string, problem: string) {
+    super('unknown', `${location} in the response ${problem}`);
+    this.location = location;
+  }
+}
+
 /** It is not certain which patient a message or a response is about. The interface itself is healthy. */
 export class IdentityError extends HisError {
   readonly reason: ReviewReason;

@@ -312,6 +312,9 @@ export const en: Record<keyof typeof zh, string> = {
   'hisValue.attachment': 'Attachment, not stored',
   'hisValue.longText': 'Report text, cut off',
   'hisValue.noOrder': 'Result without an order',
+  'hisValue.doctor': 'Doctor not certain',
+  'hisValue.entry': 'Record left out of a response',
+  'hisValue.reference': 'Referenced resource not readable',
 
   'messageLog.title': 'Message log',
   'messageLog.none': 'No message matches.',

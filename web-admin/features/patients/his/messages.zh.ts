@@ -287,6 +287,9 @@ export const zh = {
   'hisValue.attachment': '附件（未保存）',
   'hisValue.longText': '报告正文（已截断）',
   'hisValue.noOrder': '无对应医嘱的结果',
+  'hisValue.doctor': '无法确定医生',
+  'hisValue.entry': '响应中被跳过的记录',
+  'hisValue.reference': '无法读取的引用资源',
 
   'messageLog.title': '消息日志',
   'messageLog.none': '没有符合条件的消息。',

@@ -35,8 +35,14 @@ const Count = Type.Object({
     'attachment',
     'longText',
     'noOrder',
+    'doctor',
+    'entry',
+    'reference',
   ]),
-  name: Type.String({ description: 'For an authority: PID-3.4^PID-3.5, or a FHIR identifier system.' }),
+  name: Type.String({
+    description:
+      'For an authority: PID-3.4^PID-3.5, or a FHIR identifier system. For an entry: the unusable field. For a reference: its type.',
+  }),
   count: Type.Integer(),
   lastWallMs: Type.Number(),
 });

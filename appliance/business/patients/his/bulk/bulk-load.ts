@@ -117,7 +117,11 @@ function fhirLoader(
   return async (bytes) => {
     try {
       const resource = parseResource('Patient', parseLine(bytes));
-      const patient = readPatient(resource, config, counts.tallyOf(interfaceId));
+      const patient = readPatient(
+        resource,
+        { ...config, nowWallMs: exportedWallMs },
+        counts.tallyOf(interfaceId),
+      );
       if (patient === undefined)
         return {
           isHeld: false,

@@ -14,8 +14,8 @@ import { referenced } from '../patients/patient-cards.js';
 
 /** A slot's ref is the encrypted slot, so any node can book it without a table of offers. */
 const SLOT_FIELD = 'his_outbox.sealed';
-/** The HL7 and FHIR adapters ask for this many slots, so a page of this size may have been cut off. */
-const PAGE_SIZE = 100;
+/** The HL7 and FHIR adapters ask for 100 slots and leave out unusable ones, so a page of this size may have been cut off. */
+const PAGE_SIZE = 80;
 const PAGES_MAX = 10;
 const SLOTS_MAX = 60;
 const SEARCH_MS = 4000;

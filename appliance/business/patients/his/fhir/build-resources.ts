@@ -20,17 +20,34 @@ const instant = (wallMs: number): string => new Date(wallMs).toISOString();
 const subjectOf = ({ patientId }: Write): Reference => ({ reference: `Patient/${patientId}` });
 const identifierOf = ({ writeId }: Write) => ({ system: WRITE_ID_SYSTEM, value: writeId });
 
-/** @param actors Those of the slot's schedule. */
-export function buildAppointment(write: Write, slot: Resource<'Slot'>, actors: readonly Reference[]) {
+/** A reference to a contained resource means nothing outside its container, so only the rest of it is copied. */
+function actorsOf({ actor = [] }: Pick<Resource<'Schedule'>, 'actor'>): readonly Reference[] {
+  return actor.flatMap((one) => {
+    const { reference = '', ...rest } = one;
+    if (!reference.startsWith('#')) return one;
+    return (rest.display ?? rest.identifier) === undefined ? [] : rest;
+  });
+}
+
+export function buildAppointment(
+  write: Write,
+  slot: Resource<'Slot'>,
+  schedule: Resource<'Schedule'> | undefined,
+) {
+  const { serviceType, specialty } =
+    (slot.specialty ?? slot.serviceType) === undefined ? (schedule ?? slot) : slot;
   return {
     resourceType: 'Appointment',
     identifier: [identifierOf(write)],
     status: 'booked',
-    ...present({ serviceType: slot.serviceType, specialty: slot.specialty }),
+    ...present({ serviceType, specialty }),
     start: slot.start,
     end: slot.end,
     slot: [{ reference: `Slot/${slot.id}` }],
-    participant: [subjectOf(write), ...actors].map((actor) => ({ actor, status: 'accepted' })),
+    participant: [subjectOf(write), ...actorsOf(schedule ?? {})].map((actor) => ({
+      actor,
+      status: 'accepted',
+    })),
   } as const;
 }
 

@@ -1,8 +1,4 @@
-/**
- * The FHIR R4 adapter (docs/integrator/fhir.md). A server may ignore a search parameter that it does not know, so every
- * result is checked against the patient who was asked for.
- */
-import { DAY_MS } from '#cluster/base/durations.js';
+/** The FHIR R4 adapter (docs/integrator/fhir.md). It has the writes, and delegates the searches. */
 import type {
   Appointment,
   CallNote,
@@ -17,15 +13,14 @@ import type {
 import type { InterfaceOfKind, InterfaceUse } from '#firmware-config/schema/interfaces.js';
 import {
   HisError,
-  IdentityError,
   type AdapterContext,
   type Exchange,
   type HisAdapter,
   type SlotQuery,
   type WriteExchange,
 } from '../his-adapter.js';
-import { checkSubject } from '../patients/decide-identity.js';
-import { isSameNumber, present } from '../records.js';
+import { present } from '../records.js';
+import { Answer } from './answer.js';
 import {
   buildAppointment,
   buildCommunication,
@@ -37,11 +32,9 @@ import {
   WRITE_ID_SYSTEM,
 } from './build-resources.js';
 import { FhirClient, FhirStatusError, planCreate, planUpdate, token, type Change } from './fhir-client.js';
-import { readAppointment, readMedication, readPatient, readReport, readSlot } from './read-resources.js';
-import { findId, parseResource, type Reference, type Resource, type ResourceType } from './resources.js';
-
-/** Slots, reports and prescriptions are sorted, and only the first ones are needed. */
-const ENOUGH = 100;
+import { FhirQueries, isOwn, type Subject } from './fhir-queries.js';
+import { findTimeOfDay, readAppointment } from './read-visits.js';
+import { parseResource, type Resource, type ResourceType } from './resources.js';
 
 /** What the connection test searches for. Documents need only the patient, so that a client may be unable to read them. */
 const TESTED_TYPES: Readonly<Record<InterfaceUse, ResourceType>> = {
@@ -57,17 +50,6 @@ const TESTED_TYPES: Readonly<Record<InterfaceUse, ResourceType>> = {
   questionnaires: 'Patient',
 };
 
-const instant = (wallMs: number): string => new Date(wallMs).toISOString();
-const isPatient = (actor: Reference | undefined, id: string): boolean =>
-  findId('Patient', actor?.reference) === id;
-const hasPatient = ({ participant }: Resource<'Appointment'>, id: string): boolean =>
-  participant.some(({ actor }) => isPatient(actor, id));
-
-function checkMatches<T>(results: readonly T[], parameter: string, isMatch: (result: T) => boolean): void {
-  if (!results.every(isMatch))
-    throw new HisError('unknown', `the server has ignored the search parameter "${parameter}"`);
-}
-
 /** Runs the reads that precede a write. Whatever happens to them, nothing has been written. */
 async function prepare<T>(read: () => Promise<T>): Promise<T> {
   try {
@@ -81,13 +63,13 @@ async function prepare<T>(read: () => Promise<T>): Promise<T> {
 
 export class FhirAdapter implements HisAdapter {
   readonly #config: InterfaceOfKind<'fhir'>;
-  readonly #context: AdapterContext;
   readonly #client: FhirClient;
+  readonly #queries: FhirQueries;
 
   constructor(config: InterfaceOfKind<'fhir'>, context: AdapterContext) {
     this.#config = config;
-    this.#context = context;
     this.#client = new FhirClient(config, context.clock, context.connector);
+    this.#queries = new FhirQueries(config, context, this.#client);
   }
 
   /** The capability statement is usually public, so searches that match nothing check the permissions. */
@@ -112,109 +94,68 @@ export class FhirAdapter implements HisAdapter {
     return [software?.name, software?.version, `FHIR ${fhirVersion}`].filter(Boolean).join(' ').slice(0, 120);
   }
 
-  async findPatients(number: string, exchange: Exchange): Promise<readonly Patient[]> {
-    const spellings = `${number},+86${number.replace(/^0/, '')}`;
-    const resources = (await this.#client.search('Patient', [['phone', spellings]], exchange, ENOUGH))(
-      'Patient',
-    );
-    checkMatches(resources, 'phone', ({ telecom = [] }) =>
-      telecom.some(({ value = '' }) => isSameNumber(value, number)),
-    );
-    return resources
-      .flatMap((resource) => readPatient(resource, this.#config, this.#context.tally) ?? [])
-      .filter(({ phones = [] }) => phones.some((phone) => isSameNumber(phone, number)));
+  findPatients(number: string, exchange: Exchange): Promise<readonly Patient[]> {
+    return this.#queries.findPatients(number, exchange);
   }
 
-  async listAppointments(patient: Patient, exchange: Exchange): Promise<readonly Appointment[]> {
-    const id = await this.#getLogicalId(patient, exchange);
-    const parameters = [
-      ['patient', `Patient/${id}`],
-      ['date', `ge${instant(this.#context.clock.wallMs() - DAY_MS)}`],
-    ] as const;
-    const resources = (await this.#client.search('Appointment', parameters, exchange))('Appointment');
-    checkMatches(resources, 'patient', (resource) => hasPatient(resource, id));
-    for (const { actor } of resources.flatMap(({ participant }) => participant))
-      if (isPatient(actor, id)) this.#checkReference(actor, patient);
-    return resources.flatMap((resource) => readAppointment(resource, id) ?? []);
+  listAppointments(patient: Patient, exchange: Exchange): Promise<readonly Appointment[]> {
+    return this.#queries.listAppointments(patient, exchange);
   }
 
-  async listReports(patient: Patient, exchange: Exchange): Promise<readonly Report[]> {
-    const id = await this.#getLogicalId(patient, exchange);
-    const parameters = [
-      ['patient', `Patient/${id}`],
-      ['_sort', '-_lastUpdated'],
-    ] as const;
-    const found = await this.#client.search('DiagnosticReport', parameters, exchange, ENOUGH);
-    const resources = found('DiagnosticReport');
-    checkMatches(resources, 'patient', ({ subject }) => isPatient(subject, id));
-    for (const { subject } of resources) this.#checkReference(subject, patient);
-    return resources.map(readReport);
+  listReports(patient: Patient, exchange: Exchange): Promise<readonly Report[]> {
+    return this.#queries.listReports(patient, exchange);
   }
 
-  async listMedication(patient: Patient, exchange: Exchange): Promise<readonly Medication[]> {
-    const id = await this.#getLogicalId(patient, exchange);
-    const parameters = [
-      ['patient', `Patient/${id}`],
-      ['_sort', '-_lastUpdated'],
-      ['_include', 'MedicationRequest:medication'],
-    ] as const;
-    const found = await this.#client.search('MedicationRequest', parameters, exchange, ENOUGH);
-    const resources = found('MedicationRequest');
-    checkMatches(resources, 'patient', ({ subject }) => isPatient(subject, id));
-    for (const { subject } of resources) this.#checkReference(subject, patient);
-    const drugs = new Map<string | undefined, Resource<'Medication'>>(
-      found('Medication').map((one) => [one.id, one]),
-    );
-    return resources.flatMap(
-      (one) => readMedication(one, drugs.get(findId('Medication', one.medicationReference?.reference))) ?? [],
-    );
+  listMedication(patient: Patient, exchange: Exchange): Promise<readonly Medication[]> {
+    return this.#queries.listMedication(patient, exchange);
   }
 
-  async listSlots(
-    { departmentCode, fromWallMs, toWallMs }: SlotQuery,
-    exchange: Exchange,
-  ): Promise<readonly Slot[]> {
-    const parameters = [
-      ['status', 'free'],
-      ['start', `ge${instant(fromWallMs)}`],
-      ['start', `lt${instant(toWallMs)}`],
-      ...(departmentCode === undefined ? [] : [['specialty', departmentCode] as const]),
-      ['_sort', 'start'],
-      ['_include', 'Slot:schedule'],
-    ] as const;
-    const found = await this.#client.search('Slot', parameters, exchange, ENOUGH);
-    const schedules = new Map<string | undefined, Resource<'Schedule'>>(
-      found('Schedule').map((one) => [one.id, one]),
-    );
-    const isInDepartment = ({ specialty = [] }: Resource<'Slot'>): boolean =>
-      departmentCode === undefined ||
-      specialty.some(({ coding = [] }) => coding.some(({ code }) => code === departmentCode));
-    return found('Slot')
-      .filter(isInDepartment)
-      .flatMap((slot) => readSlot(slot, schedules.get(findId('Schedule', slot.schedule.reference))) ?? [])
-      .filter(({ startWallMs }) => startWallMs >= fromWallMs && startWallMs < toWallMs);
+  listSlots(query: SlotQuery, exchange: Exchange): Promise<readonly Slot[]> {
+    return this.#queries.listSlots(query, exchange);
   }
 
   async book(patient: Patient, offered: Slot, exchange: WriteExchange): Promise<Appointment> {
     const { writeId } = exchange;
-    const [patientId, slot] = await prepare(() =>
-      Promise.all([this.#getLogicalId(patient, exchange), this.#client.read('Slot', offered.id, exchange)]),
+    const [subject, slot] = await prepare(() =>
+      Promise.all([
+        this.#queries.getSubject(patient, exchange),
+        this.#client.read('Slot', offered.id, exchange),
+      ]),
     );
-    if (readSlot(slot)?.startWallMs !== offered.startWallMs)
-      return this.#getEarlierBooking(patientId, exchange);
-    const scheduleId = findId('Schedule', slot.schedule.reference);
-    const actors =
+    const patientId = subject.logicalId;
+    // Once the booking may exist, nothing more is read. The offer has the names that the server only refers to.
+    const answer = new Answer(this.#config.url);
+    const describe = async (
+      resource: Resource<'Appointment'> | undefined,
+    ): Promise<Appointment | undefined> => {
+      const stored =
+        resource &&
+        (await readAppointment(resource, ({ actor }) => isOwn(actor, resource, subject, answer), answer));
+      if (stored === undefined || (stored.doctorId ?? offered.doctorId) !== offered.doctorId) return stored;
+      const { department, doctor, doctorId, location } = offered;
+      return { ...stored, ...present({ department, doctor, doctorId, location }) };
+    };
+    if (slot.status !== 'free' || findTimeOfDay(slot.start) !== offered.startWallMs) {
+      // When a booking is replayed, the slot may have been taken by its own first attempt.
+      const earlier = await describe(await prepare(() => this.#findOwnBooking(patientId, exchange)));
+      if (earlier === undefined) throw new HisError('refused', 'the slot is no longer free');
+      return earlier;
+    }
+    const scheduleId = answer.findId('Schedule', slot.schedule);
+    const schedule =
       scheduleId === undefined
-        ? []
-        : (await prepare(() => this.#client.read('Schedule', scheduleId, exchange))).actor;
-    const create = planCreate(buildAppointment({ writeId, patientId }, slot, actors));
+        ? answer.peek('Schedule', slot.schedule, slot)
+        : await prepare(() => this.#client.read('Schedule', scheduleId, exchange));
+    if (schedule?.active === false)
+      throw new HisError('refused', 'the schedule of the slot is no longer active');
+    const create = planCreate(buildAppointment({ writeId, patientId }, slot, schedule));
     const others = this.#config.updatesSlots ? [planUpdate({ ...slot, status: 'busy' })] : [];
     const resource = await this.#writeAppointment(create, others, exchange).catch(async (error: unknown) => {
       const isConflict = error instanceof FhirStatusError && [409, 412].includes(error.status);
       if (isConflict && others.length > 0) await this.#retractBooking(patientId, exchange);
       throw error;
     });
-    const booked = resource.status === 'booked' ? readAppointment(resource, patientId) : undefined;
+    const booked = resource.status === 'booked' ? await describe(resource) : undefined;
     if (booked !== undefined) return booked;
     if (resource.status === 'cancelled')
       throw new HisError('refused', 'the server has declined the appointment');
@@ -222,13 +163,17 @@ export class FhirAdapter implements HisAdapter {
   }
 
   async confirm(patient: Patient, appointment: Appointment, exchange: WriteExchange): Promise<void> {
-    const [patientId, resource] = await this.#readOwn(patient, appointment, exchange);
+    const [subject, resource] = await this.#readOwn(patient, appointment, exchange);
     if (resource.status !== 'booked') throw new HisError('refused', 'the appointment is no longer booked');
-    const isConfirmed = (one: Resource<'Appointment'>) =>
-      readAppointment(one, patientId)?.status === 'confirmed';
+    const answer = new Answer(this.#config.url);
+    const isConfirmed = (stored: Resource<'Appointment'>): boolean =>
+      stored.status === 'booked' &&
+      stored.participant.some(
+        ({ actor, status }) => status === 'accepted' && isOwn(actor, stored, subject, answer),
+      );
     if (isConfirmed(resource)) return;
     const participant = resource.participant.map((one) =>
-      isPatient(one.actor, patientId) ? { ...one, status: 'accepted' } : one,
+      isOwn(one.actor, resource, subject, answer) ? { ...one, status: 'accepted' } : one,
     );
     if (!isConfirmed(await this.#writeAppointment(planUpdate({ ...resource, participant }), [], exchange)))
       throw new HisError('unknown', 'the server has not stored the confirmation');
@@ -238,7 +183,9 @@ export class FhirAdapter implements HisAdapter {
     const [, resource] = await this.#readOwn(patient, appointment, exchange);
     if (resource.status === 'cancelled') return;
     if (resource.status !== 'booked') throw new HisError('refused', 'the appointment is no longer booked');
-    const slotIds = (resource.slot ?? []).flatMap(({ reference }) => findId('Slot', reference) ?? []);
+    const slotIds = (resource.slot ?? []).flatMap(
+      (slot) => new Answer(this.#config.url).findId('Slot', slot) ?? [],
+    );
     const slots = this.#config.updatesSlots
       ? await prepare(() => Promise.all(slotIds.map((id) => this.#client.read('Slot', id, exchange))))
       : [];
@@ -305,48 +252,8 @@ export class FhirAdapter implements HisAdapter {
     await this.#client.write(planCreate(response), [], exchange);
   }
 
-  /** @throws IdentityError if a reference with the patient's logical ID shows that it means another person. */
-  #checkReference(subject: Reference | undefined, patient: Patient): void {
-    const { url, patientIdSystem } = this.#config;
-    const { reference = '', identifier, display = '' } = subject ?? {};
-    if (reference.includes('://') && !reference.startsWith(`${url.replace(/\/$/, '')}/Patient/`))
-      throw new IdentityError('authority', 'a reference in the response names a patient of another server');
-    const id =
-      patientIdSystem !== undefined && identifier?.system === patientIdSystem ? identifier.value : undefined;
-    // The display is free text, so it counts only if it has the form of a Chinese name.
-    const name = /^(?!患者|病人)\p{Script=Han}{2,4}$/u.exec(display)?.[0];
-    checkSubject({ id: id ?? patient.id, ...present({ name }) }, patient);
-  }
-
-  /** The server may have another person under the ID that a feed or a file has given the patient. */
-  #checkPatient(resource: Resource<'Patient'>, patient: Patient): string {
-    const stated = readPatient(resource, this.#config);
-    if (stated === undefined)
-      throw new HisError('refused', 'the server has no active patient with this patient ID');
-    checkSubject(stated, patient);
-    return resource.id;
-  }
-
-  /** The logical ID is not cached, because it may denote another patient after the server has been replaced. */
   async #getLogicalId(patient: Patient, exchange: Exchange): Promise<string> {
-    const { id, name, birthDate } = patient;
-    const { patientIdSystem: system } = this.#config;
-    if (system === undefined) {
-      if (!/^[A-Za-z0-9.-]{1,64}$/.test(id))
-        throw new HisError('refused', 'the patient ID is not a FHIR logical ID; set the patient ID system');
-      if (name === undefined && birthDate === undefined) return id;
-      return this.#checkPatient(await this.#client.read('Patient', id, exchange), patient);
-    }
-    const found = await this.#client.search('Patient', [['identifier', token(system, id)]], exchange, ENOUGH);
-    const resources = found('Patient');
-    checkMatches(resources, 'identifier', ({ identifier = [] }) =>
-      identifier.some((one) => one.system === system && one.value === id),
-    );
-    const [match, ...others] = resources.filter((resource) => readPatient(resource, this.#config)?.id === id);
-    if (match === undefined) throw new HisError('refused', 'the server has no patient with this patient ID');
-    if (others.length > 0)
-      throw new IdentityError('ambiguous', 'the server has several patients with this patient ID');
-    return this.#checkPatient(match, patient);
+    return (await this.#queries.getSubject(patient, exchange)).logicalId;
   }
 
   /** Reads an appointment that is about to be changed. It must still be the one that the caller has heard. */
@@ -354,15 +261,19 @@ export class FhirAdapter implements HisAdapter {
     patient: Patient,
     { id, startWallMs }: Appointment,
     exchange: Exchange,
-  ): Promise<readonly [patientId: string, Resource<'Appointment'>]> {
-    const [patientId, resource] = await prepare(() =>
-      Promise.all([this.#getLogicalId(patient, exchange), this.#client.read('Appointment', id, exchange)]),
+  ): Promise<readonly [Subject, Resource<'Appointment'>]> {
+    const [subject, resource] = await prepare(() =>
+      Promise.all([
+        this.#queries.getSubject(patient, exchange),
+        this.#client.read('Appointment', id, exchange),
+      ]),
     );
-    if (!hasPatient(resource, patientId))
+    const answer = new Answer(this.#config.url);
+    if (!resource.participant.some(({ actor }) => isOwn(actor, resource, subject, answer)))
       throw new HisError('refused', 'the appointment belongs to another patient');
     if (resource.status === 'booked' && Date.parse(resource.start ?? '') !== startWallMs)
       throw new HisError('refused', 'the appointment has been moved to another time');
-    return [patientId, resource];
+    return [subject, resource];
   }
 
   async #findOwnBooking(
@@ -374,18 +285,16 @@ export class FhirAdapter implements HisAdapter {
       ['patient', `Patient/${patientId}`],
       ['identifier', token(WRITE_ID_SYSTEM, writeId)],
     ] as const;
-    return (await this.#client.search('Appointment', parameters, exchange))('Appointment').find(
-      ({ status, identifier = [] }) =>
-        status === 'booked' && identifier.some(({ value }) => value === writeId),
-    );
-  }
-
-  /** When a booking is replayed, the slot may have been taken by its own first attempt. */
-  async #getEarlierBooking(patientId: string, exchange: WriteExchange): Promise<Appointment> {
-    const own = await prepare(() => this.#findOwnBooking(patientId, exchange));
-    const earlier = own && readAppointment(own, patientId);
-    if (earlier === undefined) throw new HisError('refused', 'the slot is no longer free');
-    return earlier;
+    return (await this.#client.search('Appointment', parameters, exchange))
+      .filter(
+        ({ resource }) =>
+          resource['resourceType'] === 'Appointment' && JSON.stringify(resource).includes(writeId),
+      )
+      .map(({ resource }) => parseResource('Appointment', resource))
+      .find(
+        ({ status, identifier = [] }) =>
+          status === 'booked' && identifier.some(({ value }) => value === writeId),
+      );
   }
 
   /**

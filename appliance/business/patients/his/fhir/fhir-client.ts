@@ -1,6 +1,7 @@
 /** The FHIR R4 RESTful API (https://hl7.org/fhir/R4/http.html): read, search, conditional create and update. */
 import { randomUUID } from 'node:crypto';
 import type { Clock } from '#cluster/base/clock.js';
+import { fieldsOf } from '#cluster/base/json.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import {
   failureOf,
@@ -14,7 +15,15 @@ import { HisError, type Exchange } from '../his-adapter.js';
 import { describeResponse, sendToHis } from '../http/his-request.js';
 import { present } from '../records.js';
 import { AccessTokens } from './access-tokens.js';
-import { findId, findResource, parseResource, type Resource, type ResourceType } from './resources.js';
+import {
+  entriesOf,
+  findResource,
+  parseResource,
+  parseUrl,
+  type Entry,
+  type Resource,
+  type ResourceType,
+} from './resources.js';
 
 const FHIR_JSON = 'application/fhir+json';
 const PAGE_SIZE = 100;
@@ -40,6 +49,14 @@ export interface Change {
   };
 }
 
+export type Query = readonly (readonly [name: string, value: string])[];
+
+interface Page {
+  readonly entries: readonly Entry[];
+  /** @throws HisError if the link leads to another server. */
+  readonly next: (() => URL) | undefined;
+}
+
 interface Written {
   readonly id: string;
   /** Undefined if the server has not returned it. */
@@ -56,11 +73,17 @@ export class FhirStatusError extends HisError {
     super(failureOf(status), [`${name}: HTTP ${String(status)}`, ...shown].join(', '));
     this.status = status;
   }
+
+  /** Whether the same request may succeed later. Any other status is taken to be about the request itself. */
+  get isTemporary(): boolean {
+    return [401, 408, 429, 502, 503, 504].includes(this.status);
+  }
 }
 
+export const escapeValue = (value: string): string => value.replaceAll(/[\\|,$]/g, '\\$&');
+
 /** Returns the value of a token search parameter. */
-export const token = (system: string, value: string): string =>
-  `${system}|${value.replaceAll(/[\\|,$]/g, '\\$&')}`;
+export const token = (system: string, value: string): string => `${system}|${escapeValue(value)}`;
 
 type Identifier = Readonly<Record<'system' | 'value', string>>;
 
@@ -88,8 +111,8 @@ function writtenOf(
 ): Written {
   const { resourceType, id } = (resource ?? {}) as Partial<Record<'resourceType' | 'id', unknown>>;
   if (resourceType === sent.resourceType && typeof id === 'string') return { id, resource };
-  const located = findId(sent.resourceType, location);
-  if (located !== undefined) return { id: located, resource: undefined };
+  const located = parseUrl(location ?? '');
+  if (located?.type === sent.resourceType) return { id: located.id, resource: undefined };
   throw new HisError(
     'unknown',
     `${request.method} ${sent.resourceType}: the response does not identify the resource`,
@@ -120,32 +143,47 @@ export class FhirClient {
     return parseResource(type, (await this.#send({ method: 'GET', name: type, url }, exchange)).json);
   }
 
+  searchUrl(type: ResourceType, query: Query, pageSize = PAGE_SIZE): URL {
+    const url = this.#url(type);
+    for (const [name, value] of query) url.searchParams.append(name, value);
+    url.searchParams.set('_count', String(pageSize));
+    return url;
+  }
+
+  async page(type: ResourceType, url: URL, exchange: Exchange): Promise<Page> {
+    const bundle = parseResource(
+      'Bundle',
+      (await this.#send({ method: 'GET', name: type, url }, exchange)).json,
+    );
+    const next = bundle.link?.find(({ relation }) => relation === 'next')?.url;
+    const follow = (link: string) => (): URL => {
+      if (URL.canParse(link, url.href) && new URL(link, url).origin === url.origin) return new URL(link, url);
+      throw new HisError('unknown', `GET ${type}: the link to the next page leads to another server`);
+    };
+    return { entries: entriesOf(bundle), next: next === undefined ? undefined : follow(next) };
+  }
+
   /**
    * Follows the `next` links.
    * @param enough Stops after the page that reaches this number of matches.
-   * @returns A function that lists the matches, or the included resources, of a type.
    */
   async search(
     type: ResourceType,
-    parameters: readonly (readonly [string, string])[],
+    query: Query,
     exchange: Exchange,
     enough = Infinity,
-  ): Promise<<Type extends ResourceType>(type: Type) => Resource<Type>[]> {
-    const resources: Change['resource'][] = [];
-    const ofType = (wanted: string) => resources.filter(({ resourceType }) => resourceType === wanted);
-    let url = this.#url(type);
-    for (const [name, value] of parameters) url.searchParams.append(name, value);
-    url.searchParams.set('_count', String(PAGE_SIZE));
+  ): Promise<readonly Entry[]> {
+    const all: Entry[] = [];
+    let url = this.searchUrl(type, query);
     for (let page = 0; page < PAGES_MAX; page++) {
-      const { json } = await this.#send({ method: 'GET', name: type, url }, exchange);
-      const { entry = [], link = [] } = parseResource('Bundle', json);
-      resources.push(...entry.flatMap(({ resource }) => resource ?? []));
-      const next = link.find(({ relation }) => relation === 'next')?.url;
-      if (next === undefined || ofType(type).length >= enough)
-        return (wanted) => ofType(wanted).map((resource) => parseResource(wanted, resource));
-      if (!URL.canParse(next, url.href) || new URL(next, url).origin !== url.origin)
-        throw new HisError('unknown', `GET ${type}: the link to the next page leads to another server`);
-      url = new URL(next, url);
+      const { entries, next } = await this.page(type, url, exchange);
+      all.push(...entries);
+      if (
+        next === undefined ||
+        all.filter(({ resource }) => resource['resourceType'] === type).length >= enough
+      )
+        return all;
+      url = next();
     }
     throw new HisError('unknown', `GET ${type}: the result has more than ${String(PAGES_MAX)} pages`);
   }
@@ -175,12 +213,15 @@ export class FhirClient {
       { method: 'POST', name, url: this.#url(''), headers: { prefer }, body },
       exchange,
     );
-    const results = parseResource('Bundle', json).entry ?? [];
-    const isApplied = results.every(({ response }) => isSuccess(parseInt(response?.status ?? '', 10)));
+    const results = (parseResource('Bundle', json).entry ?? []).map(fieldsOf);
+    const isApplied = results.every(({ response }) =>
+      isSuccess(parseInt(String(fieldsOf(response)['status']), 10)),
+    );
     if (!isApplied || results.length !== entry.length)
       throw new HisError('unknown', `POST ${name}: the server has not applied the whole transaction`);
-    const result = results.at(-1);
-    return writtenOf(change, result?.resource, result?.response?.location ?? url);
+    const { resource, response } = results.at(-1) ?? {};
+    const { location } = fieldsOf(response);
+    return writtenOf(change, resource, typeof location === 'string' ? location : url);
   }
 
   #url(path: string): URL {

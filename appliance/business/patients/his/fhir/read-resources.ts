@@ -1,22 +1,20 @@
 /** Converts FHIR R4 resources to Wardline's records. A function returns undefined for a resource that does not count. */
+import { isDay, utcDayOf } from '#cluster/base/calendar.js';
 import { findResidentId } from '#cluster/base/written-text.js';
-import type { Appointment, Medication, Report, Slot } from '#cluster/contracts/patient.js';
+import type { Medication, Report } from '#cluster/contracts/patient.js';
 import type { InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
-import { HisError, IdentityError, type StatedPatient, type Tally } from '../his-adapter.js';
-import { present, readDeath, readDemographics, REGION_CODE } from '../records.js';
-import { findId, type Concept, type Reference, type Resource } from './resources.js';
+import { EntryError, IdentityError, type StatedPatient, type Tally } from '../his-adapter.js';
+import { present, readDeath, readDemographics, REGION_CODE, REPORT_LENGTH_MAX, shorten } from '../records.js';
+import type { Answer } from './answer.js';
+import type { Concept, Resource } from './resources.js';
 
-type IdentifierSystems = Pick<InterfaceOfKind<'fhir'>, 'patientIdSystem' | 'idNumberSystem'>;
+type PatientRules = Pick<InterfaceOfKind<'fhir'>, 'patientIdSystem' | 'idNumberSystem'> & {
+  /** A name, number or identifier whose period has ended by then is a former one. */
+  readonly nowWallMs: number;
+};
+type Dated = Pick<NonNullable<Resource<'Patient'>['identifier']>[number], 'use' | 'period'>;
 
-/** An appointment that is proposed, pending or on a waiting list is not announced. */
-const APPOINTMENT_STATUSES = new Map<string, Appointment['status']>([
-  ['booked', 'booked'],
-  ['arrived', 'fulfilled'],
-  ['checked-in', 'fulfilled'],
-  ['fulfilled', 'fulfilled'],
-  ['cancelled', 'cancelled'],
-  ['noshow', 'noShow'],
-]);
+const HAN = /\p{Script=Han}/u;
 
 /** Any other status is pending. */
 const REPORT_STATUSES = new Map<string, Report['status']>([
@@ -30,64 +28,105 @@ const REPORT_STATUSES = new Map<string, Report['status']>([
   ['entered-in-error', 'withdrawn'],
 ]);
 
-function nameOf(concept: Concept | undefined): string | undefined {
+export function nameOf(concept: Concept | undefined): string | undefined {
   const codings = concept?.coding ?? [];
-  return concept?.text ?? codings.find(({ display }) => display !== undefined)?.display ?? codings[0]?.code;
+  const [name] = [
+    concept?.text,
+    ...codings.map(({ display }) => display),
+    ...codings.map(({ code }) => code),
+  ].filter(Boolean);
+  return name && shorten(name);
 }
 
-/** A time without an offset is invalid in FHIR. Reading it in any zone could announce the wrong hour. */
+/** Returns every code, display and text. */
+export function wordsOf(concepts: readonly (Concept | undefined)[] = []): readonly string[] {
+  return concepts
+    .flatMap((one) => [one?.text, ...(one?.coding ?? []).flatMap(({ code, display }) => [code, display])])
+    .filter((word) => word !== undefined);
+}
+
+/**
+ * Reads a dateTime. A date, a month or a year gives its start in UTC. A time without an offset is invalid in FHIR, and
+ * reading it in any zone could announce the wrong hour.
+ */
+export function findTime(value = ''): number | undefined {
+  const isWellFormed = /^\d{4}(-\d\d(-\d\d(T[\d:.]+(Z|[+-]\d\d:\d\d))?)?)?$/.test(value);
+  // Date.parse turns 30 February into 2 March.
+  const wallMs = isWellFormed && (value.length < 10 || isDay(value.slice(0, 10))) ? Date.parse(value) : NaN;
+  return Number.isNaN(wallMs) ? undefined : wallMs;
+}
+
+/** @throws EntryError */
 export function parseTime(element: string, value: string | undefined): number {
-  const isValid = /^\d{4}(-\d\d(-\d\d(T[\d:.]+(Z|[+-]\d\d:\d\d))?)?)?$/.test(value ?? '');
-  const wallMs = isValid ? Date.parse(value ?? '') : NaN;
-  if (Number.isNaN(wallMs))
-    throw new HisError('unknown', `${element} in the response is not a time with an offset`);
+  const wallMs = findTime(value);
+  if (wallMs === undefined) throw new EntryError(element, 'is not a time with an offset');
   return wallMs;
 }
 
-/** A date alone is refused, because the caller would be told to come at midnight. */
-function parseTimeOfDay(element: string, value: string | undefined): number {
-  return parseTime(element, value?.includes('T') === true ? value : undefined);
-}
-
-function readTime(element: string, value = ''): Pick<Report, 'wallMs' | 'date'> {
+/** Takes the first usable time. FHIR requires none, and the time of the answer then stands in, as that of an HL7 message does. */
+function readTime(
+  element: string,
+  nowWallMs: number,
+  ...values: readonly (string | undefined)[]
+): Pick<Report, 'wallMs' | 'date'> {
+  const value = values.find((one) => findTime(one) !== undefined) ?? values.find(Boolean);
+  if (value === undefined) return { wallMs: nowWallMs };
   return { wallMs: parseTime(element, value), ...(value.includes('T') ? {} : { date: value }) };
 }
 
-function personNameOf({ name: names = [] }: Resource<'Patient'>): string | undefined {
-  const {
-    text,
-    family = '',
-    given = [],
-  } = names.find(({ use }) => use === 'official') ?? names.find(({ use }) => use !== 'old') ?? {};
-  const isChinese = /\p{Script=Han}/u.test([family, ...given].join(''));
-  return text ?? (isChinese ? [family, ...given].join('') : [...given, family].join(' ').trim());
+/** A date as the end of a period includes that day, in whatever zone. */
+function isFormer({ use, period }: Dated, nowWallMs = 0): boolean {
+  const { end = '9999' } = period ?? {};
+  if (use === 'old') return true;
+  return end.includes('T')
+    ? (findTime(end) ?? Infinity) < nowWallMs
+    : end < utcDayOf(nowWallMs).slice(0, end.length);
+}
+
+export function personNameOf(
+  names: Resource<'Patient'>['name'] = [],
+  nowWallMs?: number,
+): string | undefined {
+  const spelled = names
+    .filter((one) => !isFormer(one, nowWallMs))
+    .map(({ use = 'usual', text, family = '', given = [] }) => {
+      const parts = given.filter((part) => typeof part === 'string');
+      const isChinese = HAN.test([family, ...parts].join(''));
+      const name = text ?? (isChinese ? [family, ...parts].join('') : [...parts, family].join(' ').trim());
+      // Chinese servers add the name in pinyin as a second one with the same use.
+      return { name, score: 2 * ['usual', 'official'].indexOf(use) + Number(HAN.test(name)) };
+    });
+  return spelled.filter(({ name }) => name !== '').toSorted((a, b) => b.score - a.score)[0]?.name;
 }
 
 /** Returns the current values of one identifier system, or only the official ones if there are any. */
-function identifiersOf({ identifier = [] }: Resource<'Patient'>, wanted: string): readonly string[] {
-  const current = identifier.filter(({ system, use }) => system === wanted && use !== 'old');
+function identifiersOf(
+  { identifier = [] }: Resource<'Patient'>,
+  wanted: string,
+  nowWallMs: number,
+): readonly string[] {
+  const current = identifier.filter((one) => one.system === wanted && !isFormer(one, nowWallMs));
   const official = current.filter(({ use }) => use === 'official');
   return [...new Set((official.length > 0 ? official : current).flatMap(({ value }) => value ?? []))];
 }
 
-function getPatientId(resource: Resource<'Patient'>, { patientIdSystem }: IdentifierSystems): string {
+function getPatientId(resource: Resource<'Patient'>, { patientIdSystem, nowWallMs }: PatientRules): string {
   const [id = '', ...others] =
-    patientIdSystem === undefined ? [resource.id] : identifiersOf(resource, patientIdSystem);
+    patientIdSystem === undefined ? [resource.id] : identifiersOf(resource, patientIdSystem, nowWallMs);
   if (others.length > 0)
     throw new IdentityError('ambiguous', 'Patient.identifier has several values of the patient ID system');
   if (id !== '') return id;
-  throw new HisError(
-    'unknown',
-    'a Patient in the response has no identifier of the configured patient ID system',
-  );
+  throw new EntryError('Patient.identifier', 'has no value of the configured patient ID system');
 }
 
 /** Empty if the patient has only a former number. */
 function findIdNumber(
   resource: Resource<'Patient'>,
-  { idNumberSystem }: IdentifierSystems,
+  { idNumberSystem, nowWallMs }: PatientRules,
 ): string | undefined {
-  const numbers = new Set(identifiersOf(resource, idNumberSystem).map((one) => findResidentId(one) ?? one));
+  const numbers = new Set(
+    identifiersOf(resource, idNumberSystem, nowWallMs).map((one) => findResidentId(one) ?? one),
+  );
   const isStated = resource.identifier?.some(
     ({ system, value }) => system === idNumberSystem && value !== undefined,
   );
@@ -96,10 +135,19 @@ function findIdNumber(
 }
 
 /** A former number has lost its kind, so a list that has one replaces the numbers of both kinds. */
-function readPhones({ telecom = [] }: Resource<'Patient'>): Pick<StatedPatient, 'phones' | 'phonesByKind'> {
-  const entries = telecom.filter(({ system = '' }) => ['phone', 'sms'].includes(system));
+function readPhones(
+  { telecom = [] }: Resource<'Patient'>,
+  nowWallMs: number,
+): Pick<StatedPatient, 'phones' | 'phonesByKind'> {
+  const entries = telecom
+    .filter(({ system = '' }) => ['phone', 'sms'].includes(system))
+    .toSorted((a, b) => (a.rank ?? Number.MAX_VALUE) - (b.rank ?? Number.MAX_VALUE));
   const numbersOf = (isWanted: (use: string) => boolean): readonly string[] =>
-    entries.flatMap(({ use = '', value }) => (isWanted(use) ? (value ?? []) : []));
+    entries.flatMap((one) =>
+      isWanted(isFormer(one, nowWallMs) ? 'old' : (one.use ?? ''))
+        ? (one.value?.replace(/^tel:/, '') ?? [])
+        : [],
+    );
   const home = numbersOf((use) => use !== 'work' && use !== 'old');
   const work = numbersOf((use) => use === 'work');
   const hasFormer = numbersOf((use) => use === 'old').length > 0;
@@ -113,7 +161,7 @@ function readPhones({ telecom = [] }: Resource<'Patient'>): Pick<StatedPatient, 
 /** @throws HisError unless the resource has exactly one patient ID. */
 export function readPatient(
   resource: Resource<'Patient'>,
-  systems: IdentifierSystems,
+  rules: PatientRules,
   tally?: Tally,
 ): StatedPatient | undefined {
   const { active, link = [], identifier = [], gender: sex, birthDate } = resource;
@@ -122,83 +170,82 @@ export function readPatient(
   if ((active === false && death.isDeceased !== true) || link.some(({ type }) => type === 'replaced-by'))
     return undefined;
   for (const { system } of identifier)
-    if (system !== undefined && system !== systems.idNumberSystem) tally?.('authority', system);
-  const { name } = present({ name: personNameOf(resource) });
+    if (system !== undefined && system !== rules.idNumberSystem) tally?.('authority', system);
+  const { name } = present({ name: personNameOf(resource.name, rules.nowWallMs) });
   return {
-    id: getPatientId(resource, systems),
-    ...readDemographics({ name, birthDate, sex, idNumber: findIdNumber(resource, systems) }, tally),
+    id: getPatientId(resource, rules),
+    ...readDemographics({ name, birthDate, sex, idNumber: findIdNumber(resource, rules) }, tally),
     ...death,
-    ...readPhones(resource),
+    ...readPhones(resource, rules.nowWallMs),
     ...present({
       regionCode: resource.address?.find(
-        ({ use = 'home', district = '' }) => use === 'home' && REGION_CODE.test(district),
+        (one) =>
+          (one.use ?? 'home') === 'home' &&
+          !isFormer(one, rules.nowWallMs) &&
+          REGION_CODE.test(one.district ?? ''),
       )?.district,
     }),
   };
 }
 
-function readVisit(resource: Resource<'Slot' | 'Appointment'>, actors: readonly Reference[]): Slot {
-  const { resourceType, id, start, end, specialty, serviceType } = resource;
-  const service = specialty?.[0] ?? serviceType?.[0];
-  const name = nameOf(service);
-  const displayOf = (...types: readonly string[]): string | undefined =>
-    actors.find((actor) =>
-      types.some((type) => actor.type === type || findId(type, actor.reference) !== undefined),
-    )?.display;
-  return {
+export function readReport(resource: Resource<'DiagnosticReport'>, nowWallMs: number): Report {
+  const {
     id,
-    startWallMs: parseTimeOfDay(`${resourceType}.start`, start),
-    ...present({
-      endWallMs: end === undefined ? undefined : parseTimeOfDay(`${resourceType}.end`, end),
-      department: name === undefined ? undefined : { code: service?.coding?.[0]?.code ?? name, name },
-      doctor: displayOf('Practitioner', 'PractitionerRole'),
-      location: displayOf('Location'),
-    }),
-  };
-}
-
-export function readSlot(resource: Resource<'Slot'>, schedule?: Resource<'Schedule'>): Slot | undefined {
-  return resource.status === 'free' ? readVisit(resource, schedule?.actor ?? []) : undefined;
-}
-
-/** A booked appointment is confirmed once the patient's participation is accepted. */
-export function readAppointment(
-  resource: Resource<'Appointment'>,
-  patientId: string,
-): Appointment | undefined {
-  const status = APPOINTMENT_STATUSES.get(resource.status);
-  if (status === undefined || (status === 'cancelled' && resource.start === undefined)) return undefined;
-  const isAccepted = resource.participant.some(
-    (one) => one.status === 'accepted' && findId('Patient', one.actor?.reference) === patientId,
-  );
-  const actors = resource.participant.flatMap(({ actor }) => actor ?? []);
-  return { ...readVisit(resource, actors), status: status === 'booked' && isAccepted ? 'confirmed' : status };
-}
-
-export function readReport(resource: Resource<'DiagnosticReport'>): Report {
-  const { id, status, code, issued, effectiveDateTime, effectivePeriod, meta, conclusion } = resource;
-  const time = issued ?? effectiveDateTime ?? effectivePeriod?.start ?? meta?.lastUpdated;
+    status,
+    code,
+    issued,
+    effectiveDateTime,
+    effectivePeriod,
+    meta,
+    conclusion,
+    conclusionCode = [],
+  } = resource;
+  const times = [issued, effectiveDateTime, effectivePeriod?.start, effectivePeriod?.end, meta?.lastUpdated];
+  const text =
+    conclusion ?? conclusionCode.flatMap((one) => one.text ?? one.coding?.[0]?.display ?? []).join('; ');
   return {
     id,
     title: nameOf(code) ?? '',
     status: REPORT_STATUSES.get(status) ?? 'pending',
-    ...readTime('DiagnosticReport.issued', time),
-    ...present({ text: conclusion }),
+    ...readTime('DiagnosticReport.issued', nowWallMs, ...times),
+    ...present({ text: shorten(text, REPORT_LENGTH_MAX) }),
   };
 }
 
-export function readMedication(
+async function findDrugName(
   resource: Resource<'MedicationRequest'>,
-  medication?: Resource<'Medication'>,
-): Medication | undefined {
-  const { id, status, authoredOn, meta, medicationCodeableConcept, medicationReference } = resource;
-  if (status === 'draft') return undefined;
+  answer: Answer,
+): Promise<string | undefined> {
+  const { medicationCodeableConcept, medicationReference: reference } = resource;
+  const drug =
+    reference?.display === undefined
+      ? await answer.find('Medication', reference, resource)
+      : answer.peek('Medication', reference, resource);
+  const ingredients = drug?.ingredient?.flatMap(
+    (one) => nameOf(one.itemCodeableConcept) ?? one.itemReference?.display ?? [],
+  );
+  const concept = medicationCodeableConcept ?? drug?.code;
+  // A bare code means less to a patient than the display of the reference.
+  return (
+    nameOf({ ...concept, ...present({ text: concept?.text ?? reference?.display }) }) ??
+    ingredients?.join(' + ')
+  );
+}
+
+export async function readMedication(
+  resource: Resource<'MedicationRequest'>,
+  answer: Answer,
+  nowWallMs: number,
+): Promise<Medication | undefined> {
+  const { id, status, intent = 'order', authoredOn, meta } = resource;
+  if (['draft', 'entered-in-error'].includes(status) || ['proposal', 'option'].includes(intent))
+    return undefined;
   const dosages = resource.dosageInstruction?.flatMap((one) => one.patientInstruction ?? one.text ?? []);
   return {
     id,
-    name: nameOf(medicationCodeableConcept ?? medication?.code) ?? medicationReference?.display ?? '',
+    name: (await findDrugName(resource, answer)) ?? '',
     status: status === 'active' && resource.doNotPerform !== true ? 'active' : 'stopped',
-    ...readTime('MedicationRequest.authoredOn', authoredOn ?? meta?.lastUpdated),
+    ...readTime('MedicationRequest.authoredOn', nowWallMs, authoredOn, meta?.lastUpdated),
     ...present({ instructions: dosages?.join('; ') }),
   };
 }

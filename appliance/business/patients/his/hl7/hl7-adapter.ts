@@ -16,8 +16,10 @@ import {
   type WriteExchange,
 } from '../his-adapter.js';
 import { checkSubject } from '../patients/decide-identity.js';
+import { readEach } from '../read-each.js';
 import { readPatient } from './read-patient.js';
-import { findAppointmentStatus, readSlot, type Dialect } from './read-records.js';
+import type { Dialect } from './read-records.js';
+import { findAppointmentStatus, readSlot } from './read-schedule.js';
 import { receiveFrame } from './receiver.js';
 import {
   buildCallNote,
@@ -69,11 +71,17 @@ function readAppointments(response: Message, patient: Patient, dialect: Dialect)
   // The index removes the appointments that the result lacks.
   if (response.find('DSC') !== undefined)
     throw new HisError('unknown', 'the list of appointments is incomplete');
-  return getRecords(response, 'SCH').flatMap((group) => {
-    for (const pid of group.all('PID')) checkSubject(readAnsweredPatient(pid, dialect), patient);
+  const read = (group: Message) => {
+    const subjects = group.all('PID').map((pid) => readAnsweredPatient(pid, dialect));
     const status = findAppointmentStatus(group.get('SCH')) ?? 'booked';
-    return status === 'requested' ? [] : [{ ...readSlot(group, dialect), status }];
-  });
+    return {
+      subjects,
+      appointments: status === 'requested' ? [] : [{ ...readSlot(group, dialect), status }],
+    };
+  };
+  const records = readEach(getRecords(response, 'SCH'), read, dialect.tally);
+  for (const subject of records.flatMap(({ subjects }) => subjects)) checkSubject(subject, patient);
+  return records.flatMap(({ appointments }) => appointments);
 }
 
 /** The HIS has changed something, so a response about another patient is not a refusal. */
@@ -125,7 +133,11 @@ function createOperations(
     test,
     findPatients: (number, exchange) =>
       sender.send(buildPatientQuery(createControlId(), number), exchange, (response) =>
-        getRecords(response, 'PID').map((group) => readAnsweredPatient(group.get('PID'), dialect)),
+        readEach(
+          getRecords(response, 'PID'),
+          (group) => readAnsweredPatient(group.get('PID'), dialect),
+          dialect.tally,
+        ),
       ),
     listAppointments: (patient, exchange) => {
       const nowWallMs = clock.wallMs();
@@ -136,7 +148,7 @@ function createOperations(
     listSlots: (query, exchange) => {
       const request = buildScheduleQuery(createControlId(), { ...query, nowWallMs: clock.wallMs() }, dialect);
       return sender.send(request, exchange, (response) =>
-        getRecords(response, 'SCH').map((group) => readSlot(group, dialect)),
+        readEach(getRecords(response, 'SCH'), (group) => readSlot(group, dialect), dialect.tally),
       );
     },
     book: (patient, slot, exchange) => change({ kind: 'book', patient, slot }, exchange),

@@ -6,14 +6,9 @@ import { isSameAuthority } from '../patients/decide-identity.js';
 import { isOpen, present, shorten } from '../records.js';
 import { findEncounter } from './read-encounter.js';
 import { readName, readPatient, readPatientId } from './read-patient.js';
-import {
-  findAppointmentStatus,
-  readMedication,
-  readSchedule,
-  readSlot,
-  type Dialect,
-} from './read-records.js';
+import { readMedication, type Dialect } from './read-records.js';
 import { readReport } from './read-report.js';
+import { findAppointmentStatus, readSchedule, readSlot } from './read-schedule.js';
 
 type Reader = (message: Message, dialect: Dialect, wallMs: number) => HisEvent[];
 
@@ -123,7 +118,9 @@ const readBooking =
         ];
       }
       const isClosed = status !== undefined && !isOpen({ status });
-      const slot = isClosed ? readSchedule(message, dialect) : readSlot(message, dialect);
+      // S18 to S22 add, change or remove a resource, and need not repeat the time.
+      const needsTime = !isClosed && /^S1[234]$/.test(eventOf(message));
+      const slot = needsTime ? readSlot(message, dialect) : readSchedule(message, dialect);
       return [
         {
           kind: 'appointment',
@@ -169,7 +166,7 @@ const READERS: readonly (readonly [type: string, events: RegExp, read: Reader])[
   ['ADT', /^A(0[1-9]|1[0-7]|2[1235-8]|3[1238])$/, readUpdate('one')],
   ['ADT', /^A(18|34|40|47)$/, readMerge],
   ['SIU', /^S1[23]$/, readBooking('booked')],
-  ['SIU', /^S14$/, readBooking()],
+  ['SIU', /^S(1[489]|2[012])$/, readBooking()],
   ['SIU', /^S1[567]$/, readEnd('cancelled')],
   ['SIU', /^S26$/, readEnd('noShow')],
   ['ORU', /^R01$/, readResults],

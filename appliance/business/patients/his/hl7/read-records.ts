@@ -1,6 +1,6 @@
-/** Reads appointments, prescriptions and common data types from HL7 segments (docs/integrator/hl7.md). Pure. */
+/** Reads prescriptions and common data types from HL7 segments (docs/integrator/hl7.md). Pure. */
 import { findDate } from '#cluster/base/written-text.js';
-import type { Appointment, Medication, Slot } from '#cluster/contracts/patient.js';
+import type { Medication } from '#cluster/contracts/patient.js';
 import { Hl7Error, type Message, type Segment } from '../../../base/hl7/message.js';
 import type { Timestamps } from '../../../base/hl7/timestamp.js';
 import type { Tally } from '../his-adapter.js';
@@ -19,23 +19,6 @@ export interface Dialect {
 
 const ID_LENGTH_MAX = 200;
 export const HAN = /\p{Script=Han}/u;
-
-/** HL7 table 0278. `CONFIRMED` and `ARRIVED` are common local additions. */
-const APPOINTMENT_STATUSES = new Map<string, Appointment['status']>([
-  ['BOOKED', 'booked'],
-  ['OVERBOOK', 'booked'],
-  ['CONFIRMED', 'confirmed'],
-  ['CANCELLED', 'cancelled'],
-  ['CANCELED', 'cancelled'],
-  ['DC', 'cancelled'],
-  ['DELETED', 'cancelled'],
-  ['NOSHOW', 'noShow'],
-  ['ARRIVED', 'fulfilled'],
-  ['STARTED', 'fulfilled'],
-  ['COMPLETE', 'fulfilled'],
-  ['PENDING', 'requested'],
-  ['WAITLIST', 'requested'],
-]);
 
 /** Order control codes (ORC-1) and order statuses (ORC-5) of a prescription that is no longer taken. */
 const STOPPED_ORDERS = ['CA', 'CR', 'OC', 'DC', 'DR', 'OD', 'HD', 'OH', 'CM'];
@@ -75,53 +58,6 @@ export function findTime(
 
 export function joinName(family: string, given: string): string {
   return shorten(HAN.test(family) ? family + given : `${given} ${family}`.trim());
-}
-
-/** A date alone does not count, because the patient would be told to come at midnight. */
-function findTimeOfDay(...[dialect, ...places]: Parameters<typeof findTime>): number | undefined {
-  for (const place of places) {
-    const time = findTime(dialect, place);
-    if (time !== undefined && time.date === undefined) return time.wallMs;
-  }
-  return undefined;
-}
-
-/** Reads a group that starts with SCH. */
-export function readSchedule(group: Message, dialect: Dialect): Pick<Slot, 'id'> & Partial<Slot> {
-  const [sch, tq1, ais, ail, aip] = [
-    group.get('SCH'),
-    ...['TQ1', 'AIS', 'AIL', 'AIP'].map((name) => group.find(name)),
-  ];
-  const startWallMs = findTimeOfDay(dialect, [tq1, 7], [sch, 11, 4], [ais, 4], [ail, 6], [aip, 6]);
-  const endWallMs = findTimeOfDay(dialect, tq1?.has(7) === true ? [tq1, 8] : [sch, 11, 5]);
-  const [code = '', room = '', ...rest] = (ail ?? group.find('PV1'))?.field(3).components() ?? [];
-  const name = [rest[6], code].find(Boolean) ?? '';
-  const doctor = findStated(aip, 3, joinName(aip?.get(3, 2) ?? '', aip?.get(3, 3) ?? ''));
-  return {
-    id: getId('SCH-2', sch.get(2), sch.get(1), sch.get(5)),
-    ...(startWallMs === undefined ? {} : { startWallMs }),
-    ...(endWallMs === undefined ? {} : { endWallMs }),
-    ...(code === '' ? {} : { department: { code: shorten(code), name: shorten(name) } }),
-    ...(doctor === undefined ? {} : { doctor }),
-    ...(room === '' ? {} : { location: shorten(room) }),
-  };
-}
-
-/** Like `readSchedule`, for a group that must have a start time. */
-export function readSlot(group: Message, dialect: Dialect): Slot {
-  const { startWallMs, ...slot } = readSchedule(group, dialect);
-  if (startWallMs === undefined)
-    throw new Hl7Error(101, 'TQ1-7', 'the date and time of day are missing here, in SCH-11.4 and in AIS-4');
-  return { ...slot, startWallMs };
-}
-
-/** @returns `requested` for an appointment that the HIS has not granted yet. Undefined if SCH-25 is empty. */
-export function findAppointmentStatus(sch: Segment): Appointment['status'] | undefined {
-  const code = sch.get(25).toUpperCase();
-  const status = APPOINTMENT_STATUSES.get(code);
-  if (code !== '' && status === undefined)
-    throw new Hl7Error(103, 'SCH-25', 'unknown status; use a value of HL7 table 0278, such as Booked');
-  return status;
 }
 
 /** Reads a group that starts with ORC. One order may cover several drugs, so the ID includes RXE-2. */

@@ -116,7 +116,12 @@ function itemOf(event: ItemEvent): {
   readonly item: { readonly id: string };
   readonly wallMs: number | undefined;
 } {
-  if (event.kind === 'appointment') return { item: event.appointment, wallMs: event.appointment.startWallMs };
+  if (event.kind === 'appointment') {
+    const { appointment } = event;
+    // The name and the ID are replaced together, so that they never belong to two doctors.
+    const item = appointment.doctor === undefined ? appointment : { doctorId: '', ...appointment };
+    return { item, wallMs: appointment.startWallMs };
+  }
   if (event.kind === 'encounter')
     return { item: event.encounter, wallMs: event.encounter.endWallMs ?? event.encounter.startWallMs };
   const item = event.kind === 'report' ? event.report : { date: '', ...event.medication };

@@ -43,7 +43,8 @@ const USES: Readonly<Record<ItemKind, InterfaceUse>> = {
 /** Bounds one transaction, whatever the HIS returns. */
 const RESULTS_MAX = 200;
 
-function findList(adapter: HisAdapter, kind: ItemKind): List | undefined {
+/** @param isOnlySource No feed knows more than the answer, so a doctor or a room that it lacks has been removed. */
+function findList(adapter: HisAdapter, kind: ItemKind, isOnlySource: boolean): List | undefined {
   const list = <Item>(
     operation: ((patient: Patient, exchange: Exchange) => Promise<readonly Item[]>) | undefined,
     toEvent: (item: Item, patientId: string) => ItemEvent,
@@ -56,7 +57,7 @@ function findList(adapter: HisAdapter, kind: ItemKind): List | undefined {
       return list(adapter.listAppointments?.bind(adapter), (appointment, patientId) => ({
         kind,
         patientId,
-        appointment,
+        appointment: isOnlySource ? { doctor: '', location: '', ...appointment } : appointment,
       }));
     case 'report':
       return list(adapter.listReports?.bind(adapter), (report, patientId) => ({ kind, patientId, report }));
@@ -128,7 +129,7 @@ export class PatientDirectory {
   ): Promise<FoundItems<Kind>> {
     const { writer, ingest, links } = this.#parts;
     const link = links.findFor(USES[kind]);
-    const list = link && findList(link.adapter, kind);
+    const list = link && findList(link.adapter, kind, !this.hasFeed);
     const isAsked = deadline !== undefined && link !== undefined && list !== undefined;
     const askedWallMs = Math.floor(this.#context.clock.wallMs());
     const isFresh =

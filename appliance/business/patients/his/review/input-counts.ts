@@ -32,7 +32,7 @@ export class InputCounts {
       const key = `${interfaceId} ${kind} ${name}`;
       const counter = this.#counters.get(key) ?? { interfaceId, kind, name, count: 0 };
       counter.count += 1;
-      if (name === '' || this.#counters.size < NAMES_MAX) this.#counters.set(key, counter);
+      if (kind !== 'authority' || this.#counters.size < NAMES_MAX) this.#counters.set(key, counter);
     };
   }
 

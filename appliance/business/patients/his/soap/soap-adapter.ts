@@ -11,6 +11,7 @@ import {
   type Tally,
 } from '../his-adapter.js';
 import { checkSubject } from '../patients/decide-identity.js';
+import { readEach } from '../read-each.js';
 import { isSameNumber, present, readDeath, readDemographics } from '../records.js';
 import { callSoap, type SoapConfig } from './soap-client.js';
 import { SoapRecord } from './soap-record.js';
@@ -64,13 +65,18 @@ function createOperations(
   call: Call,
   tally: Tally | undefined,
 ): Required<Pick<HisAdapter, SoapOperationName>> {
-  const list = async (name: SoapOperationName, patient: Patient, exchange: Exchange) => {
+  const list = async <Item>(
+    name: SoapOperationName,
+    patient: Patient,
+    exchange: Exchange,
+    read: (record: SoapRecord) => Item | undefined,
+  ) => {
     const records = await call(name, patientValues(patient), exchange);
     for (const record of records) {
       const id = record.findPatientId('patientId') ?? patient.id;
       checkSubject({ id, ...present({ name: record.find('patientName') }) }, patient);
     }
-    return records;
+    return readEach(records, read, tally);
   };
   const change =
     (name: 'confirm' | 'cancel') =>
@@ -83,8 +89,10 @@ function createOperations(
       return 'the test request was accepted';
     },
     findPatients: async (phone, exchange) => {
-      const patients = (await call('findPatients', { phone }, exchange)).map((record) =>
-        readPatient(record, tally),
+      const patients = readEach(
+        await call('findPatients', { phone }, exchange),
+        (record) => readPatient(record, tally),
+        tally,
       );
       if (patients.every(({ phones = [] }) => phones.some((one) => isSameNumber(one, phone))))
         return patients;
@@ -93,15 +101,17 @@ function createOperations(
         'findPatients: the response has a patient without the requested phone number',
       );
     },
-    listAppointments: async (patient, exchange) =>
-      (await list('listAppointments', patient, exchange)).flatMap((record) => {
+    listAppointments: (patient, exchange) =>
+      list('listAppointments', patient, exchange, (record) => {
         const status = record.findStatus(['booked', 'confirmed', 'cancelled', 'noShow', 'fulfilled']);
-        return status === undefined ? [] : { ...readSlot(record), status };
+        return status === undefined ? undefined : { ...readSlot(record), status };
       }),
     listSlots: async ({ departmentCode, fromWallMs, toWallMs }, exchange) =>
-      (await call('listSlots', { departmentCode, from: fromWallMs, to: toWallMs }, exchange))
-        .map(readSlot)
-        .filter(({ startWallMs }) => startWallMs >= fromWallMs && startWallMs < toWallMs),
+      readEach(
+        await call('listSlots', { departmentCode, from: fromWallMs, to: toWallMs }, exchange),
+        readSlot,
+        tally,
+      ).filter(({ startWallMs }) => startWallMs >= fromWallMs && startWallMs < toWallMs),
     book: async (patient, slot, exchange) => {
       const [record] = await call('book', { ...visitValues(patient, slot), slotId: slot.id }, exchange);
       if (record === undefined) throw new HisError('unknown', 'book: the response has no appointment');
@@ -114,8 +124,8 @@ function createOperations(
       const values = { patientName: name, idNumber, birthDate, sex: sex === 'male' ? '1' : '2', phone };
       await call('register', values, exchange);
     },
-    listReports: async (patient, exchange) =>
-      (await list('listReports', patient, exchange)).flatMap((record) => {
+    listReports: (patient, exchange) =>
+      list('listReports', patient, exchange, (record) => {
         const status = record.findStatus([
           'pending',
           'preliminary',
@@ -124,14 +134,14 @@ function createOperations(
           'withdrawn',
           'cancelled',
         ]);
-        if (status === undefined) return [];
+        if (status === undefined) return undefined;
         const report = { id: record.get('id'), title: record.get('name'), ...record.getTime('time') };
         return { ...report, status, ...present({ text: record.find('text') }) };
       }),
-    listMedication: async (patient, exchange) =>
-      (await list('listMedication', patient, exchange)).flatMap((record) => {
+    listMedication: (patient, exchange) =>
+      list('listMedication', patient, exchange, (record) => {
         const status = record.findStatus(['active', 'stopped']);
-        if (status === undefined) return [];
+        if (status === undefined) return undefined;
         const medication = { id: record.get('id'), name: record.get('name'), ...record.getTime('time') };
         return { ...medication, status, ...present({ instructions: record.find('text') }) };
       }),

@@ -2,7 +2,7 @@
 import type { Node } from '@xmldom/xmldom';
 import { findDate, plainText } from '#cluster/base/written-text.js';
 import type { Timestamps } from '../../../base/hl7/timestamp.js';
-import { HisError, IdentityError } from '../his-adapter.js';
+import { EntryError, IdentityError } from '../his-adapter.js';
 import { quoteCode, splitCodes, type SoapOperation } from './soap-client.js';
 import { hasNode, selectText, selectTexts } from './xml.js';
 
@@ -94,6 +94,6 @@ export class SoapRecord {
   }
 
   #fail(field: string, problem: string): never {
-    throw new HisError('unknown', `${this.#operation.name}: the field "${field}" in the response ${problem}`);
+    throw new EntryError(`${this.#operation.name}.${field}`, problem);
   }
 }

@@ -107,9 +107,9 @@ export function ReceivedInputs({ config, save }: Props): ReactNode {
         <div className="gap-above">
           <Space wrap size="middle">
             <b>{t('hisInputs.unusable')}</b>
-            {unusable.map(({ kind, count, lastWallMs }) => (
-              <span key={kind}>
-                {t(`hisValue.${kind}`)} ({count}){' '}
+            {unusable.map(({ kind, name, count, lastWallMs }) => (
+              <span key={`${kind} ${name}`}>
+                {[t(`hisValue.${kind}`), name].filter(Boolean).join(' · ')} ({count}){' '}
                 <span className="hint">{t('interfaces.last', { time: dateTime(lastWallMs) })}</span>
               </span>
             ))}

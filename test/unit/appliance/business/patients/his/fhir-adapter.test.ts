@@ -121,7 +121,7 @@ spec('FHIR adapter', (it) => {
 
   it('states only what a Patient has', () => {
     const read = (fields: object) =>
-      readPatient({ resourceType: 'Patient', id: 'p1', ...fields }, { idNumberSystem: 'id' });
+      readPatient({ resourceType: 'Patient', id: 'p1', ...fields }, { idNumberSystem: 'id', nowWallMs: 0 });
     assert.equal(read({ telecom: [{ system: 'email', value: 'a@b.example' }], gender: 'unknown' }), {
       id: 'p1',
     });
@@ -153,7 +153,7 @@ spec('FHIR adapter', (it) => {
     const { adapter } = await open(t, () => bundle([slot, { ...slot, id: 's2', status: 'busy' }, schedule]));
     const { startWallMs } = BOOKED;
     assert.equal(await adapter.listSlots({ fromWallMs: 0, toWallMs: startWallMs + 1 }, createExchange()), [
-      { id: 's1', startWallMs, endWallMs: Date.parse(end), doctor: '陈明' },
+      { id: 's1', startWallMs, endWallMs: Date.parse(end), doctor: '陈明', doctorId: 'd1' },
     ]);
   });
 

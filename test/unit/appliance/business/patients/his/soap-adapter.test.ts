@@ -119,13 +119,19 @@ spec('SOAP adapter', (it) => {
     let row = '';
     const { adapter } = await open(t, () => ({ body: result('AA', row) }));
     for (const [attributes, expected] of [
-      ['start="2027-03-02" status="1"', /"start" in the response has no time of day/],
-      ['start="2027-02-30 09:30" status="1"', /"start" in the response is not a time/],
+      ['start="2027-03-02" status="1"', /start in the response has no time of day/],
+      ['start="2027-02-30 09:30" status="1"', /start in the response is not a time/],
       ['start="202703020930" status="5"', /unmapped code "5"/],
     ] as const) {
       row = `<row id="A1" ${attributes}/>`;
       assert.match(await outcomeOf(adapter.listAppointments!(PATIENT, createExchange())), expected);
     }
+  });
+
+  it('keeps the other records of a list that has an unusable one', async (t) => {
+    const rows = '<row id="A0" start="soon" status="1"/><row id="A1" start="202703020930" status="1"/>';
+    const { adapter } = await open(t, () => ({ body: result('AA', rows) }));
+    assert.equal(await adapter.listAppointments!(PATIENT, createExchange()), [APPOINTMENT]);
   });
 
   it('tells absent from empty, reads text as it is written, and never picks a patient', async (t) => {

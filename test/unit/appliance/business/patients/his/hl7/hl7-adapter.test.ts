@@ -139,6 +139,27 @@ spec('the HL7 adapter', (it) => {
     await assertRejects(adapter.listAppointments(PATIENT, exchange), /another patient/);
   });
 
+  it('keeps the other records of a query response that has an unusable one', async (t) => {
+    const records = 'SCH||A0\rTQ1|||||||soon\rSCH||A1\rTQ1|||||||202701060930\rPID|1||P0000000\r';
+    const server = createServer((socket) => {
+      socket.once('data', (request) => {
+        const [, , , , , , , , type = '', controlId = ''] = request.toString().split('|');
+        const [reply, rest] = type.startsWith('SQM') ? ['SQR', records] : ['RSP', 'PID|1\rPID|2||P1\r'];
+        socket.end(frame(Buffer.from(`MSH|^~\\&|HIS||||||${reply}|1|P|2.5\rMSA|AA|${controlId}\r${rest}`)));
+      });
+    });
+    const port = await findFreePortRange(1);
+    await once(server.listen(port, '127.0.0.1'), 'listening');
+    t.defer(() => void server.close());
+    const [adapter, exchange] = [openHl7Adapter(t, { outbound: outboundTo(port) }), createExchange(t.signal)];
+    const found = [
+      ...(await adapter.listAppointments(PATIENT, exchange)),
+      ...(await adapter.listSlots({ fromWallMs: 0, toWallMs: 1 }, exchange)),
+      ...(await adapter.findPatients('13900000006', exchange)),
+    ];
+    assert.is(found.map(({ id }) => id).join(), 'A1,A1,P1');
+  });
+
   it('does not listen with less protection than is configured', async (t) => {
     const inbound = inboundOn(0, true);
     await assertRejects(openHl7Adapter(t, { inbound }).listen(new MemorySink()), /needs a certificate/);

@@ -81,6 +81,7 @@ spec('inbound HL7', (it) => {
       id: '8',
       startWallMs: Date.parse('2027-01-06T01:30:00Z'),
       doctor: '李弢',
+      doctorId: 'D1',
       status: 'booked',
     };
     assert.equal(old.events, [
