@@ -19,6 +19,7 @@ export const INTERFACE_USES = [
   'callNotes',
   'consents',
   'questionnaires',
+  'encounters',
 ] as const;
 
 const text = (maxLength: number, description: string) =>

@@ -135,6 +135,8 @@ export const HIS_TABLES = defineTables({
         'code_request TEXT',
       ].map((column) => `ALTER TABLE his_identity_checks ADD COLUMN ${column}`),
     ],
+    // The changes of a polled feed before `wall_ms` are in the index.
+    50: ['CREATE TABLE his_cursors (feed TEXT NOT NULL PRIMARY KEY, wall_ms INTEGER NOT NULL)'],
   },
   tables: {
     his_patients: {
@@ -239,6 +241,14 @@ export const HIS_TABLES = defineTables({
       content: 'data',
       retention: { expire: [{ days: 30, after: 'wall_ms' }] },
       merge: { order: 318, since: 'wall_ms >= ?', version: ['count'] },
+      restore: 'records',
+      encrypted: [],
+    },
+    his_cursors: {
+      content: 'data',
+      retention: 'bounded',
+      // Each site has read on from the same point, and the merge joins what they have stored.
+      merge: { order: 334, since: ALWAYS, version: ['wall_ms'] },
       restore: 'records',
       encrypted: [],
     },

@@ -77,6 +77,7 @@ export async function resetStore(store: StorePort): Promise<void> {
     'his_lookup',
     'his_items',
     'his_conflicts',
+    'his_cursors',
     'his_removals',
     'his_reviews',
     'his_review_parts',

@@ -1,4 +1,5 @@
 /** Two business processes that share a store and a fake HIS with one patient. */
+import { createAdapter } from '#appliance/business/patients/his/adapters.js';
 import type { HisEvent } from '#appliance/business/patients/his/his-adapter.js';
 import type { IdentityResult, PatientCard } from '#cluster/contracts/business.js';
 import type { Appointment, Patient } from '#cluster/contracts/patient.js';
@@ -49,7 +50,11 @@ export class HisScene {
 
   private constructor(t: TestContext, store: StorePort, hasFeed: boolean) {
     const open = (): BusinessNode =>
-      new BusinessNode(t, store, () => Promise.resolve(this.his.createAdapter(hasFeed)));
+      new BusinessNode(t, store, (config, context) =>
+        config.kind === 'fhir'
+          ? createAdapter(config, context)
+          : Promise.resolve(this.his.createAdapter(hasFeed)),
+      );
     this.#store = store;
     this.a = open();
     this.b = open();

@@ -20,6 +20,7 @@ import { AppointmentDesk } from './desk/appointment-desk.js';
 import { SlotSearch } from './desk/slot-search.js';
 import type { InboundMessage } from './his-adapter.js';
 import { decideAlarms, describeInterface } from './his-status.js';
+import { ChangePoller } from './interfaces/change-poller.js';
 import { InterfaceConfigs } from './interfaces/interface-configs.js';
 import { InterfaceLinks, type InterfaceLinksOptions } from './interfaces/interface-links.js';
 import { MessageLog } from './interfaces/message-log.js';
@@ -61,6 +62,7 @@ export class HisFeature implements Feature {
   readonly #bulk: BulkParts;
   readonly #messages: MessageLog;
   readonly #links: InterfaceLinks;
+  readonly #poller: ChangePoller;
   readonly #table: OutboxStore;
   readonly #outbox: WriteOutbox;
   readonly #cards: PatientCards;
@@ -119,6 +121,7 @@ export class HisFeature implements Feature {
     this.#bulk = { configs: this.#configs, keys, ingest, reviews, counts, directory };
     this.#messages = messages;
     this.#links = links;
+    this.#poller = new ChangePoller(context, { keys, links, reviews, directory });
     this.#table = table;
     this.#outbox = outbox;
     this.#cards = new PatientCards(context, { keys, directory, identity });
@@ -161,6 +164,17 @@ export class HisFeature implements Feature {
         name: 'his',
         topics: ['config_versions', 'his_outbox', 'his_patients', 'his_conflicts', 'his_reviews'],
         run: () => this.#findWork(),
+      },
+      {
+        name: 'his-changes',
+        scope: 'site',
+        topics: ['config_versions'],
+        run: async () => {
+          // The job `his` opens the interfaces too, but may not have run yet.
+          await Promise.all([this.#configs.load(), this.#numberPlan.load()]);
+          await this.#applyConfigs();
+          return this.#poller.run();
+        },
       },
       {
         name: 'his-reconciliation',

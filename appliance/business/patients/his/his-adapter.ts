@@ -134,6 +134,39 @@ export interface SlotQuery {
   readonly toWallMs: number;
 }
 
+/** What is polled for follow-up. Patients come first, so that a death in an encounter has the last word. */
+export const CHANGE_FEEDS = ['Patient', 'Encounter', 'Condition'] as const;
+
+export interface ChangeQuery {
+  readonly feed: (typeof CHANGE_FEEDS)[number];
+  /** Inclusive, by the clock of the HIS. */
+  readonly sinceWallMs: number;
+  /** Continues a search whose pages cannot be told apart by their times. */
+  readonly link?: string;
+  /** An earlier page of that search was not in the order of time. */
+  readonly isUnsorted?: boolean;
+  /** The `versions` of earlier pages, which are not read again. */
+  readonly known: ReadonlySet<string>;
+}
+
+/** The current state of a patient, and perhaps of one of their encounters. */
+export interface PolledChange {
+  /** Identifies the change, and is the same on both nodes. */
+  readonly version: string;
+  readonly patient: StatedPatient;
+  readonly encounter?: Encounter;
+}
+
+export interface ChangePage {
+  readonly changes: readonly PolledChange[];
+  /** Of the new entries, including the unusable ones. */
+  readonly versions: readonly string[];
+  /** The time of the latest entry, or 0. */
+  readonly latestWallMs: number;
+  /** Undefined on the last page. Everything before its `sinceWallMs` has been returned. */
+  readonly next: Pick<ChangeQuery, 'sinceWallMs' | 'link' | 'isUnsorted'> | undefined;
+}
+
 /** An operation that the protocol or the configuration does not support is absent. Each rejects with `HisError`. */
 export interface HisAdapter {
   /**
@@ -149,6 +182,7 @@ export interface HisAdapter {
   listReports?(patient: Patient, exchange: Exchange): Promise<readonly Report[]>;
   listMedication?(patient: Patient, exchange: Exchange): Promise<readonly Medication[]>;
   listSlots?(query: SlotQuery, exchange: Exchange): Promise<readonly Slot[]>;
+  listChanges?(query: ChangeQuery, exchange: Exchange): Promise<ChangePage>;
 
   /** A write resolves only when the HIS has confirmed that it took effect. An accept acknowledgement is not enough. */
   book?(patient: Patient, slot: Slot, exchange: WriteExchange): Promise<Appointment>;

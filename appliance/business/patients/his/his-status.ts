@@ -33,8 +33,10 @@ export function decideAlarms(
   const causes = [
     [
       'hisInterfaceDown',
-      links.all.flatMap(({ config, status }) =>
-        status.health === 'down' ? `${config.id}: ${status.problem ?? ''}` : [],
+      links.all.flatMap(({ config, status, lastingPollProblem }) =>
+        status.health === 'down' || lastingPollProblem !== undefined
+          ? `${config.id}: ${status.problem ?? ''}`
+          : [],
       ),
     ],
     [

@@ -56,6 +56,7 @@ export const en: Record<keyof typeof zh, string> = {
   'interfaceUse.reports': 'Reports',
   'interfaceUse.medication': 'Medication',
   'interfaceUse.questionnaires': 'Follow-up answers',
+  'interfaceUse.encounters': 'Discharges and visits for follow-up',
   'interfaceUse.callNotes': 'Call notes',
 
   'interfaceHealth.up': 'Up',

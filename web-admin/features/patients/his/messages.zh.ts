@@ -52,6 +52,7 @@ export const zh = {
   'interfaceUse.reports': '检查检验报告',
   'interfaceUse.medication': '用药信息',
   'interfaceUse.questionnaires': '随访问卷回写',
+  'interfaceUse.encounters': '获取出院和就诊记录（随访）',
   'interfaceUse.callNotes': '通话小结回写',
 
   'interfaceHealth.up': '正常',

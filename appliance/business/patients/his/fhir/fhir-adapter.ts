@@ -13,7 +13,10 @@ import type {
 import type { InterfaceOfKind, InterfaceUse } from '#firmware-config/schema/interfaces.js';
 import {
   HisError,
+  CHANGE_FEEDS,
   type AdapterContext,
+  type ChangePage,
+  type ChangeQuery,
   type Exchange,
   type HisAdapter,
   type SlotQuery,
@@ -31,13 +34,14 @@ import {
   buildQuestionnaireResponse,
   WRITE_ID_SYSTEM,
 } from './build-resources.js';
+import { FhirChanges } from './fhir-changes.js';
 import { FhirClient, FhirStatusError, planCreate, planUpdate, token, type Change } from './fhir-client.js';
 import { FhirQueries, isOwn, type Subject } from './fhir-queries.js';
 import { findTimeOfDay, readAppointment } from './read-visits.js';
 import { parseResource, type Resource, type ResourceType } from './resources.js';
 
 /** What the connection test searches for. Documents need only the patient, so that a client may be unable to read them. */
-const TESTED_TYPES: Readonly<Record<InterfaceUse, ResourceType>> = {
+const TESTED_TYPES: Readonly<Record<InterfaceUse, ResourceType | readonly ResourceType[]>> = {
   patients: 'Patient',
   appointments: 'Appointment',
   slots: 'Slot',
@@ -48,6 +52,7 @@ const TESTED_TYPES: Readonly<Record<InterfaceUse, ResourceType>> = {
   callNotes: 'Patient',
   consents: 'Patient',
   questionnaires: 'Patient',
+  encounters: CHANGE_FEEDS,
 };
 
 /** Runs the reads that precede a write. Whatever happens to them, nothing has been written. */
@@ -63,11 +68,13 @@ async function prepare<T>(read: () => Promise<T>): Promise<T> {
 
 export class FhirAdapter implements HisAdapter {
   readonly #config: InterfaceOfKind<'fhir'>;
+  readonly #context: AdapterContext;
   readonly #client: FhirClient;
   readonly #queries: FhirQueries;
 
   constructor(config: InterfaceOfKind<'fhir'>, context: AdapterContext) {
     this.#config = config;
+    this.#context = context;
     this.#client = new FhirClient(config, context.clock, context.connector);
     this.#queries = new FhirQueries(config, context, this.#client);
   }
@@ -79,7 +86,7 @@ export class FhirAdapter implements HisAdapter {
     });
     if (!fhirVersion.startsWith('4.0'))
       throw new HisError('notSent', 'the FHIR version of the server is not R4');
-    const types = new Set(this.#config.uses.map((use) => TESTED_TYPES[use]));
+    const types = new Set(this.#config.uses.flatMap((use) => TESTED_TYPES[use]));
     const search = (type: ResourceType): Promise<unknown> =>
       this.#client
         .search(type, [['_id', 'wardline-connection-test']], exchange, 0)
@@ -112,6 +119,10 @@ export class FhirAdapter implements HisAdapter {
 
   listSlots(query: SlotQuery, exchange: Exchange): Promise<readonly Slot[]> {
     return this.#queries.listSlots(query, exchange);
+  }
+
+  listChanges(query: ChangeQuery, exchange: Exchange): Promise<ChangePage> {
+    return new FhirChanges(this.#config, this.#context, this.#client, exchange).list(query);
   }
 
   async book(patient: Patient, offered: Slot, exchange: WriteExchange): Promise<Appointment> {

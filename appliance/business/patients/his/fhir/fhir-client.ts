@@ -53,6 +53,8 @@ export type Query = readonly (readonly [name: string, value: string])[];
 
 interface Page {
   readonly entries: readonly Entry[];
+  /** Has the parameters that the server has applied. */
+  readonly selfLink: string | undefined;
   /** @throws HisError if the link leads to another server. */
   readonly next: (() => URL) | undefined;
 }
@@ -155,12 +157,14 @@ export class FhirClient {
       'Bundle',
       (await this.#send({ method: 'GET', name: type, url }, exchange)).json,
     );
-    const next = bundle.link?.find(({ relation }) => relation === 'next')?.url;
+    const [selfLink, next] = ['self', 'next'].map(
+      (name) => bundle.link?.find(({ relation }) => relation === name)?.url,
+    );
     const follow = (link: string) => (): URL => {
       if (URL.canParse(link, url.href) && new URL(link, url).origin === url.origin) return new URL(link, url);
       throw new HisError('unknown', `GET ${type}: the link to the next page leads to another server`);
     };
-    return { entries: entriesOf(bundle), next: next === undefined ? undefined : follow(next) };
+    return { entries: entriesOf(bundle), selfLink, next: next === undefined ? undefined : follow(next) };
   }
 
   /**

@@ -257,7 +257,7 @@ export class FhirQueries {
       const own = ['patient', `Patient/${subject.logicalId}`] as const;
       const matches = answer.add(type, await this.#client.search(type, [own, ...query], exchange, enough));
       const owned = matches.filter((match) => {
-        const resource = findResource(type, match);
+        const resource = findResource<PatientItem>(type, match);
         return resource !== undefined && checkOwner(resource, subject, answer);
       });
       const readOne = async (match: (typeof matches)[number]): Promise<Item | undefined> => {

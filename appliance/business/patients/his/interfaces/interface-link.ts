@@ -52,6 +52,9 @@ const ABORT_GRACE_MS = 100;
 const PROBE_INTERVAL_MS = 60_000;
 /** The panel waits 10 s for the result. */
 const TEST_DEADLINE_MS_MAX = 8000;
+/** No caller waits for a poll, and one page may need many requests. */
+const POLL_DEADLINE_MS = 30_000;
+const POLL_ALARM_MS = 600_000;
 const REFUSAL_ALARM_MS = 3_600_000;
 
 export class InterfaceLink {
@@ -61,7 +64,9 @@ export class InterfaceLink {
   readonly #breaker: CircuitBreakerPolicy;
   readonly #inFlight = new Set<Promise<unknown>>();
   readonly #counts = { received: 0, refused: 0, sent: 0, failed: 0 };
+  readonly #closing = new AbortController();
   #isListening = false;
+  #pollFailure: { readonly problem: string; readonly sinceMs: number } | undefined;
   #listenProblem: string | null = null;
   #outboundProblem: string | null = null;
   #lastInboundWallMs: number | null = null;
@@ -103,12 +108,19 @@ export class InterfaceLink {
     return this.#options.clock.monotonicMs() - this.#lastRefusalMs < REFUSAL_ALARM_MS;
   }
 
+  /** The problem that has kept changes from arriving for ten minutes. */
+  get lastingPollProblem(): string | undefined {
+    const { problem, sinceMs = Infinity } = this.#pollFailure ?? {};
+    return this.#options.clock.monotonicMs() - sinceMs >= POLL_ALARM_MS ? problem : undefined;
+  }
+
   get status(): LinkStatus {
     const hasExchanged = (this.#lastInboundWallMs ?? this.#lastOutboundWallMs) !== null;
-    const whenClosed = this.#outboundProblem === null ? (hasExchanged ? 'up' : 'unknown') : 'degraded';
+    const problem = this.#outboundProblem ?? this.#pollFailure?.problem ?? null;
+    const whenClosed = problem === null ? (hasExchanged ? 'up' : 'unknown') : 'degraded';
     return {
       health: this.isBreakerOpen || this.#listenProblem !== null ? 'down' : whenClosed,
-      problem: this.#listenProblem ?? this.#outboundProblem,
+      problem: this.#listenProblem ?? problem,
       lastInboundWallMs: this.#lastInboundWallMs,
       lastOutboundWallMs: this.#lastOutboundWallMs,
       counts: { ...this.#counts },
@@ -136,6 +148,31 @@ export class InterfaceLink {
   write<T>(operation: Operation<T>): Promise<T> {
     if (this.isBreakerOpen && !this.isReadyForWrites) return Promise.reject(this.#breakerError());
     return this.query(operation);
+  }
+
+  /**
+   * Runs a query in the background. It bypasses the breaker, which it must not open for callers, and is logged only if
+   * it is the first to fail.
+   * @throws HisError
+   */
+  poll<T>(operation: Operation<T>): Promise<T> {
+    const untilClosed: Operation<T> = (exchange) =>
+      operation({ ...exchange, signal: AbortSignal.any([exchange.signal, this.#closing.signal]) });
+    return this.#exchange(untilClosed, POLL_DEADLINE_MS, this.#pollFailure === undefined && 'failure');
+  }
+
+  /** @param problem Undefined if every poll of a round has succeeded. */
+  notePoll(problem: string | undefined): void {
+    const { clock, log } = this.#options;
+    if (problem !== undefined && this.#pollFailure === undefined && !this.#closing.signal.aborted)
+      log.warn({ problem }, 'cannot poll the HIS for changes');
+    const { sinceMs = clock.monotonicMs() } = this.#pollFailure ?? {};
+    this.#pollFailure = problem === undefined ? undefined : { problem, sinceMs };
+  }
+
+  countPolled(isStored: boolean): void {
+    this.#counts[isStored ? 'received' : 'refused'] += 1;
+    this.#lastInboundWallMs = Math.floor(this.#options.clock.wallMs());
   }
 
   /** Starts the listener unless it is running. Never rejects. */
@@ -191,6 +228,7 @@ export class InterfaceLink {
 
   /** Waits for the operations in progress, whose outcome would otherwise be unknown. Never rejects. */
   async close(): Promise<void> {
+    this.#closing.abort();
     await Promise.allSettled(this.#inFlight);
     await this.adapter.close?.().catch((error: unknown) => {
       this.#options.log.warn({ err: error }, 'cannot close the interface');
@@ -243,7 +281,7 @@ export class InterfaceLink {
   }
 
   /** @throws HisError, within the deadline, whatever the adapter does. */
-  async #exchange<T>(operation: Operation<T>, deadlineMs: number, isLogged: boolean): Promise<T> {
+  async #exchange<T>(operation: Operation<T>, deadlineMs: number, isLogged: boolean | 'failure'): Promise<T> {
     const { clock } = this.#options;
     const traces: Trace[] = [];
     const aborter = new AbortController();
@@ -268,13 +306,14 @@ export class InterfaceLink {
         timedOut,
       );
       if (result instanceof HisError) throw result;
-      if (isLogged) this.#logTraces(traces, undefined);
+      if (isLogged === true) this.#logTraces(traces, undefined);
       return result;
     } catch (error) {
       // The message of an unexpected error may quote the response, so only the encrypted log has it.
       const failure = error instanceof HisError ? error : new HisError('unknown', 'the response is invalid');
-      if (isLogged) this.#logTraces(traces, { outcome: failure.failure, problem: describeErrorChain(error) });
-      if (isLogged && error instanceof IdentityError) this.#holdResponse(traces.at(-1), error);
+      if (isLogged !== false)
+        this.#logTraces(traces, { outcome: failure.failure, problem: describeErrorChain(error) });
+      if (isLogged === true && error instanceof IdentityError) this.#holdResponse(traces.at(-1), error);
       throw failure;
     } finally {
       timer.cancel();

@@ -94,6 +94,14 @@ function checkRequestPath({ path }: { readonly path: string }, index: number): P
 }
 
 function checkKind(config: InterfaceConfig): Problem[] {
+  if (config.kind !== 'fhir' && config.uses.includes('encounters'))
+    return [
+      {
+        path: 'uses',
+        problem: 'only a FHIR interface can be asked for encounters',
+        fix: 'Remove this use.',
+      },
+    ];
   if (config.kind === 'http')
     return [...checkUrl('url', config.url), ...config.requests.flatMap(checkRequestPath)];
   if (config.kind === 'soap') return [...checkUrl('url', config.url), ...checkSoap(config)];

@@ -87,18 +87,25 @@ export class ReviewList {
 
   /**
    * Stores a change that has no sender to refuse it to, or keeps it for review if it contradicts the index.
+   * @param version Identifies a polled change, which is logged as an inbound message and stored only once.
    * @returns Why it was not stored, if it was not.
    */
   async submitOrHold(
     type: string,
     submission: Omit<Submission, 'digest'>,
+    version?: string,
   ): Promise<IdentityError | undefined> {
-    const { keys, ingest } = this.#parts;
+    const { keys, ingest, messages } = this.#parts;
     const { interfaceId, events, eventWallMs } = submission;
     const text = JSON.stringify(events);
-    const digest = keys.hash('events', interfaceId, text);
+    const digest = keys.hash('events', interfaceId, text + (version ?? ''));
+    const entry = { interfaceId, direction: 'in', type, outcome: 'ok', content: { request: text } } as const;
     try {
-      await ingest.submit({ ...submission, digest });
+      await ingest.submit({
+        ...submission,
+        digest,
+        ...(version !== undefined && { statements: [messages.planInsert(digest, entry)] }),
+      });
       return undefined;
     } catch (error) {
       if (!(error instanceof IdentityError)) throw error;

@@ -19,6 +19,7 @@ const OPERATIONS_OF_USE: Readonly<Record<InterfaceUse, readonly SoapOperation['n
   callNotes: ['sendCallNote'],
   consents: [],
   questionnaires: [],
+  encounters: [],
 };
 
 function isAccepted(action: () => unknown): boolean {

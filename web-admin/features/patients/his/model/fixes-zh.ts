@@ -64,6 +64,7 @@ export const HIS_FIXES: Readonly<Record<string, string>> = {
   'Add an operation for each use, or remove the use.': '请为每种用途添加对应的服务，或去掉该用途。',
   'Paste it in PEM format, without a passphrase.': '请粘贴 PEM 格式的内容，且不能带口令。',
   'Paste the private key of the certificate.': '请粘贴与该证书配对的私钥。',
+  'Remove this use.': '只有 FHIR 接口能获取出院和就诊记录，请去掉该用途。',
   'Remove the use from one of the two interfaces.': '该用途已由另一个接口承担，请从其中一个接口去掉。',
   'Choose another port.': '该端口已被其他接口使用，请换一个。',
   'Check the host name and the port.': '请检查主机名和端口。',

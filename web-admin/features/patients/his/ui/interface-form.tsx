@@ -39,7 +39,7 @@ const ALL_USES: readonly InterfaceUse[] = [
 const USES: Readonly<Record<InterfaceKind, readonly InterfaceUse[]>> = {
   // HL7 receives reports without being asked, and has no medication query.
   hl7: ALL_USES.filter((use) => use !== 'reports' && use !== 'medication'),
-  fhir: ALL_USES,
+  fhir: [...ALL_USES, 'encounters'],
   soap: ALL_USES.filter((use) => use !== 'consents' && use !== 'questionnaires'),
   http: [],
 };
