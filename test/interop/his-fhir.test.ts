@@ -29,6 +29,8 @@ const SLOT = {
   startWallMs: Date.parse(start),
   endWallMs: Date.parse(end),
   department: { code: 'A03.04', name: '心内科' },
+  doctor: '弢医生',
+  doctorId: 'd1',
 };
 const NOTE = {
   callId: 'a-1',
@@ -126,7 +128,7 @@ spec('FHIR adapter with Medplum', { deadlineMs: 110_000 }, (it) => {
       found.map(({ id, name }) => `${id} ${String(name)}`),
       ['MRN1 葉珅', 'MRN2 葉珅'],
     );
-    assert.equal(await adapter.listSlots({ ...FORTNIGHT, departmentCode: 'A03.04' }, exchange), [{ ...SLOT, doctor: '弢医生', doctorId: 'd1' }]);
+    assert.equal(await adapter.listSlots({ ...FORTNIGHT, departmentCode: 'A03.04' }, exchange), [SLOT]);
     assert.equal(await adapter.listSlots({ ...FORTNIGHT, departmentCode: 'A04' }, exchange), []);
     const wallMs = SLOT.startWallMs;
     assert.equal(await adapter.listReports(PATIENT, exchange), [
@@ -144,17 +146,35 @@ spec('FHIR adapter with Medplum', { deadlineMs: 110_000 }, (it) => {
       { resourceType: 'Practitioner', id: 'd2', name: [{ family: '林', given: ['乙'] }] },
       { resourceType: 'PractitionerRole', id: 'x2', practitioner: { reference: 'Practitioner/d2' } },
       { resourceType: 'Schedule', id: 'c2', actor: [{ reference: 'PractitionerRole/x2' }] },
-      slot('s4', { specialty: undefined, serviceType: [{ coding: [{ code: 'CARD' }] }], schedule: { reference: 'Schedule/c2' } }),
+      slot('s4', {
+        specialty: undefined,
+        serviceType: [{ coding: [{ code: 'CARD' }] }],
+        schedule: { reference: 'Schedule/c2' },
+      }),
     ])
       await repository.createResource(resource);
     const found = await adapter.listSlots({ ...FORTNIGHT, departmentCode: 'CARD' }, createExchange());
-    assert.equal(found.map(({ id, doctor, doctorId }) => [id, doctor, doctorId]), [['s4', '林乙', 'd2']]);
+    assert.equal(
+      found.map(({ id, doctor, doctorId }) => [id, doctor, doctorId]),
+      [['s4', '林乙', 'd2']],
+    );
   });
 
   it('polls for an encounter, and finds it again through its changed condition', async (t) => {
     const { adapter, repository } = await open(t);
-    const stay = { resourceType: 'Encounter', status: 'finished', class: { code: 'IMP' }, subject, period: { end: '2027-02-28' } };
-    const condition = (id: string, code: string) => ({ resourceType: 'Condition', id, subject, code: { coding: [{ code }] } });
+    const stay = {
+      resourceType: 'Encounter',
+      status: 'finished',
+      class: { code: 'IMP' },
+      subject,
+      period: { end: '2027-02-28' },
+    };
+    const condition = (id: string, code: string) => ({
+      resourceType: 'Condition',
+      id,
+      subject,
+      code: { coding: [{ code }] },
+    });
     for (const resource of [
       condition('k1', 'I50.9'),
       { ...stay, id: 'e1', diagnosis: [{ condition: { reference: 'Condition/k1' } }] },
@@ -163,8 +183,13 @@ spec('FHIR adapter with Medplum', { deadlineMs: 110_000 }, (it) => {
     ])
       await repository.createResource(resource);
     const poll = async (feed: 'Encounter' | 'Condition', sinceWallMs: number) => {
-      const { changes } = await adapter.listChanges({ feed, sinceWallMs, known: new Set() }, createExchange());
-      return changes.map(({ patient, encounter }) => [patient.id, encounter?.id, encounter?.diagnoses].join()).toSorted();
+      const { changes } = await adapter.listChanges(
+        { feed, sinceWallMs, known: new Set() },
+        createExchange(),
+      );
+      return changes
+        .map(({ patient, encounter }) => [patient.id, encounter?.id, encounter?.diagnoses].join())
+        .toSorted();
     };
     for (const feed of ['Encounter', 'Condition'] as const) {
       assert.equal(await poll(feed, Date.now() - 60_000), ['MRN1,e1,I50.9', 'MRN1,e2,J18.9']);
@@ -198,7 +223,7 @@ spec('FHIR adapter with Medplum', { deadlineMs: 110_000 }, (it) => {
     it(`books once however often it is repeated, and cancels (updatesSlots: ${String(updatesSlots)})`, async (t) => {
       const { adapter, received, stored } = await open(t, { updatesSlots });
       const booked = await adapter.book(PATIENT, SLOT, createExchange());
-      assert.equal(booked, { ...SLOT, id: booked.id, doctor: '弢医生', doctorId: 'd1', status: 'confirmed' });
+      assert.equal(booked, { ...SLOT, id: booked.id, status: 'confirmed' });
       assert.equal(await adapter.book(PATIENT, SLOT, createExchange()), booked);
       assert.is((await stored('Appointment')).length, 2, 'the new appointment and a1');
       const other = createExchange({ writeId: 'f'.repeat(20) });

@@ -134,16 +134,32 @@ async function readDepartments(resource: Stay, { answer }: EncounterContext): Pr
   );
 }
 
+/**
+ * A part of a stay ends with a transfer, which is not a discharge. A whole stay may have `partOf` too: it can belong to
+ * an emergency visit or, for a newborn, to the mother's stay.
+ */
+async function isPartOfStay(resource: Stay, { answer }: EncounterContext): Promise<boolean> {
+  if (resource.partOf === undefined) return false;
+  const whole = await answer.find('Encounter', resource.partOf, resource);
+  if (whole === undefined) return true;
+  const [own, other] = [resource, whole].map(({ subject }) => answer.findId('Patient', subject));
+  return whole.id !== resource.id && own === other && has(INPATIENT, { coding: [whole.class ?? {}] });
+}
+
 /** @throws EntryError */
 export async function readEncounter(resource: Stay, context: EncounterContext): Promise<Encounter> {
-  const { id, period, statusHistory = [], partOf } = resource;
+  const { id, period, statusHistory = [] } = resource;
   const status =
     resource.status === 'unknown' && period?.end !== undefined ? 'ended' : STATUSES.get(resource.status);
   if (status === undefined) throw new EntryError('Encounter.status', 'is unknown');
   const kind = { coding: [resource.class ?? {}] };
   const isInpatient = has(INPATIENT, kind);
-  // A part of a stay ends with a transfer, which is not a discharge. PRENC is a pre-admission.
-  if (status === 'cancelled' || has(/^PRENC$/, kind) || (isInpatient && partOf !== undefined))
+  // PRENC is a pre-admission.
+  if (
+    status === 'cancelled' ||
+    has(/^PRENC$/, kind) ||
+    (isInpatient && (await isPartOfStay(resource, context)))
+  )
     return { id, status: 'cancelled' };
   if (!isInpatient && !has(OUTPATIENT, kind)) throw new EntryError('Encounter.class', 'is unknown');
   const finished = statusHistory.findLast((one) => one.status === 'finished');

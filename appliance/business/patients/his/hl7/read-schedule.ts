@@ -105,15 +105,13 @@ function readPeople(segment: Segment | undefined, field: number, roleField?: num
   );
 }
 
-/** AIG-3 is a CE, whose third component is a coding system. Senders that put an XCN there add a title. */
+/** AIG-3 is a CE, whose third component is a coding system. An XCN in its place shows by a title or a Chinese given name. */
 function readGeneralResource(aig: Segment): Person[] {
-  return readPeople(aig, 3, 4).map((person) =>
-    aig.get(3, 2) === '' ||
-    rankOf({ ...person, roles: [] }) === 'doctor' ||
-    /^\p{Script=Han}$/u.test(aig.get(3, 2))
-      ? person
-      : { ...person, name: aig.get(3, 2) },
-  );
+  const text = aig.get(3, 2);
+  return readPeople(aig, 3, 4).map((person, index) => {
+    const isXcn = HAN.test(aig.get(3, 3)) || isDeclaredDoctor({ ...person, roles: [] });
+    return isXcn || text === '' || index > 0 ? person : { ...person, name: text };
+  });
 }
 
 /** Returns the people in ROL and PRT whom the action code (table 0287) deletes or unlinks, or else the others. */

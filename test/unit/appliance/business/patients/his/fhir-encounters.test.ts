@@ -66,6 +66,21 @@ const CASES: Readonly<Record<string, readonly [Partial<Encounter>, object, ...ob
     { isInpatient: false },
     { class: { code: 'AMB' }, subject: { identifier: IDENTIFIER } },
   ],
+  'a stay that is part of an emergency visit': [
+    { status: 'ended' },
+    {
+      partOf: { reference: '#er' },
+      contained: [
+        {
+          resourceType: 'Encounter',
+          id: 'er',
+          status: 'finished',
+          class: { code: 'EMER' },
+          subject: { reference: 'Patient/p1' },
+        },
+      ],
+    },
+  ],
   'a planned stay as none': [{ status: 'cancelled' }, { status: 'planned' }],
 };
 

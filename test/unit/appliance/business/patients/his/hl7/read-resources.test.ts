@@ -31,6 +31,7 @@ const DOCTORS: readonly (readonly [string, event: string, readonly unknown[], ..
   ['PV1-7 beside an AIG with a login name', 'S12', ['jdoe2', '22'], pv1({ 7: '22^jdoe2' }), 'AIG|||jdoe2'],
   ['an AIG of the type doctor', 'S12', LIN, pv1({ 7: 'D1^陈^甲' }), 'AIG|1||E1^彩超', 'AIG|2||D2^林乙|D'],
   ['an AIG with a personal name and no type', 'S12', CHEN, 'AIG|1||E1^高压氧舱', 'AIG|2||D1^陈甲'],
+  ['an AIG with a family and a given name', 'S12', ['欧阳明', 'D3'], 'AIG|1||D3^欧阳^明|医生'],
   ['an AIG with nothing but a name', 'S12', ['Doe, Jo', undefined], 'AIG|1||Doe, Jo'],
   ['no doctor in equipment', 'S12', UNSTATED, 'AIG|1||E1^胃镜', 'AIG|2||E2^Scope|101^Equipment'],
   ['the doctor after a phlebotomist', 'S12', CHEN, 'AIP|1||N1^Roe^Al|^Phlebotomist', 'AIP|2||D1^陈^甲'],
