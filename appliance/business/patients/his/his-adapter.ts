@@ -43,8 +43,8 @@ export class EntryError extends HisError {
   /** Such as `Appointment.status`. It is shown on the interface page. */
   readonly location: string;
 
-  constructor(location: string, problem: string) {
-    super('unknown', `${location} in the response ${problem}`);
+  constructor(location: string, problem: string, subject = `${location} in the response`) {
+    super('unknown', `${subject} ${problem}`);
     this.location = location;
   }
 }

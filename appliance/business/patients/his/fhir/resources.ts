@@ -183,7 +183,7 @@ function withoutEmpty(value: unknown): unknown {
 
 function check<Type extends ResourceType>(type: Type, value: unknown): Resource<Type> | EntryError {
   const actual = findType(value) ?? 'not FHIR JSON';
-  if (actual !== type) return new EntryError(type, `is ${actual}`);
+  if (actual !== type) return new EntryError(type, `is ${actual}, but ${type} was expected`, 'the response');
   const resource = fieldsOf(withoutEmpty(value));
   // It may reverse the meaning, so a client that does not know it must not use the resource (FHIR R4, 2.5.0.2).
   if ([resource['modifierExtension'] ?? []].flat().length > 0)

@@ -52,7 +52,9 @@ const bundle = (entries: readonly unknown[], type = 'searchset') => ({
 async function serve(t: TestContext, respond: Responder, changes: Parameters<typeof fhirConfig>[1] = {}) {
   const { url, received } = await serveHttp(t, respond);
   const counted: string[] = [];
-  const tally = (kind: string, name = '') => void (kind === 'authority' || counted.push(`${kind} ${name}`));
+  const tally = (kind: string, name = '') => {
+ if (kind !== 'authority') counted.push(`${kind} ${name}`);
+};
   const context = { ...createContext(), tally };
   return { adapter: new FhirAdapter(fhirConfig(url, changes), context), counted, received, context };
 }
