@@ -233,6 +233,43 @@ spec('reminders and notices under corrections', { deadlineMs: 60_000 }, (it, bef
     assert.equal(await store.query([acknowledged], 'weak', 5000), []);
   });
 
+  it('notifies only the patient of the cancelled doctor when PV1 and AIG name the doctors', async (t) => {
+    const { scene, read, settle } = await open(t);
+    const { a } = scene.site;
+    const send = (index: number, type: string, ...staff: readonly string[]) => {
+      const patient = pid(`P${index}`, '测^甲', { 13: numberOf(index) });
+      const timing = line('TQ1', { 7: scene.hl7Time(1, '1400') });
+      return scene.deliverHl7(
+        scene.writeHl7(type, `SCH||A${index}`, timing, patient, ...staff, 'AIL|1||CARD'),
+      );
+    };
+    await send(1, 'SIU^S12', 'PV1|||||||D1^陈^甲', 'AIG|1||D1^陈甲');
+    await send(2, 'SIU^S12', 'PV1|||||||D2^林^乙', 'AIG|1||D2^林乙');
+    // The first doctor's ID must not stay with a successor who has none.
+    await send(3, 'SIU^S12', 'AIP|1||D1^陈^甲');
+    await send(3, 'SIU^S14', 'AIP|1|D|D1^陈^甲', 'AIP|2|A|^王^丙');
+    const day = dayOf(scene.nowWallMs + DAY_MS, 'Asia/Shanghai');
+    const { sessions } = await a.panel('clinicSessions', { day });
+    assert.equal(sessions.map((one) => `${one.doctor} ${one.doctorId}`).toSorted(), [
+      '林乙 D2',
+      '王丙 ',
+      '陈甲 D1',
+    ]);
+    const session = { day, part: 'afternoon', departmentCode: 'CARD', doctor: '陈甲' } as const;
+    await a.panel('cancelClinic', {
+      session,
+      includesCancelled: true,
+      waitMinutes: 600,
+      callsAtNight: true,
+      by: 'test',
+    });
+    await settle();
+    assert.equal(
+      [1, 2, 3].map((index) => read(index).length),
+      [1, 0, 0],
+    );
+  });
+
   it('tells doctors apart by their IDs, and has the user choose where the doctor is unknown', async (t) => {
     const { scene, read, settle } = await open(t);
     const { a } = scene.site;

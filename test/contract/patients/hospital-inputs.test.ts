@@ -178,6 +178,44 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
     assert.equal(await refresh(), ['赵东', 'withdrawn ']);
   });
 
+  it('shows the usable part of a FHIR answer, counts the rest, and drops a doctor who has left it', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    const patient = { resourceType: 'Patient', id: '11', telecom: [{ system: 'phone', value: MOBILE }] };
+    const participant = [
+      { actor: { reference: 'Patient/11' } },
+      { actor: { reference: 'Practitioner/d1', display: '陈甲' } },
+    ];
+    const booked = {
+      resourceType: 'Appointment',
+      id: 'a1',
+      status: 'booked',
+      start: '2099-01-02T09:30:00+08:00',
+      participant,
+    };
+    const entry = [patient, booked, { ...booked, id: 'a2', status: undefined }].map((resource) => ({
+      resource,
+    }));
+    const { url } = await serveHttp(t, ({ url: { pathname } }) => ({
+      body:
+        pathname === '/metadata'
+          ? { resourceType: 'CapabilityStatement', fhirVersion: '4.0.1' }
+          : { resourceType: 'Bundle', type: 'collection', entry },
+    }));
+    await site.a.panel('removeInterface', { id: 'his', by: 'test' });
+    await site.a.panel('putInterface', {
+      config: { kind: 'fhir', id: 'emr', name: 'EMR', url, uses: ['patients', 'appointments'] },
+      by: 'test',
+    });
+    const readDoctors = async () => {
+      const { cards } = await site.a.panel('patientCards', { number: MOBILE, refresh: true });
+      return cards.flatMap(({ appointments }) => appointments.map(({ doctor }) => doctor));
+    };
+    assert.equal(await readDoctors(), ['陈甲']);
+    assert.equal(await site.counts(), { 'Appointment.status': 1 });
+    participant.pop();
+    assert.equal(await readDoctors(), [undefined]);
+  });
+
   it("reads a campaign's list as it is written, and refuses a row with another patient's ID", async (t) => {
     const site = await Hl7Site.open(t, store);
     await site.store(REGISTER, pid('11', ZHAO));

@@ -53,8 +53,8 @@ async function serve(t: TestContext, respond: Responder, changes: Parameters<typ
   const { url, received } = await serveHttp(t, respond);
   const counted: string[] = [];
   const tally = (kind: string, name = '') => {
- if (kind !== 'authority') counted.push(`${kind} ${name}`);
-};
+    if (kind !== 'authority') counted.push(`${kind} ${name}`);
+  };
   const context = { ...createContext(), tally };
   return { adapter: new FhirAdapter(fhirConfig(url, changes), context), counted, received, context };
 }
