@@ -91,7 +91,7 @@ spec('follow-up from FHIR encounters', { deadlineMs: 40_000 }, (it, before) => {
 
   it('enrols a discharge by its final diagnosis, and follows each correction', async (t) => {
     const { scene, nodes, time, put, discharge, readStatuses } = await open(t);
-    const names = ['corrected', 'died', 'error', 'kept', 'readmitted', 'reopened'];
+    const names = ['corrected', 'died', 'error', 'kept', 'moved', 'readmitted', 'reopened'];
     for (const name of names) discharge(name);
     put('Condition', 'lung', { code: coded('J18.9') });
     const diagnosis = [
@@ -111,6 +111,7 @@ spec('follow-up from FHIR encounters', { deadlineMs: 40_000 }, (it, before) => {
     put('Condition', 'corrected', { code: coded('J18.9') });
     put('Patient', 'died', { deceasedBoolean: true });
     put('Encounter', 'error', { status: 'entered-in-error' });
+    put('Encounter', 'moved', { subject: { reference: 'Patient/unusable' } });
     put('Encounter', 'reopened', { status: 'in-progress' });
     const stay = { status: 'in-progress', class: { code: 'ACUTE' }, period: { start: time() } };
     put('Encounter', 'icu', { ...stay, subject: { reference: 'Patient/readmitted' } });
@@ -119,8 +120,10 @@ spec('follow-up from FHIR encounters', { deadlineMs: 40_000 }, (it, before) => {
       'died deceased',
       'error withdrawn',
       'kept active',
+      'moved withdrawn',
       'readmitted readmitted',
       'reopened withdrawn',
+      'unusable active',
     ]);
     const { counts } = await nodes.site.a.panel('inputCounts');
     assert.ok(counts.some(({ kind, name }) => kind === 'entry' && name === 'Encounter.period'));

@@ -235,7 +235,13 @@ export type HisEvent =
       /** Only from an SIU message. `placerId` is SCH-1, and equals the appointment's ID if SCH-2 is empty. */
       readonly notice?: { readonly sender: string; readonly isNew: boolean; readonly placerId?: string };
     }
-  | { readonly kind: 'encounter'; readonly patientId: string; readonly encounter: Encounter }
+  | {
+      readonly kind: 'encounter';
+      readonly patientId: string;
+      readonly encounter: Encounter;
+      /** Names a system whose encounter IDs are unique across patients, so that another patient means a correction. */
+      readonly source?: string;
+    }
   | { readonly kind: 'report'; readonly patientId: string; readonly report: StatedReport }
   | { readonly kind: 'medication'; readonly patientId: string; readonly medication: Medication };
 

@@ -122,6 +122,7 @@ export class ChangePoller {
   /** @param askedWallMs Orders the snapshots that the two nodes have read. */
   async #store(link: InterfaceLink, { changes, versions }: ChangePage, askedWallMs: number): Promise<void> {
     const { keys, reviews, directory } = this.#parts;
+    const source = 'url' in link.config ? link.config.url : link.config.id;
     const refs = JSON.stringify(changes.map(({ patient }) => keys.patientRef(patient.id)));
     const indexed =
       changes.length === 0
@@ -136,7 +137,8 @@ export class ChangePoller {
     await Promise.all(
       wanted.map(async ({ version, patient, encounter }) => {
         const events: HisEvent[] = [directory.eventOf(patient)];
-        if (encounter !== undefined) events.push({ kind: 'encounter', patientId: patient.id, encounter });
+        if (encounter !== undefined)
+          events.push({ kind: 'encounter', patientId: patient.id, encounter, source });
         const submission = { interfaceId: link.config.id, events, eventWallMs: askedWallMs };
         const doubt = await reviews.submitOrHold(
           encounter === undefined ? 'Patient' : 'Encounter',

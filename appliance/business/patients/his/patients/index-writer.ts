@@ -72,7 +72,7 @@ const IF_UNCHANGED = `fields = iif(fields ->> 'revision' IS ?, excluded.fields, 
   event_wall_ms = excluded.event_wall_ms, changed_wall_ms = excluded.changed_wall_ms`;
 const PUT_REPORT = `INSERT INTO his_items (ref, patient_ref, kind, day, fields, event_wall_ms, changed_wall_ms)
   VALUES (?, ?, 'report', ?, ?, ?, ?) ON CONFLICT (ref) DO UPDATE SET day = excluded.day, ${IF_UNCHANGED}`;
-/** Records which patient a sender's appointment ID was last given to. */
+/** Records which patient a sender's appointment or encounter ID was last given to. */
 const PUT_HOLDER = `INSERT INTO his_items (ref, patient_ref, kind, day, fields, event_wall_ms, changed_wall_ms)
   VALUES (?, ?, 'holder', ?, ?, ?, ?) ON CONFLICT (ref) DO UPDATE SET patient_ref = excluded.patient_ref,
   day = COALESCE(excluded.day, day), ${IF_UNCHANGED}`;
@@ -156,6 +156,7 @@ export class IndexWriter {
   refsOf(events: readonly HisEvent[]): readonly string[] {
     return events.flatMap((event) => [
       this.#keys.patientRef(patientIdOf(event)),
+      ...(event.kind === 'encounter' && event.source !== undefined ? [this.#encounterHolderRef(event)] : []),
       ...(event.kind === 'report' ? [this.#itemRef(event)] : []),
       ...(event.kind === 'appointment' && event.notice !== undefined
         ? [this.#holderRef(event), `@${this.#keys.patientRef(event.patientId)}`]
@@ -234,6 +235,8 @@ export class IndexWriter {
     }
     if (event.kind === 'appointment' && event.notice !== undefined)
       return [...added, ...this.#planNotice(event, draft)];
+    if (event.kind === 'encounter' && event.source !== undefined)
+      return [...added, ...this.#planSnapshot(event, draft)];
     return [...added, this.#putItem(event, draft)];
   }
 
@@ -244,6 +247,40 @@ export class IndexWriter {
 
   #holderRef({ notice, appointment: { id } }: EventOf<'appointment'>): string {
     return this.#keys.hash('holder', notice?.sender ?? '', notice?.placerId === id ? 'SCH-1' : 'SCH-2', id);
+  }
+
+  #encounterHolderRef({ source = '', encounter }: EventOf<'encounter'>): string {
+    return this.#keys.hash('holder', source, 'encounter', encounter.id);
+  }
+
+  /** An encounter that the HIS has moved to another patient is cancelled for the first one. */
+  #planSnapshot(event: EventOf<'encounter'>, draft: Draft): readonly Statement[] {
+    const { dataKey } = this.#context;
+    const {
+      patientId,
+      encounter: { id },
+    } = event;
+    const [ref, owner] = [this.#encounterHolderRef(event), `holder ${this.#rootOf(patientId, draft)}`];
+    const row = draft.findRow(ref);
+    if (Number(row?.['event_wall_ms']) > draft.eventWallMs) return [];
+    const held = row && (decryptFields(dataKey, 'his_items.fields', row) as { readonly patientId: string });
+    const cancellation =
+      held === undefined || held.patientId === patientId || row?.['merged_into'] === owner
+        ? []
+        : [
+            this.#putItem(
+              { ...event, patientId: held.patientId, encounter: { id, status: 'cancelled' } },
+              draft,
+            ),
+          ];
+    const fields = encryptFields(dataKey, 'his_items.fields', { id, patientId });
+    const values = this.#revise(ref, fields, draft.eventWallMs, draft);
+    draft.written.set(ref, { ...draft.findRow(ref), merged_into: owner });
+    return [
+      ...cancellation,
+      this.#putItem(event, draft),
+      [PUT_HOLDER, ref, this.#keys.patientRef(patientId), null, ...values],
+    ];
   }
 
   #putItem(event: ItemEvent, draft: Draft): Statement {
