@@ -187,7 +187,7 @@ const PACKAGE_ROOMS = [
   {
     package: 'cockatiel',
     names: 'cockatiel',
-    room: '^appliance/business/patients/his/interfaces/interface-link[.]ts$',
+    room: '^appliance/business/patients/his/(interfaces/interface-link|fhir/answer)[.]ts$',
   },
   {
     package: 'pkcs11js',

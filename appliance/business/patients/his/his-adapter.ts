@@ -159,7 +159,7 @@ export interface PolledChange {
 
 export interface ChangePage {
   readonly changes: readonly PolledChange[];
-  /** Of the new entries, including the unusable ones. */
+  /** The versions of the new entries, including the unusable ones. */
   readonly versions: readonly string[];
   /** The time of the latest entry, or 0. */
   readonly latestWallMs: number;
