@@ -136,7 +136,7 @@ export const HIS_TABLES = defineTables({
       ].map((column) => `ALTER TABLE his_identity_checks ADD COLUMN ${column}`),
     ],
     // The changes of a polled feed before `wall_ms` are in the index.
-    51: ['CREATE TABLE his_cursors (feed TEXT NOT NULL PRIMARY KEY, wall_ms INTEGER NOT NULL)'],
+    52: ['CREATE TABLE his_cursors (feed TEXT NOT NULL PRIMARY KEY, wall_ms INTEGER NOT NULL)'],
   },
   tables: {
     his_patients: {
