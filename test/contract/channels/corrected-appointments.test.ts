@@ -227,7 +227,7 @@ spec('reminders and notices under corrections', { deadlineMs: 60_000 }, (it, bef
     );
     const tickets = await store.query(['SELECT 1 FROM tickets'], 'weak', 5000);
     assert.is(tickets.length, 1);
-    // Whoever has the former number cannot acknowledge for the patient.
+    // A reply from the former number cannot acknowledge for the patient.
     await scene.reply(numberOf(1), '1');
     const acknowledged = "SELECT 1 FROM campaign_recipients WHERE result = 'acknowledged'";
     assert.equal(await store.query([acknowledged], 'weak', 5000), []);
