@@ -4,6 +4,7 @@ import type { Feature, FeatureContext } from './base/feature.js';
 import type { SendCheck } from './base/send-check.js';
 import { AttendanceFeature } from './channels/attendance/feature.js';
 import { ChatFeature } from './channels/chat/feature.js';
+import { PatientAccess } from './patients/access/feature.js';
 import type { DocumentKey } from './patients/consents/consent-documents.js';
 import { ConsentsFeature } from './patients/consents/feature.js';
 import type { ChangeSignal } from './channels/conversations/change-signal.js';
@@ -35,16 +36,18 @@ export function createFeatures(context: FeatureContext, options: FeatureOptions)
   const sms = new SmsFeature(context, check);
   const readConsentPdf = async (key: DocumentKey): Promise<string> =>
     (await consents.documents.read(key)).pdf;
-  const codes = new OneTimeCodes(context, sms, (query) => his.panel.patientCards(query));
-  const his: HisFeature = new HisFeature(context, options.his, {
+  const isPatientsNumber = (number: string, asksHis: boolean): Promise<boolean> =>
+    patients.isPatientsNumber(number, asksHis);
+  const codes = new OneTimeCodes(context, sms, isPatientsNumber);
+  const his = new HisFeature(context, options.his, {
     patientMessages: new PatientMessages(context, sms, codes),
-    sendReportLink: sms.sendReportLink.bind(sms),
     readConsentPdf,
   });
-  const consents = new ConsentsFeature(context, {
+  const patients = new PatientAccess(context, his.parts, sms.sendReportLink.bind(sms));
+  const consents: ConsentsFeature = new ConsentsFeature(context, {
     sms,
-    his,
-    codes: new OneTimeCodes(context, sms, his.panel.patientCards),
+    his: patients,
+    codes: new OneTimeCodes(context, sms, isPatientsNumber),
   });
   const surveys = new SurveysFeature(context, sms);
   const conversations = new Conversations(context, options.signal);
@@ -58,19 +61,20 @@ export function createFeatures(context: FeatureContext, options: FeatureOptions)
   const chat = new ChatFeature(context, {
     conversations,
     codes,
-    selfService: his.selfService,
+    selfService: patients.selfService,
     queue: inbox,
     offerRating: (conversation) => surveys.inviteChat(conversation),
   });
   const campaigns: CampaignsFeature = new CampaignsFeature(context, {
     sms,
     dialer,
-    his: his.outreach,
-    slots: his.slots,
+    his: patients.outreach,
+    slots: his.parts.slots,
   });
-  const followUp = new FollowUpFeature(context, { his, sms, dialer, inbox, conversations });
+  const followUp = new FollowUpFeature(context, { his: patients, sms, dialer, inbox, conversations });
   return [
     his,
+    patients,
     consents,
     new TicketsFeature(context),
     sms,

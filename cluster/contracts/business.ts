@@ -154,6 +154,8 @@ export interface PatientCard extends Freshness {
   /** Whether the caller has that `IdentityLevel` for this patient. At most one is true. */
   readonly isVerified: boolean;
   readonly isMatched?: boolean;
+  /** The number that has found the patient came from a loaded file, and is not among `patient.phones` yet. */
+  readonly isNumberUnconfirmed?: boolean;
   /** Up to 20 of each, latest first. */
   readonly appointments: readonly Referenced<Appointment>[];
   readonly reports: readonly Referenced<Omit<Report, 'text'>>[];
@@ -332,6 +334,8 @@ export const HIS_CONTRACT = {
   patientCard: method({ patientRef: text(64), refresh: boolean }).returns<PatientCard>(),
   /** @throws HIS_NOT_FOUND unless the report belongs to the patient. */
   readReport: method({ patientRef: text(64), ref: text(64) }).returns<Referenced<Report>>(),
+  /** Makes a number from a loaded file one of the patient's own. @throws HIS_NOT_FOUND */
+  confirmNumber: method({ patientRef: text(64), number: text(40) }).returns<Done>(),
   /**
    * Stores a call note in the outbox. Idempotent for each `requestKey`.
    * @throws HIS_NOT_FOUND, HIS_NO_INTERFACE if no interface is used for call notes.

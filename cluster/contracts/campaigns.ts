@@ -45,8 +45,10 @@ const SETTINGS = {
   offsetHours: optional(integer(0)),
   /** How long a contact that is not bound to a future appointment remains useful. */
   validHours: optional(integer(1)),
-  /** The department whose agents get the call list. Without it, all agents do. */
+  /** The department that runs the campaign, and whose agents get the call list. */
   departmentId: optional(text(64)),
+  /** Set by the panel. A department's campaign reaches only its clinics. Absent in a campaign of release 1.1. */
+  owner: optional(oneOf('hospital', 'department')),
   /** Codes or names of the HIS's departments. Empty for all. */
   hisDepartments: optional(array(text(64))),
   /** Prefixes of GB/T 2260 codes, such as `11`, `1101` or `110105`. */
@@ -91,6 +93,7 @@ export interface Campaign {
   readonly createdBy: string;
   readonly approvedBy: string | null;
   readonly createdWallMs: number;
+  readonly changedWallMs: number;
   readonly startedWallMs: number | null;
 }
 
@@ -146,6 +149,8 @@ export interface CallTask {
 
 const id = text(64);
 const settings = object(SETTINGS);
+/** If it is given, nothing happens to a campaign that has changed since. It binds a decision to what was read for it. */
+const changedWallMs = optional(integer(0));
 /** `agent` is the account name. Without `departments`, the agent may work on every list. */
 const agent = { agent: text(200), departments: optional(array(text(64))) };
 
@@ -170,7 +175,7 @@ export const CAMPAIGNS_CONTRACT = {
    * Changes the name, the texts, the quiet hours, the retries and the agents' department. A broadcast cannot be changed.
    * @throws CAMPAIGN_INVALID, CAMPAIGN_WRONG_STATE, SMS_DISABLED
    */
-  editCampaign: method({ id, settings }).returns<Done>(),
+  editCampaign: method({ id, settings, changedWallMs }).returns<Done>(),
   /**
    * Safe to repeat. A pause or a stop also withdraws the messages and calls that are still queued.
    * @param approvedBy Needed to start a broadcast.
@@ -180,6 +185,7 @@ export const CAMPAIGNS_CONTRACT = {
     id,
     action: oneOf('start', 'pause', 'resume', 'stop'),
     approvedBy: optional(text(200)),
+    changedWallMs,
   }).returns<Done>(),
   /** Lists recipients, latest first. */
   campaignRecipients: method({
@@ -205,8 +211,19 @@ export const CAMPAIGNS_CONTRACT = {
   takeCallTask: method({ id, ...agent }).returns<{ readonly task: CallTask | null }>(),
   /** Returns the number to dial. @throws CAMPAIGN_TASK_WITHDRAWN if the recipient must not be called any more. */
   dialCallTask: method({ id, ...agent }).returns<{ readonly number: string }>(),
-  /** Without a result, the recipient returns to the list. */
-  finishCallTask: method({ id, ...agent, result: optional(oneOf(...AGENT_RESULTS)) }).returns<Done>(),
+  /**
+   * Without a result, the recipient returns to the list.
+   * @param callId The agent's answered call to the number. Without it, what the patient is said to have answered is only
+   *   the agent's word: it goes to a supervisor in a ticket, and not to the HIS.
+   */
+  finishCallTask: method({
+    id,
+    ...agent,
+    result: optional(oneOf(...AGENT_RESULTS)),
+    callId: optional(id),
+  }).returns<{
+    readonly isAgentsWord: boolean;
+  }>(),
 };
 
 export type CampaignsContract = typeof CAMPAIGNS_CONTRACT;

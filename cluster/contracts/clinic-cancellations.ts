@@ -37,6 +37,7 @@ export interface ClinicSession {
 }
 
 export interface AffectedPatient {
+  readonly patientRef: string;
   readonly name: string;
   readonly number: string;
   readonly startWallMs: number;
@@ -75,6 +76,7 @@ export const CLINIC_CONTRACT = {
     waitMinutes: integer(1),
     callsAtNight: boolean,
     departmentId: optional(text(64)),
+    owner: optional(oneOf('hospital', 'department')),
     by: text(200),
   }).returns<{ readonly id: string }>(),
   /** Records that a patient has been told in another way. Does nothing if the patient needs no notice any more. */

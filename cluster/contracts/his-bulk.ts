@@ -52,6 +52,8 @@ export const HIS_BULK_CONTRACT = {
     }),
     base64: text(SLICE_BASE64_LENGTH),
     isLast: boolean,
+    /** The ID of the account, for the access reports of the patients whose details change. */
+    by: optional(text(200)),
   }).returns<LoadedSlice>(),
 };
 

@@ -29,6 +29,7 @@ const DECISIONS = {
   riskPack: 'riskPackApproved',
   licence: 'licenceVerified',
   article: 'articlePublished',
+  followUpPlan: 'followUpPlanApproved',
 } as const;
 
 export type TwoPersonDecision = keyof typeof DECISIONS;
@@ -209,7 +210,7 @@ export async function withApproval<T>(
   identity: Identity,
   account: AccountRecord,
   { kind, subject }: ExactRequest,
-  work: () => T | Promise<T>,
+  work: (approverId?: string) => T | Promise<T>,
 ): Promise<T> {
   const { cache, clock, node } = identity.options;
   const { accountId } = account;
@@ -237,7 +238,7 @@ export async function withApproval<T>(
   // Mark it before the work starts, so that a concurrent request cannot use it too.
   saveApproval(identity, { ...approved, revision: revision + 1, details: { ...details, usedOn: node } });
   try {
-    const result = await work();
+    const result = await work(approved.decidedBy ?? undefined);
     identity.audit(accountId, 'approvalUsed', approvalId, 'done', { kind, subject });
     return result;
   } catch (error) {

@@ -38,6 +38,7 @@ export { retention } from './recording/retention/feature.js';
 export { recordings } from './recording/recordings/feature.js';
 
 export { his } from './patients/his/feature.js';
+export { patientAccess } from './patients/access/feature.js';
 export { screenPop } from './patients/screen-pop/feature.js';
 export { desk } from './patients/desk/feature.js';
 export { speech } from './patients/speech/feature.js';

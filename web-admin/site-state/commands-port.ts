@@ -1,10 +1,10 @@
 /** Ports for calling the RPC methods of call control and the node service, on this node or another. */
 import type { RpcParams } from '#cluster/base/local-rpc.js';
-import type { BusinessContract } from '#cluster/contracts/business.js';
 import type { CallControlContract } from '#cluster/contracts/call-control.js';
 import type { ArgsOf, MethodName, ResultOf } from '#cluster/base/contract.js';
 import type { HostContract } from '#cluster/contracts/host.js';
 import type { NodeServiceContract } from '#cluster/contracts/node-service.js';
+import type { OpenBusinessContract } from '#cluster/contracts/patient-access.js';
 import type { BackupContract, TargetContract } from '#ops/backup/contract.js';
 import type { DrContract } from '#ops/dr/contract.js';
 import type { DrillsContract } from '#ops/drill/contract.js';
@@ -14,7 +14,7 @@ import type { ShadowContract } from '#ops/shadow/contract.js';
 /** The contracts that the panel uses, keyed by service name. */
 export interface Contracts {
   readonly calls: CallControlContract;
-  readonly business: BusinessContract;
+  readonly business: OpenBusinessContract;
   readonly node: NodeServiceContract;
   readonly host: HostContract;
   /** Only on DR nodes. */

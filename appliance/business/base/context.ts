@@ -6,7 +6,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import type { Client } from '#cluster/base/contract.js';
 import type { Log } from '#cluster/base/log.js';
 import type { AuditEntry } from '#cluster/contracts/audit.js';
-import type { BusinessContract } from '#cluster/contracts/business.js';
+import type { OpenBusinessContract } from '#cluster/contracts/patient-access.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { Store } from '#cluster/store/store.js';
@@ -34,8 +34,8 @@ export interface ServiceContext extends DataContext {
   readonly accounts: Accounts;
   /** Returns the current departments, seats and agents. */
   readonly directory: () => Directory;
-  /** Calls the business process, which has the connections to the HIS and the gateways. */
-  readonly business: Client<BusinessContract>;
+  /** Calls the business process, which has the connections to the HIS and the gateways. For patients, use `admit`. */
+  readonly business: Client<OpenBusinessContract>;
   /**
    * For what a route cannot see, such as a refusal. A job of the business process adds `auditStatement` to its
    * transaction instead.

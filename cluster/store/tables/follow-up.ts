@@ -109,11 +109,22 @@ export const FOLLOW_UP_TABLES = defineTables({
       ...trackChanges('follow_up_checks'),
       ...trackChanges('follow_up_contacts'),
     ],
-    // A plan continues when its patient's number leaves the do-not-contact list.
-    50: ['INSERT', 'UPDATE'].map(
-      (event) => `CREATE TRIGGER follow_up_opt_in_${event.toLowerCase()} AFTER ${event} ON sms_opt_outs
+    50: [
+      // A plan continues when its patient's number leaves the do-not-contact list.
+      ...['INSERT', 'UPDATE'].map(
+        (event) => `CREATE TRIGGER follow_up_opt_in_${event.toLowerCase()} AFTER ${event} ON sms_opt_outs
   WHEN NOT NEW.is_opted_out AND ${HAS_PLANS} ${queueCheck('number', 'NEW.number_hash', 'NEW.wall_ms')}`,
-    ),
+      ),
+      // The accounts that have saved the draft since its last approval, as a JSON array.
+      "ALTER TABLE follow_up_plans ADD COLUMN authors TEXT NOT NULL DEFAULT '[]'",
+      // A plan reaches only its department's clinics, so a new map is applied to its patients and to the last day's stays.
+      `CREATE TRIGGER follow_up_clinic_map AFTER UPDATE OF is_active ON config_versions
+  WHEN NEW.kind = 'clinic-map' AND NEW.is_active AND ${HAS_PLANS} BEGIN
+  INSERT INTO follow_up_checks SELECT 'patient', patient_ref, NEW.created_wall_ms FROM (
+    SELECT patient_ref FROM follow_up_enrolments WHERE ends_wall_ms > NEW.created_wall_ms
+    UNION SELECT patient_ref FROM his_items WHERE changed_wall_ms > NEW.created_wall_ms - 86400000 AND +kind = 'encounter')
+  WHERE true ON CONFLICT DO NOTHING; END`,
+    ],
   },
   tables: {
     follow_up_plans: {

@@ -1,4 +1,5 @@
 /** Gives the demo hospital the sample templates, and sends each of them to the patient of the sample website. */
+import { admit } from '#appliance/business/patients/access/index.js';
 import type { DataContext } from '#appliance/business/base/context.js';
 import { listTemplates, saveTemplate } from '#appliance/business/patients/consents/index.js';
 import { demoPatient } from '../his/demo-patients.js';
@@ -20,7 +21,8 @@ export async function addDemoTemplates(context: DataContext): Promise<void> {
 export async function addDemoConsents(context: DemoContext): Promise<void> {
   const { business, accounts, audit } = context;
   const [number = ''] = demoPatient(0).phones;
-  const patientRef = (await business('patientCards', { number, refresh: true })).cards[0]?.ref;
+  const index = admit(context, 'compliance', { actor: { accountId: 'demo-compliance' } });
+  const patientRef = (await index('patientCards', { number, refresh: true })).cards[0]?.ref;
   if (patientRef === undefined) throw new Error('the demo HIS has not sent its patients');
   const clinician = { accountId: 'demo-clinician', name: accounts.nameOf('demo-clinician') };
   const { consents } = await business('consents', { patientRef });

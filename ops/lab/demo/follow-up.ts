@@ -3,11 +3,13 @@ import { approvePlan, saveFollowUpSettings, savePlan } from '#appliance/business
 import { EXAMPLE_PLANS } from '#appliance/business/channels/follow-up/model/examples.js';
 import { progressOf, type Answer } from '#appliance/business/channels/follow-up/model/questionnaire.js';
 import type { Plan } from '#appliance/business/channels/follow-up/schemas.js';
+import { readClinicMap, saveClinicMap } from '#appliance/business/patients/access/index.js';
 import { loadSla, planOpenTicket } from '#appliance/business/patients/tickets/index.js';
 import { addDays, dayOf, periodOf } from '#cluster/base/calendar.js';
 import { HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { seededRng } from '#cluster/base/rng.js';
 import type { Statement } from '#cluster/store/store-port.js';
+import { CLINICS as DEMO_CLINICS } from '../his/demo-schedule.js';
 import type { DemoContext } from './context.js';
 
 const DEPARTMENT = 'reception';
@@ -18,6 +20,18 @@ const CLINICIAN = {
   roles: ['clinician'],
   departments: [DEPARTMENT],
 } as const;
+const AUTHOR = {
+  ...CLINICIAN,
+  accountId: 'demo-supervisor',
+  name: 'demo.supervisor',
+  roles: ['supervisor'],
+} as const;
+/** Complaints has no clinic, so its staff reach only the patients who contact them. */
+const CLINIC_MAP = {
+  version: 0,
+  allClinics: ['appointments'],
+  clinics: DEMO_CLINICS.map(({ code, name }) => ({ code, name, departments: [DEPARTMENT] })),
+};
 const DAYS = 60;
 const PATIENTS_PER_DAY = 5;
 
@@ -113,11 +127,12 @@ export async function addDemoFollowUp(context: DemoContext): Promise<void> {
     return;
   const { publicUrl } = (await business('chatSettings')).settings;
   await saveFollowUpSettings(context, { ...(publicUrl && { publicUrl }), fromHour: 0, toHour: 24 }, 'demo');
+  if ((await readClinicMap(context)).version === 0) await saveClinicMap(context, CLINIC_MAP, 'demo');
   for (const [id, plan] of Object.entries(PLANS)) {
     const isApproved = 'SELECT 1 FROM follow_up_versions WHERE plan_id = ?';
     if ((await store.readLatest([isApproved, id])).length > 0) continue;
-    await savePlan(context, CLINICIAN, id, { ...plan, revision: 0 });
-    await approvePlan(context, CLINICIAN, id, 1);
+    await savePlan(context, AUTHOR, id, { ...plan, revision: 0 });
+    await approvePlan(context, CLINICIAN, id, 1, () => undefined);
   }
   await addHistory(context);
 }

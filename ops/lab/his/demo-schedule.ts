@@ -3,7 +3,7 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import type { Timestamps } from '#appliance/business/base/hl7/timestamp.js';
 import type { DemoPatient } from './demo-patients.js';
 
-const CLINICS = [
+export const CLINICS = [
   { code: 'CARD', name: '心内科', room: '门诊楼302', doctor: ['陈', '明'] },
   { code: 'ENDO', name: '内分泌科', room: '门诊楼415', doctor: ['林', '华'] },
   { code: 'ORTH', name: '骨科', room: '门诊楼208', doctor: ['周', '平'] },

@@ -4,7 +4,7 @@ import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import type { Box } from '../box.js';
 import { demoPatient } from '../his/demo-patients.js';
 
-const COMMON = { attemptsMax: 2, retryMinutes: 60, validHours: 72 };
+const COMMON = { attemptsMax: 2, retryMinutes: 60, validHours: 72, owner: 'hospital' } as const;
 const HEAT = '今日发布高温红色预警，请老年人和慢性病患者减少外出，如有不适请及时就医。';
 const CAMPAIGNS: readonly CampaignSettings[] = [
   {
@@ -21,6 +21,7 @@ const CAMPAIGNS: readonly CampaignSettings[] = [
     name: '出院随访 Discharge follow-up',
     kind: 'list',
     channels: ['agent'],
+    departmentId: 'reception',
     callText: '{name}您好，这里是示范医院随访中心。请问您出院后恢复得怎么样？请按时服药，两周后复诊。',
   },
   {

@@ -93,6 +93,13 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
     );
   });
 
+  it('of kind hl7 takes a feed only from approved senders', async () => {
+    const feedFrom = (...sources: string[]) => ({ inbound: { port: 2575, isTls: false, sources } });
+    const config = { kind: 'hl7', id: 'feed', name: 'HIS', ...feedFrom('10.0.0.1', '10.0.0.2') };
+    await approveOnly(saveInterface, config, feedFrom('10.0.0.1', '10.0.0.66'), feedFrom('10.0.0.0/24'));
+    assert.is(await saveInterface({ ...config, ...feedFrom('10.0.0.1') }), 'done');
+  });
+
   it('for SMS is saved only as approved, and keeps its secret without a new approval', async () => {
     const gateway = {
       kind: 'http',

@@ -10,7 +10,7 @@ import { SurveyLinks } from '#appliance/business/channels/surveys/survey-links.j
 import { ConsentDocuments } from '#appliance/business/patients/consents/consent-documents.js';
 import { ConsentLinks } from '#appliance/business/patients/consents/consent-links.js';
 import { ConsentStore } from '#appliance/business/patients/consents/consent-store.js';
-import { CallerIdentity } from '#appliance/business/patients/desk/caller-identity.js';
+import { CallerIdentity } from '#appliance/business/patients/access/caller-identity.js';
 import { createAdapter } from '#appliance/business/patients/his/adapters.js';
 import { OutboxStore } from '#appliance/business/patients/his/outbox/outbox-store.js';
 import { readPatientRecord } from '#appliance/business/patients/his/patients/index-rows.js';

@@ -246,6 +246,21 @@ function listOperations(store: StorePort): readonly (readonly [string, Operation
         return ['licences/l/decision', { action: 'verify', from: 'pending' }];
       },
     },
+    followUpPlan: {
+      role: 'clinician',
+      passes: /PANEL_BAD_REQUEST/,
+      prepare: async (_panel, by) => {
+        const draft = JSON.stringify({ department: 'reception', hisDepartments: [] });
+        await insert('follow_up_plans', {
+          id: 'p',
+          revision: 1,
+          draft,
+          authors: JSON.stringify([by]),
+          changed_wall_ms: 1,
+        });
+        return ['follow-up/plans/p/approve', { revision: 1 }];
+      },
+    },
     article: {
       role: 'dutyManager',
       prepare: async (panel, by) => {

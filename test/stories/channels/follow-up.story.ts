@@ -24,7 +24,9 @@ async function enrol(
   const example = EXAMPLE_PLANS.get('example-heart-failure')!;
   const path = `follow-up/plans/story-${channel}`;
   await manager.post('follow-up/settings', { publicUrl: site.hospital.url, fromHour: 0, toHour: 24 });
-  await clinician.post(path, {
+  const { version } = await manager.get<{ version: number }>('clinic-map');
+  if (version === 0) await manager.post('clinic-map', { version, allClinics: ['reception'], clinics: [] });
+  await manager.post(path, {
     ...example,
     department: 'reception',
     ...PLANS[channel],

@@ -1,3 +1,4 @@
+import { STANDARD_TEXTS } from '#appliance/business/channels/campaigns/model/wording.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
 import { PATIENTS } from '#test/support/site/hospital.js';
 import { story } from '#test/support/site/story.js';
@@ -12,7 +13,7 @@ const CAMPAIGN = {
   offsetHours: 96,
   channels: ['sms', 'call'],
   templateId: 'appointment',
-  callText: '您预约了{date}{time}的{department}门诊。',
+  callText: STANDARD_TEXTS.appointment.callText,
   asksAnswer: true,
   attemptsMax: 1,
   retryMinutes: 60,

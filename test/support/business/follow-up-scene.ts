@@ -90,7 +90,9 @@ export class FollowUpScene {
     const clinician = await this.user('clinician');
     const plans = JSON.parse((await clinician('follow-up/plans')).body) as PlanView[];
     const revision = plans.find(({ id }) => id === 'heart')?.revision ?? 0;
-    await clinician('follow-up/plans/heart', { ...PLAN, ...changes, revision });
+    const manager = await this.user('dutyManager');
+    await manager('clinic-map', { version: 0, allClinics: ['reception'], clinics: [] });
+    await manager('follow-up/plans/heart', { ...PLAN, ...changes, revision });
     const { status, body } = await clinician('follow-up/plans/heart/approve', { revision: revision + 1 });
     if (status !== 200) throw new Error(`the plan was not approved: ${body}`);
   }

@@ -26,7 +26,8 @@ type KindOf<Key> = Key extends `approvalAction.${infer Kind}` ? Kind : never;
 export type ApprovalKind = KindOf<TextKey>;
 
 export interface ApprovalRule {
-  readonly requesters: readonly ApprovalRole[];
+  /** A supervisor cannot open the list of approvals, and learns the decision by repeating the request. */
+  readonly requesters: readonly (ApprovalRole | 'supervisor')[];
   /** Roles that may approve. The requester never may, regardless of role. */
   readonly approvers: readonly ApprovalRole[];
   /** The kind of object that `subject` identifies, such as `node`. If absent, `subject` is free text. */

@@ -4,11 +4,12 @@ import { batchesOf } from '#cluster/base/lists.js';
 import type { Appointment } from '#cluster/contracts/patient.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
-import type { PatientSchedule } from '../../patients/his/patients/outreach-index.js';
+import type { PatientSchedule } from '../../patients/access/outreach-index.js';
 import type { CampaignParts } from './campaign-parts.js';
 import { offsetMsOf, validMsOf } from './campaign-rules.js';
 import type { StoredCampaign } from './campaign-store.js';
 import { deriveContent, findCurrent, listRecipientsOf } from './current-recipient.js';
+import { outreachOf } from './model/settings.js';
 import { openPatientTicket } from './patient-tickets.js';
 import { planWithdrawal, type Contact, type Recipient } from './recipient-store.js';
 import { decideReminder, isWanted, type Reminder, type ReminderRound } from './reminder-rules.js';
@@ -16,6 +17,7 @@ import { decideReminder, isWanted, type Reminder, type ReminderRound } from './r
 interface Enrolment {
   readonly toWallMs: number;
   readonly wallMs: number;
+  readonly scopeVersion: number;
   /** The patients whose reminder was on its way. Only its outcome shows whether it needs a correction. */
   readonly undecidedRefs: readonly string[];
 }
@@ -61,12 +63,22 @@ export class AppointmentReminders {
     const isBefore = settings.kind === 'appointment';
     const fromWallMs = isBefore ? now : now - offsetMsOf(settings) - validMsOf(settings);
     const toWallMs = now + DAY_MS + (isBefore ? 1 : -1) * offsetMsOf(settings);
-    const changed = await his.listWithAppointments({ fromWallMs, toWallMs }, known);
+    const scope = await his.readScope(outreachOf(settings));
+    const changed = await his.listWithAppointments(
+      { fromWallMs, toWallMs },
+      known?.scopeVersion === scope.version ? known : undefined,
+    );
     const reminded = isBefore ? await this.#listReminded(id, known?.wallMs ?? now - HOUR_MS) : [];
     const refs = [...new Set([...changed, ...reminded, ...(known?.undecidedRefs ?? [])])];
     // The index finds appointments by their UTC day, and the next enrolment skips this one's last day.
     const endWallMs = (Math.floor(toWallMs / DAY_MS) + 1) * DAY_MS;
-    const round = { settings, smsTemplate: sms.getTemplate(settings.templateId), nowWallMs: now, endWallMs };
+    const round = {
+      settings,
+      scope,
+      smsTemplate: sms.getTemplate(settings.templateId),
+      nowWallMs: now,
+      endWallMs,
+    };
     const undecidedRefs: string[] = [];
     for (const batch of batchesOf(refs, PATIENTS_AT_ONCE)) {
       if (!isWorking()) return;
@@ -89,7 +101,12 @@ export class AppointmentReminders {
     // Nothing was added if the campaign has been paused meanwhile.
     const { changedWallMs } = await this.#parts.campaigns.get(id);
     if (changedWallMs === campaign.changedWallMs)
-      this.#enrolled.set(id, { toWallMs, wallMs: now - CHANGE_MARGIN_MS, undecidedRefs });
+      this.#enrolled.set(id, {
+        toWallMs,
+        wallMs: now - CHANGE_MARGIN_MS,
+        scopeVersion: scope.version,
+        undecidedRefs,
+      });
   }
 
   /** Cancels the reminders that changes since the last call have made needless, so that the page shows it before they are due. */
@@ -176,6 +193,10 @@ export async function writeAnswer(parts: CampaignParts, recipient: Recipient): P
   const { link, number } = content;
   const kind = result === 'confirmed' ? 'confirm' : 'cancel';
   const key = `reminder ${id} ${kind}`;
-  const writeId = link && (await parts.his.writeAnswer({ key, callId: callId ?? id, kind, number, link }));
+  const work = outreachOf((await parts.campaigns.get(recipient.campaignId)).settings);
+  // An agent's result has a call ID only if the panel has found the answered call.
+  const proof = recipient.channel === 'agent' && callId === null ? undefined : 'answeredCall';
+  const writeId =
+    link && (await parts.his.writeAnswer({ key, callId: callId ?? id, kind, number, link, work, proof }));
   return writeId === undefined ? { ...recipient, result: `${result}Unwritten` } : { ...recipient, writeId };
 }

@@ -2,7 +2,11 @@
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { CallTask, CampaignsContract } from '#cluster/contracts/campaigns.js';
 import type { ParamsOf, ResultOf } from '#cluster/base/contract.js';
+import type { AgentResult } from '#firmware-config/schema/campaign-states.js';
+import type { CallerScope } from '../../base/model/roles.js';
 import { businessErrors } from '../../errors.js';
+import { readClinicMap } from '../../patients/access/clinic-map.js';
+import { mayServe } from '../../patients/access/model/clinic-scope.js';
 import { writeAnswer } from './appointment-reminders.js';
 import { isQuiet, screen } from './campaign-dispatcher.js';
 import { withTextsFor, writeText } from './campaign-messages.js';
@@ -11,6 +15,8 @@ import { decideRetry } from './campaign-rules.js';
 import type { StoredCampaign } from './campaign-store.js';
 import { NOTICE_SCRIPT } from './clinic/clinic-rules.js';
 import { checkRecipients } from './contact-check.js';
+import { outreachOf } from './model/settings.js';
+import { openPatientTicket } from './patient-tickets.js';
 import type { Recipient } from './recipient-store.js';
 
 type Params<Name extends keyof CampaignsContract> = ParamsOf<CampaignsContract[Name]>;
@@ -20,6 +26,8 @@ const RESERVATION_MS = 30 * MINUTE_MS;
 const CANDIDATES = 20;
 /** Another agent may take the same recipient at the same moment. */
 const TAKE_ATTEMPTS = 10;
+/** These claim that the agent has spoken to the patient. */
+const SPOKEN_RESULTS: readonly AgentResult[] = ['confirmed', 'declined', 'reached', 'doNotContact'];
 const COUNT_DUE = `SELECT COUNT(*) AS due FROM campaign_recipients
   WHERE state = 'waiting' AND campaign_id = ? AND channel = 'agent' AND due_wall_ms <= ?`;
 
@@ -77,9 +85,12 @@ export async function dialTask(parts: CampaignParts, request: Params<'dialCallTa
   return recipient.content.number;
 }
 
-export async function finishTask(parts: CampaignParts, request: Params<'finishCallTask'>): Promise<void> {
+export async function finishTask(
+  parts: CampaignParts,
+  request: Params<'finishCallTask'>,
+): Promise<ResultOf<CampaignsContract['finishCallTask']>> {
   const { campaigns, recipients, sms, nowWallMs } = parts;
-  const { result, agent } = request;
+  const { result, agent, callId = null } = request;
   const recipient = await getReserved(parts, request);
   const { settings } = await campaigns.get(recipient.campaignId);
   const bar =
@@ -92,23 +103,28 @@ export async function finishTask(parts: CampaignParts, request: Params<'finishCa
     if (result === 'noAnswer' || result === 'busy')
       return decideRetry(recipient, result, settings, nowWallMs());
     const state = result === 'wrongNumber' ? 'failed' : 'delivered';
-    return { ...recipient, state, result, attempts: recipient.attempts + 1 };
+    return { ...recipient, state, result, callId, attempts: recipient.attempts + 1 };
   };
   if ((result === 'confirmed' || result === 'declined') && settings.asksAnswer !== true)
     throw businessErrors.BUSINESS_BAD_PARAM({ field: 'result', expected: 'a result other than an answer' });
   if (result === 'doNotContact')
     await sms.panel.setSmsOptOut({ number: recipient.content.number, isOptedOut: true, by: agent });
-  await recipients.save([await writeAnswer(parts, decide())]);
+  const isAgentsWord = callId === null && result !== undefined && SPOKEN_RESULTS.includes(result);
+  const decided = decide();
+  if (isAgentsWord) await openPatientTicket(parts, 'agentsWord', decided);
+  await recipients.save([await writeAnswer(parts, decided)]);
+  return { isAgentsWord };
 }
 
 async function listCampaigns(
   parts: CampaignParts,
   { departments }: Agent,
 ): Promise<readonly StoredCampaign[]> {
-  return (await parts.campaigns.listInState('running')).filter(
-    ({ settings: { channels, departmentId } }) =>
-      channels.includes('agent') &&
-      (departmentId === undefined || departments?.includes(departmentId) !== false),
+  const [running, map] = await Promise.all([parts.campaigns.listInState('running'), readClinicMap(parts)]);
+  const scope: CallerScope =
+    departments === undefined ? { kind: 'all' } : { kind: 'departments', ids: new Set(departments) };
+  return running.filter(
+    ({ settings }) => settings.channels.includes('agent') && mayServe(map, scope, outreachOf(settings)),
   );
 }
 

@@ -4,7 +4,7 @@ import type { Routing } from '#firmware-config/schema/routing.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { DialerFeature } from '../dialer/feature.js';
 import type { SlotSearch } from '../../patients/his/desk/slot-search.js';
-import type { OutreachIndex } from '../../patients/his/patients/outreach-index.js';
+import type { OutreachIndex } from '../../patients/access/outreach-index.js';
 import type { SmsFeature } from '../sms/feature.js';
 import type { CampaignStore } from './campaign-store.js';
 import type { RecipientStore } from './recipient-store.js';

@@ -28,10 +28,6 @@ export const offsetMsOf = ({ offsetHours = DEFAULT_HOURS }: CampaignSettings): n
   offsetHours * HOUR_MS;
 export const validMsOf = ({ validHours = DEFAULT_HOURS }: CampaignSettings): number => validHours * HOUR_MS;
 
-export function followsHis({ kind }: CampaignSettings): boolean {
-  return kind === 'appointment' || kind === 'followUp';
-}
-
 /** Undefined if the campaign or the message is exempt from the contact limit. The channels of one contact count once. */
 export function findCountedContact(
   { kind, quietFrom, isUrgent = quietFrom === undefined }: CampaignSettings,

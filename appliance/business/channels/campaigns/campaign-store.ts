@@ -1,5 +1,6 @@
 /** The table of campaigns, and the counts of their recipients. */
 import { nowOf } from '#cluster/base/clock.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import type {
   Campaign,
   CampaignProgress,
@@ -13,12 +14,12 @@ import { isProven, prove, type ProvenRow } from '#cluster/store/proofs.js';
 import type { CampaignState } from '#firmware-config/schema/campaign-states.js';
 import type { DataContext } from '../../base/context.js';
 import { businessErrors } from '../../errors.js';
-import { followsHis, validMsOf } from './campaign-rules.js';
+import { validMsOf } from './campaign-rules.js';
+import { followsHis } from './model/settings.js';
 
 export interface StoredCampaign extends Campaign {
   /** `afterRef` is the last patient that the selection has examined. */
   readonly selection: (Selection & { readonly afterRef: string }) | null;
-  readonly changedWallMs: number;
   /** When the recipients without an appointment expire. Null for a campaign that follows the HIS. */
   readonly endsWallMs: number | null;
 }
@@ -40,8 +41,9 @@ const TRANSITIONS = {
 const SELECT = `SELECT id, state, settings, selection, created_by AS createdBy, approved_by AS approvedBy,
   created_wall_ms AS createdWallMs, changed_wall_ms AS changedWallMs, started_wall_ms AS startedWallMs,
   ends_wall_ms AS endsWallMs, proof FROM campaigns`;
-const CONTROL = `UPDATE campaigns SET state = ?, changed_wall_ms = ? WHERE id = ? AND state IN ${LISTED}`;
-const START = `UPDATE campaigns SET started_wall_ms = ?, ends_wall_ms = ?, approved_by = ? WHERE id = ? AND state = 'draft'`;
+const IS_AS_READ = 'changed_wall_ms = COALESCE(?, changed_wall_ms)';
+const CONTROL = `UPDATE campaigns SET state = ?, changed_wall_ms = ? WHERE id = ? AND state IN ${LISTED} AND ${IS_AS_READ}`;
+const START = `UPDATE campaigns SET started_wall_ms = ?, ends_wall_ms = ?, approved_by = ? WHERE id = ? AND state = 'draft' AND ${IS_AS_READ}`;
 
 /** Stopping a clinic cancellation withdraws it. `?1` is a time before the end of the session. */
 const CANCELLED_SESSIONS = `SELECT json_set(settings ->> 'session', '$.campaignId', id) AS session, id, settings, proof
@@ -141,12 +143,21 @@ export class CampaignStore {
     return [sql, state, JSON.stringify(selection), nowOf(this.#context.clock), id, selection?.afterRef ?? ''];
   }
 
-  saveSettings(id: string, settings: CampaignSettings, effects: readonly Statement[]): Promise<void> {
-    const sql = 'UPDATE campaigns SET settings = ?, proof = ?, changed_wall_ms = ? WHERE id = ?';
-    return this.#context.store.write([
-      [sql, JSON.stringify(settings), this.#prove(id, settings), nowOf(this.#context.clock), id],
+  /** @throws PANEL_CONFLICT */
+  async saveSettings(
+    id: string,
+    settings: CampaignSettings,
+    effects: readonly Statement[],
+    readWallMs: number | null,
+  ): Promise<void> {
+    const sql = `UPDATE campaigns SET settings = ?, proof = ?, changed_wall_ms = MAX(?, changed_wall_ms + 1) WHERE id = ? AND ${IS_AS_READ}`;
+    const json = JSON.stringify(settings);
+    await this.#context.store.write([
+      [sql, json, this.#prove(id, settings), nowOf(this.#context.clock), id, readWallMs],
       ...effects,
     ]);
+    if (JSON.stringify((await this.get(id)).settings) !== json)
+      throw requestErrors.PANEL_CONFLICT({ what: 'the campaign' });
   }
 
   /**
@@ -158,14 +169,15 @@ export class CampaignStore {
     action: keyof typeof TRANSITIONS,
     approvedBy: string | null,
     effects: readonly Statement[],
+    readWallMs: number | null = null,
   ): Promise<void> {
     const { from, to } = TRANSITIONS[action];
     const now = nowOf(this.#context.clock);
     const endsWallMs = followsHis(settings) ? null : now + validMsOf(settings);
-    const start: Statement = [START, now, endsWallMs, approvedBy, id];
+    const start: Statement = [START, now, endsWallMs, approvedBy, id, readWallMs];
     await this.#context.store.write([
       ...(action === 'start' ? [start] : []),
-      [CONTROL, to, now, id, JSON.stringify(from)],
+      [CONTROL, to, now, id, JSON.stringify(from), readWallMs],
       ...effects,
     ]);
     const { state } = await this.get(id);

@@ -7,13 +7,14 @@ import type { CampaignSettings, CancelledSession } from '#cluster/contracts/camp
 import type { Appointment } from '#cluster/contracts/patient.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { Timestamps } from '../../base/hl7/timestamp.js';
-import type { PatientSchedule } from '../../patients/his/patients/outreach-index.js';
+import type { PatientSchedule } from '../../patients/access/outreach-index.js';
 import { present } from '../../patients/his/records.js';
 import { valuesOf, type Values } from './campaign-messages.js';
 import type { CampaignParts } from './campaign-parts.js';
-import { findPatientNumber, followsHis } from './campaign-rules.js';
+import { findPatientNumber } from './campaign-rules.js';
 import type { StoredSession } from './campaign-store.js';
 import { matchSession, needsNotice, restartNotice } from './clinic/clinic-rules.js';
+import { followsHis, outreachOf } from './model/settings.js';
 import type { Content, Recipient } from './recipient-store.js';
 import { isInClinics, isWanted, needsCorrection } from './reminder-rules.js';
 
@@ -116,7 +117,9 @@ export async function findCurrent(
   if (!isWanted(appointment, settings) || appointment.startWallMs !== link?.startWallMs) return undefined;
   if (sessions.some((session) => matchSession(session, appointment) === 'yes')) return undefined;
   if (await isChosenForNotice(parts, sessions, schedule, appointment)) return undefined;
+  const scope = await his.readScope(outreachOf(settings));
   if (!followsHis(settings)) {
+    if (!scope.includes(appointment.department)) return undefined;
     // Without a feed, the file may be more recent than the index.
     const known = his.hasFeed ? present({ doctor: appointment.doctor, location: appointment.location }) : {};
     return { ...recipient, content: { ...content, values: { ...values, ...known } } };
@@ -124,7 +127,7 @@ export async function findCurrent(
   const derived = await deriveContent(parts, schedule, appointment);
   const isDue =
     corrects === undefined
-      ? isInClinics(appointment, settings)
+      ? isInClinics(appointment, settings, scope)
       : needsCorrection(corrects, derived.values, channel, settings, sms.getTemplate(settings.templateId));
   return isDue && derived.number === content.number
     ? { ...recipient, content: { ...content, ...derived } }

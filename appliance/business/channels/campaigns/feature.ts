@@ -24,11 +24,12 @@ import { dialTask, finishTask, listCallLists, takeTask } from './call-lists.js';
 import { dispatch, isQuiet, settleNews } from './campaign-dispatcher.js';
 import { callTemplateOf, findSpeech, planSms, sampleValues, writeText } from './campaign-messages.js';
 import type { CampaignParts, CampaignServices } from './campaign-parts.js';
-import { checkSettings, CLINIC_FIX, findPatientNumber, followsHis, invalid } from './campaign-rules.js';
+import { checkSettings, CLINIC_FIX, findPatientNumber, invalid } from './campaign-rules.js';
 import { CampaignStore, type StoredCampaign } from './campaign-store.js';
 import { ClinicCancellations } from './clinic/clinic-cancellations.js';
 import { checkOutbox } from './contact-check.js';
 import { keepHouse } from './housekeeping.js';
+import { followsHis, applyEdit } from './model/settings.js';
 import { readList } from './read-list.js';
 import { planWithdrawal, RecipientStore } from './recipient-store.js';
 import { carryOutAnswers } from './replies/carry-out-answers.js';
@@ -43,19 +44,6 @@ const ROUND_PAUSE_MS = 1000;
 const SELECTION_STALLED_MS = 15_000;
 const IMPORT_BATCH = 1000;
 const SAMPLE_NUMBER = '+8613800138000';
-/** The other settings have determined the recipients and their times. */
-const EDITABLE: readonly string[] = [
-  'name',
-  'templateId',
-  'smsText',
-  'callText',
-  'asksAnswer',
-  'quietFrom',
-  'quietUntil',
-  'attemptsMax',
-  'retryMinutes',
-  'departmentId',
-] satisfies (keyof CampaignSettings)[];
 const SURVEY = `SELECT EXISTS (SELECT 1 FROM campaigns) AS is_used,
   EXISTS (SELECT 1 FROM campaigns WHERE state IN ('preparing', 'running', 'paused'))
     OR EXISTS (SELECT 1 FROM campaign_recipients WHERE news IS NOT NULL) AS is_active`;
@@ -149,7 +137,7 @@ export class CampaignsFeature implements Feature {
       callLists: (agent) => listCallLists(this.#parts, agent),
       takeCallTask: async (request) => ({ task: await takeTask(this.#parts, request) }),
       dialCallTask: async (request) => ({ number: await dialTask(this.#parts, request) }),
-      finishCallTask: (request) => finishTask(this.#parts, request).then(() => DONE),
+      finishCallTask: (request) => finishTask(this.#parts, request),
     };
   }
 
@@ -274,23 +262,20 @@ export class CampaignsFeature implements Feature {
     return id;
   }
 
-  async #edit({ id, settings: edited }: Params<'editCampaign'>): Promise<void> {
+  async #edit({ id, settings: edited, changedWallMs }: Params<'editCampaign'>): Promise<void> {
     const { campaigns } = this.#parts;
     const { settings: before, state } = await campaigns.get(id);
     if (before.kind === 'clinic') throw invalid('kind', CLINIC_FIX);
     if (before.kind === 'broadcast')
       throw invalid('kind', 'Copy the broadcast instead, and have the copy approved.');
     if (state === 'stopped' || state === 'finished') throw businessErrors.CAMPAIGN_WRONG_STATE({ state });
-    const settings = Object.fromEntries([
-      ...Object.entries(before).filter(([name]) => !EDITABLE.includes(name)),
-      ...Object.entries(edited).filter(([name]) => EDITABLE.includes(name)),
-    ]) as CampaignSettings;
+    const settings = applyEdit(before, edited);
     await this.#check(settings);
     // What is queued has the old text, and expires by the old quiet hours.
-    await campaigns.saveSettings(id, settings, planWithdrawal('campaign_id = ?', id));
+    await campaigns.saveSettings(id, settings, planWithdrawal('campaign_id = ?', id), changedWallMs ?? null);
   }
 
-  async #control({ id, action, approvedBy }: Params<'controlCampaign'>): Promise<void> {
+  async #control({ id, action, approvedBy, changedWallMs }: Params<'controlCampaign'>): Promise<void> {
     const { campaigns } = this.#parts;
     const campaign = await campaigns.get(id);
     if (action === 'start' && campaign.settings.kind === 'broadcast' && approvedBy === undefined)
@@ -301,6 +286,7 @@ export class CampaignsFeature implements Feature {
       action,
       approvedBy ?? null,
       isHalted ? planWithdrawal('campaign_id = ?', id) : [],
+      changedWallMs ?? null,
     );
     this.#wake();
   }

@@ -1,10 +1,19 @@
 /** The campaign service, as admin uses it. */
 export {
+  controlCampaign,
   createCampaign,
   editCampaign,
   exportRecipients,
   getCampaign,
   listCampaigns,
   listRecipients,
+  needsApprovalToStart,
+  startBroadcast,
+  type WithApproval,
 } from './staff-campaigns.js';
-export { acknowledgeNotice, cancelClinic, previewCancellation } from './clinic/staff-clinics.js';
+export {
+  acknowledgeNotice,
+  cancelClinic,
+  listSessions,
+  previewCancellation,
+} from './clinic/staff-clinics.js';

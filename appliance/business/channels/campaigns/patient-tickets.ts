@@ -11,29 +11,38 @@ const SUBJECTS = {
   notCancelled: '患者要求取消，HIS 未确认 Cancellation not confirmed by the HIS',
   toldInError: '已通知停诊，但预约仍然有效 Told of a clinic cancellation, but the appointment stands',
   notChosen: '患者要求取消，未指明哪个预约 Asked to cancel, without saying which appointment',
+  agentsWord: '未接通的外呼结果，请坐席主管核实 A result without an answered call: supervisor to check',
+};
+
+const CLAIMS: Readonly<Record<string, string>> = {
+  confirmed: '患者确认就诊 confirms the appointment',
+  declined: '患者取消预约 cancels the appointment',
+  reached: '已告知患者 has been told',
+  doNotContact: '患者拒绝再联系 wants no further contact',
 };
 
 /** Opens at most one ticket for a recipient and a reason. */
 export async function openPatientTicket(
   parts: CampaignParts,
   reason: keyof typeof SUBJECTS,
-  { id, campaignId, channel, patientRef, content }: Recipient,
+  { id, campaignId, channel, patientRef, content, result, agent }: Recipient,
 ): Promise<void> {
   const { store, dataKey, campaigns, getRouting, nowWallMs } = parts;
   const { settings } = await campaigns.get(campaignId);
   const { name, date, time, department, doctor } = content.values;
   // The number may belong to several patients.
   const isKnown = reason !== 'notChosen';
+  const claim = reason === 'agentsWord' ? [`(${agent ?? ''}: ${CLAIMS[result ?? ''] ?? ''})`] : [];
   const ticket = planOpenTicket(dataKey, await loadSla(parts), {
     ticketId: `reply-${sha256Of(`${reason} ${id}`).slice(0, 24)}`,
     type: 'request',
     priority: 'high',
     department: settings.departmentId ?? mainDepartmentOf(await getRouting()),
-    channel: channel === 'call' ? 'call' : 'sms',
+    channel: channel === 'sms' ? 'sms' : 'call',
     patientRef: isKnown ? (patientRef ?? undefined) : undefined,
     phone: content.number,
     subject: SUBJECTS[reason],
-    description: isKnown ? [name, date, time, department, doctor].filter(Boolean).join(' ') : '',
+    description: isKnown ? [name, date, time, department, doctor, ...claim].filter(Boolean).join(' ') : '',
     createdBy: '',
     createdWallMs: nowWallMs(),
   });

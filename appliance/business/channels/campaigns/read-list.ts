@@ -12,6 +12,7 @@ import { findContradiction } from '../../patients/his/patients/decide-identity.j
 import { present } from '../../patients/his/records.js';
 import type { CampaignParts } from './campaign-parts.js';
 import { findPatientNumber, invalid, offsetMsOf } from './campaign-rules.js';
+import { outreachOf } from './model/settings.js';
 import type { Contact } from './recipient-store.js';
 
 type Cells = Readonly<Partial<Record<ListColumn, string>>>;
@@ -21,6 +22,8 @@ const PROBLEMS_MAX = 500;
 const CELL_LENGTH_MAX = 64;
 /** Spreadsheets write times without a leading zero. */
 const TIME = /^([01]?\d|2[0-3]):([0-5]\d)(?::\d\d)?$/;
+/** A scheme, or a host name that ends in a common top-level domain or is followed by a path. */
+const LINK = /:\/\/|www\.|[a-z\d]\.(?:[a-z]{2,}\/|(?:com|cn|net|org|top|cc|xyz|vip)\b)/i;
 /** A list may address a patient by the family name alone. */
 const SALUTATION = /^(\p{Script=Han}+?)(?:先生|女士|小姐|小朋友|家长|家属|\*.*)$/u;
 
@@ -83,6 +86,12 @@ class ListReader {
       const cell = cells[column];
       if (cell !== undefined) {
         if (cell.length > CELL_LENGTH_MAX) report(column, 'is too long', 'Shorten it to 64 characters.');
+        else if (LINK.test(plainText(cell)))
+          report(
+            column,
+            'contains a link',
+            'Put the link into the text of the campaign, where the approver sees it.',
+          );
       } else if (this.#used.includes(column))
         report(column, 'is missing', 'Fill it in, because the message uses it.');
       else if (isLinked && ['patientId', 'appointmentId', 'date', 'time'].includes(column))
@@ -106,6 +115,28 @@ class ListReader {
       report('date', 'is in the past', 'Enter the date of the coming visit, or leave it empty.');
     return { date, time, startWallMs, expiresWallMs };
   }
+}
+
+/**
+ * Returns the rows of a department's list whose appointment is not the department's. An unknown patient gets the same
+ * answer, so that a list cannot be used to find out who is a patient. Without a feed, the index knows too little for that.
+ */
+async function listForeignLinks(
+  { his }: CampaignParts,
+  settings: CampaignSettings,
+  contacts: readonly Contact[],
+): Promise<ReadonlySet<Contact>> {
+  const scope = await his.readScope(outreachOf(settings));
+  const foreign = new Set<Contact>();
+  if (scope.includes(undefined)) return foreign;
+  for (const contact of contacts) {
+    if (contact.patientRef === undefined) continue;
+    const schedule = await his.findSchedule(contact.patientRef);
+    const appointment = schedule?.appointments.find(({ id }) => id === contact.content.link?.id);
+    if (appointment === undefined ? his.hasFeed : !scope.includes(appointment.department))
+      foreign.add(contact);
+  }
+  return foreign;
 }
 
 /** @throws CAMPAIGN_BAD_CSV with `problems`, whose paths are `line:column`. */
@@ -139,8 +170,16 @@ export async function readList(
     return contact;
   });
   const patients = await parts.his.findEach(contacts.flatMap(({ patientRef }) => patientRef ?? []));
+  const foreign = await listForeignLinks(parts, settings, contacts);
   for (const [index, contact] of contacts.entries())
-    if (isAnotherPerson(contact, patients.get(contact.patientRef ?? '')))
+    if (foreign.has(contact))
+      problems.push({
+        line: rows[index]?.line ?? 0,
+        column: 'appointmentId',
+        problem: "is not an appointment in your department's clinics",
+        fix: 'Check both IDs, or leave them empty. A duty manager can upload a list for any clinic.',
+      });
+    else if (isAnotherPerson(contact, patients.get(contact.patientRef ?? '')))
       problems.push({
         line: rows[index]?.line ?? 0,
         column: 'patientId',

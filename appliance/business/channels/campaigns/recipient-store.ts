@@ -17,7 +17,7 @@ import type { SmsState } from '#firmware-config/schema/sms-states.js';
 import { isMobileNumber } from '#firmware-config/sms/model/sms-text.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { WITHDRAWN } from '../../base/send-check.js';
-import type { AppointmentLink } from '../../patients/his/patients/outreach-index.js';
+import type { AppointmentLink } from '../../patients/access/outreach-index.js';
 import type { Values } from './campaign-messages.js';
 
 /** The encrypted part of a recipient. Pass it through `findCurrent` before telling a patient anything. */

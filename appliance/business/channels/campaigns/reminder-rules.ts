@@ -4,6 +4,7 @@ import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import type { Appointment } from '#cluster/contracts/patient.js';
 import type { CampaignChannel } from '#firmware-config/schema/campaign-states.js';
 import { listVariables } from '#firmware-config/sms/model/sms-text.js';
+import type { ClinicScope } from '../../patients/access/outreach-index.js';
 import { isOpen } from '../../patients/his/records.js';
 import type { Values } from './campaign-messages.js';
 import { offsetMsOf, validMsOf } from './campaign-rules.js';
@@ -13,6 +14,7 @@ export type Reminder = Pick<Contact, 'content' | 'dueWallMs' | 'expiresWallMs'>;
 
 export interface ReminderRound {
   readonly settings: CampaignSettings;
+  readonly scope: ClinicScope;
   /** The text of the campaign's SMS template. */
   readonly smsTemplate: string;
   readonly nowWallMs: number;
@@ -30,11 +32,15 @@ export function isWanted(appointment: Appointment, { kind }: CampaignSettings): 
   return isOpen(appointment) || (kind === 'followUp' && appointment.status === 'fulfilled');
 }
 
-export function isInClinics({ department }: Appointment, { hisDepartments = [] }: CampaignSettings): boolean {
-  return (
+export function isInClinics(
+  { department }: Appointment,
+  { hisDepartments = [] }: CampaignSettings,
+  scope: ClinicScope,
+): boolean {
+  const isChosen =
     hisDepartments.length === 0 ||
-    hisDepartments.some((one) => one === department?.code || one === department?.name)
-  );
+    hisDepartments.some((one) => one === department?.code || one === department?.name);
+  return isChosen && scope.includes(department);
 }
 
 const isSameTime = (one: Values, other: Values): boolean =>
@@ -76,7 +82,7 @@ export function decideReminder(
   appointment: Appointment,
   current: Content,
   earlier: readonly Recipient[],
-  { settings, smsTemplate, nowWallMs, endWallMs }: ReminderRound,
+  { settings, scope, smsTemplate, nowWallMs, endWallMs }: ReminderRound,
 ): Reminder | undefined {
   const { id, startWallMs } = appointment;
   const own = earlier.filter(({ content }) => content.link?.id === id && content.number === current.number);
@@ -86,7 +92,7 @@ export function decideReminder(
   const dueWallMs = startWallMs + (isBefore ? -1 : 1) * offsetMsOf(settings);
   const expiresWallMs = isBefore ? startWallMs : dueWallMs + validMsOf(settings);
   const usual = (content: Content): Reminder | undefined =>
-    startWallMs < endWallMs && isInClinics(appointment, settings)
+    startWallMs < endWallMs && isInClinics(appointment, settings, scope)
       ? { content, dueWallMs, expiresWallMs }
       : undefined;
   const last = own

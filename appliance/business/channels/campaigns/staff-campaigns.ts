@@ -3,8 +3,9 @@ import Type from 'typebox';
 import { buffer } from 'node:stream/consumers';
 import type { ParamsOf } from '#cluster/base/contract.js';
 import { decodeText } from '#cluster/base/decode-text.js';
+import { sum } from '#cluster/base/lists.js';
 import { maskNumber } from '#cluster/base/masks.js';
-import { requestErrors } from '#cluster/base/request-errors.js';
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type {
   CampaignDetail,
   CampaignProgress,
@@ -16,8 +17,19 @@ import { readCsv } from '#cluster/tabular/read-csv.js';
 import { openSheet, timeCell, type Column, type Pages, type SheetWriter } from '#cluster/tabular/sheet.js';
 import { LIST_COLUMNS } from '#firmware-config/schema/campaign-states.js';
 import type { ServiceContext } from '../../base/context.js';
-import { checkDepartment, seesFullNumbers, type Actor } from '../../base/model/actor.js';
+import { checkDepartment, DEPARTMENT_FIX, seesFullNumbers, type Actor } from '../../base/model/actor.js';
 import { callerScopeOf, isInScope } from '../../base/model/roles.js';
+import { admit, readClinicMap } from '../../patients/access/index.js';
+import {
+  findStartRefusal,
+  isMapped,
+  mayServe,
+  type Outreach,
+} from '../../patients/access/model/clinic-scope.js';
+import { needsSecondPerson, type Reach } from '../../patients/access/model/reach.js';
+import type { ClinicMap } from '../../patients/access/schemas.js';
+import { applyEdit, followsHis, outreachOf } from './model/settings.js';
+import { hasFreeText } from './model/wording.js';
 
 const LIST_ROWS_MAX = 10_000;
 const REPORT_ROWS = { page: 2000, max: 100_000 };
@@ -48,8 +60,14 @@ function isVisible(actor: Actor, { settings: { departmentId } }: CampaignProgres
   return departmentId === undefined || isInScope(callerScopeOf(actor), departmentId);
 }
 
-export async function listCampaigns({ business }: ServiceContext, actor: Actor) {
-  return (await business('campaigns')).campaigns.filter((one) => isVisible(actor, one));
+export async function listCampaigns(context: ServiceContext, actor: Actor) {
+  const [{ campaigns }, map] = await Promise.all([context.business('campaigns'), readClinicMap(context)]);
+  return campaigns
+    .filter((one) => isVisible(actor, one))
+    .map((one) => ({
+      ...one,
+      isUnattended: one.state === 'running' && isUnattended(context, map, one.settings),
+    }));
 }
 
 /** @throws PANEL_NOT_FOUND for another department's campaign. */
@@ -63,27 +81,194 @@ export async function getCampaign(
   return campaign;
 }
 
-/** @param csvBase64 The recipients of a list. */
-export async function createCampaign(
-  { business }: ServiceContext,
+/** Runs work if a second person has approved exactly this subject, and passes that person's name to it. */
+export type WithApproval = (
+  subject: string,
+  work: (approvedBy?: string) => Promise<unknown>,
+) => Promise<unknown>;
+
+/**
+ * Decides whose campaign it is. That of a department's user belongs to the department, which may be left out if only
+ * one of the user's departments could start it.
+ * @throws PANEL_BAD_REQUEST
+ */
+export function decideOwnership(
   actor: Actor,
+  map: ClinicMap,
+  departmentId: string | undefined,
+  clinics: Outreach['clinics'],
+): Pick<CampaignSettings, 'departmentId' | 'owner'> {
+  const scope = callerScopeOf(actor);
+  checkDepartment(departmentId, scope, 'departmentId');
+  const owner = scope.kind === 'all' ? 'hospital' : 'department';
+  if (departmentId !== undefined) return { departmentId, owner };
+  if (scope.kind === 'all') return { owner };
+  const [only, ...others] = [...scope.ids].filter(
+    (id) => findStartRefusal(map, scope, { departmentId: id, owner, clinics }) === undefined,
+  );
+  if (others.length > 0) throw badField('departmentId', 'is missing', DEPARTMENT_FIX);
+  return only === undefined ? { owner } : { departmentId: only, owner };
+}
+
+/** A call list that no department may work on would wait for the duty manager alone. */
+function isUnattended(
+  { directory }: Pick<ServiceContext, 'directory'>,
+  map: ClinicMap,
   settings: CampaignSettings,
+): boolean {
+  const serves = ({ id }: { readonly id: string }): boolean =>
+    mayServe(map, { kind: 'departments', ids: new Set([id]) }, outreachOf(settings));
+  return settings.channels.includes('agent') && isMapped(map) && !directory().departments.some(serves);
+}
+
+/** @throws PANEL_BAD_REQUEST */
+function checkAttended(context: ServiceContext, map: ClinicMap, settings: CampaignSettings): void {
+  if (isUnattended(context, map, settings))
+    throw badField(
+      'departmentId',
+      'no department has all of these clinics',
+      'Choose the department whose agents call.',
+    );
+}
+
+/** Counts a patient once, although there is a recipient for each channel. */
+function reachOf({ settings, counts }: CampaignProgress): Reach {
+  const patients = settings.channels.map((channel) =>
+    sum(counts.filter((one) => one.channel === channel).map(({ count }) => count)),
+  );
+  return {
+    patients: followsHis(settings) ? 0 : Math.max(0, ...patients),
+    hasFreeText: hasFreeText(settings),
+  };
+}
+
+/** What the approver reads. The approval is valid for nothing else. */
+function describeReach(campaign: CampaignProgress): string {
+  const { id, settings } = campaign;
+  const { name, channels, templateId, smsText, callText, hisDepartments = [], departmentId = '' } = settings;
+  const clinics = hisDepartments.join(', ') || (settings.owner === 'hospital' ? '*' : departmentId) || '*';
+  const audience = followsHis(settings) ? clinics : `× ${String(reachOf(campaign).patients)}`;
+  const texts = [
+    channels.includes('sms') ? [templateId, smsText] : [],
+    channels.includes('call') ? [callText] : [],
+  ];
+  return `${name} (${id}, ${audience}) ${texts
+    .flat()
+    .flatMap((text) => (text === undefined ? [] : `“${text}”`))
+    .join(' ')}`;
+}
+
+/**
+ * @param csvBase64 The recipients of a list.
+ * @throws PATIENT_CLINICS_NOT_MAPPED, PATIENT_OTHER_DEPARTMENT, PANEL_BAD_REQUEST, and as the business process does.
+ */
+export async function createCampaign(
+  context: ServiceContext,
+  actor: Actor,
+  given: CampaignSettings,
   csvBase64?: string,
 ): Promise<string> {
-  checkDepartment(settings.departmentId, callerScopeOf(actor), 'departmentId');
+  const map = await readClinicMap(context);
+  const { clinics } = outreachOf({ departmentId: '', ...given });
+  const settings = { ...given, ...decideOwnership(actor, map, given.departmentId, clinics) };
+  const business = admit(context, 'startOutreach', { actor, map, work: outreachOf(settings) });
+  checkAttended(context, map, settings);
   const list = csvBase64 === undefined ? {} : await readRows(csvBase64);
   return (await business('createCampaign', { settings, ...list, by: actor.name })).id;
 }
 
+/** New free text in a campaign that has been started needs a second person. */
 export async function editCampaign(
   context: ServiceContext,
   actor: Actor,
   id: string,
-  settings: CampaignSettings,
+  edited: CampaignSettings,
+  withApproval: WithApproval,
 ): Promise<void> {
-  await getCampaign(context, actor, id);
-  checkDepartment(settings.departmentId, callerScopeOf(actor), 'departmentId');
-  await context.business('editCampaign', { id, settings });
+  const [campaign, map] = await Promise.all([getCampaign(context, actor, id), readClinicMap(context)]);
+  const { settings: before, state, changedWallMs } = campaign;
+  const business = admit(
+    context,
+    'changeOutreach',
+    { actor, map, work: outreachOf(before) },
+    { subject: id },
+  );
+  const scope = callerScopeOf(actor);
+  const departmentId = edited.departmentId ?? (scope.kind === 'all' ? undefined : before.departmentId);
+  checkDepartment(departmentId, scope, 'departmentId');
+  // A hospital-wide role takes a campaign over by giving it to another department.
+  const owner = scope.kind === 'all' && departmentId !== before.departmentId ? 'hospital' : before.owner;
+  const settings = applyEdit(before, {
+    ...edited,
+    ...(departmentId && { departmentId }),
+    ...(owner && { owner }),
+  });
+  checkAttended(context, map, settings);
+  const save = () => business('editCampaign', { id, settings, changedWallMs });
+  const subject = describeReach({ ...campaign, settings });
+  const isReworded = (['templateId', 'smsText', 'callText'] as const).some(
+    (name) => settings[name] !== before[name],
+  );
+  const isSending = state === 'running' || state === 'paused';
+  const needsApproval = isSending && isReworded && needsSecondPerson(reachOf({ ...campaign, settings }));
+  await (needsApproval && before.kind !== 'broadcast' && before.kind !== 'clinic'
+    ? withApproval(subject, save)
+    : save());
+}
+
+/** A broadcast is started by its approval instead. */
+export async function controlCampaign(
+  context: ServiceContext,
+  actor: Actor,
+  campaign: CampaignDetail,
+  action: ParamsOf<CampaignsContract['controlCampaign']>['action'],
+  withApproval: WithApproval,
+): Promise<void> {
+  const { id, settings, state, createdBy, changedWallMs } = campaign;
+  const proof = { actor, map: await readClinicMap(context), work: outreachOf(settings) };
+  if (action !== 'start') {
+    // In release 1.1, a supervisor could start a campaign that has no department.
+    const isCreator = settings.owner === undefined && createdBy === actor.name;
+    await admit(
+      context,
+      'changeOutreach',
+      { ...proof, isCreator },
+      { subject: id },
+    )('controlCampaign', { id, action });
+    return;
+  }
+  const business = admit(context, 'startOutreach', proof, { subject: id });
+  const start = (approvedBy?: string) =>
+    business('controlCampaign', { id, action, changedWallMs, ...(approvedBy && { approvedBy }) });
+  await (needsApprovalToStart(campaign) && state === 'draft'
+    ? withApproval(describeReach(campaign), start)
+    : start());
+}
+
+export function needsApprovalToStart(campaign: CampaignProgress): boolean {
+  return campaign.settings.kind !== 'broadcast' && needsSecondPerson(reachOf(campaign));
+}
+
+/** Starts a broadcast that a second person has approved. */
+export async function startBroadcast(
+  context: ServiceContext,
+  requester: Actor,
+  id: string,
+  approvedBy: string,
+): Promise<void> {
+  const proof = { actor: requester, map: await readClinicMap(context), work: { clinics: 'all' } } as const;
+  await admit(context, 'startOutreach', proof, { subject: id })('controlCampaign', {
+    id,
+    action: 'start',
+    approvedBy,
+  });
+  context.audit(requester.accountId, 'campaignStarted', id, 'done', {});
+}
+
+/** @throws PANEL_NOT_FOUND, PATIENT_OTHER_DEPARTMENT */
+export async function openRecipients(context: ServiceContext, actor: Actor, id: string) {
+  const [{ settings }, map] = await Promise.all([getCampaign(context, actor, id), readClinicMap(context)]);
+  return admit(context, 'serveOutreach', { actor, map, work: outreachOf(settings) }, { subject: id });
 }
 
 export async function listRecipients(
@@ -91,8 +276,8 @@ export async function listRecipients(
   actor: Actor,
   filter: ParamsOf<CampaignsContract['campaignRecipients']>,
 ): Promise<readonly RecipientEntry[]> {
-  await getCampaign(context, actor, filter.id);
-  return masked((await context.business('campaignRecipients', filter)).entries, actor);
+  const business = await openRecipients(context, actor, filter.id);
+  return masked((await business('campaignRecipients', filter)).entries, actor);
 }
 
 function masked(entries: readonly RecipientEntry[], actor: Actor): readonly RecipientEntry[] {
@@ -121,7 +306,7 @@ function reportColumns(zone: string): readonly Column<RecipientEntry>[] {
 }
 
 async function* readRecipients(
-  { business }: ServiceContext,
+  business: Awaited<ReturnType<typeof openRecipients>>,
   actor: Actor,
   id: string,
 ): Pages<RecipientEntry> {
@@ -144,7 +329,6 @@ export async function exportRecipients(
   id: string,
   writeCsv: SheetWriter,
 ): Promise<Buffer> {
-  await getCampaign(context, actor, id);
-  const pages = readRecipients(context, actor, id);
+  const pages = readRecipients(await openRecipients(context, actor, id), actor, id);
   return buffer(writeCsv([await openSheet('Recipients', reportColumns(context.timeZone), pages)]));
 }

@@ -9,7 +9,7 @@ import type { Conversation, ConversationLanguage, MessageBody } from '#cluster/c
 import type { ChatSettings } from '#firmware-config/schema/chat.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { CODE_VALID_MS, type CodeRequest } from '../../base/sms-port.js';
-import type { SelfService } from '../../patients/his/self-service/self-service.js';
+import type { SelfService } from '../../patients/access/self-service.js';
 import type { OneTimeCodes } from '../sms/one-time-codes.js';
 import { BOT_TEXTS, type BotTexts } from './bot-texts.js';
 import type { PublicArticle, PublicArticles } from './public-articles.js';

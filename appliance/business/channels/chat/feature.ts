@@ -15,7 +15,7 @@ import type { Statement } from '#cluster/store/store-port.js';
 import type { ChatSettings } from '#firmware-config/schema/chat.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import { businessErrors } from '../../errors.js';
-import type { SelfService } from '../../patients/his/self-service/self-service.js';
+import type { SelfService } from '../../patients/access/self-service.js';
 import type { OneTimeCodes } from '../sms/one-time-codes.js';
 import { Bot } from './bot.js';
 import { ChatSettingsStore } from './chat-settings.js';

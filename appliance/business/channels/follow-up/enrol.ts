@@ -2,6 +2,7 @@
 import { nowOf } from '#cluster/base/clock.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
+import { readClinicMap } from '../../patients/access/clinic-map.js';
 import { RecipientStore } from '../campaigns/recipient-store.js';
 import { SEALED } from '../sms/sms-outbox.js';
 import { planEnd, retryIfChanged } from './contact-store.js';
@@ -137,10 +138,11 @@ async function handleBatch(parts: FollowUpParts): Promise<boolean> {
   const checks = await store.read<Check>([CHECKS]);
   if (checks.length === 0 || !(await patients.load())) return false;
   await his.outreach.catchUp();
-  const [rows, settings, changed] = await Promise.all([
+  const [rows, settings, changed, clinicMap] = await Promise.all([
     store.read<Stored<EnrollingPlan>>([ENROLLING]),
     readFollowUpSettings(parts),
     listPatients(parts, checks),
+    readClinicMap(parts),
   ]);
   const plans = rows.map(withPlan);
   const optedOut = await new RecipientStore(parts).filterDoNotContact(changed.map(({ number }) => number));
@@ -153,6 +155,7 @@ async function handleBatch(parts: FollowUpParts): Promise<boolean> {
     const facts = {
       isDeceased: patient.isDeceased === true,
       isOptedOut: optedOut.has(number),
+      clinicMap,
       encounters,
       enrolments: enrolments.map(withPlan),
     };

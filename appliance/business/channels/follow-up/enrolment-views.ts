@@ -8,6 +8,7 @@ import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
+import { admit, findRefs } from '../../patients/access/index.js';
 import { ContactStore, planEnd } from './contact-store.js';
 import type { EndReason } from './model/codes.js';
 import { progressOf } from './model/questionnaire.js';
@@ -54,12 +55,12 @@ function scopeOf(actor: Actor): string | null {
 }
 
 async function conditionOf(
-  { business }: ServiceContext,
+  context: ServiceContext,
+  actor: Actor,
   { planId, patientId }: EnrolmentFilter,
 ): Promise<Statement> {
   if (patientId === undefined) return planId === undefined ? ['true'] : ['e.plan_id = ?', planId];
-  const { cards } = await business('patientCards', { identifier: patientId, refresh: false });
-  const refs = JSON.stringify(cards.flatMap(({ ref, mergedRefs }) => [ref, ...mergedRefs]));
+  const refs = JSON.stringify(await findRefs(context, actor, patientId));
   return [`patient_ref IN ${LISTED} AND e.plan_id = COALESCE(?, e.plan_id)`, refs, planId ?? null];
 }
 
@@ -69,14 +70,15 @@ export async function listEnrolments(
   actor: Actor,
   filter: EnrolmentFilter,
 ): Promise<EnrolmentSummary[]> {
-  const [condition, ...values] = await conditionOf(context, filter);
+  const [condition, ...values] = await conditionOf(context, actor, filter);
   const rows = await context.store.readLatest<SummaryRow>([
     `${SUMMARIES} WHERE ${IN_SCOPE} AND ${condition} ORDER BY day DESC LIMIT ${String(LISTED_MAX)}`,
     scopeOf(actor),
     ...values,
   ]);
   if (rows.length === 0) return [];
-  const { names } = await context.business('patientNames', {
+  const business = admit(context, 'listFollowUp', { actor }, { subject: filter.planId ?? '' });
+  const { names } = await business('patientNames', {
     refs: rows.map(({ patientRef }) => patientRef),
   });
   return rows.map(({ patientRef, endReason, contacts: json, ...row }, at) => {

@@ -2,8 +2,7 @@
 import type { Encounter } from '#cluster/contracts/patient.js';
 import type { DataContext } from '../../base/context.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
-import { IndexReader, type IndexedPatient } from '../../patients/his/patients/index-reader.js';
-import type { OutreachIndex } from '../../patients/his/patients/outreach-index.js';
+import type { IndexedPatient, OutreachIndex } from '../../patients/access/outreach-index.js';
 import { findPatientNumber } from '../campaigns/campaign-rules.js';
 
 export interface FollowedPatient extends IndexedPatient {
@@ -12,12 +11,12 @@ export interface FollowedPatient extends IndexedPatient {
 }
 
 export class FollowedPatients {
-  readonly index: IndexReader;
+  readonly index: OutreachIndex['atLeader'];
   readonly #his: OutreachIndex;
   readonly #routing: NumberPlanSource;
 
-  constructor({ store, dataKey }: DataContext, his: OutreachIndex) {
-    this.index = new IndexReader((statement) => store.read(statement), dataKey);
+  constructor({ store }: DataContext, his: OutreachIndex) {
+    this.index = his.atLeader;
     this.#his = his;
     this.#routing = new NumberPlanSource(store);
   }

@@ -1,5 +1,5 @@
 import type { FeatureContext } from '../../base/feature.js';
-import type { HisFeature } from '../../patients/his/feature.js';
+import type { PatientAccess } from '../../patients/access/feature.js';
 import type { Conversations } from '../conversations/feature.js';
 import type { DialerFeature } from '../dialer/feature.js';
 import type { InboxFeature } from '../inbox/feature.js';
@@ -9,7 +9,7 @@ import type { FollowedPatients } from './followed-patients.js';
 
 /** The other features that plans use. */
 export interface FollowUpServices {
-  readonly his: HisFeature;
+  readonly his: PatientAccess;
   readonly sms: SmsFeature;
   readonly dialer: DialerFeature;
   readonly inbox: InboxFeature;

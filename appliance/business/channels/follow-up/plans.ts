@@ -7,6 +7,7 @@ import { prove } from '#cluster/store/proofs.js';
 import type { ServiceContext } from '../../base/context.js';
 import { DEPARTMENT_FIX, type Actor } from '../../base/model/actor.js';
 import { checkKnownDepartment } from '../../base/model/directory-lookups.js';
+import { admit, readClinicMap } from '../../patients/access/index.js';
 import { EXAMPLE_PLANS } from './model/examples.js';
 import { findPlanProblem } from './model/questionnaire.js';
 import { manages } from './model/roles.js';
@@ -16,6 +17,8 @@ interface PlanRow {
   readonly id: string;
   readonly revision: number;
   readonly draft: string;
+  /** A JSON array of the accounts that have saved the draft since the last approval. */
+  readonly authors: string;
   readonly versionId: string | null;
   readonly isEnrolling: number;
   readonly content: string | null;
@@ -24,18 +27,19 @@ interface PlanRow {
   readonly approvedWallMs: number;
 }
 
-const PLANS = `SELECT p.id, revision, draft, version_id AS versionId, enrols_since_wall_ms IS NOT NULL AS isEnrolling,
+const PLANS = `SELECT p.id, revision, draft, authors, version_id AS versionId, enrols_since_wall_ms IS NOT NULL AS isEnrolling,
     content, version, approved_by AS approvedBy, wall_ms AS approvedWallMs
   FROM follow_up_plans p LEFT JOIN follow_up_versions v ON v.id = p.version_id`;
 const PATIENTS = `SELECT plan_id AS planId, COUNT(*) AS count FROM follow_up_enrolments INDEXED BY follow_up_enrolments_end
   WHERE ends_wall_ms > ? AND end_reason IS NULL GROUP BY plan_id`;
-const SAVE = `INSERT INTO follow_up_plans (id, revision, draft, changed_wall_ms) VALUES (?1, ?2 + 1, ?3, ?4)
-  ON CONFLICT DO UPDATE SET revision = ?2 + 1, draft = ?3, changed_wall_ms = ?4 WHERE revision = ?2`;
+const SAVE = `INSERT INTO follow_up_plans (id, revision, draft, changed_wall_ms, authors) VALUES (?1, ?2 + 1, ?3, ?4, json_array(?5))
+  ON CONFLICT DO UPDATE SET revision = ?2 + 1, draft = ?3, changed_wall_ms = ?4,
+    authors = iif(instr(authors, json_quote(?5)), authors, json_insert(authors, '$[#]', ?5)) WHERE revision = ?2`;
 const ADD_VERSION = `INSERT INTO follow_up_versions (id, plan_id, version, content, approved_by, wall_ms, proof)
   SELECT ?, id, (SELECT COUNT(*) + 1 FROM follow_up_versions WHERE plan_id = p.id), draft, ?, ?, ?
   FROM follow_up_plans p WHERE id = ? AND revision = ? ON CONFLICT DO NOTHING`;
 /** The first approval starts the plan. A later one leaves a paused plan paused. */
-const USE_VERSION = `UPDATE follow_up_plans SET revision = revision + 1, version_id = ?1, changed_wall_ms = ?2,
+const USE_VERSION = `UPDATE follow_up_plans SET revision = revision + 1, version_id = ?1, changed_wall_ms = ?2, authors = '[]',
   enrols_since_wall_ms = iif(version_id IS NULL, ?2, enrols_since_wall_ms) WHERE id = ?3 AND revision = ?4`;
 const SWITCH = `UPDATE follow_up_plans SET enrols_since_wall_ms = iif(?1, COALESCE(enrols_since_wall_ms, ?2), NULL),
   changed_wall_ms = ?2 WHERE id = ?3`;
@@ -73,12 +77,13 @@ export async function listPlans(context: ServiceContext, actor: Actor): Promise<
   ]);
   const saved = rows
     .filter((row) => manages(actor, ownerOf(row)))
-    .map(({ id, revision, draft, content, version, approvedBy, approvedWallMs, isEnrolling }) => ({
+    .map(({ id, revision, draft, authors, content, version, approvedBy, approvedWallMs, isEnrolling }) => ({
       id,
       revision,
       draft: parsePlan(draft),
       isExample: version === null && EXAMPLE_PLANS.has(id),
       needsApproval: draft !== content,
+      isAuthor: (JSON.parse(authors) as string[]).includes(actor.accountId),
       approved:
         version === null ? null : { version, by: accounts.nameOf(approvedBy), wallMs: approvedWallMs },
       isEnrolling: isEnrolling === 1,
@@ -92,6 +97,7 @@ export async function listPlans(context: ServiceContext, actor: Actor): Promise<
       draft,
       isExample: true,
       needsApproval: true,
+      isAuthor: false,
       approved: null,
       isEnrolling: false,
       patients: 0,
@@ -114,29 +120,44 @@ export async function savePlan(
   const problem = findPlanProblem(plan);
   if (problem !== undefined) throw badField(problem.path, 'is not valid', problem.fix);
   if (revision > 0) await getRow(context, actor, id);
-  const draft = JSON.stringify(plan);
-  await context.store.write([[SAVE, id, revision, draft, nowOf(context.clock)]]);
+  // A plan of release 1.1 has no owner, and keeps the clinics that are not mapped yet.
+  const draft = JSON.stringify({ ...plan, owner: 'department' });
+  await context.store.write([[SAVE, id, revision, draft, nowOf(context.clock), actor.accountId]]);
   if ((await findRow(context, id))?.draft !== draft) throw requestErrors.PANEL_CONFLICT({ what: 'the plan' });
 }
 
 /**
  * Puts the draft in force for the patients who are enrolled from now on, and returns the number of its version.
  * @param revision The one that the clinician has read.
- * @throws PANEL_NOT_FOUND, PANEL_BAD_REQUEST, PANEL_CONFLICT
+ * @param checkSecondPerson Throws unless the actor counts as a second person to these authors.
+ * @throws PANEL_NOT_FOUND, PANEL_BAD_REQUEST, PANEL_CONFLICT, PATIENT_CLINICS_NOT_MAPPED, PATIENT_OTHER_DEPARTMENT
  */
 export async function approvePlan(
   context: ServiceContext,
   actor: Actor,
   id: string,
   revision: number,
+  checkSecondPerson: (authorIds: readonly string[]) => void,
 ): Promise<number> {
-  const { draft } = await getRow(context, actor, id);
-  if (!actor.departments.includes(parsePlan(draft).department))
+  // Every check is made on one reading of the row, whose revision the write then demands.
+  const row = await findRow(context, id);
+  checkSecondPerson(JSON.parse(row?.authors ?? '[]') as string[]);
+  if (row === undefined || !manages(actor, ownerOf(row)))
+    throw requestErrors.PANEL_NOT_FOUND({ what: 'plan', id });
+  if (row.revision !== revision) throw requestErrors.PANEL_CONFLICT({ what: 'the plan' });
+  const { department: departmentId, hisDepartments } = parsePlan(row.draft);
+  if (!actor.departments.includes(departmentId))
     throw badField('department', 'is not a department of the clinician', DEPARTMENT_FIX);
+  const work = {
+    departmentId,
+    owner: 'department',
+    clinics: hisDepartments.length === 0 ? 'all' : hisDepartments,
+  } as const;
+  admit(context, 'approvePlan', { actor, map: await readClinicMap(context), work }, { subject: id });
   const [versionId, nowWallMs] = [context.nextId(), nowOf(context.clock)];
   const proof = prove(context.dataKey, 'follow_up_versions', {
     id: versionId,
-    content: draft,
+    content: row.draft,
     approved_by: actor.accountId,
   });
   await context.store.write([

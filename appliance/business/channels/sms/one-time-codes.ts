@@ -3,8 +3,6 @@ import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import { normaliseTypedNumber } from '#cluster/base/written-text.js';
-import type { BusinessContract } from '#cluster/contracts/business.js';
-import type { Handlers } from '#cluster/base/contract.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
 import { CODE_VALID_MS, type CodeRequest, type CodesPort } from '../../base/sms-port.js';
@@ -12,7 +10,7 @@ import type { SmsFeature } from './feature.js';
 import { draftSms } from './model/sms-draft.js';
 import { smsIdOf } from './sms-inbox.js';
 
-type FindPatients = Handlers<BusinessContract>['patientCards'];
+type IsPatientsNumber = (number: string, asksHis: boolean) => Promise<boolean>;
 
 /** The daily limits leave room for reminders within the SMS settings' default limit per number. */
 export const ANONYMOUS_LIMITS = { numberPerHour: 3, numberPerDay: 5, sitePerHour: 300 };
@@ -30,15 +28,15 @@ const SENT_STATES = ['sending', 'sent', 'delivered', 'unknown'];
 export class OneTimeCodes implements CodesPort {
   readonly #context: FeatureContext;
   readonly #sms: SmsFeature;
-  readonly #findPatients: FindPatients;
+  readonly #isPatientsNumber: IsPatientsNumber;
   readonly #numberPlan: NumberPlanSource;
   #hisQueries = 0;
   readonly #inTurn = createSerialQueue();
 
-  constructor(context: FeatureContext, sms: SmsFeature, findPatients: FindPatients) {
+  constructor(context: FeatureContext, sms: SmsFeature, isPatientsNumber: IsPatientsNumber) {
     this.#context = context;
     this.#sms = sms;
-    this.#findPatients = findPatients;
+    this.#isPatientsNumber = isPatientsNumber;
     this.#numberPlan = new NumberPlanSource(context.store);
   }
 
@@ -92,11 +90,11 @@ export class OneTimeCodes implements CodesPort {
   }
 
   async #isRegistered(number: string): Promise<boolean> {
-    if ((await this.#findPatients({ number, refresh: false })).cards.length > 0) return true;
+    if (await this.#isPatientsNumber(number, false)) return true;
     if (this.#hisQueries >= HIS_QUERIES_MAX) return false;
     this.#hisQueries += 1;
     try {
-      return (await this.#findPatients({ number, refresh: true })).cards.length > 0;
+      return await this.#isPatientsNumber(number, true);
     } finally {
       this.#hisQueries -= 1;
     }

@@ -11,9 +11,19 @@ import type { AccessReportView } from './schemas.js';
 
 const ENTRIES_MAX = 2000;
 /** The details that say what was seen and why. Others, such as the refs of other patients, are left out. */
-const SHOWN_DETAILS = ['sharedData', 'purposeOfUse', 'sharedCall', 'sharedWith', 'monitorMode'];
+const SHOWN_DETAILS = [
+  'sharedData',
+  'purposeOfUse',
+  'sharedCall',
+  'sharedWith',
+  'monitorMode',
+  'changedDetail',
+  'accessProof',
+  'appointmentChange',
+  'patientRequest',
+];
 
-/** Finds the entries that name no patient, by the call, conversation, ticket, SMS or call task that they are about. */
+/** Finds the entries that name no patient, by the call, conversation, ticket, SMS, call task or campaign that they are about. */
 async function planSubjectSearches(
   context: ServiceContext,
   card: PatientCard,
@@ -57,7 +67,14 @@ async function planSubjectSearches(
     },
     {
       subjects: await idsOf([`SELECT id FROM campaign_recipients WHERE patient_ref IN ${LISTED}`, refs]),
-      actions: ['callTaskTaken'],
+      actions: ['callTaskTaken', 'callTaskFinished'],
+    },
+    {
+      subjects: await idsOf([
+        `SELECT DISTINCT campaign_id AS id FROM campaign_recipients WHERE patient_ref IN ${LISTED}`,
+        refs,
+      ]),
+      actions: ['campaignStarted', 'clinicCancelled', 'campaignRecipientsRead', 'campaignExported'],
     },
   ].filter(({ subjects }) => subjects.length > 0);
 }

@@ -114,7 +114,7 @@ export async function addConsent(
   const { document } = await getOpenAgreement(context, agreementId);
   if (!document.terms.consentMethods.includes(method))
     throw badField('method', 'the agreement does not accept it', FIXES.method);
-  const card = await getPatient(context, identifier);
+  const card = await getPatient(context, recordedBy, identifier);
   if ((await findValidConsent(context, agreementId, card)) !== undefined)
     throw badField('identifier', 'the patient has already consented', FIXES.consented);
   if (formId !== undefined && !(await findSignedForms(context, card)).some((form) => form.formId === formId))

@@ -4,8 +4,8 @@ import { nowOf } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
+import { admit } from '../../patients/access/index.js';
 import type { SharingContext } from './context.js';
-import { findPatients } from './patients.js';
 import { findAgreement, type Agreement } from './agreements.js';
 import { findValidConsent, type Consent } from './consents.js';
 import { sharingErrors } from './errors.js';
@@ -68,10 +68,14 @@ export function findDenial(
   return policy.findDenial(document.policies, question);
 }
 
-async function findCards(context: SharingContext, { patient }: DataRequest): Promise<readonly PatientCard[]> {
-  if ('identifier' in patient) return findPatients(context, patient.identifier);
+async function findCards(
+  context: SharingContext,
+  { patient, partner }: DataRequest,
+): Promise<readonly PatientCard[]> {
+  const business = admit(context, 'share', { actor: { accountId: actorOf(partner) } });
+  if ('identifier' in patient) return (await business('patientCards', { ...patient, refresh: false })).cards;
   try {
-    return [await context.business('patientCard', { patientRef: patient.ref, refresh: false })];
+    return [await business('patientCard', { patientRef: patient.ref, refresh: false })];
   } catch (error) {
     if (isOperatingError(error, 'HIS_NOT_FOUND')) return [];
     throw error;

@@ -4,6 +4,7 @@ import { badField } from '#cluster/base/request-errors.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { Row } from '#cluster/store/store-port.js';
 import type { ServiceContext } from '../../base/context.js';
+import { admit } from '../../patients/access/index.js';
 import { IDENTIFIER_FIX } from './model/fixes.js';
 
 const REFS = '(SELECT value FROM json_each(?1))';
@@ -26,17 +27,18 @@ export function labelOf({ patient }: PatientCard): string {
   return `${maskName(patient.name ?? '')} ${maskIdentifier(patient.id)}`.trim();
 }
 
-/** @param identifier The exact patient ID or ID number. Duplicate records can share an ID number. */
-export async function findPatients(
-  { business }: ServiceContext,
+/**
+ * For a compliance officer's task.
+ * @param identifier The exact patient ID or ID number. Duplicate records can share an ID number.
+ * @throws PANEL_BAD_REQUEST unless exactly one patient has the identifier.
+ */
+export async function getPatient(
+  context: ServiceContext,
+  accountId: string,
   identifier: string,
-): Promise<readonly PatientCard[]> {
-  return (await business('patientCards', { identifier, refresh: false })).cards;
-}
-
-/** @throws PANEL_BAD_REQUEST unless exactly one patient has the identifier. */
-export async function getPatient(context: ServiceContext, identifier: string): Promise<PatientCard> {
-  const [card, ...others] = await findPatients(context, identifier);
+): Promise<PatientCard> {
+  const business = admit(context, 'compliance', { actor: { accountId } });
+  const [card, ...others] = (await business('patientCards', { identifier, refresh: false })).cards;
   if (card === undefined) throw badField('identifier', 'no patient has it', IDENTIFIER_FIX);
   if (others.length > 0)
     throw badField('identifier', 'several patients have it', 'Enter the patient ID instead.');

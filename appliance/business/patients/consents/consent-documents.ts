@@ -13,7 +13,7 @@ import type { Row, Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { DocumentKind } from '#firmware-config/schema/consent-types.js';
 import type { FeatureContext } from '../../base/feature.js';
-import type { HisFeature } from '../his/feature.js';
+import type { PatientAccess } from '../access/feature.js';
 import type { ActiveConfig, ConsentSettingsStore } from './consent-settings.js';
 import { planComplete, type ConsentStore } from './consent-store.js';
 import { consentErrors } from './errors.js';
@@ -30,7 +30,7 @@ type DocumentRow = Omit<ConsentDocument, 'emr'> & { readonly writeId: string | n
 interface Parts {
   readonly consents: ConsentStore;
   readonly settings: ConsentSettingsStore;
-  readonly his: Pick<HisFeature, 'takesConsents' | 'writeConsent'>;
+  readonly his: Pick<PatientAccess, 'takesConsents' | 'writeConsent'>;
 }
 
 const FIELD = 'consent_documents.sealed';

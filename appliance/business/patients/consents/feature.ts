@@ -14,7 +14,7 @@ import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
 import type { ConsentSettings } from '#firmware-config/schema/consents.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import type { CodesPort, SmsPort } from '../../base/sms-port.js';
-import type { HisFeature } from '../his/feature.js';
+import type { PatientAccess } from '../access/feature.js';
 import { ConsentDocuments, sha256Of } from './consent-documents.js';
 import { ConsentLinks } from './consent-links.js';
 import { ConsentSettingsStore } from './consent-settings.js';
@@ -26,7 +26,7 @@ import { runSigner } from './signer/run-signer.js';
 interface Parts {
   readonly sms: SmsPort;
   readonly codes: CodesPort;
-  readonly his: HisFeature;
+  readonly his: PatientAccess;
 }
 
 /** Less than the panel's deadline. */
@@ -37,7 +37,7 @@ export class ConsentsFeature implements Feature {
   readonly documents: ConsentDocuments;
   readonly publicMethods: Handlers<ConsentPageContract>;
   readonly #context: FeatureContext;
-  readonly #his: HisFeature;
+  readonly #his: PatientAccess;
   readonly #codes: CodesPort;
   readonly #settings: ConsentSettingsStore;
   readonly #consents: ConsentStore;
@@ -100,10 +100,7 @@ export class ConsentsFeature implements Feature {
       },
       sendConsent: (request) => this.#send(request).then(summaryOf),
       consents: async ({ patientRef, ...filter }) => {
-        const card =
-          patientRef === undefined
-            ? undefined
-            : await this.#his.panel.patientCard({ patientRef, refresh: false });
+        const card = patientRef === undefined ? undefined : await this.#his.getAddressee(patientRef);
         return {
           consents: await consents.list({ ...filter, patientRefs: card && [card.ref, ...card.mergedRefs] }),
         };
@@ -123,7 +120,7 @@ export class ConsentsFeature implements Feature {
     const { template, details, patientRef, callId = null, callerNumber = '', sender, clinician } = request;
     this.#requireServing();
     const { settings } = await this.#settings.get();
-    const { ref, patient } = await this.#his.panel.patientCard({ patientRef, refresh: false });
+    const { ref, patient } = await this.#his.getAddressee(patientRef);
     const { id, name = '', birthDate = '' } = patient;
     const wallMs = Math.floor(this.#context.clock.wallMs());
     const consent: Consent = {
@@ -162,7 +159,7 @@ export class ConsentsFeature implements Feature {
     }
     const [{ settings }, known] = await Promise.all([this.#settings.get(), this.#consents.get(id)]);
     // The number may have been corrected in the HIS.
-    const { patient } = await this.#his.panel.patientCard({ patientRef: known.patientRef, refresh: false });
+    const { patient } = await this.#his.getAddressee(known.patientRef);
     const phone = await this.#chooseNumber(patient, known.phone);
     const expiresWallMs = Math.floor(this.#context.clock.wallMs()) + settings.validHours * HOUR_MS;
     const consent = await this.#consents.change(id, change, { phone, expiresWallMs });

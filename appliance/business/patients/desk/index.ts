@@ -1,3 +1,2 @@
 /** The appointment desk, as admin uses it. his/desk has the part that talks to the HIS. */
 export { countBookings } from './booking-counts.js';
-export { CallerIdentity, type ConfirmedPatient } from './caller-identity.js';

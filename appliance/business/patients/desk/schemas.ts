@@ -2,7 +2,7 @@
 import Type, { type Static } from 'typebox';
 import { BOOKING_CHANNELS } from '#cluster/contracts/desk.js';
 import { frozen, nullable, type Frozen } from '../../base/schemas.js';
-import { IDENTITY_METHODS } from './model/identity-proof.js';
+import { IDENTITY_METHODS } from '../access/model/identity-proof.js';
 
 export const Visit = Type.Object({
   ref: Type.String(),
@@ -30,6 +30,11 @@ const DeskPatient = Type.Object({
   showsDetails: Type.Boolean({
     description: 'False if the caller may not be the patient. Appointments then have only their time.',
   }),
+  isNumberUnconfirmed: Type.Optional(
+    Type.Literal(true, {
+      description: "The contact's number came from a loaded file, and gives no self-service yet.",
+    }),
+  ),
   appointments: Type.Array(Visit),
   openChanges: Type.Array(OpenChange, { description: 'The changes that the HIS has not confirmed.' }),
   isStale: Type.Boolean({ description: 'The HIS did not answer, so the appointments come from the index.' }),

@@ -1,16 +1,14 @@
-/** Wires the HIS integration: interfaces, patient index, outbox, self-service and appointment desk. */
+/** Wires the HIS integration: interfaces, patient index, outbox and appointment desk. */
 import {
   HIS_CONTRACT,
-  SELF_SERVICE_CONTRACT,
   type BusinessStatus,
   type HisContract,
   type InterfaceList,
 } from '#cluster/contracts/business.js';
 import { DONE, type Handlers } from '#cluster/base/contract.js';
 import { DESK_CONTRACT } from '#cluster/contracts/desk.js';
-import type { ConsentRecord, Patient, QuestionnaireRecord } from '#cluster/contracts/patient.js';
 import { AGAIN, IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
-import type { InterfaceConfig } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceConfig, InterfaceUse } from '#firmware-config/schema/interfaces.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
 import type { PatientMessagesPort } from '../../base/sms-port.js';
@@ -30,28 +28,39 @@ import { IndexConflicts } from './patients/index-conflicts.js';
 import { IndexIngest } from './patients/index-ingest.js';
 import { IndexKeys } from './patients/index-keys.js';
 import { IndexWriter } from './patients/index-writer.js';
-import { OutreachIndex } from './patients/outreach-index.js';
 import { PatientCards } from './patients/patient-cards.js';
 import { PatientDirectory } from './patients/patient-directory.js';
 import { InputCounts } from './review/input-counts.js';
 import { ReviewList } from './review/review-list.js';
 import { IdentityChecks } from './self-service/identity-checks.js';
-import { SelfService, type SendReportLink } from './self-service/self-service.js';
 
 export type HisOptions = Pick<InterfaceLinksOptions, 'createAdapter' | 'breakerOpenMs'>;
 
 interface Parts {
   readonly patientMessages: PatientMessagesPort;
-  readonly sendReportLink: SendReportLink;
   readonly readConsentPdf: ReadConsentPdf;
+}
+
+/** What the patient-access module is built on. No other feature may be given the index or the outbox. */
+export interface HisParts {
+  readonly keys: IndexKeys;
+  readonly links: InterfaceLinks;
+  readonly directory: PatientDirectory;
+  readonly conflicts: IndexConflicts;
+  readonly cards: PatientCards;
+  readonly identity: IdentityChecks;
+  readonly outbox: WriteOutbox;
+  readonly slots: SlotSearch;
+  /** Reads the interfaces and the number plan from the store. */
+  readonly load: () => Promise<unknown>;
+  /** Returns the ID of the enabled interface for a use. */
+  readonly findInterface: (use: InterfaceUse) => string | undefined;
 }
 
 const RECONCILE_PAUSE_MS = 60_000;
 
 export class HisFeature implements Feature {
-  readonly selfService: SelfService;
-  readonly outreach: OutreachIndex;
-  readonly slots: SlotSearch;
+  readonly parts: HisParts;
   readonly #desk: AppointmentDesk;
   readonly #context: FeatureContext;
   readonly #configs: InterfaceConfigs;
@@ -73,11 +82,7 @@ export class HisFeature implements Feature {
   #doubtCount = 0;
   #isStopped = false;
 
-  constructor(
-    context: FeatureContext,
-    options: HisOptions,
-    { patientMessages, sendReportLink, readConsentPdf }: Parts,
-  ) {
+  constructor(context: FeatureContext, options: HisOptions, { patientMessages, readConsentPdf }: Parts) {
     this.#context = context;
     this.#configs = new InterfaceConfigs(context);
     this.#numberPlan = new NumberPlanSource(context.store);
@@ -126,35 +131,31 @@ export class HisFeature implements Feature {
     this.#outbox = outbox;
     this.#cards = new PatientCards(context, { keys, directory, identity });
     const slots = new SlotSearch(context, links);
-    this.slots = slots;
     this.#desk = new AppointmentDesk(context, { keys, links, directory, table, outbox, slots });
-    this.selfService = new SelfService(context, {
+    const conflicts = new IndexConflicts(context, keys);
+    this.parts = {
       keys,
       links,
       directory,
+      conflicts,
+      cards: this.#cards,
       identity,
       outbox,
       slots,
-      sendReportLink,
-    });
-    this.outreach = new OutreachIndex(context, {
-      keys,
-      conflicts: new IndexConflicts(context, keys),
-      directory,
-      outbox,
       load: () => Promise.all([this.#configs.load(), this.#numberPlan.load()]),
-      findBookingInterface: () => this.#enabled.find(({ uses }) => uses.includes('booking'))?.id,
-    });
+      findInterface: (use) => this.#enabled.find(({ uses }) => uses.includes(use))?.id,
+    };
     this.#join = new JobRunner(context, {
       name: 'join-patient-data-of-both-sites',
-      run: () => this.outreach.catchUp(),
+      run: async () => {
+        if (keys.isReady) await conflicts.joinAll();
+      },
     });
   }
 
   get rpc(): FeatureRpc {
     return {
-      panel: { ...serve(HIS_CONTRACT, this.panel), ...serve(DESK_CONTRACT, this.#desk.handlers) },
-      calls: serve(SELF_SERVICE_CONTRACT, this.selfService.handlers),
+      panel: { ...serve(HIS_CONTRACT, this.#panel), ...serve(DESK_CONTRACT, this.#desk.handlers) },
     };
   }
 
@@ -199,7 +200,7 @@ export class HisFeature implements Feature {
     return isServing() ? decideAlarms(this.#links, this.#backlog, this.#doubtCount, clock.wallMs()) : [];
   }
 
-  get panel(): Handlers<HisContract> {
+  get #panel(): Handlers<HisContract> {
     const [configs, links, messages, table, cards] = [
       this.#configs,
       this.#links,
@@ -234,6 +235,10 @@ export class HisFeature implements Feature {
       patientCards: (query) => cards.find(query),
       patientCard: ({ patientRef, refresh }) => cards.get(patientRef, refresh),
       readReport: ({ patientRef, ref }) => cards.getReport(patientRef, ref),
+      confirmNumber: async ({ patientRef, number }) => {
+        await this.parts.directory.confirmNumber(number, await cards.getPatient(patientRef));
+        return DONE;
+      },
       writeCallNote: async ({ requestKey, patientRef, note }) => {
         const config = this.#enabled.find(({ uses }) => uses.includes('callNotes'));
         if (config === undefined) throw businessErrors.HIS_NO_INTERFACE({ use: 'call notes' });
@@ -243,43 +248,6 @@ export class HisFeature implements Feature {
         return this.#outbox.enqueue({ id, interfaceId: config.id, callId: note.callId, target: id, write });
       },
     };
-  }
-
-  get takesConsents(): boolean {
-    return this.#enabled.some(({ uses }) => uses.includes('consents'));
-  }
-
-  /**
-   * Stores a signed document in the outbox, and returns the ID of the write. Safe to repeat.
-   * @throws HIS_NO_INTERFACE, HIS_NOT_FOUND
-   */
-  async writeConsent(patientRef: string, record: ConsentRecord): Promise<string> {
-    const config = this.#enabled.find(({ uses }) => uses.includes('consents'));
-    if (config === undefined) throw businessErrors.HIS_NO_INTERFACE({ use: 'consent forms' });
-    const { patient } = await this.#cards.getPatient(patientRef);
-    const id = this.#outbox.idOf(`${record.kind} ${record.id}`);
-    const write = { kind: 'consent', patient, record } as const;
-    await this.#outbox.enqueue({
-      id,
-      interfaceId: config.id,
-      callId: record.callId ?? '',
-      target: id,
-      write,
-    });
-    return id;
-  }
-
-  /**
-   * Stores a patient's answers in the outbox. Safe to repeat.
-   * @returns The ID of the write, or undefined if no interface is used for questionnaires.
-   */
-  async writeQuestionnaire(patient: Patient, record: QuestionnaireRecord): Promise<string | undefined> {
-    const config = this.#enabled.find(({ uses }) => uses.includes('questionnaires'));
-    if (config === undefined) return undefined;
-    const id = this.#outbox.idOf(`questionnaire ${record.id}`);
-    const write = { kind: 'questionnaire', patient, record } as const;
-    await this.#outbox.enqueue({ id, interfaceId: config.id, callId: '', target: id, write });
-    return id;
   }
 
   checkConnections(): void {

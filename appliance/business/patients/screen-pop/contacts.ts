@@ -9,7 +9,8 @@ import { LISTED } from '#cluster/store/store.js';
 import type { ServiceContext } from '../../base/context.js';
 import { formsOfNumber, isSameNumber } from '../../base/model/directory-lookups.js';
 import type { Actor } from '../../base/model/actor.js';
-import { LATE_NOTE_MS, type AgentCall } from './agent-call.js';
+import { admit, LATE_NOTE_MS, mayReadContact, type AgentCall, type Candidates } from '../access/index.js';
+import type { ServedPatient } from '../access/model/purposes.js';
 import { DRAFT_PREFIX } from './note-drafts.js';
 import type { ContactView, NoteView } from './schemas.js';
 
@@ -70,10 +71,14 @@ const refsOf = (card: PatientCard | undefined): string =>
  * @throws The error of the business process or the store.
  */
 export async function saveNote(
-  { business, store, dataKey, clock }: ServiceContext,
-  { account, callId, openedWallMs, isRecorded }: AgentCall,
-  { patientRef, text, panelUrl }: Readonly<Record<'patientRef' | 'text' | 'panelUrl', string>>,
+  context: ServiceContext,
+  served: ServedPatient,
+  { text, panelUrl }: Readonly<Record<'text' | 'panelUrl', string>>,
 ): Promise<NoteView> {
+  const { store, dataKey, clock } = context;
+  const { account, callId, openedWallMs, isRecorded } = served.call;
+  const patientRef = served.card.ref;
+  const business = admit(context, 'writeNote', served);
   const [hash = ''] = dataKey.hashes(JSON.stringify([callId, account.accountId, patientRef, text]));
   const noteId = `${callId}-${hash}`;
   const wallMs = nowOf(clock);
@@ -152,16 +157,17 @@ export async function findEarlierConversations(
 
 /**
  * Returns the notes of a call and the contacts before it, newest first.
- * @param card Undefined for an unidentified caller, whose contacts are the calls of the number that have no patient.
+ * Without a selected patient, they are the calls of the number that have no patient.
  * @throws The store's error.
  */
 export async function findContacts(
   context: ServiceContext,
   call: AgentCall,
-  card: PatientCard | undefined,
+  candidates: Candidates,
 ): Promise<{ readonly notes: readonly NoteView[]; readonly earlier: readonly ContactView[] }> {
   const { dataKey, accounts, business, clock } = context;
   const { account, callId, conversation } = call;
+  const card = candidates.selected;
   // A chat has no number until its patient has entered a one-time code.
   const number = conversation?.phone === null ? (card?.patient.phones?.[0] ?? '') : call.number;
   const refs = refsOf(card);
@@ -205,7 +211,9 @@ export async function findContacts(
       }))
       .filter(({ text }) => text !== '');
   const earlierCalls = calls.map((one) => ({ ...one, notes: notesOf(one.callId) }));
-  const earlier = [...earlierCalls, ...conversations];
+  const earlier = [...earlierCalls, ...conversations].filter(({ department }) =>
+    mayReadContact(call, candidates, department, 'summary'),
+  );
   return { notes: notesOf(callId), earlier: earlier.toSorted((a, b) => b.wallMs - a.wallMs) };
 }
 

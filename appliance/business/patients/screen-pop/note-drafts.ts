@@ -6,8 +6,7 @@ import { nowOf } from '#cluster/base/clock.js';
 import { maskName } from '#cluster/base/masks.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
-import { LATE_NOTE_MS, type AgentCall } from './agent-call.js';
-import type { CallPatients } from './call-patients.js';
+import { findName, LATE_NOTE_MS, type AgentCall, type CallPatients } from '../access/index.js';
 import type { NoteDraft } from './schemas.js';
 
 /** Distinguishes the IDs of drafts from those of sent notes, which never change. */
@@ -20,18 +19,12 @@ const SAVE = `INSERT INTO call_notes (note_id, call_id, patient_ref, author, wal
 const OPEN = `SELECT note_id, call_id, patient_ref, text FROM call_notes
   WHERE is_open = 1 AND author = ? AND wall_ms >= ? ORDER BY wall_ms`;
 
-export async function listDrafts(
-  { store, dataKey, business, clock }: ServiceContext,
-  { accountId }: Actor,
-): Promise<readonly NoteDraft[]> {
-  const statement = [OPEN, accountId, nowOf(clock) - LATE_NOTE_MS] as const;
+export async function listDrafts(context: ServiceContext, actor: Actor): Promise<readonly NoteDraft[]> {
+  const { store, dataKey, clock } = context;
+  const statement = [OPEN, actor.accountId, nowOf(clock) - LATE_NOTE_MS] as const;
   // This node's replica may lack the last keystrokes, but it answers while there is no leader.
   const rows =
     await store.readLatest<Record<'note_id' | 'call_id' | 'patient_ref' | 'text', string>>(statement);
-  const findName = (patientRef: string): Promise<string> =>
-    business('patientCard', { patientRef, refresh: false })
-      .then((card) => maskName(card.patient.name ?? ''))
-      .catch(() => '');
   return Promise.all(
     rows.map(async (row) => {
       const patientRef = row.patient_ref;
@@ -39,7 +32,7 @@ export async function listDrafts(
         draftId: row.note_id.slice(DRAFT_PREFIX.length),
         callId: row.call_id,
         patientRef,
-        maskedName: patientRef === '' ? '' : await findName(patientRef),
+        maskedName: patientRef === '' ? '' : maskName((await findName(context, actor, patientRef)) ?? ''),
         text: dataKey.decrypt('call_notes.text', row.text),
       };
     }),

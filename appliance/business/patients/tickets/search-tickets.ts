@@ -1,5 +1,4 @@
 /** Finds tickets by their metadata. The text is encrypted and cannot be searched. */
-import type { PatientCard } from '#cluster/contracts/business.js';
 import { partyHashes, showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
@@ -8,8 +7,7 @@ import type { Actor } from '../../base/model/actor.js';
 import { isSameNumber } from '../../base/model/directory-lookups.js';
 import { callerScopeOf, isInScope, type CallerScope } from '../../base/model/roles.js';
 import { findIdsOfNumber } from '../../base/number-matches.js';
-import type { AgentCall } from '../screen-pop/agent-call.js';
-import { findCallPatient } from '../screen-pop/call-patients.js';
+import { findCallPatient, findRefs, type AgentCall } from '../access/index.js';
 import { TicketSummary, type TicketFilter } from './schemas.js';
 import { summaryOf, type TicketRow } from './ticket-store.js';
 
@@ -20,18 +18,14 @@ const DUE =
   "CASE status WHEN 'open' THEN response_due_wall_ms WHEN 'inProgress' THEN resolution_due_wall_ms END";
 const ORDERS = { newest: 'created_wall_ms DESC', due: `${DUE} NULLS LAST, created_wall_ms DESC` } as const;
 
-const refsOf = ({ ref, mergedRefs }: PatientCard): readonly string[] => [ref, ...mergedRefs];
-
 /** The text may be a ticket number, a phone number, a patient ID or an ID card number. */
-async function matching(context: ServiceContext, search: string): Promise<Statement> {
+async function matching(context: ServiceContext, actor: Actor, search: string): Promise<Statement> {
   // Numbers are still found while the business process is down.
-  const { cards } = await context
-    .business('patientCards', { identifier: search, refresh: false })
-    .catch(() => ({ cards: [] }));
+  const refs = await findRefs(context, actor, search).catch(() => []);
   return [
     `(number = ? OR patient_ref IN ${LISTED} OR ticket_id IN ${LISTED})`,
     Number(/^#?(\d{1,9})$/.exec(search)?.[1] ?? 0),
-    JSON.stringify(cards.flatMap(refsOf)),
+    JSON.stringify(refs),
     JSON.stringify(await findIdsOfNumber(context, 'tickets', search)),
   ];
 }
@@ -87,7 +81,7 @@ export async function searchTickets(
 ): Promise<{ readonly tickets: readonly TicketSummary[]; readonly total: number }> {
   const { store, clock } = context;
   const search = filter.search?.trim() ?? '';
-  const match = search === '' ? undefined : await matching(context, search);
+  const match = search === '' ? undefined : await matching(context, actor, search);
   const { page, total } = planSearch(filter, callerScopeOf(actor), clock.wallMs(), match);
   const [rows, [counted]] = await Promise.all([
     store.readLatest<TicketRow>(page),
@@ -104,7 +98,7 @@ export async function listCallerTickets(
 ): Promise<{ readonly tickets: readonly TicketSummary[]; readonly elsewhere: number }> {
   const patient = await findCallPatient(context, call);
   const { store, dataKey, directory } = context;
-  const refs = patient === undefined ? [] : refsOf(patient);
+  const refs = patient === undefined ? [] : [patient.ref, ...patient.mergedRefs];
   const candidates = await store.readLatest<TicketRow>([
     `SELECT * FROM tickets WHERE contact_id = ? OR patient_ref IN ${LISTED} OR phone_hash IN ${LISTED}
       ORDER BY number DESC LIMIT 200`,

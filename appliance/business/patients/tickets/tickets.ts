@@ -4,8 +4,7 @@ import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import { checkKnownDepartment, normalisePhone } from '../../base/model/directory-lookups.js';
-import type { AgentCall } from '../screen-pop/agent-call.js';
-import { findCallPatient } from '../screen-pop/call-patients.js';
+import { findCallPatient, findName, type AgentCall } from '../access/index.js';
 import { readAttachments } from './attachments.js';
 import { checkAssignee } from './change-ticket.js';
 import { planOpenTicket } from './open-ticket.js';
@@ -62,19 +61,17 @@ export async function openTicket(
 
 export async function viewTicket(context: ServiceContext, actor: Actor, row: TicketRow): Promise<TicketView> {
   const { patient_ref: patientRef } = row;
-  const [events, attachments, card] = await Promise.all([
+  const [events, attachments, patientName] = await Promise.all([
     readEvents(context, row),
     readAttachments(context, row.ticket_id),
-    patientRef === null
-      ? undefined
-      : context.business('patientCard', { patientRef, refresh: false }).catch(() => undefined),
+    patientRef === null ? undefined : findName(context, actor, patientRef),
   ]);
   return {
     ...summaryOf(context, actor, row),
     description: showNumber(context.dataKey, 'tickets.description', row.description),
     channel: row.channel,
     contactId: row.contact_id,
-    patientName: card?.patient.name ?? null,
+    patientName: patientName ?? null,
     respondedWallMs: row.responded_wall_ms,
     resolvedWallMs: row.resolved_wall_ms,
     events,

@@ -85,6 +85,7 @@ const PROGRESS = {
   createdBy: Type.String(),
   approvedBy: nullable(Type.String()),
   createdWallMs: Type.Number(),
+  changedWallMs: Type.Number(),
   startedWallMs: nullable(Type.Number()),
   isQuiet: Type.Boolean(),
   counts: Type.Array(
@@ -125,7 +126,14 @@ export const CAMPAIGNS_API = {
   'GET /api/campaigns': {
     summary: 'List up to 200 reminder campaigns and broadcasts with their progress',
     access: CAMPAIGN_VIEWERS,
-    response: frozen(Type.Array(Type.Object(PROGRESS))),
+    response: frozen(
+      Type.Array(
+        Type.Object({
+          ...PROGRESS,
+          isUnattended: Type.Boolean({ description: 'No department may work on its call list.' }),
+        }),
+      ),
+    ),
   },
   'POST /api/campaigns': {
     summary: 'Create a draft; a list needs a CSV file in UTF-8 or GB18030, and a broadcast a duty manager',
@@ -147,6 +155,7 @@ export const CAMPAIGNS_API = {
         smsPreview: nullable(Type.String()),
         callPreview: nullable(Type.String()),
         doNotContact: Type.Integer(),
+        needsApproval: Type.Boolean({ description: 'Its reach needs a second person before it starts.' }),
       }),
     ),
   },
@@ -256,7 +265,13 @@ export const CAMPAIGNS_API = {
       { result: Type.Optional(Type.Enum(AGENT_RESULTS, { description: 'Choose a result from the list.' })) },
       strict,
     ),
-    response: Done,
+    response: Type.Object({
+      ...Done.properties,
+      isAgentsWord: Type.Boolean({
+        description:
+          'No call to the patient was answered, so the result has gone to a supervisor, and not to the HIS.',
+      }),
+    }),
   },
 } as const satisfies Record<string, Endpoint>;
 

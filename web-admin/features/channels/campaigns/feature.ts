@@ -2,7 +2,7 @@ import type { Feature } from '#web-admin/feature.js';
 import { CAMPAIGNS_API } from './api.js';
 import { messages } from './messages.js';
 import { CAMPAIGN_APPROVALS } from './model/approvals.js';
-import { addCampaignRoutes, isDraftBroadcast, startBroadcast } from './routes.js';
+import { addCampaignRoutes, isDraftBroadcast, startApprovedBroadcast } from './routes.js';
 
 export const campaigns: Feature = {
   api: CAMPAIGNS_API,
@@ -15,6 +15,11 @@ export const campaigns: Feature = {
     CAMPAIGN_WRONG_STATE: 409,
   },
   approvals: {
-    broadcast: { ...CAMPAIGN_APPROVALS.broadcast, isKnown: isDraftBroadcast, execute: startBroadcast },
+    broadcast: {
+      ...CAMPAIGN_APPROVALS.broadcast,
+      isKnown: isDraftBroadcast,
+      execute: startApprovedBroadcast,
+    },
+    campaign: CAMPAIGN_APPROVALS.campaign,
   },
 };

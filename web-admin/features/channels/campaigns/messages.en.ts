@@ -61,7 +61,7 @@ export const en: Record<keyof typeof zh, string> = {
   'campaign.callTextHelp':
     'Automated calls speak Mandarin. Another person may answer, so leave out diagnoses.',
   'campaign.ownText': 'Free text',
-  'campaign.allAgents': 'All agents',
+  'campaign.allAgents': 'The departments of the clinics',
   'campaign.allDepartments': 'All, or enter codes or names',
   'campaignField.name': 'Name',
   'campaignField.kind': 'Source',
@@ -70,7 +70,7 @@ export const en: Record<keyof typeof zh, string> = {
   'campaignField.smsText': 'SMS text',
   'campaignField.callText': 'Call script',
   'campaignField.asksAnswer': 'Ask for an answer: 1 confirms the appointment, and 2 cancels it',
-  'campaignField.departmentId': "Agents' department",
+  'campaignField.departmentId': 'Department',
   'campaignField.hisDepartments': 'HIS departments',
   'campaignField.offsetHours': 'Hours before',
   'campaignField.hoursAfter': 'Hours after',
@@ -201,4 +201,15 @@ export const en: Record<keyof typeof zh, string> = {
   'auditDetail.perWeek': '{value} in 7 days',
   'audit.callTaskTaken': 'Took a patient from a call list',
   'audit.callTaskFinished': 'Recorded the result of an outbound call',
+  'campaign.departmentHelp':
+    "Its agents get the call list. A supervisor's campaign reaches only this department's clinics.",
+  'campaign.freeTextHelp':
+    'Your own wording needs the approval of a duty manager or a compliance officer. The suggested text and SMS templates do not.',
+  'campaign.needsApproval':
+    'This campaign has its own wording or more than {count} patients, so a second person must approve it. Start submits the request. Press Start again once it has been approved.',
+  'campaign.unattended': 'Call lists that no department may work on; choose their department',
+  'callList.agentsWord':
+    'No call to this patient was answered. Your result has gone to a supervisor in a ticket, and nothing was changed in the HIS.',
+  'approvalAction.campaign': 'Contact patients: {subject}',
+  'campaign.noDepartment': 'Needs a department',
 };

@@ -1,21 +1,27 @@
 /** Routes for reminders, broadcasts and the agents' call lists. */
 import { seesFullNumbers, type Actor } from '#appliance/business/base/model/actor.js';
 import {
+  controlCampaign,
   createCampaign,
   editCampaign,
   exportRecipients,
   getCampaign,
   listCampaigns,
   listRecipients,
+  needsApprovalToStart,
+  startBroadcast,
+  type WithApproval,
 } from '#appliance/business/channels/campaigns/index.js';
 import { readContactLimit, saveContactLimit } from '#appliance/business/channels/contact-limit/index.js';
 import { readAttendance } from '#appliance/business/channels/attendance/index.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import type { CallTask } from '#cluster/contracts/campaigns.js';
+import { withApproval } from '#web-admin/auth/approvals.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { callerScopeOf } from '#appliance/business/base/model/roles.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { findCallProof } from '../../patients/screen-pop/call-access.js';
 import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
 import { managersOf } from './model/roles.js';
 
@@ -34,13 +40,20 @@ function checkManager(account: Actor, kind: string): void {
     throw panelErrors.PANEL_NOT_ALLOWED({ roles: roles.join(', ') });
 }
 
-function addManagementRoutes(routes: RouteRegistry, { context, workers }: RouteParts): void {
-  const { audit } = context;
+function addManagementRoutes(routes: RouteRegistry, { context, identity, workers }: RouteParts): void {
+  const { audit, accounts } = context;
+  const approvalFor =
+    (account: Session['account']): WithApproval =>
+    (subject, work) =>
+      withApproval(identity, account, { kind: 'campaign', subject }, (approverId) =>
+        work(approverId && accounts.nameOf(approverId)),
+      );
   const detailOf = ({ roles }: Actor) => (seesFullNumbers(roles) ? { fullNumbers: 'true' } : {});
   routes.add('GET /api/campaigns', ({ session }) => listCampaigns(context, session.account));
-  routes.add('GET /api/campaigns/:id', ({ params, session }) =>
-    getCampaign(context, session.account, params.id),
-  );
+  routes.add('GET /api/campaigns/:id', async ({ params, session }) => {
+    const campaign = await getCampaign(context, session.account, params.id);
+    return { ...campaign, needsApproval: needsApprovalToStart(campaign) };
+  });
 
   routes.add('POST /api/campaigns', async ({ body: { csvBase64, ...settings }, session: { account } }) => {
     checkManager(account, settings.kind);
@@ -50,15 +63,16 @@ function addManagementRoutes(routes: RouteRegistry, { context, workers }: RouteP
   });
 
   routes.add('POST /api/campaigns/:id', async ({ params: { id }, body, session: { account } }) => {
-    await editCampaign(context, account, id, body);
+    await editCampaign(context, account, id, body, approvalFor(account));
     audit(account.accountId, 'campaignEdited', id, 'done', { name: body.name });
     return { done: true };
   });
 
   routes.add('POST /api/campaigns/:id/control', async ({ params: { id }, body, session: { account } }) => {
-    const { settings } = await getCampaign(context, account, id);
+    const campaign = await getCampaign(context, account, id);
+    const { settings } = campaign;
     checkManager(account, settings.kind);
-    await context.business('controlCampaign', { id, action: body.action });
+    await controlCampaign(context, account, campaign, body.action, approvalFor(account));
     audit(account.accountId, AUDITED[body.action], id, 'done', { name: settings.name });
     return { done: true };
   });
@@ -123,12 +137,21 @@ function addCallListRoutes(routes: RouteRegistry, parts: RouteParts): void {
   });
 
   routes.add('POST /api/call-tasks/:id/result', async ({ params: { id }, body, session }) => {
-    await commands.ask('business', 'finishCallTask', { id, ...agentOf(session), ...body });
+    const agent = agentOf(session);
+    const task = body.result === undefined ? null : (await commands.ask('business', 'callLists', agent)).task;
+    const callId = task?.id === id ? await findCallProof(parts, session.account, task.number) : undefined;
+    const { isAgentsWord } = await commands.ask('business', 'finishCallTask', {
+      id,
+      ...agent,
+      ...body,
+      ...(callId && { callId }),
+    });
     if (body.result !== undefined)
       identity.audit(session.account.accountId, 'callTaskFinished', id, 'done', {
         campaignResult: body.result,
+        ...(isAgentsWord && { accessProof: 'agentsWord' }),
       });
-    return { done: true };
+    return { done: true, isAgentsWord };
   });
 }
 
@@ -137,14 +160,15 @@ export async function isDraftBroadcast({ commands }: RouteParts, id: string): Pr
   return state === 'draft' && settings.kind === 'broadcast';
 }
 
-export function startBroadcast(
-  { commands, identity }: RouteParts,
+export async function startApprovedBroadcast(
+  { context }: RouteParts,
   id: string,
-  _requesterId: string,
+  requesterId: string,
   approverId: string,
-): Promise<unknown> {
-  const approvedBy = identity.options.cache.nameOf(approverId);
-  return commands.ask('business', 'controlCampaign', { id, action: 'start', approvedBy });
+): Promise<void> {
+  const requester = context.accounts.findAccount(requesterId);
+  if (requester === undefined) throw panelErrors.PANEL_REQUESTER_CHANGED();
+  await startBroadcast(context, requester, id, context.accounts.nameOf(approverId));
 }
 
 export function addCampaignRoutes(routes: RouteRegistry, parts: RouteParts): void {

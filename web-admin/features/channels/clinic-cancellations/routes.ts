@@ -2,6 +2,7 @@ import { seesFullNumbers } from '#appliance/business/base/model/actor.js';
 import {
   acknowledgeNotice,
   cancelClinic,
+  listSessions,
   previewCancellation,
 } from '#appliance/business/channels/campaigns/index.js';
 import type { SessionChoice } from '#cluster/contracts/clinic-cancellations.js';
@@ -12,13 +13,13 @@ const nameOf = ({ day, departmentCode, doctor, doctorId }: SessionChoice): strin
 
 export function addClinicRoutes(routes: RouteRegistry, { context }: RouteParts): void {
   const { audit } = context;
-  routes.add('GET /api/clinic-sessions', ({ query }) => context.business('clinicSessions', query));
+  routes.add('GET /api/clinic-sessions', ({ query, session }) =>
+    listSessions(context, session.account, query.day),
+  );
 
-  routes.add('POST /api/clinic-sessions/preview', async ({ body, session: { account } }) => {
-    const preview = await previewCancellation(context, account, body);
+  routes.add('POST /api/clinic-sessions/preview', ({ body, session: { account } }) => {
     const detail = { name: nameOf(body), ...(seesFullNumbers(account.roles) && { fullNumbers: 'true' }) };
-    audit(account.accountId, 'clinicPreviewed', '', 'done', detail);
-    return preview;
+    return previewCancellation(context, account, body, detail);
   });
 
   routes.add('POST /api/clinic-cancellations', async ({ body, session: { account } }) => {

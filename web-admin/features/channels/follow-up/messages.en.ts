@@ -166,4 +166,9 @@ export const en: Record<keyof typeof zh, string> = {
 
   'auditDetail.planVersion': 'Version {value}',
   'auditDetail.followUpUrl': 'Address of the links: {value}',
+  'followUp.ownDraft': 'You have edited this draft, so another clinician of the department must approve it.',
+  'error.FOLLOW_UP_OWN_PLAN':
+    "You have edited this draft, so you cannot approve it. Ask another clinician of the plan's department.",
+  'error.FOLLOW_UP_NO_CALL':
+    "A refusal can be recorded only after a call that the patient has answered. Call from this page, or ask a supervisor to stop the patient's follow-up.",
 };

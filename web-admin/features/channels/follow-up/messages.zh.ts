@@ -156,4 +156,8 @@ export const zh = {
 
   'auditDetail.planVersion': '第 {value} 版',
   'auditDetail.followUpUrl': '链接地址：{value}',
+  'followUp.ownDraft': '您编辑过该草稿，须由本科室另一位医师审核。',
+  'error.FOLLOW_UP_OWN_PLAN': '您编辑过该草稿，不能自行审核。请本科室另一位医师审核。',
+  'error.FOLLOW_UP_NO_CALL':
+    '只有接通患者电话后才能记录“拒绝随访”。请从本页呼叫，或请坐席主管终止该患者的随访。',
 };

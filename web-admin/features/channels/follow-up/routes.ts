@@ -13,11 +13,14 @@ import {
   viewEnrolment,
 } from '#appliance/business/channels/follow-up/index.js';
 import { maskNumber } from '#cluster/base/masks.js';
+import { assertSecondPerson } from '#web-admin/auth/approvals.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { findCallProof } from '../../patients/screen-pop/call-access.js';
 import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
+import { followUpErrors } from './errors.js';
 
-function addPlanRoutes(routes: RouteRegistry, { context }: RouteParts): void {
+function addPlanRoutes(routes: RouteRegistry, { context, identity }: RouteParts): void {
   const { audit } = context;
   routes.add('GET /api/follow-up/plans', ({ session }) => listPlans(context, session.account));
 
@@ -30,7 +33,15 @@ function addPlanRoutes(routes: RouteRegistry, { context }: RouteParts): void {
   routes.add(
     'POST /api/follow-up/plans/:id/approve',
     async ({ params: { id }, body, session: { account } }) => {
-      const version = await approvePlan(context, account, id, body.revision);
+      const version = await approvePlan(context, account, id, body.revision, (requesterIds) => {
+        assertSecondPerson(identity, {
+          decision: 'followUpPlan',
+          approverId: account.accountId,
+          requesterIds,
+          subject: id,
+          ownError: followUpErrors.FOLLOW_UP_OWN_PLAN,
+        });
+      });
       audit(account.accountId, 'followUpPlanApproved', id, 'done', { planVersion: String(version) });
       return { version };
     },
@@ -61,11 +72,9 @@ function addPlanRoutes(routes: RouteRegistry, { context }: RouteParts): void {
 
 function addEnrolmentRoutes(routes: RouteRegistry, { context }: RouteParts): void {
   const { audit } = context;
-  routes.add('POST /api/follow-up/enrolments/search', async ({ body, session: { account } }) => {
-    const enrolments = await listEnrolments(context, account, body);
-    audit(account.accountId, 'followUpPatientsListed', body.planId ?? '', 'done', {});
-    return enrolments;
-  });
+  routes.add('POST /api/follow-up/enrolments/search', ({ body, session }) =>
+    listEnrolments(context, session.account, body),
+  );
 
   routes.add('GET /api/follow-up/enrolments/:id', async ({ params: { id }, query, session: { account } }) => {
     const { patientRef, contacts } = await viewEnrolment(context, account, id, query.language);
@@ -121,6 +130,16 @@ function addCallRoutes(routes: RouteRegistry, parts: RouteParts): void {
   );
 
   routes.add('POST /api/follow-up/calls/:id/finish', async ({ params: { id }, body, session }) => {
+    const { task } = await business('followUpCalls', agentOf(session));
+    const isUnproven =
+      body.result === 'declined' &&
+      task?.id === id &&
+      task.step !== 'question' &&
+      (await findCallProof(parts, session.account, task.number)) === undefined;
+    if (isUnproven) {
+      audit(session.account.accountId, 'followUpDeclined', id, 'refused', { accessProof: 'agentsWord' });
+      throw followUpErrors.FOLLOW_UP_NO_CALL();
+    }
     await business('finishFollowUpCall', { id, ...agentOf(session), ...body });
     const action = body.result === 'declined' ? 'followUpDeclined' : 'followUpCallFinished';
     audit(session.account.accountId, action, id, 'done', {});

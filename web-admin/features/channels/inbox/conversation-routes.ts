@@ -12,11 +12,12 @@ import {
   transferConversation,
   type InboxContext,
 } from '#appliance/business/channels/inbox/index.js';
-import { CallPatients, findEarlierConversations } from '#appliance/business/patients/screen-pop/index.js';
+import { mayReadContact, refuse } from '#appliance/business/patients/access/index.js';
+import { findEarlierConversations } from '#appliance/business/patients/screen-pop/index.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
-import { getServedCall } from '../../patients/screen-pop/call-access.js';
+import { callPatientsOf, getServedCall } from '../../patients/screen-pop/call-access.js';
 
 const VIEWS_REMEMBERED_MAX = 2000;
 
@@ -37,10 +38,12 @@ export function addConversationRoutes(routes: RouteRegistry, parts: RouteParts, 
   });
   routes.add('GET /api/calls/:callId/contacts/:conversationId', async ({ params, session: { account } }) => {
     const call = await getServedCall(parts, account, params.callId);
-    const { selected } = await new CallPatients(context).find(call);
-    const earlier = await findEarlierConversations(context, call, selected);
+    const candidates = await callPatientsOf(parts).find(call);
+    const earlier = await findEarlierConversations(context, call, candidates.selected);
     const contact = earlier.find(({ callId }) => callId === params.conversationId);
     if (contact === undefined || contact.channel === 'call') throw inboxErrors.CONVERSATION_NOT_FOUND();
+    if (!mayReadContact(call, candidates, contact.department, 'transcript'))
+      throw refuse(context, account, contact.callId, 'otherTranscript');
     audit(account.accountId, 'conversationViewed', contact.callId, 'done', {});
     return { messages: await readMessages(context, { id: contact.callId, channel: contact.channel }) };
   });

@@ -7,13 +7,13 @@ import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.j
 export function addAccessReportRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { context, audit, identity, settings, messages, clock, workers } = parts;
   routes.add('POST /api/access-report', async ({ body, session: { account } }) => {
-    const card = await getPatient(context, body.identifier);
+    const card = await getPatient(context, account.accountId, body.identifier);
     const report = await findAccesses(context, audit, card, body);
     identity.audit(account.accountId, 'accessReportViewed', '', 'done', { patient: card.ref });
     return report;
   });
   routes.add('POST /api/access-report/export', async ({ body, session: { account }, reply, job }) => {
-    const card = await getPatient(context, body.identifier);
+    const card = await getPatient(context, account.accountId, body.identifier);
     const report = await findAccesses(context, audit, card, body);
     const input = { ...body, report, settings, messages: messages[body.language], nowWallMs: clock.wallMs() };
     const file = await workers.run('accessReport', input, job);

@@ -9,6 +9,7 @@ import {
   type DataRequest,
   type Partner,
 } from '#appliance/business/governance/sharing/index.js';
+import { admit } from '#appliance/business/patients/access/index.js';
 import { findJson } from '#cluster/base/json.js';
 import { findInvalidParam, integer, object, text } from '#cluster/base/params.js';
 import { isSignedBy, witnessTextOf, type WitnessedHead } from '#cluster/pki/partner-signature.js';
@@ -73,17 +74,18 @@ function parsePatient({ searchParams }: URL, type: string, id: string | undefine
 async function search(
   parts: RouteParts,
   action: SharingAction,
-  { card: indexed, recordings }: AllowedRequest<ConsentRecording>,
+  { agreement, card: indexed, recordings }: AllowedRequest<ConsentRecording>,
   urls: { readonly base: string; readonly self: string },
 ): Promise<fhir.Resource> {
-  const { commands } = parts;
   if (action === 'readPatient') return fhir.buildBundle(urls, [fhir.buildPatient(indexed)], []);
   if (action === 'listRecordings') {
     const found = recordings.map(({ recording }) => fhir.buildRecording(urls.base, indexed, recording));
     return fhir.buildBundle(urls, found, []);
   }
   const patientRef = indexed.ref;
-  const card = await commands.ask('business', 'patientCard', { patientRef, refresh: true });
+  const actor = { accountId: actorOf(agreement.partner) };
+  const business = admit(parts.context, 'share', { actor, card: indexed });
+  const card = await business('patientCard', { patientRef, refresh: true });
   const resources = [
     ...(action === 'readAppointments'
       ? card.appointments.map((one) => fhir.buildAppointment(card, one))
@@ -91,7 +93,7 @@ async function search(
     ...(action === 'readMedication' ? card.medication.map((one) => fhir.buildMedication(card, one)) : []),
   ];
   for (const { ref } of action === 'readReports' ? card.reports : [])
-    resources.push(fhir.buildReport(card, await commands.ask('business', 'readReport', { patientRef, ref })));
+    resources.push(fhir.buildReport(card, await business('readReport', { patientRef, ref })));
   return fhir.buildBundle(urls, resources, [
     ...(card.isStale ? ['The hospital system did not answer, so the data may be out of date.'] : []),
     ...(resources.length >= ITEMS_MAX ? [`Only the latest ${String(ITEMS_MAX)} are included.`] : []),

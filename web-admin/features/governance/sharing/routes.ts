@@ -22,6 +22,7 @@ import {
   type Partner,
   type SharingContext,
 } from '#appliance/business/governance/sharing/index.js';
+import { admit } from '#appliance/business/patients/access/index.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { stateOf } from '../../recording/recordings/model/access-request.js';
@@ -84,11 +85,12 @@ function addAgreementRoutes(routes: RouteRegistry, context: SharingContext): voi
 }
 
 function addConsentRoutes(routes: RouteRegistry, parts: RouteParts, context: SharingContext): void {
-  const { audit, business, clock } = context;
+  const { audit, clock } = context;
   routes.add(
     'POST /api/sharing/agreements/:agreementId/consents/search',
     async ({ params: { agreementId }, body: { identifier }, session: { account } }) => {
-      const card = identifier === undefined ? undefined : await getPatient(context, identifier);
+      const card =
+        identifier === undefined ? undefined : await getPatient(context, account.accountId, identifier);
       const found = await searchConsents(context, agreementId, card);
       if (card) audit(account.accountId, 'patientLookedUp', agreementId, 'done', { patient: card.ref });
       return found;
@@ -106,20 +108,24 @@ function addConsentRoutes(routes: RouteRegistry, parts: RouteParts, context: Sha
     audit(session.account.accountId, 'sharingConsentWithdrawn', agreementId, 'done', detail);
     return { done: true };
   });
-  routes.add('GET /api/sharing/consents/:consentId/recordings', async ({ params: { consentId } }) => {
-    const { patientRef } = await getConsent(context, consentId);
-    const card = await business('patientCard', { patientRef, refresh: false });
-    return (await findConsentRecordings(parts, consentId, card)).map(({ recording, requests, grantId }) => {
-      const request = requests.find(({ grant }) => grant.grantId === grantId) ?? requests[0];
-      return {
-        callId: recording.callId,
-        startedWallMs: recording.startedWallMs,
-        durationMs: recording.durationMs,
-        state: request === undefined ? null : stateOf(request, clock.wallMs()),
-        expiresWallMs: request?.grant.expiresWallMs ?? null,
-      };
-    });
-  });
+  routes.add(
+    'GET /api/sharing/consents/:consentId/recordings',
+    async ({ params: { consentId }, session }) => {
+      const business = admit(context, 'compliance', { actor: session.account });
+      const { patientRef } = await getConsent(context, consentId);
+      const card = await business('patientCard', { patientRef, refresh: false });
+      return (await findConsentRecordings(parts, consentId, card)).map(({ recording, requests, grantId }) => {
+        const request = requests.find(({ grant }) => grant.grantId === grantId) ?? requests[0];
+        return {
+          callId: recording.callId,
+          startedWallMs: recording.startedWallMs,
+          durationMs: recording.durationMs,
+          state: request === undefined ? null : stateOf(request, clock.wallMs()),
+          expiresWallMs: request?.grant.expiresWallMs ?? null,
+        };
+      });
+    },
+  );
 }
 
 export function addSharingRoutes(routes: RouteRegistry, parts: RouteParts): void {

@@ -9,12 +9,12 @@ import {
   sendConsent,
   staffOf,
 } from '#appliance/business/patients/consents/index.js';
-import { CallPatients, notServed } from '#appliance/business/patients/screen-pop/index.js';
+import { admit, refuse } from '#appliance/business/patients/access/index.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { getAnsweredCall } from '../screen-pop/call-access.js';
+import { callPatientsOf, getAnsweredCall } from '../screen-pop/call-access.js';
 import { addFormRoutes, changeConsent, rowOf } from './form-routes.js';
 
 const comparable = (name: string): string => name.replaceAll(/\s/g, '').toLowerCase();
@@ -64,13 +64,13 @@ function addSetUpRoutes(routes: RouteRegistry, parts: RouteParts): void {
 /** An agent has these rights for the patient of a call, even if another user sent the form. */
 function addWorkspaceRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { commands, identity } = parts;
-  const patients = new CallPatients(parts.context);
+  const patients = callPatientsOf(parts);
   const serve = async (
     { account }: Session,
     { callId, patientRef }: Readonly<Record<'callId' | 'patientRef', string>>,
   ) => {
     const call = await getAnsweredCall(parts, account, callId);
-    return { callId, callerNumber: call.number, patientRef: (await patients.get(call, patientRef)).ref };
+    return { callId, callerNumber: call.number, patientRef: (await patients.get(call, patientRef)).card.ref };
   };
   routes.add('GET /api/calls/:callId/patients/:patientRef/consents', async ({ params, session }) => {
     const { callId, patientRef } = await serve(session, params);
@@ -87,7 +87,7 @@ function addWorkspaceRoutes(routes: RouteRegistry, parts: RouteParts): void {
       const { callId, patientRef } = await serve(session, params);
       const { consents } = await commands.ask('business', 'consents', { patientRef });
       if (consents.every(({ id }) => id !== params.id))
-        throw notServed(parts.context, session.account, callId);
+        throw refuse(parts.context, session.account, callId, 'notServed');
       return changeConsent(parts, session.account, {
         id: params.id,
         kind: 'withdrawn',
@@ -99,13 +99,17 @@ function addWorkspaceRoutes(routes: RouteRegistry, parts: RouteParts): void {
 
 export function addConsentRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { commands, identity } = parts;
-  const findPatient = async (identifier: string): Promise<PatientCard | undefined> =>
-    (await commands.ask('business', 'patientCards', { identifier, refresh: false })).cards[0];
+  const findPatient = async (
+    actor: Session['account'],
+    identifier: string,
+  ): Promise<PatientCard | undefined> =>
+    (await admit(parts.context, 'addressConsent', { actor })('patientCards', { identifier, refresh: false }))
+      .cards[0];
 
   routes.add(
     'POST /api/consents/search',
     async ({ body: { patientId, ...filter }, session: { account } }) => {
-      const card = patientId === undefined ? undefined : await findPatient(patientId);
+      const card = patientId === undefined ? undefined : await findPatient(account, patientId);
       if (patientId !== undefined && card === undefined) return [];
       const { consents } = await commands.ask('business', 'consents', {
         ...filter,
@@ -120,7 +124,7 @@ export function addConsentRoutes(routes: RouteRegistry, parts: RouteParts): void
 
   // The name guards against a mistyped ID, and the answer tells nothing that the sender did not know.
   routes.add('POST /api/consents', async ({ body, session: { account } }) => {
-    const card = await findPatient(body.patientId);
+    const card = await findPatient(account, body.patientId);
     if (card === undefined || comparable(card.patient.name ?? '') !== comparable(body.patientName)) {
       identity.audit(account.accountId, 'consentSent', '', 'refused', {});
       throw consentErrors.CONSENT_NO_PATIENT();

@@ -109,6 +109,13 @@ export const DESK_API = {
     params: Type.Object({ ...patientParams.properties, id: reference }, strict),
     response: Done,
   },
+  'POST /api/calls/:callId/desk/patients/:patientRef/number': {
+    summary:
+      "Confirm that the contact's number, which came from a loaded file, is the identified patient's; audited",
+    access: AGENT_ROLES,
+    params: patientParams,
+    response: Done,
+  },
   'GET /api/outcomes/bookings': {
     summary: 'Count the bookings and moves that the HIS has confirmed, by day and channel',
     access: OUTCOME_READERS,

@@ -1,4 +1,4 @@
-import type { AgentCall } from '#appliance/business/patients/screen-pop/index.js';
+import type { AgentCall } from '#appliance/business/patients/access/index.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { findOwnSeat } from '#web-admin/site-state/model/own-seat.js';
 import { commandPrimarySite } from '#web-admin/http/primary-site-commands.js';

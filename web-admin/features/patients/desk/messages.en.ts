@@ -104,4 +104,8 @@ export const en: Record<keyof typeof zh, string> = {
     "You have not confirmed this patient's identity. Ask for the date of birth again.",
   'error.DESK_ATTEMPTS_USED':
     'The check has failed too often in this contact. Ask the patient to bring an ID card to the counter.',
+  'desk.unconfirmedNumber':
+    'This number came from an imported file. Until it is confirmed, it gets no reminders and no self-service.',
+  'desk.confirmNumber': 'Confirm the number',
+  'desk.confirmNumberSure': "Has the caller confirmed that this is the patient's own number?",
 };

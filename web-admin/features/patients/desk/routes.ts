@@ -1,21 +1,16 @@
 /** Routes of the appointment desk. */
 import {
+  admit,
+  asUnknown,
   CallerIdentity,
-  countBookings,
-  type ConfirmedPatient,
-} from '#appliance/business/patients/desk/index.js';
-import type { DeskView, Visit } from '#appliance/business/patients/desk/schemas.js';
-import {
-  notServed,
-  screenPopErrors,
-  SEARCHES_MAX,
-  SearchLimit,
   type AgentCall,
-} from '#appliance/business/patients/screen-pop/index.js';
+} from '#appliance/business/patients/access/index.js';
+import type { ConfirmedPatient } from '#appliance/business/patients/access/model/purposes.js';
+import { countBookings } from '#appliance/business/patients/desk/index.js';
+import type { DeskView, Visit } from '#appliance/business/patients/desk/schemas.js';
 import { dayOf } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
-import { isOperatingError } from '#cluster/base/errors.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { findResidentId, isValidResidentId } from '#cluster/base/written-text.js';
 import type { Referenced } from '#cluster/contracts/business.js';
@@ -38,36 +33,40 @@ function visitOf(visit: Referenced<Slot>, showsDetails: boolean): Visit {
   };
 }
 
-/** The business process may have sent the request before it failed. */
-function asUnknown(error: unknown): { readonly outcome: 'unknown' } {
-  if (isOperatingError(error) && error.retryable) return { outcome: 'unknown' };
-  throw error;
-}
-
 async function viewOf(
-  { commands, identity, clock, settings }: RouteParts,
+  { commands, context, clock, settings }: RouteParts,
   call: AgentCall,
   confirmed: ConfirmedPatient | undefined,
 ): Promise<DeskView> {
   const abilities = await commands.ask('business', 'deskAbilities');
   const canRegister = abilities.canRegister && call.isFromPatient;
   if (confirmed === undefined) return { ...abilities, canRegister, patient: null };
-  const { card, ...confirmation } = confirmed;
-  const schedule = await commands.ask('business', 'deskSchedule', { patientRef: card.ref });
-  identity.audit(call.account.accountId, 'appointmentsViewed', call.callId, 'done', { patient: card.ref });
-  const appointments = schedule.appointments.map((one) => visitOf(one, confirmation.showsDetails));
+  const { card, method, isRelative, showsDetails } = confirmed;
+  const schedule = await admit(
+    context,
+    'viewAppointments',
+    confirmed,
+  )('deskSchedule', { patientRef: card.ref });
+  const appointments = schedule.appointments.map((one) => visitOf(one, showsDetails));
   const { ref, name, age } = summaryOf(card, dayOf(clock.wallMs(), settings.zone));
   return {
     ...abilities,
     canRegister,
-    patient: { ...confirmation, ...schedule, ref, name, age, appointments },
+    patient: {
+      ...schedule,
+      ref,
+      name,
+      age,
+      method,
+      isRelative,
+      showsDetails,
+      appointments,
+      ...(card.isNumberUnconfirmed && { isNumberUnconfirmed: true }),
+    },
   };
 }
 
 function addIdentityRoutes(routes: RouteRegistry, parts: RouteParts, callers: CallerIdentity): void {
-  const { commands, identity, clock } = parts;
-  // The outcome shows whether an ID number is a patient's, so registrations are limited like searches.
-  const registrations = new SearchLimit();
   routes.add('POST /api/calls/:callId/desk/identity', async ({ params, body, session }) => {
     const call = await getAnsweredCall(parts, session.account, params.callId);
     return { outcome: await callers.check(call, body.answer, body.isRelative) };
@@ -75,7 +74,6 @@ function addIdentityRoutes(routes: RouteRegistry, parts: RouteParts, callers: Ca
   routes.add('POST /api/calls/:callId/desk/registration', async ({ params: { callId }, body, session }) => {
     const { account } = session;
     const call = await getAnsweredCall(parts, account, callId);
-    if (!call.isFromPatient) throw notServed(parts.context, account, callId);
     const { isRelative, phone = call.number, ...request } = body;
     if (phone === '')
       throw badField(
@@ -86,26 +84,25 @@ function addIdentityRoutes(routes: RouteRegistry, parts: RouteParts, callers: Ca
     // A mistyped number must not use up the limit.
     if (!isValidResidentId(findResidentId(body.idNumber) ?? ''))
       throw badField('idNumber', 'the ID number is invalid', 'Read the 18 characters back to the caller.');
-    if (!registrations.take(call, clock.monotonicMs())) {
-      identity.audit(account.accountId, 'patientRegistered', callId, 'refused', { why: 'searchLimit' });
-      throw screenPopErrors.PATIENT_SEARCH_LIMIT(SEARCHES_MAX);
-    }
-    const result = await commands
-      .ask('business', 'registerPatient', { ...request, phone, callId })
-      .catch(asUnknown);
-    if (result.outcome === 'done') {
-      identity.audit(account.accountId, 'patientRegistered', callId, 'done', { patient: result.patientRef });
-      await callers.record(call, { ref: result.patientRef, method: 'registration' }, isRelative);
-    } else
-      identity.audit(account.accountId, 'patientRegistered', callId, 'failed', {
-        hisOutcome: result.outcome,
-      });
-    return { outcome: result.outcome };
+    return { outcome: await callers.register(call, { ...request, phone }, isRelative) };
+  });
+  routes.add('POST /api/calls/:callId/desk/patients/:patientRef/number', async ({ params, session }) => {
+    const { callId, patientRef } = params;
+    const call = await getAnsweredCall(parts, session.account, callId);
+    const confirmed = await callers.get(call, patientRef);
+    // Only the number of the contact itself can be confirmed, so an agent cannot enter one.
+    if (confirmed.card.isNumberUnconfirmed === true)
+      await admit(
+        parts.context,
+        'confirmNumber',
+        confirmed,
+      )('confirmNumber', { patientRef, number: call.number });
+    return { done: true };
   });
 }
 
 function addChangeRoutes(routes: RouteRegistry, parts: RouteParts, callers: CallerIdentity): void {
-  const { commands, identity } = parts;
+  const { context, identity } = parts;
   routes.add(
     'POST /api/calls/:callId/desk/patients/:patientRef/changes',
     async ({ params, body, session }) => {
@@ -114,20 +111,21 @@ function addChangeRoutes(routes: RouteRegistry, parts: RouteParts, callers: Call
       const call = await getAnsweredCall(parts, session.account, callId);
       if (body.slotRef === undefined && body.appointmentRef === undefined)
         throw badField('slotRef', 'there is nothing to change', 'Choose a slot or an appointment.');
-      const { method, isRelative } = await callers.get(call, patientRef);
+      const confirmed = await callers.get(call, patientRef);
       const change =
         body.slotRef === undefined ? 'cancel' : body.appointmentRef === undefined ? 'book' : 'move';
       const detail = { patient: patientRef, appointmentChange: change };
-      // Audited first, because this node may fail while the HIS carries the change out.
-      identity.audit(accountId, 'appointmentChangeRequested', callId, 'done', {
-        ...detail,
-        identityMethod: method,
-        deskCaller: isRelative ? 'relative' : 'patient',
+      const business = admit(context, 'changeAppointment', confirmed, {
+        detail: {
+          ...detail,
+          identityMethod: confirmed.method,
+          deskCaller: confirmed.isRelative ? 'relative' : 'patient',
+        },
       });
       const channel = call.conversation?.channel ?? 'call';
-      const { outcome } = await commands
-        .ask('business', 'changeAppointment', { ...body, callId, patientRef, channel })
-        .catch(asUnknown);
+      const { outcome } = await business('changeAppointment', { ...body, callId, patientRef, channel }).catch(
+        asUnknown,
+      );
       const isDone = outcome === 'done';
       identity.audit(accountId, 'appointmentChanged', callId, isDone ? 'done' : 'failed', {
         ...detail,
@@ -141,11 +139,11 @@ function addChangeRoutes(routes: RouteRegistry, parts: RouteParts, callers: Call
     async ({ params, session }) => {
       const { callId, patientRef, id } = params;
       const call = await getAnsweredCall(parts, session.account, callId);
-      await callers.get(call, patientRef);
-      await commands.ask('business', 'dismissChange', { patientRef, id });
-      identity.audit(session.account.accountId, 'appointmentChangeDismissed', callId, 'done', {
-        patient: patientRef,
-      });
+      await admit(
+        context,
+        'dismissChange',
+        await callers.get(call, patientRef),
+      )('dismissChange', { patientRef, id });
       return { done: true };
     },
   );

@@ -1,5 +1,5 @@
 /** Reaches the business process of every node. Each has its own connections and circuit breakers. */
-import type { BusinessContract } from '#cluster/contracts/business.js';
+import type { OpenBusinessContract } from '#cluster/contracts/patient-access.js';
 import type { Client } from '#cluster/base/contract.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 
@@ -8,7 +8,7 @@ export type BusinessNodes = Pick<RouteParts, 'commands' | 'peers' | 'live' | 'se
 /** The result is null for a node that does not answer. A node that is known to be down is not waited for. */
 export function askEveryNode<T>(
   { commands, peers, live, settings }: BusinessNodes,
-  request: (ask: Client<BusinessContract>) => Promise<T>,
+  request: (ask: Client<OpenBusinessContract>) => Promise<T>,
 ): Promise<{ readonly nodeId: string; readonly result: T | null }[]> {
   const nodes = live.siteSnapshot().nodes.filter(({ role }) => role === 'full');
   return Promise.all(

@@ -377,7 +377,7 @@ export const en: Record<keyof typeof zh, string> = {
   'audit.callerNotIdentified': 'Self-service without an identity check',
   'audit.callerCodeNotSent': 'Self-service that needs an SMS code, which could not be sent',
   'audit.callerCodeFailed': 'Self-service with a wrong or expired SMS code',
-  'approvalAction.hisDestination': 'Send patient data to the HIS interface {subject}',
+  'approvalAction.hisDestination': 'Exchange patient data through the HIS interface {subject}',
   'audit.interfaceSaved': 'Saved a HIS interface',
   'audit.interfaceDeleted': 'Deleted a HIS interface',
   'audit.interfaceTested': 'Tested a HIS interface',

@@ -345,7 +345,7 @@ export const zh = {
   'audit.callerNotIdentified': '未经身份核验使用自助服务',
   'audit.callerCodeNotSent': '自助服务需要短信验证码，但无法发送',
   'audit.callerCodeFailed': '自助服务的短信验证码错误或已过期',
-  'approvalAction.hisDestination': '向 HIS 接口发送患者数据：{subject}',
+  'approvalAction.hisDestination': '通过 HIS 接口收发患者数据：{subject}',
   'audit.interfaceSaved': '保存 HIS 接口',
   'audit.interfaceDeleted': '删除 HIS 接口',
   'audit.interfaceTested': '测试 HIS 接口',

@@ -1,15 +1,16 @@
 /** Routes for the review list. Only a role that may read a message can say which patient it is about. */
+import { admit } from '#appliance/business/patients/access/index.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { plainText } from '#cluster/base/written-text.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { PATIENT_ID_FIX } from './review-api.js';
 
-export function addReviewRoutes(routes: RouteRegistry, { commands, identity }: RouteParts): void {
+export function addReviewRoutes(routes: RouteRegistry, { commands, context, identity }: RouteParts): void {
   routes.add('GET /api/his/input-counts', async () => (await commands.ask('business', 'inputCounts')).counts);
   routes.add('GET /api/his/reviews', () => commands.ask('business', 'reviews'));
 
   routes.add('POST /api/his/reviews/:id/reveal', async ({ params, body, session: { account } }) => {
-    const content = await commands.ask('business', 'reviewContent', params);
+    const content = await admit(context, 'maintainIndex', { actor: account })('reviewContent', params);
     identity.audit(account.accountId, 'hisMessageRevealed', params.id, 'done', { reason: body.reason });
     return content;
   });
@@ -18,7 +19,7 @@ export function addReviewRoutes(routes: RouteRegistry, { commands, identity }: R
     const { action, reason } = body;
     const patientId = plainText(body.patientId ?? '');
     if (action === 'assign' && patientId === '') throw badField('patientId', 'is missing', PATIENT_ID_FIX);
-    const { patientRefs } = await commands.ask('business', 'resolveReview', {
+    const { patientRefs } = await admit(context, 'maintainIndex', { actor: account })('resolveReview', {
       id,
       action,
       ...(action === 'assign' && { patientId }),
@@ -34,7 +35,7 @@ export function addReviewRoutes(routes: RouteRegistry, { commands, identity }: R
   });
 
   routes.add('POST /api/his/reviews/:id/replay', async ({ params: { id }, session: { account } }) => {
-    await commands.ask('business', 'resolveReview', { id, action: 'replay' });
+    await admit(context, 'maintainIndex', { actor: account })('resolveReview', { id, action: 'replay' });
     identity.audit(account.accountId, 'hisReviewReplayed', id, 'done', {});
     return { done: true };
   });

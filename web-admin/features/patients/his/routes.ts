@@ -1,4 +1,5 @@
 /** Routes for the HIS interfaces, their message log and their outbox. */
+import { admit } from '#appliance/business/patients/access/index.js';
 import { HL7_PORTS } from '#firmware-config/schema/hl7-ports.js';
 import type { InterfaceConfig, InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
 import { isOperatingError } from '#cluster/base/errors.js';
@@ -59,13 +60,16 @@ function addInterfaceRoutes(routes: RouteRegistry, parts: RouteParts): void {
         ...counts,
       });
     };
-    const result = await commands
-      .ask('business', 'loadSlice', { ...body, interfaceId: params.interfaceId })
-      .catch((error: unknown) => {
-        // A part of the slice may have been stored.
-        audit('failed');
-        throw error;
-      });
+    const business = admit(parts.context, 'maintainIndex', { actor: account });
+    const result = await business('loadSlice', {
+      ...body,
+      interfaceId: params.interfaceId,
+      by: account.accountId,
+    }).catch((error: unknown) => {
+      // A part of the slice may have been stored.
+      audit('failed');
+      throw error;
+    });
     audit('done', { recordsStored: String(result.stored), recordsRefused: String(result.problems.length) });
     return result;
   });
@@ -92,20 +96,20 @@ function addInterfaceRoutes(routes: RouteRegistry, parts: RouteParts): void {
   });
 }
 
-function addMessageRoutes(routes: RouteRegistry, { commands, identity }: RouteParts): void {
+function addMessageRoutes(routes: RouteRegistry, { commands, context, identity }: RouteParts): void {
   routes.add('GET /api/his/messages', async ({ query: { only, ...filter } }) => {
     const query = { ...filter, onlyProblems: only === 'problems', limit: PAGE_SIZE };
     return (await commands.ask('business', 'messages', query)).messages;
   });
 
   routes.add('GET /api/his/messages/:id', async ({ params, session: { account } }) => {
-    const content = await commands.ask('business', 'messageContent', params);
+    const content = await admit(context, 'maintainIndex', { actor: account })('messageContent', params);
     identity.audit(account.accountId, 'hisMessageOpened', String(params.id), 'done', {});
     return maskMessage(content);
   });
 
   routes.add('POST /api/his/messages/:id/reveal', async ({ params, body, session: { account } }) => {
-    const content = await commands.ask('business', 'messageContent', params);
+    const content = await admit(context, 'maintainIndex', { actor: account })('messageContent', params);
     identity.audit(account.accountId, 'hisMessageRevealed', String(params.id), 'done', {
       reason: body.reason,
     });

@@ -2,10 +2,11 @@
 import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
 import {
   CallPatients,
+  findAnsweredCall,
   LATE_NOTE_MS,
-  notServed,
+  refuse,
   type AgentCall,
-} from '#appliance/business/patients/screen-pop/index.js';
+} from '#appliance/business/patients/access/index.js';
 import type { Cdr } from '#cluster/store/cdr/cdr-read-port.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
@@ -95,7 +96,7 @@ export async function getServedCall(
   callId: string,
 ): Promise<AgentCall> {
   const call = await findServed(parts, account, callId);
-  if (call === undefined) throw notServed(parts.context, account, callId);
+  if (call === undefined) throw refuse(parts.context, account, callId, 'notServed');
   return call;
 }
 
@@ -106,7 +107,7 @@ export async function getAnsweredCall(
   callId: string,
 ): Promise<AgentCall> {
   const call = await getServedCall(parts, account, callId);
-  if (!call.isAnswered) throw notServed(parts.context, account, callId);
+  if (!call.isAnswered) throw refuse(parts.context, account, callId, 'notServed');
   return call;
 }
 
@@ -121,13 +122,13 @@ export async function getCallToNote(
   if (served?.isAnswered === true) return served;
   const agent = findAgent(live.directory, account.name);
   const history = await records.findCall(callId);
-  if (agent === undefined || history === undefined) throw notServed(parts.context, account, callId);
+  if (agent === undefined || history === undefined) throw refuse(parts.context, account, callId, 'notServed');
   const { call, steps } = history;
   const hasHandled =
     call.agent === agent.id ||
     steps.some(({ kind, detail }) => kind === 'answered' && detail['agent'] === agent.id);
   const isRecent = call.endedWallMs === null || clock.wallMs() - call.endedWallMs < LATE_NOTE_MS;
-  if (!hasHandled || !isRecent) throw notServed(parts.context, account, callId);
+  if (!hasHandled || !isRecent) throw refuse(parts.context, account, callId, 'notServed');
   return agentCallOf(account, call);
 }
 
@@ -140,4 +141,15 @@ export async function findCurrentCall(
   const seat = findOwnSeat(parts.live.directory, snapshot, account.name);
   const served = seat && findServedCall(snapshot.calls, seat);
   return served && findServed(parts, account, served.callId);
+}
+
+/** Returns the ID of a call that the agent has recently made to a number, if it was answered. */
+export async function findCallProof(
+  parts: RouteParts,
+  account: AccountRecord,
+  number: string,
+): Promise<string | undefined> {
+  const current = await findCurrentCall(parts, account);
+  const isDialled = current?.isAnswered === true && !current.isFromPatient;
+  return findAnsweredCall(parts.context, account, number, isDialled ? current : undefined);
 }

@@ -124,4 +124,5 @@ export const en: Record<keyof typeof zh, string> = {
   'callNote.noneOfContact': 'No notes',
   'callNote.withheld':
     'Hidden notes: {count}. Notes are patient data, and are shown while you are on a call with this caller.',
+  'patient.withheld': 'Another department',
 };

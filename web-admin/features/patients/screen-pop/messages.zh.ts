@@ -116,4 +116,5 @@ export const zh = {
   'callNote.ofContact': '通话备注',
   'callNote.noneOfContact': '没有备注',
   'callNote.withheld': '有 {count} 条备注未显示。备注属于患者数据，仅在您接听该来电人的电话时可见。',
+  'patient.withheld': '其他科室',
 };

@@ -1,7 +1,6 @@
 /** Routes that request access to a patient's reports and medical record, and open them. */
 import type { Actor } from '#appliance/business/base/model/actor.js';
-import { screenPopErrors, type CallPatients } from '#appliance/business/patients/screen-pop/index.js';
-import type { PatientCard } from '#cluster/contracts/business.js';
+import { admit, type CallPatients } from '#appliance/business/patients/access/index.js';
 import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { KINDS } from '../../recording/recordings/model/access-request.js';
@@ -44,38 +43,28 @@ function planRequest(
 }
 
 export function addRecordRoutes(routes: RouteRegistry, parts: RouteParts, patients: CallPatients): void {
-  const { identity, commands } = parts;
-  const getCard = async (
-    account: AccountRecord,
-    { callId, patientRef }: PatientParams,
-  ): Promise<PatientCard> => patients.get(await getAnsweredCall(parts, account, callId), patientRef);
-  /**
-   * Checks the grant and audits the view before anything is returned.
-   * @throws PATIENT_NOT_SERVED, PATIENT_NO_GRANT
-   */
-  const open = async (
+  const { identity, context } = parts;
+  const serve = async (account: AccountRecord, { callId, patientRef }: PatientParams) =>
+    patients.get(await getAnsweredCall(parts, account, callId), patientRef);
+  /** @throws PATIENT_NOT_SERVED, PATIENT_NO_GRANT */
+  const open = async <Purpose extends 'openReport' | 'openRecord'>(
     account: AccountRecord,
     params: PatientParams,
-    action: 'patientReportOpened' | 'patientRecordOpened',
+    purpose: Purpose,
     more: Readonly<Record<string, string>> = {},
-  ): Promise<PatientCard> => {
-    const card = await getCard(account, params);
-    const { state, grantId } = accessOf(parts, account, card.ref);
-    const detail = { patient: card.ref, grantId, ...more };
-    identity.audit(
-      account.accountId,
-      action,
-      params.callId,
-      state === 'granted' ? 'done' : 'refused',
-      detail,
-    );
-    if (state !== 'granted') throw screenPopErrors.PATIENT_NO_GRANT();
-    return card;
+  ) => {
+    const served = await serve(account, params);
+    const { state, grantId } = accessOf(parts, account, served.card.ref);
+    const proof = { ...served, isGranted: state === 'granted' };
+    return {
+      patientRef: served.card.ref,
+      business: admit(context, purpose, proof, { detail: { grantId, ...more } }),
+    };
   };
   routes.add(
     'POST /api/calls/:callId/patients/:patientRef/access',
     async ({ params, body, session: { account } }) => {
-      const { ref } = await getCard(account, params);
+      const { ref } = (await serve(account, params)).card;
       const current = accessOf(parts, account, ref);
       if (current.state === 'granted' || (current.state === 'pending' && body.breakGlass !== true))
         return current;
@@ -92,15 +81,13 @@ export function addRecordRoutes(routes: RouteRegistry, parts: RouteParts, patien
     'GET /api/calls/:callId/patients/:patientRef/reports/:reportRef',
     async ({ params, session }) => {
       const { reportRef } = params;
-      const card = await open(session.account, params, 'patientReportOpened', { reportRef });
-      return {
-        text: '',
-        ...(await commands.ask('business', 'readReport', { patientRef: card.ref, ref: reportRef })),
-      };
+      const { business, patientRef } = await open(session.account, params, 'openReport', { reportRef });
+      return { text: '', ...(await business('readReport', { patientRef, ref: reportRef })) };
     },
   );
   routes.add('GET /api/calls/:callId/patients/:patientRef/record', async ({ params, session }) => {
-    const { medication } = await open(session.account, params, 'patientRecordOpened');
+    const { business, patientRef } = await open(session.account, params, 'openRecord');
+    const { medication } = await business('patientCard', { patientRef, refresh: false });
     return { medication: medication.map((one) => ({ instructions: '', ...one })) };
   });
 }

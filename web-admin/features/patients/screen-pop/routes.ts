@@ -1,16 +1,11 @@
 /** Routes of the screen pop: the patient card, the search for an unknown caller, contacts and notes. */
+import { maySearch, type AgentCall, type CallPatients } from '#appliance/business/patients/access/index.js';
 import {
-  type CallPatients,
   findContacts,
   listCallNotes,
   listDrafts,
-  notServed,
   saveDraft,
   saveNote,
-  screenPopErrors,
-  SEARCHES_MAX,
-  SearchLimit,
-  type AgentCall,
 } from '#appliance/business/patients/screen-pop/index.js';
 import { dayOf } from '#cluster/base/calendar.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
@@ -61,8 +56,6 @@ export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): vo
   const { identity, commands, clock, settings } = parts;
   const patients = callPatientsOf(parts);
   const { findCallerWarning } = parts.features.find((one) => one.findCallerWarning !== undefined) ?? {};
-  const searches = new SearchLimit();
-  /** Builds the screen pop, and audits each patient that it shows. */
   const view = async (call: AgentCall, refresh = false): Promise<PopView> => {
     const { account, callId } = call;
     // A warning must not make the agent doubt an emergency.
@@ -70,15 +63,12 @@ export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): vo
       .siteSnapshot()
       .calls.some((one) => one.callId === callId && one.emergency !== null);
     const [{ cards, selected, isStale }, riskWarning] = await Promise.all([
-      patients.find(call, refresh),
+      patients.show(call, refresh),
       call.isFromPatient && !isEmergency ? findCallerWarning?.(parts, call.number) : undefined,
     ]);
     const hasInterface = cards.length > 0 || (await commands.ask('business', 'status')).interfaces.length > 0;
     const summarise = (card: PatientCard): PatientSummary =>
       summaryOf(card, dayOf(clock.wallMs(), settings.zone));
-    const others = cards.filter((card) => card !== selected).map(({ ref }) => ref);
-    const detail = { patient: selected?.ref ?? '', candidates: others.join(', ') };
-    if (cards.length > 0) identity.audit(account.accountId, 'patientViewed', callId, 'done', detail);
     return {
       candidates: cards.map(summarise),
       card:
@@ -87,7 +77,7 @@ export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): vo
           : cardViewOf(selected, summarise(selected), accessOf(parts, account, selected.ref)),
       isStale,
       hasInterface,
-      canSearch: hasInterface && call.isFromPatient,
+      canSearch: hasInterface && maySearch(call),
       ...(riskWarning && { riskWarning }),
     };
   };
@@ -99,37 +89,21 @@ export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): vo
   );
   routes.add('POST /api/calls/:callId/patient', async ({ params, body, session }) => {
     const call = await getServedCall(parts, session.account, params.callId);
-    patients.choose(call.callId, (await patients.get(call, body.patientRef)).ref);
+    patients.choose(call.callId, (await patients.get(call, body.patientRef)).card.ref);
     return view(call);
   });
   routes.add(
     'POST /api/calls/:callId/patient/search',
     async ({ params: { callId }, body, session: { account } }) => {
       const call = await getAnsweredCall(parts, account, callId);
-      if (!call.isFromPatient) throw notServed(parts.context, account, callId);
-      if (!searches.take(call, clock.monotonicMs())) {
-        identity.audit(account.accountId, 'patientSearched', callId, 'refused', { why: 'searchLimit' });
-        throw screenPopErrors.PATIENT_SEARCH_LIMIT(SEARCHES_MAX);
-      }
-      const { cards } = await commands.ask('business', 'patientCards', {
-        identifier: body.identifier.trim(),
-        refresh: false,
-      });
-      const [card] = cards;
-      // The identifier itself is patient data, so only the result is audited.
-      const detail = card === undefined ? { why: 'noPatient' } : { patient: card.ref };
-      identity.audit(account.accountId, 'patientSearched', callId, 'done', detail);
-      if (card === undefined) return { found: null };
-      patients.choose(callId, card.ref);
-      return { found: await view(call) };
+      return { found: (await patients.search(call, body.identifier.trim())) ? await view(call) : null };
     },
   );
   routes.add('GET /api/contacts/:contactId/notes', async ({ params: { contactId }, session }) => {
     const { account } = session;
     await getHistory(parts, session, contactId);
     const call = await findCurrentCall(parts, account);
-    const card = call && (await patients.find(call)).selected;
-    const served = call && (await findContacts(parts.context, call, card));
+    const served = call && (await findContacts(parts.context, call, await patients.find(call)));
     const inWorkspace = served === undefined ? [] : [served, ...served.earlier].flatMap(({ notes }) => notes);
     const found = await listCallNotes(parts.context, account, contactId, inWorkspace);
     if (found.notes.length > 0) identity.audit(account.accountId, 'callNotesViewed', contactId, 'done', {});
@@ -137,8 +111,9 @@ export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): vo
   });
   routes.add('GET /api/calls/:callId/contacts', async ({ params: { callId }, session: { account } }) => {
     const call = await getServedCall(parts, account, callId);
-    const { selected } = await patients.find(call);
-    const contacts = await findContacts(parts.context, call, selected);
+    const candidates = await patients.find(call);
+    const { selected } = candidates;
+    const contacts = await findContacts(parts.context, call, candidates);
     if ([contacts, ...contacts.earlier].some(({ notes }) => notes.length > 0))
       identity.audit(
         account.accountId,
@@ -152,16 +127,11 @@ export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): vo
   routes.add(
     'POST /api/calls/:callId/patients/:patientRef/notes',
     async ({ params, body, session, request }) => {
-      const { account } = session;
-      const call = await getCallToNote(parts, account, params.callId);
-      const { ref } = await patients.get(call, params.patientRef);
-      const note = await saveNote(parts.context, call, {
-        patientRef: ref,
-        text: body.text,
-        panelUrl: `https://${request.host}`,
-      });
-      identity.audit(account.accountId, 'callNoteWritten', call.callId, 'done', { patient: ref });
-      return note;
+      const served = await patients.get(
+        await getCallToNote(parts, session.account, params.callId),
+        params.patientRef,
+      );
+      return saveNote(parts.context, served, { text: body.text, panelUrl: `https://${request.host}` });
     },
   );
   addNoteDraftRoutes(routes, parts, patients);

@@ -1,5 +1,5 @@
 /** Routes for the live transcript and the Speech page. The stored transcript is served with its recording. */
-import type { AgentCall } from '#appliance/business/patients/screen-pop/index.js';
+import type { AgentCall } from '#appliance/business/patients/access/index.js';
 import { readKeywordQuality } from '#appliance/business/patients/speech/index.js';
 import type { LiveTranscript } from '#cluster/contracts/transcript.js';
 import { mayBeHeldBySponsor } from '#cluster/store/identity/account-trust.js';

@@ -14,7 +14,7 @@ import type {
 import type { Appointment } from '#cluster/contracts/patient.js';
 import { isMobileNumber } from '#firmware-config/sms/model/sms-text.js';
 import { businessErrors } from '../../../errors.js';
-import type { PatientSchedule } from '../../../patients/his/patients/outreach-index.js';
+import type { PatientSchedule } from '../../../patients/access/outreach-index.js';
 import { isOpen, present } from '../../../patients/his/records.js';
 import { planSms, writeDate } from '../campaign-messages.js';
 import type { CampaignParts } from '../campaign-parts.js';
@@ -311,9 +311,17 @@ export class ClinicCancellations {
     const { settings, affected } = await this.#prepare(choice);
     const optedOut = await recipients.filterDoNotContact(affected.map(({ content }) => content.number));
     const patients = affected.map(
-      ({ appointment, content: { number, values }, isDeceased, firstChannel = 'sms', choice }) => {
+      ({
+        appointment,
+        content: { number, values },
+        isDeceased,
+        firstChannel = 'sms',
+        choice,
+        patientRef = '',
+      }) => {
         const channel = optedOut.has(number) ? 'agent' : firstChannel;
         return {
+          patientRef,
           name: values.name ?? '',
           number,
           startWallMs: appointment.startWallMs,
@@ -332,7 +340,7 @@ export class ClinicCancellations {
   /** The campaign and its recipients are stored in one transaction, so a node that fails leaves all or nothing. */
   async #start(request: ParamsOf<ClinicContract['cancelClinic']>): Promise<string> {
     const { store, campaigns, recipients } = this.#parts;
-    const { chosen = [], includesCancelled, waitMinutes, callsAtNight, departmentId, by } = request;
+    const { chosen = [], includesCancelled, waitMinutes, callsAtNight, departmentId, owner, by } = request;
     const prepared = await this.#prepare(request.session);
     if (prepared.affected.length === 0)
       throw badField('doctor', 'has no appointments in this session', LISTED_FIX);
@@ -361,7 +369,7 @@ export class ClinicCancellations {
       ...prepared.settings,
       retryMinutes: waitMinutes,
       ...(!callsAtNight && { quietFrom: '21:00', quietUntil: '07:00' }),
-      ...present({ departmentId }),
+      ...present({ departmentId, owner }),
     };
     await store.write([
       campaigns.planAddClinic(id, settings, by, besideIds),

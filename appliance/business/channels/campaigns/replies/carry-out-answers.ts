@@ -7,6 +7,7 @@ import { isOperatingError } from '#cluster/base/errors.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import { draftSms } from '../../sms/model/sms-draft.js';
 import type { CampaignParts } from '../campaign-parts.js';
+import { outreachOf } from '../model/settings.js';
 import { openPatientTicket } from '../patient-tickets.js';
 import type { Recipient } from '../recipient-store.js';
 import { planAdvance, readAnswers, type StoredAnswer } from './answer-rows.js';
@@ -50,13 +51,16 @@ async function send(
 
 /** Returns the ID of the write, as `OutreachIndex.writeAnswer` does. */
 async function write(
-  { his, store }: CampaignParts,
+  { his, store, campaigns }: CampaignParts,
   answerId: string,
   kind: Answer,
-  { id, content: { link, number } }: Recipient,
+  { id, campaignId, content: { link, number } }: Recipient,
 ): Promise<string | undefined> {
   const key = `answer ${answerId}`;
-  const writeId = link && (await his.writeAnswer({ key, callId: id, kind, number, link, isSilent: true }));
+  const work = outreachOf((await campaigns.get(campaignId)).settings);
+  const writeId =
+    link &&
+    (await his.writeAnswer({ key, callId: id, kind, number, link, work, proof: 'reply', isSilent: true }));
   const result = kind === 'confirm' ? 'confirmed' : 'declined';
   await store.write([
     [

@@ -6,6 +6,8 @@ import { dayOf } from '#cluster/base/calendar.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { foldKeyword } from '#cluster/base/written-text.js';
 import type { Encounter } from '#cluster/contracts/patient.js';
+import { reaches, type Outreach } from '../../../patients/access/model/clinic-scope.js';
+import type { ClinicMap } from '../../../patients/access/schemas.js';
 import type { Plan } from '../schemas.js';
 import { isFinal, type EndReason } from './codes.js';
 import { windowsOf } from './schedule.js';
@@ -34,6 +36,7 @@ export interface Enrolment {
 export interface PatientFacts {
   readonly isDeceased: boolean;
   readonly isOptedOut: boolean;
+  readonly clinicMap: ClinicMap;
   readonly encounters: readonly Encounter[];
   /** Oldest first. */
   readonly enrolments: readonly Enrolment[];
@@ -54,7 +57,13 @@ function findAnchor(encounter: Encounter, trigger: Plan['trigger']): number | un
 /** Systems write ICD codes with and without their point. */
 const foldCode = (code: string): string => code.normalize('NFKC').replaceAll(/[.\s]/g, '').toUpperCase();
 
-function matches({ hisDepartments, diagnoses }: Plan, encounter: Encounter): boolean {
+function matches(
+  { clinicMap }: PatientFacts,
+  plan: Plan & Pick<Outreach, 'owner'>,
+  encounter: Encounter,
+): boolean {
+  const { hisDepartments, diagnoses, department: departmentId, owner } = plan;
+  if (!reaches(clinicMap, { departmentId, owner }, ...(encounter.departments ?? []))) return false;
   const departments = (encounter.departments ?? []).map(foldKeyword);
   const { finalDiagnoses = [], diagnoses: others = [] } = encounter;
   const codes = (finalDiagnoses.length > 0 ? finalDiagnoses : others).map(foldCode);
@@ -73,7 +82,8 @@ function listCandidates(
   const { planId, plan, sinceWallMs } = enrolling;
   const days = facts.encounters.flatMap((encounter) => {
     const anchorWallMs = findAnchor(encounter, plan.trigger);
-    const isWanted = anchorWallMs !== undefined && encounter.isLive === true && matches(plan, encounter);
+    const isWanted =
+      anchorWallMs !== undefined && encounter.isLive === true && matches(facts, plan, encounter);
     return isWanted ? dayOf(anchorWallMs, zone) : [];
   });
   return [...new Set(days)]
@@ -95,15 +105,11 @@ interface Anchor {
 }
 
 /** Returns the discharges or visits that justify an enrolment as they are now recorded, latest first. */
-function listAnchors(
-  { encounters }: PatientFacts,
-  { plan, day }: Enrolment,
-  zone: string,
-): readonly Anchor[] {
-  return encounters
+function listAnchors(facts: PatientFacts, { plan, day }: Enrolment, zone: string): readonly Anchor[] {
+  return facts.encounters
     .flatMap((encounter) => {
       const wallMs = findAnchor(encounter, plan.trigger);
-      const isOwn = wallMs !== undefined && dayOf(wallMs, zone) === day && matches(plan, encounter);
+      const isOwn = wallMs !== undefined && dayOf(wallMs, zone) === day && matches(facts, plan, encounter);
       return isOwn ? { wallMs, encounter } : [];
     })
     .toSorted((a, b) => b.wallMs - a.wallMs);

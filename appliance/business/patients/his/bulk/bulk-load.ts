@@ -58,7 +58,7 @@ const badFile = (problem: string): Error => businessErrors.HIS_BAD_FILE({ proble
 function hl7Loader(
   { keys, ingest, reviews, counts }: BulkParts,
   config: InterfaceOfKind<'hl7'>,
-  exportedWallMs: number,
+  { exportedWallMs, by: loadedBy = '' }: SliceRequest,
   timeZone: string,
 ): StoreRecord {
   const { id: interfaceId, charset, assigningAuthority, patientIdType } = config;
@@ -78,6 +78,7 @@ function hl7Loader(
       await ingest.submit({
         ...change,
         interfaceId,
+        loadedBy,
         digest: keys.hash('message', interfaceId, messageId, text),
       });
       return undefined;
@@ -111,7 +112,7 @@ function parseLine(bytes: Buffer): unknown {
 function fhirLoader(
   { reviews, counts, directory }: BulkParts,
   config: InterfaceOfKind<'fhir'>,
-  exportedWallMs: number,
+  { exportedWallMs, by: loadedBy = '' }: SliceRequest,
 ): StoreRecord {
   const interfaceId = config.id;
   return async (bytes) => {
@@ -136,6 +137,7 @@ function fhirLoader(
         interfaceId,
         events: [directory.eventOf(patient)],
         eventWallMs,
+        loadedBy,
       });
       return doubt && { isHeld: true, problem: doubt.message };
     } catch (error) {
@@ -187,14 +189,12 @@ export async function loadSlice(
   request: SliceRequest,
 ): Promise<LoadedSlice> {
   const { clock, timeZone, isServing } = context;
-  const { position, exportedWallMs, isLast } = request;
+  const { position, isLast } = request;
   const endMs = clock.monotonicMs() + WORK_MS;
   const slice = Buffer.from(request.base64, 'base64');
   const config = await getConfig(context, parts, request, slice);
   const store =
-    config.kind === 'hl7'
-      ? hl7Loader(parts, config, exportedWallMs, timeZone)
-      : fhirLoader(parts, config, exportedWallMs);
+    config.kind === 'hl7' ? hl7Loader(parts, config, request, timeZone) : fhirLoader(parts, config, request);
   const problems: LoadProblem[] = [];
   let [next, stored] = [position, 0];
   const load = async ({ line, bytes, problem }: FileRecord): Promise<void> => {

@@ -60,6 +60,10 @@ function receiverOf(config: InterfaceConfig | undefined): {
   return { host: `${host}:${String(port)}`, isTls, caCertificate };
 }
 
+function sendersOf(config: InterfaceConfig | undefined): readonly string[] {
+  return config?.kind === 'hl7' ? (config.inbound?.sources ?? []) : [];
+}
+
 export class InterfaceConfigs extends StoredSettings<ActiveInterfaces | undefined> {
   readonly #dataKey: FeatureContext['dataKey'];
 
@@ -97,10 +101,18 @@ export class InterfaceConfigs extends StoredSettings<ActiveInterfaces | undefine
     const { version = 0, interfaces = [] } = this.active ?? {};
     if (editedVersion !== version) throw businessErrors.HIS_CONFIG_CHANGED();
     const config = await parse(input, interfaces);
-    const saved = receiverOf(interfaces.find(({ id }) => id === config.id));
-    const next = receiverOf(config);
-    const shown = [`${config.id}:`, next.host, showUrl(next.url), showUrl(next.tokenUrl)];
-    return describeNewDestination(this.#dataKey, shown, saved, next);
+    const saved = interfaces.find(({ id }) => id === config.id);
+    // A sender of the live feed can change a patient's number, and so receive that patient's codes.
+    const added = sendersOf(config).filter((one) => !sendersOf(saved).includes(one));
+    const next = { ...receiverOf(config), senders: added.length > 0 && `← ${added.join(', ')}` };
+    const shown = [
+      `${config.id}:`,
+      next.host,
+      showUrl(next.url),
+      showUrl(next.tokenUrl),
+      next.senders || undefined,
+    ];
+    return describeNewDestination(this.#dataKey, shown, receiverOf(saved), next);
   }
 
   /** @throws CONFIG_INVALID, HIS_CONFIG_CHANGED */

@@ -13,6 +13,8 @@ export interface IndexedPatient {
   readonly ref: string;
   readonly mergedRefs: readonly string[];
   readonly patient: Patient;
+  /** A number that finds this patient, and is not in `patient.phones`, may have come from a file (loaded-numbers.ts). */
+  readonly hasLoadedNumbers: boolean;
   readonly changedWallMs: number;
   /** When each list was last fetched from the HIS. */
   readonly syncedWallMs: Readonly<Partial<Record<ItemKind, number>>>;
@@ -65,6 +67,19 @@ const SCAN = `SELECT ${PATIENT_COLUMNS}, '[]' AS merged_refs,
 const ITEMS = `SELECT ref, iif(? OR ref = ?, fields, json_remove(fields, '$.text', '$.state')) AS fields, event_wall_ms, changed_wall_ms
   FROM his_items WHERE patient_ref IN (SELECT value FROM json_each(?)) AND kind = ?
   ORDER BY day DESC NULLS FIRST LIMIT ${String(ITEMS_MAX)}`;
+
+/** A death in a duplicate record counts until the HIS denies it for the survivor after the merge. */
+function findMergedDeath(
+  survivor: PatientRecord,
+  merged: readonly (PatientRecord & { readonly mergedWallMs: number })[],
+): Pick<Patient, 'isDeceased' | 'deathDate'> | undefined {
+  for (const { values, statedWallMs, mergedWallMs } of merged) {
+    const sinceWallMs = Math.max(mergedWallMs, statedWallMs.isDeceased ?? 0);
+    if (values.isDeceased === true && sinceWallMs >= (survivor.statedWallMs.isDeceased ?? 0))
+      return present({ isDeceased: true, deathDate: values.deathDate });
+  }
+  return undefined;
+}
 
 export class IndexReader {
   readonly #read: (statement: Statement) => Promise<readonly Row[]>;
@@ -162,23 +177,17 @@ export class IndexReader {
 
   #patientOf(row: Row): IndexedPatient {
     const record = readPatientRecord(this.#dataKey, row);
+    const merged = (JSON.parse(String(row['merged_rows'])) as Row[]).map((one) => ({
+      ...readPatientRecord(this.#dataKey, one),
+      mergedWallMs: Number(one['merged_wall_ms']),
+    }));
     return {
       ref: String(row['ref']),
       mergedRefs: JSON.parse(String(row['merged_refs'])) as string[],
-      patient: { ...patientOf(record), ...this.#findMergedDeath(record, row) },
+      patient: { ...patientOf(record), ...findMergedDeath(record, merged) },
+      hasLoadedNumbers: [record, ...merged].some(({ unconfirmedPhones }) => unconfirmedPhones !== undefined),
       changedWallMs: Number(row['changed_wall_ms']),
       syncedWallMs: JSON.parse(String(row['synced'])) as IndexedPatient['syncedWallMs'],
     };
-  }
-
-  /** A death in a duplicate record counts until the HIS denies it for the survivor after the merge. */
-  #findMergedDeath(survivor: PatientRecord, row: Row): Pick<Patient, 'isDeceased' | 'deathDate'> | undefined {
-    for (const merged of JSON.parse(String(row['merged_rows'])) as Row[]) {
-      const { values, statedWallMs } = readPatientRecord(this.#dataKey, merged);
-      const sinceWallMs = Math.max(Number(merged['merged_wall_ms']), statedWallMs.isDeceased ?? 0);
-      if (values.isDeceased === true && sinceWallMs >= (survivor.statedWallMs.isDeceased ?? 0))
-        return present({ isDeceased: true, deathDate: values.deathDate });
-    }
-    return undefined;
   }
 }

@@ -9,7 +9,7 @@ import { findTraits, TRAITS, type Traits } from '#cluster/store/patient-traits.j
 import type { Row } from '#cluster/store/store-port.js';
 import type { IndexKeys } from './index-keys.js';
 import { historyOf, reportOf, type ReportHistory } from './report-history.js';
-import { patientOf, updatePatient, type PatientRecord } from './update-patient.js';
+import { allPhonesOf, patientOf, updatePatient, type PatientRecord } from './update-patient.js';
 
 const TRAIT_CHARACTERS = 6;
 
@@ -111,7 +111,7 @@ export function encodePatient(
     state: encryptState(dataKey, 'his_patients.fields', record, eventWallMs),
     // Lets a query order the statements about a death in merged records.
     vitalWallMs: record.statedWallMs.isDeceased,
-    phoneKeys: patient.phones?.flatMap((phone) => keys.findPhoneKey(phone) ?? []),
+    phoneKeys: allPhonesOf(record).flatMap((phone) => keys.findPhoneKey(phone) ?? []),
     idKeys: keys.idNumberKeys(patient.idNumber ?? '').slice(0, 1),
     traits: Object.fromEntries(
       TRAITS.map((trait) => [trait, [...new Set(history.flatMap((one) => one[trait] ?? []))]]),

@@ -3,9 +3,10 @@
  * medication by the time of their event. A patient or a report is decided from the row that was read, and its statement
  * fails if the row has changed since.
  */
-import { randomInt } from 'node:crypto';
+import { randomInt, randomUUID } from 'node:crypto';
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { Identity } from '#cluster/contracts/his-review.js';
+import { auditStatement } from '#cluster/store/identity/plan-panel-statements.js';
 import { planClearCard } from '#cluster/store/patient-traits.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../../base/feature.js';
@@ -21,6 +22,14 @@ import {
   readPatientRecord,
   readReportHistory,
 } from './index-rows.js';
+import {
+  afterConfirmation,
+  afterFile,
+  afterLiveMessage,
+  distrust,
+  listChanges,
+  type KeyOf,
+} from './loaded-numbers.js';
 import { fullIdOf, isHeld, isInDoubt, isMove, type Booking } from './match-appointment.js';
 import { historyOf, historyOfAnswer, joinHistories } from './report-history.js';
 import { continueRecord, patientOf, updatePatient, type PatientRecord } from './update-patient.js';
@@ -39,10 +48,14 @@ export interface IndexChange {
   readonly isCurrent?: boolean;
   /** A reviewer's decision, which takes the place of the identity check. See `resolveReview`. */
   readonly verdict?: 'confirm' | 'replace' | undefined;
+  /** Present if the events come from a file. It is the ID of the account that has loaded it, or empty if that is unknown. */
+  readonly loadedBy?: string | undefined;
+  /** An agent has confirmed this number of the patient. */
+  readonly confirmedPhone?: string | undefined;
 }
 
 /** The state of planning one change. */
-interface Draft extends Pick<IndexChange, 'verdict'> {
+interface Draft extends Pick<IndexChange, 'verdict' | 'loadedBy' | 'confirmedPhone'> {
   readonly eventWallMs: number;
   readonly isCurrent: boolean;
   readonly nowWallMs: number;
@@ -137,13 +150,14 @@ function identityOf(record: PatientRecord): Identity {
 }
 
 export class IndexWriter {
-  readonly #context: Pick<FeatureContext, 'dataKey' | 'clock'>;
+  readonly #context: Pick<FeatureContext, 'dataKey' | 'clock' | 'nodeId'>;
   readonly #keys: IndexKeys;
   readonly #listAuthorities: () => readonly string[];
+  readonly #keyOf: KeyOf = (number) => this.#keys.findPhoneKey(number) ?? number;
 
   /** @param listAuthorities Returns the names of the hospital's assigning authority. */
   constructor(
-    context: Pick<FeatureContext, 'dataKey' | 'clock'>,
+    context: Pick<FeatureContext, 'dataKey' | 'clock' | 'nodeId'>,
     keys: IndexKeys,
     listAuthorities: () => readonly string[],
   ) {
@@ -170,13 +184,15 @@ export class IndexWriter {
    */
   plan(change: IndexChange, rows: Map<string, Row>): readonly Statement[] {
     const nowWallMs = Math.floor(this.#context.clock.wallMs());
-    const { events, isCurrent = false, eventWallMs = nowWallMs, verdict } = change;
+    const { events, isCurrent = false, eventWallMs = nowWallMs, verdict, loadedBy, confirmedPhone } = change;
     const written = new Map<string, Row>();
     const draft: Draft = {
       eventWallMs: isCurrent ? nowWallMs - CLOCK_MARGIN_MS : Math.min(Math.floor(eventWallMs), nowWallMs),
       isCurrent,
       nowWallMs,
       verdict,
+      loadedBy,
+      confirmedPhone,
       written,
       findRow: (ref) => written.get(ref) ?? rows.get(ref),
       listRows: () => [...new Map([...rows, ...written]).values()],
@@ -229,6 +245,7 @@ export class IndexWriter {
         ...added,
         ...this.#planMissing(event.mergedId, draft),
         ...this.#planChangedId(ref, merged, draft),
+        ...this.#planLoadedMerge(event, draft),
         [UNDO_OPPOSITE_MERGE, nowWallMs, ref, merged, eventWallMs],
         [MERGE, eventWallMs, nowWallMs, merged, ref, merged, eventWallMs, merged],
       ];
@@ -411,19 +428,64 @@ export class IndexWriter {
       isCallable: (number: string) => this.#keys.isUsablePhone(number),
     };
     if (row === undefined) return [this.#putPatient(ref, updatePatient(undefined, patient, source), draft)];
+    const stored = readPatientRecord(this.#context.dataKey, row);
+    const planUpdate = (updated: PatientRecord): readonly Statement[] => {
+      const { loadedBy, confirmedPhone } = draft;
+      const record =
+        loadedBy === undefined
+          ? afterLiveMessage(updated, patient, this.#keyOf)
+          : afterFile(stored, updated, this.#keyOf);
+      const confirmed =
+        confirmedPhone === undefined ? record : afterConfirmation(record, confirmedPhone, this.#keyOf);
+      const changes = listChanges(stored, record, loadedBy !== undefined, this.#keyOf);
+      return [this.#putPatient(ref, confirmed, draft), ...this.#planReportEntry(ref, changes, draft)];
+    };
     if (verdict === 'replace')
       return [
         ...planClearCard(ref, this.#keys.hash('person', JSON.stringify(patient)), nowWallMs),
-        this.#putPatient(ref, updatePatient(undefined, patient, source), draft),
+        ...planUpdate(updatePatient(undefined, patient, source)),
       ];
-    const stored = readPatientRecord(this.#context.dataKey, row);
     if (verdict === undefined) this.#check(event, stored, findRow(String(row['merged_into'])));
     const { authority = '' } = patient;
-    const record = {
+    return planUpdate({
       ...updatePatient(stored, patient, source),
       ...(isAmong(authority, this.#listAuthorities()) ? { authority } : {}),
-    };
-    return [this.#putPatient(ref, record, draft)];
+    });
+  }
+
+  /** After a merge, the numbers of either record lead to the data of both, so a file's merge confirms only those that they share. */
+  #planLoadedMerge({ patientId, mergedId }: EventOf<'merge'>, draft: Draft): readonly Statement[] {
+    const [ref, mergedRef] = [this.#rootOf(patientId, draft), this.#keys.patientRef(mergedId)];
+    const [row, mergedRow] = [draft.findRow(ref), draft.findRow(mergedRef)];
+    if (draft.loadedBy === undefined || row === undefined || mergedRow === undefined) return [];
+    // Loading a file again must not take back what has been confirmed since.
+    if (mergedRow['merged_into'] === ref) return [];
+    const survivor = readPatientRecord(this.#context.dataKey, row);
+    const trusted = draft.isNew(mergedRef) ? survivor : readPatientRecord(this.#context.dataKey, mergedRow);
+    return [
+      this.#putPatient(ref, distrust(survivor, trusted, this.#keyOf), draft),
+      ...this.#planReportEntry(ref, ['merge'], draft),
+    ];
+  }
+
+  /** Enters a change of the details by which a patient is identified in that patient's access report. */
+  #planReportEntry(
+    ref: string,
+    changes: readonly string[],
+    { loadedBy, nowWallMs }: Draft,
+  ): readonly Statement[] {
+    return changes.map((changedDetail) =>
+      auditStatement({
+        entryId: randomUUID(),
+        node: this.#context.nodeId,
+        wallMs: nowWallMs,
+        actor: loadedBy ?? '',
+        action: loadedBy === undefined ? 'patientDetailsChanged' : 'patientDetailsLoaded',
+        subject: '',
+        outcome: 'done',
+        detail: { patient: ref, changedDetail },
+      }),
+    );
   }
 
   #putPatient(ref: string, record: PatientRecord, draft: Draft): Statement {

@@ -63,10 +63,14 @@ export class PatientCards {
     ]);
     const found = [identified ?? [], byId, byNumber?.patients ?? []].flat();
     const patients = [...new Map(found.map((one) => [one.ref, one])).values()].slice(0, CARDS_MAX);
+    const isUnconfirmed = (one: IndexedPatient): boolean =>
+      byNumber?.patients.some(({ ref }) => ref === one.ref) === true &&
+      directory.isUnconfirmed(number ?? '', one);
     const cards = await Promise.all(
-      patients.map((one) =>
-        this.#build(one, one.ref === identified?.ref ? identified.level : undefined, deadline),
-      ),
+      patients.map(async (one) => ({
+        ...(await this.#build(one, one.ref === identified?.ref ? identified.level : undefined, deadline)),
+        ...(isUnconfirmed(one) && { isNumberUnconfirmed: true }),
+      })),
     );
     return { cards, isStale: byNumber?.isStale ?? false };
   }

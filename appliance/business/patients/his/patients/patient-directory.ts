@@ -122,6 +122,18 @@ export class PatientDirectory {
     return { patients: patients.filter(isNamed), isStale: false };
   }
 
+  /** Returns whether a number by which a patient was found has come from a file, and has not been confirmed since. */
+  isUnconfirmed(number: string, { hasLoadedNumbers, patient }: IndexedPatient): boolean {
+    return hasLoadedNumbers && !this.#parts.keys.isRegistered(number, patient.phones);
+  }
+
+  /** Records an agent's confirmation of a patient's number. */
+  async confirmNumber(number: string, { patient: { id } }: IndexedPatient): Promise<void> {
+    const { keys, ingest } = this.#parts;
+    const events = [{ kind: 'patient', patient: { id }, isSecondary: true }] as const;
+    await ingest.submit({ interfaceId: '', events, confirmedPhone: keys.nationalForm(number) });
+  }
+
   async listItems<Kind extends ItemKind>(
     indexed: IndexedPatient,
     kind: Kind,

@@ -17,6 +17,8 @@ export interface PatientRecord {
   readonly statedWallMs: Readonly<Partial<Record<keyof Values, number>>>;
   readonly authority?: string;
   readonly idType?: string;
+  /** See loaded-numbers.ts. Once a file has changed the numbers or merged a record into this one, it stays defined. */
+  readonly unconfirmedPhones?: readonly string[];
 }
 
 export interface UpdateSource {
@@ -94,6 +96,7 @@ export function updatePatient(
     values,
     statedWallMs,
     ...present({ authority, idType: decideIdType(record, stated, isSecondary) }),
+    ...(record?.unconfirmedPhones && { unconfirmedPhones: record.unconfirmedPhones }),
   };
 }
 
@@ -110,9 +113,11 @@ function decideIdType(
 
 /** Completes the record of a patient's new ID with what the message that changed the ID has left out. */
 export function continueRecord(former: PatientRecord, record: PatientRecord): PatientRecord {
+  const unconfirmed = [former, record].flatMap(({ unconfirmedPhones = [] }) => unconfirmedPhones);
   return {
     ...former,
     ...record,
+    ...(unconfirmed.length > 0 && { unconfirmedPhones: [...new Set(unconfirmed)] }),
     values: { ...former.values, ...record.values },
     statedWallMs: { ...former.statedWallMs, ...record.statedWallMs },
   };
@@ -131,7 +136,17 @@ export function joinRecords(earlier: PatientRecord, later: PatientRecord): Patie
   return joined;
 }
 
-export function patientOf({ values: { homePhones, workPhones, sex, ...values } }: PatientRecord): Patient {
-  const phones = (homePhones ?? workPhones) && [...new Set([homePhones ?? [], workPhones ?? []].flat())];
+/** Includes the unconfirmed numbers. */
+export function allPhonesOf({
+  values: { homePhones = [], workPhones = [] },
+}: PatientRecord): readonly string[] {
+  return [...new Set([...homePhones, ...workPhones])];
+}
+
+export function patientOf(record: PatientRecord): Patient {
+  const { homePhones, workPhones, sex, ...values } = record.values;
+  const phones =
+    (homePhones ?? workPhones) &&
+    allPhonesOf(record).filter((one) => record.unconfirmedPhones?.includes(one) !== true);
   return { id: values.id, ...present({ ...values, phones, sex: sex === '' ? undefined : sex }) };
 }

@@ -96,7 +96,7 @@ export class ReviewList {
     version?: string,
   ): Promise<IdentityError | undefined> {
     const { keys, ingest, messages } = this.#parts;
-    const { interfaceId, events, eventWallMs } = submission;
+    const { interfaceId, events, eventWallMs, loadedBy } = submission;
     const text = JSON.stringify(events);
     const digest = keys.hash('events', interfaceId, text + (version ?? ''));
     const entry = { interfaceId, direction: 'in', type, outcome: 'ok', content: { request: text } } as const;
@@ -117,7 +117,7 @@ export class ReviewList {
         problem: error.message,
         wallMs: this.#context.clock.wallMs(),
         content: { text, ...error.patients },
-        source: { events, eventWallMs },
+        source: { events, eventWallMs, loadedBy },
       });
       return error;
     }
@@ -206,11 +206,12 @@ export class ReviewList {
     const bytes = await this.table.findBytes(heldId, source);
     if (bytes === undefined) throw stillRefused('it was not kept whole', 'resend');
     const { readAgain } = await import('../hl7/receiver.js');
-    return readAgain(bytes, config, {
+    const change = readAgain(bytes, config, {
       timeZone: this.#context.timeZone,
       wallMs: source.exportedWallMs ?? wallMs,
       isHistory: source.exportedWallMs !== undefined,
       patientId,
     });
+    return source.exportedWallMs === undefined ? change : { ...change, loadedBy: '' };
   }
 }

@@ -18,7 +18,11 @@ export interface HeldMessage extends Omit<ReviewEntry, 'canReplay'> {
   /** What a replay starts from: an HL7 message in base64, or else the events that were read. */
   readonly source?:
     | Hl7Source
-    | { readonly events: readonly HisEvent[]; readonly eventWallMs?: number | undefined }
+    | {
+        readonly events: readonly HisEvent[];
+        readonly eventWallMs?: number | undefined;
+        readonly loadedBy?: string | undefined;
+      }
     | undefined;
 }
 

@@ -267,7 +267,9 @@ export class IdentityChecks {
   async #findMatches(claim: IdentityClaim, deadline: Deadline): Promise<FoundPatients> {
     const find = async (until?: Deadline): Promise<FoundPatients> => {
       const { patients, isStale } = await this.#parts.directory.findByNumber(claim.number, until);
-      return { patients: patients.filter(({ patient }) => isProven(patient, claim)), isStale };
+      const fits = (one: IndexedPatient): boolean =>
+        isProven(one.patient, claim) && !this.#parts.directory.isUnconfirmed(claim.number, one);
+      return { patients: patients.filter(fits), isStale };
     };
     const indexed = this.#parts.directory.hasFeed ? await find() : undefined;
     return indexed !== undefined && indexed.patients.length > 0 ? indexed : find(deadline);

@@ -24,6 +24,7 @@ function TaskCard({
   readonly reload: () => Promise<unknown>;
 }): ReactNode {
   const { t, phone } = useTranslator();
+  const { modal } = App.useApp();
   const { isBusy, notice, send } = useSubmission();
   const { id, campaignName, name, number, script, asksAnswer, attempts, bar } = task;
   const finish = (result?: AgentResult) => (): void =>
@@ -31,7 +32,10 @@ function TaskCard({
       callApi('POST /api/call-tasks/:id/result', {
         params: { id },
         body: { ...(result && { result }) },
-      }).then(reload),
+      }).then(({ isAgentsWord }) => {
+        if (isAgentsWord) modal.warning({ content: t('callList.agentsWord') });
+        return reload();
+      }),
     );
   const plain = (result: AgentResult): ReactNode => (
     <Button key={result} disabled={isBusy} onClick={finish(result)}>

@@ -1,6 +1,7 @@
 /** One campaign: its preview, its controls, its results and its recipients. */
 import { Button, Card, Flex, Space, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { PATIENTS_ALONE_MAX } from '#appliance/business/patients/access/model/reach.ts';
 import type { CampaignDetail as Detail } from '#cluster/contracts/campaigns.ts';
 import { RECIPIENT_STATES, type CampaignChannel } from '#firmware-config/schema/campaign-states.ts';
 import { splitSms } from '#firmware-config/sms/model/sms-text.ts';
@@ -24,7 +25,7 @@ import { numberText } from '#cluster/base/formats.ts';
 import { usePerson } from '#web-admin/ui/use-person.ts';
 
 interface Props {
-  readonly campaign: Detail;
+  readonly campaign: Detail & { readonly needsApproval: boolean };
 }
 
 const PREPARING_REFRESH_MS = 1000;
@@ -192,6 +193,12 @@ function Notices({ campaign }: Props): ReactNode {
   const notices = [
     ['info', state === 'preparing' && t('campaign.preparing')],
     ['info', state === 'draft' && draft],
+    [
+      'info',
+      state === 'draft' &&
+        campaign.needsApproval &&
+        t('campaign.needsApproval', { count: PATIENTS_ALONE_MAX }),
+    ],
     ['error', lacksSms && t('campaign.noSms')],
     ['warning', unwritten > 0 && t('campaign.unwritten', { count: unwritten })],
   ] as const;

@@ -1,6 +1,7 @@
 /** The dialog that creates or changes a reminder campaign or a broadcast. */
 import { Button, Checkbox, Flex, Form } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { STANDARD_TEXTS } from '#appliance/business/channels/campaigns/model/wording.ts';
 import { dayOf } from '#cluster/base/calendar.ts';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.ts';
 import {
@@ -27,24 +28,16 @@ import { codeOptions, namedOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { toBase64 } from '#web-admin/ui/upload.ts';
+import { useClinicOptions } from '../../../patients/access/ui/use-clinic-options.ts';
 import { REGION_OPTIONS } from './regions.ts';
 import { TimeField } from '#web-admin/ui/date-fields.tsx';
 
 const WEEK_MS = 7 * 86_400_000;
 const REMINDER_KINDS = ['appointment', 'followUp', 'list'] as const;
-// Families share phones, and a department can reveal a diagnosis, so the suggested texts name none.
-const APPOINTMENT_TEXTS = {
-  smsText: '您预约了{date} {time}的门诊，请提前15分钟到院。退订回TD',
-  callText: '您好，这里是医院预约中心。您预约了{date}{time}的门诊。',
-};
 const TEXTS = {
-  appointment: { ...APPOINTMENT_TEXTS, asksAnswer: true, offsetHours: 24 },
-  list: { ...APPOINTMENT_TEXTS, asksAnswer: false, offsetHours: 24 },
-  followUp: {
-    smsText: '您于{date}在本院就诊，请遵医嘱用药并按时复诊。退订回TD',
-    callText: '您好，这里是医院随访中心。您于{date}在本院就诊，请遵医嘱用药并按时复诊。',
-    offsetHours: 72,
-  },
+  appointment: { ...STANDARD_TEXTS.appointment, asksAnswer: true, offsetHours: 24 },
+  list: { ...STANDARD_TEXTS.appointment, asksAnswer: false, offsetHours: 24 },
+  followUp: { ...STANDARD_TEXTS.followUp, offsetHours: 72 },
   broadcast: { isUrgent: false },
   clinic: {},
 };
@@ -170,6 +163,9 @@ function MessageFields({ kind, channels }: Pick<CampaignSettings, 'kind' | 'chan
           rows={2}
         />
       )}
+      {kind !== 'broadcast' && channels.some((channel) => channel !== 'agent') && (
+        <p className="hint">{t('campaign.freeTextHelp')}</p>
+      )}
       {(kind === 'appointment' || kind === 'list') && (
         <CheckboxField
           name="asksAnswer"
@@ -177,10 +173,11 @@ function MessageFields({ kind, channels }: Pick<CampaignSettings, 'kind' | 'chan
           extra={template && t('campaign.templateKeysHelp')}
         />
       )}
-      {channels.includes('agent') && (
+      {kind !== 'broadcast' && (
         <SelectField
           name="departmentId"
           label={t('campaignField.departmentId')}
+          extra={t('campaign.departmentHelp')}
           allowClear
           placeholder={t('campaign.allAgents')}
           options={namedOptions(directory.departments, language)}
@@ -209,6 +206,7 @@ export function CampaignForm(props: {
   const [file, setFile] = useState<File>();
   const [kind, setKind] = useState(initial.kind);
   const [channels, setChannels] = useState(initial.channels);
+  const clinicOptions = useClinicOptions();
   const isFixed = id !== undefined;
   const isBroadcast = kind === 'broadcast';
   const send = async (values: Partial<CampaignSettings>): Promise<void> => {
@@ -260,6 +258,7 @@ export function CampaignForm(props: {
           mode="tags"
           disabled={isFixed}
           placeholder={t('campaign.allDepartments')}
+          options={clinicOptions}
           notFoundContent={null}
         />
       )}

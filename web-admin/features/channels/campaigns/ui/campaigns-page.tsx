@@ -1,5 +1,5 @@
 /** The pages for reminders and for broadcasts, which differ in the campaigns that they list. */
-import { Tabs } from 'antd';
+import { Tabs, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
 import type { CampaignProgress } from '#cluster/contracts/campaigns.ts';
@@ -17,6 +17,7 @@ import { CampaignForm, newSettings } from './campaign-form.tsx';
 import { ContactLimitForm } from './contact-limit.tsx';
 import { countOf, ProgressBar, REFRESH_MS, StateTag } from './progress.tsx';
 
+type Listed = CampaignProgress & { readonly isUnattended: boolean };
 type Page = 'reminders' | 'broadcasts';
 
 function CampaignList({ page }: { readonly page: Page }): ReactNode {
@@ -30,7 +31,7 @@ function CampaignList({ page }: { readonly page: Page }): ReactNode {
     refetchInterval: REFRESH_MS,
   });
   return (
-    <QueryTable<CampaignProgress>
+    <QueryTable<Listed>
       query={query}
       emptyText={t(`campaignNone.${page}`)}
       rowKey="id"
@@ -43,10 +44,15 @@ function CampaignList({ page }: { readonly page: Page }): ReactNode {
         column(t('campaignField.channels'), (one) =>
           one.settings.channels.map((channel) => t(`campaignChannel.${channel}`)).join(', '),
         ),
-        column(t('common.state'), (one) => <StateTag campaign={one} />),
+        column(t('common.state'), (one) => (
+          <>
+            <StateTag campaign={one} />{' '}
+            {one.isUnattended && <Tag color="orange">{t('campaign.noDepartment')}</Tag>}
+          </>
+        )),
         column(t('campaign.progress'), (one) => <ProgressBar campaign={one} />, { width: 200 }),
         ...(['delivered', 'failed'] as const).map((state) =>
-          column(t(`recipientState.${state}`), (one: CampaignProgress) =>
+          column(t(`recipientState.${state}`), (one: Listed) =>
             countOf(one, (count) => count.state === state),
           ),
         ),

@@ -4,6 +4,7 @@ import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
 import { CAMPAIGN_APPROVALS } from '../model/approvals.ts';
 import { CAMPAIGN_VIEWERS, BROADCAST_MANAGERS, REMINDER_MANAGERS } from '../model/roles.ts';
+import { UnattendedTodo } from './todo.tsx';
 
 export const campaigns: UiFeature = {
   messages,
@@ -26,6 +27,7 @@ export const campaigns: UiFeature = {
       component: lazyPage(() => import('./campaigns-page.tsx')),
       roles: CAMPAIGN_VIEWERS,
       actions: [{ title: 'campaign.newReminder', roles: REMINDER_MANAGERS }],
+      todo: UnattendedTodo,
     },
     {
       route: 'broadcasts',

@@ -56,7 +56,7 @@ export function PlanReview({
   readonly close: () => void;
 }): ReactNode {
   const t = useTexts();
-  const { id, revision, draft, isExample, needsApproval } = plan;
+  const { id, revision, draft, isExample, needsApproval, isAuthor } = plan;
   const mayApprove = useHasRole(...PLAN_APPROVERS) && needsApproval && revision > 0;
   const { isBusy, notice, send } = useSubmission();
   const approve = (): void =>
@@ -94,8 +94,8 @@ export function PlanReview({
       {notice}
       {mayApprove && (
         <Flex justify="space-between" align="center" gap={16}>
-          <span className="hint">{t('followUp.approveHelp')}</span>
-          <Button type="primary" loading={isBusy} onClick={approve}>
+          <span className="hint">{t(isAuthor ? 'followUp.ownDraft' : 'followUp.approveHelp')}</span>
+          <Button type="primary" disabled={isAuthor} loading={isBusy} onClick={approve}>
             {t('followUp.approve')}
           </Button>
         </Flex>

@@ -20,7 +20,9 @@ export function PlansTodo(): ReactNode {
   const query = useApi('GET /api/follow-up/plans', {
     enabled: mayApprove,
     refetchInterval: TODO_REFRESH_MS,
-    select: (plans) => plans.filter(({ needsApproval, revision }) => needsApproval && revision > 0).length,
+    select: (plans) =>
+      plans.filter(({ needsApproval, isAuthor, revision }) => needsApproval && !isAuthor && revision > 0)
+        .length,
   });
   return mayApprove && <QueryTodo path="follow-up" text={t('followUp.toApprove')} query={query} />;
 }

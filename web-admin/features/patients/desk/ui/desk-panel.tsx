@@ -3,9 +3,11 @@ import './desk.css';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactNode } from 'react';
 import type { DeskPatient } from '#appliance/business/patients/desk/schemas.ts';
-import { SmallButton } from '#web-admin/ui/buttons.tsx';
+import { useSubmission } from '#web-admin/ui/actions.tsx';
+import { callApi } from '#web-admin/ui/api.ts';
+import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { ShortcutButton } from '../../../telephony/agents/ui/shortcut-button.tsx';
 import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';
@@ -37,6 +39,33 @@ function PatientLine({
   );
 }
 
+function UnconfirmedNumber(props: {
+  readonly callId: string;
+  readonly patientRef: string;
+  readonly done: () => Promise<void>;
+}): ReactNode {
+  const { done, ...params } = props;
+  const t = useTexts();
+  const { isBusy, notice, send } = useSubmission();
+  const confirm = (): void =>
+    send(() => callApi('POST /api/calls/:callId/desk/patients/:patientRef/number', { params }).then(done));
+  const button = (
+    <ConfirmButton
+      size="small"
+      disabled={isBusy}
+      label={t('desk.confirmNumber')}
+      question={t('desk.confirmNumberSure')}
+      onConfirm={confirm}
+    />
+  );
+  return (
+    <>
+      <Notice type="warning" title={t('desk.unconfirmedNumber')} action={button} />
+      {notice}
+    </>
+  );
+}
+
 function Desk({ callId }: { readonly callId: string }): ReactNode {
   const t = useTexts();
   const client = useQueryClient();
@@ -58,22 +87,34 @@ function Desk({ callId }: { readonly callId: string }): ReactNode {
       <QueryResult query={query}>
         {(view) => {
           const { patient, canBook, canCancel, canRegister } = view;
-          if (!canBook && !canCancel) return <p className="hint">{t('desk.unsupported')}</p>;
+          const isSupported = canBook || canCancel;
+          const unsupported = !isSupported && <p className="hint">{t('desk.unsupported')}</p>;
           if (patient === null || isIdentifying) {
             const done = (): Promise<void> => reload().then(() => setIdentifying(false));
-            return <IdentityStep callId={callId} canRegister={canRegister} done={done} />;
+            return (
+              <>
+                {unsupported}
+                <IdentityStep callId={callId} canRegister={canRegister} done={done} />
+              </>
+            );
           }
           return (
             <>
               <PatientLine patient={patient} leave={() => setIdentifying(true)} />
-              <BookingStep
-                key={patient.ref}
-                callId={callId}
-                patient={patient}
-                view={view}
-                // The query shows its own error.
-                reload={() => void reload().catch(() => undefined)}
-              />
+              {patient.isNumberUnconfirmed && (
+                <UnconfirmedNumber callId={callId} patientRef={patient.ref} done={reload} />
+              )}
+              {unsupported}
+              {isSupported && (
+                <BookingStep
+                  key={patient.ref}
+                  callId={callId}
+                  patient={patient}
+                  view={view}
+                  // The query shows its own error.
+                  reload={() => void reload().catch(() => undefined)}
+                />
+              )}
             </>
           );
         }}

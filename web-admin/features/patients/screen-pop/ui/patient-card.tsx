@@ -137,7 +137,7 @@ export function PatientCard({ card, openReport, children }: PatientCardProps): R
         rows={reports.map(({ ref, wallMs, date, title, status }) => (
           <li key={ref}>
             <time>{date ?? minute(wallMs)}</time>
-            <span>{title}</span>
+            {title === '' ? <span className="hint">{t('patient.withheld')}</span> : <span>{title}</span>}
             {openReport === undefined || ['pending', 'cancelled', 'withdrawn'].includes(status) ? null : (
               <SmallButton aria-label={`${t('common.open')} ${title}`} onClick={() => openReport(ref)}>
                 {t('common.open')}

@@ -1,8 +1,6 @@
 /** The contact that an agent is serving. Admin finds it in the live state of the site, which proves the agent's access. */
 import type { Conversation } from '#cluster/contracts/conversations.js';
-import type { ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
-import { screenPopErrors } from './errors.js';
 
 /** An agent who is still typing when wrap-up ends can send the note for this long after the call. */
 export const LATE_NOTE_MS = 3_600_000;
@@ -19,10 +17,4 @@ export interface AgentCall {
   readonly isRecorded: boolean;
   /** Present if the contact is a chat or an SMS conversation, whose ID then takes the place of the call ID. */
   readonly conversation?: Conversation;
-}
-
-/** Audits a refusal and returns its error. */
-export function notServed({ audit }: ServiceContext, account: Actor, callId: string): Error {
-  audit(account.accountId, 'patientDenied', callId, 'refused', {});
-  return screenPopErrors.PATIENT_NOT_SERVED();
 }

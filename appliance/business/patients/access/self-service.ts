@@ -12,21 +12,19 @@ import type {
 } from '#cluster/contracts/business.js';
 import type { Handlers, ParamsOf, ResultOf } from '#cluster/base/contract.js';
 import type { Patient } from '#cluster/contracts/patient.js';
-import { Deadline } from '../../../base/deadline.js';
-import type { FeatureContext } from '../../../base/feature.js';
-import type { SlotSearch } from '../desk/slot-search.js';
-import { HisError } from '../his-adapter.js';
-import type { InterfaceLinks } from '../interfaces/interface-links.js';
-import { bookingTarget, changeTarget } from '../outbox/appointment-writes.js';
-import type { AppointmentWrite } from '../outbox/outbox-store.js';
-import type { Outcome, WriteOutbox } from '../outbox/write-outbox.js';
-import type { IndexKeys } from '../patients/index-keys.js';
-import type { IndexedPatient } from '../patients/index-reader.js';
-import { referenced } from '../patients/patient-cards.js';
-import type { PatientDirectory } from '../patients/patient-directory.js';
-import { isVoid } from '../patients/report-history.js';
-import { isOpen } from '../records.js';
-import type { IdentifiedPatient, IdentityChecks, IdentityClaim } from './identity-checks.js';
+import { Deadline } from '../../base/deadline.js';
+import type { FeatureContext } from '../../base/feature.js';
+import type { HisParts } from '../his/feature.js';
+import { HisError } from '../his/his-adapter.js';
+import { bookingTarget, changeTarget } from '../his/outbox/appointment-writes.js';
+import type { AppointmentWrite } from '../his/outbox/outbox-store.js';
+import type { Outcome } from '../his/outbox/write-outbox.js';
+import type { IndexedPatient } from '../his/patients/index-reader.js';
+import { referenced } from '../his/patients/patient-cards.js';
+import { isVoid } from '../his/patients/report-history.js';
+import { isOpen } from '../his/records.js';
+import type { IdentifiedPatient, IdentityClaim } from '../his/self-service/identity-checks.js';
+import { recordUse, type Use } from './record-use.js';
 
 export type SendReportLink = (
   patient: Patient,
@@ -34,13 +32,7 @@ export type SendReportLink = (
   key: string,
 ) => Promise<'done' | 'refused'>;
 
-interface Parts {
-  readonly keys: IndexKeys;
-  readonly links: InterfaceLinks;
-  readonly directory: PatientDirectory;
-  readonly identity: IdentityChecks;
-  readonly outbox: WriteOutbox;
-  readonly slots: SlotSearch;
+interface Parts extends HisParts {
   readonly sendReportLink: SendReportLink;
 }
 
@@ -54,6 +46,17 @@ const STORE_RESERVE_MS = 800;
 const LISTED_MAX = 5;
 const SLOT_DAYS = 14;
 const REPORT_DAYS = 90;
+
+/** The identity level that each request needs. */
+const LEVELS = {
+  appointments: 'matched',
+  confirm: 'matched',
+  reportLink: 'matched',
+  reports: 'verified',
+  cancel: 'verified',
+  book: 'verified',
+  http: 'verified',
+} as const satisfies Partial<Record<Use['request'], IdentityLevel>>;
 
 const UNAVAILABLE = { outcome: 'unavailable' } as const;
 const UNKNOWN = { outcome: 'unknown' } as const;
@@ -76,11 +79,11 @@ export class SelfService {
           this.#parts.identity.enterCode(params.callId, params.requestKey, params.code),
         ),
       nextAppointments: (params) =>
-        this.#forPatient('matched', params, UNAVAILABLE, (patient, deadline) =>
+        this.#forPatient('appointments', params, UNAVAILABLE, (patient, deadline) =>
           this.#nextAppointments(patient, deadline),
         ),
       reportStatus: (params) =>
-        this.#forPatient('verified', params, UNAVAILABLE, (patient, deadline) =>
+        this.#forPatient('reports', params, UNAVAILABLE, (patient, deadline) =>
           this.#reportStatus(patient, deadline),
         ),
       freeSlots: (params) => this.#answer(params, UNAVAILABLE, () => this.#freeSlots(params)),
@@ -88,7 +91,7 @@ export class SelfService {
       cancelAppointment: (params) => this.#change('cancel', params),
       bookSlot: (params) => this.#book(params),
       sendReportLink: (params) =>
-        this.#forPatient('matched', params, UNKNOWN, async ({ patient }) => ({
+        this.#forPatient('reportLink', params, UNKNOWN, async ({ patient }) => ({
           outcome: await this.#parts.sendReportLink(patient, params.callerNumber, params.requestKey),
         })),
       httpRequest: (params) => this.#httpRequest(params),
@@ -127,14 +130,23 @@ export class SelfService {
   }
 
   #forPatient<Answer, Failure>(
-    level: IdentityLevel,
+    request: keyof typeof LEVELS,
     params: Params<'nextAppointments'>,
     failure: Failure,
     work: (patient: IdentifiedPatient, deadline: Deadline) => Promise<Answer>,
   ): Promise<Personal<Answer | Failure>> {
     return this.#answer(params, failure, async (deadline) => {
-      const patient = await this.#parts.identity.require(params.callId, level);
-      return 'outcome' in patient ? patient : work(patient, deadline);
+      const patient = await this.#parts.identity.require(params.callId, LEVELS[request]);
+      if ('outcome' in patient) return patient;
+      const use = {
+        action: 'selfServiceUsed',
+        subject: params.callId,
+        patientRef: patient.ref,
+        request,
+        proof: patient.level,
+      } as const;
+      await recordUse(this.#context, this.#parts.keys, use);
+      return work(patient, deadline);
     });
   }
 
@@ -202,7 +214,7 @@ export class SelfService {
   }
 
   #change(kind: 'confirm' | 'cancel', request: WriteRequest): Promise<WriteResult> {
-    return this.#write(kind === 'confirm' ? 'matched' : 'verified', request, async (indexed) => {
+    return this.#write(kind, request, async (indexed) => {
       const appointments = await this.#parts.directory.latest.listItems(indexed, 'appointment');
       const appointment = appointments.find(({ ref }) => ref === request.ref)?.item;
       if (appointment?.status === (kind === 'cancel' ? 'cancelled' : 'confirmed')) return 'done';
@@ -212,7 +224,7 @@ export class SelfService {
   }
 
   #book(request: WriteRequest): Promise<WriteResult> {
-    return this.#write('verified', request, ({ patient }) => {
+    return this.#write('book', request, ({ patient }) => {
       const slot = this.#parts.slots.findOffered(request.ref);
       return slot === undefined ? 'refused' : { kind: 'book', patient, slot };
     });
@@ -220,7 +232,7 @@ export class SelfService {
 
   /** @param prepare Returns the write, or the outcome if nothing needs to be sent. */
   #write(
-    level: IdentityLevel,
+    kind: AppointmentWrite['kind'],
     request: WriteRequest,
     prepare: (
       patient: IndexedPatient,
@@ -228,7 +240,7 @@ export class SelfService {
   ): Promise<WriteResult> {
     const { keys, links, outbox } = this.#parts;
     const { callId, requestKey } = request;
-    return this.#forPatient(level, request, UNKNOWN, async (patient, deadline) => {
+    return this.#forPatient(kind, request, UNKNOWN, async (patient, deadline) => {
       const id = outbox.idOf(requestKey);
       const earlier = await outbox.findEarlier(id, deadline);
       if (earlier !== undefined) return { outcome: earlier.outcome };
@@ -282,7 +294,7 @@ export class SelfService {
     };
     const failure = isWrite ? UNKNOWN : UNAVAILABLE;
     const result = await (request.needsIdentity
-      ? this.#forPatient('verified', params, failure, run)
+      ? this.#forPatient('http', params, failure, run)
       : this.#answer(params, failure, (deadline) => run(undefined, deadline)));
     return result.outcome === 'done' ? { outcome: 'ok', values: result.values } : { outcome: result.outcome };
   }

@@ -1,17 +1,18 @@
-/** The patient index and the outbox as campaigns use them. */
+/** The patient index and the outbox as campaigns and follow-up plans use them. */
 import { DAY_MS } from '#cluster/base/durations.js';
 import { foldKeyword } from '#cluster/base/written-text.js';
 import type { Appointment, Patient } from '#cluster/contracts/patient.js';
-import { Deadline } from '../../../base/deadline.js';
-import type { FeatureContext } from '../../../base/feature.js';
-import { changeTarget } from '../outbox/appointment-writes.js';
-import type { WriteOutbox } from '../outbox/write-outbox.js';
-import { isOpen } from '../records.js';
-import type { IndexConflicts } from './index-conflicts.js';
-import type { IndexKeys } from './index-keys.js';
-import type { IndexedPatient, PatientPage } from './index-reader.js';
-import type { PatientDirectory } from './patient-directory.js';
-import { scanAppointments, type ScannedAppointment } from './scan-appointments.js';
+import { Deadline } from '../../base/deadline.js';
+import type { FeatureContext } from '../../base/feature.js';
+import type { HisParts } from '../his/feature.js';
+import { changeTarget } from '../his/outbox/appointment-writes.js';
+import { isOpen } from '../his/records.js';
+import type { IndexKeys } from '../his/patients/index-keys.js';
+import { IndexReader, type IndexedPatient, type PatientPage } from '../his/patients/index-reader.js';
+import { scanAppointments, type ScannedAppointment } from '../his/patients/scan-appointments.js';
+import { readClinicMap } from './clinic-map.js';
+import { isLimited, reaches, type Clinic, type Outreach } from './model/clinic-scope.js';
+import { recordUse } from './record-use.js';
 
 /** Identifies the appointment that a reminder announces. */
 export interface AppointmentLink {
@@ -20,18 +21,16 @@ export interface AppointmentLink {
   readonly startWallMs: number;
 }
 
+export type { IndexedPatient };
+
 export interface PatientSchedule extends IndexedPatient {
   readonly appointments: readonly Appointment[];
 }
 
-interface Parts {
-  readonly keys: IndexKeys;
-  readonly conflicts: IndexConflicts;
-  readonly directory: PatientDirectory;
-  readonly outbox: WriteOutbox;
-  /** Reads the interfaces and the number plan from the store. */
-  readonly load: () => Promise<unknown>;
-  readonly findBookingInterface: () => string | undefined;
+export interface ClinicScope {
+  /** Changes whenever the scope may have changed. */
+  readonly version: number;
+  includes(clinic: Clinic): boolean;
 }
 
 const QUERY_MS = 5000;
@@ -58,11 +57,14 @@ const dayOf = (wallMs: number): number => Math.floor(wallMs / DAY_MS);
 
 export class OutreachIndex {
   readonly keys: IndexKeys;
+  /** Unlike the other members, it fails without a leader. It is for decisions that would not be revisited. */
+  readonly atLeader: IndexReader;
   readonly #context: FeatureContext;
-  readonly #parts: Parts;
+  readonly #parts: HisParts;
 
-  constructor(context: FeatureContext, parts: Parts) {
+  constructor(context: FeatureContext, parts: HisParts) {
     this.keys = parts.keys;
+    this.atLeader = new IndexReader((statement) => context.store.read(statement), context.dataKey);
     this.#context = context;
     this.#parts = parts;
   }
@@ -113,6 +115,13 @@ export class OutreachIndex {
         ) ?? false
       );
     });
+  }
+
+  /** Returns which clinics some work reaches now. */
+  async readScope(work: Outreach): Promise<ClinicScope> {
+    if (!isLimited(work)) return { version: 0, includes: () => true };
+    const map = await readClinicMap(this.#context);
+    return { version: map.version, includes: (clinic) => reaches(map, work, clinic) };
   }
 
   /** Follows merges. */
@@ -168,8 +177,9 @@ export class OutreachIndex {
 
   /**
    * Stores a patient's answer to a reminder in the outbox. Safe to repeat with the same key.
-   * @returns The ID of the write, or an empty string if the HIS already has that status. Undefined if no interface is
-   *   used for booking, if the appointment is unknown, closed or moved, or if the number is not the patient's.
+   * @returns The ID of the write, or an empty string if the HIS already has that status. Undefined without a proof,
+   *   if no interface is used for booking, if the appointment is unknown, closed, moved or outside the campaign's
+   *   clinics, or if the number is not the patient's.
    */
   async writeAnswer(answer: {
     readonly key: string;
@@ -177,20 +187,31 @@ export class OutreachIndex {
     readonly kind: 'confirm' | 'cancel';
     readonly number: string;
     readonly link: AppointmentLink;
+    readonly work: Outreach;
+    /** How the answer has come from `number`. Undefined if it is only an agent's word. */
+    readonly proof: 'answeredCall' | 'reply' | undefined;
     /** Set it if the caller tells the patient the outcome. */
     readonly isSilent?: boolean;
   }): Promise<string | undefined> {
-    const { keys, outbox, findBookingInterface } = this.#parts;
-    const { key, callId, kind, number, link, isSilent = kind === 'confirm' } = answer;
-    const interfaceId = (await this.isReady()) ? findBookingInterface() : undefined;
-    if (interfaceId === undefined) return undefined;
+    const { keys, outbox, findInterface } = this.#parts;
+    const { key, callId, kind, number, link, work, proof, isSilent = kind === 'confirm' } = answer;
+    const interfaceId = (await this.isReady()) ? findInterface('booking') : undefined;
+    if (interfaceId === undefined || proof === undefined) return undefined;
     const schedule = await this.#fetchSchedule(link, number);
     const appointment = schedule?.appointments.find(({ id }) => id === link.id);
     if (schedule === undefined || appointment?.startWallMs !== link.startWallMs) return undefined;
     // Only a call to a registered number verifies the patient, and an uploaded list may name any number.
     if (!keys.isRegistered(number, schedule.patient.phones)) return undefined;
+    if (!(await this.readScope(work)).includes(appointment.department)) return undefined;
     if (appointment.status === (kind === 'cancel' ? 'cancelled' : 'confirmed')) return '';
     if (!isOpen(appointment)) return undefined;
+    await recordUse(this.#context, keys, {
+      action: 'patientAnswerWritten',
+      subject: callId,
+      patientRef: schedule.ref,
+      request: kind,
+      proof,
+    });
     const target = changeTarget(keys, kind, schedule.ref, appointment);
     const write = { kind, patient: schedule.patient, appointment, isSilent };
     // After an outage of the HIS, the retry of an earlier confirmation could otherwise undo the cancellation.

@@ -1,20 +1,18 @@
 /** Decides for which patient an agent may act: the one on the contact's card, once the caller has identified that patient. */
 import { nowOf } from '#cluster/base/clock.js';
-import type { PatientCard } from '#cluster/contracts/business.js';
+import type { ParamsOf } from '#cluster/base/contract.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import type { DeskContract, Registration } from '#cluster/contracts/desk.js';
 import { LISTED } from '#cluster/store/store.js';
 import { isProven, prove, type ProvenRow } from '#cluster/store/proofs.js';
 import type { ServiceContext } from '../../base/context.js';
-import type { AgentCall, CallPatients } from '../screen-pop/index.js';
-import { deskErrors } from './errors.js';
+import { admit } from './admit.js';
+import type { AgentCall } from './agent-call.js';
+import type { CallPatients } from './call-patients.js';
+import { accessErrors } from './errors.js';
 import { findMethod, type IdentityMethod } from './model/identity-proof.js';
-
-export interface ConfirmedPatient {
-  readonly card: PatientCard;
-  readonly method: IdentityMethod;
-  readonly isRelative: boolean;
-  /** Whether the caller may learn the departments and doctors, which say what the patient is being treated for. */
-  readonly showsDetails: boolean;
-}
+import type { ConfirmedPatient } from './model/purposes.js';
+import { SearchLimit } from './search-limit.js';
 
 const FAILURES_MAX = 5;
 
@@ -26,9 +24,17 @@ const RECORD = `INSERT INTO desk_identity_checks (id, call_id, account_id, patie
 const LAST_PASSED = `SELECT * FROM desk_identity_checks
   WHERE call_id = ? AND account_id = ? AND patient_ref IN ${LISTED} ORDER BY rowid DESC LIMIT 1`;
 
+/** The business process may have sent a write before it failed. */
+export function asUnknown(error: unknown): { readonly outcome: 'unknown' } {
+  if (isOperatingError(error) && error.retryable) return { outcome: 'unknown' };
+  throw error;
+}
+
 export class CallerIdentity {
   readonly #context: ServiceContext;
   readonly #patients: CallPatients;
+  /** The outcome shows whether an ID number is a patient's, so registrations are limited like searches. */
+  readonly #registrations = new SearchLimit();
 
   constructor(context: ServiceContext, patients: CallPatients) {
     this.#context = context;
@@ -48,10 +54,10 @@ export class CallerIdentity {
     ]);
     const row = last !== undefined && isProven(dataKey, 'desk_identity_checks', last) ? last : undefined;
     const isRelative = row?.is_relative === 1;
-    if (card.isVerified) return { card, method: 'smsCode', isRelative, showsDetails: !isRelative };
+    if (card.isVerified) return { call, card, method: 'smsCode', isRelative, showsDetails: !isRelative };
     if (row === undefined) return undefined;
     // Many people know a date of birth, so the caller must also be using a number that only this patient has.
-    return { card, method: row.method, isRelative, showsDetails: !isRelative && isSoleCandidate };
+    return { call, card, method: row.method, isRelative, showsDetails: !isRelative && isSoleCandidate };
   }
 
   /** @throws DESK_NOT_CONFIRMED, also if the card has changed to another patient since the page was drawn. */
@@ -59,7 +65,7 @@ export class CallerIdentity {
     const confirmed = await this.find(call);
     if (confirmed?.card.ref === patientRef) return confirmed;
     this.#context.audit(call.account.accountId, 'patientDenied', call.callId, 'refused', {});
-    throw deskErrors.DESK_NOT_CONFIRMED();
+    throw accessErrors.DESK_NOT_CONFIRMED();
   }
 
   /**
@@ -76,9 +82,30 @@ export class CallerIdentity {
       const method = findMethod(patient, answer);
       return method === undefined ? [] : { ref, method };
     });
-    await this.record(call, others.length === 0 ? match : undefined, isRelative);
+    await this.#record(call, others.length === 0 ? match : undefined, isRelative);
     if (match === undefined) return 'mismatch';
     return others.length === 0 ? 'confirmed' : 'ambiguous';
+  }
+
+  /**
+   * Registers a first-time patient, which counts as an identity check.
+   * @throws PATIENT_NOT_SERVED, PATIENT_SEARCH_LIMIT, or the error of the business process.
+   */
+  async register(
+    call: AgentCall,
+    request: Omit<ParamsOf<DeskContract['registerPatient']>, 'callId'>,
+    isRelative: boolean,
+  ): Promise<Registration['outcome']> {
+    const { audit } = this.#context;
+    const { callId, account } = call;
+    const business = admit(this.#context, 'register', { call });
+    this.#registrations.take(this.#context, call, 'patientRegistered');
+    const result = await business('registerPatient', { ...request, callId }).catch(asUnknown);
+    if (result.outcome === 'done') {
+      audit(account.accountId, 'patientRegistered', callId, 'done', { patient: result.patientRef });
+      await this.#record(call, { ref: result.patientRef, method: 'registration' }, isRelative);
+    } else audit(account.accountId, 'patientRegistered', callId, 'failed', { hisOutcome: result.outcome });
+    return result.outcome;
   }
 
   /**
@@ -86,7 +113,7 @@ export class CallerIdentity {
    * @param passed Undefined if it has failed.
    * @throws DESK_ATTEMPTS_USED
    */
-  async record(
+  async #record(
     { callId, account: { accountId } }: AgentCall,
     passed: { readonly ref: string; readonly method: IdentityMethod } | undefined,
     isRelative: boolean,
@@ -108,7 +135,7 @@ export class CallerIdentity {
     if (!isCounted || passed === undefined) {
       audit(accountId, 'callerIdentityChecked', callId, 'refused', {});
       if (isCounted) return;
-      throw deskErrors.DESK_ATTEMPTS_USED({ count: FAILURES_MAX });
+      throw accessErrors.DESK_ATTEMPTS_USED({ count: FAILURES_MAX });
     }
     audit(accountId, 'callerIdentityChecked', callId, 'done', {
       patient: passed.ref,

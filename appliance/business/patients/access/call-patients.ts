@@ -1,0 +1,203 @@
+/** Finds the patients of a contact, decides how much of them the agent sees, and remembers which one was chosen. */
+import { nowOf } from '#cluster/base/clock.js';
+import type { PatientCard } from '#cluster/contracts/business.js';
+import type { ServiceContext } from '../../base/context.js';
+import { callerScopeOf, isInScope } from '../../base/model/roles.js';
+import { admit, refuse } from './admit.js';
+import type { AgentCall } from './agent-call.js';
+import { readClinicMap } from './clinic-map.js';
+import { isOpenTo } from './model/clinic-scope.js';
+import { findRefusal, type ServedPatient } from './model/purposes.js';
+import { SearchLimit } from './search-limit.js';
+
+/** The screen pop does not wait longer than this for the stored choice. */
+const READ_TIMEOUT_MS = 300;
+const REMEMBERED_MAX = 2000;
+
+const SAVE = `INSERT INTO call_patients (call_id, patient_ref, wall_ms) VALUES (?, ?, ?) ON CONFLICT (call_id)
+  DO UPDATE SET patient_ref = excluded.patient_ref, wall_ms = excluded.wall_ms WHERE excluded.wall_ms >= wall_ms`;
+
+interface Choice {
+  readonly ref: string;
+  readonly wallMs: number;
+}
+
+export interface Candidates {
+  readonly cards: readonly PatientCard[];
+  /** The chosen patient, else the one verified in the IVR, else the only candidate. */
+  readonly selected: PatientCard | undefined;
+  /** True if the contact itself has led to the selected patient, rather than an agent's search, and to no other. */
+  readonly isSoleCandidate: boolean;
+  /** True if only an agent's search has led to the selected patient, who may have nothing to do with the contact. */
+  readonly isSearched: boolean;
+  readonly isStale: boolean;
+}
+
+export function maySearch(call: AgentCall): boolean {
+  return findRefusal('search', { call: { ...call, isAnswered: true } }) === undefined;
+}
+
+/**
+ * Returns whether an agent may read about an earlier contact of the selected patient. A transcript stays in its
+ * department. The rest crosses departments, so that a patient need not repeat it, unless the agent has only searched.
+ * @param department Null for a contact that reached no department, such as a chat with the bot.
+ */
+export function mayReadContact(
+  { account }: AgentCall,
+  { isSearched }: Pick<Candidates, 'isSearched'>,
+  department: string | null,
+  part: 'summary' | 'transcript',
+): boolean {
+  return (
+    isInScope(callerScopeOf(account), department) ||
+    (!isSearched && (part === 'summary' || department === null))
+  );
+}
+
+function hasRef({ ref, mergedRefs }: PatientCard, wanted: string): boolean {
+  return ref === wanted || mergedRefs.includes(wanted);
+}
+
+export class CallPatients {
+  readonly #context: ServiceContext;
+  /** Choices made through this panel, by call ID. They apply before the store has them, and without a quorum. */
+  readonly #choices = new Map<string, Choice>();
+  readonly #searches = new SearchLimit();
+
+  constructor(context: ServiceContext) {
+    this.#context = context;
+  }
+
+  /**
+   * Leaves no entry in the access report, so use `show` for anything that the agent gets to see.
+   * @param refresh Whether to ask the HIS first.
+   * @throws The business process's error.
+   */
+  async find(call: AgentCall, refresh = false): Promise<Candidates> {
+    const { callId, number, conversation } = call;
+    const business = admit(this.#context, 'findCandidates', { call });
+    const [byNumber, storedRef] = await Promise.all([
+      business('patientCards', { callId, refresh, ...(number === '' ? {} : { number }) }),
+      this.#findChoice(callId),
+    ]);
+    // The patient of a chat has proved this identity with a one-time code.
+    const provedRef = conversation?.patientRef ?? '';
+    const found = {
+      ...byNumber,
+      cards: byNumber.cards.map((card) => (hasRef(card, provedRef) ? { ...card, isVerified: true } : card)),
+    };
+    const chosenRef = storedRef ?? conversation?.patientRef ?? undefined;
+    const chosen =
+      chosenRef === undefined
+        ? undefined
+        : (found.cards.find((card) => hasRef(card, chosenRef)) ??
+          (await business('patientCard', { patientRef: chosenRef, refresh })));
+    const cards =
+      chosen === undefined || found.cards.includes(chosen) ? found.cards : [chosen, ...found.cards];
+    const selected =
+      chosen ??
+      cards.find(({ isVerified, isMatched = false }) => isVerified || isMatched || cards.length === 1);
+    const isSoleCandidate =
+      found.cards.length === 1 && found.cards[0] === selected && selected?.isNumberUnconfirmed !== true;
+    const isSearched =
+      selected !== undefined && !found.cards.includes(selected) && !hasRef(selected, provedRef);
+    return {
+      cards,
+      selected,
+      isSoleCandidate,
+      isSearched,
+      isStale: found.isStale || selected?.isStale === true,
+    };
+  }
+
+  /** Like `find`, for the screen pop. It enters the view in the access report of every candidate. */
+  async show(call: AgentCall, refresh = false): Promise<Candidates> {
+    const found = await this.find(call, refresh);
+    const { cards, selected, isSearched } = found;
+    const others = cards.filter((card) => card !== selected).map(({ ref }) => ref);
+    const detail = { patient: selected?.ref ?? '', candidates: others.join(', ') };
+    if (cards.length > 0)
+      this.#context.audit(call.account.accountId, 'patientViewed', call.callId, 'done', detail);
+    return selected !== undefined && isSearched
+      ? { ...found, selected: await this.#narrow(call, selected) }
+      : found;
+  }
+
+  /**
+   * Looks for the caller by an exact patient ID or ID number, and chooses that patient.
+   * @returns Whether there is one.
+   * @throws PATIENT_NOT_SERVED, PATIENT_ANONYMOUS_CHAT, PATIENT_SEARCH_LIMIT
+   */
+  async search(call: AgentCall, identifier: string): Promise<boolean> {
+    const business = admit(this.#context, 'search', { call });
+    this.#searches.take(this.#context, call, 'patientSearched');
+    const [card] = (await business('patientCards', { identifier, refresh: false })).cards;
+    // The identifier itself is patient data, so only the result is audited.
+    const detail = card === undefined ? { why: 'noPatient' } : { patient: card.ref };
+    this.#context.audit(call.account.accountId, 'patientSearched', call.callId, 'done', detail);
+    if (card !== undefined) this.choose(call.callId, card.ref);
+    return card !== undefined;
+  }
+
+  /** @throws PATIENT_NOT_SERVED unless the patient is a candidate of the call. */
+  async get(call: AgentCall, patientRef: string): Promise<ServedPatient> {
+    const card = (await this.find(call)).cards.find((one) => hasRef(one, patientRef));
+    if (card === undefined) throw refuse(this.#context, call.account, call.callId, 'notServed');
+    return { call, card };
+  }
+
+  /** Links a call to a patient. The store gets the link in the background, for other nodes and later calls. */
+  choose(callId: string, ref: string): void {
+    const { store, clock, log } = this.#context;
+    const wallMs = nowOf(clock);
+    this.#choices.set(callId, { ref, wallMs });
+    const [oldest = ''] = this.#choices.keys();
+    if (this.#choices.size > REMEMBERED_MAX) this.#choices.delete(oldest);
+    store.writeOnce([[SAVE, callId, ref, wallMs]]).catch((error: unknown) => {
+      log.warn(
+        { err: error, call: callId },
+        'cannot store the chosen patient; only this node knows the choice',
+      );
+    });
+  }
+
+  /**
+   * An agent can always produce a contact, by calling the hospital from a phone of their own. A search therefore shows
+   * what the patient is being treated for only within the clinics of the agent's departments.
+   */
+  async #narrow({ account }: AgentCall, card: PatientCard): Promise<PatientCard> {
+    const { store, dataKey } = this.#context;
+    // The pop must not wait for a leader.
+    const map = await readClinicMap({ store: store.toleratingLag(), dataKey });
+    const scope = callerScopeOf(account);
+    return {
+      ...card,
+      appointments: card.appointments.map((one) => {
+        const { ref, status, startWallMs, department } = one;
+        return isOpenTo(map, scope, department) ? one : { ref, status, startWallMs };
+      }),
+      reports: isOpenTo(map, scope) ? card.reports : card.reports.map((one) => ({ ...one, title: '' })),
+    };
+  }
+
+  async #findChoice(callId: string): Promise<string | undefined> {
+    const sql = 'SELECT patient_ref, wall_ms FROM call_patients WHERE call_id = ?';
+    // Without the stored choice the agent is asked to choose again.
+    const [row] = await this.#context.store
+      .within(READ_TIMEOUT_MS)
+      .readReplica<{ patient_ref: string; wall_ms: number }>([sql, callId])
+      .catch(() => []);
+    const own = this.#choices.get(callId);
+    const isStoredLater = row !== undefined && row.wall_ms > (own?.wallMs ?? 0);
+    return isStoredLater ? row.patient_ref : own?.ref;
+  }
+}
+
+/** For linking a record to the contact's patient. Returns undefined also while the business process is down. */
+export async function findCallPatient(
+  context: ServiceContext,
+  call: AgentCall,
+): Promise<Pick<PatientCard, 'ref' | 'mergedRefs'> | undefined> {
+  const found = await new CallPatients(context).find(call).catch(() => undefined);
+  return found?.selected;
+}

@@ -1,0 +1,81 @@
+/** Stores the map from clinics to departments. It is proven, so a process without the data key cannot forge it. */
+import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import type { HisDepartment } from '#cluster/contracts/patient.js';
+import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
+import { findSettings } from '#cluster/store/config/proven-settings.js';
+import type { DataContext, ServiceContext } from '../../base/context.js';
+import { NO_MAP } from './model/clinic-scope.js';
+import type { ClinicMap, ClinicMapView, EditedClinicMap } from './schemas.js';
+
+const KIND = 'clinic-map';
+/** About two days of a large hospital, which name every clinic that is in use. */
+const RECENT_CLINICS = `SELECT IFNULL(fields ->> 'department', fields ->> 'departments') AS clinic
+  FROM his_items INDEXED BY his_items_changed
+  WHERE +kind IN ('appointment', 'encounter') AND clinic IS NOT NULL ORDER BY changed_wall_ms DESC LIMIT 3000`;
+
+/** The document counts its own versions, so that a change can compare them inside the store's retry. */
+const parse = (json: string | undefined): EditedClinicMap =>
+  json === undefined ? { ...NO_MAP, version: 0 } : (JSON.parse(json) as EditedClinicMap);
+
+/** Asks the leader, so that a change applies at once on every node. Without one, it reads the replica. */
+export async function readClinicMap({
+  store,
+  dataKey,
+}: Pick<DataContext, 'store' | 'dataKey'>): Promise<EditedClinicMap> {
+  return parse(await findSettings(store, dataKey, KIND));
+}
+
+export async function viewClinicMap(context: DataContext): Promise<ClinicMapView> {
+  const { store, dataKey } = context;
+  const [map, rows] = await Promise.all([
+    readClinicMap(context),
+    store.readReplica<{ clinic: string }>([RECENT_CLINICS]),
+  ]);
+  const unmapped = new Map<string, HisDepartment>();
+  const mapped = new Set(map.clinics.map(({ code }) => code));
+  for (const { clinic } of rows) {
+    // An appointment has a code and a name. A stay has a list of both, which begins with a code.
+    const stored = JSON.parse(dataKey.decrypt('his_items.fields', clinic)) as
+      | Partial<HisDepartment>
+      | string[];
+    const [codes, name] = Array.isArray(stored) ? [stored, ''] : [[stored.code ?? ''], stored.name ?? ''];
+    const [code = ''] = codes;
+    if (code !== '' && !codes.some((one) => mapped.has(one)))
+      unmapped.set(code, { code, name: unmapped.get(code)?.name || name });
+  }
+  return { ...map, unmapped: [...unmapped.values()].toSorted((a, b) => a.code.localeCompare(b.code)) };
+}
+
+/**
+ * Replaces the map. A department that has been deleted since it was mapped may stay in it.
+ * @returns The map before the change.
+ * @throws PANEL_BAD_REQUEST, PANEL_CONFLICT
+ */
+export async function saveClinicMap(
+  context: DataContext & Pick<ServiceContext, 'directory'>,
+  { version, allClinics, clinics }: EditedClinicMap,
+  by: string,
+): Promise<ClinicMap> {
+  const departmentsOf = (map: ClinicMap) =>
+    [map.allClinics, ...map.clinics.map((one) => one.departments)].flat();
+  const before = await readClinicMap(context);
+  const known = [...context.directory().departments.map(({ id }) => id), ...departmentsOf(before)];
+  const check = (field: string, ids: readonly string[]): void => {
+    if (ids.some((id) => !known.includes(id)))
+      throw badField(field, 'names an unknown department', 'Choose one of the listed values.');
+  };
+  check('allClinics', allClinics);
+  for (const [index, { code, departments }] of clinics.entries()) {
+    check(`clinics.${String(index)}.departments`, departments);
+    if (clinics.findIndex((one) => one.code === code) < index)
+      throw badField(`clinics.${String(index)}.code`, 'is listed twice', 'List each code once.');
+  }
+  const json = JSON.stringify({ version: version + 1, allClinics, clinics });
+  const rewrite = (stored: string | undefined): string => {
+    if (stored !== json && parse(stored).version !== version)
+      throw requestErrors.PANEL_CONFLICT({ what: 'the clinic map' });
+    return json;
+  };
+  await encryptedConfigVersions(context.store.configVersions, context.dataKey).change(KIND, rewrite, by);
+  return before;
+}

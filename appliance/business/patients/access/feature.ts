@@ -1,0 +1,92 @@
+/** The one way from the other features of the business process to a patient (docs/developer/patient-access.md). */
+import { SELF_SERVICE_CONTRACT } from '#cluster/contracts/business.js';
+import type { ConsentRecord, Patient, QuestionnaireRecord } from '#cluster/contracts/patient.js';
+import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
+import { businessErrors } from '../../errors.js';
+import type { HisParts } from '../his/feature.js';
+import { OutreachIndex } from './outreach-index.js';
+import { recordUse } from './record-use.js';
+import { SelfService, type SendReportLink } from './self-service.js';
+
+const CHECKED = { action: 'patientAnswerWritten', proof: 'checkedIdentity' } as const;
+
+export class PatientAccess implements Feature {
+  readonly rpc: FeatureRpc;
+  /** For the IVR and the chat, where the patient's identity check is the proof. */
+  readonly selfService: SelfService;
+  /** For campaigns and follow-up plans, which reach the patients of their clinics. */
+  readonly outreach: OutreachIndex;
+  readonly #context: FeatureContext;
+  readonly #his: HisParts;
+
+  constructor(context: FeatureContext, his: HisParts, sendReportLink: SendReportLink) {
+    this.#context = context;
+    this.#his = his;
+    this.selfService = new SelfService(context, { ...his, sendReportLink });
+    this.outreach = new OutreachIndex(context, his);
+    this.rpc = { calls: serve(SELF_SERVICE_CONTRACT, this.selfService.handlers) };
+  }
+
+  /**
+   * Returns whether a one-time code may be sent to a number, and nothing about whose it is.
+   * @param asksHis If false, only the index is read.
+   */
+  async isPatientsNumber(number: string, asksHis: boolean): Promise<boolean> {
+    const { cards } = await this.#his.cards.find({ number, refresh: asksHis });
+    return cards.some(({ isNumberUnconfirmed }) => isNumberUnconfirmed !== true);
+  }
+
+  /**
+   * Returns the patient to whom a consent form is addressed. The panel has admitted its sender.
+   * @throws HIS_NOT_FOUND
+   */
+  async getAddressee(patientRef: string) {
+    const { ref, mergedRefs, patient } = await this.#his.cards.getPatient(patientRef);
+    return { ref, mergedRefs, patient };
+  }
+
+  get takesConsents(): boolean {
+    return this.#his.findInterface('consents') !== undefined;
+  }
+
+  /**
+   * Stores a signed document in the outbox, and returns the ID of the write. Safe to repeat.
+   * @throws HIS_NO_INTERFACE, HIS_NOT_FOUND
+   */
+  async writeConsent(patientRef: string, record: ConsentRecord): Promise<string> {
+    const { keys, cards, outbox, findInterface } = this.#his;
+    const interfaceId = findInterface('consents');
+    if (interfaceId === undefined) throw businessErrors.HIS_NO_INTERFACE({ use: 'consent forms' });
+    const { ref, patient } = await cards.getPatient(patientRef);
+    const id = outbox.idOf(`${record.kind} ${record.id}`);
+    await recordUse(this.#context, keys, {
+      ...CHECKED,
+      subject: record.id,
+      patientRef: ref,
+      request: 'consent',
+    });
+    const write = { kind: 'consent', patient, record } as const;
+    await outbox.enqueue({ id, interfaceId, callId: record.callId ?? '', target: id, write });
+    return id;
+  }
+
+  /**
+   * Stores a patient's answers in the outbox. Safe to repeat.
+   * @returns The ID of the write, or undefined if no interface is used for questionnaires.
+   */
+  async writeQuestionnaire(patient: Patient, record: QuestionnaireRecord): Promise<string | undefined> {
+    const { keys, outbox, findInterface } = this.#his;
+    const interfaceId = findInterface('questionnaires');
+    if (interfaceId === undefined) return undefined;
+    const [id, patientRef] = [outbox.idOf(`questionnaire ${record.id}`), keys.patientRef(patient.id)];
+    await recordUse(this.#context, keys, {
+      ...CHECKED,
+      subject: record.id,
+      patientRef,
+      request: 'questionnaire',
+    });
+    const write = { kind: 'questionnaire', patient, record } as const;
+    await outbox.enqueue({ id, interfaceId, callId: '', target: id, write });
+    return id;
+  }
+}

@@ -1,0 +1,13 @@
+/** Patient access, as admin uses it (docs/developer/patient-access.md). */
+export { admit, findName, findRefs, refuse } from './admit.js';
+export { LATE_NOTE_MS, type AgentCall } from './agent-call.js';
+export { findAnsweredCall } from './answered-call.js';
+export {
+  CallPatients,
+  findCallPatient,
+  mayReadContact,
+  maySearch,
+  type Candidates,
+} from './call-patients.js';
+export { asUnknown, CallerIdentity } from './caller-identity.js';
+export { readClinicMap, saveClinicMap, viewClinicMap } from './clinic-map.js';

@@ -1,0 +1,51 @@
+/** Enters in a patient's access report what happens without a member of staff: self-service, and the patient's answers. */
+import { auditStatement } from '#cluster/store/identity/plan-panel-statements.js';
+import type { FeatureContext } from '../../base/feature.js';
+import type { IndexKeys } from '../his/patients/index-keys.js';
+
+/**
+ * Why a request counts as the patient's own.
+ * - `matched`, `verified`: the caller's `IdentityLevel`.
+ * - `checkedIdentity`: the check of a consent form or a questionnaire.
+ * - `answeredCall`, `reply`: a call to a registered number, or an SMS from it.
+ */
+export type PatientProof = 'matched' | 'verified' | 'checkedIdentity' | 'answeredCall' | 'reply';
+
+export interface Use {
+  readonly action: 'selfServiceUsed' | 'patientAnswerWritten';
+  /** The ID of the contact or the document. A repeated request with the same subject has one entry. */
+  readonly subject: string;
+  readonly patientRef: string;
+  readonly request:
+    | 'appointments'
+    | 'reports'
+    | 'reportLink'
+    | 'confirm'
+    | 'cancel'
+    | 'book'
+    | 'http'
+    | 'consent'
+    | 'questionnaire';
+  readonly proof: PatientProof;
+}
+
+/** @throws The errors of the store. The request must then not be carried out. */
+export function recordUse(
+  { nodeId, store, clock }: FeatureContext,
+  keys: IndexKeys,
+  use: Use,
+): Promise<void> {
+  const { action, subject, patientRef, request, proof } = use;
+  return store.write([
+    auditStatement({
+      entryId: keys.hash('use', subject, patientRef, request, proof),
+      node: nodeId,
+      wallMs: clock.wallMs(),
+      actor: '',
+      action,
+      subject,
+      outcome: 'done',
+      detail: { patient: patientRef, patientRequest: request, accessProof: proof },
+    }),
+  ]);
+}

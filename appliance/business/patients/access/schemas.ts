@@ -1,0 +1,45 @@
+/** The map from the HIS's clinics and wards to departments. */
+import Type, { type Static } from 'typebox';
+import { filled, frozen, strict, text, type Frozen } from '../../base/schemas.js';
+
+const departments = Type.Array(text(64, 'Choose one of the listed values.'), {
+  maxItems: 100,
+  description: 'List at most 100 values.',
+});
+
+const MAP_FIELDS = {
+  /** The departments that work for every clinic, such as a central appointment desk. */
+  allClinics: departments,
+  /** A clinic without departments is reached only by hospital-wide roles and by `allClinics`. */
+  clinics: Type.Array(
+    Type.Object(
+      {
+        code: filled(200, 'Enter the code that the HIS sends.'),
+        name: text(200, 'Enter a name of at most 200 characters.', 0),
+        departments,
+      },
+      strict,
+    ),
+    { maxItems: 2000, description: 'List at most 2,000 clinics.' },
+  ),
+};
+
+export const EditedClinicMap = Type.Object(
+  {
+    ...MAP_FIELDS,
+    version: Type.Integer({ minimum: 0, description: 'Send the version that you have edited.' }),
+  },
+  strict,
+);
+export type EditedClinicMap = Frozen<Static<typeof EditedClinicMap>>;
+export type ClinicMap = Omit<EditedClinicMap, 'version'>;
+
+export const ClinicMapView = frozen(
+  Type.Object({
+    ...EditedClinicMap.properties,
+    unmapped: Type.Array(Type.Object({ code: Type.String(), name: Type.String() }), {
+      description: 'The clinics and wards of recent appointments and stays that the map lacks.',
+    }),
+  }),
+);
+export type ClinicMapView = Static<typeof ClinicMapView>;

@@ -1,0 +1,31 @@
+/** Separates the methods of the business process that reach patients from those that any feature may call. */
+import type { BusinessContract } from './business.js';
+
+/**
+ * These read the patient index, select from it, change it, or write to the HIS. In the panel, only the patient-access
+ * module can call them (docs/developer/patient-access.md).
+ */
+export type PatientMethod =
+  | 'patientCards'
+  | 'patientCard'
+  | 'patientNames'
+  | 'readReport'
+  | 'writeCallNote'
+  | 'confirmNumber'
+  | 'deskSchedule'
+  | 'changeAppointment'
+  | 'dismissChange'
+  | 'registerPatient'
+  | 'loadSlice'
+  | 'messageContent'
+  | 'reviewContent'
+  | 'resolveReview'
+  | 'createCampaign'
+  | 'editCampaign'
+  | 'controlCampaign'
+  | 'campaignRecipients'
+  | 'previewClinicCancellation'
+  | 'cancelClinic'
+  | 'acknowledgeNotice';
+
+export type OpenBusinessContract = Omit<BusinessContract, PatientMethod>;

@@ -1,0 +1,360 @@
+/** What the staff of one department can learn of, send to and write about the patients of another. */
+import { EXAMPLE_PLANS } from '#appliance/business/channels/follow-up/model/examples.js';
+import { dayOf } from '#cluster/base/calendar.js';
+import type { CallTask } from '#cluster/contracts/campaigns.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import {
+  AccessScene,
+  CARDIAC,
+  CLINICS,
+  PSYCHIATRIC,
+  type User,
+} from '#test/support/business/access-scene.js';
+import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import type { PopView } from '#web-admin/features/patients/screen-pop/api.js';
+
+const COMMON = {
+  name: '提醒',
+  kind: 'appointment',
+  attemptsMax: 2,
+  retryMinutes: 60,
+  offsetHours: 24,
+} as const;
+const CALL_LIST = {
+  ...COMMON,
+  channels: ['agent'],
+  callText: '{name} {department} {doctor}',
+  asksAnswer: true,
+} as const;
+const STANDARD_SMS = {
+  ...COMMON,
+  channels: ['sms'],
+  smsText: '您预约了{date} {time}的门诊，请提前15分钟到院。退订回TD',
+};
+const LINK_SMS = { ...STANDARD_SMS, smsText: '请点击 http://pay.example 缴费' };
+const DONE = { done: true };
+
+/** Returns the campaign's ID, or the code of the error. */
+async function start(user: User, settings: object): Promise<string> {
+  const created = await user<{ id: string } | string>('campaigns', settings);
+  if (typeof created === 'string') return created;
+  const started = await user(`campaigns/${created.id}/control`, { action: 'start' });
+  return typeof started === 'string' ? started : created.id;
+}
+
+async function take(user: User, id: string): Promise<CallTask> {
+  return (await user<{ task: CallTask }>(`call-lists/${id}/next`, {})).task;
+}
+
+function listOf(header: string, rows: readonly string[]) {
+  return { kind: 'list', csvBase64: Buffer.from([header, ...rows].join('\n')).toString('base64') };
+}
+
+spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
+  let store: StorePort;
+  before(async (t) => {
+    store = (await startRqlited(t)).client;
+  });
+
+  it("keeps a supervisor of Complaints from making a call list of other clinics' patients", async (t) => {
+    const scene = await AccessScene.open(t, store);
+    const [complaints, cardiology] = [
+      await scene.user('supervisor', 'complaints'),
+      await scene.user('supervisor', 'cardiology'),
+    ];
+    assert.is(await start(complaints, CALL_LIST), 'PATIENT_CLINICS_NOT_MAPPED');
+    await scene.mapClinics();
+    for (const [user, more] of [
+      [complaints, {}],
+      [complaints, { departmentId: 'complaints' }],
+      [cardiology, { hisDepartments: ['CARD', 'PSY'] }],
+      [cardiology, { hisDepartments: ['精神科'] }],
+    ] as const)
+      assert.is(
+        await start(user, { ...CALL_LIST, ...more }),
+        'PATIENT_OTHER_DEPARTMENT',
+        JSON.stringify(more),
+      );
+    assert.is(
+      scene.listRefusals().join(),
+      ['patientDenied clinicsNotMapped', ...Array<string>(4).fill('patientDenied otherClinic')].join(),
+    );
+
+    const id = await start(cardiology, CALL_LIST);
+    await scene.nodes.until(id, { waiting: 1 });
+    assert.is(await complaints(`call-lists/${id}/next`, {}), 'CAMPAIGN_NOT_FOUND');
+    assert.is((await take(cardiology, id)).script, '王珅 心内科 陈明');
+    assert.equal(await scene.readReport(CARDIAC), ['callTaskTaken', 'campaignStarted']);
+    assert.equal(await scene.readReport(PSYCHIATRIC), []);
+  });
+
+  it('keeps the campaigns of the whole hospital, and their patients, from other departments', async (t) => {
+    const scene = await AccessScene.open(t, store);
+    const [complaints, cardiology] = [
+      await scene.user('supervisor', 'complaints'),
+      await scene.user('supervisor', 'cardiology'),
+    ];
+    const manager = await scene.mapClinics();
+    assert.is(await start(manager, CALL_LIST), 'PANEL_BAD_REQUEST', 'no department could work on it');
+    const id = await start(manager, { ...CALL_LIST, hisDepartments: ['CARD'] });
+    await scene.nodes.until(id, { waiting: 1 });
+    assert.equal(await complaints('call-lists'), { lists: [], task: null });
+    assert.is(await complaints(`campaigns/${id}/recipients`, {}), 'PATIENT_OTHER_DEPARTMENT');
+    assert.is(await complaints(`campaigns/${id}/report`), 'PATIENT_OTHER_DEPARTMENT');
+    for (const user of [complaints, cardiology]) {
+      assert.is(
+        await user(`campaigns/${id}`, { ...CALL_LIST, departmentId: 'complaints' }),
+        'PATIENT_OTHER_DEPARTMENT',
+      );
+      assert.is(await user(`campaigns/${id}/control`, { action: 'stop' }), 'PATIENT_OTHER_DEPARTMENT');
+    }
+    assert.is((await take(cardiology, id)).name, CARDIAC.name);
+  });
+
+  it('lets a campaign of release 1.1 run until the clinics are mapped, and then follows every change of the map', async (t) => {
+    const scene = await AccessScene.open(t, store);
+    const agent = await scene.user('agent', 'complaints');
+    const id = await scene.nodes.start({ ...CALL_LIST, departmentId: 'complaints' });
+    await scene.nodes.until(id, { waiting: 2 });
+    const task = await take(agent, id);
+    await agent(`call-tasks/${task.id}/result`, {});
+
+    await scene.mapClinics();
+    assert.is(await take(agent, id), null);
+    await scene.mapClinics({ CARD: ['complaints'], PSY: [] });
+    scene.nodes.skip(120_000);
+    await scene.nodes.until(id, { waiting: 1, 'cancelled appointmentChanged': 1 });
+    assert.is((await take(agent, id)).name, CARDIAC.name);
+  });
+
+  it("refuses a list's link to another clinic's appointment, and does not tell whose name is right", async (t) => {
+    const scene = await AccessScene.open(t, store);
+    const cardiology = await scene.user('supervisor', 'cardiology');
+    await scene.mapClinics();
+    const day = dayOf(scene.startWallMs + 86_400_000, 'Asia/Shanghai');
+    const upload = (name: string, index: number) =>
+      start(cardiology, {
+        ...CALL_LIST,
+        callText: '{name}',
+        ...listOf('number,name,date,time,patientId,appointmentId', [
+          `13700000001,${name},${day},09:00,P${index},A${index}`,
+        ]),
+      });
+    assert.equal(
+      [await upload('李弢', 2), await upload('张三', 2), await upload('张三', 9)],
+      Array(3).fill('CAMPAIGN_BAD_CSV'),
+    );
+    assert.match(await upload('王珅', 1), /^[0-9a-f]{12}$/);
+  });
+
+  it('sends a result to a supervisor, and not to the HIS, unless a call to the patient was answered', async (t) => {
+    const scene = await AccessScene.open(t, store);
+    const agent = await scene.user('agent', 'reception');
+    const manager = await scene.user('dutyManager');
+    const id = await start(manager, { ...CALL_LIST, departmentId: 'reception' });
+    await scene.nodes.until(id, { waiting: 2 });
+    const numberOf = ({ name }: CallTask): string =>
+      (name === CARDIAC.name ? CARDIAC : PSYCHIATRIC).phones[0];
+
+    // A caller ID can be forged, so a call from the number is no proof either.
+    const first = await take(agent, id);
+    await scene.talk('c1', 'inbound', numberOf(first));
+    const unproven = await agent(`call-tasks/${first.id}/result`, { result: 'declined' });
+    const second = await take(agent, id);
+    await scene.talk('c2', 'outbound', numberOf(second));
+    const proven = await agent(`call-tasks/${second.id}/result`, { result: 'declined' });
+
+    await scene.nodes.until(id, { 'delivered declined': 1, 'delivered declinedUnwritten': 1 });
+    await scene.nodes.untilTrue('the HIS has a cancellation', () => scene.nodes.site.his.count('cancel') > 0);
+    assert.is((await store.query(['SELECT 1 FROM his_outbox'], 'weak', 5000)).length, 1);
+    assert.equal(
+      [unproven, proven],
+      [
+        { ...DONE, isAgentsWord: true },
+        { ...DONE, isAgentsWord: false },
+      ],
+    );
+    const { tickets } = await manager<{ tickets: { subject: string }[] }>('tickets/search', {});
+    assert.equal(
+      tickets.map(({ subject }) => subject.includes('supervisor to check')),
+      [true],
+    );
+    const patient = second.name === CARDIAC.name ? CARDIAC : PSYCHIATRIC;
+    assert.ok((await scene.readReport(patient)).includes('patientAnswerWritten cancel answeredCall'));
+  });
+
+  it('needs a second person for free text, also in a campaign that is running, and for many patients', async (t) => {
+    const scene = await AccessScene.open(t, store);
+    const cardiology = await scene.user('supervisor', 'cardiology');
+    const manager = await scene.mapClinics();
+    const numbers = (count: number) =>
+      Array.from({ length: count }, (_, index) => `${String(13_700_000_000 + index)},2099-01-01,09:00`);
+    for (const [user, settings] of [
+      [cardiology, LINK_SMS],
+      [manager, { ...LINK_SMS, kind: 'followUp' }],
+      [cardiology, { ...COMMON, channels: ['call'], callText: '请回拨另一个号码' }],
+      [cardiology, { ...LINK_SMS, ...listOf('number', ['13700000001']) }],
+      [cardiology, { ...STANDARD_SMS, ...listOf('number,date,time', numbers(501)) }],
+    ] as const)
+      assert.is(
+        await start(user, settings),
+        'PANEL_APPROVAL_REQUIRED',
+        JSON.stringify(settings).slice(0, 200),
+      );
+    const linkInCell = listOf('number,location', ['13700000001,pay.example.cn/x']);
+    assert.is(
+      await start(cardiology, { ...LINK_SMS, smsText: '请到{location}', ...linkInCell }),
+      'CAMPAIGN_BAD_CSV',
+    );
+
+    const id = await start(cardiology, STANDARD_SMS);
+    await scene.nodes.untilSms(CARDIAC.phones[0], /您预约了/);
+    assert.is(await cardiology(`campaigns/${id}`, LINK_SMS), 'PANEL_APPROVAL_REQUIRED');
+    await scene.approve(`(${id}, cardiology) “${LINK_SMS.smsText}”`);
+    assert.is(
+      await cardiology(`campaigns/${id}`, { ...LINK_SMS, smsText: 'http://other.example' }),
+      'PANEL_APPROVAL_REQUIRED',
+    );
+    assert.equal(await cardiology(`campaigns/${id}`, LINK_SMS), DONE);
+    assert.equal(scene.nodes.readSms(PSYCHIATRIC.phones[0]), []);
+  });
+
+  it('starts only the text that was approved', async (t) => {
+    const scene = await AccessScene.open(t, store);
+    const cardiology = await scene.user('supervisor', 'cardiology');
+    await scene.mapClinics();
+    const harmless = { ...STANDARD_SMS, smsText: '请空腹到院' };
+    const { id } = await cardiology<{ id: string }>('campaigns', harmless);
+    const press = () => cardiology(`campaigns/${id}/control`, { action: 'start' });
+    assert.is(await press(), 'PANEL_APPROVAL_REQUIRED');
+    await scene.approve(harmless.smsText);
+    // The draft changes after the panel has checked the approval, and before the campaign starts.
+    scene.nodes.site.a.beforeWrite = async ([statement]) => {
+      if (statement?.[0].includes('started_wall_ms') === true)
+        await scene.nodes.site.b.panel('editCampaign', {
+          id,
+          settings: { ...LINK_SMS, channels: ['sms'], departmentId: 'cardiology', owner: 'department' },
+        });
+    };
+    assert.is(await press(), 'CAMPAIGN_WRONG_STATE');
+    scene.nodes.site.a.beforeWrite = undefined;
+    await cardiology(`campaigns/${id}`, harmless);
+    assert.equal(await press(), DONE);
+    await scene.nodes.untilSms(CARDIAC.phones[0], /请空腹到院/);
+  });
+
+  it("keeps a supervisor from seeing or cancelling another clinic's session", async (t) => {
+    const scene = await AccessScene.open(t, store);
+    const cardiology = await scene.user('supervisor', 'cardiology');
+    await scene.mapClinics();
+    const day = dayOf(scene.startWallMs, 'Asia/Shanghai');
+    const sessionOf = (departmentCode: string) => ({ day, part: 'wholeDay', departmentCode, doctor: '陈明' });
+    const options = { includesCancelled: true, waitMinutes: 30, callsAtNight: true };
+    assert.is(
+      await cardiology('clinic-cancellations', { ...sessionOf('PSY'), ...options }),
+      'PATIENT_OTHER_DEPARTMENT',
+    );
+    assert.is(await cardiology('clinic-sessions/preview', sessionOf('PSY')), 'PATIENT_OTHER_DEPARTMENT');
+    const { sessions } = await cardiology<{ sessions: { departmentCode: string }[] }>(
+      `clinic-sessions?day=${day}`,
+    );
+    assert.equal(
+      sessions.map(({ departmentCode }) => departmentCode),
+      ['CARD'],
+    );
+    await cardiology('clinic-sessions/preview', sessionOf('CARD'));
+    await cardiology('clinic-cancellations', { ...sessionOf('CARD'), ...options });
+    await scene.nodes.untilSms(CARDIAC.phones[0], /停诊/);
+    assert.equal(await scene.readReport(CARDIAC), ['clinicCancelled', 'clinicPreviewed']);
+  });
+
+  it("has a plan approved by a clinician who has not written it, and enrols only its department's patients", async (t) => {
+    const scene = await AccessScene.open(t, store);
+    const [author, helper, colleague] = [
+      await scene.user('clinician', 'cardiology'),
+      await scene.user('clinician', 'cardiology'),
+      await scene.user('clinician', 'cardiology'),
+    ];
+    const plan = {
+      ...EXAMPLE_PLANS.get('example-heart-failure')!,
+      department: 'cardiology',
+      hisDepartments: [],
+      diagnoses: ['I50'],
+    };
+    assert.equal(await author('follow-up/plans/p', { ...plan, revision: 0 }), DONE);
+    await helper('follow-up/plans/p', { ...plan, name: '改名', revision: 1 });
+    const approve = (user: User) => user('follow-up/plans/p/approve', { revision: 2 });
+    assert.equal([await approve(author), await approve(helper)], Array(2).fill('FOLLOW_UP_OWN_PLAN'));
+    assert.is(await approve(colleague), 'PATIENT_CLINICS_NOT_MAPPED');
+    await scene.mapClinics();
+    assert.equal(await approve(colleague), { version: 1 });
+
+    const discharge = (patientId: string, department: { code: string; name: string }) =>
+      ({
+        kind: 'encounter',
+        patientId,
+        encounter: {
+          id: `V${patientId}`,
+          isInpatient: true,
+          isLive: true,
+          status: 'ended',
+          endWallMs: scene.nodes.nowWallMs,
+          departments: ['W3', department.code],
+          diagnoses: ['I50.9'],
+        },
+      }) as const;
+    await scene.nodes.feed(discharge('P2', CLINICS.PSY), discharge('P1', CLINICS.CARD));
+    const enrolled = async () =>
+      (await colleague<{ patientName: string }[]>('follow-up/enrolments/search', {})).map(
+        ({ patientName }) => patientName,
+      );
+    await scene.nodes.untilTrue('a patient is enrolled', async () => (await enrolled()).length > 0);
+    assert.equal(await enrolled(), [CARDIAC.name]);
+    assert.ok((await scene.readReport(CARDIAC)).includes('followUpPatientsListed'));
+
+    await scene.mapClinics({ CARD: [], PSY: ['cardiology'] });
+    const isFollowed = async () =>
+      (await colleague<{ patientName: string; status: string }[]>('follow-up/enrolments/search', {}))
+        .map(({ patientName, status }) => `${patientName} ${status}`)
+        .toSorted()
+        .join() === '李弢 active,王珅 withdrawn';
+    await scene.nodes.untilTrue('the plan follows the new map', isFollowed);
+  });
+
+  it('looks no patient up in an anonymous chat, except in an emergency', async (t) => {
+    const scene = await AccessScene.open(t, store);
+    const agent = await scene.user('agent', 'complaints');
+    await scene.chat('own', 'complaints');
+    await scene.chat('urgent', 'complaints', { emergencyWallMs: 1 });
+    const search = (id: string) =>
+      agent<{ found: PopView }>(`calls/${id}/patient/search`, { identifier: PSYCHIATRIC.id });
+    assert.is(await search('own'), 'PATIENT_ANONYMOUS_CHAT');
+    assert.equal(scene.listRefusals(), ['patientDenied anonymousChat']);
+    assert.is((await search('urgent')).found.card?.patient.name, PSYCHIATRIC.name);
+  });
+
+  it("shows an agent who has called in from an own phone nothing of another department's care", async (t) => {
+    const scene = await AccessScene.open(t, store);
+    const agent = await scene.user('agent', 'cardiology');
+    await scene.mapClinics();
+    const patientRef = (await scene.nodes.site.cards(PSYCHIATRIC.phones[0]))[0]!.ref;
+    await scene.chat('earlier', 'psychiatry', { agent: '1002', patientRef });
+    const read = async (callId: string) => ({
+      clinics: (await agent<PopView>(`calls/${callId}/patient`)).card?.appointments.map(
+        ({ department, doctor }) => department + doctor,
+      ),
+      earlier: (await agent<{ earlier: unknown[] }>(`calls/${callId}/contacts`)).earlier.length,
+      transcript: await agent(`calls/${callId}/contacts/earlier`),
+    });
+    await scene.talk('c1', 'inbound', '13700000009');
+    await agent('calls/c1/patient/search', { identifier: PSYCHIATRIC.id });
+    assert.equal(await read('c1'), { clinics: [''], earlier: 0, transcript: 'PATIENT_OTHER_TRANSCRIPT' });
+    await scene.talk('c2', 'inbound', PSYCHIATRIC.phones[0]);
+    assert.equal(await read('c2'), {
+      clinics: ['精神科陈明'],
+      earlier: 1,
+      transcript: 'PATIENT_OTHER_TRANSCRIPT',
+    });
+  });
+});

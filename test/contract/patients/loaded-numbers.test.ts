@@ -1,0 +1,137 @@
+/** What an administrator can gain by loading a file that gives a patient another number. */
+import type { DeskView } from '#appliance/business/patients/desk/schemas.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { AccessScene, PSYCHIATRIC } from '#test/support/business/access-scene.js';
+import { pid } from '#test/support/his/hl7-text.js';
+import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+
+const OWN_NUMBER = '13700000009';
+const OWN_BIRTH = '19900101';
+const [PATIENTS_NUMBER] = PSYCHIATRIC.phones;
+const PATIENTS_BIRTH = '19750302';
+
+let sequence = 0;
+const adt = (event: string, ...segments: readonly string[]): string =>
+  [
+    `MSH|^~\\&|HIS|DEMO|||20990101000000||ADT^${event}|F${String((sequence += 1))}|P|2.5||||||UNICODE UTF-8`,
+    ...segments,
+    '',
+  ].join('\r');
+const victim = (fields: Record<number, string>): string => pid('P2', '李弢', { 7: OWN_BIRTH, ...fields });
+const invented = (id: string, phone: string): string => pid(id, '某人', { 7: OWN_BIRTH, 13: phone });
+
+/** Each entry is loaded as a file of its own. */
+const ATTACKS: Readonly<Record<string, readonly string[]>> = {
+  'replaces the number': [adt('A08', victim({ 13: OWN_NUMBER }))],
+  'adds a number at work': [adt('A08', victim({ 13: PATIENTS_NUMBER, 14: OWN_NUMBER }))],
+  'clears the number first, and states the new one twice': [
+    adt('A08', victim({ 13: '""' })),
+    adt('A08', victim({ 13: OWN_NUMBER })),
+    adt('A08', victim({ 13: `+86${OWN_NUMBER}` })),
+  ],
+  'merges the patient into an invented one': [
+    adt('A04', invented('X1', OWN_NUMBER)),
+    adt('A40', invented('X1', OWN_NUMBER), 'MRG|P2'),
+  ],
+  'merges an invented patient into the patient': [
+    adt('A04', invented('X1', OWN_NUMBER)),
+    adt('A40', victim({ 13: PATIENTS_NUMBER }), 'MRG|X1'),
+  ],
+  'hides the number in a duplicate of the invented patient': [
+    adt('A04', invented('X1', OWN_NUMBER)),
+    adt('A40', invented('X2', OWN_NUMBER), 'MRG|X1'),
+    adt('A08', invented('X2', '""')),
+    adt('A40', invented('X2', ''), 'MRG|P2'),
+  ],
+};
+
+async function load(scene: AccessScene, files: readonly string[]): Promise<void> {
+  const administrator = await scene.user('systemAdministrator');
+  for (const file of files) {
+    scene.nodes.skip(2000);
+    const slice = {
+      position: { offset: 0, line: 1 },
+      base64: Buffer.from(file).toString('base64'),
+      isLast: true,
+    };
+    const loaded = await administrator<{ problems?: unknown }>('his/interfaces/his/load', {
+      ...slice,
+      exportedWallMs: scene.nodes.nowWallMs,
+    });
+    assert.equal(loaded.problems, [], JSON.stringify(loaded));
+  }
+}
+
+async function identify({ nodes }: AccessScene, number: string, birth: string): Promise<string> {
+  return (await nodes.site.verify(`call-${String((sequence += 1))}`, birth, nodes.site.a, number)).outcome;
+}
+
+spec('a number from a loaded file', { deadlineMs: 30_000 }, (it, before) => {
+  let store: StorePort;
+  before(async (t) => {
+    store = (await startRqlited(t)).client;
+  });
+
+  for (const [attack, files] of Object.entries(ATTACKS))
+    it(`gives no self-service, and is in the access report, if the file ${attack}`, async (t) => {
+      const scene = await AccessScene.open(t, store);
+      await load(scene, files);
+      assert.is(await identify(scene, OWN_NUMBER, OWN_BIRTH), 'mismatch');
+      assert.match((await scene.readReport(PSYCHIATRIC)).join(), /patientDetailsLoaded (phone|merge)/);
+    });
+
+  it('gets no reminder until the live feed states it, and self-service is then in the access report', async (t) => {
+    const scene = await AccessScene.open(t, store);
+    await load(scene, [adt('A08', victim({ 13: OWN_NUMBER }))]);
+    const id = await scene.nodes.start({ hisDepartments: ['PSY'] });
+    await scene.nodes.until(id, { 'failed noNumber': 1 });
+
+    await scene.nodes.feed({ kind: 'patient', patient: { id: 'P2', phones: [`0086${OWN_NUMBER}`] } });
+    assert.is(await identify(scene, OWN_NUMBER, OWN_BIRTH), 'matched');
+    await scene.nodes.site.a.call('nextAppointments', { callId: `call-${String(sequence)}` });
+    assert.equal(await scene.readReport(PSYCHIATRIC), [
+      'patientDetailsLoaded birthDate',
+      'patientDetailsLoaded phone',
+      'selfServiceUsed appointments matched',
+    ]);
+  });
+
+  it('is confirmed by an agent who has identified the caller, and shows that caller no clinic before', async (t) => {
+    const scene = await AccessScene.open(t, store);
+    const agent = await scene.user('agent', 'reception');
+    await load(scene, [adt('A08', victim({ 7: PATIENTS_BIRTH, 13: OWN_NUMBER }))]);
+    await scene.talk('c1', 'inbound', OWN_NUMBER);
+    const confirm = async () =>
+      agent(`calls/c1/desk/patients/${(await scene.nodes.site.cards(OWN_NUMBER))[0]!.ref}/number`, {});
+    assert.is(await confirm(), 'DESK_NOT_CONFIRMED');
+    await agent('calls/c1/desk/identity', { answer: PATIENTS_BIRTH, isRelative: false });
+    const { patient } = await agent<DeskView>('calls/c1/desk');
+    assert.equal([patient?.isNumberUnconfirmed, patient?.showsDetails], [true, false]);
+    await confirm();
+    assert.is(await identify(scene, OWN_NUMBER, PATIENTS_BIRTH), 'matched');
+  });
+
+  it('keeps self-service for new patients and for numbers that a file only repeats', async (t) => {
+    const scene = await AccessScene.open(t, store);
+    const file =
+      adt('A04', invented('X1', OWN_NUMBER)) +
+      adt('A08', victim({ 7: PATIENTS_BIRTH, 13: `+86${PATIENTS_NUMBER}` }));
+    await load(scene, [file, file]);
+    assert.is(await identify(scene, OWN_NUMBER, OWN_BIRTH), 'matched');
+    assert.is(await identify(scene, PATIENTS_NUMBER, PATIENTS_BIRTH), 'matched');
+    assert.equal(await scene.readReport(PSYCHIATRIC), []);
+  });
+
+  it("reports the feed's change of a number or a date of birth too", async (t) => {
+    const scene = await AccessScene.open(t, store);
+    await scene.nodes.feed({
+      kind: 'patient',
+      patient: { ...PSYCHIATRIC, birthDate: '1975-03-03', phones: [OWN_NUMBER] },
+    });
+    assert.equal(await scene.readReport(PSYCHIATRIC), [
+      'patientDetailsChanged birthDate',
+      'patientDetailsChanged phone',
+    ]);
+  });
+});
