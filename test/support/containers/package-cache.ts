@@ -7,10 +7,10 @@ import { sha256Of } from '#cluster/base/sha256.js';
 import { run } from '#ops/lab/shell.js';
 import { buildPackage } from '#ops/package/build-package.js';
 import { projectRoot } from '../project-files.js';
-import { buildRelease10 } from './build-release-1.0.js';
+import { buildPastRelease, isPastRelease, type PastRelease } from './build-past-release.js';
 import { writeLaterRelease, type LaterRelease } from './later-release.js';
 
-export type TestRelease = 'current' | '1.0' | LaterRelease;
+export type TestRelease = 'current' | PastRelease | LaterRelease;
 
 const CACHE = '/var/cache/wardline-test/packages';
 const UNUSED_MS_MAX = 86_400_000;
@@ -40,7 +40,7 @@ export const SIGNING_KEY = createPrivateKey({
 
 async function build(release: TestRelease, scratch: string): Promise<void> {
   const options = { project: projectRoot, outputFolder: `${scratch}/output`, signingKey: SIGNING_KEY, clock };
-  if (release === '1.0') await buildRelease10(options);
+  if (isPastRelease(release)) await buildPastRelease(release, options);
   else if (release === 'current') await buildPackage(options);
   else {
     await writeLaterRelease(`${scratch}/project`, release);
@@ -56,12 +56,11 @@ async function removeUnused(): Promise<void> {
   }
 }
 
-/** Returns the path of a release's `.deb` file. Every release but 1.0 is made from the current `artefacts`. */
+/** Returns the path of a release's `.deb` file. Every release but the past ones is made from the current `artefacts`. */
 export async function ensurePackage(release: TestRelease): Promise<string> {
-  const inputs =
-    release === '1.0'
-      ? ''
-      : await run(['sh', '-c', HASH_INPUTS, projectRoot, ...INPUTS], { clock, deadlineMs: 60_000 });
+  const inputs = isPastRelease(release)
+    ? ''
+    : await run(['sh', '-c', HASH_INPUTS, projectRoot, ...INPUTS], { clock, deadlineMs: 60_000 });
   const folder = `${CACHE}/${sha256Of(JSON.stringify([release, process.version, inputs])).slice(0, 16)}`;
   if (!existsSync(folder)) {
     await mkdir(CACHE, { recursive: true });

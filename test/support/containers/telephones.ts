@@ -17,10 +17,16 @@ export async function startCarrier(site: ContainerSite): Promise<UaFarm> {
 }
 
 /** Adds a phone in the panel, and in the farm under its extension. It answers every call. */
-export async function addPhone(farm: UaFarm, operator: Operator, extension: string): Promise<void> {
+export async function addPhone(
+  farm: UaFarm,
+  operator: Operator,
+  extension: string,
+  takesEmergencies = false,
+): Promise<void> {
   const { user, password } = await operator.call('POST /api/phones', {
     extension,
     media: 'rtp',
+    takesEmergencies,
     departments: DEPARTMENTS,
   });
   const policy = { kind: 'answer', afterMs: 0 } as const;
@@ -32,6 +38,40 @@ export async function addPhone(farm: UaFarm, operator: Operator, extension: stri
     server,
     policy,
   });
+}
+
+/** Adds and registers a phone that answers emergency calls without an agent's login. */
+export async function addEmergencyPhone(farm: UaFarm, operator: Operator, extension: string): Promise<void> {
+  await addPhone(farm, operator, extension, true);
+  await waitFor('the phone is registered', async () => (await farm.register(extension, 3600)) === 200, SLOW);
+}
+
+/** Calls the emergency number from outside, and returns the call once it has audio. */
+export async function callEmergency(farm: UaFarm, address = ANSWERS.serviceAddress): Promise<string> {
+  const before = new Set((await farm.allCalls()).map(({ id }) => id));
+  const call = await farm.call('carrier', `sip:+861065120120@${address}:5060`, '+8613800000120');
+  const isHeard = async () => {
+    const calls = await farm.allCalls();
+    const answered = calls.filter(
+      ({ id, agent, isIncoming }) => !before.has(id) && isIncoming && /^8[02]/.test(agent),
+    );
+    return (
+      answered.some(({ audio }) => audio.received > PACKETS_MIN) ||
+      notYet([answered, await farm.report(call)])
+    );
+  };
+  await waitFor('the emergency caller is heard', isHeard, { ...SLOW, deadlineMs: 45_000 });
+  return call;
+}
+
+/** Checks that a call is still up, and that its caller has audio. */
+export async function assertConnected(farm: UaFarm, call: string): Promise<void> {
+  const { received } = (await farm.report(call)).audio;
+  const hasAudio = async () => {
+    const report = await farm.report(call);
+    return (report.endedBy === undefined && report.audio.received > received + PACKETS_MIN) || notYet(report);
+  };
+  await waitFor('the call is still connected', hasAudio, { ...SLOW, deadlineMs: 15_000 });
 }
 
 /**

@@ -1,9 +1,9 @@
-/** The real release 1.0 upgrades a pair of Debian containers to this checkout, during calls and other work. */
+/** The real release 1.1 upgrades a pair of Debian containers to this checkout, during calls and other work. */
 import { clock } from '#test/support/containers/container-site.js';
 import type { Container } from '#test/support/containers/container.js';
 import { HeldCalls } from '#test/support/containers/held-calls.js';
-import { startRelease10Site, type Release10Site } from '#test/support/containers/release-1.0-site.js';
-import { callReception } from '#test/support/containers/telephones.js';
+import { startRelease11Site, type Release11Site } from '#test/support/containers/release-1.1-site.js';
+import { assertConnected, callEmergency, callReception } from '#test/support/containers/telephones.js';
 import { WrittenRecords, type Writers } from '#test/support/containers/written-records.js';
 import { assert, spec } from '#test/support/spec.js';
 
@@ -11,13 +11,15 @@ const HELD_CALLS = 4;
 /** Leaves the machines' CPU to the upgrade. */
 const PAUSE_MS = 2000;
 const ADDRESSES = ['10.77.0.1', '10.77.0.2'];
+const SERVICE_ADDRESSES = ['10.77.0.11', '10.77.0.12'];
 
-spec('an upgrade from 1.0', { deadlineMs: 480_000 }, (it, before) => {
-  let site: Release10Site;
+spec('an upgrade from 1.1', { deadlineMs: 480_000 }, (it, before) => {
+  let site: Release11Site;
   let calls: HeldCalls;
   let records: WrittenRecords;
   /** For each node. */
   let panels: Writers[];
+  let emergency: string;
   let roundsBetweenReleases = 0;
 
   const isOld = async (machine: Container): Promise<boolean> =>
@@ -30,8 +32,13 @@ spec('an upgrade from 1.0', { deadlineMs: 480_000 }, (it, before) => {
     if (isFirstNew && second?.status === 'fulfilled' && (await isOld(site.b))) roundsBetweenReleases += 1;
   }
 
+  async function placeEmergencyCalls(): Promise<void> {
+    for (const address of SERVICE_ADDRESSES)
+      await site.farm.command({ do: 'hangUp', call: await callEmergency(site.farm, address) });
+  }
+
   before({ deadlineMs: 1_200_000 }, async (t) => {
-    site = await startRelease10Site(t, HELD_CALLS + 1);
+    site = await startRelease11Site(t, HELD_CALLS + 1);
     const { farm, operator, phones, sessionOf } = site;
     panels = await Promise.all(
       ADDRESSES.map(async (address) => ({
@@ -45,9 +52,11 @@ spec('an upgrade from 1.0', { deadlineMs: 480_000 }, (it, before) => {
     await callReception(farm);
     calls = new HeldCalls(farm, operator, phones, HELD_CALLS);
     await calls.dial();
+    emergency = await callEmergency(farm);
+    await site.assertSmsFlow();
   });
 
-  it('passes, and follows no link that a service planted before', async () => {
+  it('passes, and each node answers emergency calls meanwhile', async () => {
     const ended = new AbortController();
     const repeat = async (work: () => Promise<void>): Promise<void> => {
       while (!ended.signal.aborted) await Promise.all([work(), clock.sleep(PAUSE_MS)]);
@@ -56,11 +65,13 @@ spec('an upgrade from 1.0', { deadlineMs: 480_000 }, (it, before) => {
       site.upgrade().finally(() => ended.abort()),
       repeat(writeOnBothNodes),
       repeat(() => records.call()),
+      repeat(placeEmergencyCalls),
     ]);
   });
 
   it('drops no call, and answers each new one', async () => {
     assert.is(await calls.countDropped(), 0);
+    await assertConnected(site.farm, emergency);
     await records.assertCallsAnswered();
   });
 
@@ -70,15 +81,14 @@ spec('an upgrade from 1.0', { deadlineMs: 480_000 }, (it, before) => {
     assert.is(recordings.filter(({ durationMs }) => durationMs > 0).length, HELD_CALLS + 1);
   });
 
-  it('loses no ticket, legal hold, audit entry or CDR, also of those that 1.0 wrote beside the new release', async () => {
+  it('loses no ticket, legal hold, audit entry or CDR, also of those that 1.1 wrote beside the new release', async () => {
     assert.ok(roundsBetweenReleases > 0);
     for (const writers of panels) await records.assertKept(writers);
   });
 
-  it('seals the existing rows without an alarm, and moves the TOTP secrets to the seal key', () =>
-    site.untilSealed());
+  it('reports no forged row', () => site.assertSealsIntact());
 
   it('locks nobody out, and answers a call', () => site.assertInService(site.current));
 
-  it('gives the business process its own store login', () => site.assertOwnBusinessLogin());
+  it('keeps a campaign running and an API key valid', () => site.assertSmsFlow());
 });

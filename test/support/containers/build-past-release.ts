@@ -1,0 +1,42 @@
+/** The past releases, each built once from this repository's history and cached outside it. */
+import { existsSync } from 'node:fs';
+import { RealClock } from '#cluster/base/clock.js';
+import { run } from '#ops/lab/shell.js';
+import type { buildPackage, PackageOptions } from '#ops/package/build-package.js';
+import { projectRoot } from '../project-files.js';
+
+const RELEASES = {
+  '1.0': { commit: '3ea1f434e932a3d8f80c410a7646f5bb392b1996', builtAt: '2026-12-27T00:00:00Z' },
+  '1.1': { commit: '2782383f6e90879426c8aaba23088e6ffc07fbe6', builtAt: '2026-12-29T00:00:00Z' },
+};
+const BUILD_DEADLINE_MS = 30 * 60_000;
+/** The type check would take most of the time, and does not change the output. */
+const BUILD = `set -e; mkdir -p "$2"; git -C "$0" archive "$1" | tar -xC "$2"; cd "$2"
+  sed -i 's/"compilerOptions": {/&"noCheck": true,/' tsconfig.json
+  npm run package; touch built`;
+
+export type PastRelease = keyof typeof RELEASES;
+
+export function isPastRelease(release: unknown): release is PastRelease {
+  return typeof release === 'string' && release in RELEASES;
+}
+
+/** Packages a release with its own code. The first call takes a few minutes, and needs npm and a clone that is not shallow. */
+export async function buildPastRelease(
+  release: PastRelease,
+  options: PackageOptions,
+): ReturnType<typeof buildPackage> {
+  const { commit, builtAt } = RELEASES[release];
+  const folder = `/var/cache/wardline-test/release-${release}`;
+  if (!existsSync(`${folder}/built`))
+    await run(['sh', '-c', BUILD, projectRoot, commit, folder], {
+      clock: options.clock,
+      deadlineMs: BUILD_DEADLINE_MS,
+    });
+  const old = (await import(`${folder}/dist/ops/package/build-package.js`)) as {
+    buildPackage: typeof buildPackage;
+  };
+  // If two builds have the same version number, the later one counts as the newer release.
+  const clock = Object.assign(new RealClock(), { wallMs: () => Date.parse(builtAt) });
+  return old.buildPackage({ ...options, project: folder, clock });
+}
