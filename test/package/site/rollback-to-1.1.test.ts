@@ -31,10 +31,10 @@ spec('a rollback to 1.1', { deadlineMs: 480_000 }, (it, before) => {
       true,
     );
     // The other node would reject this setting.
-    const { options, optionsRevision: revision } = await operator.call('GET /api/devices');
+    const { options } = await operator.call('GET /api/devices');
     const emergencyExternal = { trunkIds: [], number: '120', isDeclined: true };
     await assertRejects(
-      operator.call('POST /api/devices/options', { ...options, revision, emergencyExternal }),
+      operator.call('POST /api/devices/options', { ...options, emergencyExternal }),
       /STORE_CONFIG_LOCKED/,
     );
     await operator.call('POST /api/operations/:operationId/abort', undefined, operationId);

@@ -30,7 +30,7 @@ import { notYet, waitFor } from '#test/support/wait.js';
 import { SLOW, type Day } from './day.js';
 import { followOperation, untilInSync } from './events.js';
 
-const [OLD, NEW] = ['1.0.0', '1.2.0'];
+const [OLD, NEW] = ['1.1.0', '1.2.0'];
 const HOST_IDS = hostsOf(parseSite(labSite())).map(({ id }) => id);
 const KEYS = generateKeyPairSync('ed25519');
 const JOB_POLL_INTERVAL_MS = 500;
