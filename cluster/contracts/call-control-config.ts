@@ -54,8 +54,7 @@ export interface ControlDirectory {
     readonly id: string;
     readonly names: Names;
     readonly isEmergency: boolean;
-    /** Absent in older releases. */
-    readonly hasOnCall?: boolean;
+    readonly hasOnCall: boolean;
   }[];
   readonly seats: readonly (SeatDuties & Pick<TelephonySeat, 'extension'> & Revised)[];
   readonly agents: readonly (Omit<TelephonyAgent, 'pinHash'> & Revised)[];
@@ -66,8 +65,8 @@ export interface ControlDirectory {
     readonly names: Names;
     readonly filledInFor?: readonly string[];
   }[];
-  /** The keyword rules that have names. Absent in older releases. */
-  readonly enquiries?: readonly { readonly code: string; readonly names: Names }[];
+  /** The keyword rules that have names. */
+  readonly enquiries: readonly { readonly code: string; readonly names: Names }[];
   readonly wrapUpMs?: number;
   readonly numberPlan: Routing['numberPlan'];
   /** Departments whose seats all belong to one node. */

@@ -55,8 +55,8 @@ export interface ControlCall {
   /** An emergency caller has been on hold, or without a person, for too long. */
   readonly emergencyAlert?: { readonly kind: 'held' | 'unanswered'; readonly sinceWallMs: number };
   readonly ringingSeatIds?: readonly string[];
-  /** The home node of the service address that received the call. Absent in older releases. */
-  readonly homeNodeId?: string;
+  /** The home node of the service address that received the call. */
+  readonly homeNodeId: string;
   /** The number of lines in the live transcript on this node. */
   readonly transcriptLines?: number;
   readonly caller: ControlParty;
@@ -64,7 +64,6 @@ export interface ControlCall {
   readonly holdingSeatIds?: readonly string[];
   /** The call in which the agent of `other` is consulting while this one waits. */
   readonly consultationCallId?: string;
-  /** Absent in older releases. */
   readonly recording?: RecordingStatus;
   /** The caller has said this configured emergency phrase, and the call has been neither escalated nor cleared. */
   readonly keywordAlert?: {
@@ -90,19 +89,18 @@ export interface ControlSeat {
   readonly extension: string;
   readonly agentId?: string;
   readonly state: string;
-  /** Absent in older releases. */
-  readonly stateSinceWallMs?: number;
+  readonly stateSinceWallMs: number;
   readonly reason?: string;
   readonly departmentIds: readonly string[];
   /** Those of `departmentIds` for which the agent lacks a licence or course. Absent if there are none. */
   readonly barredDepartmentIds?: readonly string[];
   readonly takesEmergencies: boolean;
   readonly isReachable: boolean;
-  /** The agent is logged out when the current call ends. Absent in older releases. */
-  readonly isLeaving?: boolean;
-  /** The last queue call has no disposition yet. Absent in older releases. */
-  readonly hasCallToNote?: boolean;
-  /** The current call, or the call in wrap-up. Absent in older releases. */
+  /** The agent is logged out when the current call ends. */
+  readonly isLeaving: boolean;
+  /** The last queue call has no disposition yet. */
+  readonly hasCallToNote: boolean;
+  /** The current call, or the call in wrap-up. */
   readonly callId?: string;
   /** The node whose state of this seat is authoritative. */
   readonly dispatchNode?: string;
@@ -249,8 +247,8 @@ export interface ControlStatus {
   readonly waiting: number;
   readonly seatsReady: number;
   readonly isMediaReachable: boolean;
-  /** Whether the SIP engine is connected. Absent in older releases. */
-  readonly isEngineConnected?: boolean;
+  /** Whether the SIP engine is connected. */
+  readonly isEngineConnected: boolean;
   /** Whether the partner has a replica of the SIP engine's dialog state; null if unknown. */
   readonly replicas?: { readonly isHeld: boolean; readonly sinceWallMs: number } | null;
   readonly isDraining?: boolean;
@@ -284,8 +282,8 @@ export interface ControlSnapshot {
   readonly status: ControlStatus;
   readonly calls: readonly ControlCall[];
   readonly seats: readonly ControlSeat[];
-  /** A hash of the seats (known-seats.ts). Absent in older releases. */
-  readonly seatsRevision?: string;
+  /** A hash of the seats (known-seats.ts). */
+  readonly seatsRevision: string;
   readonly trunks: readonly ControlTrunk[];
   readonly queue: readonly ControlEntry[];
 }

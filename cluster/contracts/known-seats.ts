@@ -1,19 +1,17 @@
 /**
  * Leaves unchanged seats out of a snapshot, of which they are most: 30 kB for 110 agents. The reader names the revision
- * that it has. Release 1.0 neither names nor reports one, and so exchanges complete snapshots.
+ * that it has.
  */
 import { createHash } from 'node:crypto';
 import type { ControlSnapshot } from './call-control-status.js';
 
 interface Seats {
   readonly seats: readonly object[];
-  readonly seatsRevision?: string;
+  readonly seatsRevision: string;
 }
 
 export function omitKnownSeats<T extends Seats>(snapshot: T, knownSeats: string | undefined): T {
-  return knownSeats !== undefined && knownSeats === snapshot.seatsRevision
-    ? { ...snapshot, seats: [] }
-    : snapshot;
+  return knownSeats === snapshot.seatsRevision ? { ...snapshot, seats: [] } : snapshot;
 }
 
 /** Returns the seat fields of a new snapshot. A hash, unlike a counter, stays valid when call control restarts. */
@@ -30,7 +28,7 @@ export function restoreKnownSeats(
   snapshot: ControlSnapshot,
   known: ControlSnapshot | undefined,
 ): ControlSnapshot {
-  return known?.seatsRevision !== undefined && known.seatsRevision === snapshot.seatsRevision
+  return known !== undefined && known.seatsRevision === snapshot.seatsRevision
     ? { ...snapshot, seats: known.seats }
     : snapshot;
 }

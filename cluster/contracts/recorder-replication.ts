@@ -70,10 +70,10 @@ export const REPLICATION_CONTRACT = {
       readonly segments: readonly { readonly entry: SegmentEntry; readonly base64: string }[];
     }[];
     readonly hasMore: boolean;
-    /** Changes whenever `changes` has something new to report. Older releases omit it. */
-    readonly revision?: string;
-    /** True if this node has no open part, and will call `wake` when it has news. Release 1.0 must be polled. */
-    readonly willWake?: boolean;
+    /** Changes whenever `changes` has something new to report. */
+    readonly revision: string;
+    /** True if this node has no open part, and will call `wake` when it has news. */
+    readonly willWake: boolean;
   }>(),
   /** Tells this node that the caller has something to copy. */
   wake: method({}).returns<Done>(),

@@ -39,7 +39,7 @@ const VERSION = 1;
 export interface OwnershipRecord extends OwnershipClaim {
   /** Heartbeat counter. It advances with each record that is published. Beacons refer to it. */
   readonly heartbeat: number;
-  /** The publisher's wall clock at this heartbeat. Older releases omit it. */
+  /** The publisher's wall clock at this heartbeat. */
   readonly wallMs?: number;
   /**
    * How far the partner's clock was ahead of the publisher's at the last heartbeat received. Absent if the clocks

@@ -73,7 +73,7 @@ export interface SnapshotInput {
   readonly nowWallMs: number;
 }
 
-/** A witness is up if any other node reaches it. Nodes of an older release do not report witnesses. */
+/** A witness is up if any other node reaches it. */
 function stateOfVoter(id: string, seen: SnapshotInput['seen']): SnapshotNode['state'] {
   const voterReports = [...seen.values()].flatMap(({ snapshot, isAnswering }) =>
     isAnswering && snapshot.report.state === 'fresh' ? (snapshot.report.report.voters ?? []) : [],
@@ -138,7 +138,7 @@ function nodeOf(
     serviceAddresses: fresh?.serviceAddresses ?? [],
     isControlReachable: status !== undefined,
     isMediaReachable: status?.isMediaReachable ?? false,
-    isEngineReachable: status !== undefined && status.isEngineConnected !== false,
+    isEngineReachable: status?.isEngineConnected === true,
     calls: status?.calls ?? 0,
     opened: status?.opened ?? 0,
     backlog: backlog?.entries ?? 0,
@@ -160,8 +160,8 @@ function nodeOf(
     routingVersion: status?.routing?.version ?? null,
     routingRefused: status?.routing?.refused ?? null,
     promptsAwaited: known?.promptsAwaited ?? [],
-    disk: known?.machine?.disk ?? null,
-    certificates: known?.machine?.certificates ?? [],
+    disk: known?.machine.disk ?? null,
+    certificates: known?.machine.certificates ?? [],
   };
 }
 
@@ -241,7 +241,7 @@ function callOf(node: string, call: ControlCall, queued: Queued | undefined): Sn
     dialled: call.dialled,
     ...(call.application === undefined ? {} : { application: call.application }),
     ...(call.divertedFrom === undefined ? {} : { divertedFrom: call.divertedFrom }),
-    ...(call.homeNodeId === undefined ? {} : { homeNodeId: call.homeNodeId }),
+    homeNodeId: call.homeNodeId,
     departmentId: entry?.departmentId ?? queuePosition?.departmentId ?? call.departmentId ?? null,
     priority: entry?.priority ?? queuePosition?.priority ?? 0,
     caller: partyOf(call.caller),
@@ -348,9 +348,9 @@ function mergeSeats(
         isReachable,
         agentId: agentId ?? null,
         reason: reason ?? null,
-        ...(seat.stateSinceWallMs === undefined ? {} : { stateSinceWallMs: seat.stateSinceWallMs }),
-        isLeaving: seat.isLeaving ?? false,
-        hasCallToNote: seat.hasCallToNote ?? state === 'wrapUp',
+        stateSinceWallMs: seat.stateSinceWallMs,
+        isLeaving: seat.isLeaving,
+        hasCallToNote: seat.hasCallToNote,
         ...(seat.callId === undefined ? {} : { callId: seat.callId }),
         unavailableSinceWallMs: isReachable ? null : (unavailableSince.get(seatId) ?? nowWallMs),
         node: isReachable ? (dispatchNode ?? node) : null,
@@ -419,7 +419,7 @@ function capacityOf(
   nodes: readonly SnapshotNode[],
 ): SnapshotCapacity {
   const measured = servingNodesOf(nodes).flatMap(
-    ({ nodeId }) => seen.get(nodeId)?.snapshot.machine?.callsMax ?? [],
+    ({ nodeId }) => seen.get(nodeId)?.snapshot.machine.callsMax ?? [],
   );
   const bounds = [
     { bound: 'machine', aloneCalls: Math.min(...measured) },
@@ -457,7 +457,7 @@ function reportedAlarmsOf(input: SnapshotInput, nodes: readonly SnapshotNode[]):
       reportedAlarms('calls', nodeId, control?.status.alarms ?? []),
     ),
     ...services.flatMap((one) => serviceAlarms(one, findHostUpSince(one, nodes, seen), nowWallMs)),
-    ...featureAlarms(snapshots.flatMap(({ alarms = [] }) => alarms)),
+    ...featureAlarms(snapshots.flatMap(({ alarms }) => alarms)),
   ];
 }
 

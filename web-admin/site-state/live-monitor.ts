@@ -227,7 +227,7 @@ export class LiveMonitor {
     const { commands, clock } = this.#options;
     try {
       const known = this.#control;
-      const params = known?.seatsRevision === undefined ? {} : { knownSeats: known.seatsRevision };
+      const params = known === undefined ? {} : { knownSeats: known.seatsRevision };
       const snapshot = restoreKnownSeats(await commands.ask('calls', 'snapshot', params), known);
       this.#control = snapshot;
       if (clock.monotonicMs() - this.#directoryAtMs > DIRECTORY_INTERVAL_MS) await this.#readDirectory();
@@ -295,8 +295,8 @@ export class LiveMonitor {
       this.#seen.set(id, { snapshot, seenWallMs, isAnswering: true, answeringSinceWallMs });
       this.#misses.set(id, 0);
       if (id !== node) cache.merge(snapshot);
-      this.helpRequests.merge(snapshot.helpRequests ?? []);
-      this.workspaces.merge(snapshot.workspaceAgentIds ?? []);
+      this.helpRequests.merge(snapshot.helpRequests);
+      this.workspaces.merge(snapshot.workspaceAgentIds);
     } catch (error) {
       this.#noteMiss(id, error);
     }

@@ -15,14 +15,12 @@ export interface NodeSnapshot {
   /** Approvals known to the node's panel, which the store may not have yet. */
   readonly approvals: readonly ApprovalRecord[];
   readonly revocations: readonly Revocation[];
-  /** Custom recordings that this node has not fetched yet. Absent in older releases. */
-  readonly promptsAwaited?: readonly string[];
-  /** Absent in older releases. */
-  readonly machine?: MachineStatus;
-  /** Absent in older releases. */
-  readonly helpRequests?: readonly SnapshotHelpRequest[];
-  /** The agents whose workspace is open at this panel. Absent in older releases. */
-  readonly workspaceAgentIds?: readonly string[];
-  /** Alarms raised by the features of the node's panel. Absent in older releases. */
-  readonly alarms?: readonly FeatureAlarm[];
+  /** Custom recordings that this node has not fetched yet. */
+  readonly promptsAwaited: readonly string[];
+  readonly machine: MachineStatus;
+  readonly helpRequests: readonly SnapshotHelpRequest[];
+  /** The agents whose workspace is open at this panel. */
+  readonly workspaceAgentIds: readonly string[];
+  /** Alarms raised by the features of the node's panel. */
+  readonly alarms: readonly FeatureAlarm[];
 }

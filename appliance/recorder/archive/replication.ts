@@ -128,7 +128,7 @@ export class Supplier {
           this.#options,
           new Map(have.map(({ partId, count }) => [partId, count])),
         );
-        this.#restsAt = reply.willWake === true ? reply.revision : undefined;
+        this.#restsAt = reply.willWake ? reply.revision : undefined;
         return reply;
       },
       wake: () => {
@@ -217,18 +217,15 @@ export class Puller {
       .all()
       .filter((part) => part.header.nodeId === this.#peer.nodeId && !this.#ended.has(part));
     const have = copies.map(({ header, segments }) => ({ partId: header.partId, count: segments.length }));
-    const {
-      parts,
-      hasMore,
-      revision,
-      willWake = false,
-    } = await this.#peer.request('openParts', { have }).catch(async (error: unknown) => {
-      this.#revision = undefined;
-      if (this.silenceMs >= ORPHAN_AFTER_MS) {
-        await Promise.all(copies.map((copy) => openParts.close(copy, { endReason: 'interrupted' })));
-      }
-      throw error;
-    });
+    const { parts, hasMore, revision, willWake } = await this.#peer
+      .request('openParts', { have })
+      .catch(async (error: unknown) => {
+        this.#revision = undefined;
+        if (this.silenceMs >= ORPHAN_AFTER_MS) {
+          await Promise.all(copies.map((copy) => openParts.close(copy, { endReason: 'interrupted' })));
+        }
+        throw error;
+      });
     this.#answeredAtMs = clock.monotonicMs();
     this.#revision = revision;
     this.#isResting = willWake;

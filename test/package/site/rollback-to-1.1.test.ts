@@ -8,7 +8,7 @@ spec('a rollback to 1.1', { deadlineMs: 480_000 }, (it, before) => {
   let site: Release11Site;
 
   before({ deadlineMs: 1_200_000 }, async (t) => {
-    site = await startRelease11Site(t);
+    site = await startRelease11Site(t, 3);
   });
 
   it('keeps an emergency call connected, locks nobody out and stops no campaign', async () => {

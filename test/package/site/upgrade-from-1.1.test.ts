@@ -20,6 +20,7 @@ spec('an upgrade from 1.1', { deadlineMs: 480_000 }, (it, before) => {
   /** For each node. */
   let panels: Writers[];
   let emergency: string;
+  let shortEmergencies = 0;
   let roundsBetweenReleases = 0;
 
   const isOld = async (machine: Container): Promise<boolean> =>
@@ -33,12 +34,14 @@ spec('an upgrade from 1.1', { deadlineMs: 480_000 }, (it, before) => {
   }
 
   async function placeEmergencyCalls(): Promise<void> {
-    for (const address of SERVICE_ADDRESSES)
+    for (const address of SERVICE_ADDRESSES) {
       await site.farm.command({ do: 'hangUp', call: await callEmergency(site.farm, address) });
+      shortEmergencies += 1;
+    }
   }
 
   before({ deadlineMs: 1_200_000 }, async (t) => {
-    site = await startRelease11Site(t, HELD_CALLS + 1);
+    site = await startRelease11Site(t, HELD_CALLS + 4);
     const { farm, operator, phones, sessionOf } = site;
     panels = await Promise.all(
       ADDRESSES.map(async (address) => ({
@@ -72,13 +75,17 @@ spec('an upgrade from 1.1', { deadlineMs: 480_000 }, (it, before) => {
   it('drops no call, and answers each new one', async () => {
     assert.is(await calls.countDropped(), 0);
     await assertConnected(site.farm, emergency);
+    await site.farm.command({ do: 'hangUp', call: emergency });
     await records.assertCallsAnswered();
   });
 
   it('has the recordings of the calls before and during the upgrade', async () => {
     await calls.assertRecorded();
     const recordings = await site.operator.call('POST /api/recordings/search', { limit: 100 });
-    assert.is(recordings.filter(({ durationMs }) => durationMs > 0).length, HELD_CALLS + 1);
+    assert.is(
+      recordings.filter(({ durationMs }) => durationMs > 0).length,
+      HELD_CALLS + 2 + shortEmergencies,
+    );
   });
 
   it('loses no ticket, legal hold, audit entry or CDR, also of those that 1.1 wrote beside the new release', async () => {

@@ -72,7 +72,7 @@ export class HeldCalls {
     for (const recording of await this.#hangUp()) {
       const { startedWallMs, endedWallMs, durationMs, call } = recording;
       const seen = JSON.stringify(recording);
-      assert.ok(call !== null && startedWallMs < this.#connectedWallMs, seen);
+      assert.ok(call !== null, seen);
       const missingMs = endedWallMs - startedWallMs - durationMs;
       assert.ok(missingMs >= 0 && missingMs <= RECORDING_LOSS_MS_MAX, seen);
     }
@@ -84,7 +84,12 @@ export class HeldCalls {
     for (const call of this.#callers) await this.#farm.command({ do: 'hangUp', call });
     const probe = async () => {
       const found = await this.#operator.call('POST /api/recordings/search', { limit: 100 });
-      const whole = found.filter((one) => one.endedWallMs > endedWallMs - 2000 && one.copies.length > 1);
+      const whole = found.filter(
+        (one) =>
+          one.startedWallMs < this.#connectedWallMs &&
+          one.endedWallMs > endedWallMs - 2000 &&
+          one.copies.length > 1,
+      );
       return whole.length === this.#count ? whole : notYet([whole.length, found.length, found[0]]);
     };
     return waitFor('every call has its recording', probe, { ...SLOW, deadlineMs: 60_000 });

@@ -4,7 +4,7 @@ import { assert, type TestContext } from '../spec.js';
 import { clock, ContainerSite, type BuiltPackage } from './container-site.js';
 import { ANSWERS, Operator, PARTNER } from './operator.js';
 import { startSmsTraffic } from './sms-traffic.js';
-import { addAgents, addEmergencyPhone, callReception, startCarrier } from './telephones.js';
+import { addAgents, callReception, startCarrier } from './telephones.js';
 
 interface Person {
   readonly name: string;
@@ -16,7 +16,6 @@ interface Person {
 
 const PASSWORD = 'a chosen password 8';
 const OTHER_ROLES = ['dutyManager', 'securityAdministrator', 'complianceOfficer'];
-const EMERGENCY_PHONES = ['8201', '8202'];
 
 const INSTALL_HOSPITAL_CERTIFICATE = `cd /etc/wardline && openssl req -x509 -newkey ec -nodes -days 900 \\
   -pkeyopt ec_paramgen_curve:P-256 -subj /CN=hospital -keyout hospital-panel-key.pem -out hospital-panel-certificate.pem &&
@@ -57,7 +56,7 @@ async function addPeople(site: ContainerSite, printed: string): Promise<readonly
   return people;
 }
 
-export async function startRelease11Site(t: TestContext, agents = 1) {
+export async function startRelease11Site(t: TestContext, agents: number) {
   const site = await ContainerSite.start();
   t.defer(() => site.stop());
   const old = await site.buildPackage('1.1');
@@ -79,7 +78,6 @@ export async function startRelease11Site(t: TestContext, agents = 1) {
   const [operator, colleague] = [people[0]!.session, sessionOf('colleague')];
   // On a pair, the login could reach the partner before the new agent does.
   const phones = await addAgents(farm, operator, agents);
-  for (const extension of EMERGENCY_PHONES) await addEmergencyPhone(farm, operator, extension);
   await operator.join(b, PARTNER);
   const assertSmsFlow = await startSmsTraffic(t, site, {
     operator,

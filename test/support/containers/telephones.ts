@@ -17,16 +17,10 @@ export async function startCarrier(site: ContainerSite): Promise<UaFarm> {
 }
 
 /** Adds a phone in the panel, and in the farm under its extension. It answers every call. */
-export async function addPhone(
-  farm: UaFarm,
-  operator: Operator,
-  extension: string,
-  takesEmergencies = false,
-): Promise<void> {
+export async function addPhone(farm: UaFarm, operator: Operator, extension: string): Promise<void> {
   const { user, password } = await operator.call('POST /api/phones', {
     extension,
     media: 'rtp',
-    takesEmergencies,
     departments: DEPARTMENTS,
   });
   const policy = { kind: 'answer', afterMs: 0 } as const;
@@ -40,12 +34,6 @@ export async function addPhone(
   });
 }
 
-/** Adds and registers a phone that answers emergency calls without an agent's login. */
-export async function addEmergencyPhone(farm: UaFarm, operator: Operator, extension: string): Promise<void> {
-  await addPhone(farm, operator, extension, true);
-  await waitFor('the phone is registered', async () => (await farm.register(extension, 3600)) === 200, SLOW);
-}
-
 /** Calls the emergency number from outside, and returns the call once it has audio. */
 export async function callEmergency(farm: UaFarm, address = ANSWERS.serviceAddress): Promise<string> {
   const before = new Set((await farm.allCalls()).map(({ id }) => id));
@@ -53,7 +41,7 @@ export async function callEmergency(farm: UaFarm, address = ANSWERS.serviceAddre
   const isHeard = async () => {
     const calls = await farm.allCalls();
     const answered = calls.filter(
-      ({ id, agent, isIncoming }) => !before.has(id) && isIncoming && /^8[02]/.test(agent),
+      ({ id, agent, isIncoming }) => !before.has(id) && isIncoming && agent.startsWith('80'),
     );
     return (
       answered.some(({ audio }) => audio.received > PACKETS_MIN) ||

@@ -186,7 +186,7 @@ export const NO_PROMPTS: PromptsPort = {
 };
 
 export const EMPTY_CONTROL: Readonly<Record<string, unknown>> = {
-  status: { calls: 0, opened: 0, waiting: 0, seatsReady: 0, isMediaReachable: true },
+  status: { calls: 0, opened: 0, waiting: 0, seatsReady: 0, isMediaReachable: true, isEngineConnected: true },
   calls: [],
   seats: [],
   trunks: [],
@@ -200,8 +200,23 @@ export const EMPTY_CONTROL: Readonly<Record<string, unknown>> = {
     trunks: [],
     reasons: [],
     dispositions: [],
+    enquiries: [],
   },
 };
+
+/** The parts of a node's snapshot that are empty on an idle panel. */
+export const IDLE_PANEL = {
+  approvals: [],
+  revocations: [],
+  promptsAwaited: [],
+  machine: { disk: null, certificates: [] },
+  helpRequests: [],
+  workspaceAgentIds: [],
+  alarms: [],
+} as const;
+
+/** The fields of a seat that most tests do not care about. */
+export const SEAT_DEFAULTS = { stateSinceWallMs: 1, isLeaving: false, hasCallToNote: false } as const;
 
 function auditOf(setup: PanelSetup, store: FakeIdentityStore): AuditPort {
   return setup.audit ?? createFakeAudit(store);

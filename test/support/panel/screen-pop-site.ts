@@ -1,6 +1,6 @@
 /** Gives an in-memory panel two agents, a call, and a business process with three invented patients. */
 import type { PatientCard } from '#cluster/contracts/business.js';
-import { EMPTY_CONTROL, type OpenedPanel } from './open-panel.js';
+import { SEAT_DEFAULTS, EMPTY_CONTROL, type OpenedPanel } from './open-panel.js';
 
 export const FAMILY_NUMBER = '+8613800130901';
 export const FINDINGS = '空腹血糖 9.1 mmol/L';
@@ -32,7 +32,15 @@ function cardOf(ref: string, name: string, id: string, nowWallMs: number): Patie
 export function seatOf(extension: string, fields: object = {}): object {
   const agentId = extension.replace(/^8/, '1');
   const duties = { departmentIds: ['reception'], takesEmergencies: false, isReachable: true };
-  return { seatId: `seat-${extension}`, extension, agentId, state: 'ready', ...duties, ...fields };
+  return {
+    seatId: `seat-${extension}`,
+    extension,
+    agentId,
+    state: 'ready',
+    ...SEAT_DEFAULTS,
+    ...duties,
+    ...fields,
+  };
 }
 
 export function callOf(callId: string, fields: object): object {

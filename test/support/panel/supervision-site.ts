@@ -1,7 +1,7 @@
 /** Staff, seats and CDRs for the tests of the supervisor console and of quality reviews. */
 import type { Statement } from '#cluster/store/store-port.js';
 import { EXAMPLE_DIRECTORY } from '../browser/example-snapshot.js';
-import type { OpenedPanel } from './open-panel.js';
+import { SEAT_DEFAULTS, type OpenedPanel } from './open-panel.js';
 
 const AGENTS = [
   ['王芳', ['reception'], []],
@@ -46,6 +46,7 @@ export const STAFF_SEATS = AGENTS.map(([, departmentIds], at) => ({
   departmentIds,
   takesEmergencies: false,
   isReachable: true,
+  ...SEAT_DEFAULTS,
 }));
 
 /** Makes the panel poll its node and its peers once. */

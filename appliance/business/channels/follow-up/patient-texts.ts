@@ -1,6 +1,5 @@
 /** What patients read and hear. No text names the plan, the department or a diagnosis. */
 
-/** A call control of an earlier release speaks only this. */
 export const GREETING = '您好，这里是医院的随访电话。';
 
 /** Keeps the end of a Chinese name, because a family shares its beginning. */

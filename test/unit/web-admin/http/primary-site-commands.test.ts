@@ -1,14 +1,19 @@
 /** The panel's host name may resolve to any node, including the DR site (continuity rule 26). */
 import type { NodeSnapshot } from '#web-admin/site-state/node-snapshot.js';
-import { EMPTY_CONTROL, FRESH, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import {
+  EMPTY_CONTROL,
+  FRESH,
+  IDLE_PANEL,
+  openPanel,
+  type OpenedPanel,
+} from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const snapshot = async (nodeId: string): Promise<NodeSnapshot> => ({
   nodeId,
   atWallMs: 0,
   report: FRESH,
-  approvals: [],
-  revocations: [],
+  ...IDLE_PANEL,
   control: EMPTY_CONTROL as unknown as NodeSnapshot['control'],
 });
 

@@ -13,13 +13,15 @@ import { parseNodeReport } from '#web-admin/site-state/status-source.js';
 import { decideLight } from '#web-admin/site-state/model/decide-light.js';
 import { decideFailureImpact } from '#web-admin/site-state/model/decide-failure-impact.js';
 import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
+import { IDLE_PANEL, SEAT_DEFAULTS } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const NOW = 1_800_000_000_000;
 const SITE = parseSite(exampleSite());
 
 const control = (fields: Partial<ControlSnapshot> = {}): ControlSnapshot => ({
-  status: { calls: 0, opened: 5, waiting: 0, seatsReady: 0, isMediaReachable: true },
+  status: { calls: 0, opened: 5, waiting: 0, seatsReady: 0, isMediaReachable: true, isEngineConnected: true },
+  seatsRevision: '',
   calls: [],
   seats: [],
   trunks: [],
@@ -40,8 +42,7 @@ function snapshot(
     nodeId,
     atWallMs: NOW,
     control: control(),
-    approvals: [],
-    revocations: [],
+    ...IDLE_PANEL,
     report: {
       state: 'fresh',
       reportedAtMs: NOW,
@@ -96,6 +97,7 @@ const waiting = (callId: string, departmentId: string, arrivedWallMs: number, tr
     name: 'waiting',
     direction: 'inbound',
     dialled: '010',
+    homeNodeId: 'a',
     openedWallMs: arrivedWallMs,
     caller: { kind: 'trunk' as const, trunkId: 'main', number: '139' },
   },
@@ -519,6 +521,7 @@ spec('site snapshot', (it) => {
       const known = {
         seatId: 's',
         extension: '8001',
+        ...SEAT_DEFAULTS,
         state: 'notReady',
         isReachable: true,
         ...duties,
@@ -545,6 +548,7 @@ spec('site snapshot', (it) => {
     const seat = (number: number, isReachable: boolean, departmentId = 'reception', agentId = 'x') => ({
       seatId: `s${String(number)}`,
       extension: `80${String(number)}`,
+      ...SEAT_DEFAULTS,
       state: 'ready',
       agentId,
       departmentIds: [departmentId],
@@ -637,7 +641,7 @@ spec('site snapshot', (it) => {
 
   it("takes a seat's state from the node that dispatches it", () => {
     const duties = { departmentIds: ['reception'], takesEmergencies: false, dispatchNode: 'b' };
-    const seat = { seatId: 's', extension: '8001', ...duties };
+    const seat = { seatId: 's', extension: '8001', ...SEAT_DEFAULTS, ...duties };
     const here = control({ seats: [{ ...seat, state: 'loggedOut', isReachable: true }] });
     const there = control({ seats: [{ ...seat, state: 'ready', isReachable: true, agentId: '1001' }] });
     const { seats, queues } = siteSnapshot([
@@ -653,7 +657,13 @@ spec('site snapshot', (it) => {
   });
 
   it('takes seat states from the DR site, which claims all seats, only when the primary site is down', () => {
-    const seat = { seatId: 's', extension: '8001', departmentIds: ['reception'], takesEmergencies: false };
+    const seat = {
+      seatId: 's',
+      extension: '8001',
+      ...SEAT_DEFAULTS,
+      departmentIds: ['reception'],
+      takesEmergencies: false,
+    };
     const at = (node: string, agentId: string): NodeSnapshot => {
       const seats = [{ ...seat, state: 'ready', isReachable: true, dispatchNode: node, agentId }];
       return snapshot(node, { control: control({ seats }) });
@@ -759,12 +769,14 @@ spec('caller visibility', (it) => {
       name: 'talking',
       direction: 'outbound',
       dialled: '139',
+      homeNodeId: 'a',
       openedWallMs: NOW,
       caller: { kind: 'seat' as const, seatId },
     });
     const seat = (seatId: string, agentId: string) => ({
       seatId,
       extension: seatId,
+      ...SEAT_DEFAULTS,
       state: 'talking',
       agentId,
       departmentIds: [],
@@ -865,11 +877,7 @@ spec('witness', (it) => {
     const reached = withWitnessReports(false, true, false);
     assert.is(reached.nodes.at(-1)?.state, 'voter');
     assert.is(quorumOf(reached), 'quorumKept');
-    assert.is(
-      withWitnessReports().nodes.at(-1)?.state,
-      'voter',
-      'nodes of an older release do not report witnesses',
-    );
+    assert.is(withWitnessReports().nodes.at(-1)?.state, 'voter', 'no node has reported on the witness');
   });
 
   it('raises an alarm and does not count as a voter when no node reaches it', () => {
@@ -927,6 +935,7 @@ spec('a promoted DR site', (it) => {
     const seat = {
       seatId: 's',
       extension: '1',
+      ...SEAT_DEFAULTS,
       departmentIds: [],
       takesEmergencies: false,
       isReachable: true,

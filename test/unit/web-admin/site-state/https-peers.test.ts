@@ -86,7 +86,7 @@ spec('HttpsPeers', (it) => {
     );
   });
 
-  it('fills in unchanged seats, and follows a peer that returns to release 1.0', async (t) => {
+  it('fills in unchanged seats', async (t) => {
     const own = makeHospitalCertificate(makeFolder(t), 2);
     const seats = [{ seatId: 's1' }];
     const answers = [
@@ -95,16 +95,14 @@ spec('HttpsPeers', (it) => {
       null,
       { seats: [], seatsRevision: 'x' },
       { seats: [], seatsRevision: 'y' },
-      { seats },
-      { seats: [] },
     ];
     const named: unknown[] = [];
     const peers = await openPeers(t, own, own.cert, ({ url = '' }, response) => {
       named.push(url.split('?knownSeats=')[1]);
       response.end(JSON.stringify({ control: answers.shift() }));
     });
-    for (const expected of [seats, seats, undefined, seats, [], seats, []])
+    for (const expected of [seats, seats, undefined, seats, []])
       assert.equal((await peers.snapshot('b')).control?.seats, expected);
-    assert.equal(named, [undefined, 'x', 'x', 'x', 'x', 'y', undefined]);
+    assert.equal(named, [undefined, 'x', 'x', 'x', 'x']);
   });
 });

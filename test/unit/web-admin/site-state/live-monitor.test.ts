@@ -27,7 +27,7 @@ spec('site monitor', (it) => {
       const answer = await panel.server.inject({ url: `/api/peer/snapshot${query}`, headers });
       return answer.json<{ control: { seats: unknown } }>().control.seats;
     };
-    assert.equal(await read(''), seats, 'release 1.0 names no revision');
+    assert.equal(await read(''), seats, 'the first request names no revision');
     assert.equal(await read('?knownSeats=old'), seats);
     assert.equal(await read('?knownSeats=x'), []);
     assert.equal(panel.commands.findLast(({ method }) => method === 'snapshot')?.params, { knownSeats: 'x' });

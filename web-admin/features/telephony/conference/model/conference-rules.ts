@@ -35,5 +35,5 @@ export function findOnCallDepartment(
   seat: SnapshotSeat,
 ): string | undefined {
   const candidates = departmentId === null ? seat.departmentIds : [departmentId, ...seat.departmentIds];
-  return candidates.find((id) => departments.some((one) => one.id === id && one.hasOnCall === true));
+  return candidates.find((id) => departments.some((one) => one.id === id && one.hasOnCall));
 }

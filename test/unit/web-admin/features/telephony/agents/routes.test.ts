@@ -1,4 +1,4 @@
-import { EMPTY_CONTROL, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { SEAT_DEFAULTS, EMPTY_CONTROL, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
 
 async function send(
@@ -20,6 +20,7 @@ const SEAT = {
   departmentIds: ['reception'],
   takesEmergencies: true,
   isReachable: true,
+  ...SEAT_DEFAULTS,
 };
 const callAt = (callId: string, departmentId: string, seatId: string) => ({
   callId,
