@@ -41,6 +41,7 @@ spec('a rollback to 1.1', { deadlineMs: 480_000 }, (it, before) => {
     assert.is((await operator.waitForOperation(operationId)).state, 'aborted');
     await assertConnected(farm, emergency);
     await site.assertInService(site.old);
+    await site.assertSealsIntact();
     await site.assertSmsFlow();
   });
 
