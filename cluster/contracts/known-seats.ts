@@ -11,7 +11,9 @@ interface Seats {
 }
 
 export function omitKnownSeats<T extends Seats>(snapshot: T, knownSeats: string | undefined): T {
-  return knownSeats === snapshot.seatsRevision ? { ...snapshot, seats: [] } : snapshot;
+  return knownSeats !== undefined && knownSeats === snapshot.seatsRevision
+    ? { ...snapshot, seats: [] }
+    : snapshot;
 }
 
 /** Returns the seat fields of a new snapshot. A hash, unlike a counter, stays valid when call control restarts. */
@@ -28,7 +30,7 @@ export function restoreKnownSeats(
   snapshot: ControlSnapshot,
   known: ControlSnapshot | undefined,
 ): ControlSnapshot {
-  return known !== undefined && known.seatsRevision === snapshot.seatsRevision
+  return known?.seatsRevision !== undefined && known.seatsRevision === snapshot.seatsRevision
     ? { ...snapshot, seats: known.seats }
     : snapshot;
 }

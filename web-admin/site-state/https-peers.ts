@@ -100,7 +100,7 @@ export class HttpsPeers implements PeersPort, PeerRequests {
 
   async snapshot(nodeId: string): Promise<NodeSnapshot> {
     const known = this.#controls.get(nodeId);
-    const query = known === undefined ? '' : `?knownSeats=${known.seatsRevision}`;
+    const query = known?.seatsRevision === undefined ? '' : `?knownSeats=${known.seatsRevision}`;
     const snapshot = (await this.#poll(nodeId, `/api/peer/snapshot${query}`)) as NodeSnapshot;
     if (snapshot.control == null) return snapshot;
     const control = restoreKnownSeats(snapshot.control, known);

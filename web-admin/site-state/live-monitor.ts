@@ -227,7 +227,7 @@ export class LiveMonitor {
     const { commands, clock } = this.#options;
     try {
       const known = this.#control;
-      const params = known === undefined ? {} : { knownSeats: known.seatsRevision };
+      const params = known?.seatsRevision === undefined ? {} : { knownSeats: known.seatsRevision };
       const snapshot = restoreKnownSeats(await commands.ask('calls', 'snapshot', params), known);
       this.#control = snapshot;
       if (clock.monotonicMs() - this.#directoryAtMs > DIRECTORY_INTERVAL_MS) await this.#readDirectory();
