@@ -50,8 +50,7 @@ spec('held work in the panel', { deadlineMs: 120_000 }, (it) => {
     const { page, panel } = pages;
     page.setDefaultTimeout(60_000);
     panel.answers.set('d drStatus', PROMOTED);
-    const hasAlarm = async () =>
-      (await panel.live.snapshot()).alarms?.some(({ code }) => code === 'workHeld') === true;
+    const hasAlarm = async () => (await panel.live.snapshot()).alarms.some(({ code }) => code === 'workHeld');
     await panel.server.ready();
     await panel.tasks.find(({ name }) => name === 'held-work')!.run();
     assert.is(await hasAlarm(), true);

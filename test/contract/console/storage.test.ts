@@ -61,7 +61,7 @@ spec('the storage page', { deadlineMs: 60_000 }, (it, before) => {
       return alarms();
     };
     const alarms = async (): Promise<readonly string[]> =>
-      ((await panel.live.snapshot()).alarms ?? [])
+      (await panel.live.snapshot()).alarms
         .filter(({ code }) => code.startsWith('storageLow'))
         .map(({ code, severity }) => `${code} ${severity}`);
     /** Adds a past in which a kind grew by so much each day. */

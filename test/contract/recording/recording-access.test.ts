@@ -338,7 +338,7 @@ spec('access to recordings', { deadlineMs: 60_000 }, (it, before) => {
   it('keeps the break-glass alarm until another security administrator has reviewed the access', async () => {
     const { panel } = site;
     const isRaised = async (): Promise<boolean> =>
-      ((await panel.live.snapshot()).alarms ?? []).some(({ code }) => code === 'breakGlass');
+      (await panel.live.snapshot()).alarms.some(({ code }) => code === 'breakGlass');
     const security = await site.logIn('securityAdministrator');
     const unreviewed = (): Promise<BreakGlassView[]> => security.call('break-glass');
     await site.addPart('urgent', minute(7), 1);

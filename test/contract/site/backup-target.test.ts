@@ -45,7 +45,7 @@ async function open(t: TestContext) {
   const run = async (...names: readonly string[]): Promise<readonly string[]> => {
     for (const name of [...names, 'backup-target', 'backup-target-alarms'])
       await panel.tasks.find((task) => task.name === name)!.run();
-    const { alarms = [] } = await panel.live.snapshot();
+    const { alarms } = await panel.live.snapshot();
     return alarms.map(({ code }) => code).filter((code) => /^backup(Target|Missing|Trial)/.test(code));
   };
   return { panel, dataFolder, location: { kind: 'folder', folder }, send, approve, run };

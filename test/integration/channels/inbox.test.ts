@@ -158,7 +158,7 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     await setSeats('talking', 'talking');
     await dispatch(BOTH, 31_000);
     assert.equal(
-      (await panel.live.snapshot()).alarms?.map(({ code }) => code),
+      (await panel.live.snapshot()).alarms.map(({ code }) => code),
       ['emergencyTextUnanswered'],
     );
     await setSeats('notReady', 'talking');

@@ -103,7 +103,7 @@ spec('fraud and risk rules', { deadlineMs: 180_000 }, (it, before) => {
       },
       alarms: async () => {
         await panel.runTask('risk alarms');
-        return (await panel.live.snapshot()).alarms ?? [];
+        return (await panel.live.snapshot()).alarms;
       },
       events: async (user: User = manager) =>
         (await user<{ events: RiskEvent[] }>('GET', 'risk/events')).events,

@@ -83,7 +83,7 @@ spec('licences and training', { deadlineMs: 120_000 }, (it, before) => {
     const upkeep = async (): Promise<readonly string[]> => {
       await panel.runTask('qualifications');
       await panel.runTask('qualifications');
-      const { alarms = [] } = await panel.live.snapshot();
+      const { alarms } = await panel.live.snapshot();
       return alarms.map(({ code, params }) => [code, ...Object.values(params ?? {})].join(' '));
     };
     return { ...panel, agent, boss, manager, audited, upkeep };

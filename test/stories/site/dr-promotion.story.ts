@@ -31,7 +31,7 @@ async function answerEmergencyAtFencedNode(site: StorySite): Promise<void> {
     'node A is fenced and handles calls',
     async () => {
       const [{ isFenced }, status] = [await box.nodeStatus('a'), await box.requestCallControl('a', 'status')];
-      return (isFenced && status.isEngineConnected === true) || notYet([isFenced, status]);
+      return (isFenced && status.isEngineConnected) || notYet([isFenced, status]);
     },
     PATIENCE,
   );

@@ -135,7 +135,7 @@ export class CustodySite {
   }
 
   async alarms(): Promise<readonly string[]> {
-    const { alarms = [] } = await this.panel.live.snapshot();
+    const { alarms } = await this.panel.live.snapshot();
     return alarms.map(({ code, params }) => `${code} ${params?.['detail'] ?? ''}`.trim());
   }
 

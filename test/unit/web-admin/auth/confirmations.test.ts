@@ -20,7 +20,7 @@ const consoleOf = ({ operations }: OpenedPanel) =>
   createClient<AccountsContract>(async (method, params) => operations.commands[method]!(params));
 
 async function alarmsOf({ live }: OpenedPanel): Promise<readonly string[]> {
-  const { alarms = [] } = await live.snapshot();
+  const { alarms } = await live.snapshot();
   return alarms.map(({ code }) => code).filter((code) => /^(setUp|accounts|console)/.test(code));
 }
 

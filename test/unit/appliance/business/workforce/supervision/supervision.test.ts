@@ -174,7 +174,7 @@ spec('a supervisor', (it, before) => {
     const onPartner = await logIn(partner, 'supervisor', 'reception');
     assert.is((await onPartner('POST', 'supervision/agents/1001/help')).statusCode, 200);
     await pollOnce(partner);
-    panel.live.helpRequests.merge((await partner.live.snapshot()).helpRequests ?? []);
+    panel.live.helpRequests.merge((await partner.live.snapshot()).helpRequests);
     assert.equal(await statesFor(agent), ['acknowledged']);
 
     await agent('POST', 'help-request');

@@ -136,7 +136,7 @@ spec('screen pop', (it) => {
     const reviewer = await userOf('securityAdministrator');
     const [access] = await reviewer<{ grantId: string; callId: string }[]>('/api/break-glass');
     const alarms = async () =>
-      (await panel.live.snapshot()).alarms?.filter(({ code }) => code === 'breakGlass').length;
+      (await panel.live.snapshot()).alarms.filter(({ code }) => code === 'breakGlass').length;
     assert.equal([access?.callId, await alarms()], ['c1', 1]);
     await reviewer(`/api/break-glass/${access?.grantId ?? ''}/review`, { note: 'justified' });
     assert.is(await alarms(), 0);

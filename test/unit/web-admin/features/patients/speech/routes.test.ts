@@ -40,7 +40,7 @@ async function openSite(linkedRole = 'agent') {
     panel.answers.set('status', { ...(EMPTY_CONTROL['status'] as object), speech });
     await show([]);
     await panel.tasks.find(({ name }) => name === 'speech load')!.run();
-    return ((await panel.live.snapshot()).alarms ?? [])
+    return (await panel.live.snapshot()).alarms
       .map(({ code }) => code)
       .filter((code) => code.startsWith('speech'));
   };
