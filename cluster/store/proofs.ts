@@ -87,7 +87,7 @@ async function changeUnproven(
   }
 }
 
-/** Gives every row a proof, whoever wrote it. This is only for the rows of release 1.1, which wrote none. */
+/** Gives every row a proof without checking its origin. This is only for the rows of release 1.1, which wrote none. */
 export function adoptRows(store: StorePort, dataKey: DataKeyPort): Promise<void> {
   return changeUnproven(store, dataKey, (table, row) => [
     `UPDATE ${table} SET proof = ?`,

@@ -16,7 +16,7 @@ import {
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
-import { createSeals, sealAsUpgrade } from '#test/support/store/test-seals.js';
+import { createSeals, sealPlainRows } from '#test/support/store/test-seals.js';
 import { DAY_MS } from '#test/support/vault/vault-scene.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
@@ -306,7 +306,7 @@ spec('the expiry job', { deadlineMs: 240_000 }, (it) => {
       [["INSERT INTO legal_holds VALUES ('h', ?, NULL, NULL, '', '', '', 1, NULL)", held.callId]],
       10_000,
     );
-    await sealAsUpgrade(createSeals(outdated));
+    await sealPlainRows(createSeals(outdated));
     await site.store.execute(
       [["INSERT INTO site_merges VALUES (1, 'a', 0, 'pending', 0), (1, 'b', 0, 'pending', 0)"]],
       10_000,

@@ -22,7 +22,7 @@ import {
 import { TestPartner } from '#test/support/sharing/test-partner.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
-import { sealAsUpgrade } from '#test/support/store/test-seals.js';
+import { sealPlainRows } from '#test/support/store/test-seals.js';
 import { waitFor } from '#test/support/wait.js';
 
 const PATIENT = 'Patient?identifier=P0000001';
@@ -113,7 +113,7 @@ spec('data sharing', { deadlineMs: 120_000 }, (it, before) => {
       "UPDATE sharing_agreements SET document = replace(document, 'context.purpose', 'context.x') WHERE agreement_id = ?",
       id,
     ]);
-    await sealAsUpgrade(site.panel.seals);
+    await sealPlainRows(site.panel.seals);
     await assertRejects(site.signAsHospital(id), /"path":"condition"/);
   });
 
@@ -134,7 +134,7 @@ spec('data sharing', { deadlineMs: 120_000 }, (it, before) => {
       ]);
     await replace('TREAT', 'HRESCH');
     assert.is(await summaryOf(id, PATIENT), '200', 'a change without a seal is ignored');
-    await sealAsUpgrade(site.panel.seals);
+    await sealPlainRows(site.panel.seals);
     assert.is(await summaryOf(id, PATIENT, 'HRESCH'), '403 invalid');
     await replace('HRESCH', 'TREAT');
     await site.manager.call(`sharing/agreements/${id}/revoke`, { reason: 'breach' });

@@ -23,7 +23,7 @@ import { assertRejects } from '#test/support/assert.js';
 import { openBackupNode, runPlan } from '#test/support/backup/backup-node.js';
 import { assert, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
-import { createSeals, sealAsUpgrade } from '#test/support/store/test-seals.js';
+import { createSeals, sealPlainRows } from '#test/support/store/test-seals.js';
 
 const DEADLINE_MS = 60_000;
 const PASSPHRASE = 'correct horse battery staple';
@@ -40,7 +40,7 @@ async function write(
     statements.map((one): Statement => (typeof one === 'string' ? [one] : one)),
     DEADLINE_MS,
   );
-  await sealAsUpgrade(seals);
+  await sealPlainRows(seals);
 }
 
 async function read({ store }: BackupServices, sql: string): Promise<readonly unknown[]> {

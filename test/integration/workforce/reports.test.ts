@@ -7,6 +7,7 @@ import { readReport, RollUp } from '#appliance/business/workforce/reports/index.
 import type { Contact, Report, Schedule } from '#appliance/business/workforce/reports/schemas.js';
 import { Store } from '#cluster/store/store.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
+import { adoptRows } from '#cluster/store/proofs.js';
 import { COUNT_NAMES } from '#appliance/business/workforce/reports/model/measures.js';
 import { METRIC_NAMES, METRICS } from '#appliance/business/workforce/reports/model/metrics.js';
 import { seedPanel } from '#test/support/panel/seed-panel.js';
@@ -405,6 +406,7 @@ spec('reports', { deadlineMs: 120_000 }, (it, before) => {
       ],
     );
     await store.execute([["UPDATE report_schedules SET account_id = 'gone'"]], STORE_MS);
+    await adoptRows(store, dataKey);
     assert.equal(await after(24 * 60), [1, 'owner']);
   });
 });

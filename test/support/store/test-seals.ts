@@ -20,7 +20,7 @@ export function createSeals(store: StorePort, options: Partial<SealsOptions> = {
 }
 
 /** Seals the rows that a test has written or deleted with SQL. */
-export async function sealAsUpgrade(seals: Seals): Promise<void> {
+export async function sealPlainRows(seals: Seals): Promise<void> {
   const { store, clock } = seals.options;
   for (const table of SEALED_TABLES) {
     const plain = await store.query(selectPlain(table, clock.wallMs()), 'weak', 10_000);
