@@ -221,6 +221,13 @@ export const panelErrors = defineErrors({
       "Check the request's status in the list. Another user may have decided it already, or may have to.",
     retryable: false,
   },
+  PANEL_ACCOUNT_RESTRICTED: {
+    message:
+      'two-person rule: a new or reset account or API key cannot search, open or contact patients until it is confirmed',
+    action:
+      'Give the check code to two administrators, operators or compliance officers, who confirm it under Approvals. Until then, transfer the caller to a colleague.',
+    retryable: false,
+  },
   PANEL_NOT_CONFIRMED: {
     message: 'two-person rule: this needs a role that takes effect only once the account is confirmed',
     action:
@@ -321,6 +328,7 @@ export const SHARED_ERROR_STATUS: Readonly<Record<string, number>> = {
   PANEL_TOO_MANY_PROMPTS: 409,
   CONFIG_CONFLICT: 409,
   PANEL_APPROVAL_REFUSED: 409,
+  PANEL_ACCOUNT_RESTRICTED: 403,
   PANEL_NOT_CONFIRMED: 403,
   PANEL_SPONSOR: 403,
   PANEL_REQUESTER_CHANGED: 409,

@@ -6,6 +6,7 @@ import {
   confirm,
   mayBeHeldBySponsor,
   isConfirmed,
+  isRestricted,
   needsConfirmation,
   trustOf,
 } from '#cluster/store/identity/account-trust.js';
@@ -15,7 +16,7 @@ import { hasSecondFactor } from './account-changes.js';
 import { assertSecondPerson } from './approvals.js';
 import { isDemoAccount } from './demo-accounts.js';
 import type { Identity } from './identity.js';
-import { CONFIRMER_ROLES } from '#appliance/business/base/model/roles.js';
+import { CONFIRMER_ROLES, isApiClient } from '#appliance/business/base/model/roles.js';
 
 const VOTES_NEEDED = 2;
 
@@ -27,19 +28,34 @@ export function listConfirmers({ options }: Identity): readonly AccountRecord[] 
 
 /**
  * Returns what an account is waiting for. An account of release 1.0 keeps its roles while it awaits its review.
- * A new or reset agent works without confirmation, but sees no live transcripts.
+ * A restricted agent or API key awaits `patientData`. One from release 1.1 or from set-up mode is not restricted: the agent
+ * lacks only `transcripts`, and the `key` lacks nothing.
  */
-export function findAwaited(account: AccountRecord): 'confirmation' | 'review' | 'transcripts' | undefined {
+export function findAwaited(
+  account: AccountRecord,
+): 'confirmation' | 'review' | 'patientData' | 'transcripts' | 'key' | undefined {
   const { state, pendingRoles } = trustOf(account);
   if (account.isDisabled) return undefined;
-  if (!assignedRolesOf(account).some(needsConfirmation))
-    return account.roles.includes('agent') && mayBeHeldBySponsor(account) ? 'transcripts' : undefined;
-  if (state === 'unconfirmed' || pendingRoles.length > 0) return 'confirmation';
-  return state === 'inherited' ? 'review' : undefined;
+  const isGuarded = assignedRolesOf(account).some(needsConfirmation);
+  if (isGuarded && (state === 'unconfirmed' || pendingRoles.length > 0)) return 'confirmation';
+  const isAgent = account.roles.includes('agent');
+  if (isRestricted(account) && (isAgent || account.roles.includes('integration'))) return 'patientData';
+  if (isGuarded) return state === 'inherited' ? 'review' : undefined;
+  if (!mayBeHeldBySponsor(account)) return undefined;
+  if (isAgent) return 'transcripts';
+  return hasApiKey(account) ? 'key' : undefined;
+}
+
+function hasApiKey(account: AccountRecord): boolean {
+  return account.keyHash !== undefined && isApiClient(assignedRolesOf(account));
 }
 
 export function isEnrolled(account: AccountRecord): boolean {
-  return isDemoAccount(account) || (hasSecondFactor(account) && account.isPasswordGiven !== true);
+  return (
+    isDemoAccount(account) ||
+    hasApiKey(account) ||
+    (hasSecondFactor(account) && account.isPasswordGiven !== true)
+  );
 }
 
 /** Covers everything that a confirmer vouches for, so that any change of it voids the votes so far. */
@@ -52,6 +68,7 @@ function digestOf(account: AccountRecord): string {
     totpKey !== undefined,
     reset?.wallMs,
     passkeys.map(({ publicKey }) => publicKey),
+    ...(account.keyHash === undefined ? [] : [account.keyHash]),
   ];
   return sha256Of(JSON.stringify([accountId, displayName, rights, credentials]));
 }

@@ -4,7 +4,13 @@
  */
 import { formatCode, normaliseCode } from '#cluster/base/base32.js';
 import { sha256Of } from '#cluster/base/sha256.js';
-import { CONFIRMED, endConfirmation, trustOf } from '#cluster/store/identity/account-trust.js';
+import {
+  CONFIRMED,
+  endConfirmation,
+  mayBeHeldBySponsor,
+  restrict,
+  trustOf,
+} from '#cluster/store/identity/account-trust.js';
 import type { AccountRecord, OneTimeCode } from '#cluster/store/identity/identity-port.js';
 import { panelErrors } from '../errors.js';
 import type { Identity } from './identity.js';
@@ -54,7 +60,7 @@ export function planReset(
     (hash) => hash !== undefined,
   );
   return {
-    ...endConfirmation(account, by),
+    ...restrict(endConfirmation(account, by), options.cache.accounts),
     passwordHash: undefined,
     isPasswordGiven: false,
     totpKey: undefined,
@@ -126,7 +132,9 @@ export async function redeemCode(
     throw panelErrors.PANEL_WEAK_PASSWORD({ problem: 'no password was provided' });
   if (!isLocal && password !== undefined) throw panelErrors.PANEL_MANAGED_EXTERNALLY({ name: account.name });
   const passwordHash = password && (await identity.hashNewPassword(password, account));
-  const changed = await identity.change(account, { passwordHash, enrolment: undefined }, account.accountId);
+  // The code may date from release 1.1 or from set-up mode, neither of which has restricted the account.
+  const opened = mayBeHeldBySponsor(account) ? restrict(account, identity.options.cache.accounts) : account;
+  const changed = await identity.change(opened, { passwordHash, enrolment: undefined }, account.accountId);
   identity.audit(account.accountId, 'enrolmentCodeUsed', account.name, 'done', {});
   return isLocal ? identity.issuePendingToken(changed) : undefined;
 }

@@ -6,6 +6,8 @@ import { panelErrors } from '../errors.js';
 import type { Identity, Session } from '../auth/identity.js';
 import type { SessionTokens } from '../auth/session-tokens.js';
 import { refuseRoles } from '../auth/approvals.js';
+import { isRestricted, needsConfirmation } from '#cluster/store/identity/account-trust.js';
+import { UNCONFIRMED_ROUTES } from './unconfirmed-routes.js';
 
 /** The `__Host-` prefix restricts a cookie to TLS and this exact host, for all paths (RFC 6265bis section 4.1.3.2). */
 const COOKIES = {
@@ -124,7 +126,8 @@ async function findPeer(request: FastifyRequest, { tokens }: AccessOptions): Pro
 
 /**
  * Enforces the route's access rule and sets `request.session` or `request.peer`.
- * @throws PANEL_FOREIGN_REQUEST, PANEL_NOT_LOGGED_IN, PANEL_PASSWORD_CHANGE_REQUIRED, PANEL_NOT_ALLOWED, PANEL_NOT_CONFIRMED
+ * @throws PANEL_FOREIGN_REQUEST, PANEL_NOT_LOGGED_IN, PANEL_PASSWORD_CHANGE_REQUIRED, PANEL_NOT_ALLOWED, PANEL_NOT_CONFIRMED,
+ *   PANEL_ACCOUNT_RESTRICTED
  */
 async function authorize(request: FastifyRequest, options: AccessOptions): Promise<void> {
   const { access } = request.routeOptions.config;
@@ -145,9 +148,27 @@ async function authorize(request: FastifyRequest, options: AccessOptions): Promi
   const isByPassword = findApiKey(access, request) === undefined;
   if (access !== 'anyone' && isByPassword && request.session.account.isPasswordGiven === true)
     throw panelErrors.PANEL_PASSWORD_CHANGE_REQUIRED();
-  if (isAllowed(access, request.session.account.roles)) return;
   const route = `${request.method} ${request.routeOptions.url ?? ''}`;
-  throw refuseRoles(options.identity, request.session.account, route, [access].flat());
+  if (!isAllowed(access, request.session.account.roles))
+    throw refuseRoles(options.identity, request.session.account, route, [access].flat());
+  if (isRestricted(request.session.account) && !isPersonal(access) && !UNCONFIRMED_ROUTES.has(route))
+    request.session = withConfirmedRoles(request.session, access, route, options);
+}
+
+/**
+ * Removes the roles that no second person has confirmed, so that they neither open the route nor widen what it returns.
+ * @throws PANEL_ACCOUNT_RESTRICTED unless another role of the account opens the route.
+ */
+function withConfirmedRoles(
+  { account, claims }: Session,
+  access: Access,
+  route: string,
+  { identity }: AccessOptions,
+): Session {
+  const roles = account.roles.filter(needsConfirmation);
+  if (isAllowed(access, roles)) return { account: { ...account, roles }, claims };
+  identity.audit(account.accountId, 'notAllowed', route, 'refused', { why: 'unconfirmed' });
+  throw panelErrors.PANEL_ACCOUNT_RESTRICTED();
 }
 
 export function guardRoutes(server: FastifyInstance, options: AccessOptions): void {

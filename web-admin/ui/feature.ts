@@ -31,6 +31,8 @@ export interface Page {
   readonly component: ComponentType;
   /** Roles that may open the page; undefined for all roles. */
   readonly roles?: readonly string[];
+  /** The page lists patients, so the role `agent` opens it only once the account is confirmed. */
+  readonly listsPatients?: true;
   /** The page shows live site state. */
   readonly isLive?: true;
   /** Roles whose menu lists the page. Other roles can still follow a link to it, for example from an alarm. */

@@ -135,7 +135,7 @@ export function Gate({ isDark, setDark }: GateProps): ReactNode {
       window.clearTimeout(timer);
     };
   }, [round]);
-  const isUnconfirmed = session?.account?.awaits === 'confirmation';
+  const isUnconfirmed = ['confirmation', 'patientData'].includes(session?.account?.awaits ?? '');
   useEffect(() => {
     if (!isUnconfirmed) return undefined;
     const timer = window.setInterval(() => setRound((before) => before + 1), CONFIRMATION_INTERVAL_MS);

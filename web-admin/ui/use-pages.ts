@@ -8,9 +8,13 @@ import { useLivePart } from './live.ts';
 /** Returns the pages that the user may open. */
 export function useAllowedPages(): readonly Page[] {
   const site = useSite();
+  const { account } = site;
+  const isWithheld = (role: string, { listsPatients }: Page): boolean =>
+    role === 'agent' && listsPatients === true && account.awaits === 'patientData';
   return getInstalled().pages.filter(
-    ({ roles, isAvailable }) =>
-      (roles === undefined || hasRole(site.account, ...roles)) && isAvailable?.(site) !== false,
+    (page) =>
+      (page.roles?.some((role) => hasRole(account, role) && !isWithheld(role, page)) ?? true) &&
+      page.isAvailable?.(site) !== false,
   );
 }
 

@@ -1,6 +1,6 @@
 /** The rows of `accounts`, and how two versions of one are merged. Pure. */
 import type { Row, Statement } from '../store-port.js';
-import { trustOf } from './account-trust.js';
+import { isRestricted, trustOf } from './account-trust.js';
 import type { AccountRecord } from './identity-port.js';
 
 export const accountOf = (row: Row): AccountRecord => JSON.parse(String(row['json'])) as AccountRecord;
@@ -44,6 +44,7 @@ export function mergeAccounts(later: Row, earlier: Row): Row {
       pendingRoles: assigned.filter((role) => !roles.includes(role)),
       sponsorIds: [...new Set([...trust.sponsorIds, ...otherTrust.sponsorIds])],
       votes: [],
+      ...((isRestricted(one) || isRestricted(other)) && { isRestricted: true }),
     },
     isDisabled: one.isDisabled || other.isDisabled,
     roles,

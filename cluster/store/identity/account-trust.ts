@@ -39,6 +39,19 @@ export function mayBeHeldBySponsor(account: AccountRecord): boolean {
   return (account.reset !== undefined || trustOf(account).sponsorIds.length > 0) && !isConfirmed(account);
 }
 
+export function isRestricted({ trust }: Pick<AccountRecord, 'trust'>): boolean {
+  return trust?.isRestricted === true;
+}
+
+/**
+ * Marks an account whose credentials or reach one person has just chosen. In set-up mode, no second person could lift that.
+ * @param accounts All accounts of the site.
+ */
+export function restrict(account: AccountRecord, accounts: readonly AccountRecord[]): AccountRecord {
+  if (findSoleFounder(accounts) !== undefined) return account;
+  return { ...account, trust: { ...trustOf(account), isRestricted: true } };
+}
+
 /** Removed roles end at once. Added roles wait for confirmation, if they need it. */
 export function assignRoles(account: AccountRecord, assigned: readonly string[]): AccountRecord {
   const roles = assigned.filter((role) => !needsConfirmation(role) || account.roles.includes(role));

@@ -34,6 +34,11 @@ export interface AccountTrust {
   readonly pendingRoles: readonly string[];
   /** The accounts that have created, reset or re-enabled this one since its last confirmation. */
   readonly sponsorIds: readonly string[];
+  /**
+   * Until the next confirmation, the account reaches no patient data but that of its own caller. Release 1.1 did not set
+   * it, so that release's unconfirmed agents and API clients keep their access.
+   */
+  readonly isRestricted?: true;
   /** Votes for the next confirmation, each with a digest of the credentials and roles that it is for. */
   readonly votes: readonly { readonly by: string; readonly digest: string; readonly wallMs: number }[];
 }

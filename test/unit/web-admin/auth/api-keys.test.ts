@@ -1,4 +1,5 @@
 /** Tests API keys and passkey removal. */
+import { confirm } from '#cluster/store/identity/account-trust.js';
 import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
 
@@ -42,6 +43,8 @@ spec('API client', (it) => {
     const asks = (url: string, payload?: object): Promise<number> =>
       statusOf(fixture.panel, key, url, payload);
     assert.is(await asks('/api/live'), 200);
+    const { identity } = fixture.panel;
+    await identity.replace(confirm(identity.options.cache.findAccount(fixture.accountId)!), 'test');
     assert.is(await asks('/api/calls/search', { from: 0, to: 9, limit: 5 }), 200);
     assert.is(fixture.panel.filters.at(-1)?.department, 'reception');
     assert.is(await asks('/api/accounts'), 403);

@@ -8,6 +8,7 @@ import {
   type AgentCall,
 } from '#appliance/business/patients/access/index.js';
 import type { Cdr } from '#cluster/store/cdr/cdr-read-port.js';
+import { isRestricted } from '#cluster/store/identity/account-trust.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { findOwnSeat } from '#web-admin/site-state/model/own-seat.js';
@@ -96,7 +97,9 @@ export async function getServedCall(
   callId: string,
 ): Promise<AgentCall> {
   const call = await findServed(parts, account, callId);
-  if (call === undefined) throw refuse(parts.context, account, callId, 'notServed');
+  // An account that may be an impostor's must not look a patient up by dialling the number.
+  if (call === undefined || (isRestricted(account) && !call.isFromPatient))
+    throw refuse(parts.context, account, callId, 'notServed');
   return call;
 }
 

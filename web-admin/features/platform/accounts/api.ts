@@ -48,7 +48,9 @@ const Person = Type.Object({ accountId: Type.String(), displayName: Type.String(
 
 const WaitingAccount = Type.Object({
   account: AccountView,
-  isEnrolled: Type.Boolean({ description: 'The owner has chosen a password and enrolled a second factor.' }),
+  isEnrolled: Type.Boolean({
+    description: 'The owner has chosen a password and enrolled a second factor, or has an API key.',
+  }),
   sponsors: Type.Array(Type.String(), { description: 'Who created, reset or re-enabled the account.' }),
   voters: Type.Array(Person),
   votesNeeded: Type.Integer(),
@@ -105,10 +107,15 @@ export const ACCOUNTS_API = {
     response: Done,
   },
   'POST /api/accounts/:accountId/key': {
-    summary: 'Create an API key; it is shown once and replaces the previous key',
+    summary: 'Create an API key; it is shown once, replaces the previous key, and needs confirmation',
     access: ['securityAdministrator'],
     params: accountParams,
-    response: Type.Object({ key: Type.String() }),
+    response: Type.Object({ key: Type.String(), checkCode: Type.String() }),
+  },
+  'GET /api/key': {
+    summary: "Tell whether the request's API key still awaits confirmation, and get its check code",
+    access: ['integration'],
+    response: Type.Object({ isRestricted: Type.Boolean(), checkCode: Type.String() }),
   },
   'DELETE /api/accounts/:accountId/key': {
     summary: 'Revoke an API key',

@@ -19,8 +19,11 @@ export const en: Record<keyof typeof zh, string> = {
   'account.revoked': 'All sessions logged out',
   'account.key': 'API key',
   'account.keySure': 'Generate an API key for this account?',
-  'account.keyAgainSure': 'Generate a new API key? The current key stops working immediately.',
+  'account.keyAgainSure':
+    'Generate a new API key? The current key stops working immediately, and the new one needs confirmation.',
   'account.keyMade': 'API key for {name}',
+  'account.keyThen':
+    'The key reaches patients once two people have confirmed it under Approvals. You may be one of them. Its check code: {code}',
   'account.keyHelp':
     'Copy the key now; it will not be shown again. Send it in the Authorization: Bearer header.',
 
@@ -130,6 +133,8 @@ export const en: Record<keyof typeof zh, string> = {
   'detail.requestedBy': 'Requested by {value}',
   'detail.from': 'From {value}',
 
+  'error.PANEL_ACCOUNT_RESTRICTED':
+    'Two-person rule: a new or reset account cannot search, open or contact patients until it is confirmed. Give your check code to two administrators, operators or compliance officers, who confirm it under Approvals. Until then, transfer the caller to a colleague.',
   'error.PANEL_NOT_CONFIRMED':
     'Two-person rule: this needs a role that takes effect only once the account is confirmed. Give your check code to two administrators, operators or compliance officers, who confirm the account under Approvals.',
   'error.PANEL_SPONSOR':
@@ -161,12 +166,15 @@ export const en: Record<keyof typeof zh, string> = {
     'Give it to the owner with the username {name}. It works once, within 72 hours, under “New account or lost phone?” on the login page. It will not be shown again.',
   'account.codeThen': 'Two people then confirm the account under Approvals. You may be one of them.',
   'account.awaits.confirmation': 'Awaiting confirmation',
+  'account.awaits.patientData': 'Restricted until confirmed',
   'account.awaits.review': 'Awaiting review',
   'confirmation.pendingRole': '{role} (pending)',
   'confirmation.of': 'Confirm the account of {name}',
   'confirmation.confirm': 'Confirm',
   'confirmation.ask':
     'Ask {name}, in person or by phone, for the check code shown after login. Never accept it from someone else. You vouch that this person set up the password and authenticator, has no other account, and should have these roles.',
+  'confirmation.askKey':
+    'Ask the person who runs {name} for the check code. It was shown with the key, and GET /api/key returns it. You vouch that this system needs the key and its departments.',
   'confirmation.checkCode': 'Check code',
   'confirmation.notEnrolled': 'The owner must enrol first',
   'confirmation.atConsole': 'Too few people can confirm it. Run as root on a node:',
@@ -193,15 +201,23 @@ export const en: Record<keyof typeof zh, string> = {
     'Tell this code yourself to two administrators, operators, duty managers or compliance officers, who enter it under Approvals. If there are not two, root can confirm the account at the console. This page then opens the panel.',
   'confirmation.wasReset':
     '{name} reset your account at {time}. If you did not ask for this, tell the duty manager.',
-  'confirmation.list.transcripts': 'Agents with a new or reset account',
+  'confirmation.list.patientData': 'New or reset agents and API keys',
+  'confirmation.list.patientData.help':
+    'The agents take calls and see the caller’s card. Search, break-glass, booking, lists of patients and an API key’s SMS wait until two people have confirmed the account.',
+  'confirmation.own.patientData':
+    'You can take calls and handle emergencies. Patient search, break-glass, booking and lists of patients wait until two people, such as a duty manager and the security administrator, confirm your account.',
+  'confirmation.list.key': 'API keys that one person has made',
+  'confirmation.list.key.help':
+    'They date from set-up or from an earlier release, and keep working. Confirm each one, or disable its account.',
+  'confirmation.list.transcripts': 'Agents whose account one person has made',
   'confirmation.list.transcripts.help':
-    'They can work as usual, but see no live transcripts until two people have confirmed the account.',
+    'They date from set-up or from an earlier release, and work as usual, but see no live transcripts. Confirm each one, or disable it.',
   'confirmation.own.transcripts':
     'Live transcripts are hidden until two people, such as a duty manager and the security administrator, confirm your account. Keyword alerts still work.',
   'twoPeople.title': 'The two-person rule: setup, a lost phone, small teams and disasters',
   'twoPeople.rule': 'The rule.',
   'twoPeople.rule.text':
-    'No one can create, recover or empower a second identity alone. Roles that approve, operate or monitor take effect once two other people confirm the account. Agents need no confirmation, and one person can remove rights.',
+    'No one can create, recover or empower a second identity alone. Roles that approve, operate or monitor take effect once two other people confirm the account. Until then, an agent only takes calls and an API key reaches no patient. One person can remove rights.',
   'twoPeople.setUp': 'First setup.',
   'twoPeople.setUp.text':
     '“wardline account founders” prints codes for the second and third founder. The first founder configures alone only until the second has enrolled.',

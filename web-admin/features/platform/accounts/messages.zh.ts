@@ -17,8 +17,10 @@ export const zh = {
   'account.revoked': '已强制下线',
   'account.key': 'API 密钥',
   'account.keySure': '确定为此账号生成 API 密钥？',
-  'account.keyAgainSure': '确定重新生成 API 密钥？原密钥将立即失效。',
+  'account.keyAgainSure': '确定重新生成 API 密钥？原密钥将立即失效，新密钥须经确认。',
   'account.keyMade': '{name} 的 API 密钥',
+  'account.keyThen':
+    '须由两人在“合规 → 审批”页确认后，此密钥才能访问患者数据，您可以是其中之一。核对码：{code}',
   'account.keyHelp': '密钥仅显示一次，请立即复制。调用接口时通过 Authorization: Bearer 请求头传递。',
 
   'role.operations': '运维',
@@ -127,6 +129,8 @@ export const zh = {
   'detail.requestedBy': '申请人：{value}',
   'detail.from': '来源：{value}',
 
+  'error.PANEL_ACCOUNT_RESTRICTED':
+    '双人规则：新建或被重置的账号经确认后，才能查找、查看或联系患者。请把核对码告知两名管理员、运维人员、值班主任或合规专员，由其在“合规 → 审批”页确认。在此之前，请将来电转给同事。',
   'error.PANEL_NOT_CONFIRMED':
     '双人规则：账号经确认后，此操作所需的角色才会生效。请把核对码告知两名管理员、运维人员、值班主任或合规专员，由其在“合规 → 审批”页确认。',
   'error.PANEL_SPONSOR':
@@ -158,12 +162,15 @@ export const zh = {
     '激活码仅显示一次，请连同用户名 {name} 交给本人，由其在登录页的“新账号或手机丢失？”中输入。72 小时内有效，只能使用一次。',
   'account.codeThen': '之后须由两人在“合规 → 审批”页确认该账号，您可以是其中之一。',
   'account.awaits.confirmation': '待确认',
+  'account.awaits.patientData': '受限，待确认',
   'account.awaits.review': '待复核',
   'confirmation.pendingRole': '{role}（待确认）',
   'confirmation.of': '确认 {name} 的账号',
   'confirmation.confirm': '确认',
   'confirmation.ask':
     '请当面或电话向 {name} 本人询问登录后显示的核对码，切勿由他人转告。确认即表示您证实：密码和验证器由本人设置，本人没有其他账号，且应当拥有这些角色。',
+  'confirmation.askKey':
+    '请向 {name} 的系统负责人询问核对码。核对码在生成密钥时显示，也可通过 GET /api/key 获取。确认即表示您证实：该系统需要此密钥及其科室权限。',
   'confirmation.checkCode': '核对码',
   'confirmation.notEnrolled': '须由本人先激活账号',
   'confirmation.atConsole': '可确认的人数不足。请在任一节点以 root 身份运行：',
@@ -186,14 +193,22 @@ export const zh = {
   'confirmation.ownHelp':
     '请亲自把核对码告知两名管理员、运维人员、值班主任或合规专员，由其在“合规 → 审批”页输入。如不足两人，可由 root 在控制台确认。确认后本页将自动进入管理面板。',
   'confirmation.wasReset': '{name} 于 {time} 重置了您的账号。如非您本人申请，请报告值班主任。',
-  'confirmation.list.transcripts': '账号新建或被重置的坐席',
-  'confirmation.list.transcripts.help': '这些坐席可照常工作，但须由两人确认账号后才能看到实时转写。',
+  'confirmation.list.patientData': '新建或被重置的坐席和 API 密钥',
+  'confirmation.list.patientData.help':
+    '这些坐席可以接听来电并查看来电弹屏。患者查找、紧急访问、预约办理、各类患者列表以及 API 密钥发送短信，须由两人确认账号后才能使用。',
+  'confirmation.own.patientData':
+    '您可以接听来电、处理急救。患者查找、紧急访问、预约办理和各类患者列表，须由两人（如值班主任和安全管理员）确认您的账号后才能使用。',
+  'confirmation.list.key': '由一人生成的 API 密钥',
+  'confirmation.list.key.help': '这些密钥生成于初始化期间或升级之前，可照常使用。请逐一确认，或停用其账号。',
+  'confirmation.list.transcripts': '由一人创建或重置的坐席账号',
+  'confirmation.list.transcripts.help':
+    '这些账号来自初始化期间或升级之前，可照常工作，但看不到实时转写。请逐一确认或停用。',
   'confirmation.own.transcripts':
     '账号须由两人（如值班主任和安全管理员）确认，才能看到实时转写。关键词提醒不受影响。',
   'twoPeople.title': '双人规则：初始化、手机丢失、小型机构与灾难处置',
   'twoPeople.rule': '规则：',
   'twoPeople.rule.text':
-    '任何人都不能独自创建、找回第二个身份或为其授权。具有审批、运维或监督权限的角色，须经另外两人确认账号后生效。坐席无需确认；收回权限只需一人。',
+    '任何人都不能独自创建、找回第二个身份或为其授权。具有审批、运维或监督权限的角色，须经另外两人确认账号后生效。确认之前，坐席只能接听来电，API 密钥不能访问患者数据。收回权限只需一人。',
   'twoPeople.setUp': '初始化：',
   'twoPeople.setUp.text':
     'wardline account founders 会生成第二、第三位初始管理员的代码。第二位加入之前，第一位可独自配置；此后不再允许。',

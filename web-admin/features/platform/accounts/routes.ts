@@ -7,14 +7,17 @@ import { findForbiddenCombination } from '#firmware-config/schema/roles.js';
 import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
 import { describeChange } from '#web-admin/auth/account-changes.js';
 import { hashApiKey, generateApiKey } from '#web-admin/auth/api-keys.js';
-import { isApiClient, isWallBoard } from '#appliance/business/base/model/roles.js';
+import { AGENT_ROLES, isApiClient, isWallBoard } from '#appliance/business/base/model/roles.js';
 import { viewAccount } from '../login/routes.js';
 import {
   assignedRolesOf,
   assignRoles,
   endConfirmation,
+  isRestricted,
+  restrict,
   startUnconfirmed,
 } from '#cluster/store/identity/account-trust.js';
+import { checkCodeOf } from '#web-admin/auth/confirmations.js';
 import { issueCode, planReset } from '#web-admin/auth/enrolment.js';
 
 function refuseCombination(roles: readonly string[]): void {
@@ -102,22 +105,47 @@ function changed(
   };
 }
 
+/**
+ * Returns true if a change gives patient data to an account that the administrator may hold. That person has seen every
+ * API key, so a key's new department counts too.
+ */
+function gainsPatientData(before: AccountRecord, after: AccountRecord): boolean {
+  const has = ({ roles }: AccountRecord, wanted: readonly string[]): boolean =>
+    wanted.some((role) => roles.includes(role));
+  const gainsDepartment = after.departments.some((id) => !before.departments.includes(id));
+  return (
+    (before.isDisabled && !after.isDisabled) ||
+    (has(after, ['agent']) && !has(before, AGENT_ROLES)) ||
+    (has(after, ['integration']) && (gainsDepartment || !has(before, ['integration'])))
+  );
+}
+
 function addKeys(cache: RouteRegistry, identity: Identity): void {
-  const { rng } = identity.options;
+  const { rng, cache: known } = identity.options;
   /** Replaces or removes the API key, and ends the streams opened with the previous one. */
-  const setKey = async (before: AccountRecord, key: string | undefined, by: string): Promise<void> => {
+  const setKey = async (
+    before: AccountRecord,
+    key: string | undefined,
+    by: string,
+  ): Promise<AccountRecord> => {
     const keyHash = key === undefined ? undefined : hashApiKey(key);
-    identity.revokeAll(await identity.change(before, { keyHash }, by), by);
+    const account = key === undefined ? before : restrict(endConfirmation(before, by), known.accounts);
+    const saved = await identity.change(account, { keyHash }, by);
+    identity.revokeAll(saved, by);
     identity.audit(by, key === undefined ? 'keyRemoved' : 'keyMade', before.name, 'done', {});
+    return saved;
   };
   cache.add('POST /api/accounts/:accountId/key', async ({ params, session }) => {
     const account = getAccount(identity, params.accountId);
     if (!isApiClient(assignedRolesOf(account)))
       throw panelErrors.PANEL_NOT_INTEGRATION_ACCOUNT({ name: account.name });
     const key = generateApiKey(rng);
-    await setKey(account, key, session.account.accountId);
-    return { key };
+    return { key, checkCode: checkCodeOf(await setKey(account, key, session.account.accountId)) };
   });
+  cache.add('GET /api/key', ({ session: { account } }) => ({
+    isRestricted: isRestricted(account),
+    checkCode: checkCodeOf(account),
+  }));
   cache.add('DELETE /api/accounts/:accountId/key', async ({ params, session }) => {
     await setKey(getAccount(identity, params.accountId), undefined, session.account.accountId);
     return { done: true };
@@ -138,7 +166,7 @@ export function addAccountRoutes(cache: RouteRegistry, parts: RouteParts): void 
         ? {}
         : { passwordHash: await identity.hashNewPassword(password, fields), isPasswordGiven: true };
     const record = identity.newRecord({ ...fields, by, ...secret });
-    const account = startUnconfirmed({ ...record, enrolment: code?.stored }, by);
+    const account = restrict(startUnconfirmed({ ...record, enrolment: code?.stored }, by), accounts.accounts);
     if (!(await store.add(account))) throw panelErrors.PANEL_NAME_TAKEN({ name: account.name });
     accounts.merge({ accounts: [account] });
     identity.audit(by, 'accountAdded', account.name, 'done', {
@@ -152,7 +180,8 @@ export function addAccountRoutes(cache: RouteRegistry, parts: RouteParts): void 
     const { revision, resetSecondFactor = false, ...changes } = body;
     if (revision !== before.revision) throw requestErrors.PANEL_CONFLICT({ what: before.name });
     const by = session.account.accountId;
-    const edited = changed(before, changes, by);
+    const wanted = changed(before, changes, by);
+    const edited = gainsPatientData(before, wanted) ? restrict(wanted, accounts.accounts) : wanted;
     rejectDirectoryManagedChange(before, edited);
     // Check the combination only if the roles change, so that a founder can keep the set-up roles.
     if (!hasSameRoles(before, edited)) refuseCombination(assignedRolesOf(edited));

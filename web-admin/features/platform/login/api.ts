@@ -31,7 +31,7 @@ export const AccountView = Type.Object({
   roles: Type.Array(Type.String()),
   /** The roles that take effect once two other people have confirmed the account. */
   pendingRoles: Type.Array(Type.String()),
-  awaits: Type.Optional(Type.Enum(['confirmation', 'review', 'transcripts'])),
+  awaits: Type.Optional(Type.Enum(['confirmation', 'review', 'patientData', 'transcripts', 'key'])),
   /** Only in the user's own session: the code that a confirmer asks for. */
   checkCode: Type.Optional(Type.String()),
   /** Only in the user's own session: a recent reset. */

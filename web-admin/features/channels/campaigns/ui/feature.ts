@@ -13,6 +13,7 @@ export const campaigns: UiFeature = {
   pages: [
     {
       route: 'call-lists',
+      listsPatients: true,
       entry: 'workspace',
       position: 40,
       title: 'nav.callLists',

@@ -11,6 +11,7 @@ export const followUp: UiFeature = {
   pages: [
     {
       route: 'follow-up-calls',
+      listsPatients: true,
       entry: 'workspace',
       position: 45,
       title: 'nav.followUpCalls',

@@ -8,6 +8,7 @@ export const contacts: UiFeature = {
   pages: [
     {
       route: 'contacts',
+      listsPatients: true,
       entry: 'contacts',
       position: 10,
       title: 'contacts.history',

@@ -8,6 +8,7 @@ export const consents: UiFeature = {
   pages: [
     {
       route: 'consents',
+      listsPatients: true,
       entry: 'outreach',
       position: 40,
       title: 'nav.consents',

@@ -9,7 +9,7 @@ import type { LiveTranscriptView } from '../api.ts';
 import { useHasSpeech } from '#web-admin/ui/use-has-speech.ts';
 
 export function mayReadTranscripts({ roles, awaits }: AccountView): boolean {
-  return roles.includes('agent') && awaits !== 'transcripts';
+  return roles.includes('agent') && awaits !== 'transcripts' && awaits !== 'patientData';
 }
 
 /** A node that has just taken over the page or the call may not know the call yet. */

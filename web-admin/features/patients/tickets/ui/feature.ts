@@ -20,6 +20,7 @@ export const tickets: UiFeature = {
   pages: [
     {
       route: 'tickets',
+      listsPatients: true,
       entry: 'tickets',
       position: 10,
       title: 'nav.tickets',

@@ -8,6 +8,7 @@ export const voicemail: UiFeature = {
   pages: [
     {
       route: 'voicemail',
+      listsPatients: true,
       entry: 'workspace',
       position: 20,
       title: 'nav.voicemail',
@@ -16,6 +17,7 @@ export const voicemail: UiFeature = {
     },
     {
       route: 'missed-calls',
+      listsPatients: true,
       entry: 'workspace',
       position: 30,
       title: 'nav.missedCalls',

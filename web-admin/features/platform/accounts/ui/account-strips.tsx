@@ -26,7 +26,7 @@ export function AccountStrips(): ReactNode {
           {t('confirmation.setUp')}
         </div>
       ) : null}
-      {awaits === undefined || (awaits === 'transcripts' && !hasSpeech) ? null : (
+      {awaits === undefined || awaits === 'key' || (awaits === 'transcripts' && !hasSpeech) ? null : (
         <div className="strip strip-warn" role="note">
           {t(`confirmation.own.${awaits}`, { roles })} {t('confirmation.ownCode', { code })}
         </div>

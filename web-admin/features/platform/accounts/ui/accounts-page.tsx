@@ -95,7 +95,7 @@ function ResetButton({
 function StateTag({ account: { isDisabled, awaits } }: { readonly account: AccountView }): ReactNode {
   const t = useTexts();
   if (isDisabled) return <Tag color="red">{t('account.disabled')}</Tag>;
-  if (awaits === undefined || awaits === 'transcripts')
+  if (awaits === undefined || awaits === 'transcripts' || awaits === 'key')
     return <Tag color="green">{t('account.enabled')}</Tag>;
   return <a href="#/approvals">{t(`account.awaits.${awaits}`)}</a>;
 }
@@ -201,7 +201,7 @@ function KeyButton({
   const make = (): void => {
     send(
       () => callApi('POST /api/accounts/:accountId/key', { params: { accountId: account.accountId } }),
-      ({ key }) => {
+      ({ key, checkCode }) => {
         again();
         void modal.success({
           title: t('account.keyMade', { name: account.displayName }),
@@ -211,6 +211,7 @@ function KeyButton({
                 {key}
               </Typography.Paragraph>
               <p>{t('account.keyHelp')}</p>
+              <p>{t('account.keyThen', { code: checkCode })}</p>
             </>
           ),
         });

@@ -11,7 +11,6 @@ import { Notice } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import type { AccountView } from '../../login/api.ts';
-import { useHasSpeech } from '#web-admin/ui/use-has-speech.ts';
 import type { WaitingAccount } from '../api.ts';
 
 const TOPICS = ['rule', 'setUp', 'lostPhone', 'clinic', 'disaster'] as const;
@@ -64,7 +63,7 @@ function ConfirmDialog({
       <p>
         {account.name} <RoleTags account={account} />
       </p>
-      <p>{t('confirmation.ask', { name })}</p>
+      <p>{t(account.hasKey ? 'confirmation.askKey' : 'confirmation.ask', { name })}</p>
       <TextField
         name="checkCode"
         label={t('confirmation.checkCode')}
@@ -84,7 +83,6 @@ export function Confirmations(props: {
   const { waiting, confirmers } = props.view;
   const t = useTexts();
   const { account: own } = useSite();
-  const hasSpeech = useHasSpeech();
   const [confirming, setConfirming] = useState<AccountView>();
   const nextStepOf = ({ account, isEnrolled, voters, votesNeeded }: WaitingAccount): ReactNode => {
     if (!isEnrolled) return t('confirmation.notEnrolled');
@@ -136,8 +134,10 @@ export function Confirmations(props: {
     <>
       {confirmers.length < 2 ? <Notice type="warning" title={t('confirmation.alone')} /> : null}
       {section('confirmation')}
+      {section('patientData')}
       {section('review')}
-      {hasSpeech ? section('transcripts') : null}
+      {section('transcripts')}
+      {section('key')}
       {confirming === undefined ? null : (
         <ConfirmDialog
           account={confirming}

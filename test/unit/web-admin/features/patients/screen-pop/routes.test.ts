@@ -1,5 +1,6 @@
 /** Checks who may see which patient. test/browser/patients/screen-pop.test.ts covers what needs a site. */
 import type { Cdr } from '#cluster/store/cdr/cdr-read-port.js';
+import { restrict } from '#cluster/store/identity/account-trust.js';
 import type { PopView } from '#web-admin/features/patients/screen-pop/api.js';
 import { GRANT_MS } from '#web-admin/features/patients/screen-pop/model/record-grants.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
@@ -52,6 +53,20 @@ spec('screen pop', (it) => {
     assert.is(await agent(`${MOTHER}/access`, { purpose: 'urgentCare', breakGlass: true }), NOT_SERVED);
     assert.equal(audited(), ['patientDenied refused', 'patientDenied refused', 'patientViewed done']);
     assert.not.match(JSON.stringify(panel.store.entries), /王|P000000/);
+  });
+
+  it('shows a restricted account its caller, but not the patient whose number it has dialled', async () => {
+    const { agent, panel, show } = await open();
+    const { identity } = panel;
+    const { accounts } = identity.options.cache;
+    await identity.replace(restrict(accounts[0]!, accounts), 'test');
+    assert.is((await agent(CARD)).candidates.length, 2);
+    const caller = { kind: 'seat', seatId: 'seat-8001' };
+    const other = { kind: 'trunk', number: FAMILY_NUMBER };
+    await show([
+      callOf('c1', { direction: 'outbound', dialled: FAMILY_NUMBER, departmentId: undefined, caller, other }),
+    ]);
+    assert.is(await agent(CARD), NOT_SERVED);
   });
 
   it('preselects the verified patient, and keeps a choice through a transfer', async () => {
