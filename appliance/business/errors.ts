@@ -87,6 +87,28 @@ export const businessErrors = defineErrors({
     action: 'Reload the page; it may have changed or expired.',
     retryable: false,
   },
+  SMS_CALLBACK_SOURCE: {
+    message: 'callbacks are accepted only from the addresses of the gateway, and {source} is not one',
+    action:
+      'If the gateway has moved, an operator adds its address under SMS → Settings, and a second person approves.',
+    retryable: false,
+  },
+  SMS_FOREIGN_NUMBER: {
+    message: 'SMS go only to domestic numbers, and to the countries that two people have allowed',
+    action: 'Call the patient, or ask an operator to add the country code under SMS → Settings.',
+    retryable: false,
+  },
+  SMS_NO_CALLBACK_SOURCES: {
+    message: 'a callback token needs an HTTP gateway whose addresses have been saved',
+    action: 'Enter the addresses of the gateway, and save them once a second person has approved.',
+    retryable: false,
+  },
+  SMS_RECIPIENT_LIMIT: {
+    message: 'one user or API key may send its own text to only a limited number of recipients in 24 hours',
+    action:
+      'Use a broadcast or, from an API client, an approved template. An operator and a second person can raise the limit under SMS → Settings.',
+    retryable: false,
+  },
   SMS_DISABLED: {
     message: 'SMS is not enabled',
     action: 'Enter a gateway on the SMS page, and enable it.',

@@ -21,6 +21,12 @@ export interface SmsEntry {
   readonly problem: string | null;
 }
 
+export interface CallbackUse {
+  readonly source: string;
+  readonly wallMs: number;
+  readonly hasEarlierToken: boolean;
+}
+
 export interface SmsStatus {
   /** As seen by this node. `unknown`: nothing was exchanged yet. `standby`: this site is not serving. */
   readonly health: 'up' | 'down' | 'unknown' | 'disabled' | 'standby';
@@ -28,6 +34,10 @@ export interface SmsStatus {
   /** The backlog of the site. */
   readonly waiting: number;
   readonly oldestWallMs: number | null;
+  /** The last callback that this node has accepted since it started. */
+  readonly lastCallback?: CallbackUse;
+  /** The SMPP messages that this node has rejected as malformed since it started. */
+  readonly unreadable?: number;
 }
 
 export interface SmsSettingsView {
@@ -37,8 +47,12 @@ export interface SmsSettingsView {
   readonly settings: SmsSettings;
   readonly hasSecret: boolean;
   readonly hasPortalKey?: boolean;
-  /** Authenticates an HTTP gateway's callbacks. Empty until the settings are saved. */
-  readonly callbackToken: string;
+  readonly callback: {
+    /** The newest token of an HTTP gateway. Release 1.1 showed its token to every operator, so that one is `exposed`. */
+    readonly token: 'none' | 'exposed' | 'secret';
+    /** The replaced tokens that are still accepted. */
+    readonly earlierTokens: number;
+  };
 }
 
 /** Makes an SMS or an automated call count towards the patient's contact limit. */
@@ -70,7 +84,7 @@ export const SMS_CONTRACT = {
    * @throws CONFIG_INVALID, SMS_SETTINGS_CHANGED
    */
   putSmsSettings: method({ settings: anyValue, version: integer(0), by: text(200) }).returns<Done>(),
-  /** Validates as `putSmsSettings` does, and describes the destination if a second person must approve it. */
+  /** Validates as `putSmsSettings` does, and describes the change if a second person must approve it. */
   checkSmsSettings: method({ settings: anyValue, version: integer(0) }).returns<{
     readonly newDestination: string | null;
   }>(),
@@ -78,10 +92,13 @@ export const SMS_CONTRACT = {
   /**
    * Stores up to 500 messages for sending. A key that was used before has no further effect. `about` is stored with a
    * message, so that its sender can tell what a reply refers to.
+   * @param author The account that has chosen the recipient and the values of a single message.
    * @returns The message IDs.
-   * @throws SMS_DISABLED or SMS_INVALID, and then stores none of them.
+   * @throws SMS_DISABLED or SMS_INVALID, and then stores none of them. With an author also SMS_FOREIGN_NUMBER and
+   *   SMS_RECIPIENT_LIMIT; without one, a message to a foreign number is stored and then fails.
    */
   queueSms: method({
+    author: optional(object({ accountId: id, isApiClient: boolean })),
     purpose: oneOf(...SMS_PURPOSES),
     validMs: integer(1000),
     messages: array(
@@ -90,7 +107,7 @@ export const SMS_CONTRACT = {
   }).returns<{ readonly ids: readonly string[] }>(),
   /**
    * Sends one message at once. It needs no store leader, and also works at a DR site on standby.
-   * @throws SMS_DISABLED, SMS_INVALID
+   * @throws SMS_DISABLED, SMS_INVALID; for a test also SMS_RECIPIENT_LIMIT
    */
   sendSmsNow: method({ purpose: oneOf('alert', 'test'), ...content }).returns<{
     readonly state: 'sent' | 'failed' | 'unknown';
@@ -122,11 +139,20 @@ export const SMS_CONTRACT = {
   setSmsOptOut: method({ number, isOptedOut: boolean, by: text(200) }).returns<Done>(),
 
   /**
+   * Makes a callback token, which no method returns again. The earlier ones stay valid.
+   * @throws SMS_NO_CALLBACK_SOURCES
+   */
+  addSmsCallbackToken: method({ by: text(200) }).returns<{ readonly token: string }>(),
+  /** Ends every callback token but the newest. */
+  retireSmsCallbackTokens: method({ by: text(200) }).returns<Done>(),
+  /**
    * Stores a reply (`from` and `text`) or a receipt (`id` and `status`) from an HTTP gateway.
-   * @throws SMS_NOT_FOUND if the token is wrong.
+   * @param source The address from which the request came.
+   * @throws SMS_NOT_FOUND if the token is wrong, SMS_CALLBACK_SOURCE if the address is.
    */
   smsCallback: method({
     token: text(100),
+    source: text(64),
     id: optional(text(100)),
     status: optional(text(40)),
     from: optional(number),

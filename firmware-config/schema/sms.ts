@@ -11,6 +11,13 @@ const text = (maxLength: number, description: string) =>
 const ascii = (maxLength: number, description: string) =>
   Type.Optional(Type.String({ pattern: '^[!-~]+$', maxLength, description }));
 
+const SOURCES_FIX = 'Enter up to 32 IPv4 addresses, or networks no larger than 10.20.0.0/24.';
+const PREFIXES_FIX = 'Enter up to 50 country codes or longer prefixes, such as +852.';
+
+const recipients = Type.Optional(
+  Type.Integer({ minimum: 1, maximum: 100_000, description: 'Enter a number from 1 to 100000.' }),
+);
+
 const GatewaySchema = Type.Object(
   {
     kind: Type.Enum(['smpp', 'http', 'aliyun', 'tencent'], { description: 'Choose a gateway type.' }),
@@ -61,6 +68,17 @@ const GatewaySchema = Type.Object(
     ),
     successText: Type.Optional(
       text(200, 'Enter the text that a successful response contains, or leave it empty.'),
+    ),
+    /** `http` only: the addresses from which callbacks are accepted. A wider network would include the staff's desks. */
+    callbackSources: Type.Optional(
+      Type.Array(
+        Type.String({
+          pattern:
+            '^(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(\\.(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)){3}(/(2[4-9]|3[0-2]))?$',
+          description: SOURCES_FIX,
+        }),
+        { maxItems: 32, description: SOURCES_FIX },
+      ),
     ),
     /** Tencent Cloud only. */
     appId: ascii(20, 'Enter the SDKAppID of the SMS application.'),
@@ -123,6 +141,17 @@ export const SmsSettingsSchema = Type.Object(
     /** For the whole site. A long message counts once. */
     perSecond: Type.Integer({ minimum: 1, maximum: 500, description: 'Enter a number from 1 to 500.' }),
     perNumberPerDay: Type.Integer({ minimum: 1, maximum: 100, description: 'Enter a number from 1 to 100.' }),
+    /** The numbers that one user may write to in 24 hours. If omitted, the saved limit stays. */
+    recipientsPerUser: recipients,
+    /** Likewise for an API key's free text. The settings of release 1.1 have no limit. */
+    freeTextRecipientsPerKey: recipients,
+    /** The numbers outside the hospital's country that get SMS. */
+    foreignPrefixes: Type.Optional(
+      Type.Array(Type.String({ pattern: '^\\+[1-9]\\d{0,14}$', description: PREFIXES_FIX }), {
+        maxItems: 50,
+        description: PREFIXES_FIX,
+      }),
+    ),
     reportPortal: Type.Optional(ReportPortalSchema),
     templates: Type.Array(TemplateSchema, { maxItems: 100, description: 'Keep at most 100 templates.' }),
   },

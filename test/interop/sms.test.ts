@@ -163,19 +163,25 @@ spec('SMS with third-party software', { deadlineMs: 90_000 }, (it, before) => {
 
   it('does the same through Kannel', async (t) => {
     const { centre, port } = await startCentre(t);
-    const scene = await SmsScene.open(t, store, { kind: 'http', url: 'http://unused/{number}/{text}' });
+    const scene = await SmsScene.open(t, store, {
+      kind: 'http',
+      url: 'http://unused/{number}/{text}',
+      callbackSources: [HOST],
+    });
+    const { token } = await scene.a.panel('addSmsCallbackToken', { by: 'test' });
     const origin = await serve(t, ({ url = '' }) =>
-      scene.b.panel(
-        'smsCallback',
-        Object.fromEntries(new URL(url, 'http://panel').searchParams) as { token: string },
-      ),
+      scene.b.panel('smsCallback', {
+        token: '',
+        ...Object.fromEntries(new URL(url, 'http://panel').searchParams),
+        source: HOST,
+      }),
     );
-    const callback = `${origin}/api/sms/callback?token=${(await scene.a.panel('smsSettings')).callbackToken}`;
+    const callback = `${origin}/api/sms/callback?token=${token}`;
     const sendPort = await startKannel(t, port, callback);
-    const receipts = `dlr-mask=19&dlr-url=${encodeURIComponent(`${callback}&status=%d&id=`)}{id}`;
+    const receipts = `dlr-mask=19&dlr-url=${encodeURIComponent(`${callback}&status=%d&id=`).replace(token, '{token}')}{id}`;
     const query = `user={account}&pass={secret}&to={number}&text={text}&coding=2&charset=UTF-8&${receipts}`;
     const url = `http://${HOST}:${String(sendPort)}/cgi-bin/sendsms?${query}`;
-    await scene.configure({ gateway: { kind: 'http', url, ...LOGIN } });
+    await scene.configure({ gateway: { kind: 'http', url, callbackSources: [HOST], ...LOGIN } });
     await scene.queue([NUMBER], LONG_TEXT);
     await centre.shows(new RegExp(`${NUMBER} ${LONG_TEXT}\n`));
     await scene.until({ delivered: 1, received: 1 });

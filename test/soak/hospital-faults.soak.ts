@@ -123,6 +123,14 @@ class FaultRun {
     await this.#calls.start();
     const broadcast = await LabBroadcast.prepare(this.#site.box, this.#his, RECIPIENTS[this.#day.length]);
     await this.#his.connectSms(SMS_PER_SECOND);
+    // One demo account sends the notices of the whole run.
+    const business = this.#access.business('a');
+    const { settings, version } = await business('smsSettings');
+    await business('putSmsSettings', {
+      settings: { ...settings, recipientsPerUser: 100_000 },
+      version,
+      by: 'soak',
+    });
     this.#day.log('the site is up');
     return broadcast;
   }

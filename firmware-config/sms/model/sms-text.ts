@@ -46,3 +46,6 @@ export function splitSms(text: string): readonly string[] {
 export function isMobileNumber(number: string): boolean {
   return number.startsWith('+') && !/^\+86(?!1[3-9]\d{9}$)/.test(number);
 }
+
+/** The limit of the settings that have none for users. */
+export const RECIPIENTS_PER_USER = 30;

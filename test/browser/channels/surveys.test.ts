@@ -23,6 +23,7 @@ import { BusinessNode, resetStore } from '#test/support/business/business-node.j
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { projectRoot } from '#test/support/project-files.js';
+import { approvePending } from '#test/support/panel/approve-pending.js';
 import { assert, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -101,6 +102,8 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
     await pane().getByText('Outside service', { exact: true }).click();
     await pane().getByLabel('Public address').fill('https://survey.example.org/renmin');
     await pane().getByLabel('Access key').fill('k'.repeat(43));
+    await save();
+    await approvePending(pages.panel);
     await save();
     const { settings, hasKey } = await node.panel('surveySettings');
     const kinds = settings.questionnaires[0]!.questions.map(({ kind }) => kind);

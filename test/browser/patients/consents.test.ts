@@ -16,6 +16,7 @@ import { NUMBER } from '#test/support/business/his-scene.js';
 import { callOf, prepareScreenPop, seatOf, talkingAt } from '#test/support/panel/screen-pop-site.js';
 import { SigningPeers } from '#test/support/pki/signing-peers.js';
 import { projectRoot } from '#test/support/project-files.js';
+import { approvePending } from '#test/support/panel/approve-pending.js';
 import { assert, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -97,6 +98,8 @@ spec('electronic signatures in a browser', { deadlineMs: 120_000 }, (it, before)
       'Time-stamp service address': timeStampUrl,
     };
     for (const [label, value = ''] of Object.entries(values)) await fill(label, value);
+    await Promise.all([pages.page.waitForResponse('**/api/consents/settings'), button('Save').click()]);
+    await approvePending(pages.panel);
     await button('Save').click();
     await pages.page.locator('.ant-form-item-explain-error').getByText('Fill in this field').waitFor();
     await fill('Trusted root certificates', trustedRoots!);

@@ -158,9 +158,8 @@ spec('SMS receipts', { deadlineMs: 40_000 }, (it, before) => {
 
   it('match the callbacks of an HTTP gateway in another case, before its response', async (t) => {
     const report = async (id: string): Promise<void> => {
-      const { callbackToken: token } = await scene.b.panel('smsSettings');
       for (const status of ['queued', 'Delivered'])
-        await scene.b.panel('smsCallback', { token, id: id.toUpperCase(), status });
+        await scene.b.panel('smsCallback', { token, source: HOST, id: id.toUpperCase(), status });
     };
     const server = createServer(
       ({ url = '' }, response) => void report(url.slice(1, 33)).then(() => response.end()),
@@ -168,7 +167,9 @@ spec('SMS receipts', { deadlineMs: 40_000 }, (it, before) => {
     t.defer(() => void server.close());
     await once(server.listen(0, HOST), 'listening');
     const url = `http://${HOST}:${(server.address() as AddressInfo).port}/{id}?to={number}&text={text}`;
-    const scene = await SmsScene.open(t, store, { kind: 'http', url });
+    const scene = await SmsScene.open(t, store, { kind: 'http', url, callbackSources: [HOST] });
+    const { token } = await scene.b.panel('addSmsCallbackToken', { by: 'test' });
+    await scene.tick();
     await scene.queue([FIRST]);
     await scene.a.panel('sendSmsNow', {
       purpose: 'test',

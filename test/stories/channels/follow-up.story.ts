@@ -23,7 +23,15 @@ async function enrol(
   const [manager, clinician] = await Promise.all([site.panel('dutyManager'), site.panel('clinician')]);
   const example = EXAMPLE_PLANS.get('example-heart-failure')!;
   const path = `follow-up/plans/story-${channel}`;
-  await manager.post('follow-up/settings', { publicUrl: site.hospital.url, fromHour: 0, toHour: 24 });
+  const save = () =>
+    manager.post('follow-up/settings', { publicUrl: site.hospital.url, fromHour: 0, toHour: 24 });
+  // A new address of the links needs a second person.
+  await save().catch(async () => {
+    const approvals = await manager.get<ApiResponse<'GET /api/approvals'>>('approvals');
+    const { approvalId } = approvals.find(({ kind, state }) => kind === 'smsWording' && state === 'pending')!;
+    await (await site.panel('operations')).post(`approvals/${approvalId}/decision`, { decision: 'approve' });
+    await save();
+  });
   const { version } = await manager.get<{ version: number }>('clinic-map');
   if (version === 0) await manager.post('clinic-map', { version, allClinics: ['reception'], clinics: [] });
   await manager.post(path, {

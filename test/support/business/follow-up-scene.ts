@@ -9,6 +9,7 @@ import type { StorePort } from '#cluster/store/store-port.js';
 import { findFreePortRange } from '../free-port.js';
 import { inboundOn, openHl7Adapter, TIME_ZONE } from '../his/hl7-peer.js';
 import { line, pid } from '../his/hl7-text.js';
+import { approvePending } from '../panel/approve-pending.js';
 import type { OpenedPanel } from '../panel/open-panel.js';
 import type { TestContext } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';
@@ -68,9 +69,10 @@ export class FollowUpScene {
     for (const [name, method] of Object.entries(b.business.panelMethods))
       if (/followUp|^patient|^(sms|chat)Settings/i.test(name)) panel.answers.set(name, method);
     const settings = { publicUrl: 'https://chat.example', fromHour: 9, toHour: 20 };
-    await (
-      await scene.user('dutyManager')
-    )('follow-up/settings', settings);
+    const manager = await scene.user('dutyManager');
+    await manager('follow-up/settings', settings);
+    await approvePending(panel);
+    await manager('follow-up/settings', settings);
     return scene;
   }
 

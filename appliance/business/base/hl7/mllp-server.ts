@@ -3,10 +3,11 @@
  * so replies keep their order. Only one connection at a time may read a frame beyond 1 MiB, which bounds the memory.
  */
 import { once } from 'node:events';
-import { BlockList, createServer, type AddressInfo, type Socket } from 'node:net';
+import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:tls';
 import type { Clock, Timer } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
+import { createSourceList } from '../source-list.js';
 import { frame, FrameReader, type Frame } from './mllp-frames.js';
 
 export const CONNECTIONS_MAX = 32;
@@ -39,15 +40,6 @@ export interface MllpServer {
   connections(): number;
   /** Stops listening and closes all connections. */
   close(): Promise<void>;
-}
-
-function createSourceList(sources: readonly string[]): BlockList {
-  const list = new BlockList();
-  for (const source of sources) {
-    const [address = '', prefix = '32'] = source.split('/');
-    list.addSubnet(address, Number(prefix));
-  }
-  return list;
 }
 
 /** Resolves, in the order of the calls, with the function that ends the turn. */

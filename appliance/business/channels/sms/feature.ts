@@ -1,10 +1,13 @@
 /** SMS in both directions (docs/administrator/sms.md). Other features send through `queue`. */
-import { randomUUID, timingSafeEqual } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
 import { nowOf } from '#cluster/base/clock.js';
+import { DAY_MS } from '#cluster/base/durations.js';
+import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import {
   fillVariables,
   isMobileNumber,
   listVariables,
+  RECIPIENTS_PER_USER,
   SMS_PARTS_MAX,
   splitSms,
   withSignature,
@@ -23,13 +26,15 @@ import type { SendCheck } from '../../base/send-check.js';
 import { businessErrors } from '../../errors.js';
 import { findCallbackStatus } from './gateways/http-gateway.js';
 import type { SmsContent } from './gateways/sms-gateway.js';
+import { isFreeText } from './model/free-text.js';
 import { draftSms, type SmsDraft } from './model/sms-draft.js';
 import { makeReportLink } from './report-link.js';
+import { SmsCallbacks } from './sms-callbacks.js';
 import { countMessages, getText, listMessages, listOptOuts } from './sms-history.js';
 import { idOf, smsIdOf, SmsInbox } from './sms-inbox.js';
-import { SmsOutbox, type Backlog } from './sms-outbox.js';
+import { SmsOutbox, type Backlog, type OutgoingSms } from './sms-outbox.js';
 import { applyReceipts, hasDueReceipts, readNextReceiptWallMs } from './sms-receipts.js';
-import { SmsSender, type Link } from './sms-sender.js';
+import { isReachable, SmsSender, type Link } from './sms-sender.js';
 import { SmsSettingsStore, TEXT_TEMPLATE } from './sms-settings.js';
 
 const QUEUED_AT_ONCE_MAX = 500;
@@ -55,6 +60,10 @@ export class SmsFeature implements Feature {
   readonly #sender: SmsSender;
   readonly #connector: JobRunner;
   readonly #matcher: JobRunner;
+  readonly #callbacks: SmsCallbacks;
+  readonly #inTurn = createSerialQueue();
+  /** When each number last got a test from this node. A test must work without the store. */
+  readonly #tested = new Map<string, number>();
   #backlog: Backlog = { waiting: 0, oldestWallMs: null, hasDue: false, hasExpired: false, dueWallMs: IDLE };
   #lastWorkedMs: number;
   #isStopped = false;
@@ -64,6 +73,7 @@ export class SmsFeature implements Feature {
     this.#settings = new SmsSettingsStore(context);
     this.#numberPlan = new NumberPlanSource(context.store);
     this.#outbox = new SmsOutbox(context);
+    this.#callbacks = new SmsCallbacks(context.clock);
     this.#inbox = new SmsInbox(context, (written) => this.#findNumber(written) ?? written);
     this.#sender = new SmsSender(context, this.#outbox, this.#inbox, check);
     this.#matcher = new JobRunner(context, {
@@ -109,7 +119,15 @@ export class SmsFeature implements Feature {
   get status(): SmsStatus {
     const { problem } = this.#sender;
     const { waiting, oldestWallMs } = this.#backlog;
-    const rest = { problem: problem ?? null, waiting, oldestWallMs };
+    const lastCallback = this.#callbacks.lastUse;
+    const { unreadable } = this.#inbox;
+    const rest = {
+      problem: problem ?? null,
+      waiting,
+      oldestWallMs,
+      ...(lastCallback && { lastCallback }),
+      ...(unreadable > 0 && { unreadable }),
+    };
     if (!this.#settings.active.settings.isEnabled) return { health: 'disabled', ...rest };
     if (!this.#context.isServing()) return { health: 'standby', ...rest };
     if (problem === undefined) return { health: 'unknown', ...rest };
@@ -123,7 +141,9 @@ export class SmsFeature implements Feature {
   get alarms(): BusinessStatus['alarms'] {
     const { health, problem } = this.status;
     const isLasting = this.#context.clock.monotonicMs() - this.#lastWorkedMs >= DOWN_ALARM_MS;
-    return health === 'down' && isLasting ? [{ code: 'smsGatewayDown', detail: problem ?? '' }] : [];
+    const refused = this.#callbacks.listAlarms(this.#settings.active);
+    if (health !== 'down' || !isLasting) return refused;
+    return [{ code: 'smsGatewayDown', detail: problem ?? '' }, ...refused];
   }
 
   get panel(): Handlers<SmsContract> {
@@ -142,7 +162,10 @@ export class SmsFeature implements Feature {
         void this.#connector.run();
         return DONE;
       },
-      queueSms: async (request) => ({ ids: await this.queue(request) }),
+      queueSms: async (request) => ({
+        // One at a time, so that an author's parallel requests cannot pass the limit together.
+        ids: await (request.author ? this.#inTurn(() => this.queue(request)) : this.queue(request)),
+      }),
       sendSmsNow: (request) => this.#sendNow(request),
       cancelSms: ({ ids }) => this.#outbox.cancel(ids).then(() => DONE),
       smsMessages: async ({ number, ...filter }) => ({
@@ -160,6 +183,8 @@ export class SmsFeature implements Feature {
         await this.#inbox.setOptOut(await this.#getAnyNumber(number), isOptedOut, by);
         return DONE;
       },
+      addSmsCallbackToken: async ({ by }) => ({ token: await settings.addToken(by) }),
+      retireSmsCallbackTokens: ({ by }) => settings.retireEarlierTokens(by).then(() => DONE),
       smsCallback: (callback) => this.#storeCallback(callback).then(() => DONE),
     };
   }
@@ -174,16 +199,19 @@ export class SmsFeature implements Feature {
    * @param planRest Given the message IDs, returns statements that run afterwards in the same transaction.
    */
   async queue(
-    { purpose, validMs, messages }: ParamsOf<SmsContract['queueSms']>,
+    { purpose, validMs, messages, author }: ParamsOf<SmsContract['queueSms']>,
     planRest?: (ids: readonly string[]) => readonly Statement[],
   ): Promise<readonly string[]> {
-    const { settings } = await this.#getLink();
+    const link = await this.#getLink();
+    const { settings } = link;
     if (messages.length === 0 || messages.length > QUEUED_AT_ONCE_MAX)
       throw invalid('messages', `Give 1 to ${String(QUEUED_AT_ONCE_MAX)} messages.`);
-    const outgoing = messages.map((draft) => ({
-      id: smsIdOf(draft.key),
-      content: { ...this.#compose(draft, settings), contact: draft.contact, about: draft.about },
-    }));
+    const outgoing: OutgoingSms[] = [];
+    for (const draft of messages) {
+      const content = { ...this.#compose(draft, settings), contact: draft.contact, about: draft.about };
+      const authorId = author && (await this.#admitAuthor(author, draft, content, link));
+      outgoing.push({ id: smsIdOf(draft.key), content, authorId });
+    }
     const ids = outgoing.map(({ id }) => id);
     await this.#context.store.write([
       ...this.#outbox.planQueue(outgoing, purpose, validMs, settings.perNumberPerDay),
@@ -211,8 +239,16 @@ export class SmsFeature implements Feature {
     return !['disabled', 'standby'].includes(this.status.health) && !this.#isStillDown();
   }
 
+  /** Returns those of the numbers that can get an SMS. */
   listMobileNumbers(phones: readonly string[]): readonly string[] {
-    return phones.flatMap((phone) => this.#findNumber(phone) ?? []).filter(isMobileNumber);
+    return phones
+      .flatMap((phone) => this.#findNumber(phone) ?? [])
+      .filter((number) => isMobileNumber(number) && !this.isBarredCountry(number));
+  }
+
+  isBarredCountry(number: string): boolean {
+    const link = this.#findLink();
+    return link !== undefined && !isReachable(link, number);
   }
 
   /**
@@ -333,12 +369,42 @@ export class SmsFeature implements Feature {
     return { number: this.#getNumber(number), text, providerId: template.providerId, values };
   }
 
+  /**
+   * @returns The account towards whose limit the message counts. An API key's approved templates have no limit.
+   * @throws SMS_FOREIGN_NUMBER, SMS_RECIPIENT_LIMIT
+   */
+  async #admitAuthor(
+    { accountId, isApiClient }: { readonly accountId: string; readonly isApiClient: boolean },
+    { templateId = TEXT_TEMPLATE.id }: SmsDraft,
+    { number, values = {} }: SmsContent,
+    link: Link,
+  ): Promise<string | undefined> {
+    if (!isReachable(link, number)) throw businessErrors.SMS_FOREIGN_NUMBER();
+    const isFree = templateId === TEXT_TEMPLATE.id || isFreeText(this.getTemplate(templateId), values);
+    if (isApiClient && !isFree) return undefined;
+    const { recipientsPerUser = RECIPIENTS_PER_USER, freeTextRecipientsPerKey } = link.settings;
+    const limit = isApiClient ? freeTextRecipientsPerKey : recipientsPerUser;
+    if (limit !== undefined && (await this.#outbox.countOtherRecipients(accountId, number)) >= limit)
+      throw businessErrors.SMS_RECIPIENT_LIMIT();
+    return accountId;
+  }
+
+  /** @throws SMS_RECIPIENT_LIMIT */
+  #admitTest(number: string, { recipientsPerUser = RECIPIENTS_PER_USER }: SmsSettings): void {
+    const nowMs = this.#context.clock.monotonicMs();
+    for (const [other, testedMs] of this.#tested) if (nowMs - testedMs > DAY_MS) this.#tested.delete(other);
+    if (!this.#tested.has(number) && this.#tested.size >= recipientsPerUser)
+      throw businessErrors.SMS_RECIPIENT_LIMIT();
+    this.#tested.set(number, nowMs);
+  }
+
   async #sendNow({
     purpose,
     ...draft
   }: ParamsOf<SmsContract['sendSmsNow']>): Promise<ResultOf<SmsContract['sendSmsNow']>> {
     const link = await this.#getLink();
     const message = { id: idOf(randomUUID()), content: this.#compose(draft, link.settings) };
+    if (purpose === 'test') this.#admitTest(message.content.number, link.settings);
     const startedWallMs = nowOf(this.#context.clock);
     const result = await this.#sender.sendNow(link, message);
     // An alert about the store must not wait for the store.
@@ -351,10 +417,8 @@ export class SmsFeature implements Feature {
   }
 
   async #storeCallback(callback: ParamsOf<SmsContract['smsCallback']>): Promise<void> {
-    const { token, id, status, from, text } = callback;
-    const { settings, callbackToken } = this.#settings.active;
-    const isRight = timingSafeEqual(Buffer.from(idOf(token)), Buffer.from(idOf(callbackToken)));
-    if (!isRight || settings.gateway.kind !== 'http') throw businessErrors.SMS_NOT_FOUND();
+    const { token, source, id, status, from, text } = callback;
+    this.#callbacks.admit(this.#settings.active, token, source);
     if (from !== undefined && text !== undefined) return this.#inbox.receive({ from, text, gatewayId: id });
     if (id === undefined || status === undefined)
       throw invalid('from', 'Give from and text, or id and status.');

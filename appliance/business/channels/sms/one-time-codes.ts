@@ -44,12 +44,13 @@ export class OneTimeCodes implements CodesPort {
     return this.#sms.status.health !== 'disabled';
   }
 
-  /** Returns the number in international form, if it can be a mobile number. */
+  /** Returns the number in international form, if it can be a mobile number and get an SMS. */
   async findMobileNumber(written: string): Promise<string | undefined> {
     await this.#numberPlan.load();
     const plan = this.#numberPlan.current;
     const number = plan && normaliseTypedNumber(written, plan);
-    return number !== undefined && /^\+(?:861[3-9]\d{9}|(?!86)\d{8,15})$/.test(number) ? number : undefined;
+    if (number === undefined || this.#sms.isBarredCountry(number)) return undefined;
+    return /^\+(?:861[3-9]\d{9}|(?!86)\d{8,15})$/.test(number) ? number : undefined;
   }
 
   /** Returns at once, so that neither the bot's reply nor its timing shows whether the number is a patient's. */

@@ -39,6 +39,7 @@ export const smsIdOf = (key: string): string => idOf(`out ${key}`);
 export class SmsInbox implements InboundSink {
   onReceived: (() => void) | undefined;
   onReceipt: (() => void) | undefined;
+  unreadable = 0;
   readonly #context: FeatureContext;
   readonly #normalise: (written: string) => string;
   #next: Batch | undefined;
@@ -47,6 +48,10 @@ export class SmsInbox implements InboundSink {
   constructor(context: FeatureContext, normalise: (written: string) => string) {
     this.#context = context;
     this.#normalise = normalise;
+  }
+
+  noteUnreadable(): void {
+    this.unreadable += 1;
   }
 
   async noteReceipt(gatewayId: string, status: string, recipient = ''): Promise<void> {

@@ -22,12 +22,14 @@ export interface OutgoingSms {
     readonly contact?: CountedContact | undefined;
     readonly about?: string | undefined;
   };
+  /** The account whose limit of recipients the message counts towards. */
+  readonly authorId?: string | undefined;
 }
 
 export interface Claim {
   readonly token: string;
   /** `isOptional` is false for alerts and for what the patient has asked for. */
-  readonly messages: readonly (OutgoingSms & { readonly isOptional: boolean })[];
+  readonly messages: readonly (OutgoingSms & Readonly<Record<'isOptional' | 'isReply', boolean>>)[];
 }
 
 export type SendResult = SubmitResult | { readonly outcome: 'barred'; readonly problem: SendBar };
@@ -52,8 +54,8 @@ const RETRY_MS = 5000;
 const CLOCK_MARGIN_MS = 100;
 
 const OF_NUMBER = 'number_hash IN (SELECT value FROM json_each(?2))';
-const ADD = `INSERT INTO sms_messages (id, number_hash, purpose, priority, created_wall_ms, expires_wall_ms, sealed, state)
-  VALUES (?1, ?2 ->> 0, ?3, ?4, ?5, ?6, ?7, CASE
+const ADD = `INSERT INTO sms_messages (id, number_hash, purpose, priority, created_wall_ms, expires_wall_ms, sealed, author_id, state)
+  VALUES (?1, ?2 ->> 0, ?3, ?4, ?5, ?6, ?7, ?10, CASE
     WHEN ?4 >= ${String(OPTIONAL_PRIORITY)}
       AND (SELECT is_opted_out FROM sms_opt_outs WHERE ${OF_NUMBER} ORDER BY wall_ms DESC) THEN 'optedOut'
     WHEN ?8 <= (SELECT COUNT(*) FROM sms_messages INDEXED BY sms_messages_number
@@ -86,6 +88,14 @@ const BACKLOG = `SELECT COUNT(*) AS waiting, MIN(created_wall_ms) AS oldest,
     MIN(iif(state = 'waiting', due_wall_ms, NULL)) AS due,
     MIN(iif(state = 'waiting', expires_wall_ms, ${WORK.expiry})) AS expiry
   FROM sms_messages WHERE state IN ('waiting', 'sending')`;
+const OTHER_RECIPIENTS = `SELECT COUNT(DISTINCT number_hash) AS count FROM sms_messages
+  WHERE author_id = ?1 AND NOT ${OF_NUMBER} AND created_wall_ms > ?3`;
+/** Has no row unless the number has written since `?1`. */
+const ANSWERS = `SELECT (SELECT COUNT(*) FROM sms_messages INDEXED BY sms_messages_number
+    WHERE ${OF_NUMBER} AND created_wall_ms >= last.wall_ms AND purpose = 'reply' AND state NOT IN ('waiting', 'failed')) AS count
+  FROM (SELECT MAX(created_wall_ms) AS wall_ms FROM sms_messages INDEXED BY sms_messages_number
+    WHERE ${OF_NUMBER} AND state = 'received') last
+  WHERE last.wall_ms > ?1`;
 const STATE_AFTER = {
   sent: 'sent',
   notSent: 'waiting',
@@ -110,6 +120,21 @@ export class SmsOutbox {
   ): readonly Statement[] {
     const limit = LIMITED.includes(purpose) ? perDay : null;
     return messages.map((one) => this.#planAdd(one, { purpose, validMs, limit, state: 'waiting' }));
+  }
+
+  /** Counts the numbers besides this one to which an account has written in the last 24 hours. */
+  async countOtherRecipients(authorId: string, number: string): Promise<number> {
+    const { store, dataKey, clock } = this.#context;
+    const hashes = JSON.stringify(dataKey.hashes(number));
+    const [row] = await store.read([OTHER_RECIPIENTS, authorId, hashes, nowOf(clock) - DAY_MS]);
+    return Number(row?.['count']);
+  }
+
+  /** Counts the answers to a number's last message, with those being sent. Undefined if it has not written for 24 hours. */
+  async countAnswers(number: string): Promise<number | undefined> {
+    const { store, dataKey, clock } = this.#context;
+    const [row] = await store.read([ANSWERS, nowOf(clock) - DAY_MS, JSON.stringify(dataKey.hashes(number))]);
+    return row && Number(row['count']);
   }
 
   /** Records a message that was sent without the queue. It is never retried. */
@@ -150,6 +175,7 @@ export class SmsOutbox {
     const messages = openGenuine(rows, ({ id, priority, sealed }) => ({
       id: String(id),
       isOptional: Number(priority) >= OPTIONAL_PRIORITY,
+      isReply: SMS_PURPOSES[Number(priority)] === 'reply',
       content: JSON.parse(dataKey.decrypt(SEALED, String(sealed))) as OutgoingSms['content'],
     }));
     return { token, messages };
@@ -186,7 +212,7 @@ export class SmsOutbox {
   }
 
   #planAdd(
-    { id, content }: OutgoingSms,
+    { id, content, authorId }: OutgoingSms,
     options: {
       readonly purpose: SmsPurpose;
       readonly validMs: number;
@@ -199,7 +225,7 @@ export class SmsOutbox {
     const hashes = JSON.stringify(dataKey.hashes(content.number));
     const [priority, now] = [SMS_PURPOSES.indexOf(purpose), nowOf(this.#context.clock)];
     const sealed = dataKey.encrypt(SEALED, JSON.stringify(content));
-    return [ADD, id, hashes, purpose, priority, now, now + validMs, sealed, limit, state];
+    return [ADD, id, hashes, purpose, priority, now, now + validMs, sealed, limit, state, authorId ?? null];
   }
 
   #planEnd(token: string | null, results: ReadonlyMap<string, SendResult>): readonly Statement[] {

@@ -12,6 +12,14 @@ export interface Link {
   readonly countryCode: string;
 }
 
+/** Whether the number is domestic, or in a country that two people have allowed. */
+export function isReachable({ settings, countryCode }: Link, number: string): boolean {
+  return [`+${countryCode}`, ...(settings.foreignPrefixes ?? [])].some((prefix) => number.startsWith(prefix));
+}
+
+const FOREIGN = { outcome: 'refused', problem: 'foreignNumber' } as const;
+/** A visitor with a foreign phone may be in an emergency, so any number that writes gets this many answers. */
+const FOREIGN_ANSWERS_MAX = 20;
 /** If a node fails, the outcome of this many messages is unknown. */
 const BATCH_MAX = 50;
 /** The number of unanswered requests. SMS centres usually allow 10 or more. */
@@ -68,6 +76,7 @@ export class SmsSender {
 
   /** Uses a temporary connection if this node has none. Never rejects. */
   async sendNow(link: Link, { id, content }: OutgoingSms): Promise<SubmitResult> {
+    if (!isReachable(link, content.number)) return FOREIGN;
     const gateway = this.#active?.settings === link.settings ? this.#active.gateway : undefined;
     if (gateway !== undefined) return this.#note(await gateway.submit(id, content));
     const temporary = await this.#open(link, undefined);
@@ -89,13 +98,14 @@ export class SmsSender {
   async #sendDue(): Promise<void> {
     const { clock, isServing } = this.#context;
     while (this.#active !== undefined && isServing()) {
-      const { gateway, settings } = this.#active;
+      const active = this.#active;
+      const { gateway, settings } = active;
       // A node that cannot connect leaves the messages to its partner.
       if (typeof (await gateway.maintain?.()) === 'string') return;
       // A gateway that has failed is tried with one message, so that a hung one cannot spoil a whole batch.
       const claim = await this.#outbox.claim(this.problem === null ? BATCH_MAX : 1, settings.perSecond);
       if (claim.messages.length > 0) {
-        await this.#outbox.end(claim, await this.#submitAll(gateway, claim));
+        await this.#outbox.end(claim, await this.#submitAll(gateway, active, claim));
         this.onSent?.();
         if (typeof this.problem === 'string') return;
       } else if ((await this.#outbox.readBacklog()).hasDue) await clock.sleep(RATE_PAUSE_MS);
@@ -103,7 +113,23 @@ export class SmsSender {
     }
   }
 
-  async #submitAll(gateway: SmsGateway, { messages }: Claim): Promise<ReadonlyMap<string, SendResult>> {
+  async #checkCountry(
+    link: Link,
+    { content: { number }, isReply }: Claim['messages'][number],
+  ): Promise<SendResult | undefined> {
+    if (isReachable(link, number)) return undefined;
+    if (!isReply) return FOREIGN;
+    return this.#outbox.countAnswers(number).then(
+      (count = Infinity) => (count <= FOREIGN_ANSWERS_MAX ? undefined : FOREIGN),
+      () => ({ outcome: 'notSent', problem: 'the recipient could not be checked' }),
+    );
+  }
+
+  async #submitAll(
+    gateway: SmsGateway,
+    link: Link,
+    { messages }: Claim,
+  ): Promise<ReadonlyMap<string, SendResult>> {
     const { clock, log } = this.#context;
     const endMs = clock.monotonicMs() + BATCH_MS_MAX;
     const results = new Map<string, SendResult>();
@@ -133,8 +159,10 @@ export class SmsSender {
       return problem && { outcome: 'barred', problem };
     };
     const work = async (): Promise<void> => {
-      for (const { id, content, isOptional } of waiting) {
-        const obstacle = isOptional ? await findObstacle(id) : undefined;
+      for (const message of waiting) {
+        const { id, content, isOptional } = message;
+        const obstacle =
+          (await this.#checkCountry(link, message)) ?? (isOptional ? await findObstacle(id) : undefined);
         if (obstacle !== undefined) {
           results.set(id, obstacle);
           continue;
@@ -151,7 +179,7 @@ export class SmsSender {
     await Promise.all(Array.from({ length: WINDOW }, work));
     // A message that was not submitted says nothing about the gateway.
     const hasAnswer = [...results.values()].some(
-      ({ outcome }) => outcome === 'sent' || outcome === 'refused',
+      (result) => result.outcome === 'sent' || (result.outcome === 'refused' && result !== FOREIGN),
     );
     if (failure !== undefined || hasAnswer) this.problem = failure ?? null;
     return results;

@@ -1,7 +1,7 @@
 /** Keeps the SMS settings, which are versioned and encrypted in the store, and follows changes to them. */
 import { randomBytes } from 'node:crypto';
 import { isCertificate } from '#cluster/base/ca-file.js';
-import { listVariables } from '#firmware-config/sms/model/sms-text.js';
+import { listVariables, RECIPIENTS_PER_USER } from '#firmware-config/sms/model/sms-text.js';
 import type { SmsSettingsView } from '#cluster/contracts/sms.js';
 import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
@@ -17,7 +17,18 @@ const KIND = 'sms';
 export interface ActiveSettings {
   readonly version: number;
   readonly settings: SmsSettings;
+  /** The token of release 1.1, or empty. That release reads the field during an upgrade. */
   readonly callbackToken: string;
+  /** The later tokens, newest first. */
+  readonly callbackTokens?: readonly string[];
+}
+
+/** Returns the callback tokens that are accepted, newest first. */
+export function listTokens({
+  callbackToken,
+  callbackTokens = [],
+}: Omit<ActiveSettings, 'version'>): readonly string[] {
+  return [...callbackTokens, callbackToken].filter((token) => token !== '');
 }
 
 /** The template of free text. */
@@ -35,6 +46,8 @@ const INITIAL: ActiveSettings = {
     gateway: { kind: 'smpp', port: 2775 },
     perSecond: 10,
     perNumberPerDay: 10,
+    recipientsPerUser: RECIPIENTS_PER_USER,
+    freeTextRecipientsPerKey: 100,
     templates: [
       TEXT_TEMPLATE,
       {
@@ -52,7 +65,23 @@ const REQUIRED: Readonly<Record<SmsGatewaySettings['kind'], readonly (keyof SmsG
   aliyun: ['account', 'secret'],
   tencent: ['account', 'secret', 'appId', 'region'],
 };
-const PLACEHOLDERS = ['number', 'text', 'id', 'account', 'secret', 'sender'];
+const PLACEHOLDERS = ['number', 'text', 'id', 'account', 'secret', 'sender', 'token'];
+const TOKEN = '{token}';
+
+/** A gateway such as Kannel is told the callback URL in each request. The stored request has the token itself. */
+function replaceInRequest(
+  gateway: SmsGatewaySettings,
+  from: readonly string[],
+  to: string,
+): SmsGatewaySettings {
+  const replace = (text: string): string => from.reduce((result, one) => result.replaceAll(one, to), text);
+  const { url, body } = gateway;
+  return {
+    ...gateway,
+    ...(url !== undefined && { url: replace(url) }),
+    ...(body !== undefined && { body: replace(body) }),
+  };
+}
 
 const originOf = (url = ''): string => (URL.canParse(url) ? new URL(url).origin : '');
 
@@ -62,8 +91,29 @@ function addressOf({ kind, host, port, url }: SmsGatewaySettings): string {
 
 /** Another account or secret at the same provider is another reader, and a request can name another recipient. */
 function receiverOf({ gateway, reportPortal }: SmsSettings): Receiver {
-  const { hasCountryCode, successText, ...receiver } = gateway;
-  return { ...receiver, reportPortal: reportPortal?.url };
+  const { hasCountryCode, successText, callbackSources, ...receiver } = gateway;
+  return { ...receiver, callbackSources: callbackSources?.join(' '), reportPortal: reportPortal?.url };
+}
+
+/** Lists what would let one person write to more patients, or choose the words that many get. */
+function listWidenings(saved: SmsSettings, next: SmsSettings): Readonly<Record<string, string>> {
+  const { recipientsPerUser = RECIPIENTS_PER_USER, freeTextRecipientsPerKey = Infinity } = saved;
+  const raised = (limit: number, wanted = 0): string => (wanted > limit ? String(wanted) : '');
+  const reworded = next.templates.filter(({ id, text, providerId }) =>
+    saved.templates.every((one) => one.id !== id || one.text !== text || one.providerId !== providerId),
+  );
+  const changes = {
+    foreignPrefixes: (next.foreignPrefixes ?? [])
+      .filter((one) => saved.foreignPrefixes?.includes(one) !== true)
+      .join(' '),
+    recipientsPerUser: raised(recipientsPerUser, next.recipientsPerUser),
+    freeTextRecipientsPerKey: raised(freeTextRecipientsPerKey, next.freeTextRecipientsPerKey),
+    signature: next.signature === saved.signature ? '' : (next.signature ?? ''),
+    templates: reworded
+      .map(({ id, text, providerId = '' }) => `${id} “${text}” ${providerId}`.trim())
+      .join(', '),
+  };
+  return Object.fromEntries(Object.entries(changes).filter(([, value]) => value !== ''));
 }
 
 /** Checks what the schema cannot express. Settings that are disabled may be incomplete. */
@@ -99,7 +149,7 @@ function findProblems({ isEnabled, gateway, signature, templates }: SmsSettings)
     add(
       'gateway.url',
       'has missing or unknown placeholders',
-      'Use {number} and {text} in the URL or the body. The others are {id}, {account}, {secret} and {sender}.',
+      'Use {number} and {text} in the URL or the body. The others are {id}, {account}, {secret}, {sender} and {token}.',
     );
   if ((kind === 'aliyun' || kind === 'tencent') && signature === undefined)
     add('signature', 'is missing', 'Enter the registered sender name, without brackets.');
@@ -128,12 +178,15 @@ export class SmsSettingsStore extends StoredSettings<ActiveSettings> {
   }
 
   get view(): SmsSettingsView {
-    const { settings } = this.active;
-    const { secret, ...gateway } = settings.gateway;
+    const { version, settings, callbackToken } = this.active;
+    const tokens = listTokens(this.active);
+    const { secret, ...gateway } = replaceInRequest(settings.gateway, tokens, TOKEN);
+    const kind = tokens[0] === callbackToken ? 'exposed' : 'secret';
     const { key, ...reportPortal } = settings.reportPortal ?? {};
     return {
-      ...this.active,
-      settings: { ...settings, gateway, reportPortal },
+      version,
+      settings: { recipientsPerUser: RECIPIENTS_PER_USER, ...settings, gateway, reportPortal },
+      callback: { token: tokens.length === 0 ? 'none' : kind, earlierTokens: Math.max(0, tokens.length - 1) },
       hasSecret: secret !== undefined,
       hasPortalKey: key !== undefined,
     };
@@ -143,27 +196,57 @@ export class SmsSettingsStore extends StoredSettings<ActiveSettings> {
   async put(input: SmsSettings, editedVersion: number, by: string): Promise<void> {
     const rewrite = async (): Promise<string> => {
       const settings = await this.#complete(input, editedVersion);
-      const { callbackToken } = this.active;
-      return JSON.stringify({
-        settings,
-        callbackToken: callbackToken === '' ? randomBytes(24).toString('hex') : callbackToken,
-      });
+      const { callbackToken, callbackTokens } = this.active;
+      return JSON.stringify({ settings, callbackToken, callbackTokens });
     };
     await this.save(rewrite, by);
+  }
+
+  /** @throws SMS_NO_CALLBACK_SOURCES */
+  async addToken(by: string): Promise<string> {
+    const token = randomBytes(24).toString('hex');
+    await this.save(async () => {
+      await this.readAtLeader();
+      const { settings, callbackToken, callbackTokens = [] } = this.active;
+      const { kind, callbackSources = [] } = settings.gateway;
+      if (kind !== 'http' || callbackSources.length === 0) throw businessErrors.SMS_NO_CALLBACK_SOURCES();
+      const gateway = replaceInRequest(settings.gateway, [...listTokens(this.active), TOKEN], token);
+      return JSON.stringify({
+        settings: { ...settings, gateway },
+        callbackToken,
+        callbackTokens: [token, ...callbackTokens],
+      });
+    }, by);
+    return token;
+  }
+
+  async retireEarlierTokens(by: string): Promise<void> {
+    await this.save(async () => {
+      await this.readAtLeader();
+      const { settings, callbackToken, callbackTokens: [newest] = [] } = this.active;
+      const kept = newest === undefined ? { callbackToken } : { callbackToken: '', callbackTokens: [newest] };
+      return JSON.stringify({ settings, ...kept });
+    }, by);
   }
 
   /** @throws CONFIG_INVALID, SMS_SETTINGS_CHANGED */
   async findNewDestination(input: SmsSettings, editedVersion: number): Promise<string | null> {
     const settings = await this.#complete(input, editedVersion);
-    const { kind, host, port, url, account } = settings.gateway;
+    const { kind, host, port, url, account, callbackSources = [] } = settings.gateway;
     const address = kind === 'smpp' ? [host, port].join(':') : originOf(url);
-    const shown = [kind, address, account, originOf(settings.reportPortal?.url)];
-    return describeNewDestination(
-      this.#dataKey,
-      shown,
-      receiverOf(this.active.settings),
-      receiverOf(settings),
-    );
+    const widenings = listWidenings(this.active.settings, settings);
+    const shown = [
+      kind,
+      address,
+      account,
+      originOf(settings.reportPortal?.url),
+      callbackSources.length === 0 ? '' : `callbackSources: ${callbackSources.join(' ')}`,
+      ...Object.entries(widenings).map(([name, value]) => `${name}: ${value}`),
+    ];
+    return describeNewDestination(this.#dataKey, shown, receiverOf(this.active.settings), {
+      ...receiverOf(settings),
+      ...widenings,
+    });
   }
 
   /** Validates the input and adds the saved secrets that it keeps. */
@@ -174,9 +257,13 @@ export class SmsSettingsStore extends StoredSettings<ActiveSettings> {
     // Sending the saved secret to a new address would disclose it.
     const secret = addressOf(input.gateway) === addressOf(saved.gateway) ? saved.gateway.secret : undefined;
     const key = input.reportPortal?.url === saved.reportPortal?.url ? saved.reportPortal?.key : undefined;
+    const { recipientsPerUser, freeTextRecipientsPerKey } = saved;
+    const gateway = replaceInRequest(input.gateway, [TOKEN], listTokens(this.active)[0] ?? TOKEN);
     const settings = {
+      ...(recipientsPerUser !== undefined && { recipientsPerUser }),
+      ...(freeTextRecipientsPerKey !== undefined && { freeTextRecipientsPerKey }),
       ...input,
-      gateway: { ...(secret !== undefined && { secret }), ...input.gateway },
+      gateway: { ...(secret !== undefined && { secret }), ...gateway },
       reportPortal: { ...(key !== undefined && { key }), ...input.reportPortal },
     };
     const problems = [...findProblems(settings), ...findPortalProblems(settings)];
@@ -185,6 +272,8 @@ export class SmsSettingsStore extends StoredSettings<ActiveSettings> {
   }
 
   protected parse({ version, json }: StoredConfig): ActiveSettings {
-    return { ...(JSON.parse(json) as ActiveSettings), version };
+    const active = { ...(JSON.parse(json) as ActiveSettings), version };
+    // Release 1.1 made a token for every kind of gateway. It must not become valid when the kind changes.
+    return active.settings.gateway.kind === 'http' ? active : { ...active, callbackToken: '' };
   }
 }

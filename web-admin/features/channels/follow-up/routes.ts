@@ -15,12 +15,14 @@ import {
 import { maskNumber } from '#cluster/base/masks.js';
 import { assertSecondPerson } from '#web-admin/auth/approvals.js';
 import type { Session } from '#web-admin/auth/identity.js';
+import { withWordingApproval } from '#web-admin/http/approve-wording.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { findCallProof } from '../../patients/screen-pop/call-access.js';
 import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
 import { followUpErrors } from './errors.js';
 
-function addPlanRoutes(routes: RouteRegistry, { context, identity }: RouteParts): void {
+function addPlanRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { context, identity } = parts;
   const { audit } = context;
   routes.add('GET /api/follow-up/plans', ({ session }) => listPlans(context, session.account));
 
@@ -64,7 +66,8 @@ function addPlanRoutes(routes: RouteRegistry, { context, identity }: RouteParts)
 
   routes.add('GET /api/follow-up/settings', () => readFollowUpSettings(context));
   routes.add('POST /api/follow-up/settings', async ({ body, session: { account } }) => {
-    await saveFollowUpSettings(context, body, account.name);
+    const link = { saved: (await readFollowUpSettings(context)).publicUrl, next: body.publicUrl };
+    await withWordingApproval(parts, account, link, () => saveFollowUpSettings(context, body, account.name));
     audit(account.accountId, 'followUpSettingsChanged', '', 'done', { followUpUrl: body.publicUrl ?? '' });
     return { done: true };
   });

@@ -39,20 +39,30 @@ const NodeStatus = Type.Object({
       problem: nullable(Type.String()),
       waiting: Type.Integer(),
       oldestWallMs: nullable(Type.Number()),
+      lastCallback: Type.Optional(
+        Type.Object({ source: Type.String(), wallMs: Type.Number(), hasEarlierToken: Type.Boolean() }),
+      ),
+      unreadable: Type.Optional(
+        Type.Integer({ description: 'Malformed SMPP messages since the node started.' }),
+      ),
     }),
   ),
 });
 
 export const SMS_API = {
   'GET /api/sms/settings': {
-    summary: 'Get the SMS settings and templates; only operators get the gateway, and nobody its secret',
+    summary:
+      'Get the SMS settings and templates; only operators get the gateway, and nobody its secret or token',
     access: SMS_VIEWERS,
     response: Type.Object({
       version: Type.Integer(),
       settings: SmsSettingsSchema,
       hasSecret: Type.Boolean(),
       hasPortalKey: Type.Optional(Type.Boolean()),
-      callbackToken: Type.String(),
+      callback: Type.Object({
+        token: Type.Enum(['none', 'exposed', 'secret']),
+        earlierTokens: Type.Integer(),
+      }),
     }),
   },
   'POST /api/sms/settings': {
@@ -60,6 +70,17 @@ export const SMS_API = {
     access: OPERATOR_ROLES,
     bodyBytesMax: CONFIG_BYTES_MAX,
     body: editedSettings(SmsSettingsSchema),
+    response: Done,
+  },
+  'POST /api/sms/callback-token': {
+    summary:
+      "Create a token for an HTTP gateway's callbacks; it is shown once, and the earlier ones stay valid",
+    access: OPERATOR_ROLES,
+    response: Type.Object({ token: Type.String() }),
+  },
+  'DELETE /api/sms/callback-token/earlier': {
+    summary: 'Retire every callback token but the newest',
+    access: OPERATOR_ROLES,
     response: Done,
   },
   'GET /api/sms/status': {

@@ -32,6 +32,14 @@ export const en: Record<keyof typeof zh, string> = {
   'sms.perNumberPerDay': 'Codes and notices per number and day',
   'sms.secretKept': 'Leave empty to keep it',
   'sms.callback': 'Callback URL for replies and receipts:',
+  'sms.todo': 'Steps left to secure the SMS settings',
+  'sms.unreadable': 'Malformed, rejected',
+  'sms.reach': 'Who can be reached',
+  'sms.reachHelp':
+    'A higher limit, another country, a new sender name or a changed template needs a second person’s approval. A foreign number that writes to the hospital is always answered.',
+  'sms.recipientsPerUser': 'Recipients per user and day',
+  'sms.freeTextRecipientsPerKey': 'Recipients of free text per API key and day',
+  'sms.foreignPrefixes': 'Allowed country codes abroad, such as +852',
   'sms.portal': 'Report portal',
   'sms.portalHelp':
     'A verified caller can ask in the IVR for an expiring link. The portal decrypts {token} with the same key. Leave the URL empty to turn this off.',
@@ -47,6 +55,23 @@ export const en: Record<keyof typeof zh, string> = {
   'sms.removeTemplate': 'Remove',
   'sms.test': 'Send a test message',
   'sms.saved': 'Saved. All nodes apply it within 5 seconds.',
+  'smsToken.make': 'Create the callback URL',
+  'smsToken.replace': 'Replace the callback token',
+  'smsToken.makeSure': 'Create a new token? Earlier tokens work until you retire them.',
+  'smsToken.help': 'Copy it into the gateway now; it will not be shown again.',
+  'smsToken.retire': 'Retire the earlier tokens',
+  'smsToken.retireSure':
+    'Replies that still carry an earlier token will be lost. Does the gateway use the new one?',
+  'smsToken.lastUse': 'Last callback at node {node}: {time}, from {source}, with the current token.',
+  'smsToken.lastUseEarlier': 'Last callback at node {node}: {time}, from {source}, with an earlier token.',
+  'smsTask.nameSources':
+    'Name the gateway’s addresses under “Settings”. Until then, the old token is accepted from anywhere, and a new one from nowhere.',
+  'smsTask.replaceToken':
+    'Every operator could read the callback token before the upgrade. Replace it under “Settings”.',
+  'smsTask.retireTokens':
+    'Earlier callback tokens still work. Retire them under “Settings” once the gateway uses the new one.',
+  'smsTask.limitKeys':
+    'An API key can send free text to any number of patients. Enter a limit under “Settings”.',
   'smsTest.sent': 'The gateway has accepted it. Its delivery is shown under “Messages”.',
   'smsTest.failed': 'Not sent. Check the address, the account, the template and the firewall.',
   'smsTest.unknown': 'The gateway did not answer. The message may have been sent.',
@@ -60,7 +85,7 @@ export const en: Record<keyof typeof zh, string> = {
   'smsKind.tencent': 'Tencent Cloud',
   'smsKindHelp.smpp': 'Each node binds as a transceiver. Ask the provider to allow at least three sessions.',
   'smsKindHelp.http':
-    'Put number and text in braces in the URL or the body. You can also use id, account, secret and sender.',
+    'Put number and text in braces in the URL or the body. You can also use id, account, secret, sender, and token for the callback token.',
   'smsKindHelp.aliyun':
     'Not tested against the live service. It sends only approved templates. Replies and receipts do not arrive, so the provider must handle opt-outs.',
   'smsKindHelp.tencent':
@@ -77,6 +102,7 @@ export const en: Record<keyof typeof zh, string> = {
   'smsField.body': 'Body (JSON or form; empty for GET)',
   'smsField.authorization': 'Authorization header',
   'smsField.successText': 'Text of a successful response',
+  'smsField.callbackSources': 'Addresses from which the gateway reports replies and receipts',
   'smsField.appId': 'SDKAppID',
   'smsField.region': 'Region',
   'smsField.caCertificate': 'CA certificate, for a private CA',
@@ -86,6 +112,7 @@ export const en: Record<keyof typeof zh, string> = {
   'smsHealth.disabled': 'Disabled',
   'smsHealth.standby': 'Standby',
   'smsHealth.silent': 'No answer',
+  'sendProblem.foreignNumber': 'The number’s country is not allowed',
   'sendProblem.deceased': 'The patient has died',
   'sendProblem.contactLimit': 'The patient has reached the contact limit',
   'sendProblem.followUpEnded': 'The follow-up was answered or has ended',
@@ -111,18 +138,34 @@ export const en: Record<keyof typeof zh, string> = {
   'smsPurpose.survey': 'Survey',
   'smsPurpose.broadcast': 'Broadcast',
   'smsPurpose.inbound': "Patient's reply",
+  'alarm.business.smsCallbackRefused':
+    'Node {node} has refused an SMS callback with a valid token from another address',
+  'alarm.business.smsCallbackRefused.next':
+    'If the address is the gateway’s, patients’ replies are being lost: add it under “SMS”. Otherwise replace the token.',
   'alarm.business.smsGatewayDown': 'Node {node} cannot use the SMS gateway',
   'alarm.business.smsGatewayDown.next':
     'Messages wait until they expire. Open “SMS” for the cause, and send a test message.',
+  'error.SMS_CALLBACK_SOURCE':
+    'Callbacks are accepted only from the addresses of the gateway. If the gateway has moved, an operator adds its address under SMS → Settings, and a second person approves.',
+  'error.SMS_FOREIGN_NUMBER':
+    'SMS go only to domestic numbers, and to the countries that two people have allowed. Call the patient, or ask an operator to add the country code under SMS → Settings.',
+  'error.SMS_NO_CALLBACK_SOURCES':
+    'A callback token needs an HTTP gateway whose addresses have been saved. Enter the addresses of the gateway, and save them once a second person has approved.',
+  'error.SMS_RECIPIENT_LIMIT':
+    'One user or API key may send its own text to only a limited number of recipients in 24 hours. Use a broadcast or, from an API client, an approved template. An operator and a second person can raise the limit under SMS → Settings.',
   'error.SMS_INVALID': '{message}. {action}',
   'error.SMS_DISABLED': 'SMS is not enabled. Ask an operator to enable it under Connections → SMS.',
   'error.SMS_SETTINGS_CHANGED':
     'Another user has changed the SMS settings. Reload the page and make your change again.',
   'error.SMS_NOT_FOUND': 'This message no longer exists.',
-  'approvalAction.smsDestination': 'Send SMS, including one-time codes, through {subject}',
+  'approvalAction.smsDestination': 'Send SMS, including one-time codes, with these settings: {subject}',
+  'approvalAction.smsWording': 'Send many recipients SMS with this text or link: {subject}',
   'audit.smsSettingsSaved': 'Saved the SMS settings',
   'audit.smsTested': 'Sent a test SMS',
   'audit.smsQueued': 'Queued an SMS notice',
+  'audit.smsCallback': 'Reported an SMS reply or receipt',
+  'audit.smsTokenMade': 'Created an SMS callback token',
+  'audit.smsTokensRetired': 'Retired the earlier SMS callback tokens',
   'audit.smsRead': 'Read an SMS',
   'audit.smsCancelled': 'Cancelled an SMS',
   'audit.smsOptedOut': 'Recorded an SMS opt-out',

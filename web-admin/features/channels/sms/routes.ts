@@ -2,9 +2,10 @@
 import { numberFor, type Actor } from '#appliance/business/base/model/actor.js';
 import { draftSms } from '#appliance/business/channels/sms/model/sms-draft.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
+import { isOperatingError } from '#cluster/base/errors.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
-import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { isApiClient, OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { askEveryNode } from '../../patients/his/business-nodes.js';
@@ -14,6 +15,49 @@ const DAY_MINUTES = 1440;
 
 function masked<Entry extends { readonly number: string }>(entries: readonly Entry[], actor: Actor) {
   return entries.map((one) => ({ ...one, number: numberFor(actor, one.number) }));
+}
+
+/** Returns a handler for a rejected send, which audits the refusal by a rule and throws the error again. */
+function auditRefusal(
+  { context }: RouteParts,
+  actor: Actor,
+  action: 'smsQueued' | 'smsTested',
+  number: string,
+) {
+  return (error: unknown): never => {
+    if (isOperatingError(error) && ['SMS_FOREIGN_NUMBER', 'SMS_RECIPIENT_LIMIT'].includes(error.code))
+      context.audit(actor.accountId, action, maskNumber(number), 'refused', { why: error.code });
+    throw error;
+  };
+}
+
+function addCallbackRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { business, audit, clock } = parts.context;
+  routes.add('POST /api/sms/callback-token', async ({ session: { account } }) => {
+    const made = await business('addSmsCallbackToken', { by: account.name });
+    audit(account.accountId, 'smsTokenMade', '', 'done', {});
+    return made;
+  });
+
+  routes.add('DELETE /api/sms/callback-token/earlier', async ({ session: { account } }) => {
+    await business('retireSmsCallbackTokens', { by: account.name });
+    audit(account.accountId, 'smsTokensRetired', '', 'done', {});
+    return { done: true };
+  });
+
+  // A gateway that has moved sends a receipt for every message, so a source is audited once a minute.
+  let audited = { source: '', atMs: 0 };
+  routes.add('GET /api/sms/callback', ({ query, request: { ip: source } }) =>
+    business('smsCallback', { ...query, source }).catch((error: unknown) => {
+      const atMs = clock.monotonicMs();
+      const isNews = source !== audited.source || atMs - audited.atMs >= MINUTE_MS;
+      if (isOperatingError(error, 'SMS_CALLBACK_SOURCE') && isNews) {
+        audited = { source, atMs };
+        audit('', 'smsCallback', source, 'refused', { why: error.code });
+      }
+      throw error;
+    }),
+  );
 }
 
 function addSettingsRoutes(routes: RouteRegistry, parts: RouteParts): void {
@@ -26,7 +70,6 @@ function addSettingsRoutes(routes: RouteRegistry, parts: RouteParts): void {
     return {
       ...view,
       settings: { ...view.settings, gateway: { kind: view.settings.gateway.kind } },
-      callbackToken: '',
     };
   });
 
@@ -63,7 +106,7 @@ function addSettingsRoutes(routes: RouteRegistry, parts: RouteParts): void {
     const result = await business('sendSmsNow', {
       ...draftSms(body.number, body.values, body.templateId),
       purpose: 'test',
-    });
+    }).catch(auditRefusal(parts, account, 'smsTested', body.number));
     audit(
       account.accountId,
       'smsTested',
@@ -83,10 +126,11 @@ function addMessageRoutes(routes: RouteRegistry, parts: RouteParts): void {
     const {
       ids: [id = ''],
     } = await business('queueSms', {
+      author: { accountId: account.accountId, isApiClient: isApiClient(account.roles) },
       purpose: 'notice',
       validMs: validMinutes * MINUTE_MS,
       messages: [{ key: `${account.accountId} ${key}`, ...draftSms(number, values, templateId) }],
-    });
+    }).catch(auditRefusal(parts, account, 'smsQueued', number));
     audit(account.accountId, 'smsQueued', id, 'done', { destination: maskNumber(number) });
     return { id };
   });
@@ -124,11 +168,10 @@ function addMessageRoutes(routes: RouteRegistry, parts: RouteParts): void {
     );
     return { done: true };
   });
-
-  routes.add('GET /api/sms/callback', ({ query }) => business('smsCallback', query));
 }
 
 export function addSmsRoutes(routes: RouteRegistry, parts: RouteParts): void {
   addSettingsRoutes(routes, parts);
   addMessageRoutes(routes, parts);
+  addCallbackRoutes(routes, parts);
 }

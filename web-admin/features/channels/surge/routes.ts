@@ -1,11 +1,22 @@
 /** Routes for the surge plan. */
 import { maskNumber } from '#cluster/base/masks.js';
+import type { SurgePlan } from '#firmware-config/schema/surge.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { badField } from '#cluster/base/request-errors.js';
+import { withWordingApproval } from '#web-admin/http/approve-wording.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 
-export function addSurgeRoutes(routes: RouteRegistry, { context }: RouteParts): void {
-  const { business, audit, directory } = context;
+/** Any number can be listed as a reserve agent's. Returns undefined unless a number would get a message that is new to it. */
+function describeNewMessage({ dataKey }: RouteParts, saved: SurgePlan, next: SurgePlan): string | undefined {
+  const known = saved.message === next.message ? saved.agents.map(({ number }) => number) : [];
+  const added = next.agents.map(({ number }) => number).filter((number) => !known.includes(number));
+  if (added.length === 0) return undefined;
+  // The keyed hash binds the approval to the whole numbers.
+  return `“${next.message}” → ${added.map(maskNumber).join(', ')} #${dataKey.hashes(added.join())[0] ?? ''}`;
+}
+
+export function addSurgeRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { business, audit, directory } = parts.context;
   routes.add('GET /api/surge', () => business('surgeStatus'));
 
   routes.add('GET /api/surge/plan', async ({ session: { account } }) => {
@@ -21,7 +32,10 @@ export function addSurgeRoutes(routes: RouteRegistry, { context }: RouteParts): 
       const [problem, fix] = ['a trunk is not a backup', 'Choose among the backup trunks.'];
       throw badField('trunkIds', problem, fix);
     }
-    await business('putSurgePlan', { plan, version, by: account.name });
+    const next = describeNewMessage(parts, (await business('surgePlan')).plan, plan);
+    await withWordingApproval(parts, account, { saved: undefined, next }, () =>
+      business('putSurgePlan', { plan, version, by: account.name }),
+    );
     audit(account.accountId, 'surgePlanSaved', String(version + 1), 'done', {
       state: plan.isAutomatic ? 'enabled' : 'disabled',
     });

@@ -1,5 +1,6 @@
 /** Routes for the survey settings and results. */
 import { findResponse, listResponses, readResults } from '#appliance/business/channels/surveys/index.js';
+import { withWordingApproval } from '#web-admin/http/approve-wording.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 
@@ -13,11 +14,10 @@ export function addSurveyRoutes(routes: RouteRegistry, parts: RouteParts): void 
     async ({ body: { version, ...settings }, session: { account } }) => {
       const { isOutside, url = '' } = settings.links;
       if (isOutside) await checkDestinations(parts, account, { 'links.url': url });
-      const view = await business('putSurveySettings', {
-        settings,
-        version,
-        by: account.name,
-      });
+      const link = { saved: (await business('surveySettings')).settings.links.url, next: settings.links.url };
+      const view = await withWordingApproval(parts, account, link, () =>
+        business('putSurveySettings', { settings, version, by: account.name }),
+      );
       const details = isOutside ? { destination: url } : {};
       audit(account.accountId, 'surveySettingsSaved', String(view.version), 'done', details);
       return view;

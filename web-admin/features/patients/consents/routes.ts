@@ -12,6 +12,7 @@ import {
 import { admit, refuse } from '#appliance/business/patients/access/index.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { Session } from '#web-admin/auth/identity.js';
+import { withWordingApproval } from '#web-admin/http/approve-wording.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { callPatientsOf, getAnsweredCall } from '../screen-pop/call-access.js';
@@ -27,11 +28,10 @@ function addSetUpRoutes(routes: RouteRegistry, parts: RouteParts): void {
     async ({ body: { version, ...settings }, session: { account } }) => {
       const { serviceUrl, timeStampUrl } = settings;
       await checkDestinations(parts, account, { serviceUrl, timeStampUrl });
-      const view = await commands.ask('business', 'putConsentSettings', {
-        settings,
-        version,
-        by: account.name,
-      });
+      const saved = (await commands.ask('business', 'consentSettings')).settings?.publicUrl;
+      const view = await withWordingApproval(parts, account, { saved, next: settings.publicUrl }, () =>
+        commands.ask('business', 'putConsentSettings', { settings, version, by: account.name }),
+      );
       identity.audit(account.accountId, 'signingSettingsSaved', String(view.version), 'done', {
         signingProvider: settings.provider,
       });

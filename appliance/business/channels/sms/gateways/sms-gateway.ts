@@ -37,6 +37,8 @@ export interface InboundSink {
    * @param recipient The number that the receipt names, as the gateway writes it.
    */
   noteReceipt(gatewayId: string, status: string, recipient?: string): Promise<void>;
+  /** Counts a message that was rejected because it is malformed. */
+  noteUnreadable(): void;
 }
 
 export interface SmsGateway {

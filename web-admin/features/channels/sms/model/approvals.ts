@@ -2,4 +2,5 @@ import { destinationRule, type ApprovalRules } from '#web-admin/auth/model/appro
 
 export const SMS_APPROVALS = {
   smsDestination: destinationRule((destination) => `send SMS through ${destination}`),
+  smsWording: destinationRule((wording) => `send many recipients SMS with ${wording}`),
 } satisfies ApprovalRules;

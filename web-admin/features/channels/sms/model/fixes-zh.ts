@@ -2,6 +2,11 @@
 export const SMS_FIXES: Readonly<Record<string, string>> = {
   'Choose a message state.': '请选择短信状态。',
   'Give the time of the last message that you have.': '请提供已取得的最后一条短信的时间。',
+  'Enter up to 32 IPv4 addresses, or networks no larger than 10.20.0.0/24.':
+    '请填写最多 32 个 IPv4 地址，或不大于 10.20.0.0/24 的网段。',
+  'Enter up to 50 country codes or longer prefixes, such as +852.':
+    '请填写最多 50 个国家或地区代码（或更长的号码前缀），例如 +852。',
+  'Enter a number from 1 to 100000.': '请填写 1 到 100000 之间的数字。',
   'Choose a gateway type.': '请选择网关类型。',
   "Enter the SMS centre's host name or IP address, without a port.":
     '请填写短信中心的主机名或 IP 地址，不含端口。',
@@ -39,8 +44,8 @@ export const SMS_FIXES: Readonly<Record<string, string>> = {
     '请选择包含 {link} 的模板，其他变量只能使用 {minutes}。',
   'Choose another ID.': '请改用其他编号。',
   'This gateway needs it. Enter the value from the provider.': '此网关需要该项，请填写服务商提供的值。',
-  'Use {number} and {text} in the URL or the body. The others are {id}, {account}, {secret} and {sender}.':
-    '地址或请求体中须有 {number} 和 {text}；还可使用 {id}、{account}、{secret} 和 {sender}。',
+  'Use {number} and {text} in the URL or the body. The others are {id}, {account}, {secret}, {sender} and {token}.':
+    '地址或请求体中须有 {number} 和 {text}；还可使用 {id}、{account}、{secret}、{sender} 和 {token}。',
   'Enter a whole mobile number.': '请填写完整的手机号码。',
   'Choose an existing template.': '请选择已有的模板。',
   'Enter a value of at most 670 characters.': '请填写内容，最多 670 个字符。',

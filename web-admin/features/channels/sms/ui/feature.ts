@@ -3,6 +3,7 @@ import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
 import { SMS_APPROVALS } from '../model/approvals.ts';
 import { SMS_VIEWERS } from '../model/roles.ts';
+import { SmsTodo } from './todo.tsx';
 
 export const sms: UiFeature = {
   messages,
@@ -15,6 +16,7 @@ export const sms: UiFeature = {
       title: 'nav.sms',
       component: lazyPage(() => import('./sms-page.tsx')),
       roles: SMS_VIEWERS,
+      todo: SmsTodo,
     },
   ],
 };

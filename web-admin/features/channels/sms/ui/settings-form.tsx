@@ -1,6 +1,6 @@
 /** Edits the gateway, the limits and the templates. */
 import { useQueryClient } from '@tanstack/react-query';
-import { App, Button, Form, Input, InputNumber, Row, Space, Switch, Typography } from 'antd';
+import { App, Button, Form, Input, InputNumber, Row, Select, Space, Switch } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { SmsSettingsView } from '#cluster/contracts/sms.ts';
 import type { SmsGatewaySettings, SmsSettings } from '#firmware-config/schema/sms.ts';
@@ -18,6 +18,7 @@ import { PageForm, withoutBlanks } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
+import { CallbackToken } from './callback-token.tsx';
 import { SendDialog } from './send-dialog.tsx';
 
 type Kind = SmsGatewaySettings['kind'];
@@ -45,16 +46,19 @@ const FIELDS: Readonly<Record<Kind, readonly FieldName[]>> = {
     'successText',
     'hasCountryCode',
     'caCertificate',
+    'callbackSources',
   ],
   aliyun: ['account', 'secret'],
   tencent: ['account', 'secret', 'appId', 'region'],
 };
-const WIDE: readonly FieldName[] = ['url', 'body', 'caCertificate'];
+const WIDE: readonly FieldName[] = ['url', 'body', 'caCertificate', 'callbackSources'];
+const LIST = <Select mode="tags" open={false} suffix={null} tokenSeparators={[' ', ',', '，']} />;
 const URL_EXAMPLE = 'https://sms.example.org/send?user={account}&password={secret}&to={number}&text={text}';
 
 function inputOf(field: FieldName): ReactNode {
   if (field === 'port') return <InputNumber precision={0} />;
   if (field === 'isTls' || field === 'hasCountryCode') return <Switch />;
+  if (field === 'callbackSources') return LIST;
   if (field === 'secret') return <Input.Password autoComplete="new-password" />;
   if (field === 'url') return <Input placeholder={URL_EXAMPLE} />;
   return WIDE.includes(field) ? <Input.TextArea rows={1} /> : <Input autoComplete="off" />;
@@ -78,14 +82,6 @@ function GatewayFields({ kind, view }: { readonly kind: Kind; readonly view: Sms
           </Field>
         ))}
       </Row>
-      {kind === 'http' && view.callbackToken !== '' && (
-        <p>
-          {t('sms.callback')}{' '}
-          <Typography.Text code copyable>
-            {`${window.location.origin}/api/sms/callback?token=${view.callbackToken}`}
-          </Typography.Text>
-        </p>
-      )}
     </>
   );
 }
@@ -186,6 +182,11 @@ export function SettingsForm({ view }: { readonly view: SmsSettingsView }): Reac
   const [version, setVersion] = useState(view.version);
   const [isTesting, setTesting] = useState(false);
   const kind = (Form.useWatch(['gateway', 'kind'], form) as Kind | undefined) ?? view.settings.gateway.kind;
+  // Counting the version on, unlike reading it, still detects another user's change.
+  const noteTokenChange = (): void => {
+    setVersion((before) => before + 1);
+    void client.invalidateQueries({ queryKey: ['sms'] });
+  };
   const save = async (values: SmsSettings): Promise<void> => {
     await callApi('POST /api/sms/settings', { body: { ...withoutBlanks(values), version } });
     await client.invalidateQueries({ queryKey: ['sms'] });
@@ -221,6 +222,16 @@ export function SettingsForm({ view }: { readonly view: SmsSettingsView }): Reac
           <IntegerField name="perNumberPerDay" label={t('sms.perNumberPerDay')} />
         </Space>
         <GatewayFields kind={kind} view={view} />
+        {kind === 'http' && <CallbackToken view={view} done={noteTokenChange} />}
+        <h2>{t('sms.reach')}</h2>
+        <p className="hint">{t('sms.reachHelp')}</p>
+        <Row gutter={16}>
+          <IntegerField span={6} name="recipientsPerUser" label={t('sms.recipientsPerUser')} />
+          <IntegerField span={8} name="freeTextRecipientsPerKey" label={t('sms.freeTextRecipientsPerKey')} />
+          <Field span={10} name="foreignPrefixes" label={t('sms.foreignPrefixes')}>
+            {LIST}
+          </Field>
+        </Row>
         <Templates />
         <ReportPortal hasKey={view.hasPortalKey === true} />
       </PageForm>

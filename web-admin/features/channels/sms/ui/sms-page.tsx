@@ -8,6 +8,7 @@ import { Page } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { SmsTasks } from './callback-token.tsx';
 import { MessageList, REFRESH_MS } from './message-list.tsx';
 import { OptOuts } from './opt-outs.tsx';
 import { SettingsForm } from './settings-form.tsx';
@@ -31,6 +32,7 @@ function Status(): ReactNode {
         {({ nodes, counts }) => {
           const { waiting = 0, oldestWallMs = null } =
             nodes.find(({ result }) => result !== null)?.result ?? {};
+          const unreadable = nodes.reduce((sum, { result }) => sum + (result?.unreadable ?? 0), 0);
           return (
             <Flex wrap gap={32}>
               <Space orientation="vertical" size={0}>
@@ -53,6 +55,7 @@ function Status(): ReactNode {
               {COUNTED.map((state) => (
                 <Statistic key={state} title={t(`smsState.${state}`)} value={counts[state] ?? 0} />
               ))}
+              {unreadable > 0 && <Statistic title={t('sms.unreadable')} value={unreadable} />}
             </Flex>
           );
         }}
@@ -71,6 +74,7 @@ export default function SmsPage(): ReactNode {
         {(view) => (
           <>
             {view.settings.isEnabled ? <Status /> : <Alert type="info" showIcon title={t('sms.disabled')} />}
+            {hasRole(account, ...OPERATOR_ROLES) && <SmsTasks view={view} />}
             <Tabs
               items={[
                 {

@@ -14,11 +14,16 @@ spec('SMS in the panel', (it) => {
     };
     const gateway = { kind: 'http', url: 'https://sms/?key=s3cret' };
     const settings = { isEnabled: true, gateway, perSecond: 1, perNumberPerDay: 1, templates: [] };
-    panel.answers.set('smsSettings', { version: 1, settings, hasSecret: false, callbackToken: 't0ken' });
+    panel.answers.set('smsSettings', {
+      version: 1,
+      settings,
+      hasSecret: false,
+      callback: { token: 'none', earlierTokens: 0 },
+    });
     panel.answers.set('smsOptOuts', { entries: [{ number: '+8613800138000', by: null, wallMs: 1 }] });
     panel.answers.set('smsText', { text: '请复诊' });
-    assert.match(await send('operations', '/api/sms/settings'), /s3cret.*t0ken/);
-    assert.not.match(await send('supervisor', '/api/sms/settings'), /s3cret|t0ken/);
+    assert.match(await send('operations', '/api/sms/settings'), /s3cret/);
+    assert.not.match(await send('supervisor', '/api/sms/settings'), /s3cret/);
     assert.match(await send('operations', '/api/sms/opt-outs/search', {}), '+86138****8000');
     assert.match(await send('operations', '/api/sms/messages/1'), 'PANEL_NOT_ALLOWED');
     assert.match(await send('complianceOfficer', '/api/sms/messages/1'), '请复诊');

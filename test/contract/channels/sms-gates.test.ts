@@ -1,0 +1,254 @@
+/** One person tries to send SMS abroad or to many patients, and to forge a reply, with the real routes and business process. */
+import { createHash, randomUUID } from 'node:crypto';
+import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
+import { Store } from '#cluster/store/store.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import type { ErrorBody } from '#web-admin/http/endpoint.js';
+import { SmsScene } from '#test/support/business/sms-scene.js';
+import { serveHttp } from '#test/support/business/web-adapters.js';
+import { approvePending } from '#test/support/panel/approve-pending.js';
+import { openPanel } from '#test/support/panel/open-panel.js';
+import { BASE_SETTINGS } from '#test/support/pki/signing-peers.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
+
+const WAITS = 'PANEL_APPROVAL_REQUIRED';
+const [HOME, ABROAD] = ['13800138000', '+447700900123'];
+const [GATEWAY, DESK] = ['10.20.0.5', '10.30.0.9'];
+const patient = (index: number): string => String(13_900_000_000 + index);
+
+let store: StorePort;
+
+async function open(t: TestContext) {
+  const gateway = await serveHttp(t, () => ({}));
+  const url = `${gateway.url}/send?to={number}&text={text}`;
+  const scene = await SmsScene.open(t, store, { kind: 'http', url });
+  const panel = await openPanel({
+    database: store,
+    serve: async (_service, method, params) => await scene.a.business.panelMethods[method]?.(params),
+  });
+  const userOf = async (role: string) => {
+    const headers = panel.headers(await panel.logIn([role]));
+    /** Returns the code of the error, or else the response. */
+    return async (path: string, payload?: object, method?: 'DELETE'): Promise<string> => {
+      const request = { method: method ?? (payload ? 'POST' : 'GET'), ...(payload && { payload }) } as const;
+      const response = await panel.server.inject({ url: `/api/${path}`, headers, ...request });
+      return response.json<{ error?: ErrorBody }>().error?.code ?? response.body;
+    };
+  };
+  const operator = await userOf('dutyManager');
+  const save = async (changes: object): Promise<string> => {
+    const { settings, version } = await scene.a.panel('smsSettings');
+    return operator('sms/settings', { ...settings, ...changes, version });
+  };
+  const withSecondPerson = async (send: () => Promise<string>): Promise<void> => {
+    assert.is(await send(), WAITS);
+    await approvePending(panel);
+    assert.match(await send(), /^\{/);
+  };
+  return {
+    scene,
+    panel,
+    url,
+    userOf,
+    operator,
+    save,
+    withSecondPerson,
+    listSent: (name: string) => gateway.received.map((one) => one.url.searchParams.get(name)),
+    listRefused: () =>
+      panel.store.entries
+        .filter(({ action, outcome }) => action.startsWith('sms') && outcome === 'refused')
+        .map(({ action, detail }) => `${action} ${detail['why']}`),
+    makeToken: async () => (JSON.parse(await operator('sms/callback-token', {})) as { token: string }).token,
+    /** Returns the HTTP status. */
+    reply: async (token: string, remoteAddress: string, from = HOME): Promise<number> => {
+      const query = { token, from, text: '2' };
+      const headers = { 'x-forwarded-for': GATEWAY };
+      return (await panel.server.inject({ url: '/api/sms/callback', query, remoteAddress, headers }))
+        .statusCode;
+    },
+  };
+}
+
+const notice = (number: string, values: object = { text: '请复诊' }, templateId?: string) => ({
+  key: randomUUID(),
+  number,
+  values,
+  templateId,
+});
+
+/** Stores the settings as release 1.1 did. @returns The callback token, which every operator could read. */
+async function saveAsRelease11({ a }: SmsScene, url: string): Promise<string> {
+  const callbackToken = createHash('sha1').update(url).digest('hex');
+  const { templates } = (await a.panel('smsSettings')).settings;
+  const gateway = { kind: 'http', url: `${url}&dlr=${callbackToken}` };
+  const settings = { isEnabled: true, gateway, perSecond: 500, perNumberPerDay: 10, templates };
+  await encryptedConfigVersions(new Store(store, a.clock).configVersions, dataKey).change(
+    'sms',
+    async () => JSON.stringify({ settings, callbackToken }),
+    'test',
+  );
+  await a.panel('smsSettings');
+  return callbackToken;
+}
+
+spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
+  before({ deadlineMs: 30_000 }, async (t) => {
+    store = (await startRqlited(t)).client;
+  });
+
+  it('send nothing abroad, by any path, until two people allow the country', async (t) => {
+    const { scene, operator, save, withSecondPerson, listSent, listRefused } = await open(t);
+    for (const purpose of ['alert', 'code', 'reply', 'broadcast'] as const)
+      await scene.queue([ABROAD, '0085251234567', HOME], 'x', purpose);
+    await scene.until({ failed: 8, sent: 4 });
+    const values = [{ name: 'text', value: 'x' }];
+    const alert = await scene.a.panel('sendSmsNow', { purpose: 'alert', number: ABROAD, values });
+    assert.equal(alert, { state: 'failed', problem: 'foreignNumber' });
+    assert.is(await operator('sms/messages', notice(ABROAD)), 'SMS_FOREIGN_NUMBER');
+    assert.equal(
+      [new Set(listSent('to')), listRefused()],
+      [new Set([HOME]), ['smsQueued SMS_FOREIGN_NUMBER']],
+    );
+    await withSecondPerson(() => save({ foreignPrefixes: ['+44'] }));
+    assert.is(await operator('sms/messages', notice('+85251234567')), 'SMS_FOREIGN_NUMBER');
+    await operator('sms/messages', notice(ABROAD));
+    await scene.until({ failed: 9, sent: 5 });
+    assert.match(await save({ foreignPrefixes: [] }), 'done');
+  });
+
+  it('answer a number abroad that has written, but not without end and with nothing else', async (t) => {
+    const { scene, url, reply } = await open(t);
+    const token = await saveAsRelease11(scene, url);
+    await scene.a.panel('smsCallback', { token, source: GATEWAY, from: ABROAD, text: 'chest pain' });
+    // The advice to call the emergency number is the first answer.
+    await scene.until({ received: 1, sent: 1 });
+    await scene.queue([ABROAD], 'x', 'notice');
+    await scene.queue(Array<string>(19).fill(ABROAD), 'x', 'reply');
+    await scene.until({ received: 1, sent: 20, failed: 1 });
+    await scene.queue([ABROAD], 'x', 'reply');
+    await scene.until({ received: 1, sent: 20, failed: 2 });
+    await reply(token, GATEWAY, ABROAD);
+    await scene.queue([ABROAD], 'x', 'reply');
+    await scene.until({ received: 2, sent: 21, failed: 2 });
+  });
+
+  it('let one user write to a limited number of patients in a day, also in parallel and as a test', async (t) => {
+    const { scene, userOf, operator, save, withSecondPerson, listRefused } = await open(t);
+    assert.match(await save({ recipientsPerUser: 3 }), 'done');
+    const supervisor = await userOf('supervisor');
+    const answers = await Promise.all(
+      [1, 2, 3, 4, 5].map((one) => supervisor('sms/messages', notice(patient(one)))),
+    );
+    assert.is(answers.filter((one) => one === 'SMS_RECIPIENT_LIMIT').length, 2);
+    assert.is(listRefused().at(-1), 'smsQueued SMS_RECIPIENT_LIMIT');
+    assert.match(await supervisor('sms/messages', notice(patient(1))), '"id"');
+    const tests = [];
+    for (const one of [1, 2, 3, 4])
+      tests.push(await operator('sms/test', { number: patient(one), values: { text: 'x' } }));
+    assert.equal([tests[2]?.includes('sent'), tests[3]], [true, 'SMS_RECIPIENT_LIMIT']);
+    await withSecondPerson(() => save({ recipientsPerUser: 4 }));
+    assert.match(await supervisor('sms/messages', notice(patient(6))), '"id"');
+    scene.skip(25 * 3_600_000);
+    assert.match(await supervisor('sms/messages', notice(patient(7))), '"id"');
+  });
+
+  it("limit an API key's free text, also inside a template, but not its approved templates", async (t) => {
+    const { scene, url, userOf, save } = await open(t);
+    const client = await userOf('integration');
+    const visit = { date: '1月5日', time: '09:30', department: '心内科' };
+    await saveAsRelease11(scene, url);
+    assert.match(await save({ recipientsPerUser: 1 }), 'done');
+    for (const one of [1, 2]) assert.match(await client('sms/messages', notice(patient(one))), '"id"');
+    assert.match(await save({ freeTextRecipientsPerKey: 2 }), 'done');
+    assert.match(await save({ freeTextRecipientsPerKey: undefined }), 'done');
+    assert.is(await client('sms/messages', notice(patient(3))), 'SMS_RECIPIENT_LIMIT');
+    for (const department of [
+      '请登录 pay-now.cn/a',
+      'ｗｗｗ．ｐａｙ．ｃｎ',
+      '请致电 139 1111 2222',
+      '请'.repeat(36),
+    ])
+      assert.is(
+        await client('sms/messages', notice(patient(3), { ...visit, department }, 'appointment')),
+        'SMS_RECIPIENT_LIMIT',
+        department,
+      );
+    assert.match(await client('sms/messages', notice(patient(3), visit, 'appointment')), '"id"');
+  });
+
+  it('need a second person for any wording or link that many patients get', async (t) => {
+    const { scene, panel, operator, save, withSecondPerson } = await open(t);
+    const { templates } = (await scene.a.panel('smsSettings')).settings;
+    const reworded = templates.map((one) => ({ ...one, text: `${one.text} evil.example` }));
+    await withSecondPerson(() => save({ templates: reworded }));
+    assert.match(panel.identity.options.cache.approvals[0]!.summary, 'evil.example');
+    await withSecondPerson(() => save({ signature: 'evil.example' }));
+    assert.match(await save({ templates: reworded.slice(1) }), 'done');
+
+    const publicUrl = 'https://evil.example';
+    const survey = await scene.a.panel('surveySettings');
+    const links = { ...survey.settings.links, url: publicUrl };
+    await withSecondPerson(() => operator('surveys/settings', { ...survey.settings, links, version: 0 }));
+    await withSecondPerson(() => operator('consents/settings', { ...BASE_SETTINGS, version: 0 }));
+    await withSecondPerson(() => operator('follow-up/settings', { publicUrl, fromHour: 9, toHour: 20 }));
+    assert.match(await operator('follow-up/settings', { publicUrl, fromHour: 8, toHour: 20 }), 'done');
+
+    const savePlan = async (changes: object): Promise<string> => {
+      const { plan, version } = await scene.a.panel('surgePlan');
+      return operator('surge/plan', { ...plan, ...changes, version });
+    };
+    await withSecondPerson(() => savePlan({ agents: [{ name: '王芳', number: HOME, way: 'sms' }] }));
+    await withSecondPerson(() => savePlan({ message: 'evil.example' }));
+    assert.match(await savePlan({ agents: [] }), 'done');
+  });
+
+  it("show a callback token once, and accept it only from the gateway's approved addresses", async (t) => {
+    const { scene, url, operator, save, withSecondPerson, makeToken, reply, listRefused, panel } =
+      await open(t);
+    assert.not.match(await operator('sms/settings'), /[0-9a-f]{40}/);
+    assert.is(await operator('sms/callback-token', {}), 'SMS_NO_CALLBACK_SOURCES');
+    const gateway = { kind: 'http', url: `${url}&dlr={token}`, callbackSources: [GATEWAY] };
+    await withSecondPerson(() => save({ gateway }));
+    const token = await makeToken();
+    assert.not.match(JSON.stringify([await operator('sms/settings'), panel.store.entries]), token);
+    assert.is(await save({ gateway: { ...gateway, callbackSources: [GATEWAY, DESK] } }), WAITS);
+    assert.is(await save({ gateway: { ...gateway, callbackSources: [] } }), WAITS);
+    assert.equal(
+      [await reply(token, DESK), await reply('wrong', GATEWAY), await scene.readReplies()],
+      [403, 404, []],
+    );
+    assert.equal(listRefused(), ['smsCallback SMS_CALLBACK_SOURCE']);
+    assert.equal((await scene.a.panel('status')).alarms, [{ code: 'smsCallbackRefused', detail: DESK }]);
+    assert.equal([await reply(token, GATEWAY), await reply(token, `::ffff:${GATEWAY}`)], [200, 200]);
+  });
+
+  it("keep the callbacks of release 1.1 arriving until an operator retires that release's token", async (t) => {
+    const { scene, url, operator, save, withSecondPerson, makeToken, reply, listSent } = await open(t);
+    const old = await saveAsRelease11(scene, url);
+    const readState = async () => (await scene.a.panel('smsSettings')).callback;
+    assert.not.match(await operator('sms/settings'), old);
+    assert.match(await save({ perSecond: 400 }), 'done');
+    assert.equal(
+      [await reply(old, GATEWAY), await readState()],
+      [200, { token: 'exposed', earlierTokens: 0 }],
+    );
+    const { gateway } = (await scene.a.panel('smsSettings')).settings;
+    await withSecondPerson(() => save({ gateway: { ...gateway, callbackSources: ['10.20.0.0/24'] } }));
+    // The first new token is lost before the gateway has it.
+    const [lost, token] = [await makeToken(), await makeToken()];
+    assert.equal(
+      [await reply(old, DESK), await reply(old, GATEWAY), await reply(token, GATEWAY)],
+      [403, 200, 200],
+    );
+    assert.equal(await readState(), { token: 'secret', earlierTokens: 2 });
+    await operator('sms/test', { number: HOME, values: { text: 'x' } });
+    assert.is(listSent('dlr').at(-1), token);
+    await operator('sms/callback-token/earlier', undefined, 'DELETE');
+    assert.equal(
+      [await reply(old, GATEWAY), await reply(lost, GATEWAY), await reply(token, GATEWAY)],
+      [404, 404, 200],
+    );
+  });
+});

@@ -1,0 +1,16 @@
+/** What an operator has left to do in the SMS settings, mostly after an upgrade from release 1.1. Pure. */
+import type { SmsSettingsView } from '#cluster/contracts/sms.js';
+
+export type SmsTask = 'nameSources' | 'replaceToken' | 'retireTokens' | 'limitKeys';
+
+export function listSmsTasks({ settings, callback }: SmsSettingsView): readonly SmsTask[] {
+  const { kind, callbackSources = [] } = settings.gateway;
+  const hasCallbacks = kind === 'http' && callback.token !== 'none';
+  const isDue: Record<SmsTask, boolean> = {
+    nameSources: hasCallbacks && callbackSources.length === 0,
+    replaceToken: hasCallbacks && callback.token === 'exposed',
+    retireTokens: hasCallbacks && callback.earlierTokens > 0,
+    limitKeys: settings.freeTextRecipientsPerKey === undefined,
+  };
+  return (Object.keys(isDue) as SmsTask[]).filter((task) => isDue[task]);
+}
