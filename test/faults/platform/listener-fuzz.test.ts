@@ -7,7 +7,6 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
-import smpp from 'smpp';
 import { createAdapter } from '#appliance/business/patients/his/adapters.js';
 import { HospitalFolder } from '#appliance/survey-service/hospital-folder.js';
 import { createSurveyServer } from '#appliance/survey-service/survey-server.js';
@@ -32,6 +31,7 @@ import { SmsScene } from '#test/support/business/sms-scene.js';
 
 import { mutated, mutatedValue } from '#test/support/fuzz/mutate.js';
 import { HOST, httpSample, post, sendMutations, tally, type Target } from '#test/support/fuzz/send.js';
+import { pduOf } from '#test/support/fuzz/smpp-centre.js';
 import { isFault, openWholePanel } from '#test/support/fuzz/whole-panel.js';
 import { inboundOn } from '#test/support/his/hl7-peer.js';
 import { connector } from '#test/support/loopback-connector.js';
@@ -97,13 +97,6 @@ async function fuzzHttp(target: Target, samples: readonly string[], rng: Rng): P
   );
   assertReached(statuses, 400);
   return replies;
-}
-
-/** Encodes a PDU of the SMS centre. */
-function pduOf(command: string, fields: object): Buffer {
-  return (
-    new smpp.PDU(command, { sequence_number: 1, ...fields }) as unknown as { toBuffer(): Buffer }
-  ).toBuffer();
 }
 
 /** An SMS centre that accepts any login, and then only what the test writes. */

@@ -13,6 +13,7 @@ declare module 'smpp' {
   export interface Pdu {
     readonly command: string;
     readonly command_status: number;
+    readonly sequence_number: number;
     readonly system_id?: string;
     readonly password?: string;
     readonly message_id?: string;
@@ -29,6 +30,7 @@ declare module 'smpp' {
     readonly sar_segment_seqnum?: number;
     isResponse(): boolean;
     response(fields?: object): Pdu;
+    toBuffer(): Buffer;
   }
 
   export interface Session extends EventEmitter {
@@ -39,10 +41,16 @@ declare module 'smpp' {
   }
 
   const smpp: {
-    readonly PDU: new (command: string, fields: object) => Pdu;
+    readonly PDU: {
+      new (command: string, fields: object): Pdu;
+      /** @throws If the bytes are malformed. */
+      new (bytes: Buffer): Pdu;
+      maxLength: number;
+    };
     readonly errors: Readonly<Record<string, number>>;
+    readonly commands: Readonly<Record<string, { readonly id: number }>>;
+    readonly tlvs: Readonly<Record<string, { readonly id: number }>>;
     /** `connect` is left out, because the socket must come from cluster/outbound. */
-    readonly Session: new (options: { readonly socket: Socket }) => Session;
     createServer(onSession: (session: Session) => void): Server;
   };
   export default smpp;

@@ -1,13 +1,14 @@
 /** Stores replies, receipts and opt-outs. */
 import { randomUUID } from 'node:crypto';
 import { nowOf } from '#cluster/base/clock.js';
+import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { IDLE } from '#cluster/jobs/job.js';
 import { LISTED } from '#cluster/store/store.js';
 import { isMobileNumber } from '#firmware-config/sms/model/sms-text.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../base/feature.js';
-import type { InboundSink, InboundSms } from './gateways/sms-gateway.js';
+import { shorten, type InboundSink, type InboundSms } from './gateways/sms-gateway.js';
 import { findOptOut } from './opt-out-replies.js';
 import { OPTIONAL_PRIORITY, SEALED } from './sms-outbox.js';
 import { planReceipts, type Receipt } from './sms-receipts.js';
@@ -42,6 +43,7 @@ export class SmsInbox implements InboundSink {
   unreadable = 0;
   readonly #context: FeatureContext;
   readonly #normalise: (written: string) => string;
+  readonly #inTurn = createSerialQueue();
   #next: Batch | undefined;
   #last: Promise<unknown> = Promise.resolve();
 
@@ -76,7 +78,8 @@ export class SmsInbox implements InboundSink {
     const sealed = dataKey.encrypt(SEALED, JSON.stringify({ from, text }));
     const sql = 'INSERT OR IGNORE INTO sms_parts VALUES (?, ?, ?, ?)';
     await this.#write([[sql, reference, part.position, nowOf(this.#context.clock), sealed]]);
-    await this.#join(reference, part.count);
+    // One at a time, or a flood of parts would each hold all the others in memory.
+    await this.#inTurn(() => this.#join(reference, part.count));
   }
 
   /** Stores the long replies whose missing parts have not arrived, with a mark in their place. */
@@ -109,7 +112,7 @@ export class SmsInbox implements InboundSink {
     const [{ from } = { from: '' }] = parts.values();
     const id = idOf(`in ${reference} ${String(Math.min(...rows.map((row) => Number(row['wall_ms']))))}`);
     return this.#write([
-      ...this.#planReply(id, { from, text }),
+      ...this.#planReply(id, { from, text: shorten(text) }),
       ['DELETE FROM sms_parts WHERE reference = ?', reference],
     ]);
   }

@@ -1,16 +1,18 @@
 /** An SMPP 3.4 client. Each node has its own session, and either may get a reply or a receipt. */
 import { randomInt } from 'node:crypto';
-import smpp, { type Pdu, type Session } from 'smpp';
+import smpp, { type Pdu } from 'smpp';
 import type { Clock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import { encodeParts, findPart, receiptTextOf, textOf } from '../../../base/smpp/smpp-text.js';
 import type { SmsGatewaySettings } from '#firmware-config/schema/sms.js';
 import { splitSms } from '#firmware-config/sms/model/sms-text.js';
+import { SmppSession } from './smpp-session.js';
 import {
   DELIVERED,
   findFinalStatus,
   gatewayNumber,
+  shorten,
   type InboundSink,
   type SmsContent,
   type SmsGateway,
@@ -32,8 +34,9 @@ const THROTTLED_PAUSE_MS = 1000;
 const LATER_PART_ATTEMPTS = 4;
 /** An SMS centre that ignores the window must not fill the memory. */
 const UNANSWERED_MAX = 1000;
-/** Nor must one that sends requests and never reads the responses. */
-const UNREAD_BYTES_MAX = 256 * 1024;
+/** The limits of SMPP 3.4 for an address (`data_sm`), a message ID and a `short_message`. The package applies none. */
+const FIELD_LENGTH_MAX = 65;
+const PART_LENGTH_MAX = 254;
 const SMPP_3_4 = 0x34;
 const MESSAGE_TYPE = 0x3c;
 const RECEIPT = 0x04;
@@ -41,8 +44,11 @@ const RECEIPT = 0x04;
 const TRY_LATER: readonly number[] = [0x04, 0x08, 0x14, 0x58];
 const INVALID_COMMAND = 0x03;
 const TEMPORARY_ERROR = 0x64;
+const PERMANENT_ERROR = 0x65;
 /** The values of `message_state` (section 5.2.28), as a receipt's text names them. */
 const STATES = ['', 'ENROUTE', DELIVERED, 'EXPIRED', 'DELETED', 'UNDELIV', 'ACCEPTD', 'UNKNOWN', 'REJECTD'];
+
+const fieldOf = (given = ''): string => given.slice(0, FIELD_LENGTH_MAX);
 
 function describeStatus({ command_status: status }: Pdu): string {
   const name = Object.keys(smpp.errors).find((key) => smpp.errors[key] === status);
@@ -58,9 +64,7 @@ function readField(text: string, name: string): string {
 
 export class SmppGateway implements SmsGateway {
   readonly #options: SmppOptions;
-  /** Ends the requests that wait for a response. */
-  readonly #pending = new Set<() => void>();
-  #session: Session | undefined;
+  #session: SmppSession | undefined;
   #bound: Promise<string | null> | undefined;
   #lastHeardMs = 0;
   #unanswered = 0;
@@ -105,14 +109,14 @@ export class SmppGateway implements SmsGateway {
 
   close(): void {
     this.#isClosed = true;
-    this.#session?.send(new smpp.PDU('unbind', {}));
+    void this.#session?.request('unbind', {});
     this.#session?.socket.destroySoon();
   }
 
   async #submitPart(fields: object, attempts: number): Promise<SubmitResult> {
     const response = await this.#request('submit_sm', fields);
     if (typeof response === 'string') return { outcome: response, problem: 'no response to submit_sm' };
-    if (response.command_status === 0) return { outcome: 'sent', gatewayIds: [response.message_id ?? ''] };
+    if (response.command_status === 0) return { outcome: 'sent', gatewayIds: [fieldOf(response.message_id)] };
     const isTemporary = TRY_LATER.includes(response.command_status);
     if (!isTemporary || attempts === 1)
       return { outcome: isTemporary ? 'notSent' : 'refused', problem: describeStatus(response) };
@@ -128,7 +132,7 @@ export class SmppGateway implements SmsGateway {
   }
 
   /** @returns The session, or why there is none. */
-  async #openSession(): Promise<Session | string> {
+  async #openSession(): Promise<SmppSession | string> {
     const { settings, connector, clock } = this.#options;
     const { host = '', port = 0, isTls, caCertificate: ca } = settings;
     const deadline = new AbortController();
@@ -140,7 +144,13 @@ export class SmppGateway implements SmsGateway {
         { host, port, tls: isTls === true ? { ca } : undefined },
         deadline.signal,
       );
-      if (!this.#isClosed) return new smpp.Session({ socket });
+      if (!this.#isClosed) {
+        const session: SmppSession = new SmppSession(
+          socket,
+          (...heard) => void this.#handle(session, ...heard),
+        );
+        return session;
+      }
       socket.destroy();
       return 'the settings have changed';
     } catch (error) {
@@ -161,15 +171,12 @@ export class SmppGateway implements SmsGateway {
     }
     let cause = 'no response to the bind request';
     this.#session = session;
-    session.on('pdu', (pdu: Pdu) => void this.#handle(session, pdu));
-    session.on('error', ({ code }: NodeJS.ErrnoException) => {
+    session.socket.on('error', ({ code }: NodeJS.ErrnoException) => {
       cause = code ?? 'the response is not SMPP';
-      session.destroy();
     });
-    session.once('close', () => {
+    session.socket.once('close', () => {
       this.#session = undefined;
       this.#bound = undefined;
-      for (const end of this.#pending) end();
     });
     const response = await this.#request(sink === undefined ? 'bind_transmitter' : 'bind_transceiver', {
       system_id: settings.account,
@@ -178,56 +185,57 @@ export class SmppGateway implements SmsGateway {
       interface_version: SMPP_3_4,
     });
     if (typeof response !== 'string' && response.command_status === 0) return null;
-    session.destroy();
+    session.socket.destroy();
     return typeof response === 'string'
       ? `cannot connect to ${host}: ${cause}`
       : `the login was refused: ${describeStatus(response)}`;
   }
 
   /** A request that times out ends the session, because a silent connection is probably dead. */
-  #request(command: string, fields: object): Promise<Pdu | 'notSent' | 'unknown'> {
+  async #request(command: string, fields: object): Promise<Pdu | 'notSent' | 'unknown'> {
     const session = this.#session;
-    return new Promise((resolve) => {
-      const timer = this.#options.clock.schedule(RESPONSE_MS, () => session?.destroy());
-      const end = (result: Pdu | 'notSent' | 'unknown' = 'unknown'): void => {
-        timer.cancel();
-        this.#pending.delete(end);
-        resolve(result);
-      };
-      this.#pending.add(end);
-      if (session?.send(new smpp.PDU(command, fields), end) !== true) end('notSent');
+    if (session === undefined) return 'notSent';
+    const timer = this.#options.clock.schedule(RESPONSE_MS, () => session.socket.destroy());
+    return session.request(command, fields).finally(() => {
+      timer.cancel();
     });
   }
 
   /** Never rejects. */
-  async #handle(session: Session, pdu: Pdu): Promise<void> {
+  async #handle(session: SmppSession, pdu: Pdu, isReadable: boolean): Promise<void> {
     this.#lastHeardMs = this.#options.clock.monotonicMs();
     if (pdu.isResponse()) return;
     try {
       if (pdu.command === 'deliver_sm' || pdu.command === 'data_sm')
-        session.send(pdu.response({ command_status: await this.#store(pdu) }));
+        session.send(pdu.response({ command_status: await this.#store(pdu, isReadable) }));
       else if (pdu.command === 'enquire_link' || pdu.command === 'unbind') session.send(pdu.response());
       else session.send(pdu.response({ command_status: INVALID_COMMAND }));
     } catch {
       // The command has no response, as `alert_notification` does not.
     }
     if (pdu.command === 'unbind') session.socket.destroySoon();
-    if (session.socket.writableLength > UNREAD_BYTES_MAX) session.destroy();
   }
 
-  /** @returns The command status. After an error the SMS centre delivers the message again. */
-  async #store(pdu: Pdu): Promise<number> {
+  /** @returns The command status. After a temporary error the SMS centre delivers the message again. */
+  async #store(pdu: Pdu, isReadable: boolean): Promise<number> {
     const { sink, settings } = this.#options;
     if (sink === undefined || this.#unanswered >= UNANSWERED_MAX) return TEMPORARY_ERROR;
+    if (!isReadable) {
+      sink.noteUnreadable();
+      return PERMANENT_ERROR;
+    }
     this.#unanswered += 1;
     try {
       const type = (pdu.esm_class ?? 0) & MESSAGE_TYPE;
-      if (type === 0)
-        await sink.receive({ from: pdu.source_addr ?? '', text: textOf(pdu), part: findPart(pdu) });
+      if (type === 0) {
+        const part = findPart(pdu);
+        const text = shorten(textOf(pdu), part && PART_LENGTH_MAX);
+        await sink.receive({ from: fieldOf(pdu.source_addr), text, part });
+      }
       if (type !== RECEIPT) return 0;
       const text = receiptTextOf(pdu);
       const { receipted_message_id: givenId = '', message_state: state = -1 } = pdu;
-      const id = givenId === '' ? readField(text, 'id') : givenId;
+      const id = fieldOf(givenId === '' ? readField(text, 'id') : givenId);
       const status = findFinalStatus(STATES[state] ?? readField(text, 'stat'));
       // Some centres do not swap the addresses of the message.
       const recipient = pdu.source_addr === (settings.sender ?? '') ? pdu.destination_addr : pdu.source_addr;

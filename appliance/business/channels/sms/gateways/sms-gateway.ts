@@ -71,3 +71,8 @@ export function findFinalStatus(status: string): string | undefined {
   );
   return isOpen ? undefined : safeCode(status);
 }
+
+/** Bounds a received text, and marks the cut. The default is 30 parts in Chinese, far more than a phone sends. */
+export function shorten(text: string, lengthMax = 2000): string {
+  return text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text;
+}
