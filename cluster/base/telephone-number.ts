@@ -155,3 +155,19 @@ export function findNumberRule<T extends { readonly number: string }>(
 function specificity(pattern: string): number {
   return pattern.endsWith('*') ? pattern.length - 1 : Infinity;
 }
+
+/** China's IP-call prefixes, and its premium-rate and call-through services. The three 96 codes are emergency lines. */
+const PREMIUM_CODE = /^(?:1019|11[68]|125|1[679]|950|96(?!1(?:10|19|20)$))/;
+
+/**
+ * Returns whether a number is a paid service or an IP-call prefix that is written like a domestic number: behind an area
+ * code, as 010 168 12345 is, or before further digits. Only China's are recognised.
+ * @param number Normalised.
+ */
+export function isDisguisedService(number: string): boolean {
+  if (!number.startsWith('+86') || /^\+861(?!79)[3-9]\d{9}$/.test(number)) return false;
+  const national = number.slice(3);
+  // A subscriber's local number never starts with 1 or 9, but the rest of a 400 or 800 number may.
+  const [, local = ''] = /^(?:10|2\d|(?![48]00)[3-9]\d\d)(\d+)$/.exec(national) ?? [];
+  return PREMIUM_CODE.test(national) || PREMIUM_CODE.test(local);
+}

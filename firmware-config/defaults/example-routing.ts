@@ -1,5 +1,6 @@
 /** Routing config of the lab's demo hospital. Also a starting point for a real one. */
 import { DEFAULT_PHRASES } from '../intent/model/default-phrases.js';
+import { planDefaultOutbound } from './default-outbound.js';
 
 function whenAsked(id: keyof typeof DEFAULT_PHRASES, departmentId: string, disposition: string) {
   return {
@@ -83,9 +84,5 @@ export const exampleRouting = {
     whenAsked('appointment', 'appointments', '2'),
     whenAsked('operator', 'reception', '1'),
   ],
-  outbound: [
-    { id: 'country', number: '+86*', trunkIds: ['main', 'backup'] },
-    { id: 'public-services', number: '1*', trunkIds: ['main', 'backup'] },
-    { id: 'business-services', number: '9*', trunkIds: ['main', 'backup'] },
-  ],
+  outbound: planDefaultOutbound('86', ['main', 'backup']),
 };

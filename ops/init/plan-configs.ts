@@ -1,5 +1,6 @@
 /** Turns the answers into the configs of a `single` site. Pure. */
 import { isIPv4 } from 'node:net';
+import { planDefaultOutbound } from '#firmware-config/defaults/default-outbound.js';
 import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';
 import { DEFAULT_PHRASES } from '#firmware-config/intent/model/default-phrases.js';
@@ -18,8 +19,6 @@ function asJson(config: object): unknown {
 }
 
 function planRouting({ countryCode = '86', areaCode, departments, trunk }: Answers): object {
-  // Domestic numbers, and public and business services. International calls would make toll fraud expensive.
-  const allowed = { country: `+${countryCode}*`, 'public-services': '1*', 'business-services': '9*' };
   return {
     version: 1,
     numberPlan: { countryCode, areaCode, nationalPrefix: '0', internationalPrefix: '00' },
@@ -41,7 +40,7 @@ function planRouting({ countryCode = '86', areaCode, departments, trunk }: Answe
     keywords: [
       { id: 'life-threatening', ...DEFAULT_PHRASES['life-threatening'], action: { kind: 'emergency' } },
     ],
-    outbound: trunk && Object.entries(allowed).map(([id, number]) => ({ id, number, trunkIds: [TRUNK_ID] })),
+    outbound: trunk && planDefaultOutbound(countryCode, [TRUNK_ID]),
   };
 }
 

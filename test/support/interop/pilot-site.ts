@@ -1,5 +1,6 @@
 /** A lab site beside Asterisk and Kamailio, set up through the panel as docs/administrator/pilot.md describes. */
 import { readFileSync } from 'node:fs';
+import { planDefaultOutbound } from '#firmware-config/defaults/default-outbound.js';
 import { labSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import type { Box } from '#ops/lab/box.js';
@@ -38,8 +39,7 @@ const CARRIER_TRUNK = {
 };
 const OUTBOUND_RULES = [
   { id: 'wards', number: '6*', trunkIds: ['pbx'] },
-  { id: 'country', number: '+86*', trunkIds: ['pbx'] },
-  { id: 'public-services', number: '1*', trunkIds: ['pbx'] },
+  ...planDefaultOutbound('86', ['pbx']),
   { id: 'direct', number: '+86139*', trunkIds: ['carrier'] },
 ];
 

@@ -1,6 +1,6 @@
 /** Routes a call by dialled number, caller number and time of day. Pure. */
 import type { LocalTime } from '#cluster/base/calendar.js';
-import { findNumberRule, normaliseNumber } from '#cluster/base/telephone-number.js';
+import { findNumberRule, isDisguisedService, normaliseNumber } from '#cluster/base/telephone-number.js';
 import { isOpen } from '#cluster/base/business-hours.js';
 import type { CallerRule, Department, Reason, RoutingConfig, Target } from './routing-types.js';
 
@@ -154,7 +154,8 @@ export function decideOutbound(config: RoutingConfig, dialled: string): Outbound
     const reason = { key: 'outbound.unknown', ruleId: undefined, values: { number: number ?? dialled } };
     return { kind: 'refused', reason };
   }
-  if (rule.trunkIds.length === 0) {
+  // No list of prefixes could bar these services in every area, so they need a rule of their own.
+  if (rule.trunkIds.length === 0 || (isDisguisedService(number) && rule.number.length <= '+86*'.length)) {
     const reason = { key: 'outbound.forbidden', ruleId: rule.id, values: { number } };
     return { kind: 'refused', reason };
   }

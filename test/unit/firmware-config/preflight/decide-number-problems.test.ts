@@ -1,4 +1,7 @@
-import { decideNumberProblems } from '#firmware-config/preflight/decide-number-problems.js';
+import {
+  decideNumberProblems,
+  listUndialableServices,
+} from '#firmware-config/preflight/decide-number-problems.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -18,7 +21,7 @@ spec('public emergency numbers', (it) => {
     const [found, ...others] = decideNumberProblems(withOutbound('+*', '110'));
     assert.equal(others, []);
     assert.match(found?.problem ?? '', /^119 cannot/);
-    assert.equal(decideNumberProblems(withOutbound('*')), []);
+    assert.equal(listUndialableServices(withOutbound('*')), []);
     const outbound = [{ id: 'none', number: '*', trunkIds: [] }];
     assert.is(decideNumberProblems({ ...routing, outbound }).length, 1);
   });

@@ -107,7 +107,7 @@ export const goLiveErrors = defineErrors({
   },
   GO_LIVE_UNDIALABLE: {
     message: '{numbers} cannot be dialled from an internal phone',
-    action: 'Add an outbound rule for 1* with its trunks.',
+    action: 'Add outbound rules for 11* and 12* with their trunks.',
     retryable: false,
   },
   GO_LIVE_EMERGENCY_UNSTAFFED: {

@@ -98,7 +98,7 @@ export const zh = {
   'error.GO_LIVE_EXTERNAL_LOOPS': '外部急救号码 {number} 会转回本系统。请改填由别处接听的号码，如值班手机。',
   'error.GO_LIVE_NO_EMERGENCY_NUMBER':
     '没有可从外线拨打的急救号码。请为每个对外急救号码单独建立规则，使用 +861065129120 这样的完整格式，并标记为急救号码。',
-  'error.GO_LIVE_UNDIALABLE': '内部话机无法拨打 {numbers}。请为 1* 添加外呼规则并指定中继。',
+  'error.GO_LIVE_UNDIALABLE': '内部话机无法拨打 {numbers}。请为 11* 和 12* 添加外呼规则并指定中继。',
   'error.GO_LIVE_EMERGENCY_UNSTAFFED':
     '拨打 {numbers} 时没有急救坐席会振铃。请该科室具备资质的坐席在可接急救来电且工作正常的话机上签入。',
   'error.GO_LIVE_EMERGENCY_ONE_SIDED':

@@ -4,6 +4,7 @@ import { isOperatingError } from '#cluster/base/errors.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import type { ControlConfig, ControlDryRun, ConfigVersion } from '#cluster/contracts/call-control-config.js';
+import { listDialablePremium } from '#firmware-config/preflight/decide-number-problems.js';
 import type { Routing } from '#firmware-config/schema/routing.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { queryAllNodes } from '#web-admin/http/primary-site-commands.js';
@@ -79,6 +80,11 @@ function addRouting(routes: RouteRegistry, parts: RouteParts): void {
       };
     }),
   );
+  routes.add('GET /api/routing/premium-numbers', async () => {
+    // The config is as it was written, so a list may be missing. A short pattern is already in its normal form.
+    const { numberPlan, outbound = [] } = (await commands.ask('calls', 'routing')).config as Partial<Routing>;
+    return { numbers: numberPlan === undefined ? [] : listDialablePremium({ numberPlan, outbound }) };
+  });
   routes.add('POST /api/routing/versions', ({ body, session }) => {
     const command = commands.ask('calls', 'proposeRouting', {
       config: body.config,

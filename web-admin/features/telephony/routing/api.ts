@@ -66,6 +66,12 @@ export const ROUTING_API = {
     response: RoutingResponse,
     isPassThrough: true,
   },
+  'GET /api/routing/premium-numbers': {
+    summary:
+      'List examples of the IP-call prefixes and premium-rate services that a catch-all rule lets seats dial',
+    access: OPERATOR_ROLES,
+    response: Type.Object({ numbers: Type.Array(Type.String()) }),
+  },
   'POST /api/routing/versions': {
     summary: 'Propose a routing config',
     access: OPERATOR_ROLES,

@@ -41,6 +41,9 @@ export const en: Record<keyof typeof zh, string> = {
   'rules.numbers': 'Inbound routes',
   'rules.callers': 'Caller ID rules',
   'rules.dtmf': 'DTMF options',
+  'routing.premiumTodo': 'The outbound routes allow premium-rate numbers',
+  'routing.premium':
+    'Seats can dial IP-call prefixes or premium-rate services, such as {numbers}. In the outbound routes, replace 1* and 9* with 100*, 11*, 12*, 95*, 96110, 96119, 96120 and 999, and add 116*, 118*, 125* and 950* without a trunk. Keep a rule for any extension of your PBX in those ranges.',
   'rules.outbound': 'Outbound routes',
 
   'rule.new': 'Add',

@@ -34,6 +34,9 @@ export const zh = {
   'rules.numbers': '呼入路由',
   'rules.callers': '主叫规则',
   'rules.dtmf': '按键选项',
+  'routing.premiumTodo': '呼出路由允许拨打声讯台等高资费号码',
+  'routing.premium':
+    '坐席可以拨打 IP 电话前缀或声讯台，例如 {numbers}。请在呼出路由中把 1* 和 9* 换成 100*、11*、12*、95*、96110、96119、96120 和 999，并添加不指定中继的 116*、118*、125* 和 950*。如院内交换机的分机号在上述号段内，请为其保留规则。',
   'rules.outbound': '呼出路由',
 
   'rule.new': '新增',

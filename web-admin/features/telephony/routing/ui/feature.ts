@@ -2,6 +2,7 @@ import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { messages } from '../messages.ts';
+import { PremiumTodo } from './premium.tsx';
 
 export const routing: UiFeature = {
   messages,
@@ -13,6 +14,7 @@ export const routing: UiFeature = {
       title: 'nav.routing',
       component: lazyPage(() => import('./routing-page.tsx')),
       roles: [...OPERATOR_ROLES, 'supervisor', 'auditor'],
+      todo: PremiumTodo,
     },
     {
       route: 'phrases',

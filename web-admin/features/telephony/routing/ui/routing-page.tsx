@@ -15,6 +15,7 @@ import type { TextKey } from '#web-admin/ui/messages.ts';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { RollBackButton, VersionsTable } from '../../../platform/config-versions/ui/versions.tsx';
 import { DryRunCard, useDryRun } from './dry-run.tsx';
+import { PremiumNotice } from './premium.tsx';
 import { readActive } from './read-routing.ts';
 import { Rules, type RulesProps } from './rules.tsx';
 
@@ -67,6 +68,7 @@ export function RoutingFrame(props: {
           ) : (
             <>
               <Refusal status={answer.status} />
+              <PremiumNotice version={readActive(answer).version} />
               <Editor active={readActive(answer)} mayChange={mayChange} again={again} />
               <Card size="small" title={t('routing.versions')} className="gap-above">
                 <VersionsTable
