@@ -195,9 +195,9 @@ export const zh = {
   'confirmation.wasReset': '{name} 于 {time} 重置了您的账号。如非您本人申请，请报告值班主任。',
   'confirmation.list.patientData': '新建或被重置的坐席和 API 密钥',
   'confirmation.list.patientData.help':
-    '这些坐席可以接听来电并查看来电弹屏。患者查找、紧急访问、预约办理、各类患者列表以及 API 密钥发送短信，须由两人确认账号后才能使用。',
+    '这些坐席可以接听来电并查看来电弹屏。患者查找、紧急调阅、预约办理、各类患者列表以及 API 密钥发送短信，须由两人确认账号后才能使用。',
   'confirmation.own.patientData':
-    '您可以接听来电、处理急救。患者查找、紧急访问、预约办理和各类患者列表，须由两人（如值班主任和安全管理员）确认您的账号后才能使用。',
+    '您可以接听来电、处理急救。患者查找、紧急调阅、预约办理和各类患者列表，须由两人（如值班主任和安全管理员）确认您的账号后才能使用。',
   'confirmation.list.key': '由一人生成的 API 密钥',
   'confirmation.list.key.help': '这些密钥生成于初始化期间或升级之前，可照常使用。请逐一确认，或停用其账号。',
   'confirmation.list.transcripts': '由一人创建或重置的坐席账号',
