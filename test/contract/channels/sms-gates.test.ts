@@ -3,6 +3,9 @@ import { createHash, randomUUID } from 'node:crypto';
 import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
 import { Store } from '#cluster/store/store.js';
 import type { StorePort } from '#cluster/store/store-port.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { sealConfig } from '#firmware-config/load/sealed-config.js';
 import type { ErrorBody } from '#web-admin/http/endpoint.js';
 import { SmsScene } from '#test/support/business/sms-scene.js';
 import { serveHttp } from '#test/support/business/web-adapters.js';
@@ -116,6 +119,19 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
     await operator('sms/messages', notice(ABROAD));
     await scene.until({ failed: 9, sent: 5 });
     assert.match(await save({ foreignPrefixes: [] }), 'done');
+  });
+
+  it('do not take the country from a number plan that one operator has changed', async (t) => {
+    const { scene, operator, save } = await open(t);
+    const routing = parseRouting(exampleRouting);
+    const moved = { ...routing, numberPlan: { ...routing.numberPlan, countryCode: '44' } };
+    await new Store(store, scene.a.clock).configVersions.change(
+      'routing',
+      async () => sealConfig('routing', moved),
+      'test',
+    );
+    assert.match(await save({ perSecond: 400 }), 'done');
+    assert.is(await operator('sms/messages', notice(ABROAD)), 'SMS_FOREIGN_NUMBER');
   });
 
   it('answer a number abroad that has written, but not without end and with nothing else', async (t) => {

@@ -157,8 +157,8 @@ export class SmsFeature implements Feature {
         newDestination: await settings.findNewDestination(input as SmsSettings, version),
       }),
       putSmsSettings: async ({ settings: input, version, by }) => {
-        await settings.put(input as SmsSettings, version, by);
         await this.#numberPlan.load();
+        await settings.put(input as SmsSettings, version, by, this.#numberPlan.current?.countryCode);
         void this.#connector.run();
         return DONE;
       },
@@ -308,9 +308,10 @@ export class SmsFeature implements Feature {
   }
 
   #findLink(): Link | undefined {
-    const { settings } = this.#settings.active;
-    const plan = this.#numberPlan.current;
-    return settings.isEnabled && plan !== undefined ? { settings, countryCode: plan.countryCode } : undefined;
+    const { settings, homeCode } = this.#settings.active;
+    const countryCode = this.#numberPlan.current?.countryCode;
+    if (!settings.isEnabled || countryCode === undefined) return undefined;
+    return { settings, countryCode: homeCode ?? countryCode };
   }
 
   /** @throws SMS_DISABLED */

@@ -21,6 +21,8 @@ export interface ActiveSettings {
   readonly callbackToken: string;
   /** The later tokens, newest first. */
   readonly callbackTokens?: readonly string[];
+  /** The hospital's country code at the first save. One operator can change that of the number plan. */
+  readonly homeCode?: string | undefined;
 }
 
 /** Returns the callback tokens that are accepted, newest first. */
@@ -193,11 +195,15 @@ export class SmsSettingsStore extends StoredSettings<ActiveSettings> {
   }
 
   /** @throws CONFIG_INVALID, SMS_SETTINGS_CHANGED */
-  async put(input: SmsSettings, editedVersion: number, by: string): Promise<void> {
+  async put(
+    input: SmsSettings,
+    editedVersion: number,
+    by: string,
+    countryCode: string | undefined,
+  ): Promise<void> {
     const rewrite = async (): Promise<string> => {
       const settings = await this.#complete(input, editedVersion);
-      const { callbackToken, callbackTokens } = this.active;
-      return JSON.stringify({ settings, callbackToken, callbackTokens });
+      return this.#toJson({ settings, homeCode: this.active.homeCode ?? countryCode });
     };
     await this.save(rewrite, by);
   }
@@ -207,13 +213,12 @@ export class SmsSettingsStore extends StoredSettings<ActiveSettings> {
     const token = randomBytes(24).toString('hex');
     await this.save(async () => {
       await this.readAtLeader();
-      const { settings, callbackToken, callbackTokens = [] } = this.active;
+      const { settings, callbackTokens = [] } = this.active;
       const { kind, callbackSources = [] } = settings.gateway;
       if (kind !== 'http' || callbackSources.length === 0) throw businessErrors.SMS_NO_CALLBACK_SOURCES();
       const gateway = replaceInRequest(settings.gateway, [...listTokens(this.active), TOKEN], token);
-      return JSON.stringify({
+      return this.#toJson({
         settings: { ...settings, gateway },
-        callbackToken,
         callbackTokens: [token, ...callbackTokens],
       });
     }, by);
@@ -223,9 +228,8 @@ export class SmsSettingsStore extends StoredSettings<ActiveSettings> {
   async retireEarlierTokens(by: string): Promise<void> {
     await this.save(async () => {
       await this.readAtLeader();
-      const { settings, callbackToken, callbackTokens: [newest] = [] } = this.active;
-      const kept = newest === undefined ? { callbackToken } : { callbackToken: '', callbackTokens: [newest] };
-      return JSON.stringify({ settings, ...kept });
+      const [newest] = this.active.callbackTokens ?? [];
+      return this.#toJson(newest === undefined ? {} : { callbackToken: '', callbackTokens: [newest] });
     }, by);
   }
 
@@ -247,6 +251,10 @@ export class SmsSettingsStore extends StoredSettings<ActiveSettings> {
       ...receiverOf(settings),
       ...widenings,
     });
+  }
+
+  #toJson(changes: Partial<ActiveSettings>): string {
+    return JSON.stringify({ ...this.active, ...changes, version: undefined });
   }
 
   /** Validates the input and adds the saved secrets that it keeps. */
