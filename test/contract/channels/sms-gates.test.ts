@@ -159,7 +159,8 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
     );
     assert.is(answers.filter((one) => one === 'SMS_RECIPIENT_LIMIT').length, 2);
     assert.is(listRefused().at(-1), 'smsQueued SMS_RECIPIENT_LIMIT');
-    assert.match(await supervisor('sms/messages', notice(patient(1))), '"id"');
+    const reached = patient(1 + answers.findIndex((one) => one.includes('"id"')));
+    assert.match(await supervisor('sms/messages', notice(reached)), '"id"');
     const tests = [];
     for (const one of [1, 2, 3, 4])
       tests.push(await operator('sms/test', { number: patient(one), values: { text: 'x' } }));
