@@ -77,7 +77,7 @@ spec('an agent whose account one person has reset', (it) => {
     const agent = await add('chen', ['agent']);
     const isRefused = async (route: string): Promise<boolean> => {
       assert.ok(route in CONTRACT, route);
-      const [method, path = ''] = route.split(' ') as ['GET' | 'POST', string];
+      const [method, path] = route.split(' ') as ['GET' | 'POST', string];
       const url = path.replace('/api/', '').replaceAll(/:\w+/g, '1');
       return (await agent.attempt(url, method === 'GET' ? undefined : {})) === RESTRICTED;
     };

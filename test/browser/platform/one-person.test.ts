@@ -1,0 +1,82 @@
+/** The to-dos that an upgrade leaves, and a restricted agent's menu, in a browser against an in-memory panel. */
+import { restrict } from '#cluster/store/identity/account-trust.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { assert, spec } from '#test/support/spec.js';
+
+const GATEWAY = {
+  kind: 'http',
+  url: 'https://sms.example/?to={number}&text={text}',
+  callbackSources: ['10.20.0.5'],
+};
+const SETTINGS = {
+  isEnabled: true,
+  gateway: GATEWAY,
+  perSecond: 1,
+  perNumberPerDay: 1,
+  recipientsPerUser: 30,
+  templates: [],
+};
+
+spec('what one person may not do alone', { deadlineMs: 120_000 }, (it, before) => {
+  let pages: PagesBrowser;
+
+  before({ deadlineMs: 120_000 }, async (t) => {
+    pages = await PagesBrowser.open({ roles: ['operations'], width: 1366, height: 1100 });
+    t.defer(() => pages.close());
+    pages.page.setDefaultTimeout(60_000);
+  });
+
+  it('leads an operator from the to-do to a new callback token, which is shown once', async () => {
+    const { page, panel } = pages;
+    const view = {
+      version: 1,
+      settings: SETTINGS,
+      hasSecret: false,
+      callback: { token: 'exposed', earlierTokens: 0 },
+    };
+    const lastCallback = { source: '10.20.0.5', wallMs: panel.clock.wallMs(), hasEarlierToken: true };
+    const sms = { health: 'up', problem: null, waiting: 0, oldestWallMs: null, lastCallback };
+    const outbound = [{ id: 'services', number: '1*', trunkIds: ['main'] }];
+    panel.answers
+      .set('routing', { version: 1, refused: null, config: { ...exampleRouting, outbound } })
+      .set('status', { ...(panel.answers.get('status') as object), sms })
+      .set('smsSettings', view)
+      .set('smsMessages', { entries: [] })
+      .set('smsCounts', {})
+      .set('addSmsCallbackToken', () => {
+        view.callback = { token: 'secret', earlierTokens: 1 };
+        return { token: 'n3wt0ken' };
+      });
+    await pages.goTo('overview');
+    await pages.setLanguage('en');
+    await pages.show({});
+    await page.getByText('The outbound routes allow premium-rate numbers').waitFor();
+    await page.getByText('Steps left to secure the SMS settings').click();
+    await page.getByText('Every operator could read the callback token').waitFor();
+    await page.getByRole('tab', { name: 'Settings' }).last().click();
+    await page.getByRole('button', { name: 'Replace the callback token' }).click();
+    await page.getByRole('button', { name: 'OK', exact: true }).click();
+    await page.getByRole('dialog').getByText('/api/sms/callback?token=n3wt0ken').waitFor();
+    await page.getByRole('dialog').getByRole('button', { name: 'OK', exact: true }).click();
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: 'Retire the earlier tokens' }).waitFor();
+    assert.not.match(await page.content(), 'n3wt0ken');
+  });
+
+  it('tells a restricted agent what waits, and asks for nothing that would be refused', async () => {
+    const { page, panel } = pages;
+    await pages.changeUser(['agent'], ['reception']);
+    const { accounts } = panel.identity.options.cache;
+    await panel.identity.replace(restrict(accounts.at(-1)!, accounts), 'test');
+    await pages.goTo('seat');
+    await pages.show({});
+    await page.getByText('You can take calls and handle emergencies').waitFor();
+    await page.waitForLoadState('networkidle');
+    assert.is(await page.getByText('Voicemail', { exact: true }).count(), 0);
+    assert.equal(
+      panel.store.entries.filter(({ action }) => action === 'notAllowed'),
+      [],
+    );
+  });
+});
