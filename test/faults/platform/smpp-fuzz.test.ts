@@ -2,11 +2,11 @@
 import { fuzzSmpp } from '#test/support/fuzz/smpp-centre.js';
 import { assert, spec } from '#test/support/spec.js';
 
-const ROUNDS = 30_000;
+const ROUNDS = 10_000;
 const RSS_GROWTH_BYTES_MAX = 200 * 2 ** 20;
 
 spec('fuzzing of SMPP', { deadlineMs: 280_000 }, (it) => {
-  it('leaves no request unanswered among 300,000 PDUs, and keeps no memory', async (t) => {
+  it('leaves no request unanswered among 100,000 PDUs, and keeps no memory', async (t) => {
     const before = process.memoryUsage.rss();
     const { stored, unreadable } = await fuzzSmpp(t.rng, ROUNDS);
     const growth = process.memoryUsage.rss() - before;

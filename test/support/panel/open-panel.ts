@@ -11,6 +11,7 @@ import { commandsOver } from '#web-admin/site-state/local-commands.js';
 import type { CommandsPort } from '#web-admin/site-state/commands-port.js';
 import type { CallFilter, CallHistory, Cdr, CdrReadPort } from '#cluster/store/cdr/cdr-read-port.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { storageFolders } from '#firmware-config/paths/data-folders.js';
@@ -218,6 +219,20 @@ export const IDLE_PANEL = {
 /** The fields of a seat that most tests do not care about. */
 export const SEAT_DEFAULTS = { stateSinceWallMs: 1, isLeaving: false, hasCallToNote: false } as const;
 
+const NO_SMS = {
+  version: 0,
+  settings: {
+    isEnabled: false,
+    gateway: { kind: 'smpp' },
+    perSecond: 1,
+    perNumberPerDay: 1,
+    freeTextRecipientsPerKey: 1,
+    templates: [],
+  },
+  hasSecret: false,
+  callback: { token: 'none', earlierTokens: 0 },
+};
+
 function auditOf(setup: PanelSetup, store: FakeIdentityStore): AuditPort {
   return setup.audit ?? createFakeAudit(store);
 }
@@ -391,6 +406,8 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   answers.set('rotationStatus', describeRotation(undefined));
   for (const node of ['', 'a ', 'b ', 'd ']) answers.set(`${node}blockedAudio`, []);
   answers.set('campaigns', { campaigns: [] });
+  answers.set('routing', { config: exampleRouting, version: 1, refused: null });
+  answers.set('smsSettings', NO_SMS);
   answers.set('membership', { isManaged: false, hosts: [], needsServiceAddress: [], invitations: [] });
   const [commands, peers] = [makeCommands(asked, answers, setup), makePeers(asked, answers, setup)];
   const prompts = setup.prompts ?? NO_PROMPTS;
