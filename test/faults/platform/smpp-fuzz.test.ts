@@ -1,4 +1,4 @@
-/** Fuzzes the package `smpp` through Wardline's client. listener-fuzz.test.ts goes on from there to the store. */
+/** Fuzzes the package `smpp` through Wardline's client. listener-fuzz.test.ts includes the store. */
 import { fuzzSmpp } from '#test/support/fuzz/smpp-centre.js';
 import { assert, spec } from '#test/support/spec.js';
 

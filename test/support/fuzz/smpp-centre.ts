@@ -128,7 +128,7 @@ export async function fuzzSmpp(rng: Rng, rounds: number): Promise<Record<'stored
     const responses = await centre.send(bytes.subarray(0, cut), bytes.subarray(cut));
     for (const [index, pdu] of pdus.entries())
       assert.is(responses.has(index + 1), pdu.readUInt32BE(4) < RESPONSE, pdu.toString('hex', 0, 400));
-    assert.not.ok(centre.socket.destroyed, 'the session goes on');
+    assert.not.ok(centre.socket.destroyed, 'the session stays open');
     for (const { from, text } of centre.received.splice(0)) {
       assert.ok(from.length <= 65 && text.length <= 2001, `${from.length} and ${text.length} characters`);
       stored += 1;
