@@ -76,7 +76,7 @@ export interface SiteConfig {
   readonly phones: readonly TelephonySeat[];
   readonly trunks: readonly TelephonyTrunk[];
   readonly options: DeviceOptions;
-  /** Release 1.0 omits them. */
+  /** A file that release 1.0 has exported has none. */
   readonly flows?: readonly Flow[];
 }
 

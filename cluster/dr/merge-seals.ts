@@ -4,9 +4,7 @@ import { ifDropped } from '../store/seals/seals.js';
 import type { Row, StorePort } from '../store/store-port.js';
 
 const DEADLINE_MS = 120_000;
-/** While an account has no seal, the upgrade from release 1.0 is unfinished and the plain rows still count. */
-const SEALED = `SELECT table_name || row_id AS name FROM sealed_rows WHERE NOT EXISTS (SELECT 1 FROM accounts
-  WHERE json_array(account_id) NOT IN (SELECT row_id FROM sealed_rows WHERE table_name = 'accounts'))`;
+const SEALED = 'SELECT table_name || row_id AS name FROM sealed_rows';
 
 /** Returns a test for the plain rows that the merge must leave to the panels. */
 export async function readSealedTest(store: StorePort): Promise<(table: string, row: Row) => boolean> {
