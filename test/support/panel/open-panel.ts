@@ -356,7 +356,7 @@ async function logInAs(
       by: 'test',
     }),
     trust: CONFIRMED,
-    totpKey: 'GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ',
+    totpKey: identity.options.totpCipher.encrypt('accounts.totpKey', 'GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ'),
   };
   await store.add(account);
   await cache.refresh();
