@@ -3,12 +3,17 @@
  * after the upgrade until no node can run 1.1 any more. Its own disk says so, and nothing in the store can start it again.
  */
 import { unlessUnknownKey, type DataKeyPort } from '../data-key-port.js';
-import { adoptRows } from '../proofs.js';
+import { adoptRows, PROOF_RULES } from '../proofs.js';
 import type { Row } from '../store-port.js';
 import { adoptSettings, checkDevices } from './check-settings.js';
 import type { Seals } from './seals.js';
 
 const DEADLINE_MS = 10_000;
+
+/** Returns whether a refused row of this table may be one of release 1.1 that has no proof yet. */
+export function mayBeAdopted(seals: Seals, table: string): boolean {
+  return seals.isAdopting && (table === 'config_versions' || table in PROOF_RULES);
+}
 
 /** A key under a data key that the site has lost opens nothing, but is no forgery. */
 function isEncrypted(dataKey: DataKeyPort, { sealed }: Row): boolean {

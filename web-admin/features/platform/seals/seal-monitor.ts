@@ -2,8 +2,7 @@
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { batchesOf } from '#cluster/base/lists.js';
-import { PROOF_RULES } from '#cluster/store/proofs.js';
-import { adopt } from '#cluster/store/seals/adoption.js';
+import { adopt, mayBeAdopted } from '#cluster/store/seals/adoption.js';
 import { checkSettings, removeForgedRows } from '#cluster/store/seals/check-settings.js';
 import type { SealFinding } from '#cluster/store/seals/ledger.js';
 import type { RowVersion } from '#cluster/store/seals/row-version.js';
@@ -183,8 +182,7 @@ export class SealMonitor {
     // A business process that is down has its own alarm.
     const { refusals } = await commands.ask('business', 'takeRefusals').catch(() => ({ refusals: [] }));
     for (const { table, id } of [...refusals, ...seals.options.dataKey.takeRefusals()]) {
-      const mayBeAdopted = seals.isAdopting && (table === 'config_versions' || table in PROOF_RULES);
-      if (!mayBeAdopted) this.#note({ table, id, problem: 'forged' });
+      if (!mayBeAdopted(seals, table)) this.#note({ table, id, problem: 'forged' });
     }
   }
 
