@@ -26,7 +26,7 @@ import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { planServices } from '#firmware-config/services/plan-services.js';
 import { CALLS_USER } from '#firmware-config/services/plan-telephony.js';
 import { repairSnapshot } from './repair-snapshot.js';
-import { findStoredLeftovers } from '../upgrade/stored-leftovers.js';
+import { findStoredLeftovers } from './stored-leftovers.js';
 import { planRestarts } from './plan-restarts.js';
 import {
   isRenewalDue,

@@ -11,7 +11,7 @@ import { SealKey } from '#cluster/store/seals/seal-key.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import { Keyring } from '#ops/backup/keyring.js';
-import { readLeftovers } from '#ops/upgrade/stored-leftovers.js';
+import { readLeftovers } from '#ops/membership/stored-leftovers.js';
 import type { AccountView } from '#web-admin/features/platform/login/api.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
 import { post, totpCodeOf } from '#test/support/panel/visit.js';
