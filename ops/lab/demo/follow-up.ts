@@ -29,7 +29,6 @@ const AUTHOR = {
 /** Complaints has no clinic, so its staff reach only the patients who contact them. */
 const CLINIC_MAP = {
   version: 0,
-  allClinics: ['appointments'],
   clinics: DEMO_CLINICS.map(({ code, name }) => ({ code, name, departments: [DEPARTMENT] })),
 };
 const DAYS = 60;
@@ -127,7 +126,9 @@ export async function addDemoFollowUp(context: DemoContext): Promise<void> {
     return;
   const { publicUrl } = (await business('chatSettings')).settings;
   await saveFollowUpSettings(context, { ...(publicUrl && { publicUrl }), fromHour: 0, toHour: 24 }, 'demo');
-  if ((await readClinicMap(context)).version === 0) await saveClinicMap(context, CLINIC_MAP, 'demo');
+  const allClinics = context.directory().departments.flatMap(({ id }) => (id === 'appointments' ? id : []));
+  if ((await readClinicMap(context)).version === 0)
+    await saveClinicMap(context, { ...CLINIC_MAP, allClinics }, 'demo');
   for (const [id, plan] of Object.entries(PLANS)) {
     const isApproved = 'SELECT 1 FROM follow_up_versions WHERE plan_id = ?';
     if ((await store.readLatest([isApproved, id])).length > 0) continue;

@@ -109,6 +109,8 @@ spec('campaigns in the panel', { deadlineMs: 200_000 }, (it, before) => {
     await see('Do not call. The number has opted out.');
     await optOut(false);
     await click('Informed');
+    await see('No call to this patient was answered');
+    await click('OK');
     await scene.until(id, { 'delivered reached': 1, waiting: 1 });
 
     const { server, headers, logIn } = pages.panel;

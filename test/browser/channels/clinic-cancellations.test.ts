@@ -141,8 +141,14 @@ spec('clinic cancellations in the panel', { deadlineMs: 120_000 }, (it, before) 
         method: 'POST',
         url: '/api/clinic-sessions/preview',
         payload,
-        headers: headers(await logIn([role])),
+        headers: headers(await logIn([role], ['reception'])),
       });
+    await server.inject({
+      method: 'POST',
+      url: '/api/clinic-map',
+      payload: { version: 0, allClinics: ['reception'], clinics: [] },
+      headers: headers(await logIn(['dutyManager'])),
+    });
     const { body } = await preview('supervisor');
     assert.match(body, /"李\*+","number":"\+86139\*{4}0001"/);
     assert.not.match(body, /李弢|13900000001/);

@@ -2,6 +2,7 @@
  * The follow-up pages in a browser, with the demo's data and real business processes. With WARDLINE_SCREENSHOTS=<folder>, it
  * also takes the screenshots of the user guide.
  */
+import type { PlanView } from '#appliance/business/channels/follow-up/schemas.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { FollowUpScene } from '#test/support/business/follow-up-scene.js';
@@ -47,7 +48,7 @@ spec('follow-up in the panel', { deadlineMs: 200_000 }, (it, before) => {
     await pages.setLanguage('en');
   });
 
-  it('lets a clinician write and approve a plan, and a nurse take a patient through it', async () => {
+  it("lets a clinician write a plan for a colleague's approval, and a nurse take a patient through it", async () => {
     const { page } = pages;
     await see("Needs a clinician's approval");
     await inspect('plans');
@@ -69,8 +70,14 @@ spec('follow-up in the panel', { deadlineMs: 200_000 }, (it, before) => {
     await click('Save');
     await page.getByRole('row', { name: '肺炎随访' }).getByRole('button', { name: 'Review' }).click();
     await see('还在烧');
+    await see('another clinician of the department must approve it');
     await inspect('review');
-    await click('Approve');
+    const colleague = await scene.user('clinician');
+    const plans = JSON.parse((await colleague('follow-up/plans')).body) as PlanView[];
+    await colleague(`follow-up/plans/${plans.find(({ draft }) => draft.name === '肺炎随访')!.id}/approve`, {
+      revision: 1,
+    });
+    await pages.show({});
     await page.getByRole('row', { name: /肺炎随访.*Version 1/ }).waitFor();
 
     await scene.sendAdt('A03', PATIENT, { diagnosis: 'J18.9' });

@@ -46,6 +46,7 @@ const ROUTES = [
   'reminders',
   'clinic-cancellations',
   'broadcasts',
+  'clinics',
   'call-lists',
   'dr-status',
   'promotion',

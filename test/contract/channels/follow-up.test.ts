@@ -402,6 +402,7 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
       404,
     );
     await supervisor(path, { ...PLAN, revision: 1 });
+    await scene.mapClinics();
     assert.is((await clinician(`${path}/approve`, { revision: 1 })).status, 409);
     assert.is((await clinician(`${path}/approve`, { revision: 2 })).status, 200);
     assert.equal(await scene.readStatuses(), ['王珅 active']);

@@ -1,7 +1,8 @@
 import { STANDARD_TEXTS } from '#appliance/business/channels/campaigns/model/wording.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
+import { rings } from '#test/support/box/call-lab.js';
 import { PATIENTS } from '#test/support/site/hospital.js';
-import { story } from '#test/support/site/story.js';
+import { PANEL_AGENT, story } from '#test/support/site/story.js';
 import { assert } from '#test/support/spec.js';
 import { eventually, notYet } from '#test/support/wait.js';
 
@@ -46,4 +47,52 @@ story('a patient is reminded by SMS and by a call, and confirms to the HIS with 
     const results = recipients.map(({ channel, state, result }) => `${channel} ${result ?? state}`);
     return results.toSorted().join() === 'call confirmed,sms delivered' || notYet(recipients);
   });
+});
+
+story("a call list takes an agent's result as the patient's only after an answered call", async (site, t) => {
+  const { lab } = site;
+  const [manager, agent] = await Promise.all([site.panel('dutyManager'), site.panel('agent')]);
+  await site.logInAgent(PANEL_AGENT.extension);
+  const { id } = await manager.post<{ id: string }>('campaigns', {
+    name: '电话回访',
+    kind: 'list',
+    channels: ['agent'],
+    callText: '您好',
+    departmentId: 'reception',
+    attemptsMax: 1,
+    retryMinutes: 60,
+    csvBase64: Buffer.from('number\n13800137501\n13800137502\n').toString('base64'),
+  });
+  await manager.post(`campaigns/${id}/control`, { action: 'start' });
+  t.defer(() => manager.post(`campaigns/${id}/control`, { action: 'stop' }));
+  const take = async () => (await agent.post<{ task: { id: string } }>(`call-lists/${id}/next`, {})).task.id;
+  const isAgentsWord = async (task: string) =>
+    (await agent.post<{ isAgentsWord: boolean }>(`call-tasks/${task}/result`, { result: 'reached' }))
+      .isAgentsWord;
+  /** Dials the task's patient, and returns when the CDR has ended. */
+  const call = async (task: string, isAnswered: boolean): Promise<void> => {
+    const sql =
+      "SELECT COUNT(*) FROM calls WHERE direction = 'outbound' AND ended_wall_ms IS NOT NULL AND seat = 'seat-8005'";
+    const countEnded = async () => Number((await lab.query(sql, 'a'))[0]?.[0]);
+    const before = await countEnded();
+    await eventually('the panel knows the seat', () =>
+      agent.post(`call-tasks/${task}/call`, {}).catch(notYet),
+    );
+    const { id: leg } = await lab.until(lab.trunk, 'carrier', undefined, rings, 'the patient is called');
+    if (isAnswered) {
+      await lab.trunk.command({ do: 'answer', call: leg });
+      await lab.until(lab.trunk, 'carrier', leg, ({ audio }) => audio.received > 10, 'the agent speaks');
+    }
+    await lab.trunk.command(
+      isAnswered ? { do: 'hangUp', call: leg } : { do: 'reject', call: leg, status: 486 },
+    );
+    await eventually('the call has ended', async () => (await countEnded()) > before || notYet(before));
+  };
+
+  const rejected = await take();
+  await call(rejected, false);
+  assert.is(await isAgentsWord(rejected), true);
+  const answered = await take();
+  await call(answered, true);
+  assert.is(await isAgentsWord(answered), false);
 });
