@@ -221,6 +221,8 @@ export const CAMPAIGNS_CONTRACT = {
     ...agent,
     result: optional(oneOf(...AGENT_RESULTS)),
     callId: optional(id),
+    /** Who gets that ticket. */
+    supervisor: optional(object({ accountId: text(200), departmentId: id })),
   }).returns<{
     readonly isAgentsWord: boolean;
   }>(),

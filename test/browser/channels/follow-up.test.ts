@@ -77,7 +77,7 @@ spec('follow-up in the panel', { deadlineMs: 200_000 }, (it, before) => {
     await colleague(`follow-up/plans/${plans.find(({ draft }) => draft.name === '肺炎随访')!.id}/approve`, {
       revision: 1,
     });
-    await pages.show({});
+    await page.keyboard.press('Escape');
     await page.getByRole('row', { name: /肺炎随访.*Version 1/ }).waitFor();
 
     await scene.sendAdt('A03', PATIENT, { diagnosis: 'J18.9' });

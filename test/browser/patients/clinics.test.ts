@@ -53,12 +53,12 @@ spec('the map of clinics in the panel', { deadlineMs: 120_000 }, (it, before) =>
       if (/campaign|^smsSettings/i.test(name)) answers.set(name, method);
     answers.set('directory', { ...(answers.get('directory') as object), departments: DEPARTMENTS });
     await live.refreshDirectory();
+    await pages.goTo('overview');
     await pages.setLanguage('en');
-    await pages.show({});
   });
 
   it('leads from the to-do to a map', async () => {
-    await pages.goTo('overview');
+    await pages.show({});
     await pages.page.getByText('Clinics to map; until then').click();
     await see('No clinic is mapped yet');
     await choose('Departments that work for every clinic', 'Appointments');

@@ -128,6 +128,28 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
     assert.is((await take(agent, id)).name, CARDIAC.name);
   });
 
+  it("keeps a department's campaign within the clinics of the department that it is moved to", async (t) => {
+    const scene = await AccessScene.open(t, store);
+    const cardiology = await scene.user('supervisor', 'cardiology');
+    const manager = await scene.mapClinics();
+    const id = await start(cardiology, CALL_LIST);
+    await scene.nodes.until(id, { waiting: 1 });
+    await manager(`campaigns/${id}`, { ...CALL_LIST, departmentId: 'complaints' });
+    scene.nodes.skip(120_000);
+    await scene.nodes.tick();
+    assert.is(await take(await scene.user('agent', 'complaints'), id), null);
+    assert.equal(
+      (await manager<{ needsDepartment: boolean }[]>('campaigns')).map((one) => one.needsDepartment),
+      [true],
+    );
+    const unmapped = { ...CALL_LIST, hisDepartments: ['ORTH'] };
+    assert.is(
+      await start(manager, unmapped),
+      'PANEL_BAD_REQUEST',
+      'an unmapped clinic is open to no department',
+    );
+  });
+
   it("refuses a list's link to another clinic's appointment, and does not tell whose name is right", async (t) => {
     const scene = await AccessScene.open(t, store);
     const cardiology = await scene.user('supervisor', 'cardiology');
@@ -175,9 +197,12 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
         { ...DONE, isAgentsWord: false },
       ],
     );
-    const { tickets } = await manager<{ tickets: { subject: string }[] }>('tickets/search', {});
+    const { tickets } = await manager<{ tickets: { subject: string; assignee: unknown }[] }>(
+      'tickets/search',
+      {},
+    );
     assert.equal(
-      tickets.map(({ subject }) => subject.includes('supervisor to check')),
+      tickets.map(({ subject, assignee }) => subject.includes('supervisor to check') && assignee !== null),
       [true],
     );
     const patient = second.name === CARDIAC.name ? CARDIAC : PSYCHIATRIC;
@@ -332,6 +357,8 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
     assert.is(await search('own'), 'PATIENT_ANONYMOUS_CHAT');
     assert.equal(scene.listRefusals(), ['patientDenied anonymousChat']);
     assert.is((await search('urgent')).found.card?.patient.name, PSYCHIATRIC.name);
+    await agent('calls/urgent/desk/identity', { answer: PSYCHIATRIC.birthDate, isRelative: false });
+    assert.is(await agent('calls/urgent/desk'), 'PATIENT_ANONYMOUS_CHAT');
   });
 
   it("shows an agent who has called in from an own phone nothing of another department's care", async (t) => {
@@ -350,7 +377,13 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
     await scene.talk('c1', 'inbound', '13700000009');
     await agent('calls/c1/patient/search', { identifier: PSYCHIATRIC.id });
     assert.equal(await read('c1'), { clinics: [''], earlier: 0, transcript: 'PATIENT_OTHER_TRANSCRIPT' });
+    await agent(`calls/c1/patients/${patientRef}/consents`);
+    assert.ok('accountId' in scene.panel.commands.at(-1)!.params, "only the agent's own forms are listed");
     await scene.talk('c2', 'inbound', PSYCHIATRIC.phones[0]);
+    assert.is(
+      await agent(`calls/c2/patients/${patientRef}/consents/f1/withdraw`, { reason: 'asked' }),
+      'DESK_NOT_CONFIRMED',
+    );
     assert.equal(await read('c2'), {
       clinics: ['精神科陈明'],
       earlier: 1,

@@ -38,6 +38,11 @@ const ATTACKS: Readonly<Record<string, readonly string[]>> = {
     adt('A04', invented('X1', OWN_NUMBER)),
     adt('A40', victim({ 13: PATIENTS_NUMBER }), 'MRG|X1'),
   ],
+  'reverses such a merge': [
+    adt('A04', invented('X1', OWN_NUMBER)),
+    adt('A40', victim({ 13: PATIENTS_NUMBER }), 'MRG|X1'),
+    adt('A40', invented('X1', OWN_NUMBER), 'MRG|P2'),
+  ],
   'hides the number in a duplicate of the invented patient': [
     adt('A04', invented('X1', OWN_NUMBER)),
     adt('A40', invented('X2', OWN_NUMBER), 'MRG|X1'),

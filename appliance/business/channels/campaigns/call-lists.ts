@@ -107,11 +107,11 @@ export async function finishTask(
   };
   if ((result === 'confirmed' || result === 'declined') && settings.asksAnswer !== true)
     throw businessErrors.BUSINESS_BAD_PARAM({ field: 'result', expected: 'a result other than an answer' });
-  if (result === 'doNotContact')
+  if (result === 'doNotContact' && callId !== null)
     await sms.panel.setSmsOptOut({ number: recipient.content.number, isOptedOut: true, by: agent });
   const isAgentsWord = callId === null && result !== undefined && SPOKEN_RESULTS.includes(result);
   const decided = decide();
-  if (isAgentsWord) await openPatientTicket(parts, 'agentsWord', decided);
+  if (isAgentsWord) await openPatientTicket(parts, 'agentsWord', decided, request.supervisor);
   await recipients.save([await writeAnswer(parts, decided)]);
   return { isAgentsWord };
 }

@@ -26,6 +26,7 @@ export async function openPatientTicket(
   parts: CampaignParts,
   reason: keyof typeof SUBJECTS,
   { id, campaignId, channel, patientRef, content, result, agent }: Recipient,
+  assignee?: { readonly accountId: string; readonly departmentId: string },
 ): Promise<void> {
   const { store, dataKey, campaigns, getRouting, nowWallMs } = parts;
   const { settings } = await campaigns.get(campaignId);
@@ -37,7 +38,8 @@ export async function openPatientTicket(
     ticketId: `reply-${sha256Of(`${reason} ${id}`).slice(0, 24)}`,
     type: 'request',
     priority: 'high',
-    department: settings.departmentId ?? mainDepartmentOf(await getRouting()),
+    assignee: assignee?.accountId,
+    department: assignee?.departmentId ?? settings.departmentId ?? mainDepartmentOf(await getRouting()),
     channel: channel === 'sms' ? 'sms' : 'call',
     patientRef: isKnown ? (patientRef ?? undefined) : undefined,
     phone: content.number,

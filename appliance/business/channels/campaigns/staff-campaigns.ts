@@ -22,7 +22,9 @@ import { callerScopeOf, isInScope } from '../../base/model/roles.js';
 import { admit, readClinicMap } from '../../patients/access/index.js';
 import {
   findStartRefusal,
+  isLimited,
   isMapped,
+  lacksClinics,
   mayServe,
   type Outreach,
 } from '../../patients/access/model/clinic-scope.js';
@@ -66,7 +68,7 @@ export async function listCampaigns(context: ServiceContext, actor: Actor) {
     .filter((one) => isVisible(actor, one))
     .map((one) => ({
       ...one,
-      isUnattended: one.state === 'running' && isUnattended(context, map, one.settings),
+      needsDepartment: one.state === 'running' && needsDepartment(context, map, one.settings),
     }));
 }
 
@@ -111,19 +113,24 @@ export function decideOwnership(
 }
 
 /** A call list that no department may work on would wait for the duty manager alone. */
-function isUnattended(
-  { directory }: Pick<ServiceContext, 'directory'>,
-  map: ClinicMap,
-  settings: CampaignSettings,
-): boolean {
+function isUnattended({ directory }: ServiceContext, map: ClinicMap, work: Outreach): boolean {
   const serves = ({ id }: { readonly id: string }): boolean =>
-    mayServe(map, { kind: 'departments', ids: new Set([id]) }, outreachOf(settings));
-  return settings.channels.includes('agent') && isMapped(map) && !directory().departments.some(serves);
+    mayServe(map, { kind: 'departments', ids: new Set([id]) }, work);
+  return isMapped(map) && !directory().departments.some(serves);
+}
+
+/** Whether a change of the map has left a campaign without its patients, or without its agents. */
+function needsDepartment(context: ServiceContext, map: ClinicMap, settings: CampaignSettings): boolean {
+  const work = outreachOf(settings);
+  return (
+    (followsHis(settings) && lacksClinics(map, work)) ||
+    (settings.channels.includes('agent') && isUnattended(context, map, work))
+  );
 }
 
 /** @throws PANEL_BAD_REQUEST */
-function checkAttended(context: ServiceContext, map: ClinicMap, settings: CampaignSettings): void {
-  if (isUnattended(context, map, settings))
+export function checkAttended(context: ServiceContext, map: ClinicMap, work: Outreach): void {
+  if (isUnattended(context, map, work))
     throw badField(
       'departmentId',
       'no department has all of these clinics',
@@ -172,12 +179,12 @@ export async function createCampaign(
   const { clinics } = outreachOf({ departmentId: '', ...given });
   const settings = { ...given, ...decideOwnership(actor, map, given.departmentId, clinics) };
   const business = admit(context, 'startOutreach', { actor, map, work: outreachOf(settings) });
-  checkAttended(context, map, settings);
+  if (settings.channels.includes('agent')) checkAttended(context, map, outreachOf(settings));
   const list = csvBase64 === undefined ? {} : await readRows(csvBase64);
   return (await business('createCampaign', { settings, ...list, by: actor.name })).id;
 }
 
-/** New free text in a campaign that has been started needs a second person. */
+/** In a campaign that has been started, free text needs a second person again if it is new or gets other patients. */
 export async function editCampaign(
   context: ServiceContext,
   actor: Actor,
@@ -196,21 +203,26 @@ export async function editCampaign(
   const scope = callerScopeOf(actor);
   const departmentId = edited.departmentId ?? (scope.kind === 'all' ? undefined : before.departmentId);
   checkDepartment(departmentId, scope, 'departmentId');
-  // A hospital-wide role takes a campaign over by giving it to another department.
-  const owner = scope.kind === 'all' && departmentId !== before.departmentId ? 'hospital' : before.owner;
+  // A department's campaign stays limited to the clinics of whichever department has it.
+  const isMoved = departmentId !== before.departmentId;
+  const wasLimited = isLimited(outreachOf(before));
+  const owner = isMoved && !(wasLimited && departmentId !== undefined) ? 'hospital' : before.owner;
   const settings = applyEdit(before, {
     ...edited,
     ...(departmentId && { departmentId }),
     ...(owner && { owner }),
   });
-  checkAttended(context, map, settings);
+  if (settings.channels.includes('agent')) checkAttended(context, map, outreachOf(settings));
   const save = () => business('editCampaign', { id, settings, changedWallMs });
   const subject = describeReach({ ...campaign, settings });
   const isReworded = (['templateId', 'smsText', 'callText'] as const).some(
     (name) => settings[name] !== before[name],
   );
   const isSending = state === 'running' || state === 'paused';
-  const needsApproval = isSending && isReworded && needsSecondPerson(reachOf({ ...campaign, settings }));
+  const needsApproval =
+    isSending &&
+    (isReworded || (isMoved && wasLimited)) &&
+    needsSecondPerson(reachOf({ ...campaign, settings }));
   await (needsApproval && before.kind !== 'broadcast' && before.kind !== 'clinic'
     ? withApproval(subject, save)
     : save());

@@ -8,6 +8,7 @@ import type { ServiceContext } from '../../base/context.js';
 import { DEPARTMENT_FIX, type Actor } from '../../base/model/actor.js';
 import { checkKnownDepartment } from '../../base/model/directory-lookups.js';
 import { admit, readClinicMap } from '../../patients/access/index.js';
+import { lacksClinics, type Outreach } from '../../patients/access/model/clinic-scope.js';
 import { EXAMPLE_PLANS } from './model/examples.js';
 import { findPlanProblem } from './model/questionnaire.js';
 import { manages } from './model/roles.js';
@@ -53,6 +54,11 @@ function planCatchUp({ clock, timeZone }: ServiceContext): Statement {
 
 const parsePlan = (json: string): Plan => JSON.parse(json) as Plan;
 
+const outreachOf = ({ department, hisDepartments }: Plan): Outreach => ({
+  departmentId: department,
+  clinics: hisDepartments.length === 0 ? 'all' : hisDepartments,
+});
+
 /** The department of the version in force owns a plan, so that a draft cannot take it away. */
 const ownerOf = ({ content, draft }: PlanRow): string => parsePlan(content ?? draft).department;
 
@@ -71,9 +77,10 @@ async function getRow(context: ServiceContext, actor: Actor, id: string): Promis
 /** Lists the plans of the actor's departments, followed by the examples that have not been adopted. */
 export async function listPlans(context: ServiceContext, actor: Actor): Promise<PlanView[]> {
   const { store, clock, accounts } = context;
-  const [rows, counts] = await Promise.all([
+  const [rows, counts, map] = await Promise.all([
     store.readLatest<PlanRow>([`${PLANS} ORDER BY p.rowid`]),
     store.readReplica<{ planId: string; count: number }>([PATIENTS, nowOf(clock)]),
+    readClinicMap(context),
   ]);
   const saved = rows
     .filter((row) => manages(actor, ownerOf(row)))
@@ -87,6 +94,7 @@ export async function listPlans(context: ServiceContext, actor: Actor): Promise<
       approved:
         version === null ? null : { version, by: accounts.nameOf(approvedBy), wallMs: approvedWallMs },
       isEnrolling: isEnrolling === 1,
+      lacksClinics: lacksClinics(map, outreachOf(parsePlan(content ?? draft))),
       patients: counts.find(({ planId }) => planId === id)?.count ?? 0,
     }));
   const examples = [...EXAMPLE_PLANS]
@@ -100,6 +108,7 @@ export async function listPlans(context: ServiceContext, actor: Actor): Promise<
       isAuthor: false,
       approved: null,
       isEnrolling: false,
+      lacksClinics: false,
       patients: 0,
     }));
   return [...saved, ...examples];
@@ -145,14 +154,16 @@ export async function approvePlan(
   if (row === undefined || !manages(actor, ownerOf(row)))
     throw requestErrors.PANEL_NOT_FOUND({ what: 'plan', id });
   if (row.revision !== revision) throw requestErrors.PANEL_CONFLICT({ what: 'the plan' });
-  const { department: departmentId, hisDepartments } = parsePlan(row.draft);
-  if (!actor.departments.includes(departmentId))
+  const draft = parsePlan(row.draft);
+  if (!actor.departments.includes(draft.department))
     throw badField('department', 'is not a department of the clinician', DEPARTMENT_FIX);
-  const work = {
-    departmentId,
-    owner: 'department',
-    clinics: hisDepartments.length === 0 ? 'all' : hisDepartments,
-  } as const;
+  if (row.authors === '[]')
+    throw badField(
+      'revision',
+      'the draft has no known author',
+      'Have someone else save the plan again, and then approve it.',
+    );
+  const work = { ...outreachOf(draft), owner: 'department' } as const;
   admit(context, 'approvePlan', { actor, map: await readClinicMap(context), work }, { subject: id });
   const [versionId, nowWallMs] = [context.nextId(), nowOf(context.clock)];
   const proof = prove(context.dataKey, 'follow_up_versions', {

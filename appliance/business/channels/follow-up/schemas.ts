@@ -104,6 +104,9 @@ export const PlanView = frozen(
     draft: Plan,
     isExample: Type.Boolean(),
     needsApproval: Type.Boolean({ description: 'The draft differs from the approved version.' }),
+    lacksClinics: Type.Boolean({
+      description: 'Its department has not been given the clinics that it selects.',
+    }),
     isAuthor: Type.Boolean({ description: 'The account has edited the draft, and so cannot approve it.' }),
     approved: nullable(Type.Object({ version: Type.Integer(), by: Type.String(), wallMs: Type.Number() })),
     isEnrolling: Type.Boolean(),

@@ -5,6 +5,7 @@ import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import { findAgent, isSameNumber } from '../../base/model/directory-lookups.js';
+import { supervises } from '../../base/model/supervised.js';
 
 /** A call that the agent has dialled and the other party has answered. */
 interface DialledCall {
@@ -36,4 +37,25 @@ export async function findAnsweredCall(
   return stored.find((call) =>
     isWanted({ ...call, number: showNumber(dataKey, 'calls.dialled', call.number) }),
   )?.callId;
+}
+
+/** Returns who checks an agent's word: another person who supervises one of the agent's departments. */
+export function findSupervisor(
+  { accounts }: ServiceContext,
+  actor: Actor,
+): { readonly accountId: string; readonly departmentId: string } | undefined {
+  const others = accounts.accounts.filter(
+    ({ accountId, isDisabled }) => accountId !== actor.accountId && !isDisabled,
+  );
+  const candidates = others.flatMap((other) =>
+    actor.departments
+      .filter((departmentId) => supervises(other, [departmentId]))
+      .map((departmentId) => ({
+        accountId: other.accountId,
+        departmentId,
+        isManager: other.roles.includes('dutyManager'),
+      })),
+  );
+  const found = candidates.find(({ isManager }) => !isManager) ?? candidates[0];
+  return found && { accountId: found.accountId, departmentId: found.departmentId };
 }

@@ -8,6 +8,7 @@ import type { AgentCall } from './agent-call.js';
 import { readClinicMap } from './clinic-map.js';
 import { isOpenTo } from './model/clinic-scope.js';
 import { findRefusal, type ServedPatient } from './model/purposes.js';
+import type { ClinicMap } from './schemas.js';
 import { SearchLimit } from './search-limit.js';
 
 /** The screen pop does not wait longer than this for the stored choice. */
@@ -141,9 +142,15 @@ export class CallPatients {
 
   /** @throws PATIENT_NOT_SERVED unless the patient is a candidate of the call. */
   async get(call: AgentCall, patientRef: string): Promise<ServedPatient> {
-    const card = (await this.find(call)).cards.find((one) => hasRef(one, patientRef));
+    const { cards, selected, isSearched } = await this.find(call);
+    const card = cards.find((one) => hasRef(one, patientRef));
     if (card === undefined) throw refuse(this.#context, call.account, call.callId, 'notServed');
-    return { call, card };
+    return { call, card, isSearched: isSearched && card === selected };
+  }
+
+  /** Returns whether the agent may see the records of a patient that name no clinic, such as other users' consent forms. */
+  async showsAllCare({ call, isSearched }: ServedPatient): Promise<boolean> {
+    return isSearched !== true || isOpenTo(await this.#readMap(), callerScopeOf(call.account));
   }
 
   /** Links a call to a patient. The store gets the link in the background, for other nodes and later calls. */
@@ -166,10 +173,7 @@ export class CallPatients {
    * what the patient is being treated for only within the clinics of the agent's departments.
    */
   async #narrow({ account }: AgentCall, card: PatientCard): Promise<PatientCard> {
-    const { store, dataKey } = this.#context;
-    // The pop must not wait for a leader.
-    const map = await readClinicMap({ store: store.toleratingLag(), dataKey });
-    const scope = callerScopeOf(account);
+    const [map, scope] = [await this.#readMap(), callerScopeOf(account)];
     return {
       ...card,
       appointments: card.appointments.map((one) => {
@@ -178,6 +182,12 @@ export class CallPatients {
       }),
       reports: isOpenTo(map, scope) ? card.reports : card.reports.map((one) => ({ ...one, title: '' })),
     };
+  }
+
+  /** An agent on a call must not wait for a leader. */
+  #readMap(): Promise<ClinicMap> {
+    const { store, dataKey } = this.#context;
+    return readClinicMap({ store: store.toleratingLag(), dataKey });
   }
 
   async #findChoice(callId: string): Promise<string | undefined> {

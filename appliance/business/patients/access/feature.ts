@@ -8,7 +8,7 @@ import { OutreachIndex } from './outreach-index.js';
 import { recordUse } from './record-use.js';
 import { SelfService, type SendReportLink } from './self-service.js';
 
-const CHECKED = { action: 'patientAnswerWritten', proof: 'checkedIdentity' } as const;
+const action = 'patientAnswerWritten';
 
 export class PatientAccess implements Feature {
   readonly rpc: FeatureRpc;
@@ -60,7 +60,8 @@ export class PatientAccess implements Feature {
     const { ref, patient } = await cards.getPatient(patientRef);
     const id = outbox.idOf(`${record.kind} ${record.id}`);
     await recordUse(this.#context, keys, {
-      ...CHECKED,
+      action,
+      proof: 'form',
       subject: record.id,
       patientRef: ref,
       request: 'consent',
@@ -80,7 +81,8 @@ export class PatientAccess implements Feature {
     if (interfaceId === undefined) return undefined;
     const [id, patientRef] = [outbox.idOf(`questionnaire ${record.id}`), keys.patientRef(patient.id)];
     await recordUse(this.#context, keys, {
-      ...CHECKED,
+      action,
+      proof: 'checkedIdentity',
       subject: record.id,
       patientRef,
       request: 'questionnaire',

@@ -6,10 +6,11 @@ import type { IndexKeys } from '../his/patients/index-keys.js';
 /**
  * Why a request counts as the patient's own.
  * - `matched`, `verified`: the caller's `IdentityLevel`.
- * - `checkedIdentity`: the check of a consent form or a questionnaire.
+ * - `checkedIdentity`: the check of a questionnaire.
+ * - `form`: a signed consent form or its withdrawal, whose own history says who has made it.
  * - `answeredCall`, `reply`: a call to a registered number, or an SMS from it.
  */
-export type PatientProof = 'matched' | 'verified' | 'checkedIdentity' | 'answeredCall' | 'reply';
+export type PatientProof = 'matched' | 'verified' | 'checkedIdentity' | 'form' | 'answeredCall' | 'reply';
 
 export interface Use {
   readonly action: 'selfServiceUsed' | 'patientAnswerWritten';

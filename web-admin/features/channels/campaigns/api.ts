@@ -130,7 +130,10 @@ export const CAMPAIGNS_API = {
       Type.Array(
         Type.Object({
           ...PROGRESS,
-          isUnattended: Type.Boolean({ description: 'No department may work on its call list.' }),
+          needsDepartment: Type.Boolean({
+            description:
+              'Its department has none of its clinics, or no department may work on its call list.',
+          }),
         }),
       ),
     ),

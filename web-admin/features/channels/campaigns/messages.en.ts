@@ -207,9 +207,9 @@ export const en: Record<keyof typeof zh, string> = {
     'Your own wording needs the approval of a duty manager or a compliance officer. The suggested text and SMS templates do not.',
   'campaign.needsApproval':
     'This campaign has its own wording or more than {count} patients, so a second person must approve it. Start submits the request. Press Start again once it has been approved.',
-  'campaign.unattended': 'Call lists that no department may work on; choose their department',
+  'campaign.unattended': 'Running campaigns whose clinics no department has been given',
   'callList.agentsWord':
-    'No call to this patient was answered. Your result has gone to a supervisor in a ticket, and nothing was changed in the HIS.',
+    'No call to this patient was answered. Your result has gone to a supervisor in a ticket. The appointment and the do-not-contact list are unchanged.',
   'approvalAction.campaign': 'Contact patients: {subject}',
-  'campaign.noDepartment': 'Needs a department',
+  'campaign.noDepartment': 'Check its department and clinics',
 };

@@ -186,8 +186,9 @@ export const zh = {
   'campaign.freeTextHelp': '自行编写的内容须经值班主任或合规专员批准；使用建议内容或短信模板则无需批准。',
   'campaign.needsApproval':
     '该任务含自行编写的内容，或对象超过 {count} 人，须经第二人批准。点击“开始”提交申请，批准后再次点击即可发送。',
-  'campaign.unattended': '没有科室可以处理的外呼任务，请为其指定负责科室',
-  'callList.agentsWord': '未接通该患者的电话。您记录的结果已生成工单交坐席主管核实，HIS 中的预约未作更改。',
+  'campaign.unattended': '门诊科室尚未分配给负责科室的进行中任务',
+  'callList.agentsWord':
+    '未接通该患者的电话。您记录的结果已生成工单交坐席主管核实，预约和免打扰名单均未更改。',
   'approvalAction.campaign': '联系患者：{subject}',
-  'campaign.noDepartment': '未指定负责科室',
+  'campaign.noDepartment': '请核对负责科室及其门诊科室',
 };

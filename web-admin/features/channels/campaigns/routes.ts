@@ -13,6 +13,7 @@ import {
   type WithApproval,
 } from '#appliance/business/channels/campaigns/index.js';
 import { readContactLimit, saveContactLimit } from '#appliance/business/channels/contact-limit/index.js';
+import { findSupervisor } from '#appliance/business/patients/access/index.js';
 import { readAttendance } from '#appliance/business/channels/attendance/index.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import type { CallTask } from '#cluster/contracts/campaigns.js';
@@ -140,11 +141,13 @@ function addCallListRoutes(routes: RouteRegistry, parts: RouteParts): void {
     const agent = agentOf(session);
     const task = body.result === undefined ? null : (await commands.ask('business', 'callLists', agent)).task;
     const callId = task?.id === id ? await findCallProof(parts, session.account, task.number) : undefined;
+    const supervisor = findSupervisor(parts.context, session.account);
     const { isAgentsWord } = await commands.ask('business', 'finishCallTask', {
       id,
       ...agent,
       ...body,
       ...(callId && { callId }),
+      ...(supervisor && { supervisor }),
     });
     if (body.result !== undefined)
       identity.audit(session.account.accountId, 'callTaskFinished', id, 'done', {

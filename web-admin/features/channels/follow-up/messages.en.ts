@@ -171,4 +171,6 @@ export const en: Record<keyof typeof zh, string> = {
     "You have edited this draft, so you cannot approve it. Ask another clinician of the plan's department.",
   'error.FOLLOW_UP_NO_CALL':
     "A refusal can be recorded only after a call that the patient has answered. Call from this page, or ask a supervisor to stop the patient's follow-up.",
+  'followUp.lacksClinics': 'Its department lacks these clinics',
+  'followUp.toMap': 'Follow-up plans whose department lacks their clinics',
 };

@@ -160,4 +160,6 @@ export const zh = {
   'error.FOLLOW_UP_OWN_PLAN': '您编辑过该草稿，不能自行审核。请本科室另一位医师审核。',
   'error.FOLLOW_UP_NO_CALL':
     '只有接通患者电话后才能记录“拒绝随访”。请从本页呼叫，或请坐席主管终止该患者的随访。',
+  'followUp.lacksClinics': '负责科室名下没有这些门诊科室',
+  'followUp.toMap': '负责科室名下缺少门诊科室的随访方案',
 };

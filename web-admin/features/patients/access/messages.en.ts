@@ -62,4 +62,5 @@ export const en: Record<keyof typeof zh, string> = {
     'A department cannot contact patients until the clinics are mapped to departments. Ask a duty manager to map them under Outreach > Clinics, or to start this for you.',
   'error.PATIENT_OTHER_DEPARTMENT':
     'These patients are not those of your department. Choose one of your own clinics. A duty manager can act for the whole hospital, or give a clinic to your department under Outreach > Clinics.',
+  'accessProof.form': 'A signed or withdrawn form',
 };

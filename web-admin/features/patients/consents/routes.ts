@@ -9,7 +9,8 @@ import {
   sendConsent,
   staffOf,
 } from '#appliance/business/patients/consents/index.js';
-import { admit, refuse } from '#appliance/business/patients/access/index.js';
+import { admit, CallerIdentity, refuse } from '#appliance/business/patients/access/index.js';
+import type { ServedPatient } from '#appliance/business/patients/access/model/purposes.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { withWordingApproval } from '#web-admin/http/approve-wording.js';
@@ -65,28 +66,35 @@ function addSetUpRoutes(routes: RouteRegistry, parts: RouteParts): void {
 function addWorkspaceRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { commands, identity } = parts;
   const patients = callPatientsOf(parts);
+  const callers = new CallerIdentity(parts.context, patients);
   const serve = async (
     { account }: Session,
     { callId, patientRef }: Readonly<Record<'callId' | 'patientRef', string>>,
-  ) => {
-    const call = await getAnsweredCall(parts, account, callId);
-    return { callId, callerNumber: call.number, patientRef: (await patients.get(call, patientRef)).card.ref };
+  ) => patients.get(await getAnsweredCall(parts, account, callId), patientRef);
+  const list = async (served: ServedPatient) => {
+    const ownOnly = !(await patients.showsAllCare(served)) && { accountId: served.call.account.accountId };
+    return (await commands.ask('business', 'consents', { patientRef: served.card.ref, ...ownOnly })).consents;
   };
   routes.add('GET /api/calls/:callId/patients/:patientRef/consents', async ({ params, session }) => {
-    const { callId, patientRef } = await serve(session, params);
-    const { consents } = await commands.ask('business', 'consents', { patientRef });
-    identity.audit(session.account.accountId, 'consentsListed', callId, 'done', { patient: patientRef });
+    const served = await serve(session, params);
+    const consents = await list(served);
+    identity.audit(session.account.accountId, 'consentsListed', params.callId, 'done', {
+      patient: served.card.ref,
+    });
     return consents.map(rowOf);
   });
-  routes.add('POST /api/calls/:callId/patients/:patientRef/consents', async ({ params, body, session }) =>
-    rowOf(await sendConsent(parts.context, staffOf(session.account), body, await serve(session, params))),
-  );
+  routes.add('POST /api/calls/:callId/patients/:patientRef/consents', async ({ params, body, session }) => {
+    const { call, card } = await serve(session, params);
+    const addressee = { callId: call.callId, callerNumber: call.number, patientRef: card.ref };
+    return rowOf(await sendConsent(parts.context, staffOf(session.account), body, addressee));
+  });
   routes.add(
     'POST /api/calls/:callId/patients/:patientRef/consents/:id/withdraw',
     async ({ params, body, session }) => {
-      const { callId, patientRef } = await serve(session, params);
-      const { consents } = await commands.ask('business', 'consents', { patientRef });
-      if (consents.every(({ id }) => id !== params.id))
+      const { callId } = params;
+      const served = await serve(session, params);
+      admit(parts.context, 'withdrawConsent', await callers.get(served.call, served.card.ref));
+      if ((await list(served)).every(({ id }) => id !== params.id))
         throw refuse(parts.context, session.account, callId, 'notServed');
       return changeConsent(parts, session.account, {
         id: params.id,

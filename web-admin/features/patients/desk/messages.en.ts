@@ -101,7 +101,7 @@ export const en: Record<keyof typeof zh, string> = {
   'auditDetail.appointmentChange': 'Change: {value}',
   'auditDetail.hisOutcome': 'Outcome: {value}',
   'error.DESK_NOT_CONFIRMED':
-    "You have not confirmed this patient's identity. Ask for the date of birth again.",
+    "You have not confirmed this patient's identity. Open the appointment desk, and ask for the date of birth.",
   'error.DESK_ATTEMPTS_USED':
     'The check has failed too often in this contact. Ask the patient to bring an ID card to the counter.',
   'desk.unconfirmedNumber':

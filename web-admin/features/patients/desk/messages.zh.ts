@@ -94,7 +94,7 @@ export const zh = {
   'auditDetail.deskCaller': '来电人：{value}',
   'auditDetail.appointmentChange': '更改：{value}',
   'auditDetail.hisOutcome': '结果：{value}',
-  'error.DESK_NOT_CONFIRMED': '尚未核对该患者的身份，请重新询问出生日期。',
+  'error.DESK_NOT_CONFIRMED': '您尚未核验该患者的身份。请打开预约台，询问出生日期。',
   'error.DESK_ATTEMPTS_USED': '本次联络核对失败次数过多，请患者持身份证到挂号窗口办理。',
   'desk.unconfirmedNumber': '该号码来自导入的文件。确认之前，它收不到提醒，也不能使用自助服务。',
   'desk.confirmNumber': '确认号码',

@@ -7,7 +7,7 @@ import { numberFor, seesFullNumbers, type Actor } from '../../../base/model/acto
 import { callerScopeOf } from '../../../base/model/roles.js';
 import { admit, readClinicMap, refuse } from '../../../patients/access/index.js';
 import { isGiven, isMapped } from '../../../patients/access/model/clinic-scope.js';
-import { decideOwnership, openRecipients } from '../staff-campaigns.js';
+import { checkAttended, decideOwnership, openRecipients } from '../staff-campaigns.js';
 
 /**
  * Lists the sessions of the actor's clinics.
@@ -64,6 +64,7 @@ export async function cancelClinic(
 ): Promise<string> {
   const proof = await proofFor(context, actor, request.session, request.departmentId);
   const business = admit(context, 'startOutreach', proof);
+  checkAttended(context, proof.map, proof.work);
   return (await business('cancelClinic', { ...request, ...proof.ownership, by: actor.name })).id;
 }
 

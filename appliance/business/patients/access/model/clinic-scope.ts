@@ -1,6 +1,6 @@
 /** Decides whose patients a department may reach, by the map from the HIS's clinics and wards to departments. Pure. */
 import type { HisDepartment } from '#cluster/contracts/patient.js';
-import type { CallerScope } from '../../../base/model/roles.js';
+import { isInScope, type CallerScope } from '../../../base/model/roles.js';
 import type { ClinicMap } from '../schemas.js';
 
 /** Who has started a campaign or a plan: a hospital-wide role, or the staff of its department. */
@@ -72,15 +72,23 @@ export function reaches(
   return !isLimited(work) || isOwn || (work.owner === undefined && isUnmapped);
 }
 
-/** Returns whether a user may see and call the patients of some work. */
-export function mayServe(map: ClinicMap, scope: CallerScope, work: Outreach): boolean {
-  const { departmentId, clinics } = work;
-  if (scope.kind === 'all') return true;
-  if (departmentId === undefined)
-    return clinics === 'all' ? isOpenTo(map, scope) : clinics.every((one) => isOpenTo(map, scope, one));
-  const isEmptied =
-    clinics !== 'all' && clinics.length > 0 && !clinics.some((one) => reaches(map, work, one));
-  return scope.ids.has(departmentId) && !isEmptied;
+/** Returns whether a user may see and call the patients of some work. Each of them has been selected by `reaches`. */
+export function mayServe(
+  map: ClinicMap,
+  scope: CallerScope,
+  { departmentId, owner, clinics }: Outreach,
+): boolean {
+  if (departmentId !== undefined) return isInScope(scope, departmentId);
+  const isOwn = owner === undefined || !isMapped(map) ? isOpenTo : isGiven;
+  return clinics === 'all' ? isOwn(map, scope) : clinics.every((one) => isOwn(map, scope, one));
+}
+
+/** Returns whether the hospital has mapped its clinics, and has not given a department those that its work selects. */
+export function lacksClinics(map: ClinicMap, work: Outreach): boolean {
+  const { departmentId = '', clinics } = work;
+  const isOwn = (clinic: Clinic): boolean => hasClinic(map, [departmentId], clinic);
+  const hasClinics = clinics === 'all' ? [undefined, ...map.clinics].some(isOwn) : clinics.every(isOwn);
+  return isLimited(work) && isMapped(map) && !hasClinics;
 }
 
 /** Returns why a user may not start some work. Only a hospital-wide role starts work outside a department. */
@@ -89,10 +97,8 @@ export function findStartRefusal(
   scope: CallerScope,
   work: Outreach,
 ): ScopeRefusal | undefined {
-  const { departmentId = '', owner, clinics } = work;
   if (scope.kind === 'all') return undefined;
   if (!isMapped(map)) return 'clinicsNotMapped';
-  const isOwn = (clinic: Clinic): boolean => hasClinic(map, [departmentId], clinic);
-  const hasClinics = clinics === 'all' ? [undefined, ...map.clinics].some(isOwn) : clinics.every(isOwn);
-  return owner === 'department' && scope.ids.has(departmentId) && hasClinics ? undefined : 'otherClinic';
+  const isOwn = isLimited(work) && isInScope(scope, work.departmentId) && !lacksClinics(map, work);
+  return isOwn ? undefined : 'otherClinic';
 }

@@ -12,6 +12,8 @@ import type { IdentityMethod } from './identity-proof.js';
 export interface ServedPatient {
   readonly call: AgentCall;
   readonly card: PatientCard;
+  /** Only the agent's search has led to the patient. */
+  readonly isSearched?: boolean;
 }
 
 /** A patient whom the caller has identified. `CallerIdentity.get` returns it. */
@@ -90,6 +92,8 @@ export const PURPOSES = {
     isRecordedFirst: true,
   },
   dismissChange: { proof: 'identity', methods: ['dismissChange'], action: 'appointmentChangeDismissed' },
+  /** The consent's own history has the entry. */
+  withdrawConsent: { proof: 'identity', methods: [] },
   confirmNumber: { proof: 'identity', methods: ['confirmNumber'], action: 'patientNumberConfirmed' },
 
   /** The report finds `campaignStarted` and `clinicCancelled` by the patient's campaigns. */
@@ -141,7 +145,13 @@ const CHECKS: { readonly [Kind in keyof Proofs]: (proof: Proofs[Kind]) => Refusa
     return isAnonymous ? 'anonymousChat' : undefined;
   },
   candidate: ({ call }) => (call.isAnswered ? undefined : 'notServed'),
-  identity: ({ call }) => (call.isAnswered ? undefined : 'notServed'),
+  identity: ({ call, method }) => {
+    if (!call.isAnswered) return 'notServed';
+    // Only the search of an emergency can have found this patient, and an agent can declare an emergency alone.
+    return call.conversation?.phone === null && method !== 'registration' && method !== 'smsCode'
+      ? 'anonymousChat'
+      : undefined;
+  },
   grant: ({ isGranted }) => (isGranted ? undefined : 'noGrant'),
   ownClinics: ({ actor, map, work }) => findStartRefusal(map, callerScopeOf(actor), work),
   planClinics: ({ map, work }) =>

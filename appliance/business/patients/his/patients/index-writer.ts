@@ -455,7 +455,9 @@ export class IndexWriter {
 
   /** After a merge, the numbers of either record lead to the data of both, so a file's merge confirms only those that they share. */
   #planLoadedMerge({ patientId, mergedId }: EventOf<'merge'>, draft: Draft): readonly Statement[] {
-    const [ref, mergedRef] = [this.#rootOf(patientId, draft), this.#keys.patientRef(mergedId)];
+    const [rootRef, mergedRef] = [this.#rootOf(patientId, draft), this.#keys.patientRef(mergedId)];
+    // A merge that reverses an earlier one makes the former duplicate the survivor.
+    const ref = rootRef === mergedRef ? this.#keys.patientRef(patientId) : rootRef;
     const [row, mergedRow] = [draft.findRow(ref), draft.findRow(mergedRef)];
     if (draft.loadedBy === undefined || row === undefined || mergedRow === undefined) return [];
     // Loading a file again must not take back what has been confirmed since.

@@ -17,7 +17,7 @@ import { CampaignForm, newSettings } from './campaign-form.tsx';
 import { ContactLimitForm } from './contact-limit.tsx';
 import { countOf, ProgressBar, REFRESH_MS, StateTag } from './progress.tsx';
 
-type Listed = CampaignProgress & { readonly isUnattended: boolean };
+type Listed = CampaignProgress & { readonly needsDepartment: boolean };
 type Page = 'reminders' | 'broadcasts';
 
 function CampaignList({ page }: { readonly page: Page }): ReactNode {
@@ -47,7 +47,7 @@ function CampaignList({ page }: { readonly page: Page }): ReactNode {
         column(t('common.state'), (one) => (
           <>
             <StateTag campaign={one} />{' '}
-            {one.isUnattended && <Tag color="orange">{t('campaign.noDepartment')}</Tag>}
+            {one.needsDepartment && <Tag color="orange">{t('campaign.noDepartment')}</Tag>}
           </>
         )),
         column(t('campaign.progress'), (one) => <ProgressBar campaign={one} />, { width: 200 }),

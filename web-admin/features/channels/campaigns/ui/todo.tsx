@@ -11,7 +11,7 @@ export function UnattendedTodo(): ReactNode {
   const query = useApi('GET /api/campaigns', {
     enabled: isShown,
     refetchInterval: TODO_REFRESH_MS,
-    select: (all) => all.filter(({ isUnattended }) => isUnattended).length,
+    select: (all) => all.filter(({ needsDepartment }) => needsDepartment).length,
   });
   return isShown && <QueryTodo path="reminders" text={t('campaign.unattended')} query={query} />;
 }

@@ -28,4 +28,5 @@ export const FOLLOW_UP_FIXES = {
     '请输入 8 位出生日期，或身份证号后 6 位。',
   'Close this task.': '请关闭此任务。',
   'Verify the patient again, or close this task.': '请重新核实患者身份，或关闭此任务。',
+  'Have someone else save the plan again, and then approve it.': '请由他人重新保存该方案后再审核。',
 };

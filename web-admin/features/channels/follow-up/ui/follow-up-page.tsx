@@ -54,7 +54,12 @@ export default function FollowUpPage(): ReactNode {
           ),
           column(t('followUp.enrols'), ({ draft }) => criteriaText(t, draft)),
           column(t('followUp.days'), ({ draft }) => draft.days.join(', ')),
-          column(t('common.state'), (plan) => <Approval plan={plan} />),
+          column(t('common.state'), (plan) => (
+            <>
+              <Approval plan={plan} />
+              {plan.lacksClinics && <Tag color="orange">{t('followUp.lacksClinics')}</Tag>}
+            </>
+          )),
           column(t('followUp.following'), 'patients'),
           column(t('followUp.enrolling'), ({ id, isEnrolling, approved }) => (
             <Switch

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { PLAN_APPROVERS } from '#appliance/business/channels/follow-up/model/roles.ts';
+import { CLINIC_MAPPERS } from '#appliance/business/patients/access/model/roles.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
@@ -16,13 +17,23 @@ export function CallsTodo(): ReactNode {
 
 export function PlansTodo(): ReactNode {
   const t = useTexts();
-  const mayApprove = useHasRole(...PLAN_APPROVERS);
-  const query = useApi('GET /api/follow-up/plans', {
+  const [mayApprove, mayMap] = [useHasRole(...PLAN_APPROVERS), useHasRole(...CLINIC_MAPPERS)];
+  const toApprove = useApi('GET /api/follow-up/plans', {
     enabled: mayApprove,
     refetchInterval: TODO_REFRESH_MS,
     select: (plans) =>
       plans.filter(({ needsApproval, isAuthor, revision }) => needsApproval && !isAuthor && revision > 0)
         .length,
   });
-  return mayApprove && <QueryTodo path="follow-up" text={t('followUp.toApprove')} query={query} />;
+  const toMap = useApi('GET /api/follow-up/plans', {
+    enabled: mayMap,
+    refetchInterval: TODO_REFRESH_MS,
+    select: (plans) => plans.filter(({ isEnrolling, lacksClinics }) => isEnrolling && lacksClinics).length,
+  });
+  return (
+    <>
+      {mayApprove && <QueryTodo path="follow-up" text={t('followUp.toApprove')} query={toApprove} />}
+      {mayMap && <QueryTodo path="follow-up" text={t('followUp.toMap')} query={toMap} />}
+    </>
+  );
 }
