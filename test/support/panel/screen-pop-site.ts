@@ -45,7 +45,13 @@ export function seatOf(extension: string, fields: object = {}): object {
 
 export function callOf(callId: string, fields: object): object {
   const caller = { kind: 'trunk', trunkId: 't', number: FAMILY_NUMBER };
-  const base = { homeNodeId: 'a', name: 'talking', direction: 'inbound', dialled: '1', departmentId: 'reception' };
+  const base = {
+    homeNodeId: 'a',
+    name: 'talking',
+    direction: 'inbound',
+    dialled: '1',
+    departmentId: 'reception',
+  };
   return { callId, ...base, openedWallMs: 1, caller, ...fields };
 }
 

@@ -16,6 +16,7 @@ export const en: Record<keyof typeof zh, string> = {
     'Without a department, only duty managers and the departments that work for every clinic reach its patients.',
   'clinicMap.unmapped': 'Not mapped',
   'clinicMap.hospitalOnly': 'Hospital-wide staff only',
+  'clinicMap.saved': 'Saved. It applies at once.',
   'clinicMap.add': 'Add a clinic',
   'clinicMap.none':
     'Clinics appear here once the HIS has sent appointments or stays. You can also add one by its code.',

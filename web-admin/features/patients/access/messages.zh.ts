@@ -12,6 +12,7 @@ export const zh = {
   'clinicMap.departmentsHelp': '不选科室时，只有值班主任和负责全部门诊科室的科室能触达其患者。',
   'clinicMap.unmapped': '未设置',
   'clinicMap.hospitalOnly': '仅限全院范围人员',
+  'clinicMap.saved': '已保存，立即生效。',
   'clinicMap.add': '添加门诊科室',
   'clinicMap.none': 'HIS 发送预约或住院记录后，门诊科室会显示在这里。也可以按代码手动添加。',
   'clinicMap.todo': '待设置归属的门诊科室',

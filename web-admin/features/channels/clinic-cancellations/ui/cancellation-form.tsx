@@ -16,6 +16,8 @@ import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { DateField } from '#web-admin/ui/date-fields.tsx';
 
+type Patient = Omit<AffectedPatient, 'patientRef'>;
+
 interface Values extends Pick<SessionChoice, 'day' | 'part'> {
   /** The department's code, the doctor and the doctor's ID, as a JSON array. */
   readonly doctor: string | undefined;
@@ -93,7 +95,7 @@ function SessionFields({
 
 /** The control of the field `chosen`. The patients who are certainly the doctor's cannot be deselected. */
 function Patients(props: {
-  readonly patients: readonly AffectedPatient[];
+  readonly patients: readonly Patient[];
   readonly isDoctorKnown: boolean;
   readonly value?: readonly string[];
   readonly onChange?: (chosen: readonly string[]) => void;
@@ -113,7 +115,7 @@ function Patients(props: {
           }
         />
       )}
-      <DataTable<AffectedPatient & { readonly key: string }>
+      <DataTable<Patient & { readonly key: string }>
         className="gap-below"
         rows={rows}
         {...(uncertain > 0 && {

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { isMapped } from '#appliance/business/patients/access/model/clinic-scope.ts';
 import { CLINIC_MAPPERS } from '#appliance/business/patients/access/model/roles.ts';
 import type { ClinicMap, ClinicMapView } from '#appliance/business/patients/access/schemas.ts';
+import type { Body } from '#web-admin/http/contract.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { DialogButton } from '#web-admin/ui/buttons.tsx';
 import { SelectField, TextField } from '#web-admin/ui/fields.tsx';
@@ -76,7 +77,9 @@ function MapEditor({
   const mayEdit = useHasRole(...CLINIC_MAPPERS);
   const { unmapped, ...saved } = map;
   const save = (change: Partial<ClinicMap>): Promise<unknown> =>
-    callApi('POST /api/clinic-map', { body: { ...saved, ...change } }).finally(() => void reload());
+    callApi('POST /api/clinic-map', {
+      body: { ...saved, ...change } as Body<'POST /api/clinic-map'>,
+    }).finally(() => void reload());
   const saveClinic = (clinic: Clinic): Promise<unknown> => {
     const clinics = [...saved.clinics.filter(({ code }) => code !== clinic.code), clinic];
     return save({ clinics: clinics.toSorted((a, b) => a.code.localeCompare(b.code)) });
@@ -96,7 +99,7 @@ function MapEditor({
           initial={{ allClinics: map.allClinics }}
           mayEdit={mayEdit}
           save={save}
-          savedText={t('common.saved')}
+          savedText={t('clinicMap.saved')}
         >
           <DepartmentsField
             name="allClinics"
