@@ -94,5 +94,6 @@ spec('the map of clinics in the panel', { deadlineMs: 120_000 }, (it, before) =>
     await see('Your request has been submitted');
     await pages.goTo('approvals');
     await see(/Contact patients: 空腹提醒.*请空腹到院/);
+    assert.equal(await findViolations(pages.page), []);
   });
 });
