@@ -150,11 +150,12 @@ export interface PatientCard extends Freshness {
   readonly ref: string;
   /** The refs of the duplicate records that were merged into this one. */
   readonly mergedRefs: readonly string[];
+  /** Its `phones` include those from a loaded file that are not confirmed, so send nothing to them. */
   readonly patient: Patient;
   /** Whether the caller has that `IdentityLevel` for this patient. At most one is true. */
   readonly isVerified: boolean;
   readonly isMatched?: boolean;
-  /** The number that has found the patient came from a loaded file, and is not among `patient.phones` yet. */
+  /** The number that has found the patient came from a loaded file, and is not confirmed yet. */
   readonly isNumberUnconfirmed?: boolean;
   /** Up to 20 of each, latest first. */
   readonly appointments: readonly Referenced<Appointment>[];

@@ -79,7 +79,7 @@ export const SMS_TABLES = defineTables({
       `CREATE TRIGGER sms_receipts_added AFTER INSERT ON sms_receipts ${FORWARD}`,
       `CREATE TRIGGER sms_receipts_changed AFTER UPDATE ON sms_receipts ${FORWARD}`,
     ],
-    50: [
+    53: [
       // The account whose daily limit of recipients the message counts towards.
       'ALTER TABLE sms_messages ADD COLUMN author_id TEXT',
       'CREATE INDEX sms_messages_author ON sms_messages (author_id, created_wall_ms) WHERE author_id IS NOT NULL',

@@ -1,4 +1,4 @@
-/** The people, clients and campaigns of a 1.1 site go on working after the upgrade, without any action. See README.md. */
+/** The people, clients and campaigns of a 1.1 site keep working after the upgrade, without any action. See README.md. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { connect } from 'node:net';

@@ -21,7 +21,7 @@ export async function listSessions(context: ServiceContext, actor: Actor, day: s
   return { sessions: own, isComplete };
 }
 
-/** Of several departments that have the clinic, the first runs the cancellation, because the patients cannot wait. */
+/** If several of the actor's departments have the clinic, the first runs the cancellation, because the patients cannot wait. */
 async function proofFor(
   context: ServiceContext,
   actor: Actor,

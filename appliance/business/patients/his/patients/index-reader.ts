@@ -7,7 +7,7 @@ import { decryptFields, readPatientRecord, readReportHistory } from './index-row
 import type { ItemKind } from './index-writer.js';
 import { fullIdOf, type Booking } from './match-appointment.js';
 import { joinHistories, reportOf } from './report-history.js';
-import { patientOf, type PatientRecord } from './update-patient.js';
+import { allPhonesOf, patientOf, type PatientRecord } from './update-patient.js';
 
 export interface IndexedPatient {
   readonly ref: string;
@@ -15,6 +15,8 @@ export interface IndexedPatient {
   readonly patient: Patient;
   /** A number that finds this patient, and is not in `patient.phones`, may have come from a file (loaded-numbers.ts). */
   readonly hasLoadedNumbers: boolean;
+  /** For display only, because it includes the numbers that are not confirmed. */
+  readonly allPhones: readonly string[];
   readonly changedWallMs: number;
   /** When each list was last fetched from the HIS. */
   readonly syncedWallMs: Readonly<Partial<Record<ItemKind, number>>>;
@@ -185,6 +187,7 @@ export class IndexReader {
       ref: String(row['ref']),
       mergedRefs: JSON.parse(String(row['merged_refs'])) as string[],
       patient: { ...patientOf(record), ...findMergedDeath(record, merged) },
+      allPhones: allPhonesOf(record),
       hasLoadedNumbers: [record, ...merged].some(({ unconfirmedPhones }) => unconfirmedPhones !== undefined),
       changedWallMs: Number(row['changed_wall_ms']),
       syncedWallMs: JSON.parse(String(row['synced'])) as IndexedPatient['syncedWallMs'],

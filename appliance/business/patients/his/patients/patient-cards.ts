@@ -130,7 +130,7 @@ export class PatientCards {
     return {
       ref: indexed.ref,
       mergedRefs: indexed.mergedRefs,
-      patient: indexed.patient,
+      patient: indexed.hasLoadedNumbers ? { ...indexed.patient, phones: indexed.allPhones } : indexed.patient,
       isVerified: level === 'verified',
       isMatched: level === 'matched',
       appointments: latestFirst(appointments.items.map(referenced), ({ startWallMs }) => startWallMs),

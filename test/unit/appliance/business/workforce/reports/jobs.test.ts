@@ -2,9 +2,11 @@ import type { ServiceContext } from '#appliance/business/base/context.js';
 import { RollUp, Schedules, type ReportMailer } from '#appliance/business/workforce/reports/index.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
+import { prove } from '#cluster/store/proofs.js';
 import type { Row, Statement, StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import { assert, spec } from '#test/support/spec.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
 
 /** A site whose store answers the matching queries with the row, and all others with nothing. */
 function openSite(matching: RegExp, row: Row) {
@@ -16,6 +18,7 @@ function openSite(matching: RegExp, row: Row) {
   };
   const context = {
     store: new Store(port, clock),
+    dataKey,
     timeZone: 'UTC',
     directory: () => ({ departments: [{ id: 'general' }], agents: [], trunks: [] }),
     accounts: { nameOf: String, findAccount: () => ({ roles: ['dutyManager'], departments: [] }) },
@@ -41,7 +44,8 @@ spec('the report jobs', (it) => {
 
   it('send a due report although the roll-up fails', async () => {
     const json = JSON.stringify({ name: 'Daily', frequency: 'daily', hour: 8, to: [] });
-    const row = { scheduleId: 'daily', accountId: 'owner', dueWallMs: 1, json, problem: null };
+    const proof = prove(dataKey, 'report_schedules', { schedule_id: 'daily', account_id: 'owner', json });
+    const row = { scheduleId: 'daily', accountId: 'owner', dueWallMs: 1, json, problem: null, proof };
     const sent: string[] = [];
     const mailer: ReportMailer = {
       listServers: async () => [],

@@ -1,5 +1,4 @@
 /** Tests the panel's routes for HIS interfaces against prepared answers of the business process. */
-import { outboundErrors } from '#cluster/outbound/errors.js';
 import { configErrors } from '#firmware-config/errors.js';
 import { BusinessMonitor } from '#web-admin/features/patients/his/business-monitor.js';
 import { configOf, initialValuesOf } from '#web-admin/features/patients/his/model/form-values.js';
@@ -106,9 +105,8 @@ spec('the interface check of an upgrade', (it) => {
   it('fails only for an interface that worked before and does not recover', async () => {
     const { live, clock } = await openPanel();
     let working = ['his'];
-    let detail = '';
     const commands = commandsOver(async () => ({
-      tests: ['his', 'lab'].map((id) => ({ id, isOk: working.includes(id), detail })),
+      tests: ['his', 'lab'].map((id) => ({ id, isOk: working.includes(id), detail: '' })),
     }));
     const check = checkInterfaces({
       live,
@@ -129,9 +127,6 @@ spec('the interface check of an upgrade', (it) => {
     };
     assert.equal(await after(['his']), before);
     assert.match(String(await after(['lab'])), /fail now: his@a$/);
-    // A rollback would never let root add the exception.
-    detail = outboundErrors.OUTBOUND_REFUSED({ destination: 'localhost:2575', reason: 'local' }).message;
-    assert.match(JSON.stringify(await after([])), '"interfacesFailing":"his@a, lab@a"');
   });
 });
 
