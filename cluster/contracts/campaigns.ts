@@ -138,6 +138,7 @@ export interface RecipientEntry {
 export interface CallTask {
   readonly id: string;
   readonly campaignName: string;
+  readonly departmentId?: string;
   readonly number: string;
   readonly name: string;
   readonly script: string;

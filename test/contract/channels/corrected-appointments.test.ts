@@ -112,6 +112,20 @@ spec('reminders and notices under corrections', { deadlineMs: 60_000 }, (it, bef
     assert.equal([1, 2, 3].map(read), [[SECOND], [FIRST, CORRECTED + SECOND, CORRECTED + FIRST], [FIRST]]);
   });
 
+  it('passes on no link and no phone number that the index has in place of a location', async (t) => {
+    const { scene, send, read, settle } = await open(t, 15);
+    const places = [
+      '东院302 https://pay.example/x',
+      '东院302ｗｗｗ．ｐａｙ．ｔｏｐ',
+      '东院302 138-0013-8000',
+    ];
+    for (const [index, place] of places.entries())
+      await send(index + 1, 'SIU^S12', { place: `CARD^${place}` });
+    await scene.start(REMINDER);
+    await settle();
+    for (const index of [1, 2, 3]) assert.match(read(index).join(), /东院(?!.*(pay|ｐａｙ|0013))/);
+  });
+
   it('tells a reminded patient of a move to a later day at once, and reminds again before it', async (t) => {
     const { scene, send, read, settle } = await open(t, 15);
     await send(1, 'SIU^S12');

@@ -361,6 +361,20 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
     assert.is(await agent('calls/urgent/desk'), 'PATIENT_ANONYMOUS_CHAT');
   });
 
+  it('shows a searching agent no clinic that the map leaves out', async (t) => {
+    const scene = await AccessScene.open(t, store);
+    const agent = await scene.user('agent', 'cardiology');
+    const manager = await scene.user('dutyManager');
+    await manager('clinic-map', { version: 0, allClinics: ['reception'], clinics: [] });
+    await scene.talk('c1', 'inbound', '13700000009');
+    await agent('calls/c1/patient/search', { identifier: PSYCHIATRIC.id });
+    const { card } = await agent<PopView>('calls/c1/patient');
+    assert.equal(
+      card?.appointments.map(({ department }) => department),
+      [''],
+    );
+  });
+
   it("shows an agent who has called in from an own phone nothing of another department's care", async (t) => {
     const scene = await AccessScene.open(t, store);
     const agent = await scene.user('agent', 'cardiology');

@@ -128,6 +128,12 @@ spec('a number from a loaded file', { deadlineMs: 30_000 }, (it, before) => {
     assert.equal(await scene.readReport(PSYCHIATRIC), []);
   });
 
+  it('reports a death that a file states, which stops all reminders', async (t) => {
+    const scene = await AccessScene.open(t, store);
+    await load(scene, [adt('A08', victim({ 7: PATIENTS_BIRTH, 30: 'Y' }))]);
+    assert.equal(await scene.readReport(PSYCHIATRIC), ['patientDetailsLoaded isDeceased']);
+  });
+
   it("reports the feed's change of a number or a date of birth too", async (t) => {
     const scene = await AccessScene.open(t, store);
     await scene.nodes.feed({

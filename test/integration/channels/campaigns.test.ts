@@ -201,7 +201,7 @@ spec('campaigns', { deadlineMs: 90_000 }, (it, before) => {
     const [li, wu, ma] = tasks as [(typeof tasks)[0], (typeof tasks)[0], (typeof tasks)[0]];
     await assertRejects(a.panel('dialCallTask', { ...li, agent: 'wu' }), hasCode('CAMPAIGN_TASK_WITHDRAWN'));
     await a.panel('finishCallTask', { ...li, result: 'declined' });
-    await a.panel('finishCallTask', { ...wu, result: 'doNotContact' });
+    await a.panel('finishCallTask', { ...wu, result: 'doNotContact', callId: 'answered' });
     assert.match((await a.panel('dialCallTask', ma)).number, /^\+861392222/);
     scene.skip(HOUR_MS);
     const ended = {

@@ -146,7 +146,7 @@ spec('a clinic cancellation', { deadlineMs: 120_000 }, (it, before) => {
       for (let task = await take(); task !== null; task = await take()) {
         const result = results.get(Number(task.name.slice(2))) ?? 'reached';
         await b.panel('dialCallTask', { id: task.id, agent: 'li' });
-        await b.panel('finishCallTask', { id: task.id, agent: 'li', result });
+        await b.panel('finishCallTask', { id: task.id, agent: 'li', result, callId: task.id });
       }
       const pending = (await list(id)).filter((one) => noticeOutcomeOf(one) === 'pending');
       if (pending.every(({ channel, dueWallMs }) => channel === 'agent' && dueWallMs > scene.nowWallMs))

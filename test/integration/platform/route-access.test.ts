@@ -84,6 +84,12 @@ spec('access to every route', { deadlineMs: 120_000 }, (it, before) => {
       assert.is(answer.statusCode, 200, answer.body);
       return answer.json<Record<string, string>>()[name]!;
     };
+    await panel.server.inject({
+      method: 'POST',
+      url: '/api/clinic-map',
+      headers: panel.headers(await panel.logIn(['dutyManager'])),
+      payload: { version: 0, allClinics: ['reception'], clinics: [] },
+    });
     const ticket = { requestKey: 'k', type: 'enquiry', department: 'reception', subject: SECRET };
     const list = {
       name: SECRET,

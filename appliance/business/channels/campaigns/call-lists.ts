@@ -150,6 +150,7 @@ async function findTask(parts: CampaignParts, agent: Agent): Promise<CallTask | 
   return {
     id,
     campaignName: name,
+    ...(settings.departmentId !== undefined && { departmentId: settings.departmentId }),
     number: content.number,
     name: content.values.name ?? '',
     script: writeText(kind === 'clinic' ? NOTICE_SCRIPT : callText, content.values),

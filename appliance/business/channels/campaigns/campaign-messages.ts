@@ -1,4 +1,5 @@
 /** Fills a campaign's texts with the values of a recipient. Pure. */
+import { plainText } from '#cluster/base/written-text.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import type { Appointment, Patient } from '#cluster/contracts/patient.js';
 import type { CampaignVariable } from '#firmware-config/schema/campaign-states.js';
@@ -20,6 +21,10 @@ const REPLY_PROMPT = '确认请回复1，取消请回复2。';
 const CORRECTION_PREFIX = '预约信息有变更，请以本次通知为准：';
 /** Carriers require this to be the end of a message. */
 const OPT_OUT_HINT = /(?:退订请?回复?TD?|拒收请回复R)?$/;
+/** A scheme, or a host name that ends in a common top-level domain or is followed by a path. */
+const LINK = /:\/\/|www\.|[a-z\d]\.(?:[a-z]{2,}\/|(?:com|cn|net|org|top|cc|xyz|vip)\b)/i;
+/** Longer than a list of rooms such as `1201-1203`, unless it has no separator. */
+const PHONE_NUMBER = /\d{7,}|\d(?:[ -]?\d){9,}/g;
 const SAMPLE = {
   name: '张三',
   date: '2027-03-15',
@@ -34,6 +39,22 @@ export function sampleValues(settings: CampaignSettings): Values {
   return Object.fromEntries(variablesOf(settings).map((name) => [name, SAMPLE[name]]));
 }
 
+export function hasLink(text: string): boolean {
+  return LINK.test(plainText(text));
+}
+
+/**
+ * Removes links and phone numbers from a text of the patient index. One operator can load such a text from a file, and
+ * no approver sees it before it reaches the patient in the hospital's name.
+ */
+function withoutContacts(text = ''): string {
+  const plain = plainText(text);
+  const rest = plain
+    .replaceAll(/[!-~]+/g, (word) => (LINK.test(word) ? '' : word))
+    .replaceAll(PHONE_NUMBER, '');
+  return rest === plain ? text : rest.trim();
+}
+
 export function valuesOf(
   { name }: Patient,
   { startWallMs, department, doctor, location }: Appointment,
@@ -41,12 +62,12 @@ export function valuesOf(
 ): Values {
   const local = timestamps.format(startWallMs);
   return present({
-    name,
+    name: withoutContacts(name),
     date: `${local.slice(0, 4)}-${local.slice(4, 6)}-${local.slice(6, 8)}`,
     time: `${local.slice(8, 10)}:${local.slice(10, 12)}`,
-    department: department?.name,
-    doctor,
-    location,
+    department: withoutContacts(department?.name),
+    doctor: withoutContacts(doctor),
+    location: withoutContacts(location),
   });
 }
 

@@ -121,7 +121,8 @@ export async function findCurrent(
   if (!followsHis(settings)) {
     if (!scope.includes(appointment.department)) return undefined;
     // Without a feed, the file may be more recent than the index.
-    const known = his.hasFeed ? present({ doctor: appointment.doctor, location: appointment.location }) : {};
+    const { doctor, location } = valuesOf(schedule.patient, appointment, timestamps);
+    const known = his.hasFeed ? present({ doctor, location }) : {};
     return { ...recipient, content: { ...content, values: { ...values, ...known } } };
   }
   const derived = await deriveContent(parts, schedule, appointment);

@@ -10,6 +10,7 @@ import { isMobileNumber, listVariables } from '#firmware-config/sms/model/sms-te
 import { businessErrors } from '../../errors.js';
 import { findContradiction } from '../../patients/his/patients/decide-identity.js';
 import { present } from '../../patients/his/records.js';
+import { hasLink } from './campaign-messages.js';
 import type { CampaignParts } from './campaign-parts.js';
 import { findPatientNumber, invalid, offsetMsOf } from './campaign-rules.js';
 import { outreachOf } from './model/settings.js';
@@ -22,8 +23,6 @@ const PROBLEMS_MAX = 500;
 const CELL_LENGTH_MAX = 64;
 /** Spreadsheets write times without a leading zero. */
 const TIME = /^([01]?\d|2[0-3]):([0-5]\d)(?::\d\d)?$/;
-/** A scheme, or a host name that ends in a common top-level domain or is followed by a path. */
-const LINK = /:\/\/|www\.|[a-z\d]\.(?:[a-z]{2,}\/|(?:com|cn|net|org|top|cc|xyz|vip)\b)/i;
 /** A list may address a patient by the family name alone. */
 const SALUTATION = /^(\p{Script=Han}+?)(?:先生|女士|小姐|小朋友|家长|家属|\*.*)$/u;
 
@@ -86,7 +85,7 @@ class ListReader {
       const cell = cells[column];
       if (cell !== undefined) {
         if (cell.length > CELL_LENGTH_MAX) report(column, 'is too long', 'Shorten it to 64 characters.');
-        else if (LINK.test(plainText(cell)))
+        else if (hasLink(cell))
           report(
             column,
             'contains a link',

@@ -74,7 +74,7 @@ async function planSubjectSearches(
         `SELECT DISTINCT campaign_id AS id FROM campaign_recipients WHERE patient_ref IN ${LISTED}`,
         refs,
       ]),
-      actions: ['campaignStarted', 'clinicCancelled', 'campaignRecipientsRead', 'campaignExported'],
+      actions: ['campaignStarted', 'clinicCancelled'],
     },
   ].filter(({ subjects }) => subjects.length > 0);
 }

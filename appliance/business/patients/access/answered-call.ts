@@ -39,16 +39,20 @@ export async function findAnsweredCall(
   )?.callId;
 }
 
-/** Returns who checks an agent's word: another person who supervises one of the agent's departments. */
+/**
+ * Returns who checks an agent's word: another person who supervises the department of the call list.
+ * @param listDepartmentId Without it, any department of the agent will do.
+ */
 export function findSupervisor(
   { accounts }: ServiceContext,
   actor: Actor,
+  listDepartmentId?: string,
 ): { readonly accountId: string; readonly departmentId: string } | undefined {
   const others = accounts.accounts.filter(
     ({ accountId, isDisabled }) => accountId !== actor.accountId && !isDisabled,
   );
   const candidates = others.flatMap((other) =>
-    actor.departments
+    (listDepartmentId === undefined ? actor.departments : [listDepartmentId])
       .filter((departmentId) => supervises(other, [departmentId]))
       .map((departmentId) => ({
         accountId: other.accountId,

@@ -6,7 +6,7 @@ import { callerScopeOf, isInScope } from '../../base/model/roles.js';
 import { admit, refuse } from './admit.js';
 import type { AgentCall } from './agent-call.js';
 import { readClinicMap } from './clinic-map.js';
-import { isOpenTo } from './model/clinic-scope.js';
+import { maySee } from './model/clinic-scope.js';
 import { findRefusal, type ServedPatient } from './model/purposes.js';
 import type { ClinicMap } from './schemas.js';
 import { SearchLimit } from './search-limit.js';
@@ -150,7 +150,7 @@ export class CallPatients {
 
   /** Returns whether the agent may see the records of a patient that name no clinic, such as other users' consent forms. */
   async showsAllCare({ call, isSearched }: ServedPatient): Promise<boolean> {
-    return isSearched !== true || isOpenTo(await this.#readMap(), callerScopeOf(call.account));
+    return isSearched !== true || maySee(await this.#readMap(), callerScopeOf(call.account));
   }
 
   /** Links a call to a patient. The store gets the link in the background, for other nodes and later calls. */
@@ -178,9 +178,9 @@ export class CallPatients {
       ...card,
       appointments: card.appointments.map((one) => {
         const { ref, status, startWallMs, department } = one;
-        return isOpenTo(map, scope, department) ? one : { ref, status, startWallMs };
+        return maySee(map, scope, department) ? one : { ref, status, startWallMs };
       }),
-      reports: isOpenTo(map, scope) ? card.reports : card.reports.map((one) => ({ ...one, title: '' })),
+      reports: maySee(map, scope) ? card.reports : card.reports.map((one) => ({ ...one, title: '' })),
     };
   }
 

@@ -176,7 +176,8 @@ export const en: Record<keyof typeof zh, string> = {
   'callList.barred': 'Do not call. {reason}.',
   'callList.close': 'Close the task',
   'callList.return': 'Return to the list',
-  'callListSure.declined': "Cancel the patient's appointment?",
+  'callListSure.declined':
+    'Record that the patient cancels? The HIS is told only if your call to the patient was answered; otherwise a supervisor checks it.',
   'callListSure.doNotContact': 'Add the number to the do-not-contact list?',
   'approvalAction.broadcast': 'Send broadcast {subject}',
   'error.CAMPAIGN_BAD_CSV':

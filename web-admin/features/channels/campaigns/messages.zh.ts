@@ -159,7 +159,8 @@ export const zh = {
   'callList.barred': '请勿呼叫：{reason}。',
   'callList.close': '关闭任务',
   'callList.return': '退回名单',
-  'callListSure.declined': '确定取消该患者的预约？',
+  'callListSure.declined':
+    '确定记录为患者取消预约？只有您拨打患者的电话已接通时才会写入 HIS，否则交由主管核实。',
   'callListSure.doNotContact': '确定将该号码加入免打扰名单？',
   'approvalAction.broadcast': '发送区域通知 {subject}',
   'error.CAMPAIGN_BAD_CSV': '未导入任何数据。请更正以下行和列，然后重新选择文件。',

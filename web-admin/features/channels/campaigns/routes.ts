@@ -141,7 +141,7 @@ function addCallListRoutes(routes: RouteRegistry, parts: RouteParts): void {
     const agent = agentOf(session);
     const task = body.result === undefined ? null : (await commands.ask('business', 'callLists', agent)).task;
     const callId = task?.id === id ? await findCallProof(parts, session.account, task.number) : undefined;
-    const supervisor = findSupervisor(parts.context, session.account);
+    const supervisor = findSupervisor(parts.context, session.account, task?.departmentId);
     const { isAgentsWord } = await commands.ask('business', 'finishCallTask', {
       id,
       ...agent,

@@ -64,4 +64,6 @@ export const en: Record<keyof typeof zh, string> = {
   'error.PATIENT_OTHER_DEPARTMENT':
     'These patients are not those of your department. Choose one of your own clinics. A duty manager can act for the whole hospital, or give a clinic to your department under Outreach > Clinics.',
   'accessProof.form': 'A signed or withdrawn form',
+  'changedDetail.name': 'Name',
+  'changedDetail.isDeceased': 'Whether the patient has died',
 };

@@ -58,4 +58,6 @@ export const zh = {
   'error.PATIENT_OTHER_DEPARTMENT':
     '这些患者不属于您所在的科室。请选择本科室负责的门诊科室。值班主任可以代表全院操作，也可以在“门诊科室归属”页面为您的科室分配门诊科室。',
   'accessProof.form': '已签署或已撤回的同意书',
+  'changedDetail.name': '姓名',
+  'changedDetail.isDeceased': '是否死亡',
 };

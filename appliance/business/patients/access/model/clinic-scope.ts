@@ -47,8 +47,13 @@ export function isGiven(map: ClinicMap, scope: CallerScope, clinic?: Clinic): bo
   return scope.kind === 'all' || hasClinic(map, [...scope.ids], clinic);
 }
 
-/** Like `isGiven`, but what the hospital has not mapped yet stays as open as it was in release 1.1. */
-export function isOpenTo(map: ClinicMap, scope: CallerScope, clinic?: Clinic): boolean {
+/** Like `isGiven`, but a hospital that has no map yet is as open as it was in release 1.1. */
+export function maySee(map: ClinicMap, scope: CallerScope, clinic?: Clinic): boolean {
+  return !isMapped(map) || isGiven(map, scope, clinic);
+}
+
+/** For work from release 1.1, which also keeps the clinics that a partial map leaves out. */
+function isOpenTo(map: ClinicMap, scope: CallerScope, clinic?: Clinic): boolean {
   const isUnmapped = clinic === undefined ? !isMapped(map) : entriesOf(map, clinic).length === 0;
   return isUnmapped || isGiven(map, scope, clinic);
 }
@@ -79,7 +84,7 @@ export function mayServe(
   { departmentId, owner, clinics }: Outreach,
 ): boolean {
   if (departmentId !== undefined) return isInScope(scope, departmentId);
-  const isOwn = owner === undefined || !isMapped(map) ? isOpenTo : isGiven;
+  const isOwn = owner === undefined ? isOpenTo : maySee;
   return clinics === 'all' ? isOwn(map, scope) : clinics.every((one) => isOwn(map, scope, one));
 }
 

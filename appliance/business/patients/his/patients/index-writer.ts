@@ -464,9 +464,11 @@ export class IndexWriter {
     if (mergedRow['merged_into'] === ref) return [];
     const survivor = readPatientRecord(this.#context.dataKey, row);
     const trusted = draft.isNew(mergedRef) ? survivor : readPatientRecord(this.#context.dataKey, mergedRow);
+    const record = distrust(survivor, trusted, this.#keyOf);
+    const losesNumber = patientOf(record).phones?.length !== patientOf(survivor).phones?.length;
     return [
-      this.#putPatient(ref, distrust(survivor, trusted, this.#keyOf), draft),
-      ...this.#planReportEntry(ref, ['merge'], draft),
+      this.#putPatient(ref, record, draft),
+      ...this.#planReportEntry(ref, losesNumber ? ['merge', 'phone'] : ['merge'], draft),
     ];
   }
 

@@ -58,7 +58,7 @@ export function listChanges(
   after: PatientRecord,
   isFromFile: boolean,
   keyOf: KeyOf,
-): readonly ('phone' | 'birthDate' | 'idNumber')[] {
+): readonly ('phone' | 'birthDate' | 'idNumber' | 'name' | 'isDeceased')[] {
   const [old, now] = [allPhonesOf(before), allPhonesOf(after)];
   const isSame = old.every(among(now, keyOf)) && now.every(among(old, keyOf));
   const hasChanged = (name: 'birthDate' | 'idNumber'): boolean => {
@@ -68,5 +68,8 @@ export function listChanges(
   return [
     ...(!isSame && (isFromFile || old.length > 0) ? (['phone'] as const) : []),
     ...(['birthDate', 'idNumber'] as const).filter(hasChanged),
+    ...(['name', 'isDeceased'] as const).filter(
+      (name) => isFromFile && (before.values[name] || '') !== (after.values[name] || ''),
+    ),
   ];
 }
