@@ -42,6 +42,17 @@ export const anyValue: Schema = { description: 'any JSON value' };
 export const boolean: Schema<boolean> = { type: 'boolean', description: 'true or false' };
 export const string: Schema<string> = { type: 'string', description: 'a string' };
 
+/** Binary data in an RPC between hosts. It arrives as base64 if either side is of release 1.1 (cluster/pki/rpc-body.ts). */
+export type Bytes = Uint8Array | string;
+export const bytes: Schema<Bytes> = { description: 'binary data' };
+
+/** @throws TypeError if a peer has sent something else. */
+export function toBuffer(value: Bytes): Buffer {
+  if (typeof value === 'string') return Buffer.from(value, 'base64');
+  if (!(value instanceof Uint8Array)) throw new TypeError('expected binary data');
+  return Buffer.isBuffer(value) ? value : Buffer.from(value.buffer, value.byteOffset, value.length);
+}
+
 /** A non-empty string. */
 export function text(maxLength?: number): Schema<string> {
   if (maxLength === undefined) return { type: 'string', minLength: 1, description: 'a non-empty string' };

@@ -1,9 +1,10 @@
 /**
  * RPC between hosts, over HTTPS with mutual TLS 1.3. A request is `POST /<method>` with the parameters as JSON. The
  * response is `{ result }`, or `{ error }` with an operational error. Methods are declared in cluster/contracts.
+ * Both sides announce with `Accept` that they also read the binary form of rpc-body.ts, which release 1.1 does not.
  */
 import { X509Certificate } from 'node:crypto';
-import type { IncomingMessage } from 'node:http';
+import type { IncomingMessage, OutgoingMessage } from 'node:http';
 import { Agent, createServer, request, type Server } from 'node:https';
 import { createSecureContext, TLSSocket, type PeerCertificate } from 'node:tls';
 import { baseErrors } from '../base/base-errors.js';
@@ -21,8 +22,8 @@ import {
   type ServiceName,
 } from './credentials.js';
 import { pkiErrors } from './errors.js';
+import { BINARY_TYPE, encodeBody, readBody } from './rpc-body.js';
 
-const BODY_BYTES_MAX = 16 * 1024 * 1024;
 const HANDSHAKE_TIMEOUT_MS = 10_000;
 /** Longer than the clients' idle timeout, so that the server never closes a connection that is about to be reused. */
 const SERVER_IDLE_MS = 60_000;
@@ -32,16 +33,17 @@ const DEADLINE_CLOCK = new RealClock();
 
 type Reply = { readonly result: unknown } | { readonly error: OperatingErrorFields };
 
-/** @throws If the body is too large or not JSON. */
-export async function readJson(message: IncomingMessage): Promise<unknown> {
-  const chunks: Buffer[] = [];
-  let bytes = 0;
-  for await (const chunk of message as AsyncIterable<Buffer>) {
-    bytes += chunk.length;
-    if (bytes > BODY_BYTES_MAX) throw new RangeError('the message is too large');
-    chunks.push(chunk);
-  }
-  return JSON.parse(Buffer.concat(chunks).toString());
+const ACCEPT = `${BINARY_TYPE}, application/json`;
+/** The connections whose server accepts the binary form. After a rollback, the same address has a server that does not. */
+const BINARY_CONNECTIONS = new WeakSet<object>();
+
+function acceptsBinary({ headers }: IncomingMessage): boolean {
+  return headers.accept?.includes(BINARY_TYPE) === true;
+}
+
+function send(message: OutgoingMessage, value: unknown, isBinaryAccepted: boolean): void {
+  const { type, body } = encodeBody(value, isBinaryAccepted);
+  message.setHeader('accept', ACCEPT).setHeader('content-type', type).end(body);
 }
 
 export interface MtlsServerOptions {
@@ -93,7 +95,7 @@ async function dispatch(message: IncomingMessage, options: MtlsServerOptions): P
       method,
     });
   }
-  const params = await readJson(message).catch((error: unknown) => {
+  const params = await readBody(message).catch((error: unknown) => {
     throw baseErrors.RPC_BAD_REQUEST({ problem: (error as Error).message, example: '{}' }, error);
   });
   return handle(params as RpcParams);
@@ -125,7 +127,9 @@ export function createMtlsServer(options: MtlsServerOptions): Server {
           (result): Reply => ({ result }),
           (error: unknown) => toReply(error, options.log),
         )
-        .then((reply) => response.setHeader('content-type', 'application/json').end(JSON.stringify(reply)));
+        .then((reply) => {
+          send(response, reply, acceptsBinary(message));
+        });
     },
   );
   let { cert, ca } = options.credentials;
@@ -182,7 +186,8 @@ export function mtlsClient<C extends Contract>(options: MtlsClientOptions): Clie
       const outgoing = request(
         { agent: getAgent(), host: address, port, method: 'POST', path: `/${method}` },
         (response) => {
-          readJson(response).then(resolve, reject);
+          if (acceptsBinary(response)) BINARY_CONNECTIONS.add(response.socket);
+          readBody(response).then(resolve, reject);
         },
       );
       // Unlike AbortSignal.timeout, this timer does not wake the process after the answer.
@@ -194,7 +199,13 @@ export function mtlsClient<C extends Contract>(options: MtlsClientOptions): Clie
         .on('close', () => {
           timer.cancel();
         })
-        .end(JSON.stringify(params));
+        .on('socket', (socket) => {
+          try {
+            send(outgoing, params, BINARY_CONNECTIONS.has(socket));
+          } catch (error) {
+            outgoing.destroy(error as Error);
+          }
+        });
     });
   return createClient<C>(async (method, params) => {
     const reply = (await post(method, params).catch((error: unknown) => {

@@ -13,7 +13,7 @@ import type { CallControlContract } from '#cluster/contracts/call-control.js';
 import { socketClient } from '#cluster/base/contract.js';
 import type { HostContract } from '#cluster/contracts/host.js';
 import type { VaultConsoleContract } from '#cluster/contracts/vault-console.js';
-import { readJson } from '#cluster/pki/mtls-rpc.js';
+import { readBody } from '#cluster/pki/rpc-body.js';
 import { addressToNumber } from '#firmware-config/derive/ipv4.js';
 import { getNode, type Site } from '#firmware-config/derive/site-nodes.js';
 import { hostFiles } from '#firmware-config/paths/host-files.js';
@@ -105,7 +105,7 @@ async function createAdministrator(site: Site, node: NodeConfig, body: object, c
   await untilFine(clock, async () => {
     const { error } = (await new Promise<unknown>((resolve, reject) => {
       request({ ...options, agent: false, signal: AbortSignal.timeout(DEADLINE_MS) }, (response) => {
-        readJson(response).then(resolve, reject);
+        readBody(response).then(resolve, reject);
       })
         .on('error', reject)
         .end(JSON.stringify(body));

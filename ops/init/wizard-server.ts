@@ -8,7 +8,7 @@ import { formatCode, normaliseCode } from '#cluster/base/base32.js';
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import { sha256Of } from '#cluster/base/sha256.js';
-import { readJson } from '#cluster/pki/mtls-rpc.js';
+import { readBody } from '#cluster/pki/rpc-body.js';
 import { createClusterCa, issueCertificate } from '#firmware-config/secrets/cluster-ca.js';
 import { membershipErrors } from '../membership/errors.js';
 import type { SetupDefaults, SetupResult } from './answers.js';
@@ -69,7 +69,7 @@ export async function runWizard(options: WizardOptions): Promise<SetupResult> {
         sendJson(response, 200, options.defaults);
         return;
       }
-      const install = await options.prepare(await readJson(request));
+      const install = await options.prepare(await readBody(request));
       if (isInstalling) throw membershipErrors.SITE_ALREADY_MEMBER();
       isInstalling = true;
       // The panel needs the port. This request's connection stays open.

@@ -5,7 +5,8 @@ import { isOperatingError } from '#cluster/base/errors.js';
 import type { Client } from '#cluster/base/contract.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { pkiErrors } from '#cluster/pki/errors.js';
-import { mtlsClient, readJson } from '#cluster/pki/mtls-rpc.js';
+import { mtlsClient } from '#cluster/pki/mtls-rpc.js';
+import { readBody } from '#cluster/pki/rpc-body.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';
 import type { Admission, JoinContract, Versions } from './contract.js';
 import { membershipErrors } from './errors.js';
@@ -41,7 +42,7 @@ function fetchIdentity({ address, port }: JoinToken): Promise<Partial<{ result: 
       agent: false,
     };
     request({ ...options, signal: AbortSignal.timeout(DEADLINE_MS) }, (response) => {
-      readJson(response).then(resolve, reject);
+      readBody(response).then(resolve, reject);
     })
       .on('error', reject)
       .end('{}');
