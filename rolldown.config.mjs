@@ -2,6 +2,7 @@
  * Bundles each program of a node into one file. Loading a thousand small files is half of the start-up time, which
  * callers wait for after a process crash.
  */
+import { execFileSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { shareShapes } from './ops/setup/share-shapes.mjs';
 
@@ -13,7 +14,6 @@ const PROGRAMS = {
   'validate-worker-main': 'appliance/call-control/config/validate-worker-main',
   'sip-engine': 'appliance/sip-engine/main',
   recorder: 'appliance/recorder/main',
-  'rtp-worker-main': 'appliance/recorder/capture/rtp-worker-main',
   business: 'appliance/business/main',
   'signer-main': 'appliance/business/patients/consents/signer/signer-main',
   public: 'appliance/public/main',
@@ -60,6 +60,25 @@ const shapes = {
   },
 };
 
+/** Compiles the recorder's addon next to its program. ops/setup/programs.mjs watches the source. */
+const udpBatch = {
+  name: 'udp-batch',
+  writeBundle() {
+    const flags = [
+      '-shared',
+      '-fPIC',
+      '-O2',
+      '-Wall',
+      '-Wextra',
+      '-fstack-protector-strong',
+      '-fstack-clash-protection',
+      '-Wl,-z,relro',
+    ];
+    const files = ['-o', 'artefacts/programs/udp-batch.node', 'appliance/recorder/capture/udp-batch.c'];
+    execFileSync('cc', [...flags, ...files], { cwd: here, stdio: 'inherit' });
+  },
+};
+
 /** The script that hospitals embed. The target is that of old phones and their built-in WeChat browser. */
 const widget = {
   input: resolve(here, 'web-admin/features/channels/chat/ui/widget/widget-main.ts'),
@@ -97,7 +116,7 @@ const programs = Object.entries(PROGRAMS).map(([name, main]) => ({
     minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
   },
   transform: { define: NEVER_SET },
-  plugins: [quieten, shapes],
+  plugins: [quieten, ...(name === 'recorder' ? [udpBatch] : []), shapes],
   logLevel: 'silent',
 }));
 

@@ -38,7 +38,7 @@ import { invalidParam, type Archive } from './archive/start-archive.js';
 import { Capture } from './capture/capture.js';
 import { KeySupply } from './capture/key-supply.js';
 import { PartSealer } from './capture/part-sealer.js';
-import { receiveRtp, type RtpEndpoints } from './capture/rtp-receiver.js';
+import { RtpReceiver, type RtpEndpoints } from './capture/rtp-receiver.js';
 import { startTicks } from './capture/start-ticks.js';
 import { TranscriptWriter } from './capture/transcript-writer.js';
 import { decideCertificateAlarms } from './certificate-alarms.js';
@@ -194,7 +194,9 @@ async function main(): Promise<void> {
   const transcripts = new TranscriptWriter({ sealer, isCapturing: (callId) => capture.has(callId), clock });
   const sender = createMirrorSender(context, capture, nextId());
 
-  const rtp = await receiveRtp(rtpEndpointsOf(context), {
+  const rtp = new RtpReceiver({
+    ...rtpEndpointsOf(context),
+    release: node.paths.wardline,
     onAudio: (audio, source, ageMs) => {
       capture.receive(audio, source, ageMs);
     },
@@ -202,10 +204,11 @@ async function main(): Promise<void> {
       log.error({ packets }, 'the recorder fell behind its sockets; audio was lost');
       archive.port.reportLoss(packets * PACKET_MS);
     },
+    clock,
   });
-  const wake = startTicks(clock, async () => {
+  const wake = startTicks(clock, () => {
     const readAtMs = clock.monotonicMs();
-    await rtp.read();
+    rtp.read();
     capture.tick(readAtMs);
     transcripts.tick();
     replica.tick();
@@ -215,11 +218,14 @@ async function main(): Promise<void> {
   const methods = implement(
     RECORDER_CONTRACT,
     {
-      sync: async (params) => {
+      sync: (params) => {
         // Audio that arrived before a pause, a resumption or the end of a call must be handled in the earlier state.
-        await rtp.read();
+        rtp.read();
+        const result = capture.sync(params);
         wake();
-        return capture.sync(params);
+        // A partner that took over without knowing of a pause would record it, so a pause does not wait for the tick.
+        if (params.calls.some(({ state }) => state === 'paused')) sender.tick();
+        return result;
       },
       stored: async ({ calls, silenceMsMax }) => {
         const measured = calls.map(async ({ callId, fromGeneration }) => {
@@ -257,7 +263,7 @@ async function main(): Promise<void> {
   const stop = async (): Promise<void> => {
     notify.stop();
     await admin.close();
-    await rtp.close();
+    rtp.close();
     capture.closeAll();
     transcripts.closeAll();
     await replica.sealTails();

@@ -3,8 +3,8 @@
  * no method changes a recording.
  */
 import type { Signature } from '../pki/signature.js';
-import { method, type Done } from '../base/contract.js';
-import { array, integer, object, string, text } from '../base/params.js';
+import { method, type Done, type Method, type ParamsOf } from '../base/contract.js';
+import { array, integer, object, string, text, type Bytes } from '../base/params.js';
 import {
   ARCHIVE_CONTRACT,
   type KeyPacket,
@@ -58,7 +58,10 @@ export const REPLICATION_CONTRACT = {
   }>(),
   /** @throws RECORDING_CORRUPT */
   record: method({ callId: text(64) }).returns<CallRecord>(),
-  segments: ARCHIVE_CONTRACT.segments,
+  segments: { params: ARCHIVE_CONTRACT.segments.params } as Method<
+    ParamsOf<typeof ARCHIVE_CONTRACT.segments>,
+    { readonly segments: readonly Bytes[] }
+  >,
   /**
    * Lists the parts that this node is recording. A part in `have` comes with some of the segments after its first
    * `count`, and any other part with its header.
@@ -67,7 +70,8 @@ export const REPLICATION_CONTRACT = {
     readonly parts: readonly {
       readonly partId: string;
       readonly header?: PartHeader;
-      readonly segments: readonly { readonly entry: SegmentEntry; readonly base64: string }[];
+      /** `base64` has kept the name under which release 1.1 expects the segment. */
+      readonly segments: readonly { readonly entry: SegmentEntry; readonly base64: Bytes }[];
     }[];
     readonly hasMore: boolean;
     /** Changes whenever `changes` has something new to report. */

@@ -18,7 +18,7 @@ const VAULT_USER = 'wardline-vault';
 
 /**
  * The recorder's heap is small and turns over fast; by default V8 marks all of it every second at 100 calls. Its young
- * generation is smaller than that of the other services, because each of its two threads has one.
+ * generation is smaller than that of the other services, because the audio is outside the heap.
  */
 const RECORDER_FLAGS = [
   '--heap-growing-percent=200',

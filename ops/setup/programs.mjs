@@ -8,6 +8,8 @@ const STAMP = 'artefacts/programs/.made';
 const CONFIG = 'rolldown.config.mjs';
 /** The chat widget is browser code, so it is bundled from its sources and is not part of `built`. */
 const WIDGET = 'web-admin/features/channels/chat/ui/widget';
+/** The bundler also compiles this C file. */
+const ADDON = 'appliance/recorder/capture/udp-batch.c';
 
 /** @typedef {import('./runner.mjs').Run} Run */
 
@@ -22,7 +24,8 @@ const WIDGET = 'web-admin/features/channels/chat/ui/widget';
  */
 export async function makePrograms({ run, folder, built, logPath }) {
   const widget = fs.existsSync(join(folder, WIDGET)) ? fs.readdirSync(join(folder, WIDGET)) : [];
-  const inputs = [CONFIG, ...widget.map((name) => join(WIDGET, name))];
+  const addon = fs.existsSync(join(folder, ADDON)) ? [ADDON] : [];
+  const inputs = [CONFIG, ...addon, ...widget.map((name) => join(WIDGET, name))];
   const stamp = [built, ...inputs.map((path) => fs.readFileSync(join(folder, path), 'utf8'))].join('\n');
   const stampPath = join(folder, STAMP);
   if (fs.existsSync(stampPath) && fs.readFileSync(stampPath, 'utf8') === stamp) return false;

@@ -2,6 +2,7 @@
 import { dirname } from 'node:path';
 import type { Client } from '#cluster/base/contract.js';
 import { syncPath } from '#cluster/base/durable-file.js';
+import { toBuffer } from '#cluster/base/params.js';
 import type { ClosedPart, ReplicationContract } from '#cluster/contracts/recorder-replication.js';
 import type { PartManifest } from '#cluster/contracts/recorder.js';
 import { findManifestSigner } from '#cluster/recording/manifest.js';
@@ -66,7 +67,7 @@ export class CallCopier {
         disk.requireRoom();
         const request = { callId, partId, fromSeq: range.entries[0]?.seq ?? 0, count: range.entries.length };
         const { segments } = await peer.request('segments', request);
-        const data = Buffer.concat(segments.map((segment) => Buffer.from(segment, 'base64')));
+        const data = Buffer.concat(segments.map(toBuffer));
         if (data.length !== range.bytes || findSegments(range, data) === undefined) {
           throw calls.reportDamage(
             callId,

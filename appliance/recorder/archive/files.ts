@@ -30,23 +30,33 @@ async function writeFully(file: FileHandle, data: Uint8Array, offset: number): P
 /** A file that stays open between writes, because opening and closing it costs more CPU than a write. */
 export class GrowingFile {
   readonly #path: string;
-  readonly #flags: number;
   #file: FileHandle | undefined;
+  #isDurable = false;
 
-  constructor(path: string, isDurable: boolean) {
+  constructor(path: string) {
     this.#path = path;
-    this.#flags = constants.O_WRONLY | constants.O_CREAT | (isDurable ? constants.O_DSYNC : 0);
   }
 
-  /** Writes at a fixed offset, so that a retry overwrites whatever a failed attempt left behind. Calls must not overlap. */
-  async writeAt(offset: number, data: Uint8Array): Promise<void> {
-    this.#file ??= await open(this.#path, this.#flags, FILE_MODE);
+  /**
+   * Writes at a fixed offset, so that a retry overwrites whatever a failed attempt left behind. Calls must not overlap.
+   * @param isDurable Waits until this data is on the disk. Earlier writes need `sync`.
+   */
+  async writeAt(offset: number, data: Uint8Array, isDurable: boolean): Promise<void> {
+    if (isDurable !== this.#isDurable) await this.close();
+    this.#isDurable = isDurable;
+    const flags = constants.O_WRONLY | constants.O_CREAT | (isDurable ? constants.O_DSYNC : 0);
+    this.#file ??= await open(this.#path, flags, FILE_MODE);
     try {
       await writeFully(this.#file, data, offset);
     } catch (error) {
       await this.close();
       throw error;
     }
+  }
+
+  /** Flushes the finished writes to the disk. It may overlap with the other methods. */
+  async sync(): Promise<void> {
+    await (this.#file?.datasync() ?? syncPath(this.#path).catch(ifMissing));
   }
 
   /** A later write opens the file again. */
@@ -63,8 +73,8 @@ export async function writeAt(
   data: Uint8Array,
   isDurable: boolean,
 ): Promise<void> {
-  const file = new GrowingFile(path, isDurable);
-  await file.writeAt(offset, data);
+  const file = new GrowingFile(path);
+  await file.writeAt(offset, data, isDurable);
   await file.close();
 }
 

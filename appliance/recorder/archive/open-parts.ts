@@ -19,6 +19,8 @@ import { bytesOf, mergeKeyPackets, mergePart } from './merge-parts.js';
 
 /** Half of Node's file threads, so that the segments of live calls never queue behind a backlog of ended ones. */
 const CLOSING_MAX = 2;
+/** The most segments at the end of this node's own part that may not be on its disk yet. Recovery verifies that many. */
+const UNSYNCED_MAX = 8;
 
 export interface OpenPart {
   readonly header: PartHeader;
@@ -27,6 +29,10 @@ export interface OpenPart {
   /** True for a part that this node was recording before it restarted. */
   readonly isAbandoned: boolean;
   journalBytes: number;
+  /** How many of `segments` are known to be on this node's disk. */
+  syncedCount: number;
+  /** The most segments that another node has confirmed. Undefined until one has started a copy. */
+  copiedCount?: number;
   files?: { readonly segments: GrowingFile; readonly journal: GrowingFile };
   /** The last of `segments` while this node records the part. It is all that a peer normally asks for. */
   newest?: Uint8Array | undefined;
@@ -51,6 +57,29 @@ export function manifestOf({ header, segments }: OpenPart): PartManifest {
 
 function linesOf(values: readonly object[]): Buffer {
   return Buffer.from(values.map((value) => `${JSON.stringify(value)}\n`).join(''));
+}
+
+/**
+ * Returns whether the next segments of this node's own part may wait for a later sync, because another node is copying
+ * the part. A confirmation comes with the request after the copy, so it may be one segment behind.
+ */
+function maySyncLater(
+  { segments: { length }, syncedCount, copiedCount }: OpenPart,
+  addedCount: number,
+): boolean {
+  return (
+    copiedCount !== undefined &&
+    copiedCount >= length - 1 &&
+    length + addedCount - syncedCount <= UNSYNCED_MAX
+  );
+}
+
+async function sync(part: OpenPart): Promise<void> {
+  const count = part.segments.length;
+  if (part.files === undefined || part.syncedCount >= count) return;
+  await part.files.segments.sync();
+  await part.files.journal.sync();
+  part.syncedCount = Math.max(part.syncedCount, count);
 }
 
 async function release(part: OpenPart): Promise<void> {
@@ -107,12 +136,21 @@ export class OpenParts {
     await ensureFolder(dirname(segmentsPath));
     await writeAt(this.#journalPath(header), 0, lines, isOwn);
     if (isOwn) await syncPath(this.#options.folder);
-    const part = { header, segments: [...segments], isAbandoned: false, journalBytes: lines.length };
+    const part = {
+      header,
+      segments: [...segments],
+      isAbandoned: false,
+      journalBytes: lines.length,
+      syncedCount: 0,
+    };
     this.#parts.set(header.partId, part);
     return part;
   }
 
-  /** Safe to retry. Calls for one part must not overlap. A copy is not synced until it is closed. */
+  /**
+   * Safe to retry. Calls for one part must not overlap. A copy is not synced until it is closed, and this
+   * node's own part is synced at once unless another node is copying it.
+   */
   async append(
     part: OpenPart,
     segments: readonly { entry: SegmentEntry; data: Uint8Array }[],
@@ -121,19 +159,30 @@ export class OpenParts {
     const isOwn = this.#isOwn(part.header);
     const entries = segments.map(({ entry }) => entry);
     const lines = linesOf(entries);
+    const isDurable = isOwn && !maySyncLater(part, segments.length);
     part.files ??= {
-      segments: new GrowingFile(calls.segmentsPath(part.header), isOwn),
-      journal: new GrowingFile(this.#journalPath(part.header), isOwn),
+      segments: new GrowingFile(calls.segmentsPath(part.header)),
+      journal: new GrowingFile(this.#journalPath(part.header)),
     };
-    await part.files.segments.writeAt(
-      bytesOf(part.segments),
-      Buffer.concat(segments.map(({ data }) => data)),
-    );
+    if (isDurable) await sync(part);
+    const data =
+      (segments.length === 1 ? segments[0]?.data : undefined) ??
+      Buffer.concat(segments.map((one) => one.data));
+    await part.files.segments.writeAt(bytesOf(part.segments), data, isDurable);
     if (isOwn && part.segments.length === 0) await syncPath(dirname(calls.segmentsPath(part.header)));
-    await part.files.journal.writeAt(part.journalBytes, lines);
+    await part.files.journal.writeAt(part.journalBytes, lines, isDurable);
     if (isOwn) part.newest = segments.at(-1)?.data;
     part.journalBytes += lines.length;
     part.segments.push(...entries);
+    if (isDurable) part.syncedCount = part.segments.length;
+  }
+
+  /** Syncs the parts that this node records, one at a time, so that the file threads stay free for new segments. */
+  async syncOwn(): Promise<void> {
+    const failures: unknown[] = [];
+    for (const part of this.all())
+      if (this.#isOwn(part.header)) await sync(part).catch((error: unknown) => failures.push(error));
+    if (failures.length > 0) throw failures[0];
   }
 
   /** Signs the part and adds it to its call record, unless that has a better version. Safe to retry. */
@@ -154,7 +203,7 @@ export class OpenParts {
     const { header } = part;
     const manifest = { ...manifestOf(part), ...ending };
     const isEmpty = manifest.segments.length === 0 && manifest.lostTail === undefined;
-    if (!this.#isOwn(header)) await syncPath(calls.segmentsPath(header)).catch(ifMissing);
+    if (part.syncedCount < part.segments.length) await syncPath(calls.segmentsPath(header)).catch(ifMissing);
     const record = await calls.update(header.callId, (known) => {
       if (isEmpty || known.erased !== undefined) return known;
       const parts = mergePart(known.parts, {
@@ -181,6 +230,10 @@ export class OpenParts {
     return `${this.#options.folder}/${partId}.jsonl`;
   }
 
+  async #isIntact(part: OpenPart, index: number): Promise<boolean> {
+    return (await this.#options.calls.findLocalSegments(rangeOf(manifestOf(part), index, 1))) !== undefined;
+  }
+
   async #recover(path: string): Promise<void> {
     const lines = (await readFile(path, 'utf8')).split('\n').slice(0, -1).map(findJson);
     const torn = lines.indexOf(undefined);
@@ -194,12 +247,17 @@ export class OpenParts {
       await rm(path);
       return;
     }
-    const part: OpenPart = { header, segments, isAbandoned: this.#isOwn(header), journalBytes: 0 };
-    while (segments.length > 0) {
-      const last = rangeOf(manifestOf(part), segments.length - 1, 1);
-      if ((await this.#options.calls.findLocalSegments(last)) !== undefined) break;
-      segments.pop();
-    }
+    const part: OpenPart = {
+      header,
+      segments,
+      isAbandoned: this.#isOwn(header),
+      journalBytes: 0,
+      syncedCount: 0,
+    };
+    // After a power cut, any unsynced segment may be missing, also one before an intact one.
+    for (let index = Math.max(0, segments.length - UNSYNCED_MAX); index < segments.length - 1; index += 1)
+      if (!(await this.#isIntact(part, index))) segments.length = index;
+    while (segments.length > 0 && !(await this.#isIntact(part, segments.length - 1))) segments.pop();
     part.journalBytes = linesOf([header, ...segments]).length;
     this.#parts.set(header.partId, part);
   }

@@ -6,6 +6,7 @@
 import type { Clock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { DONE, type Handlers, type ResultOf } from '#cluster/base/contract.js';
+import { toBuffer } from '#cluster/base/params.js';
 import type { ReplicationContract } from '#cluster/contracts/recorder-replication.js';
 import { matchesEntry } from '#cluster/recording/manifest.js';
 import { findPart, rangeOf, type CallStore } from './call-store.js';
@@ -76,20 +77,14 @@ async function listOpenParts(
       parts.push({ partId, header, segments: [] });
       continue;
     }
+    part.copiedCount = Math.max(part.copiedCount ?? 0, count);
     const range = rangeOf(manifestOf(part), count, bytes < OPEN_BYTES_MAX ? OPEN_SEGMENTS_MAX : 0);
     const cached =
       count === part.segments.length - 1 && part.newest !== undefined ? [part.newest] : undefined;
     const data = range.bytes === 0 ? [] : (cached ?? (await options.calls.findLocalSegments(range)));
     const segments = range.entries.flatMap((entry, index) => {
       const segment = data?.[index];
-      return segment === undefined
-        ? []
-        : [
-            {
-              entry,
-              base64: Buffer.from(segment.buffer, segment.byteOffset, segment.length).toString('base64'),
-            },
-          ];
+      return segment === undefined ? [] : [{ entry, base64: segment }];
     });
     bytes += range.bytes;
     hasMore ||= data !== undefined && count + segments.length < part.segments.length;
@@ -120,9 +115,7 @@ export class Supplier {
         return { logId: changes.id, callIds, nextPosition, s3: s3Config.current };
       },
       record: ({ callId }) => calls.read(callId),
-      segments: async (request) => ({
-        segments: (await reader.segments(request)).map((segment) => segment.toString('base64')),
-      }),
+      segments: async (request) => ({ segments: await reader.segments(request) }),
       openParts: async ({ have }) => {
         const reply = await listOpenParts(
           this.#options,
@@ -262,7 +255,7 @@ export class Puller {
     }
     if (copy?.header.nodeId !== this.#peer.nodeId || segments.length === 0) return;
     disk.requireRoom();
-    const decoded = segments.map(({ entry, base64 }) => ({ entry, data: Buffer.from(base64, 'base64') }));
+    const decoded = segments.map(({ entry, base64 }) => ({ entry, data: toBuffer(base64) }));
     if (!decoded.every(({ entry, data }) => matchesEntry(entry, data))) {
       throw archiveErrors.RECORDING_CORRUPT({
         callId: copy.header.callId,

@@ -33,6 +33,8 @@ import { S3Tier } from './s3-tier.js';
 
 const POLL_MS = 1000;
 const SAVE_MS = 5000;
+/** A power cut of every node loses this much more of each open part (docs/developer/recording.md). */
+const SYNC_MS = 10_000;
 const RETRY_MS = 30_000;
 const S3_PROBE_MS = 60_000;
 const BATCH_CALLS = 100;
@@ -142,6 +144,7 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
   repeat('close interrupted parts', RETRY_MS, closeAbandoned);
   repeat('measure the disk', POLL_MS, () => disk.refresh());
   repeat('retry writes', POLL_MS, () => writers.retry());
+  repeat('sync open parts', SYNC_MS, () => openParts.syncOwn());
   repeat('save progress', SAVE_MS, () => progress.save());
   repeat('repair', RETRY_MS, () => repair.repairAll());
   repeat('scrub', RETRY_MS, () => repair.scrubNext().then(() => true));

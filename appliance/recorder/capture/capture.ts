@@ -79,7 +79,7 @@ export class Capture {
   }
 
   /**
-   * Seals complete segments and closes the calls that are over. Call it about every 100 ms.
+   * Seals complete segments and closes the calls that are over. Call it at each tick (start-ticks.ts).
    * @param readAtMs The monotonic time up to which all packets have been received. After a stall, later ones still wait.
    */
   tick(readAtMs: number): void {

@@ -1,29 +1,27 @@
 import type { Clock, Timer } from '#cluster/base/clock.js';
 
-/** The mirror's interval, and so the most audio that is lost with the node (continuity rule 18). */
-const TICK_MS = 100;
+/**
+ * The mirror's interval. With the takeover's own gap of about 100 ms, it must stay within the 400 ms that a recording
+ * may lose with its node (continuity rule 18).
+ */
+export const TICK_MS = 200;
 const IDLE_TICK_MS = 1000;
 
 /**
- * Runs the capture side's tick every 100 ms, or every second while it reports that there are no calls.
+ * Runs the capture side's tick every `TICK_MS`, or every second while it reports that there are no calls.
  * @returns A function to call when a call may have started.
  */
-export function startTicks(clock: Clock, tick: () => Promise<{ readonly hasCalls: boolean }>): () => void {
+export function startTicks(clock: Clock, tick: () => { readonly hasCalls: boolean }): () => void {
   let idleTimer: Timer | undefined;
-  let isWoken = false;
   const run = (): void => {
     const dueMs = clock.monotonicMs() + TICK_MS;
     idleTimer?.cancel();
     idleTimer = undefined;
-    isWoken = false;
-    void tick().then(({ hasCalls }) => {
-      if (hasCalls || isWoken) clock.schedule(Math.max(0, dueMs - clock.monotonicMs()), run);
-      else idleTimer = clock.schedule(IDLE_TICK_MS, run);
-    });
+    if (tick().hasCalls) clock.schedule(Math.max(0, dueMs - clock.monotonicMs()), run);
+    else idleTimer = clock.schedule(IDLE_TICK_MS, run);
   };
   run();
   return () => {
-    isWoken = true;
     if (idleTimer !== undefined) run();
   };
 }

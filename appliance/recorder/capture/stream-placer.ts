@@ -17,8 +17,11 @@ const TOLERANCE_MS = 500;
  * overwrite the delayed audio.
  */
 const AHEAD_MS_MAX = 3000;
-/** Long enough to tell a burst of delayed packets from a timestamp jump. */
-const HOLD_MS_MIN = 200;
+/**
+ * Long enough to tell a burst of delayed packets from a timestamp jump. Held audio is not mirrored, so this is less than
+ * a tick (start-ticks.ts).
+ */
+const HOLD_MS_MIN = 150;
 const HOLD_MS_MAX = 10_000;
 const HELD_PACKETS_MAX = 1000;
 /** A source that call control has just named cannot have been reused yet. */

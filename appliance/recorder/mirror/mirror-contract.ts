@@ -1,6 +1,6 @@
 /** The method by which a recorder mirrors its calls into the memory of its partner (continuity rule 18). */
 import { method } from '#cluster/base/contract.js';
-import { array, integer, number, object, oneOf, optional, text } from '#cluster/base/params.js';
+import { array, bytes, integer, number, object, oneOf, optional, text } from '#cluster/base/params.js';
 import { channel, retentionClass } from '#cluster/contracts/recorder.js';
 
 const anchor = object({ ssrc: integer(0), timestamp: integer(0), position: integer(0) });
@@ -21,8 +21,8 @@ export const MIRROR_CONTRACT = {
           pauses: integer(0),
           nowMs: number(0, Number.MAX_SAFE_INTEGER),
         }),
-        /** `samples` is A-law in base64. */
-        chunks: array(object({ channel, pauses: integer(0), position: integer(0), samples: text() })),
+        /** `samples` is A-law. */
+        chunks: array(object({ channel, pauses: integer(0), position: integer(0), samples: bytes })),
       }),
     ),
   }).returns<{ readonly done: true }>(),

@@ -1,5 +1,6 @@
 /** Holds the partner's most recent audio in memory, and seals it if the partner's recorder fails. */
 import type { ParamsOf } from '#cluster/base/contract.js';
+import { toBuffer } from '#cluster/base/params.js';
 import type { PartManifest } from '#cluster/contracts/recorder.js';
 import { stitchParts } from '#cluster/recording/timeline.js';
 import { AudioBuffer } from '../capture/audio-buffer.js';
@@ -15,7 +16,7 @@ const FAILED_MS = 2500;
 /** Longer than any takeover. */
 const KEEP_CALL_MS = 60_000;
 /** Lets the clock offset follow a drift between the two nodes. */
-const OFFSET_DECAY_MS = 0.1;
+const OFFSET_DECAY_MS = 0.2;
 
 interface MirroredCall {
   call: CallSnapshot;
@@ -65,7 +66,7 @@ export class MirrorReplica implements PartnerCalls {
       const offsetMs = Math.max(call.nowMs - nowMs, (known?.offsetMs ?? -Infinity) - OFFSET_DECAY_MS);
       const tail = known?.tail ?? new AudioBuffer(chunks[0]?.pauses ?? call.pauses);
       for (const { channel, pauses, position, samples } of chunks)
-        tail.add({ channel, pauses, position, samples: Buffer.from(samples, 'base64') });
+        tail.add({ channel, pauses, position, samples: toBuffer(samples) });
       const mailbox = known === undefined || known.mailbox === call.mailbox ? call.mailbox : undefined;
       this.#calls.set(call.callId, { call, offsetMs, updatedAtMs: nowMs, tail, mailbox });
     }

@@ -3,7 +3,6 @@ import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { Client } from '#cluster/base/contract.js';
 import type { CaptureAlarmCode, ServiceAlarm } from '#cluster/contracts/recorder.js';
-import type { Chunk } from '../capture/audio-buffer.js';
 import type { CallUpdate } from '../capture/call-capture.js';
 import type { MirrorContract } from './mirror-contract.js';
 
@@ -24,19 +23,10 @@ export interface MirrorSenderOptions {
   readonly clock: Clock;
 }
 
-function encodeChunk({
-  channel,
-  pauses,
-  position,
-  samples,
-}: Chunk): Omit<Chunk, 'samples'> & { readonly samples: string } {
-  const base64 = Buffer.from(samples.buffer, samples.byteOffset, samples.length).toString('base64');
-  return { channel, pauses, position, samples: base64 };
-}
-
 export class MirrorSender {
   readonly #options: MirrorSenderOptions;
   #isSending = false;
+  #isDue = false;
   #sentAtMs = -Infinity;
   #updatedAtMs = -Infinity;
   #answeredAtMs: number;
@@ -53,11 +43,15 @@ export class MirrorSender {
     return [{ code: 'recordingMirrorDown', detail: failure }];
   }
 
-  /** Call it every 100 ms. While a message is in flight, the audio waits for the next one. */
+  /** Call it at each tick. If a message is in flight, the next one follows as soon as that has been answered. */
   tick(): void {
+    this.#isDue = this.#isSending;
     if (this.#isSending) return;
     this.#isSending = true;
-    void this.#send(this.#options.clock.monotonicMs()).finally(() => (this.#isSending = false));
+    void this.#send(this.#options.clock.monotonicMs()).finally(() => {
+      this.#isSending = false;
+      if (this.#isDue) this.tick();
+    });
   }
 
   /** A failed update is not repeated: its audio is stored anyway unless this recorder fails within seconds too. */
@@ -71,10 +65,7 @@ export class MirrorSender {
     if (partner === undefined || (!isUrgent && nowMs - this.#sentAtMs < intervalMs)) return;
     this.#sentAtMs = nowMs;
     try {
-      await partner('mirror', {
-        processId,
-        updates: updates.map(({ call, chunks }) => ({ call, chunks: chunks.map(encodeChunk) })),
-      });
+      await partner('mirror', { processId, updates });
       this.#failure = undefined;
       this.#answeredAtMs = nowMs;
     } catch (error) {

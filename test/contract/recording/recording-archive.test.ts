@@ -54,6 +54,17 @@ spec('the archive of one node', { deadlineMs: 20_000 }, (it) => {
     await assertAudio(a, part, 3);
   });
 
+  it('recovers a part whose unsynced segments reached the disk out of order', async (t) => {
+    const a = (await ArchiveSite.open(t, ['a'])).node('a');
+    const part = a.record().append(12);
+    await a.waitForPart(part, hasSegments(12));
+    await a.crash();
+    writeFileSync(a.pathOf(part), readFileSync(a.pathOf(part)).fill(0, 4096, 8192));
+    await a.start();
+    await a.waitForPart(part, isInterrupted);
+    await assertAudio(a, part, 4);
+  });
+
   it('buffers while only the reserve is left, states what it drops, and recovers', async (t) => {
     const a = (await ArchiveSite.open(t, ['a'])).node('a');
     const large = (): Buffer => Buffer.alloc(8 * 2 ** 20);

@@ -40,11 +40,11 @@ spec('a recorder that cannot keep up', { deadlineMs: 60_000 }, (it) => {
   it('reports the packets that its sockets dropped, and confirms only the audio that it stored', async (t) => {
     const site = await RecorderSite.open(t);
     const recorder = await site.start('a');
-    const placing = site.place([{ calls: 50, callsPerSecond: 50, talkMs: 10_000 }]);
+    const placing = site.place([{ calls: 200, callsPerSecond: 200, talkMs: 15_000 }]);
     await waitFor('a segment is stored', () => site.listCalls('a'), { deadlineMs: 20_000 });
     recorder.child.kill('SIGSTOP');
-    // The socket's buffer holds about 2 s of these calls.
-    await new RealClock().sleep(5000);
+    // The sockets' buffers hold about 4 s of these calls.
+    await new RealClock().sleep(10_000);
     recorder.child.kill('SIGCONT');
     const callIds = (await placing).flat().map(({ callId }) => callId);
     await recorder.shows(/audio was lost/);
@@ -53,6 +53,6 @@ spec('a recorder that cannot keep up', { deadlineMs: 60_000 }, (it) => {
     const { storedMs } = await site.ask('stored', { calls, silenceMsMax: 1000 });
     assert.is(storedMs['unknown'], 0);
     for (const callId of callIds)
-      assert.ok(storedMs[callId]! > 3000 && storedMs[callId]! < 9000, String(storedMs[callId]));
+      assert.ok(storedMs[callId]! > 3000 && storedMs[callId]! < 14_000, String(storedMs[callId]));
   });
 });

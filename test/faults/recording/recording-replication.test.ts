@@ -38,6 +38,20 @@ spec('replication of recordings', { deadlineMs: 30_000 }, (it) => {
     }
   });
 
+  it('gives a node back the segments that it had not synced before a power cut', async (t) => {
+    const site = await ArchiveSite.open(t, ['a', 'b']);
+    const [a, b] = [site.node('a'), site.node('b')];
+    const part = a.record().append(7);
+    await b.waitForPart(part, hasSegments(7));
+    await a.crash();
+    writeFileSync(a.pathOf(part), readFileSync(a.pathOf(part)).fill(0, 2048, 4096));
+    await a.start();
+    for (const node of [a, b]) {
+      await node.waitForPart(part, (stored) => isInterrupted(stored) && hasSegments(7)(stored));
+      await assertAudio(node, part);
+    }
+  });
+
   it('is silent while there is nothing to copy, and resumes with the next part, also after a restart', async (t) => {
     const site = await ArchiveSite.open(t, ['a', 'b']);
     const [a, b] = [site.node('a'), site.node('b')];

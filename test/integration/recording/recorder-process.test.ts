@@ -38,7 +38,7 @@ class LoneRecorder {
     this.#root = root;
     this.#vault = vault;
     const paths = { config: `${root}/config`, data: `${root}/data`, run: `${root}/run` };
-    this.#node = parseNode({ version: 1, nodeId: 'a', paths });
+    this.#node = parseNode({ version: 1, nodeId: 'a', paths: { ...paths, wardline: projectRoot } });
   }
 
   static async create(t: TestContext): Promise<LoneRecorder> {

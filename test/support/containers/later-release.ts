@@ -60,12 +60,13 @@ export async function writeLaterRelease(folder: string, release: LaterRelease): 
   const edits = planEdits(release);
   const unused = new Set(edits);
   for (const name of await readdir(`${projectRoot}/artefacts/programs`)) {
-    let code = await readFile(`${projectRoot}/artefacts/programs/${name}`, 'utf8');
+    // Latin-1 leaves every byte of a compiled addon as it is.
+    let code = await readFile(`${projectRoot}/artefacts/programs/${name}`, 'latin1');
     for (const edit of edits) {
       if (edit[0].test(code)) unused.delete(edit);
       code = code.replace(...edit);
     }
-    await writeFile(`${folder}/artefacts/programs/${name}`, code);
+    await writeFile(`${folder}/artefacts/programs/${name}`, code, 'latin1');
   }
   if (unused.size > 0)
     throw new Error(`no program matches ${[...unused].map(([one]) => String(one)).join(', ')}`);

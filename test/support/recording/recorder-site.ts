@@ -6,8 +6,9 @@ import { promisify } from 'node:util';
 import { RealClock } from '#cluster/base/clock.js';
 import { socketClient, type Client } from '#cluster/base/contract.js';
 import type { RecorderContract } from '#cluster/contracts/recorder.js';
-import type { CallRecord } from '#cluster/contracts/recorder-replication.js';
-import { deriveSegmentKey, openSegment } from '#cluster/openpgp/open-segment.js';
+import type { CallRecord, ClosedPart } from '#cluster/contracts/recorder-replication.js';
+import { deriveSegmentKey, openSegment, SAMPLES_PER_MS } from '#cluster/openpgp/open-segment.js';
+import { stitchParts } from '#cluster/recording/timeline.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { pkiFiles, pkiFolder, recorderFiles } from '#firmware-config/paths/recording-files.js';
@@ -30,12 +31,21 @@ export interface Wave {
   readonly calls: number;
   readonly callsPerSecond: number;
   readonly talkMs: number;
+  /** The parties send the audio of stamped-audio.ts. By default every sample is 1. */
+  readonly isStamped?: boolean;
 }
 
 export interface PlacedCall {
   readonly callId: string;
+  /** When its first packet was due. */
+  readonly startWallMs: number;
   /** The longest time for which the recorder reported no new segment of the call. */
   readonly unstoredMs: number;
+}
+
+async function readParts(recordPath: string): Promise<CallRecord['parts']> {
+  const [line = ''] = (await readFile(recordPath, 'utf8')).split('\n');
+  return (JSON.parse(line) as CallRecord).parts;
 }
 
 export class RecorderSite {
@@ -111,23 +121,43 @@ export class RecorderSite {
 
   /** Returns the parts in a call record that its recorder closed at the end of the call. */
   async readEndedParts(recordPath: string): Promise<CallRecord['parts']> {
-    const [line = ''] = (await readFile(recordPath, 'utf8')).split('\n');
-    return (JSON.parse(line) as CallRecord).parts.filter(({ manifest }) => manifest.endReason === 'ended');
+    return (await readParts(recordPath)).filter(({ manifest }) => manifest.endReason === 'ended');
   }
 
   /** Returns the samples of both parties in those parts. */
   async decrypt(recordPath: string): Promise<Buffer> {
-    const samples: Buffer[] = [];
-    for (const { manifest, keyPackets } of await this.readEndedParts(recordPath)) {
-      const sessionKey = await this.#vault.unwrap(keyPackets[0]!);
-      let rest = await readFile(recordPath.replace(/json$/, `${manifest.partId}.rec`));
-      for (const { bytes } of manifest.segments) {
-        const segment = rest.subarray(0, bytes);
-        rest = rest.subarray(bytes);
-        samples.push(openSegment(deriveSegmentKey(sessionKey, segment), segment).data);
-      }
-    }
-    return Buffer.concat(samples);
+    const parts = await this.readEndedParts(recordPath);
+    return Buffer.concat(
+      (await Promise.all(parts.map((part) => this.#openSegments(recordPath, part)))).flat(),
+    );
+  }
+
+  /** Returns each party's samples as a player would stitch them from a node's closed parts, without the gaps. */
+  async play(nodeId: string, callId: string): Promise<readonly Buffer[]> {
+    const recordPath = (await this.listCalls(nodeId)).get(callId) ?? '';
+    const parts = await readParts(recordPath);
+    const segments = new Map<string, readonly Buffer[]>();
+    for (const part of parts) segments.set(part.manifest.partId, await this.#openSegments(recordPath, part));
+    const { spans } = stitchParts(parts.map(({ manifest }) => manifest));
+    return [0, 1].map((party) =>
+      Buffer.concat(
+        spans.map(({ partId, seq, offsetMs, durationMs }) => {
+          const data = segments.get(partId)![seq]!;
+          const start = (party * data.length) / 2 + offsetMs * SAMPLES_PER_MS;
+          return data.subarray(start, start + durationMs * SAMPLES_PER_MS);
+        }),
+      ),
+    );
+  }
+
+  async #openSegments(recordPath: string, { manifest, keyPackets }: ClosedPart): Promise<readonly Buffer[]> {
+    const sessionKey = await this.#vault.unwrap(keyPackets[0]!);
+    let rest = await readFile(recordPath.replace(/json$/, `${manifest.partId}.rec`));
+    return manifest.segments.map(({ bytes }) => {
+      const segment = rest.subarray(0, bytes);
+      rest = rest.subarray(bytes);
+      return openSegment(deriveSegmentKey(sessionKey, segment), segment).data;
+    });
   }
 
   #nodeOf(nodeId: string, wardline = projectRoot): NodeConfig {

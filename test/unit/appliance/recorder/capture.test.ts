@@ -1,6 +1,7 @@
 import { RecordingCheck } from '#appliance/call-control/recording/recording-check.js';
 import { AudioBuffer } from '#appliance/recorder/capture/audio-buffer.js';
-import { BatchWriter, readBatch } from '#appliance/recorder/capture/rtp-batch.js';
+import { RtpBatch } from '#appliance/recorder/capture/rtp-batch.js';
+import { TICK_MS } from '#appliance/recorder/capture/start-ticks.js';
 import { findRtpAudio } from '#cluster/base/rtp-packet.js';
 import { MIRROR_CONTRACT, type MirrorContract } from '#appliance/recorder/mirror/mirror-contract.js';
 import { MirrorSender } from '#appliance/recorder/mirror/mirror-sender.js';
@@ -65,7 +66,7 @@ class Pair {
   a: SimulatedRecorder = this.start('a', () => this.b);
   /** The recorder that receives the RTP copies. */
   media: SimulatedRecorder | undefined = this.a;
-  readonly #batch = new BatchWriter();
+  readonly #batch = new RtpBatch();
   /** What call control repeats every second. */
   #listing: { recorder: SimulatedRecorder; call: RecordedCall } | undefined;
 
@@ -114,7 +115,7 @@ class Pair {
       this.#send(this.caller, 1);
       this.#send(this.callee, 2);
       const nowMs = this.clock.monotonicMs();
-      if (nowMs % 100 !== 0) continue;
+      if (nowMs % TICK_MS !== 0) continue;
       this.#read();
       if (nowMs % 1000 === 0)
         this.#listing?.recorder.capture.sync({ calls: [this.#listing.call], ended: [] });
@@ -136,7 +137,7 @@ class Pair {
 
   /** As in the process, packets are read in a batch before each tick and each message from call control. */
   #read(): void {
-    readBatch(this.#batch.take(), (audio, sender) => this.media?.capture.receive(audio, sender));
+    for (const { audio, sender } of this.#batch.take()) this.media?.capture.receive(audio, sender);
   }
 
   #send(party: Party, port: number): void {
@@ -186,7 +187,7 @@ spec('recording capture', (it) => {
     const pair = await startCall(3000);
     pair.clock.jumpWall(-3_600_000);
     await pair.run(2000);
-    assert.equal(pair.a.capture.sync({ calls: [callOf()], ended: [] }).segmentAgesMs, { call: 900 });
+    assert.equal(pair.a.capture.sync({ calls: [callOf()], ended: [] }).segmentAgesMs, { call: 800 });
     assert.equal(await pair.end(), { caller: [[1, 5000]], callee: [[2, 5000]], gaps: [] });
     assert.equal(
       pair.parts.map(({ segments, endReason }) => [segments.map(({ durationMs }) => durationMs), endReason]),
@@ -434,7 +435,7 @@ spec('voicemail parts', (it) => {
 
 spec('recording mirror', (it) => {
   it('seals the tail of a failed node and records on without call control', async () => {
-    const pair = await startCall(13_500);
+    const pair = await startCall(13_600);
     pair.kill(pair.a);
     // The nodes' wall clocks disagree.
     pair.clock.jumpWall(60_000);
@@ -444,14 +445,14 @@ spec('recording mirror', (it) => {
     pair.list({ generation: 2 }, pair.b);
     await pair.run(1000);
     assert.equal(await pair.end(pair.b), {
-      caller: [[1, 17_500]],
-      callee: [[2, 17_500]],
+      caller: [[1, 17_600]],
+      callee: [[2, 17_600]],
       gaps: [['failover', 200]],
     });
     const tails = pair.parts.filter(({ isMirrored }) => isMirrored);
     assert.equal(
       tails.map(({ segments }) => segments.map(({ durationMs }) => durationMs)),
-      [[1500]],
+      [[1600]],
     );
     assert.is(pair.parts.length, 3);
   });
@@ -473,14 +474,45 @@ spec('recording mirror', (it) => {
   });
 
   it('seals the tail of a recorder that restarts at once', async () => {
-    const pair = await startCall(3500);
+    const pair = await startCall(3600);
     pair.kill(pair.a);
     await pair.run(600);
     pair.media = pair.a = pair.start('restarted', () => pair.b);
     pair.list();
     await pair.run(1000);
     const { caller, gaps } = await pair.end();
-    assert.equal([caller, gaps], [[[1, 4500]], [['interrupted', 600]]]);
+    assert.equal([caller, gaps], [[[1, 4600]], [['interrupted', 600]]]);
+  });
+
+  it("has all but the last tick of a failed node's audio", async () => {
+    for (let talkMs = 400; talkMs <= 2600; talkMs += STEP_MS) {
+      const pair = await startCall(talkMs);
+      pair.kill(pair.a);
+      await pair.run(3000);
+      const heardMs = (await pair.end(pair.b)).caller[0]?.[1] ?? 0;
+      // The rest of the 400 ms is for the takeover.
+      assert.ok(talkMs - heardMs <= 250, `${String(heardMs)} of ${String(talkMs)} ms`);
+    }
+  });
+
+  it('does not wait for another tick after a late answer', async () => {
+    const answers: (() => void)[] = [];
+    const partner = createClient<MirrorContract>(() => new Promise<void>((resolve) => answers.push(resolve)));
+    const { a, clock } = await startCall(0);
+    const sender = new MirrorSender({
+      partner,
+      takeUpdates: () => a.capture.takeUpdates(),
+      processId: 'a',
+      clock,
+    });
+    sender.tick();
+    sender.tick();
+    assert.is(answers.length, 1);
+    for (const index of [0, 1]) {
+      answers[index]?.();
+      await clock.advance(1);
+      assert.is(answers.length, 2);
+    }
   });
 
   it('neither loses nor repeats audio in a planned move and back', async () => {
