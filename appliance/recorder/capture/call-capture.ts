@@ -128,7 +128,8 @@ export class CallCapture {
   tick(readAtMs: number): void {
     let heldSinceMs = Infinity;
     for (const { placer } of this.#streams.values()) {
-      this.#release(placer, false);
+      // After a slow read, the packets that would explain the held ones may still be in their socket.
+      this.#release(placer, false, readAtMs + this.#offsetMs);
       heldSinceMs = Math.min(heldSinceMs, placer.heldSinceMs);
     }
     const { caller, callee } = this.#latestMs;
@@ -179,8 +180,8 @@ export class CallCapture {
     return placer;
   }
 
-  #release(placer: StreamPlacer, isFinal: boolean): void {
-    const runs = placer.release(this.#nowMs(), isFinal);
+  #release(placer: StreamPlacer, isFinal: boolean, nowMs = this.#nowMs()): void {
+    const runs = placer.release(nowMs, isFinal);
     if (runs === 0) return;
     const fields = { callId: this.callId, runs };
     this.#context.log.warn(fields, 'discarded packets whose source call control did not confirm');

@@ -10,7 +10,7 @@ import { encodeALaw, findTone, toneFrame } from '#cluster/base/tone.js';
 import { createClient, implement, type ParamsOf } from '#cluster/base/contract.js';
 import { openLog } from '#cluster/base/log.js';
 import type { RecordedCall, RecorderContract } from '#cluster/contracts/recorder.js';
-import { coveredMsOf } from '#cluster/recording/timeline.js';
+import { coveredMsOf, stitchParts } from '#cluster/recording/timeline.js';
 import { rtpDatagram } from '#test/support/recording/rtp-datagram.js';
 import {
   listen,
@@ -246,6 +246,34 @@ spec('recording capture', (it) => {
     pair.caller.mode = pair.callee.mode = 'sending';
     await pair.run(500);
     assert.equal(await pair.end(), { caller: [[1, 4000]], callee: [[2, 4000]], gaps: [] });
+  });
+
+  it('keeps old audio at its time when a full socket takes long to handle', async () => {
+    const pair = await startCall(1000);
+    const sender = pair.running.get(pair.a)!;
+    pair.running.delete(pair.a);
+    pair.caller.mode = pair.callee.mode = 'delayed';
+    await pair.run(1000);
+    pair.caller.mode = pair.callee.mode = 'lost';
+    await pair.run(2980);
+    pair.caller.lagMs = pair.callee.lagMs = STEP_MS;
+    pair.caller.mode = pair.callee.mode = 'sending';
+    // The sockets yield the second before the loss. The packets after it wait for the next read.
+    await pair.run(20);
+    const readAtMs = pair.clock.monotonicMs();
+    pair.caller.mode = pair.callee.mode = 'delayed';
+    await pair.run(400);
+    pair.a.capture.tick(readAtMs);
+    pair.running.set(pair.a, sender);
+    pair.caller.lagMs = pair.callee.lagMs = 0;
+    pair.caller.mode = pair.callee.mode = 'sending';
+    await pair.run(600);
+    assert.equal((await pair.end()).caller, [[1, 3020]]);
+    const { startWallMs, gaps } = stitchParts(pair.parts);
+    assert.equal(
+      gaps.map((gap) => [gap.startWallMs - startWallMs, gap.durationMs]),
+      [[2000, 2980]],
+    );
   });
 
   it('loses nothing when packets are late for a while and then catch up', async () => {
