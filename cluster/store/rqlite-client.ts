@@ -1,11 +1,11 @@
 /**
  * HTTPS client for one rqlited. This is the only file that imports the rqlite-js package.
  *
- * Only the package's inherited `fetch` is used. Its query and execute methods drop most options and resend a POST after
- * a connection reset, which writes twice (measured). Retries are left to code that knows whether a statement is
- * idempotent.
+ * The package sends the bulk writes of a restore, a promotion or a merge, and the changes of membership. Only its inherited
+ * `fetch` is used. Its query and execute methods drop most options and resend a POST after a connection reset, which
+ * writes twice (measured). Retries are left to code that knows whether a statement is idempotent.
  *
- * Reads bypass the package. Every process reads each second, and the package nearly triples the CPU time of a request.
+ * Reads and everyday writes bypass the package, which more than doubles the CPU time of a small request (docs/adr/0103).
  */
 import { Agent } from 'node:https';
 import { createSecureContext } from 'node:tls';
@@ -15,7 +15,7 @@ import { fieldsOf, type Fields } from '../base/json.js';
 import { keepLocalConnections, requestHttp } from '../base/request-http.js';
 import { clusterErrors } from '../errors.js';
 import { checkPinnedServer, expiresWallMsOf, type Credentials } from '../pki/credentials.js';
-import { QueryBatcher } from './query-batcher.js';
+import { QueryBatcher, SCAN_DEADLINE_MS } from './query-batcher.js';
 import { refusalOf } from './refusal.js';
 import type { ReadLevel, Row, Statement, StorePort } from './store-port.js';
 
@@ -83,7 +83,7 @@ function shortened(sql: string): string {
 
 interface Connection {
   readonly client: DataApiClient;
-  /** The same agent and login, for reads. */
+  /** The same agent and login, for the requests that bypass the package. */
   readonly https?: { readonly protocol: 'https:'; readonly agent: Agent; readonly auth: string };
 }
 
@@ -106,17 +106,10 @@ export class RqliteClient implements StorePort {
   }
 
   async execute(statements: readonly Statement[], deadlineMs: number): Promise<void> {
-    const { body } = await this.#request(deadlineMs, ({ client }) =>
-      client.fetch({
-        uri: 'db/execute',
-        httpMethod: 'POST',
-        query: { transaction: true },
-        body: statements,
-        timeout: deadlineMs,
-        retries: 0,
-        maxRedirects: 0,
-      }),
-    );
+    const path = '/db/execute?transaction=true';
+    const body = await (deadlineMs > SCAN_DEADLINE_MS
+      ? this.#fetch('POST', path, deadlineMs, statements)
+      : this.#send(path, deadlineMs, statements));
     this.#resultsOf(body, statements);
   }
 
@@ -125,14 +118,14 @@ export class RqliteClient implements StorePort {
   }
 
   readonly #batcher = new QueryBatcher(async (statements, level, deadlineMs) => {
-    const body = await this.#read(`/db/query?level=${level}&associative=true`, deadlineMs, statements);
+    const body = await this.#send(`/db/query?level=${level}&associative=true`, deadlineMs, statements);
     return this.#resultsOf(body, statements).map(({ rows }) => (Array.isArray(rows) ? (rows as Row[]) : []));
   });
 
   /** True when the node has a leader and has caught up with it. */
   async isReady(deadlineMs: number): Promise<boolean> {
     try {
-      await this.#read('/readyz?sync=true', deadlineMs);
+      await this.#send('/readyz?sync=true', deadlineMs);
       return true;
     } catch {
       return false;
@@ -141,7 +134,7 @@ export class RqliteClient implements StorePort {
 
   /** @throws STORE_UNAVAILABLE */
   async raftStatus(deadlineMs: number): Promise<RaftStatus> {
-    const body = fieldsOf(await this.#read('/status', deadlineMs));
+    const body = fieldsOf(await this.#send('/status', deadlineMs));
     const store = fieldsOf(body['store']);
     const raft = fieldsOf(store['raft']);
     return {
@@ -159,12 +152,12 @@ export class RqliteClient implements StorePort {
    * @throws STORE_UNAVAILABLE
    */
   async readVersion(deadlineMs: number): Promise<string> {
-    return textOf(fieldsOf(fieldsOf(await this.#read('/status', deadlineMs))['build'])['version']);
+    return textOf(fieldsOf(fieldsOf(await this.#send('/status', deadlineMs))['build'])['version']);
   }
 
   /** True when rqlited runs under this Raft ID, and its cluster has a member with that ID and suffrage. */
   async isMember(raftId: string, suffrage: 'Voter' | 'Nonvoter', deadlineMs: number): Promise<boolean> {
-    const body = await this.#read('/status', deadlineMs).catch(() => undefined);
+    const body = await this.#send('/status', deadlineMs).catch(() => undefined);
     const { node_id: ownId, nodes } = fieldsOf(fieldsOf(body)['store']);
     const members = Array.isArray(nodes) ? nodes.map(fieldsOf) : [];
     const found = textOf(members.find((one) => one['id'] === raftId)?.['suffrage']);
@@ -177,16 +170,7 @@ export class RqliteClient implements StorePort {
    * @throws STORE_UNAVAILABLE, STORE_NO_LEADER
    */
   async removeMember(raftId: string, deadlineMs: number): Promise<void> {
-    await this.#request(deadlineMs, ({ client }) =>
-      client.fetch({
-        uri: 'remove',
-        httpMethod: 'DELETE',
-        body: { id: raftId },
-        timeout: deadlineMs,
-        retries: 0,
-        maxRedirects: 0,
-      }),
-    );
+    await this.#fetch('DELETE', '/remove', deadlineMs, { id: raftId });
   }
 
   /**
@@ -257,7 +241,19 @@ export class RqliteClient implements StorePort {
     return this.#connection;
   }
 
-  async #read(path: string, deadlineMs: number, statements?: readonly Statement[]): Promise<unknown> {
+  async #fetch(
+    httpMethod: 'POST' | 'DELETE',
+    uri: string,
+    deadlineMs: number,
+    body: object,
+  ): Promise<unknown> {
+    const answer = await this.#request(deadlineMs, ({ client }) =>
+      client.fetch({ uri, httpMethod, body, timeout: deadlineMs, retries: 0, maxRedirects: 0 }),
+    );
+    return answer.body;
+  }
+
+  async #send(path: string, deadlineMs: number, statements?: readonly Statement[]): Promise<unknown> {
     const { host, port, clock } = this.#options;
     const text = await this.#request(deadlineMs, async ({ https }) => {
       const { status, body } = await requestHttp(clock, {

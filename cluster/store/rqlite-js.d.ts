@@ -2,9 +2,8 @@
 declare module 'rqlite-js' {
   interface FetchOptions {
     readonly uri: string;
-    readonly httpMethod: 'GET' | 'POST' | 'DELETE';
+    readonly httpMethod: 'POST' | 'DELETE';
     readonly body?: unknown;
-    readonly query?: Readonly<Record<string, unknown>>;
     /** Milliseconds. */
     readonly timeout: number;
     readonly retries: number;

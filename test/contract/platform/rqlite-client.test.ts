@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { json } from 'node:stream/consumers';
 import { RealClock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { RqliteClient } from '#cluster/store/rqlite-client.js';
@@ -84,21 +85,40 @@ spec('rqlite client', { deadlineMs: 30_000 }, (it) => {
     await assertRejects(nobody.raftStatus(500), /ECONNREFUSED/);
   });
 
-  it('sends a write only once, even if the connection breaks or the server fails', async (t) => {
-    let requests = 0;
-    const breaking = await startServer(t, (request) => {
-      requests += 1;
-      request.socket.destroy();
+  // The deadline decides whether a write goes through rqlite-js.
+  for (const [kind, deadlineMs] of [
+    ['an everyday write', 2000],
+    ['a bulk write', 120_000],
+  ] as const) {
+    it(`sends ${kind} only once, even if the connection breaks or the server fails`, async (t) => {
+      let requests = 0;
+      const breaking = await startServer(t, (request) => {
+        requests += 1;
+        request.socket.destroy();
+      });
+      await assertRejects(breaking.execute([['INSERT INTO x VALUES (1)']], deadlineMs), /store at/);
+      assert.is(requests, 1);
+      const failing = await startServer(t, (_request, response) => {
+        requests += 1;
+        response.writeHead(500).end('boom');
+      });
+      await assertRejects(failing.execute([['INSERT INTO x VALUES (1)']], deadlineMs), /boom/);
+      assert.is(requests, 2);
     });
-    await assertRejects(breaking.execute([['INSERT INTO x VALUES (1)']], 2000), /store at/);
-    assert.is(requests, 1);
-    const failing = await startServer(t, (_request, response) => {
-      requests += 1;
-      response.writeHead(500).end('boom');
+
+    it(`sends ${kind} as one transaction`, async (t) => {
+      const requests: unknown[] = [];
+      const store = await startServer(t, (request, response) => {
+        void json(request).then((body) => {
+          requests.push([request.method, request.url, body]);
+          response.end('{"results":[{}]}');
+        });
+      });
+      const statements = [['INSERT INTO x VALUES (?, ?)', '中文', null]] as const;
+      await store.execute(statements, deadlineMs);
+      assert.equal(requests, [['POST', '/db/execute?transaction=true', statements]]);
     });
-    await assertRejects(failing.execute([['INSERT INTO x VALUES (1)']], 2000), /boom/);
-    assert.is(requests, 2);
-  });
+  }
 
   it('reports an unknown write outcome when there is no leader', async (t) => {
     const body = await startServer(t, (_request, response) => {
