@@ -21,12 +21,29 @@ const GUARD = [
   'rm "$log"',
 ].join('; ');
 
-/** Succeeds if the free space is at least the given percentage of the reserve. */
+/** Succeeds if the free space is at least the given percentage of the reserve. Leaves the disk's figures in variables. */
 const HAS_ROOM = [
   'set -- "$1" $(stat -f -c "%a %b %S" "$data")',
+  'blocks=$3; unit=$4',
   `reserve=$(($3 * $4 * ${String(STORE_RESERVE.percent)} / 100))`,
   `[ $reserve -lt ${String(STORE_RESERVE.bytesMax)} ] || reserve=${String(STORE_RESERVE.bytesMax)}`,
   '[ $(($2 * $4)) -ge $((reserve * $1 / 100)) ]',
+].join('; ');
+
+/**
+ * Calls statfs(2) twice a second, and returns as soon as there is anything for `has_room` to look at. The shell would start two
+ * programs for each measurement, which costs ten times as much. Every Debian system has Perl (package perl-base).
+ *
+ * Only `has_room` decides. This fails at once on an architecture that it does not know, and returns after one pause if its
+ * size of the disk differs from that of `has_room`, so it cannot hide a full disk by misreading the result.
+ */
+const AWAIT_CHANGE = [
+  '($pid, $path, $blocks, $least) = @ARGV',
+  '$statfs = { x86_64 => 137, aarch64 => 43 }->{$Config{archname} =~ s/-.*//r} or exit 1',
+  '$result = " " x 256',
+  'do { select undef, undef, undef, 0.5',
+  'kill(0, $pid) && syscall($statfs, $path, $result) == 0 or exit',
+  '($total, $free) = unpack "x16 Q x8 Q", $result } while $total == $blocks && $free > $least',
 ].join('; ');
 
 /**
@@ -36,7 +53,9 @@ const HAS_ROOM = [
 const WATCH_DISK = [
   'has_room 150 || { echo "the disk of the store is almost full; waiting for free space in $data" >&2; ' +
     'until has_room 150; do sleep 0.5; done; }',
-  `(trap 'kill -KILL $$ 2>&-' EXIT; while has_room 100; do sleep 0.5; kill -0 $$ 2>&- || exit; done; ` +
+  `(trap 'kill -KILL $$ 2>&-' EXIT; while has_room 100; do ` +
+    `perl -MConfig -e '${AWAIT_CHANGE}' $$ "$data" $blocks $((reserve / unit)) || sleep 0.5; ` +
+    'kill -0 $$ 2>&- || exit; done; ' +
     'echo "the disk of the store is almost full; stopping rqlited" >&2) & :',
 ].join('; ');
 

@@ -1,7 +1,7 @@
 /** Fills the disk of one of three real rqlited processes, which run with a node's launcher (docs/adr/0088). */
 import { execFileSync, spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { RealClock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { RqliteClient } from '#cluster/store/rqlite-client.js';
@@ -92,6 +92,22 @@ spec('a full disk under the store', { deadlineMs: 120_000 }, (it) => {
     const [program, ...args] = launchRqlited(files, ['ls', `${folder}/data`]);
     assert.is(execFileSync(program, args, { encoding: 'utf8' }), 'raft\nraft.db\n');
   });
+
+  for (const hasPerl of [true, false])
+    it(`measures the disk ${hasPerl ? 'without starting programs' : 'in the shell if Perl fails'}`, async (t) => {
+      const folder = makeFolder(t);
+      const script = (name: string, line: string) =>
+        writeFile(`${folder}/${name}`, `#!/bin/sh\n${line}\n`, { mode: 0o755 });
+      await script('stat', `printf x >>${folder}/count; exec /usr/bin/stat "$@"`);
+      if (!hasPerl) await script('perl', 'exit 1');
+      const files = { epoch: `${folder}/epoch`, launched: `${folder}/launched` };
+      // It stands for an rqlited that runs through several measurements.
+      await script('rqlited', '[ "$1" = -version ] || sleep 3');
+      const [program, ...args] = launchRqlited(files, [`${folder}/rqlited`, `${folder}/data`]);
+      execFileSync(program, args, { env: { PATH: `${folder}:/usr/bin:/bin` } });
+      const { length } = await readFile(`${folder}/count`);
+      assert.is(length > 2, !hasPerl, `stat ran ${String(length)} times`);
+    });
 
   for (const state of ['Follower', 'Leader'])
     it(`leaves no row out of the replica of a ${state.toLowerCase()}`, async (t) => {
