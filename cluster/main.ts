@@ -6,6 +6,7 @@
  * Invariant: a crash of this process moves no address. keepalived keeps its last weights, and the next process recovers
  * from live state, keepalived's buffered notifications and the addresses on the interface.
  */
+import { readFileSync } from 'node:fs';
 import { access, readFile, statfs } from 'node:fs/promises';
 import { RealClock, type Clock } from './base/clock.js';
 import { salvagePorts } from './base/epoch-ports.js';
@@ -70,7 +71,7 @@ import { StrandedConnections } from './ownership/stranded-connections.js';
 import { UdpBeacons } from './ownership/udp-beacons.js';
 import { VrrpListener } from './ownership/vrrp-listener.js';
 import { VrrpNotify } from './ownership/vrrp-notify.js';
-import { DrQueryClient, drRoleOf, serveDrQueries } from './site-role/dr-query.js';
+import { DrQueryClient, drRoleOf, serveDrQueries, type DrQueryOptions } from './site-role/dr-query.js';
 import { SiteRoleMonitor } from './site-role/site-role-monitor.js';
 import { openStore, openStoreNode } from './store/open-store.js';
 
@@ -177,6 +178,7 @@ function trackConnections(context: NodeContext, ownership: Ownership, records: R
     clock,
     log,
     list: () => readFile('/proc/self/net/tcp', 'utf8'),
+    readCounters: () => readFileSync('/proc/self/net/snmp', 'latin1'),
     probe: (address, connections) => context.interface.probe(address, connections),
   });
   every(STRANDED_INTERVAL_MS, { clock, startsNow: true }, () => stranded.poll());
@@ -192,11 +194,22 @@ interface Epochs {
 /** Reads the epoch file, and starts exchanging reports with the other nodes (continuity rule 22). */
 async function openEpochs(
   context: NodeContext,
-  replicas: () => ReplicaMonitor,
+  replicas: ReplicaMonitor,
   onFenceChanged: (isFenced: boolean) => void,
 ): Promise<Epochs> {
   const { site, node, own, password: siteKey, clock, log } = context;
-  const link = { own, port: site.ports.nodeLink, siteKey, clock, log };
+  const link: DrQueryOptions = {
+    own,
+    port: site.ports.nodeLink,
+    siteKey,
+    findStoreStatus: () => replicas.findOwnStatus(),
+    onStoreStatus: (address, status) => {
+      const peer = site.nodes.find((one) => one.address === address);
+      if (peer !== undefined && own.location !== 'dr') replicas.addRelayed(peer.id, status);
+    },
+    clock,
+    log,
+  };
   const { rqliteRaft: raftPort } = site.ports;
   const peers = site.nodes.filter(({ id, role }) => id !== own.id && role === 'full');
   const topology = {
@@ -243,7 +256,7 @@ async function openEpochs(
     layout: site.layout,
     lease,
     keeper,
-    measureLoss: () => replicas().measureLoss(own.id, otherIds),
+    measureLoss: () => replicas.measureLoss(own.id, otherIds),
     store,
     roleFile: siteRoleFile(node),
     readFreeBytes: () => statfs(files.folder).then(({ bavail, bsize }) => bavail * bsize),
@@ -369,12 +382,10 @@ function openVoterMonitor({ site, node, clock }: NodeContext): HealthMonitor {
   return new HealthMonitor(probes, clock);
 }
 
-function startReplicaMonitor({ site, node, clock }: NodeContext): ReplicaMonitor {
+function openReplicaMonitor({ site, node, clock }: NodeContext): ReplicaMonitor {
   const options = { site, login: storeLogin(node, 'node'), clock };
   const replicas = site.nodes.map((one) => ({ id: one.id, store: openStoreNode(one, options) }));
-  const monitor = new ReplicaMonitor(replicas, clock);
-  monitor.start();
-  return monitor;
+  return new ReplicaMonitor(replicas, clock);
 }
 
 function reportFile({ paths }: Configs['node']): string {
@@ -569,11 +580,8 @@ async function main(): Promise<void> {
     () => live,
   );
   const late: { ownership?: Ownership | null; siteRole?: SiteRoleMonitor | undefined } = {};
-  const epochs = await openEpochs(
-    context,
-    () => monitors.replicas,
-    (isFenced) => late.siteRole?.onFenceChanged(isFenced),
-  );
+  const replicas = openReplicaMonitor(context);
+  const epochs = await openEpochs(context, replicas, (isFenced) => late.siteRole?.onFenceChanged(isFenced));
   const { keeper, control: dr, lease } = epochs;
   // Determine the site role before publishing anything to the partner: two nodes that boot together must not vouch for
   // each other.
@@ -583,7 +591,7 @@ async function main(): Promise<void> {
   const ownership = await openOwnership(context, readiness, siteRole, majority);
   late.ownership = ownership;
   const live = openRedis(context, configs.site.ports.redisOwn);
-  const replicas = startReplicaMonitor(context);
+  replicas.start();
   const health = openHealthMonitor(context, live, replicas);
   const handOver = ownership === null ? null : new HandOver({ ownership, newMoveId: nextId, log });
   const monitors: Monitors = {

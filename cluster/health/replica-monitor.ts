@@ -1,6 +1,9 @@
 /**
  * Polls the Raft status of every node's store, to tell which nodes are running and how far each replica is behind. It
  * runs in the node service, so its results do not depend on any admin process. No failover decision uses them.
+ *
+ * Each node service passes the status of its own store on with its epoch report. A primary node polls another store only
+ * while those reports fail to bring it. A DR node always polls, because the RPO that it measures would otherwise look longer.
  */
 import type { Clock } from '../base/clock.js';
 import { every } from '../base/every.js';
@@ -12,7 +15,16 @@ export interface WatchedReplica {
   readonly store: { raftStatus(deadlineMs: number): Promise<RaftStatus> };
 }
 
+/** The status of a node's own store, as it is passed to another node. */
+export interface RelayedStatus {
+  readonly status: RaftStatus;
+  /** The time since the store was asked. */
+  readonly ageMs: number;
+}
+
 const POLL_INTERVAL_MS = 1000;
+/** Slightly longer than the interval of the epoch reports, and of the health probes. */
+const RELAYED_MS = 1700;
 /** Allows for a TLS handshake and a retransmission on the WAN. */
 const DEADLINE_MS = 2000;
 /** One missed poll is tolerated. */
@@ -29,8 +41,12 @@ export class ReplicaMonitor {
   #leaderAskedMs: number | undefined;
   /** The start of the first poll that each store has missed since its last answer. */
   readonly #missedMs = new Map<string, number>();
-  /** When each store last answered a request of `share`. */
-  readonly #sharedMs = new Map<string, number>();
+  /** Until when each store needs no poll, because its status has come another way. */
+  readonly #coveredUntilMs = new Map<string, number>();
+  /** When each store was asked, if its last status was relayed. */
+  readonly #relayedAskedMs = new Map<string, number>();
+  /** The answer to the last request of `share`, unless that has failed. */
+  #shared: { readonly status: RaftStatus; readonly askedMs: number } | undefined;
 
   constructor(replicas: readonly WatchedReplica[], clock: Clock) {
     this.#replicas = replicas;
@@ -41,16 +57,22 @@ export class ReplicaMonitor {
   get last(): readonly ReplicaStatus[] {
     const nowMs = this.#clock.monotonicMs();
     const head = this.#heads.at(-1)?.index ?? 0;
-    return [...this.#answers].map(([nodeId, { state, term, appliedIndex, atMs }]) => ({
-      nodeId,
-      isResponding: nowMs - atMs < RESPONDING_MS,
-      answeredWallMs: Math.round(this.#clock.wallMs() - (nowMs - atMs)),
-      isLeader: state === 'Leader',
-      term,
-      appliedIndex,
-      behindEntries: Math.max(0, head - appliedIndex),
-      lagMs: Math.round(nowMs - (this.#heads.find(({ index }) => index > appliedIndex)?.atMs ?? nowMs)),
-    }));
+    return [...this.#answers].map(([nodeId, { state, term, appliedIndex, atMs }]) => {
+      const isResponding = nowMs - atMs < RESPONDING_MS;
+      const missingSinceMs = this.#heads.find(({ index }) => index > appliedIndex)?.atMs ?? nowMs;
+      // The age of a relayed status is not lag: the replica may well have the entries that were written since.
+      const knownMs = (isResponding ? this.#relayedAskedMs.get(nodeId) : undefined) ?? nowMs;
+      return {
+        nodeId,
+        isResponding,
+        answeredWallMs: Math.round(this.#clock.wallMs() - (nowMs - atMs)),
+        isLeader: state === 'Leader',
+        term,
+        appliedIndex,
+        behindEntries: knownMs < missingSinceMs ? 0 : Math.max(0, head - appliedIndex),
+        lagMs: Math.max(0, Math.round(knownMs - missingSinceMs)),
+      };
+    });
   }
 
   /** The latest status of each store that responds, by node. */
@@ -85,28 +107,52 @@ export class ReplicaMonitor {
   }
 
   /**
-   * Reads a store's status for another caller, and uses the answer in place of the next poll. A status costs rqlited 2 ms.
+   * Reads the status of this node's store for the health probe, and uses the answer in place of the next poll. A status costs rqlited 2 ms.
    * @throws The store's error, which does not count as a missed poll because the deadline is the caller's.
    */
   async share({ id, store }: WatchedReplica, deadlineMs: number): Promise<RaftStatus> {
     const askedMs = this.#clock.monotonicMs();
-    const status = await store.raftStatus(deadlineMs);
-    this.#sharedMs.set(id, this.#clock.monotonicMs());
+    const status = await store.raftStatus(deadlineMs).catch((error: unknown) => {
+      this.#shared = undefined;
+      throw error;
+    });
+    this.#shared = { status, askedMs };
+    this.#coveredUntilMs.set(id, this.#clock.monotonicMs() + POLL_INTERVAL_MS);
     this.#record(id, status, askedMs);
     return status;
   }
 
+  /** Returns the status to pass on to another node, or undefined if this node's store has not just answered. */
+  findOwnStatus(): RelayedStatus | undefined {
+    if (this.#shared === undefined) return undefined;
+    const ageMs = Math.round(this.#clock.monotonicMs() - this.#shared.askedMs);
+    return ageMs < RELAYED_MS ? { status: this.#shared.status, ageMs } : undefined;
+  }
+
+  /** Uses the status that another node has passed on in place of the next polls of its store. */
+  addRelayed(id: string, { status, ageMs }: RelayedStatus): void {
+    const nowMs = this.#clock.monotonicMs();
+    const askedMs = nowMs - ageMs;
+    this.#coveredUntilMs.set(id, nowMs + RELAYED_MS);
+    // A poll may have brought a newer status already.
+    if (askedMs < (this.#relayedAskedMs.get(id) ?? this.#answers.get(id)?.atMs ?? -Infinity)) return;
+    this.#record(id, status, askedMs);
+    this.#relayedAskedMs.set(id, askedMs);
+  }
+
   async #poll({ id, store }: WatchedReplica): Promise<void> {
     const askedMs = this.#clock.monotonicMs();
-    if (askedMs - (this.#sharedMs.get(id) ?? -Infinity) < POLL_INTERVAL_MS) return;
+    if (askedMs < (this.#coveredUntilMs.get(id) ?? -Infinity)) return;
     this.#record(id, await store.raftStatus(DEADLINE_MS).catch(() => undefined), askedMs);
   }
 
   #record(id: string, status: RaftStatus | undefined, askedMs: number): void {
     const atMs = this.#clock.monotonicMs();
-    if (status !== undefined) this.#answers.set(id, { ...status, atMs });
-    if (status !== undefined) this.#missedMs.delete(id);
-    else if (!this.#missedMs.has(id)) this.#missedMs.set(id, askedMs);
+    if (status !== undefined) {
+      this.#answers.set(id, { ...status, atMs });
+      this.#missedMs.delete(id);
+      this.#relayedAskedMs.delete(id);
+    } else if (!this.#missedMs.has(id)) this.#missedMs.set(id, askedMs);
     if (status?.state === 'Leader') {
       this.#noteHead(status.appliedIndex, atMs);
       this.#leaderAskedMs = askedMs;

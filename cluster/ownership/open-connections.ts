@@ -40,6 +40,20 @@ export function readConnections(listed: string, address: string): readonly OpenC
   return found;
 }
 
+/**
+ * Returns a text that changes when a connection with another machine opens or closes, unless other connections happen to
+ * make up for it. A connection within this machine counts as both an active and a passive open, so a health probe leaves
+ * no trace.
+ * @param snmp The contents of /proc/net/snmp (RFC 1213 section 6.8).
+ * @returns Undefined if the counters are missing.
+ */
+export function findConnectionStamp(snmp: string): string | undefined {
+  const [names = [], values = []] = snmp.match(/^Tcp: .*/gm)?.map((line) => line.split(' ')) ?? [];
+  const read = (name: string): number => Number(values[names.indexOf(name)]);
+  const figures = [read('PassiveOpens') - read('ActiveOpens'), read('CurrEstab')];
+  return figures.some(Number.isNaN) ? undefined : figures.join();
+}
+
 export function writeConnections(connections: readonly OpenConnection[]): string {
   return connections
     .map(

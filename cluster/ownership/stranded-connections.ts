@@ -11,6 +11,7 @@ import type { Clock } from '../base/clock.js';
 import { PersistentErrorLog } from '../base/persistent-error-log.js';
 import type { Log } from '../base/log.js';
 import {
+  findConnectionStamp,
   parseConnections,
   readConnections,
   writeConnections,
@@ -20,6 +21,8 @@ import type { OwnershipRecordsPort } from './ownership-records-port.js';
 
 /** A phone that connected within this interval is not yet known to the partner. */
 const PUBLISH_INTERVAL_MS = 1000;
+/** Bounds the delay for a connection that the kernel's counters have not revealed. */
+const LISTED_MS_MAX = 5000;
 /**
  * Delays the probes, because each peer then performs a handshake and registers. Connected and waiting callers have
  * priority.
@@ -40,6 +43,8 @@ export interface StrandedConnectionsOptions {
   readonly records: Pick<OwnershipRecordsPort, 'readPartner' | 'publish'>;
   /** Reads /proc/net/tcp. The kernel walks its whole table for this, which takes milliseconds. */
   readonly list: () => Promise<string>;
+  /** Reads /proc/net/snmp, which is cheap. */
+  readonly readCounters: () => string;
   readonly probe: (address: string, connections: readonly OpenConnection[]) => Promise<void>;
   readonly clock: Clock;
   readonly log: Log;
@@ -54,6 +59,8 @@ export class StrandedConnections {
    */
   #here: ReadonlySet<string> | undefined;
   #publishedMs = -Infinity;
+  /** The last list, and the state of the counters just before it was read. */
+  #listed: { readonly text: string; readonly stamp: string | undefined; readonly atMs: number } | undefined;
 
   constructor(options: StrandedConnectionsOptions) {
     this.#options = options;
@@ -71,6 +78,7 @@ export class StrandedConnections {
     for (const address of came) void this.#reset(address);
     if (!hasLeft && clock.monotonicMs() - this.#publishedMs < PUBLISH_INTERVAL_MS) return;
     this.#publishedMs = clock.monotonicMs();
+    if (hasLeft) this.#listed = undefined;
     try {
       await this.#publish();
       this.#errorLog.end();
@@ -112,13 +120,21 @@ export class StrandedConnections {
    * never closed.
    */
   async #publish(): Promise<void> {
-    const { addresses, list, records } = this.#options;
-    const listed = await list();
+    const { addresses, records } = this.#options;
+    const listed = await this.#list();
     const texts = addresses.map((address) => {
       const open = readConnections(listed, address).slice(0, PUBLISHED_MAX);
       return [address, writeConnections(open)] as const;
     });
     // Publish everything every time, because Redis may have lost earlier writes (rule 10).
     await records.publish(new Map(texts));
+  }
+
+  async #list(): Promise<string> {
+    const { list, readCounters, clock } = this.#options;
+    const [stamp, atMs] = [findConnectionStamp(readCounters()), clock.monotonicMs()];
+    if (stamp === undefined || this.#listed?.stamp !== stamp || atMs - this.#listed.atMs >= LISTED_MS_MAX)
+      this.#listed = { text: await list(), stamp, atMs };
+    return this.#listed.text;
   }
 }

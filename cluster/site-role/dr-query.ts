@@ -8,6 +8,7 @@ import { waitAtMost, type Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
 import type { EpochReport } from '../contracts/node-service.js';
 import { isPrimarySiteActive } from '../dr/epoch-state.js';
+import type { RelayedStatus } from '../health/replica-monitor.js';
 import { LINK_TLS } from '../node-link/node-link.js';
 import type { DrRole } from './decide-site-role.js';
 
@@ -16,6 +17,10 @@ export interface DrQueryOptions {
   readonly port: number;
   /** The site secret. The key for these connections is derived from it. */
   readonly siteKey: string;
+  /** Returns the status of this node's store, which is sent with each answer. */
+  readonly findStoreStatus?: () => RelayedStatus | undefined;
+  /** Receives the status of the store of the node at `address`. Release 1.1 sends none. */
+  readonly onStoreStatus?: (address: string, status: RelayedStatus) => void;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -40,11 +45,11 @@ export function drRoleOf({ phase }: Pick<EpochReport, 'phase'>): DrRole {
   return isPrimarySiteActive(phase) ? 'waiting' : 'serving';
 }
 
-function readAnswer(text: string): EpochReport | undefined {
+function readAnswer(text: string): { readonly report?: EpochReport; readonly store?: RelayedStatus } {
   try {
-    return (JSON.parse(text) as { report?: EpochReport }).report;
+    return (JSON.parse(text) as object | null) ?? {};
   } catch {
-    return undefined;
+    return {};
   }
 }
 
@@ -65,7 +70,7 @@ export function serveDrQueries(options: DrQueryOptions, readReport: () => EpochR
       // Release 1.1 ignores an answer without this.
       const siteRole = isPrimarySiteActive(report.phase) ? 'waiting' : 'serving';
       if (isClosed) socket.destroy();
-      else socket.write(`${JSON.stringify({ siteRole, report })}\n`);
+      else socket.write(`${JSON.stringify({ siteRole, report, store: options.findStoreStatus?.() })}\n`);
     };
     answer();
     socket
@@ -161,6 +166,8 @@ export class DrQueryClient {
       if (isKept) this.#idle.set(address, socket);
       else socket.destroy();
     }
-    return answer && readAnswer(answer.text);
+    const { report, store } = answer === undefined ? {} : readAnswer(answer.text);
+    if (store !== undefined) this.#options.onStoreStatus?.(address, store);
+    return report;
   }
 }

@@ -96,4 +96,52 @@ spec('the replica monitor', (it) => {
     await clock.advance(1);
     assert.is(monitor.last[0]?.isResponding, false, '4 s after the last answer');
   });
+
+  it("polls another node's store only while that node does not pass its status on", async () => {
+    const clock = new FakeClock();
+    const store = { index: 1, isUp: true, polls: 0 };
+    const statusOf = (nodeId: string) => ({
+      nodeId,
+      state: nodeId === 'a' ? 'Leader' : 'Follower',
+      term: 1,
+      leaderId: 'a',
+      appliedIndex: store.index,
+      lastLogIndex: store.index,
+    });
+    const raftStatus = async () => {
+      store.polls += 1;
+      if (!store.isUp) throw new Error('no answer');
+      return statusOf('b');
+    };
+    const b = { id: 'b', store: { raftStatus } };
+    const atA = new ReplicaMonitor([{ id: 'a', store: { raftStatus: async () => statusOf('a') } }, b], clock);
+    const atB = new ReplicaMonitor([b], clock);
+    const describeB = () =>
+      atA.last.filter(({ nodeId }) => nodeId === 'b').map((one) => [one.isResponding, one.lagMs])[0];
+    await atB.share(b, 500);
+    atA.addRelayed('b', atB.findOwnStatus()!);
+    atA.start();
+    for (let report = 0; report < 10; report += 1) {
+      store.index += 1;
+      await atB.share(b, 500);
+      await clock.advance(750);
+      atA.addRelayed('b', atB.findOwnStatus()!);
+      store.index += 1;
+      await clock.advance(750);
+      assert.equal(describeB(), [true, 0], 'the age of the status is not lag');
+    }
+    assert.is(store.polls, 11, "only node b's own probes");
+
+    for (let second = 0; second < 10; second += 1) {
+      await clock.advance(1000);
+      assert.is(describeB()?.[0], true, 'the store responds although its node service has stopped');
+    }
+    assert.is(atB.findOwnStatus(), undefined, 'an old status is not passed on');
+    await atB.share(b, 500);
+    store.isUp = false;
+    await assertRejects(atB.share(b, 500), /no answer/);
+    assert.is(atB.findOwnStatus(), undefined, 'nor is that of a store that has failed since');
+    await clock.advance(4000);
+    assert.is(describeB()?.[0], false);
+  });
 });

@@ -1,6 +1,7 @@
+import { readFileSync } from 'node:fs';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
-import type { OpenConnection } from '#cluster/ownership/open-connections.js';
+import { findConnectionStamp, type OpenConnection } from '#cluster/ownership/open-connections.js';
 import { StrandedConnections } from '#cluster/ownership/stranded-connections.js';
 import { FakeOwnershipRecords } from '#test/support/fakes/fake-ownership-records.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -16,6 +17,8 @@ class Node {
   readonly stranded: StrandedConnections;
   /** The kernel's connection list. */
   listed: string;
+  listings = 0;
+  counters = { active: 10, passive: 10, established: 4 };
 
   constructor(records: FakeOwnershipRecords, here: readonly string[], listed: string) {
     this.here = new Set(here);
@@ -24,7 +27,12 @@ class Node {
       addresses: [OF_A, OF_B],
       isHere: (address) => this.here.has(address),
       records,
-      list: () => Promise.resolve(this.listed),
+      list: () => {
+        this.listings += 1;
+        return Promise.resolve(this.listed);
+      },
+      readCounters: () =>
+        `Tcp: ActiveOpens PassiveOpens CurrEstab InSegs\nTcp: ${Object.values(this.counters).join(' ')} 99\nUdp: NoPorts\n`,
       probe: (address, connections) => {
         this.asked.push([address, connections]);
         return Promise.resolve();
@@ -64,6 +72,27 @@ spec('stranded TCP connections', (it) => {
     await a.stranded.poll();
     await b.clock.advance(700);
     assert.is(b.asked[0]?.[1].length, 1);
+  });
+
+  it("are listed when the kernel's counters show a change, and otherwise every five seconds", async () => {
+    const a = new Node(FakeOwnershipRecords.pair()[0], [OF_A], '');
+    const countListings = async (change: Partial<Node['counters']>): Promise<number> => {
+      a.counters = { ...a.counters, ...change };
+      a.listings = 0;
+      await a.clock.advance(1000);
+      await a.stranded.poll();
+      return a.listings;
+    };
+    assert.is(await countListings({}), 1);
+    assert.is(await countListings({ active: 12, passive: 12 }), 0, 'health probes on loopback');
+    assert.is(await countListings({ passive: 13 }), 1, 'a phone has replaced its connection');
+    assert.is(await countListings({ established: 3 }), 1, 'a phone has left');
+    for (const expected of [0, 0, 0, 0, 1]) assert.is(await countListings({}), expected);
+  });
+
+  it("are stamped from this machine's counters", () => {
+    assert.match(findConnectionStamp(readFileSync('/proc/self/net/snmp', 'latin1')) ?? '', /^-?\d+,\d+$/);
+    assert.is(findConnectionStamp(''), undefined);
   });
 
   it('are left alone with a logged warning when Redis is unavailable', async () => {
