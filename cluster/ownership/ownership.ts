@@ -44,6 +44,10 @@ import { overwriteFile } from './overwrite-file.js';
  * is still known to be alive when its advertisements are lost.
  */
 const POLL_INTERVAL_MS = 20;
+/** The shortest interval that the partner's beacons can bring about. */
+const EARLY_TICK_MS = POLL_INTERVAL_MS / 2;
+/** How late a timer fires on an idle machine. */
+const TIMER_SLACK_MS = 3;
 /** Unchanged records are published at this interval, because Redis may have lost earlier writes (rule 10). */
 const REFRESH_INTERVAL_MS = 500;
 /** The track file is rewritten at this interval, in case keepalived missed a change or the file was edited. */
@@ -501,6 +505,7 @@ export class Ownership {
   #timer: Timer | undefined;
   #isStopped = false;
   #polledMs: number;
+  #tickedMs = -Infinity;
   #heartbeat: number;
   /** The records that `#heartbeat` stands for, as JSON, and when it last advanced. */
   #current = { json: '', wallMs: 0 };
@@ -589,25 +594,37 @@ export class Ownership {
 
   #tick(): void {
     if (this.#isStopped) return;
-    this.poll();
     const { beacons, clock } = this.#options;
+    this.#tickedMs = clock.monotonicMs();
+    this.poll();
     const isReceiving = clock.monotonicMs() - this.#beacon.atMs <= ALIVE_MS_MAX;
     if (!this.#isReading && !(isReceiving && this.#beacon.isConfirmed)) void this.#read();
     const claims = this.#advanceHeartbeat(isReceiving && this.#beacon.isReceiving);
     if (!this.#isPublishing && this.#publishedHeartbeat !== this.#heartbeat) void this.#publish(claims);
     beacons.send({ heartbeat: this.#heartbeat, isReceiving });
-    this.#timer = clock.schedule(POLL_INTERVAL_MS, () => {
+    this.#scheduleTick(POLL_INTERVAL_MS);
+  }
+
+  #scheduleTick(delayMs: number): void {
+    this.#timer?.cancel();
+    this.#timer = this.#options.clock.schedule(delayMs, () => {
       this.#tick();
     });
   }
 
   #receive(beacon: Beacon): void {
+    const atMs = this.#options.clock.monotonicMs();
     const confirmed = [...this.#addresses.values()].map((address) => address.confirmPartner(beacon));
-    this.#beacon = {
-      atMs: this.#options.clock.monotonicMs(),
-      isReceiving: beacon.isReceiving,
-      isConfirmed: confirmed.every(Boolean),
-    };
+    const isConfirmed = confirmed.every(Boolean);
+    const announcesRecord = this.#beacon.isConfirmed && !isConfirmed;
+    this.#beacon = { atMs, isReceiving: beacon.isReceiving, isConfirmed };
+    const sinceTickMs = atMs - this.#tickedMs;
+    // An overdue tick is left to its timer, because after a stall keepalived's notifications must be read first.
+    if (sinceTickMs > POLL_INTERVAL_MS + TIMER_SLACK_MS) return;
+    // Waking the process costs more than a tick. A tick that is nearly due runs now, which brings the nodes into step.
+    if (sinceTickMs >= EARLY_TICK_MS) this.#tick();
+    // The beacon travels faster than its record, which must not wait a whole interval to be read.
+    if (announcesRecord) this.#scheduleTick(EARLY_TICK_MS);
   }
 
   /**

@@ -83,7 +83,11 @@ class Side {
       identity: { own, partner },
       addresses: [{ homeNodeId: 'a', address: ADDRESS, weightFile: this.weightFile }],
       records: this.records,
-      beacons: this.beacons,
+      beacons: {
+        send: (beacon) => this.beacons.send(beacon),
+        // A stalled process receives nothing until it runs again.
+        onBeacon: (listener) => this.beacons.onBeacon((beacon) => clock.schedule(0, () => listener(beacon))),
+      },
       interface: this.addresses,
       heartbeat: { isHeard: () => Promise.resolve(this.isHeard) },
       isMaster: () => this.isMaster,
@@ -169,6 +173,29 @@ spec('ownership', (it) => {
           assert.ok((ownership.status()[0]?.partnerSilentMs ?? Infinity) <= 40, `blocked: ${blocked}`);
       }
       assert.is(a.records.requests + b.records.requests - before <= 10, blocked === '');
+    }
+  });
+
+  it('brings the ticks of both nodes into step, without a longer pause between beacons', async (t) => {
+    for (const offsetMs of [3, 10, 17]) {
+      const { a, b, clock } = await settledPair(t);
+      b.ownership.stop();
+      await clock.advance(offsetMs);
+      await b.start('b', 'a', clock);
+      await clock.advance(100);
+      const [ofA = [], ofB] = [a, b].map(({ beacons }) => {
+        const sentMs: number[] = [];
+        const send = beacons.send.bind(beacons);
+        beacons.send = (beacon) => {
+          sentMs.push(clock.monotonicMs());
+          send(beacon);
+        };
+        return sentMs;
+      });
+      await clock.advance(2000);
+      assert.equal(ofA, ofB);
+      assert.ok(ofA.length <= 110, String(ofA.length));
+      assert.ok(ofA.every((atMs, index) => atMs - (ofA[index - 1] ?? atMs) <= 20));
     }
   });
 
