@@ -438,6 +438,13 @@ export class SeatRegistry {
     return usableBindings(this.#seats.get(seatId)?.bindings ?? [], this.#options.clock.wallMs());
   }
 
+  countReady(): number {
+    const nowWallMs = this.#options.clock.wallMs();
+    return [...this.#seats.values()].filter(
+      (entry) => entry.state.name === 'ready' && isReachable(entry, nowWallMs),
+    ).length;
+  }
+
   /** Lists the seats' states for the panel. */
   list(): readonly ListedSeat[] {
     return [...this.#seats.values()].map((entry) => ({

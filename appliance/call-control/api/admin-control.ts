@@ -51,7 +51,7 @@ export interface AdminControl {
   readonly registrar: Pick<TrunkRegistrar, 'list'>;
   readonly seats: Pick<
     SeatRegistry,
-    'findSeat' | 'isHolder' | 'list' | 'nodes' | 'ownBindingsOf' | 'ownDevicesOf'
+    'findSeat' | 'isHolder' | 'list' | 'nodes' | 'ownBindingsOf' | 'ownDevicesOf' | 'countReady'
   >;
   readonly rejectedEmergencies: Pick<RejectedEmergencies, 'alarms'>;
   readonly speech: Pick<CallSpeech, 'report'>;

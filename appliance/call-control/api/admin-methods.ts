@@ -166,10 +166,6 @@ async function withPinHash({ pin, ...change }: StaffChangeRequest): Promise<Staf
   return { ...change, agent: { ...change.agent, pinHash } };
 }
 
-function countReadySeats({ seats }: AdminControl): number {
-  return seats.list().filter(({ state, isReachable }) => state === 'ready' && isReachable).length;
-}
-
 function drStatusOf({ control, siteRecovery }: AdminParts): ControlDrStatus {
   const trunkIdsWhere = (isRegistered: boolean): readonly string[] => {
     const matching = control.registrar.list().filter((one) => one.isRegistered === isRegistered);
@@ -181,7 +177,7 @@ function drStatusOf({ control, siteRecovery }: AdminParts): ControlDrStatus {
     unregisteredTrunkIds: trunkIdsWhere(false),
     calls: control.calls.states.length,
     opened: control.calls.opened,
-    seatsReady: countReadySeats(control),
+    seatsReady: control.seats.countReady(),
     recovered: siteRecovery.recovered ?? null,
   };
 }
@@ -192,7 +188,7 @@ function statusOf(parts: AdminParts): Unserialised<ControlStatus> {
     calls: control.calls.states.length,
     opened: control.calls.opened,
     waiting: Object.keys(control.acd.state.entries).length,
-    seatsReady: countReadySeats(control),
+    seatsReady: control.seats.countReady(),
     isMediaReachable: media.isReachable && !media.isHung,
     isEngineConnected: control.engine.isConnected,
     replicas: engine.replicas,

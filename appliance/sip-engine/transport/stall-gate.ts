@@ -16,7 +16,9 @@ export interface StallGateOptions {
   readonly clock: Clock;
 }
 
-const POLL_INTERVAL_MS = 20;
+/** Keeps a quiet engine from looking stalled. A late poll only causes a needless check. */
+const POLL_INTERVAL_MS = 40;
+const LOST_POLL_INTERVAL_MS = 20;
 /**
  * A longer gap counts as a stall. The partner takes an address after at least three missed VRRP advertisements: 60 ms
  * at 20 ms each.
@@ -60,7 +62,8 @@ export class StallGate implements AddressGate {
   }
 
   #schedulePoll(): void {
-    this.#timer = this.#options.clock.schedule(POLL_INTERVAL_MS, () => {
+    const isInDoubt = this.#lost.size > 0 || this.#pendingCheck !== undefined;
+    this.#timer = this.#options.clock.schedule(isInDoubt ? LOST_POLL_INTERVAL_MS : POLL_INTERVAL_MS, () => {
       void this.doubt();
       // Keep checking lost addresses. One normally leaves the interface shortly; if it stays, the loss may have been
       // only temporary.

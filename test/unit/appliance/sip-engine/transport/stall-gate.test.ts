@@ -49,7 +49,8 @@ spec('address ownership after a process stall', (it) => {
     const process = new Process(t);
     process.lost = () => Promise.resolve(new Set([OURS]));
     process.stall(500);
-    await process.gate.doubt();
+    await process.fake.advance(40);
+    assert.is(process.gate.isOwned(OURS), false);
     process.lost = () => Promise.resolve(new Set());
     await process.fake.advance(20);
     assert.is(process.gate.isOwned(OURS), true);
@@ -59,7 +60,7 @@ spec('address ownership after a process stall', (it) => {
     const process = new Process(t);
     process.lost = () => Promise.resolve(new Set([OURS]));
     process.stall(200);
-    await process.fake.advance(20);
+    await process.fake.advance(40);
     assert.is(process.gate.isOwned(OURS), false);
   });
 
