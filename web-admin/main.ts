@@ -460,7 +460,7 @@ async function main(): Promise<void> {
     isClosed: () => isIsolated(siteRoleFile(node)),
     clock,
   });
-  const changes = new ChangeFeed(store).start(clock);
+  const changes = new ChangeFeed(store, STORE_TIMEOUT_MS).start(clock);
   dataKey.follow(store, changes, { clock, log });
   const connector = openConnector({ site, nodeId: own.id, store, clock, log });
   const parts: Parts = { ...configs, clock, rng, log, dataKey, connector, hasDemoLogin };

@@ -30,12 +30,15 @@ export function trackChanges(table: string): readonly string[] {
 
 export class ChangeFeed implements Changes {
   readonly #store: Pick<StorePort, 'query'>;
+  readonly #deadlineMs: number;
   readonly #subscriptions: { readonly topics: readonly string[]; readonly listener: () => void }[] = [];
   #revisions: ReadonlyMap<unknown, unknown> = new Map();
   #reads = 0;
 
-  constructor(store: Pick<StorePort, 'query'>) {
+  /** @param deadlineMs The feed shares its requests with the process's other polls if they have the same deadline. */
+  constructor(store: Pick<StorePort, 'query'>, deadlineMs = DEADLINE_MS) {
     this.#store = store;
+    this.#deadlineMs = deadlineMs;
   }
 
   /** Reads for the life of the process. A longer interval delays every notification in proportion. */
@@ -52,7 +55,7 @@ export class ChangeFeed implements Changes {
   async read(): Promise<void> {
     // A failure forgets all revisions. A new epoch restarts rqlited, and its store may have equal revisions with other rows.
     const rows = await this.#store
-      .query(['SELECT topic, revision FROM change_revisions'], 'none', DEADLINE_MS)
+      .query(['SELECT topic, revision FROM change_revisions'], 'none', this.#deadlineMs)
       .catch(() => []);
     const [before, after] = [this.#revisions, new Map(rows.map(({ topic, revision }) => [topic, revision]))];
     this.#revisions = after;

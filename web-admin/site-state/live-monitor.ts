@@ -25,7 +25,7 @@ import type { Directory } from '#appliance/business/base/directory.js';
 import { approvalsFor, describeSite, withoutStaff, type SeenNode } from './build-site-snapshot.js';
 import type { MachineMonitor } from './host-facts.js';
 import type { CommandsPort, PeerCommandsPort } from './commands-port.js';
-import type { NodeSnapshot } from './node-snapshot.js';
+import type { AlertState, NodeSnapshot } from './node-snapshot.js';
 import type { WatchedService } from './service-alarms.js';
 import type { SiteSnapshot } from './site-snapshot.js';
 import { VisibleCalls } from './visible-calls.js';
@@ -51,6 +51,12 @@ export interface LiveMonitorOptions {
   readonly services: () => readonly WatchedService[];
   readonly clock: Clock;
   readonly log: Log;
+}
+
+/** Lets the alert service use the polls of the snapshots instead of its own. */
+export interface AlertExchange {
+  readonly readOwn: () => AlertState;
+  readonly onPeer: (nodeId: string, state: AlertState) => void;
 }
 
 const ACTIVE_POLL_INTERVAL_MS = 300;
@@ -85,6 +91,7 @@ export class LiveMonitor {
   readonly #outdated = new Set<string>();
   /** The last answer of this node's call control. */
   #control: ControlSnapshot | undefined;
+  #alerts: AlertExchange | undefined;
   #directory = NO_DIRECTORY;
   #directoryAtMs = -Infinity;
   #directoryRevision = '';
@@ -121,6 +128,10 @@ export class LiveMonitor {
    */
   addAlarms(source: () => readonly FeatureAlarm[]): void {
     this.#alarmSources.push(source);
+  }
+
+  exchangeAlerts(exchange: AlertExchange): void {
+    this.#alerts = exchange;
   }
 
   get directory(): Directory {
@@ -220,6 +231,7 @@ export class LiveMonitor {
       helpRequests: this.helpRequests.all,
       workspaceAgentIds: this.workspaces.local,
       alarms: this.#alarmSources.flatMap((source) => source()),
+      alerts: this.#alerts?.readOwn(),
     };
   }
 
@@ -295,6 +307,7 @@ export class LiveMonitor {
       this.#seen.set(id, { snapshot, seenWallMs, isAnswering: true, answeringSinceWallMs });
       this.#misses.set(id, 0);
       if (id !== node) cache.merge(snapshot);
+      if (id !== node && snapshot.alerts !== undefined) this.#alerts?.onPeer(id, snapshot.alerts);
       this.helpRequests.merge(snapshot.helpRequests);
       this.workspaces.merge(snapshot.workspaceAgentIds);
     } catch (error) {

@@ -6,6 +6,12 @@ import type { NodeStatus } from './status-source.js';
 import type { MachineStatus } from './host-facts.js';
 import type { SnapshotHelpRequest } from './site-snapshot.js';
 
+/** What tells another panel whether it must fetch this panel's alerts. */
+export interface AlertState {
+  readonly isReady: boolean;
+  readonly revision: string;
+}
+
 export interface NodeSnapshot {
   readonly nodeId: string;
   readonly atWallMs: number;
@@ -23,4 +29,6 @@ export interface NodeSnapshot {
   readonly workspaceAgentIds: readonly string[];
   /** Alarms raised by the features of the node's panel. */
   readonly alarms: readonly FeatureAlarm[];
+  /** Release 1.1 does not send it. */
+  readonly alerts?: AlertState | undefined;
 }

@@ -35,7 +35,7 @@ export interface AlertServiceOptions {
   readonly site: Pick<SiteConfig, 'siteId' | 'timeZone' | 'nodes'>;
   readonly node: string;
   readonly messages: Translations;
-  readonly live: Pick<LiveMonitor, 'siteSnapshot' | 'directory' | 'addAlarms'>;
+  readonly live: Pick<LiveMonitor, 'siteSnapshot' | 'directory' | 'addAlarms' | 'exchangeAlerts'>;
   readonly peers: PeerRequests;
   readonly store: Store;
   readonly seals: Seals;
@@ -55,6 +55,8 @@ interface TestResult {
 
 const TICK_MS = 1000;
 const PEER_INTERVAL_MS = 2000;
+/** A panel is asked for its alerts regularly only if its snapshots have not told their revision for this long. */
+const TOLD_MS = 3000;
 const PEER_TIMEOUT_MS = 3000;
 /** Longer than one attempt, and shorter than a page waits. */
 const PEER_TEST_TIMEOUT_MS = 12_500;
@@ -106,7 +108,7 @@ export class AlertService {
   }
 
   async start(): Promise<void> {
-    const { node, file, clock, log } = this.#options;
+    const { node, live, file, clock, log } = this.#options;
     try {
       const saved = JSON.parse((await file.read()) ?? '{}') as { channels?: Channel[]; alerts?: Alert[] };
       this.channels.all = saved.channels ?? [];
@@ -129,10 +131,22 @@ export class AlertService {
     every(TICK_MS, loop, () => evaluator.run());
     const writer = runnerOf('store-alerts', () => this.channels.refresh().then(() => this.history.flush()));
     every(STORE_INTERVAL_MS, loop, () => writer.run());
-    for (const id of this.panels.filter((one) => one !== node)) {
-      const reader = runnerOf(`read-alerts-of-${id}`, () => this.#pull(id));
-      every(PEER_INTERVAL_MS, loop, () => reader.run());
-    }
+    const others = this.panels.filter((one) => one !== node);
+    const readers = new Map(others.map((id) => [id, runnerOf(`read-alerts-of-${id}`, () => this.#pull(id))]));
+    const toldMs = new Map<string, number>();
+    live.exchangeAlerts({
+      readOwn: () => ({ isReady: this.#isReady, revision: this.history.revision }),
+      onPeer: (id, { isReady, revision }) => {
+        const atMs = clock.monotonicMs();
+        toldMs.set(id, atMs);
+        if (revision === this.#heard.get(id)?.revision) this.#heard.set(id, { isReady, revision, atMs });
+        else void readers.get(id)?.run();
+      },
+    });
+    for (const [id, reader] of readers)
+      every(PEER_INTERVAL_MS, loop, async () => {
+        if (clock.monotonicMs() - (toldMs.get(id) ?? -Infinity) > TOLD_MS) await reader.run();
+      });
   }
 
   stop(): void {

@@ -1,6 +1,8 @@
 /** Runs the alert services of three panels on virtual time, with no store. */
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { FakeClock } from '#cluster/base/clock.js';
+import { every } from '#cluster/base/every.js';
+import type { AlertExchange } from '#web-admin/site-state/live-monitor.js';
 import { openLog } from '#cluster/base/log.js';
 import { Store } from '#cluster/store/store.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
@@ -37,7 +39,9 @@ class Panels {
   readonly sent: string[] = [];
   readonly failing = new Set<string>();
   readonly #files = new Map<string, string>();
+  readonly #exchanges = new Map<string, AlertExchange>();
   alarms: readonly FeatureAlarm[] = [];
+  peerRequests = 0;
 
   static async start(severities: Readonly<Record<string, string>> = { all: 'warning' }): Promise<Panels> {
     const panels = new Panels();
@@ -71,9 +75,13 @@ class Panels {
         siteSnapshot: () => this.#snapshot(node, own()),
         directory: EXAMPLE_DIRECTORY,
         addAlarms: (source) => (own = source),
+        exchangeAlerts: (exchange) => this.#exchanges.set(node, exchange),
       },
       peers: {
-        request: async ({ nodeId, path }) => this.running.get(nodeId)!.describeForPeer(path.split('=')[1]!),
+        request: async ({ nodeId, path }) => {
+          this.peerRequests += 1;
+          return this.running.get(nodeId)!.describeForPeer(path.split('=')[1]!);
+        },
       },
       store: new Store(store, this.clock),
       seals: createSeals(store),
@@ -95,6 +103,15 @@ class Panels {
     });
     this.running.set(node, service);
     await service.start();
+  }
+
+  /** Lets the running panels poll each other's snapshots. Without this, they behave as beside release 1.1. */
+  pollSnapshots(): void {
+    every(2000, { clock: this.clock, startsNow: true }, () => {
+      for (const from of this.running.keys())
+        for (const to of [...this.running.keys()].filter((id) => id !== from))
+          this.#exchanges.get(to)!.onPeer(from, this.#exchanges.get(from)!.readOwn());
+    });
   }
 
   kill(node: string): void {
@@ -150,6 +167,19 @@ spec('alert delivery', (it) => {
     assert.equal(await panels.pass(40, []), ['all b cleared allTrunksDown']);
     await panels.boot('a');
     assert.equal(await panels.pass(50), []);
+  });
+
+  it('asks another panel only when its snapshot names new alerts, and still takes over from it', async () => {
+    const panels = await Panels.start();
+    panels.pollSnapshots();
+    await panels.pass(1);
+    panels.peerRequests = 0;
+    await panels.pass(60);
+    assert.is(panels.peerRequests, 0);
+    assert.equal(await panels.pass(15, [TRUNKS_DOWN]), ['all a raised allTrunksDown']);
+    panels.kill('a');
+    assert.equal(await panels.pass(20), []);
+    assert.equal(await panels.pass(40, []), ['all b cleared allTrunksDown']);
   });
 
   it('lets the DR node report the primary site alone, without clearing what it cannot see', async () => {
