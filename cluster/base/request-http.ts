@@ -9,6 +9,8 @@ interface HttpRequest extends RequestOptions {
   readonly deadlineMs: number;
 }
 
+export class HttpTimeoutError extends Error {}
+
 /**
  * For HTTPS, pass `protocol` and an agent of node:https.
  * @throws Error if the response is missing, late or truncated.
@@ -30,7 +32,7 @@ export function requestHttp(clock: Clock, options: HttpRequest): Promise<{ statu
       });
     });
     const timer = clock.schedule(deadlineMs, () => {
-      fail(new Error(`no answer within ${String(deadlineMs)} ms`));
+      fail(new HttpTimeoutError(`no answer within ${String(deadlineMs)} ms`));
     });
     outgoing.on('error', fail).end(body);
   });

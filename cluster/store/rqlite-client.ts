@@ -12,7 +12,7 @@ import { createSecureContext } from 'node:tls';
 import { DataApiClient } from 'rqlite-js';
 import { waitAtMost, type Clock } from '../base/clock.js';
 import { fieldsOf, type Fields } from '../base/json.js';
-import { keepLocalConnections, requestHttp } from '../base/request-http.js';
+import { HttpTimeoutError, keepLocalConnections, requestHttp } from '../base/request-http.js';
 import { clusterErrors } from '../errors.js';
 import { checkPinnedServer, expiresWallMsOf, type Credentials } from '../pki/credentials.js';
 import { QueryBatcher, SCAN_DEADLINE_MS } from './query-batcher.js';
@@ -40,7 +40,7 @@ export interface StoreCredentials {
 interface StoreAccess {
   /** The name that the server's certificate must have. */
   readonly serverName: string;
-  /** Called for the first request and after a failed one, so that new files take effect without a restart. */
+  /** Called for the first request and after a failed connection or login, so that new files take effect without a restart. */
   readonly readCredentials: () => Promise<StoreCredentials>;
 }
 
@@ -96,10 +96,20 @@ function parseBody(text: string): unknown {
   }
 }
 
+/**
+ * A store that is slow, or has no leader, is no reason to read the credentials again. That takes milliseconds, which an
+ * overloaded process would spend on every request.
+ */
+function mayBeCredentials(error: unknown): boolean {
+  const { status = 401 } = fieldsOf(fieldsOf(error)['response']);
+  return status === 401 && !(error instanceof HttpTimeoutError);
+}
+
 export class RqliteClient implements StorePort {
   readonly #options: RqliteClientOptions;
   #connection: (Connection & { readonly credentials: string }) | undefined;
-  #shouldReadCredentials = true;
+  /** Shared by all requests until one of them fails in a way that new credentials might cure. */
+  #connected: Promise<Connection> | undefined;
 
   constructor(options: RqliteClientOptions) {
     this.#options = options;
@@ -210,7 +220,6 @@ export class RqliteClient implements StorePort {
     const { host, port, access, clock } = this.#options;
     const address = `${host}:${String(port)}`;
     if (access === 'plain') return { client: new DataApiClient(`http://${address}`) };
-    if (this.#connection !== undefined && !this.#shouldReadCredentials) return this.#connection;
     const { tls, username, password } = await access.readCredentials();
     const expiresWallMs = expiresWallMsOf(tls);
     if (expiresWallMs < clock.wallMs()) {
@@ -237,7 +246,6 @@ export class RqliteClient implements StorePort {
         credentials,
       };
     }
-    this.#shouldReadCredentials = false;
     return this.#connection;
   }
 
@@ -275,12 +283,11 @@ export class RqliteClient implements StorePort {
   }
 
   async #request<T>(deadlineMs: number, send: (connection: Connection) => Promise<T>): Promise<T> {
-    const sent = this.#connect()
-      .then(send)
-      .catch((error: unknown) => {
-        this.#shouldReadCredentials = true;
-        throw this.#explain(error);
-      });
+    const connected = (this.#connected ??= this.#connect());
+    const sent = connected.then(send).catch((error: unknown) => {
+      if (this.#connected === connected && mayBeCredentials(error)) this.#connected = undefined;
+      throw this.#explain(error);
+    });
     // The package's timeout restarts with every byte received, so enforce an overall deadline here.
     const answer = await waitAtMost(this.#options.clock, deadlineMs, sent);
     if (answer === undefined) throw this.#unavailable(`no answer within ${String(deadlineMs)} ms`);

@@ -1,12 +1,16 @@
 /** Tests the store adapter against a real rqlited and against misbehaving servers. */
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { createServer, type RequestListener, type Server } from 'node:http';
+import { createServer as createSecureServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
 import { RealClock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { RqliteClient } from '#cluster/store/rqlite-client.js';
+import { makeLoopbackCertificate } from '#test/support/panel/loopback-certificate.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 const clock = new RealClock();
@@ -119,6 +123,36 @@ spec('rqlite client', { deadlineMs: 30_000 }, (it) => {
       assert.equal(requests, [['POST', '/db/execute?transaction=true', statements]]);
     });
   }
+
+  it('reads its credentials once for many requests, and again only if they may be at fault', async (t) => {
+    const files = makeLoopbackCertificate(makeFolder(t));
+    const [cert = '', key = ''] = [files.certificate, files.key].map((path) => readFileSync(path, 'utf8'));
+    let status: number | undefined;
+    const server = createSecureServer({ cert, key }, (_request, response) => {
+      if (status !== undefined) response.writeHead(status).end();
+    });
+    await once(server.listen(0, HOST), 'listening');
+    t.defer(() => server.close().closeAllConnections());
+    let readings = 0;
+    const readCredentials = () => {
+      readings += 1;
+      return Promise.resolve({ tls: { ca: cert, cert, key }, username: 'calls', password: 'secret' });
+    };
+    const { port } = server.address() as AddressInfo;
+    const store = new RqliteClient({ host: HOST, port, access: { serverName: '', readCredentials }, clock });
+    const fail = (deadlineMs: number, problem: RegExp) =>
+      Promise.all(
+        [1, 2, 3].map(() => assertRejects(store.execute([['DELETE FROM x']], deadlineMs), problem)),
+      );
+    await fail(100, /no answer/);
+    status = 503;
+    await fail(10_000, /status 503/);
+    status = 401;
+    await fail(10_000, /password/);
+    assert.is(readings, 1);
+    await fail(10_000, /password/);
+    assert.is(readings, 2);
+  });
 
   it('reports an unknown write outcome when there is no leader', async (t) => {
     const body = await startServer(t, (_request, response) => {
