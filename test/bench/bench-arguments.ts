@@ -11,12 +11,14 @@ export interface BenchArguments {
   /** For `speech`: the folder of the clips. For it and `triage`: the model's name or folder. */
   readonly clips?: string;
   readonly model?: string;
+  /** For `hospital`: records as a new site does, instead of in G.711. */
+  readonly usesDefaults?: true;
 }
 
 export class BenchUsageError extends Error {}
 
 export const BENCH_USAGE =
-  'Usage: npm run bench -- <name> [--trials N] [--quick] [--json] [--clips FOLDER] [--model MODEL]   (soak: likewise)';
+  'Usage: npm run bench -- <name> [--trials N] [--quick] [--json] [--clips FOLDER] [--model MODEL] [--defaults]   (soak: likewise)';
 
 const OPTIONS = {
   soak: { type: 'boolean' },
@@ -25,6 +27,7 @@ const OPTIONS = {
   json: { type: 'boolean' },
   clips: { type: 'string' },
   model: { type: 'string' },
+  defaults: { type: 'boolean' },
 } as const;
 
 function parsed(args: readonly string[]) {
@@ -54,5 +57,6 @@ export function parseBenchArguments(args: readonly string[]): BenchArguments {
     json: values.json === true,
     ...(values.clips === undefined ? {} : { clips: values.clips }),
     ...(values.model === undefined ? {} : { model: values.model }),
+    ...(values.defaults === true ? { usesDefaults: true } : {}),
   };
 }

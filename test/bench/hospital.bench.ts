@@ -1,26 +1,15 @@
 /**
- * Measures what the users of a 65-agent site wait for in its busiest hour (docs/developer/testing.md). The soak test of
- * the same name checks for lost data instead.
+ * Measures the busiest hour of a 65-agent site (docs/developer/testing.md). Two nodes and their users do not fit on two
+ * cores, so a pair gives only its CPU time, and a single node with the whole load gives what the users wait for. The soak
+ * test of the same name checks for lost data instead.
  */
-import { once } from 'node:events';
-import { labSite } from '#firmware-config/defaults/example-site.js';
-import type { CallConfigs } from '#firmware-config/render/render-node.js';
-import type { Box } from '#ops/lab/box.js';
-import { linkDemoAgent } from '#ops/lab/demo-login.js';
-import { LabHis } from '#ops/lab/his/lab-his.js';
-import type { UaFarm } from '#ops/lab/ua-farm.js';
-import { openCarriers, staffSeat, withBenchBox } from '#test/support/box/bench-box.js';
-import { largeHospital, largeSeats } from '#test/support/box/large-hospital.js';
-import { clock, RELAXED_TIMERS, SITE_NODES } from '#test/support/box/test-box.js';
-import { PanelBrowser } from '#test/support/browser/panel-browser.js';
-import { figureOf, type Metrics } from './figures.js';
+import { parseBenchArguments } from './bench-arguments.js';
+import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
-import { BrowserUsers, POPPED_PATIENTS } from './hospital/browser.js';
-import { Calls, FIRST_CALLER } from './hospital/calls.js';
-import { CPU_METRICS, measureCpu } from './hospital/cpu.js';
-import { accountOf, AGENTS, planCalls, RAMP_MS } from './hospital/plan.js';
-import type { Sample } from './hospital/samples.js';
-import { startUsers } from './hospital/users.js';
+import { withBusySite, type BusySite } from './hospital/busy-site.js';
+import { CPU_METRICS, cpuRatioOf } from './hospital/cpu.js';
+import { RAMP_MS } from './hospital/plan.js';
+import { describeSamples } from './hospital/samples.js';
 
 export const name = 'hospital';
 export const metrics: Metrics = {
@@ -32,6 +21,10 @@ export const metrics: Metrics = {
   screenPopMs: { unit: 'ms', help: 'time from the INVITE at a seat until the browser shows the patient' },
   chatDeliveryMs: { unit: 'ms', help: 'time from sending a chat message until the other side has its text' },
   hl7AckMs: { unit: 'ms', help: 'time from when an HL7 message is due until it is stored and acknowledged' },
+  latenciesAreValid: {
+    unit: 'flag',
+    help: '1 if at least 30 % of a core was unused; otherwise the times above describe the machine, and are no result',
+  },
   failedSamples: {
     unit: 'samples',
     help: 'errors and timeouts among the above, where each counts as 10,000 ms',
@@ -39,134 +32,71 @@ export const metrics: Metrics = {
   failedCalls: { unit: 'calls', help: 'calls that were rejected, dropped or not answered by an agent' },
   placedCalls: { unit: 'calls', help: 'including those in progress when the measurement began' },
   recordedCalls: { unit: 'calls', help: 'calls being recorded, every 5 s; about 55 if the load was reached' },
-  measuredSeconds: { unit: 's', help: 'less than planned if the start was slow' },
+  measuredSeconds: { unit: 's', help: 'on the single node; less than planned if time has run short' },
+  nodeCpuRatio: { unit: 'ratio', help: "CPU time of the single node's processes, divided by SIPp's" },
+  pairCpuRatio: { unit: 'ratio', help: "CPU time of both nodes of the pair, divided by SIPp's" },
+  recorderCpuRatio: { unit: 'ratio', help: "CPU time of the pair's two recorders, divided by SIPp's" },
+  pairRecordedCalls: { unit: 'calls', help: 'as recordedCalls, on the pair' },
   ...CPU_METRICS,
 };
-/** Seconds of measurement. */
-export const trials = { full: 900, quick: 90 };
+/** Seconds of measurement on the single node. */
+export const trials = { full: 900, quick: 60 };
 
-const BROWSER_SEAT = largeSeats(AGENTS + 1).at(-1)!;
+const PAIR_MS = { full: 120_000, quick: 20_000 };
 const MEASURED_MS_MIN = 15_000;
 /** For the last calls and the timeouts of the last samples. */
-const TAIL_MS = 32_000;
-const COUNT_INTERVAL_MS = 5000;
+const TAIL_MS = 12_000;
+const UNUSED_PERCENT_MIN = 30;
 
-/** The 65 agents serve reception, which is recorded. The agent in the browser is the only one for appointments. */
-function configureHospital(): CallConfigs {
-  const { routing, telephony } = largeHospital(AGENTS + 1, 1);
-  const recording = { mode: 'always', retentionClass: 'outpatient' } as const;
-  const departments = routing.departments.map((one) =>
-    one.id === 'reception' ? { ...one, recording } : one,
-  );
-  const seats = telephony.seats.map((seat) =>
-    seat.extension === BROWSER_SEAT.extension ? { ...seat, departments: ['appointments'] } : seat,
-  );
-  const agents = telephony.agents.map((agent) => ({ ...agent, account: accountOf(agent.id) }));
-  return {
-    routing: { ...routing, departments },
-    telephony: linkDemoAgent({ ...telephony, seats, agents }, BROWSER_SEAT.agent),
-  };
+async function measurePair({ add, log }: BenchContext, site: BusySite, measuredMs: number): Promise<void> {
+  const measurement = site.measure(measuredMs);
+  const cpu = await measurement.cpu;
+  const used = [...cpu].map(([metric, value]) => `${metric.replace('CorePercent', '')} ${value.toFixed(0)}`);
+  log(`the pair, in % of a core: ${used.join(', ')}`);
+  add('pairCpuRatio', cpuRatioOf(cpu, 'site'));
+  add('recorderCpuRatio', cpuRatioOf(cpu, 'recorder'));
+  for (const count of await measurement.recordedCalls) add('pairRecordedCalls', count);
 }
 
-/** A node that does not respond counts as recording nothing. */
-async function countRecorded({ add, signal }: BenchContext, box: Box, measuredMs: number): Promise<void> {
-  for (const endMs = clock.monotonicMs() + measuredMs; clock.monotonicMs() < endMs;) {
-    const calls = await Promise.all(
-      SITE_NODES.map((id) => box.requestCallControl(id, 'calls').catch(() => [])),
-    );
-    add('recordedCalls', calls.flat().filter(({ recording }) => recording === 'recording').length);
-    await clock.sleep(COUNT_INTERVAL_MS, signal);
-  }
-}
-
-function report({ add, log }: BenchContext, samples: readonly Sample[]): void {
+async function measureNode(context: BenchContext, site: BusySite): Promise<void> {
+  const { add, log } = context;
+  const measuredMs = Math.min(context.trials * 1000, Math.floor(context.remainingMs()) - RAMP_MS - TAIL_MS);
+  if (measuredMs < MEASURED_MS_MIN)
+    throw new Error('less than 15 s are left to measure; run without --quick');
+  const measurement = site.measure(measuredMs);
+  add('measuredSeconds', measuredMs / 1000);
+  add('placedCalls', measurement.placedCalls);
+  const cpu = await measurement.cpu;
+  for (const [metric, value] of cpu) add(metric, value);
+  add('nodeCpuRatio', cpuRatioOf(cpu, 'site'));
+  for (const count of await measurement.recordedCalls) add('recordedCalls', count);
+  const samples = await measurement.samples;
   for (const { metric, ms } of samples) add(metric, ms);
   add('failedSamples', samples.filter(({ problem }) => problem !== undefined).length);
-  const titleOf = ({ metric, subject }: Sample): string => `${metric} ${subject}`;
-  for (const title of new Set(samples.map(titleOf).sort())) {
-    const own = samples.filter((sample) => titleOf(sample) === title);
-    const { n, median, max } = figureOf(
-      'ms',
-      own.map(({ ms }) => Math.round(ms)),
-    );
-    const problems = own.flatMap(({ problem }) => problem ?? []);
-    const failures =
-      problems.length === 0 ? '' : `; ${problems.length} FAILED, first: ${problems[0]?.split('\n')[0] ?? ''}`;
-    log(`${title}: n ${n}, median ${median}, max ${max}${failures}`);
-  }
-}
-
-async function measure(context: BenchContext, box: Box, phones: UaFarm, trunk: UaFarm): Promise<void> {
-  const { add, signal } = context;
-  const log = (line: string): void => context.log(`${(performance.now() / 1000).toFixed(0)} s: ${line}`);
-  const plannedMs = context.trials * 1000;
-  log('the site is up');
-  const browser = await PanelBrowser.open(box);
-  const [his, calls, stop] = [new LabHis(box, clock), new Calls(box), new AbortController()];
-  const aborted = once(signal, 'abort');
-  /** Gives up at the time limit, so that the site is still stopped and the error names what has hung. */
-  const step = async <T>(title: string, work: Promise<T>): Promise<T> => {
-    const result = await Promise.race([
-      work,
-      aborted.then(() => Promise.reject(new Error(`unfinished: ${title}`))),
-    ]);
-    log(`finished: ${title}`);
-    return result;
-  };
-  try {
-    const seat = staffSeat(phones, BROWSER_SEAT, { policy: { kind: 'ring' } });
-    await step(
-      'the phones and the HIS',
-      Promise.all([his.start(), calls.logInAgents(), openCarriers(trunk), seat]),
-    );
-    const callers = { from: FIRST_CALLER, count: planCalls(plannedMs).length, connections: 10 };
-    const [measureUsers, browserUsers] = await Promise.all([
-      step('the workspaces and chats', startUsers(box, stop.signal)),
-      step("the browser's logins", BrowserUsers.open(browser, phones, trunk)),
-      step(
-        'the patient index',
-        Promise.all([his.ask('feed', { patients: POPPED_PATIENTS }), his.ask('register', callers)]),
-      ),
-    ]);
-
-    const measuredMs = Math.min(plannedMs, Math.floor(context.remainingMs()) - RAMP_MS - TAIL_MS);
-    if (measuredMs < MEASURED_MS_MIN)
-      throw new Error('less than 15 s are left to measure; run without --quick');
-    const plan = planCalls(measuredMs);
-    add('measuredSeconds', measuredMs / 1000);
-    add('placedCalls', plan.length);
-    log('placing calls');
-    const placeCalls = async (): Promise<void> => {
-      const { failed, errors } = await calls.place(plan);
-      if (failed > 0) log(errors);
-      add('failedCalls', failed);
-    };
-    const observe = async (): Promise<readonly Sample[]> => {
-      await Promise.all([clock.sleep(RAMP_MS, signal), browserUsers.warmUp()]);
-      const [samples, cpu] = await Promise.all([
-        browserUsers.measure(measuredMs, signal),
-        measureCpu(box, measuredMs, signal),
-        countRecorded(context, box, measuredMs),
-      ]);
-      for (const [metric, value] of cpu) add(metric, value);
-      return samples;
-    };
-    const sampled = Promise.all([measureUsers(measuredMs), observe()]).then((lists) =>
-      report(context, lists.flat()),
-    );
-    await Promise.all([step('the measurement', sampled), step('the calls', placeCalls())]);
-  } finally {
-    stop.abort();
-    await Promise.all([browser.close(), calls.stop(), his.stop()]);
-  }
+  for (const line of describeSamples(samples)) log(line);
+  const isValid = (cpu.get('unusedCorePercent') ?? 0) >= UNUSED_PERCENT_MIN;
+  add('latenciesAreValid', Number(isValid));
+  if (!isValid) log('THE LATENCIES ARE NO RESULT: less than 30 % of a core was unused');
+  add('failedCalls', await measurement.failedCalls);
 }
 
 export async function run(context: BenchContext): Promise<void> {
-  // The site, its users and the browser share the machine, and a stall must not cause a failover.
-  await withBenchBox(configureHospital(), (...site) => measure(context, ...site), {
-    hasDemoLogin: true,
-    hasPublicListener: true,
-    // No user waits for a DR node, but with its WAN it would take a third of a core from the panels.
-    site: { ...labSite('pair'), ...RELAXED_TIMERS },
-  });
+  const { quick, signal } = context;
+  const { usesDefaults = false } = parseBenchArguments(process.argv.slice(2));
+  const runOn = (
+    layout: 'single' | 'pair',
+    measuredMsMax: number,
+    use: (site: BusySite) => Promise<void>,
+  ) => {
+    const log = (line: string): void =>
+      context.log(`${(performance.now() / 1000).toFixed(0)} s, ${layout}: ${line}`);
+    return withBusySite({ layout, usesDefaults, measuredMsMax, log, signal }, (site) => {
+      log(`the last chat reached its agent after ${Math.max(...site.assignmentsMs).toFixed(0)} ms`);
+      return use(site);
+    });
+  };
+  const pairMs = PAIR_MS[quick ? 'quick' : 'full'];
+  // The pair needs a fixed time, so it goes first and the single node gets what is left.
+  await runOn('pair', pairMs, (site) => measurePair(context, site, pairMs));
+  await runOn('single', context.trials * 1000, (site) => measureNode(context, site));
 }

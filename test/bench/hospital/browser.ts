@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core';
 import { waitAtMost } from '#cluster/base/clock.js';
 import { demoPatient } from '#ops/lab/his/demo-patients.js';
 import type { UaFarm } from '#ops/lab/ua-farm.js';
-import { clock, SERVICE_ADDRESSES, type SiteNodeId } from '#test/support/box/test-box.js';
+import { clock, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
 import type { PanelBrowser } from '#test/support/browser/panel-browser.js';
 import { FAILED_MS } from './plan.js';
 import { Samples, type Sample } from './samples.js';
@@ -58,11 +58,11 @@ const OPEN_NEXT_PAGE = `new Promise((resolve, reject) => {
   requestAnimationFrame(check);
 })`;
 
-async function logIn({ page }: PanelBrowser, role: string, node: SiteNodeId): Promise<Page> {
+async function logIn({ page }: PanelBrowser, role: string): Promise<Page> {
   // The tests' check of each response would add to the load.
   page.removeAllListeners('response');
   page.setDefaultTimeout(LOGIN_MS);
-  const origin = `https://${SERVICE_ADDRESSES[node]}:8443`;
+  const origin = `https://${SERVICE_ADDRESSES.a}:8443`;
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto(`${origin}/healthz`);
   const request = {
@@ -102,8 +102,8 @@ export class BrowserUsers {
   /** The demo agent must be logged in at a phone of `phones` that only rings. */
   static async open(browser: PanelBrowser, phones: UaFarm, trunk: UaFarm): Promise<BrowserUsers> {
     const [agent, supervisor] = await Promise.all([
-      logIn(browser, 'agent', 'a'),
-      browser.openOther().then((other) => logIn(other, 'supervisor', 'b')),
+      logIn(browser, 'agent'),
+      browser.openOther().then((other) => logIn(other, 'supervisor')),
     ]);
     return new BrowserUsers({ agent, supervisor, phones, trunk });
   }
@@ -132,17 +132,12 @@ export class BrowserUsers {
   async #ring(): Promise<void> {
     const { agent, phones, trunk } = this.#parts;
     this.#pops += 1;
-    const node = this.#pops % 2 === 0 ? 'a' : 'b';
     let call: string | undefined;
     const pop = async (): Promise<number> => {
       await agent.locator('.patient-card').waitFor({ state: 'detached', timeout: FAILED_MS / 2 });
       await agent.evaluate(`void (globalThis.cardShown = ${UNTIL_CARD})`);
       await phones.takeEnded();
-      call = await trunk.call(
-        `carrier-${node}`,
-        APPOINTMENTS,
-        demoPatient(this.#pops % POPPED_PATIENTS).phones[0],
-      );
+      call = await trunk.call('carrier-a', APPOINTMENTS, demoPatient(this.#pops % POPPED_PATIENTS).phones[0]);
       const shownWallMs = await agent.evaluate<number>('cardShown');
       // The page reads the history and the tickets next, which it may do only while the call lasts.
       await clock.sleep(PAUSE_MS);
@@ -152,7 +147,7 @@ export class BrowserUsers {
       const rangWallMs = clock.wallMs() - (Number(process.hrtime.bigint()) / 1e6 - rangMs);
       return Math.max(0, shownWallMs - rangWallMs);
     };
-    await this.#samples.add('screenPopMs', `a call at node ${node}`, pop());
+    await this.#samples.add('screenPopMs', 'a call', pop());
     if (call !== undefined) await trunk.command({ do: 'hangUp', call });
   }
 }

@@ -2,7 +2,7 @@
 import { getSpace } from '#ops/lab/box-plan.js';
 import type { Box } from '#ops/lab/box.js';
 import { largeSeats, PASSWORD } from '#test/support/box/large-hospital.js';
-import { SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { SERVICE_ADDRESSES, serviceAddressOf } from '#test/support/box/test-box.js';
 import {
   agentScenario,
   registerScenario,
@@ -22,7 +22,7 @@ const RING_MS = 1500;
 const REGISTERS_PER_SECOND = AGENTS / 60;
 
 function register(box: Box, calls: number, callsPerSecond: number): Sipp {
-  const rows = largeSeats(AGENTS).map(({ node, extension }) => [
+  const rows = largeSeats(AGENTS, box.site.layout).map(({ node, extension }) => [
     SERVICE_ADDRESSES[node],
     extension,
     `[authentication username=${extension} password=${PASSWORD}]`,
@@ -58,11 +58,16 @@ export class Calls {
     });
   }
 
+  /** The processes that send and echo the audio. Their work is fixed, so their CPU time shows the machine's speed. */
+  get mediaPids(): readonly string[] {
+    return [this.#phones, this.#callers].flatMap((sipp) => (sipp === undefined ? [] : String(sipp.pid)));
+  }
+
   async logInAgents(): Promise<void> {
     const { successful, errors } = await register(this.#box, AGENTS, 50).report();
     if (successful < AGENTS) throw new Error(`only ${String(successful)} phones have registered: ${errors}`);
     this.#registrations = register(this.#box, 1_000_000, REGISTERS_PER_SECOND);
-    for (const { node, extension, agent } of largeSeats(AGENTS)) {
+    for (const { node, extension, agent } of largeSeats(AGENTS, this.#box.site.layout)) {
       const login = { seat: `seat-${extension}`, command: 'login', numbers: [agent], isAuthenticated: true };
       const { outcome } = await this.#box.requestCallControl(node, 'commandSeat', login);
       if (outcome !== 'loginOk') throw new Error(`agent ${agent} cannot log in: ${outcome}`);
@@ -72,7 +77,7 @@ export class Calls {
   /** Resolves after the last call. A call has failed unless an agent has answered it and the caller has ended it. */
   async place(plan: readonly PlannedCall[]): Promise<{ readonly failed: number; readonly errors: string }> {
     const rows = plan.map(({ startMs, durationMs }, index) => [
-      SERVICE_ADDRESSES[index % 2 === 0 ? 'a' : 'b'],
+      serviceAddressOf(this.#box, index % 2 === 0 ? 'a' : 'b'),
       `139${String(FIRST_CALLER + index).padStart(8, '0')}`,
       String(startMs),
       String(durationMs),

@@ -3,7 +3,7 @@ import { cpus } from 'node:os';
 import { getSpace } from '#ops/lab/box-plan.js';
 import type { Box } from '#ops/lab/box.js';
 import { readProcessUsage } from '#test/support/box/node-usage.js';
-import { clock, SITE_NODES } from '#test/support/box/test-box.js';
+import { clock } from '#test/support/box/test-box.js';
 import type { Metrics } from '../figures.js';
 
 /** As `readProcessUsage` names them. */
@@ -25,8 +25,9 @@ const PROGRAMS = [
   'keepalived',
 ];
 const PARTS: Readonly<Record<string, string>> = {
-  ...Object.fromEntries(PROGRAMS.map((program) => [program, `${program} on both nodes`])),
-  pair: 'all processes of both nodes',
+  ...Object.fromEntries(PROGRAMS.map((program) => [program, program])),
+  site: 'all processes of the node',
+  sipp: 'the two SIPp processes that carry the audio; part of the load generator',
   'load-generator': 'the callers, phones, workspace sessions, chats, HIS and this program',
   browser: 'Chromium',
   rest: "the lab's supervisors, and other work on the machine",
@@ -45,7 +46,7 @@ export const CPU_METRICS: Metrics = {
   ),
   endedProcesses: {
     unit: 'processes',
-    help: "of the pair's services; above 0, one has crashed or been restarted",
+    help: "of the node's services; above 0, one has crashed or been restarted",
   },
 };
 
@@ -55,16 +56,20 @@ const READ_INTERVAL_MS = 15_000;
 /** CPU time so far and the parts that it counts towards, by process. */
 type Reading = ReadonlyMap<string, { readonly parts: readonly string[]; readonly cpuMs: number }>;
 
-function readCpu(box: Box): Reading {
-  const read = (ids: readonly string[], partsOf: (name: string) => readonly string[]) =>
+function readCpu(box: Box, sippPids: readonly string[]): Reading {
+  const nodeIds = box.site.nodes.map(({ id }) => id);
+  const read = (ids: readonly string[], partsOf: (name: string, pid: string) => readonly string[]) =>
     ids
       .flatMap((id) => readProcessUsage(getSpace(box.plan, id).namespace))
       .filter(({ name }) => name !== 'supervisor')
-      .map(({ pid, name, cpuMs }) => [pid, { parts: partsOf(name), cpuMs }] as const);
+      .map(({ pid, name, cpuMs }) => [pid, { parts: partsOf(name, pid), cpuMs }] as const);
   const { user, system } = process.cpuUsage();
   return new Map([
-    ...read(SITE_NODES, (name) => [name, 'pair']),
-    ...read(['his', 'phones', 'trunk'], (name) => [name === 'chromium' ? 'browser' : 'load-generator']),
+    ...read(nodeIds, (name) => [name, 'site']),
+    ...read(['his', 'phones', 'trunk'], (name, pid) => [
+      name === 'chromium' ? 'browser' : 'load-generator',
+      ...(sippPids.includes(pid) ? ['sipp'] : []),
+    ]),
     ['self', { parts: ['load-generator'], cpuMs: (user + system) / 1000 }],
     ['idle', { parts: ['unused'], cpuMs: cpus().reduce((sum, { times }) => sum + times.idle, 0) }],
   ]);
@@ -93,16 +98,22 @@ export function divideCpu(
   ]);
 }
 
+/** Returns a part's CPU time as a multiple of SIPp's. Unlike the time itself, that hardly drifts with the machine's speed. */
+export function cpuRatioOf(cpu: ReadonlyMap<string, number>, part: 'site' | 'recorder'): number {
+  return (cpu.get(metricOf(part)) ?? NaN) / (cpu.get(metricOf('sipp')) ?? NaN);
+}
+
 export async function measureCpu(
   box: Box,
+  sippPids: readonly string[],
   measuredMs: number,
   signal: AbortSignal,
 ): Promise<ReadonlyMap<string, number>> {
-  const [readings, startMs] = [[readCpu(box)], clock.monotonicMs()];
+  const [readings, startMs] = [[readCpu(box, sippPids)], clock.monotonicMs()];
   const elapsedMs = (): number => clock.monotonicMs() - startMs;
   while (elapsedMs() < measuredMs) {
     await clock.sleep(Math.min(READ_INTERVAL_MS, measuredMs - elapsedMs()), signal);
-    readings.push(readCpu(box));
+    readings.push(readCpu(box, sippPids));
   }
   return divideCpu(readings, elapsedMs(), cpus().length);
 }

@@ -9,10 +9,10 @@ const ARRIVAL_MS = 3600;
 export const TALK_MS = CONCURRENT_CALLS * ARRIVAL_MS;
 /** The recording notice, which a caller hears before a seat rings. */
 const NOTICE_MS = 9000;
-/** Six times the hour's rate. The screen pops of a faster ramp would still be queued when the measurement begins. */
-const RAMP_STEP_MS = 600;
-const SETTLE_MS = 12_000;
-/** From the first call until the site is in the middle of its hour. */
+/** Twelve times the hour's rate. The screen pops of a faster ramp would still be queued when the measurement begins. */
+const RAMP_STEP_MS = 300;
+const SETTLE_MS = 9000;
+/** From the first call until the site is in the middle of its hour. All other traffic warms the site up meanwhile. */
 export const RAMP_MS = CONCURRENT_CALLS * RAMP_STEP_MS + NOTICE_MS + SETTLE_MS;
 const HANG_UP_STEP_MS = 100;
 /** Anything that takes longer has failed. A failure is reported as a sample of this duration. */

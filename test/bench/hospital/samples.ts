@@ -1,5 +1,6 @@
 /** Times operations, and keeps their failures in the figures. */
 import type { Clock } from '#cluster/base/clock.js';
+import { figureOf } from '../figures.js';
 import { FAILED_MS } from './plan.js';
 
 export interface Sample {
@@ -8,6 +9,22 @@ export interface Sample {
   readonly subject: string;
   readonly ms: number;
   readonly problem?: string;
+}
+
+/** Returns a line for each metric and subject, with its times and its first failure. */
+export function describeSamples(samples: readonly Sample[]): readonly string[] {
+  const titleOf = ({ metric, subject }: Sample): string => `${metric} ${subject}`;
+  return [...new Set(samples.map(titleOf).sort())].map((title) => {
+    const own = samples.filter((sample) => titleOf(sample) === title);
+    const { n, median, max } = figureOf(
+      'ms',
+      own.map(({ ms }) => Math.round(ms)),
+    );
+    const problems = own.flatMap(({ problem }) => problem ?? []);
+    const failures =
+      problems.length === 0 ? '' : `; ${problems.length} FAILED, first: ${problems[0]?.split('\n')[0] ?? ''}`;
+    return `${title}: n ${n}, median ${median}, max ${max}${failures}`;
+  });
 }
 
 export class Samples {

@@ -1,6 +1,6 @@
 /**
  * Simulates the agents' workspaces, the chatting patients and the HL7 feed, on the hospital's LAN. Its argument is
- * `UsersOptions` as JSON. It sends its parent a message once every chat has an agent. It then gets the duration of the
+ * `UsersOptions` as JSON. Once every chat has an agent, it sends its parent how long each has waited. It then gets the duration of the
  * measurement in milliseconds, starts the traffic, measures after `RAMP_MS`, and answers with the samples.
  */
 import { randomUUID } from 'node:crypto';
@@ -29,6 +29,7 @@ const FIRST_FED_PATIENT = 10_000;
 const { agents, addresses, ports, timeZone } = JSON.parse(process.argv[2] ?? '') as UsersOptions;
 const clock = new RealClock();
 const samples = new Samples(clock);
+const assignmentsMs: number[] = [];
 /** Each emits an event that is named by the text of a message that has arrived. */
 const [atAgent, atPatient] = [new EventEmitter().setMaxListeners(0), new EventEmitter().setMaxListeners(0)];
 const originOf = (index: number, port: number): string =>
@@ -53,11 +54,13 @@ async function openChat(index: number): Promise<() => void> {
   const send = (fields: object): Promise<{ readonly outcome: string }> =>
     client.ask('POST', '/chat/send', { token, language: 'zh', ...fields });
   const first = { id: 'first', text: `转人工 ${token}`, choice: 'agent' };
+  const startMs = clock.monotonicMs();
   const assigned = once(atAgent, first.text) as Promise<[WorkspaceSession, string]>;
   // The node may not have the chat settings yet. The request is safe to repeat.
   while (!['opened', 'stored'].includes(await send(first).then(({ outcome }) => outcome, String)))
     await clock.sleep(RETRY_MS);
   const [session, conversationId] = await assigned;
+  assignmentsMs.push(clock.monotonicMs() - startMs);
   every(RETRY_MS, { clock, startsNow: true }, () =>
     followChat(client, token).catch((error: unknown) =>
       samples.fail('chatDeliveryMs', 'POST /chat/wait', error),
@@ -128,7 +131,7 @@ for (const [index, { agentId, token }] of agents.entries()) {
   await clock.sleep(START_STEP_MS);
 }
 const chats = await Promise.all(Array.from({ length: CHATS }, (_, index) => openChat(index)));
-process.send?.('ready');
+process.send?.(assignmentsMs);
 const [measuredMs] = (await once(process, 'message')) as [number];
 for (const [index, takeTurn] of chats.entries())
   clock.schedule((index / CHATS) * CHAT_TURN_MS, () => void setInterval(takeTurn, CHAT_TURN_MS));

@@ -6,7 +6,7 @@ import { getSpace, sourceAddressOf } from '#ops/lab/box-plan.js';
 import type { Box } from '#ops/lab/box.js';
 import { diesWithParent, inNamespace, run, withHighPriority } from '#ops/lab/shell.js';
 import { largeSeats } from '#test/support/box/large-hospital.js';
-import { clock, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { clock } from '#test/support/box/test-box.js';
 import { accountOf, AGENTS } from './plan.js';
 import type { Sample } from './samples.js';
 
@@ -48,19 +48,20 @@ async function enableChat(box: Box): Promise<void> {
   });
 }
 
-/**
- * Resolves once every chat has an agent, for which the agents must be ready. The process runs until `stop` is aborted.
- * @returns The function that starts the traffic, and measures for a given time after `RAMP_MS`.
- */
-export async function startUsers(
-  box: Box,
-  stop: AbortSignal,
-): Promise<(measuredMs: number) => Promise<readonly Sample[]>> {
+export interface Users {
+  /** For each chat, the time from the patient's first attempt until an agent had read the message. */
+  readonly assignmentsMs: readonly number[];
+  /** Starts the traffic, and measures for the given time after `RAMP_MS`. */
+  readonly measure: (measuredMs: number) => Promise<readonly Sample[]>;
+}
+
+/** Resolves once every chat has an agent, for which the agents must be ready. The process runs until `stop` is aborted. */
+export async function startUsers(box: Box, stop: AbortSignal): Promise<Users> {
   const { ports, timeZone } = box.site;
   await enableChat(box);
   const options: UsersOptions = {
     agents: await addAccounts(box),
-    addresses: Object.values(SERVICE_ADDRESSES),
+    addresses: box.site.nodes.flatMap(({ serviceAddress }) => serviceAddress ?? []),
     ports,
     timeZone,
   };
@@ -75,10 +76,11 @@ export async function startUsers(
   const tooLate = clock
     .sleep(SET_UP_MS, stop)
     .then(() => Promise.reject(new Error('not every chat has reached an agent')));
-  await Promise.race([once(child, 'message'), ended, tooLate]);
-  return async (measuredMs) => {
+  const [assignmentsMs] = (await Promise.race([once(child, 'message'), ended, tooLate])) as [number[]];
+  const measure: Users['measure'] = async (measuredMs) => {
     child.send(measuredMs);
     const [samples] = (await Promise.race([once(child, 'message'), ended])) as [readonly Sample[]];
     return samples;
   };
+  return { assignmentsMs, measure };
 }

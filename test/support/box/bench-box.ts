@@ -61,11 +61,11 @@ export async function openCarriers(trunk: UaFarm): Promise<void> {
     });
 }
 
-export async function withBenchBox(
+export async function withBenchBox<T>(
   calls: CallConfigs,
-  use: (box: Box, phones: UaFarm, trunk: UaFarm) => Promise<void>,
+  use: (box: Box, phones: UaFarm, trunk: UaFarm) => Promise<T>,
   options: TestBoxOptions = {},
-): Promise<void> {
+): Promise<T> {
   const { box } = makeTestBox({ ...options, calls });
   const farms: UaFarm[] = [];
   const farm = async (id: string): Promise<UaFarm> => {
@@ -76,7 +76,7 @@ export async function withBenchBox(
   try {
     await box.start();
     await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 20_000 });
-    await use(box, await farm('phones'), await farm('trunk'));
+    return await use(box, await farm('phones'), await farm('trunk'));
   } finally {
     for (const one of farms) await one.stop();
     await box.stop();

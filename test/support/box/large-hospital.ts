@@ -2,6 +2,7 @@
  * A hospital configuration with many seats, for benchmarks. Half of the seats belong to each node, and there is no
  * wrap-up.
  */
+import type { Layout } from '#cluster/base/site-layout.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
@@ -23,11 +24,11 @@ export const PIN = '4711';
 const FIRST = 8001;
 const COST = { N: 1024, r: 8, p: 1 };
 
-export function largeSeats(count: number): readonly LargeSeat[] {
+export function largeSeats(count: number, layout: Layout = 'pair+dr'): readonly LargeSeat[] {
   return Array.from({ length: count }, (_, index) => ({
     extension: String(FIRST + index),
     agent: String(1001 + index),
-    node: index % 2 === 0 ? 'a' : 'b',
+    node: index % 2 === 0 || layout === 'single' ? 'a' : 'b',
   }));
 }
 
@@ -36,12 +37,17 @@ export function largeSeats(count: number): readonly LargeSeat[] {
  * @param emergencySeats Number of seats per node that also take emergency calls.
  * @param more Overrides for the telephony configuration.
  */
-export function largeHospital(count: number, emergencySeats: number, more: object = {}): CallConfigs {
+export function largeHospital(
+  count: number,
+  emergencySeats: number,
+  more: object = {},
+  layout?: Layout,
+): CallConfigs {
   const departments = exampleRouting.departments.map(({ id, names }) => ({ id, names }));
   const routing = parseRouting({ ...exampleRouting, departments });
-  const base = exampleTelephony() as { readonly realm: string };
+  const base = exampleTelephony(layout) as { readonly realm: string };
   const pinHash = hashPin(PIN, Buffer.alloc(16, 7), COST);
-  const seats = largeSeats(count).map(({ extension, node }, index) => ({
+  const seats = largeSeats(count, layout).map(({ extension, node }, index) => ({
     id: `seat-${extension}`,
     extension,
     user: extension,
@@ -60,5 +66,5 @@ export function largeHospital(count: number, emergencySeats: number, more: objec
     skills: [],
   }));
   const telephony = { ...base, seats, agents, wrapUpMs: 0, testCallsEverySeconds: 0, ...more };
-  return { routing, telephony: parseTelephony(telephony, { routing, site: parseSite(exampleSite()) }) };
+  return { routing, telephony: parseTelephony(telephony, { routing, site: parseSite(exampleSite(layout)) }) };
 }

@@ -189,8 +189,8 @@ function areAddressesOnHomeNode(id: string, { serviceAddresses = [] }: MachineIn
   );
 }
 
-function isInSync(id: string, seen: MachineInspection): boolean {
-  const hasPartner = !isSingleMode && (SITE_NODES as readonly string[]).includes(id);
+function isInSync({ site }: Box, id: string, seen: MachineInspection): boolean {
+  const hasPartner = site.layout !== 'single' && (SITE_NODES as readonly string[]).includes(id);
   return (
     (seen.raft?.leaderId ?? '') !== '' &&
     seen.services.every(({ state }) => state === 'Up') &&
@@ -204,7 +204,7 @@ function isInSync(id: string, seen: MachineInspection): boolean {
  */
 export async function isEverythingInSync(box: Box): Promise<boolean> {
   const ids = Object.keys(NODE_ADDRESSES).filter((id) => box.site.nodes.some((node) => node.id === id));
-  const seen = await Promise.all(ids.map(async (id) => isInSync(id, await box.inspect(id))));
+  const seen = await Promise.all(ids.map(async (id) => isInSync(box, id, await box.inspect(id))));
   const ready = await Promise.all(ids.map((id) => isStoreReady(box, NODE_ADDRESSES[id] ?? '')));
   return [...seen, ...ready].every(Boolean);
 }
@@ -212,6 +212,16 @@ export async function isEverythingInSync(box: Box): Promise<boolean> {
 /** Returns the ID of the node with this address. */
 function nodeAt(nodeAddress: string): string {
   return Object.keys(NODE_ADDRESSES).find((id) => NODE_ADDRESSES[id] === nodeAddress) ?? '';
+}
+
+/** The only node of a site has no address besides its service address. */
+function nodeAddressOf({ site }: Box, id: string): string {
+  return site.layout === 'single' && id === 'a' ? SERVICE_ADDRESSES.a : (NODE_ADDRESSES[id] ?? '');
+}
+
+/** Returns the service address of a node, or that of the only node. */
+export function serviceAddressOf({ site }: Box, id: SiteNodeId): string {
+  return SERVICE_ADDRESSES[site.layout === 'single' ? 'a' : id];
 }
 
 /**
@@ -231,7 +241,7 @@ export async function requestStore(
     readonly address?: string;
   },
 ): Promise<string> {
-  const { path, body, user = 'operator', seconds = 5, address = NODE_ADDRESSES[nodeId] ?? '' } = request;
+  const { path, body, user = 'operator', seconds = 5, address = nodeAddressOf(box, nodeId) } = request;
   const script =
     `cd $WARDLINE_LAB_ROOT/etc/wardline/pki && exec curl -sS -m ${String(seconds)} --noproxy "*" --cacert ca.pem --cert $0.pem --key $0-key.pem ` +
     '-u "$0:$(cat $0-store-password)" "$@"';

@@ -20,7 +20,7 @@ spec('the hospital benchmark', (it) => {
   });
 
   it('has every CPU figure although a service restarts', () => {
-    const admin = (pid: string, cpuMs: number) => new Map([[pid, { parts: ['admin', 'pair'], cpuMs }]]);
+    const admin = (pid: string, cpuMs: number) => new Map([[pid, { parts: ['admin', 'site'], cpuMs }]]);
     const figures = divideCpu([admin('7', 9000), admin('7', 9200), admin('8', 100)], 1000, 2);
     assert.equal([...figures.keys()], Object.keys(CPU_METRICS));
     const names = ['adminCorePercent', 'restCorePercent', 'endedProcesses'];
