@@ -9,7 +9,7 @@ import type { BenchContext } from './frame.js';
 import { withBusySite, type BusySite } from './hospital/busy-site.js';
 import { CPU_METRICS, cpuRatioOf } from './hospital/cpu.js';
 import { RAMP_MS } from './hospital/plan.js';
-import { describeSamples } from './hospital/samples.js';
+import { describeSamples, REFUSAL_METRIC } from './hospital/samples.js';
 
 export const name = 'hospital';
 export const metrics: Metrics = {
@@ -28,6 +28,10 @@ export const metrics: Metrics = {
   failedSamples: {
     unit: 'samples',
     help: 'errors and timeouts among the above, where each counts as 10,000 ms',
+  },
+  refusedRequests: {
+    unit: 'requests',
+    help: 'refused by the overloaded node and sent again; the pauses are in the times above',
   },
   failedCalls: { unit: 'calls', help: 'calls that were rejected, dropped or not answered by an agent' },
   placedCalls: { unit: 'calls', help: 'including those in progress when the measurement began' },
@@ -70,7 +74,9 @@ async function measureNode(context: BenchContext, site: BusySite): Promise<void>
   for (const [metric, value] of cpu) add(metric, value);
   add('nodeCpuRatio', cpuRatioOf(cpu, 'site'));
   for (const count of await measurement.recordedCalls) add('recordedCalls', count);
-  const samples = await measurement.samples;
+  const all = await measurement.samples;
+  add('refusedRequests', all.filter(({ metric }) => metric === REFUSAL_METRIC).length);
+  const samples = all.filter(({ metric }) => metric in metrics);
   for (const { metric, ms } of samples) add(metric, ms);
   add('failedSamples', samples.filter(({ problem }) => problem !== undefined).length);
   for (const line of describeSamples(samples)) log(line);

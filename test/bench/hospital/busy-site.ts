@@ -15,9 +15,9 @@ import { Calls, FIRST_CALLER } from './calls.js';
 import { measureCpu } from './cpu.js';
 import { accountOf, AGENTS, planCalls, RAMP_MS } from './plan.js';
 import type { Sample } from './samples.js';
-import { startUsers, type Users } from './users.js';
+import { startUsers, type Users, type UsersOptions } from './users.js';
 
-export interface BusySiteOptions {
+export interface BusySiteOptions extends Pick<UsersOptions, 'listMs'> {
   /** Only a single node gets the browser, because two cores are not enough for Chromium and a pair. */
   readonly layout: 'single' | 'pair';
   /** Whether calls are recorded as on a new site, instead of in G.711. */
@@ -43,6 +43,7 @@ export interface Measurement {
 
 export interface BusySite extends Pick<Users, 'assignmentsMs'> {
   readonly box: Box;
+  readonly his: LabHis;
   /** Starts the traffic, and measures after `RAMP_MS`. Call it once. */
   readonly measure: (measuredMs: number) => Measurement;
 }
@@ -139,7 +140,7 @@ async function withUsers<T>(
     );
     const callers = { from: FIRST_CALLER, count: planCalls(measuredMsMax).length, connections: 10 };
     const [users, browserUsers] = await Promise.all([
-      step('the workspaces and chats', startUsers(box, stop.signal)),
+      step('the workspaces and chats', startUsers(box, stop.signal, options.listMs)),
       browser && step("the browser's logins", BrowserUsers.open(browser, phones, trunk)),
       step(
         'the patient index',
@@ -147,7 +148,7 @@ async function withUsers<T>(
       ),
     ]);
     const load = { box, calls, users, browserUsers, log, signal: stop.signal };
-    const site = { box, assignmentsMs: users.assignmentsMs, measure: (ms: number) => measure(load, ms) };
+    const site = { box, his, assignmentsMs: users.assignmentsMs, measure: (ms: number) => measure(load, ms) };
     return await step('the measurement', use(site));
   } finally {
     stop.abort();

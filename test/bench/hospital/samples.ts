@@ -3,6 +3,11 @@ import type { Clock } from '#cluster/base/clock.js';
 import { figureOf } from '../figures.js';
 import { FAILED_MS } from './plan.js';
 
+/** The time of each single HTTP exchange other than a long poll, whatever its status. */
+export const ANSWER_METRIC = 'answerMs';
+/** A sample for each request that an overloaded node has refused. */
+export const REFUSAL_METRIC = 'refusal';
+
 export interface Sample {
   readonly metric: string;
   /** The route, page or direction. */

@@ -26,7 +26,7 @@ const START_STEP_MS = 40;
 /** The feed's patients are not among the callers. */
 const FIRST_FED_PATIENT = 10_000;
 
-const { agents, addresses, ports, timeZone } = JSON.parse(process.argv[2] ?? '') as UsersOptions;
+const { agents, addresses, ports, timeZone, listMs } = JSON.parse(process.argv[2] ?? '') as UsersOptions;
 const clock = new RealClock();
 const samples = new Samples(clock);
 const assignmentsMs: number[] = [];
@@ -34,6 +34,17 @@ const assignmentsMs: number[] = [];
 const [atAgent, atPatient] = [new EventEmitter().setMaxListeners(0), new EventEmitter().setMaxListeners(0)];
 const originOf = (index: number, port: number): string =>
   `https://${addresses[index % addresses.length] ?? ''}:${String(port)}`;
+
+let written = 0;
+
+/**
+ * Numbers a text with Greek letters. Digits or random letters can read as a symptom, such as 120, and a chat whose patient
+ * does not answer the question about urgency reaches an agent only after a minute.
+ */
+function uniqueText(text: string): string {
+  written += 1;
+  return `${text} ${String(written).replaceAll(/\d/g, (digit) => 'αβγδεζηθικ'.charAt(Number(digit)))}`;
+}
 
 async function followChat(client: WebClient, token: string): Promise<never> {
   let lastId: string | undefined;
@@ -47,13 +58,18 @@ async function followChat(client: WebClient, token: string): Promise<never> {
 
 /** Resolves once an agent has the chat, to a function that sends its next message. */
 async function openChat(index: number): Promise<() => void> {
-  const client = new WebClient(originOf(index, ports.public), {
-    'x-forwarded-for': `198.18.0.${String(index + 1)}`,
-  });
+  const client = new WebClient(
+    originOf(index, ports.public),
+    {
+      'x-forwarded-for': `198.18.0.${String(index + 1)}`,
+    },
+    samples,
+    clock,
+  );
   const token = randomUUID();
   const send = (fields: object): Promise<{ readonly outcome: string }> =>
     client.ask('POST', '/chat/send', { token, language: 'zh', ...fields });
-  const first = { id: 'first', text: `转人工 ${token}`, choice: 'agent' };
+  const first = { id: 'first', text: uniqueText('转人工'), choice: 'agent' };
   const startMs = clock.monotonicMs();
   const assigned = once(atAgent, first.text) as Promise<[WorkspaceSession, string]>;
   // The node may not have the chat settings yet. The request is safe to repeat.
@@ -70,7 +86,7 @@ async function openChat(index: number): Promise<() => void> {
   let turn = index;
   return () => {
     const id = randomUUID();
-    const text = `请问周末可以停车吗 ${id}`;
+    const text = uniqueText('请问周末可以停车吗');
     turn += 1;
     if (turn % 2 === 0) {
       const arrived = once(atAgent, text);
@@ -119,10 +135,16 @@ async function feedHl7(): Promise<never> {
 for (const [index, { agentId, token }] of agents.entries()) {
   const session: WorkspaceSession = new WorkspaceSession({
     agentId,
-    client: new WebClient(originOf(index, ports.panel), {
-      cookie: `__Host-wardline=${token}`,
-      'x-wardline': '1',
-    }),
+    client: new WebClient(
+      originOf(index, ports.panel),
+      {
+        cookie: `__Host-wardline=${token}`,
+        'x-wardline': '1',
+      },
+      samples,
+      clock,
+    ),
+    listMs,
     samples,
     clock,
     onMessage: (text, conversationId) => atAgent.emit(text, session, conversationId),

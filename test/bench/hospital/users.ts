@@ -14,6 +14,8 @@ export interface UsersOptions extends Pick<Box['site'], 'ports' | 'timeZone'> {
   readonly agents: readonly { readonly agentId: string; readonly token: string }[];
   /** The users take them in turn. */
   readonly addresses: readonly string[];
+  /** If given, each agent also opens a list this often. */
+  readonly listMs?: number | undefined;
 }
 
 const SET_UP_MS = 120_000;
@@ -56,7 +58,11 @@ export interface Users {
 }
 
 /** Resolves once every chat has an agent, for which the agents must be ready. The process runs until `stop` is aborted. */
-export async function startUsers(box: Box, stop: AbortSignal): Promise<Users> {
+export async function startUsers(
+  box: Box,
+  stop: AbortSignal,
+  listMs: UsersOptions['listMs'],
+): Promise<Users> {
   const { ports, timeZone } = box.site;
   await enableChat(box);
   const options: UsersOptions = {
@@ -64,6 +70,7 @@ export async function startUsers(box: Box, stop: AbortSignal): Promise<Users> {
     addresses: box.site.nodes.flatMap(({ serviceAddress }) => serviceAddress ?? []),
     ports,
     timeZone,
+    listMs,
   };
   const command = diesWithParent(withHighPriority([...programOf('users-main.js'), JSON.stringify(options)]));
   const [file, ...words] = inNamespace(getSpace(box.plan, 'his').namespace, command);

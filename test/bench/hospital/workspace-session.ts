@@ -20,6 +20,8 @@ interface SessionOptions {
   readonly client: WebClient;
   readonly samples: Samples;
   readonly clock: Clock;
+  /** How often the agent opens the list of tickets, which is not part of the busy hour. */
+  readonly listMs: number | undefined;
   /** Receives the text of every message whenever a conversation has been read. */
   readonly onMessage: (text: string, conversationId: string) => void;
 }
@@ -42,7 +44,7 @@ export class WorkspaceSession {
 
   /** @param phase From 0 to 1. Keeps the periodic work of the sessions out of step. */
   start(phase: number): void {
-    const { clock, samples } = this.#options;
+    const { clock, samples, listMs } = this.#options;
     const keepUp = (subject: string, follow: () => Promise<never>): void =>
       every(RETRY_MS, { clock, startsNow: true }, () =>
         follow().catch((error: unknown) => samples.fail('apiMs', subject, error)),
@@ -58,6 +60,7 @@ export class WorkspaceSession {
     keepUp('GET /api/inbox', () => this.#followInbox());
     repeat(DIRECTORY_MS, () => Promise.all([this.ask('GET /api/settings'), this.ask('GET /api/directory')]));
     repeat(RENEW_MS, () => this.ask('POST /api/session/renew'));
+    if (listMs !== undefined) clock.schedule(phase * listMs, () => void this.#openLists(listMs));
     repeat(TALK_MS, () => this.#workOnCall());
   }
 
@@ -71,7 +74,16 @@ export class WorkspaceSession {
     const [method = '', path = ''] = route
       .replaceAll(/:(\w+)/g, (_, name: string) => encodeURIComponent(params[name] ?? ''))
       .split(' ');
-    return samples.time('apiMs', route, client.ask<ApiResponse<Route>>(method, path, body));
+    return samples.time('apiMs', route, client.ask<ApiResponse<Route>>(method, path, body, route));
+  }
+
+  /** A user waits for one list before opening the next, so this is not cut short at the samples' time limit. */
+  async #openLists(pauseMs: number): Promise<never> {
+    const { client, clock } = this.#options;
+    for (;;) {
+      await client.ask('POST', '/api/tickets/search', {}).catch(() => undefined);
+      await clock.sleep(pauseMs);
+    }
   }
 
   async #followStream(): Promise<never> {
