@@ -105,6 +105,11 @@ export const panelErrors = defineErrors({
     action: 'Reduce the request rate.',
     retryable: true,
   },
+  PANEL_BUSY: {
+    message: 'the node is overloaded, and has done nothing with this request; retry in {seconds} s',
+    action: 'Send the same request again. The pages do that automatically.',
+    retryable: true,
+  },
   PANEL_FOREIGN_REQUEST: {
     message: 'the request is cross-site or lacks the x-wardline header',
     action: "Use the panel's own pages. API clients must send the header x-wardline: 1 and their API key.",

@@ -18,12 +18,14 @@ import {
   type FastifyRequest,
 } from 'fastify';
 import helmet from 'helmet';
+import { readBeforeClosingIdle } from '#cluster/base/idle-connections.js';
 import { findBrowserId } from './auth/known-browser.js';
 import { findCookie, guardRoutes, SECURITY_SCHEMES } from './http/access.js';
 import { VIEWERS_AND_API_CLIENTS } from './http/endpoint.js';
 import type { SettingsView } from './features/console/settings/api.js';
 import { sendError, sendNotFound } from './http/error-responses.js';
 import { lazySerializer, lazyValidator } from './http/lazy-compilers.js';
+import { Overload } from './http/overload.js';
 import { panelErrors } from './errors.js';
 import { serviceContextOf } from './http/service-context.js';
 import { renderPage } from './http/status-page.js';
@@ -49,8 +51,11 @@ export interface PanelOptions {
 /** Default body limit. Validation reports every invalid field, so a body with very many would tie up the panel. */
 const BODY_BYTES_MAX = 32 * 1024;
 const REQUEST_TIMEOUT_MS = 10_000;
-/** Outlasts the usual pause between two clicks. A page drops its idle connections when the node fails (page-link.ts). */
-const KEEP_ALIVE_MS = 30_000;
+/**
+ * Outlasts the minute between an idle page's requests, because a busy server accepts only one new connection in each turn
+ * of its event loop. A page drops its idle connections when the node fails (page-link.ts).
+ */
+const KEEP_ALIVE_MS = 75_000;
 /**
  * Rate limit per known browser, or else per client address. It is high because many users may share an address, and
  * only stops runaway clients.
@@ -92,6 +97,7 @@ function makeHttpServer(tls: PanelOptions['tls'], listener: RequestListener): Se
     tls === undefined ? createServer(listener) : createTlsServer({ ...tls, minVersion: 'TLSv1.2' }, listener);
   server.requestTimeout = REQUEST_TIMEOUT_MS;
   server.keepAliveTimeout = KEEP_ALIVE_MS;
+  readBeforeClosingIdle(server);
   return server;
 }
 
@@ -236,17 +242,20 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     scope.addContentTypeParser('audio/wav', { parseAs: 'buffer' }, (_request, body, done) => {
       done(null, body);
     });
+    const overload = new Overload(deps.clock, options.settings.node);
+    deps.live.addAlarms(() => overload.alarms);
     const parts: RouteParts = {
       ...deps,
       context: serviceContextOf(deps, options.settings.zone),
       workers: new Workers(deps.clock),
       userJobs: new UserJobs(deps.identity),
+      overload,
       settings: options.settings,
       listenAddress: options.listenAddress,
       tls: options.tls,
       features: FEATURES,
       messages: MESSAGES,
-      metricSources: new Set(),
+      metricSources: new Set([() => overload.metrics]),
       readStatus,
     };
     const routes = new RouteRegistry(scope, CONTRACT, parts);

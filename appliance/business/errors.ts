@@ -12,6 +12,11 @@ export const businessErrors = defineErrors({
     action: 'Reload them and make your change again.',
     retryable: false,
   },
+  CHAT_BUSY: {
+    message: 'the business process is overloaded, and has not stored the chat message',
+    action: 'None: the widget repeats the request.',
+    retryable: true,
+  },
   CHAT_UNAVAILABLE: {
     message: 'the chat request cannot be handled now: {reason}',
     action: 'None: the widget repeats the request.',

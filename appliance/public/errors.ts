@@ -27,6 +27,11 @@ export const publicErrors = defineErrors({
     action: 'Wait a few seconds and send the request again.',
     retryable: true,
   },
+  PUBLIC_BUSY: {
+    message: 'the service is busy, and has not stored the message',
+    action: 'Send the request again in a few seconds.',
+    retryable: true,
+  },
   PUBLIC_UNAVAILABLE: {
     message: 'the service is unavailable at the moment',
     action: 'Send the request again in a few seconds.',

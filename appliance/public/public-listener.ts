@@ -6,6 +6,7 @@ import type { Socket } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import type { Clock } from '#cluster/base/clock.js';
 import { isOperatingError, type OperatingError } from '#cluster/base/errors.js';
+import { readBeforeClosingIdle } from '#cluster/base/idle-connections.js';
 import { findJson, isObject } from '#cluster/base/json.js';
 import type { Log } from '#cluster/base/log.js';
 import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
@@ -49,8 +50,10 @@ const STATUSES: Readonly<Record<string, number>> = {
   PUBLIC_NOT_FOUND: 404,
   PUBLIC_TOO_LARGE: 413,
   PUBLIC_RATE_LIMITED: 429,
+  PUBLIC_BUSY: 503,
   PUBLIC_UNAVAILABLE: 503,
 };
+const RETRY_SECONDS = '1';
 const COMMON_HEADERS = {
   'cache-control': 'no-store',
   'content-security-policy': "default-src 'none'; frame-ancestors 'none'",
@@ -140,6 +143,7 @@ export class PublicListener {
       (request, response) => void this.#serve(request, response),
     );
     this.server.timeout = IDLE_MS;
+    readBeforeClosingIdle(this.server);
     this.server.on('connection', (socket: Socket) => {
       this.#admitConnection(socket);
     });
@@ -178,10 +182,12 @@ export class PublicListener {
 
   async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { status, headers, body } = await this.#route(request).catch((error: unknown) => {
-      const { code, message, action } = this.#toPublicError(error);
+      const { code, message, action, retryable } = this.#toPublicError(error);
       const refusal = json(STATUSES[code] ?? 503, { code, message, action });
-      if (refusal.status < 500 && refusal.status !== 404) this.#refused += 1;
-      return refusal;
+      if (code !== 'PUBLIC_UNAVAILABLE' && refusal.status !== 404) this.#refused += 1;
+      return retryable
+        ? { ...refusal, headers: { ...refusal.headers, 'retry-after': RETRY_SECONDS } }
+        : refusal;
     });
     // Node.js would otherwise read the rest of a refused body, however large.
     const closing = status >= 400 && !request.complete ? { connection: 'close' } : {};
@@ -190,6 +196,7 @@ export class PublicListener {
 
   #toPublicError(error: unknown): OperatingError {
     if (isOperatingError(error) && error.code in STATUSES) return error;
+    if (isOperatingError(error, 'CHAT_BUSY')) return publicErrors.PUBLIC_BUSY();
     if (isOperatingError(error, 'BUSINESS_BAD_PARAM'))
       return publicErrors.PUBLIC_BAD_REQUEST({ problem: error.message });
     this.#logFailure(error);
@@ -229,7 +236,7 @@ export class PublicListener {
     const body = await readBody(request, CHAT_BYTES_MAX);
     if (name === 'chatCallback') return this.#serveCallback(client, body);
     const { opens, responses } = this.#admission;
-    const params = { ...parseObject(body), ...this.#admission.opensOf(client) } as ParamsOf<
+    const params = { ...parseObject(body), ...this.#admission.opensOf(client), client } as ParamsOf<
       PublicContract[typeof name]
     >;
     const result = await this.#pass(client, name === 'chatWait' ? undefined : body, () =>

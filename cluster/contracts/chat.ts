@@ -67,7 +67,10 @@ export const CHAT_WIDGET_CONTRACT = {
    * @param choice The value of the button that was pressed.
    * @param mayOpen False if the sender's address has opened too many conversations.
    * @param mayOpenForEmergency False if it has also used up the further ones that an emergency may open.
-   * @throws CHAT_UNAVAILABLE
+   * @param following The end of what the browser will send after this message. It is only checked for an emergency, which
+   *   must not wait behind a message that is refused.
+   * @param client The sender's address, by which an overloaded process shares its time.
+   * @throws CHAT_UNAVAILABLE, or CHAT_BUSY if nothing was stored because the process is overloaded.
    */
   chatSend: method({
     token,
@@ -77,6 +80,8 @@ export const CHAT_WIDGET_CONTRACT = {
     language: oneOf('zh', 'en'),
     mayOpen: boolean,
     mayOpenForEmergency: optional(boolean),
+    following: optional(text(1000)),
+    client: optional(text(100)),
   }).returns<{ readonly outcome: SendOutcome }>(),
   /**
    * Answers when the conversation's revision differs from `revision`, or after 10 s.

@@ -38,7 +38,8 @@ export const NICENESS = {
   /** Above the store, whose work can wait. Audio cannot. */
   recorder: -9,
   store: -5,
-  business: 2,
+  /** As the panel's, because screen pops, HL7 and chats must not wait for its lists. */
+  business: 0,
   shadow: 5,
   public: 6,
 } as const;

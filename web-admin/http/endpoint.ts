@@ -16,9 +16,19 @@ import type { Role } from '#firmware-config/schema/roles.js';
  */
 export type Access = 'public' | 'twoFactor' | 'anyone' | 'owner' | 'peer' | readonly Role[];
 
+/**
+ * What an overloaded panel does with a route's requests:
+ * - `essential`: never refused. For calls, alarms, login, promotion, and long polls that only read memory.
+ * - `interactive`: a patient is waiting for it, as for the screen pop or a chat. Refused last.
+ * - `routine`: lists, reports and settings. Refused first.
+ */
+export type Priority = 'essential' | 'interactive' | 'routine';
+
 export interface Endpoint {
   readonly summary: string;
   readonly access: Access;
+  /** Default: `routine` for a list of roles, and otherwise `essential`. */
+  readonly priority?: Priority;
   readonly params?: TSchema;
   readonly query?: TSchema;
   readonly body?: TSchema;

@@ -10,6 +10,9 @@ import { FIELD_OF_ERROR, HTTP_STATUS } from '../manifests.js';
 const SHOWN_LENGTH_MAX = 200;
 const FIELDS_MAX = 50;
 const UNAUTHORIZED = 401;
+const SERVICE_UNAVAILABLE = 503;
+/** For an outage of unknown length. An election or the restart of a service takes less. */
+const RETRY_SECONDS = 3;
 
 type Fields = NonNullable<ErrorBody['fields']>;
 
@@ -30,9 +33,10 @@ function bodyOf(error: OperatingError, fields?: Fields): { readonly error: Error
 
 function send(reply: FastifyReply, error: OperatingError, fields?: Fields): FastifyReply {
   const body = bodyOf(error, fields);
-  const { retryAfterSeconds } = body.error;
-  if (retryAfterSeconds !== undefined) void reply.header('retry-after', String(retryAfterSeconds));
-  const status = HTTP_STATUS[error.code] ?? (error.retryable ? 503 : 400);
+  const status = HTTP_STATUS[error.code] ?? (error.retryable ? SERVICE_UNAVAILABLE : 400);
+  const seconds =
+    body.error.retryAfterSeconds ?? (status === SERVICE_UNAVAILABLE ? RETRY_SECONDS : undefined);
+  if (seconds !== undefined) void reply.header('retry-after', String(seconds));
   // Required by RFC 9110 section 15.5.2. Unlike Basic, the Bearer scheme does not make browsers open a login dialog.
   if (status === UNAUTHORIZED) void reply.header('www-authenticate', 'Bearer realm="Wardline"');
   return reply.code(status).send(body);

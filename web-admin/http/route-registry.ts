@@ -18,7 +18,8 @@ import type { BackupHost } from '#ops/backup/backup-host.js';
 import { securityOf } from './access.js';
 import { findShapeProblem } from './body-shape.js';
 import type { ApiResponse, Body, ContractKey, Params, Query, Contract } from './contract.js';
-import { ErrorResponse, type Access, type Endpoint } from './endpoint.js';
+import { ErrorResponse, type Access, type Endpoint, type Priority } from './endpoint.js';
+import { priorityOf, type Overload } from './overload.js';
 import type { SettingsView } from '../features/console/settings/api.js';
 import type { Identity, Session } from '../auth/identity.js';
 import type { CommandsPort } from '../site-state/commands-port.js';
@@ -92,6 +93,7 @@ export interface RouteParts extends PanelDependencies {
   /** For any computation that would keep other requests waiting. */
   readonly workers: Workers;
   readonly userJobs: UserJobs;
+  readonly overload: Overload;
   readonly settings: SettingsView;
   readonly listenAddress?: string | undefined;
   readonly tls?: { readonly key: string; readonly cert: string } | undefined;
@@ -168,7 +170,7 @@ function schemaOf(method: string, endpoint: Endpoint): Record<string, unknown> {
   const who = typeof access === 'string' ? access : access.join(', ');
   return {
     summary,
-    description: `For: ${who}.`,
+    description: `For: ${who}. Priority in an overload: ${priorityOf(endpoint)}.`,
     security: securityOf(access),
     ...headersOf(method, endpoint),
     ...(params === undefined ? {} : { params }),
@@ -226,6 +228,7 @@ export class RouteRegistry {
   ): void {
     const [method = '', url = ''] = key.split(' ');
     const endpoint: Endpoint = this.#contract[key];
+    const priority = priorityOf(endpoint);
     this.#missing.delete(key);
     this.#server.route({
       method,
@@ -246,8 +249,30 @@ export class RouteRegistry {
         const problem = isChecked ? findShapeProblem(request.body) : undefined;
         done(problem === undefined ? undefined : requestErrors.PANEL_BAD_REQUEST({ problem }));
       },
-      handler: (request, reply) => handle(this.#contextOf(key, request, reply)),
+      handler: (request, reply) => {
+        const work = () => handle(this.#contextOf(key, request, reply));
+        return priority === 'essential' ? work() : this.#inTurn(priority, reply, work);
+      },
     });
+  }
+
+  /** Only the handler holds a slot, so a client gains none by sending or reading slowly. */
+  async #inTurn(
+    priority: Exclude<Priority, 'essential'>,
+    reply: FastifyReply,
+    work: () => unknown,
+  ): Promise<unknown> {
+    const { session, params } = reply.request;
+    const release = await this.#parts.overload.admit(
+      priority,
+      session?.account.accountId ?? '',
+      params ?? {},
+    );
+    try {
+      return await work();
+    } finally {
+      release?.();
+    }
   }
 
   #contextOf<K extends ContractKey>(key: K, request: FastifyRequest, reply: FastifyReply): RequestContext<K> {

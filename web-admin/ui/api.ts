@@ -1,6 +1,7 @@
 /** Client for the panel API. Routes, inputs and responses are typed by the contract. */
 import type { ApiResponse, Body, ContractKey, Params, Query } from '../http/contract.ts';
 import type { ErrorBody } from '../http/endpoint.ts';
+import { countBusyRequest } from './busy-requests.ts';
 import { addJob, removeJob, showJob } from './running-jobs.ts';
 
 export class ApiError extends Error {
@@ -102,7 +103,12 @@ function toleratesLag(): boolean {
   return Date.now() - Number(window.localStorage.getItem(CHANGED_AT)) > OWN_CHANGE_MS;
 }
 
-async function send(key: string, given: AnyInput, signal: AbortSignal, jobId?: string): Promise<Response> {
+async function sendOnce(
+  key: string,
+  given: AnyInput,
+  signal: AbortSignal,
+  jobId?: string,
+): Promise<Response> {
   const [method = 'GET', path = ''] = key.split(' ');
   const { body } = given;
   const isSound = body instanceof Uint8Array;
@@ -128,6 +134,36 @@ async function send(key: string, given: AnyInput, signal: AbortSignal, jobId?: s
   }
   if (!response.ok) throw await errorOf(response);
   return response;
+}
+
+/** Resolves early if the signal is aborted. The random part keeps the pages from all returning at the same moment. */
+function pauseAfter({ body }: ApiError, signal: AbortSignal): Promise<void> {
+  const delayMs = (body.retryAfterSeconds ?? 1) * 1000 * (1 + Math.random() / 2);
+  return new Promise((resolve) => {
+    window.setTimeout(resolve, delayMs);
+    signal.addEventListener('abort', () => resolve(), { once: true });
+  });
+}
+
+/** Repeats a request that an overloaded node has refused. That is safe for a change too, because nothing was done. */
+async function send(key: string, given: AnyInput, signal: AbortSignal, jobId?: string): Promise<Response> {
+  let isCounted = false;
+  try {
+    for (;;) {
+      const result = await sendOnce(key, given, signal, jobId).catch(toApiError);
+      if (!(result instanceof ApiError)) return result;
+      if (result.body.code !== 'PANEL_BUSY') throw result;
+      if (!isCounted) countBusyRequest(1);
+      isCounted = true;
+      await pauseAfter(result, signal);
+      if (!signal.aborted) continue;
+      // After a timeout the user would have to find out whether the change was made. Here it is known that it was not.
+      const reason = toApiError(signal.reason);
+      throw reason.body.code === 'TOO_SLOW' ? result : reason;
+    }
+  } finally {
+    if (isCounted) countBusyRequest(-1);
+  }
 }
 
 function readBody<T>(body: Promise<T>, signal: AbortSignal): Promise<T> {

@@ -1,12 +1,13 @@
-/** A banner shown while the connection to the site is lost or after it has recently failed over. */
+/** A banner shown while the connection to the site is lost, after it has recently failed over, or while the node is busy. */
 import type { ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
+import { useIsNodeBusy } from './busy-requests.ts';
 import { timeText } from './clock.ts';
 import { useTexts } from './i18n.tsx';
 import { useLive } from './live.ts';
 import { hasRole, useSite } from './site-context.ts';
 
-export function LinkStrip(): ReactNode {
+function ConnectionStrip(): ReactNode {
   const t = useTexts();
   const { link, snapshot, servedBefore, heardAtWallMs } = useLive();
   const { settings, account } = useSite();
@@ -37,5 +38,20 @@ export function LinkStrip(): ReactNode {
       })}{' '}
       {isPrimarySiteDown ? drLink : null}
     </div>
+  );
+}
+
+export function LinkStrip(): ReactNode {
+  const t = useTexts();
+  const isBusy = useIsNodeBusy();
+  return (
+    <>
+      <ConnectionStrip />
+      {isBusy && (
+        <div className="strip strip-warn" role="status">
+          {t('link.busy')}
+        </div>
+      )}
+    </>
   );
 }

@@ -102,6 +102,7 @@ export const en: Record<keyof typeof zh, string> = {
 
   'link.lost':
     'Connection lost at {time}. The data shown is out of date. Reconnecting; calls do not depend on this page.',
+  'link.busy': 'The system is busy. Retrying automatically; calls and emergencies come first.',
   'link.nothing': 'No node has been reachable since {time}. Reconnecting automatically.',
   'link.moved': 'This page switched from node {before} to node {now}. The data shown is live.',
   'link.drServing': 'The DR site is serving the hospital. Agents use the DR line on their phones.',
@@ -163,6 +164,7 @@ export const en: Record<keyof typeof zh, string> = {
   'error.PANEL_LAST_ADMINISTRATOR': 'At least one enabled security administrator is required.',
   'error.PANEL_NODE_UNAVAILABLE':
     'The admin service on that node is not responding. Its calls may be unaffected. See Nodes.',
+  'error.PANEL_BUSY': 'The system is busy, and nothing was changed. Try again in a moment.',
   'error.PANEL_TOO_MANY_REQUESTS': 'Too many requests. Try again in {seconds} s.',
   'error.PANEL_BAD_REQUEST': 'Some fields are invalid. Correct them and try again.',
   'error.STORE_NO_LEADER':

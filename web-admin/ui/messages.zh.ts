@@ -96,6 +96,7 @@ export const zh = {
   'head.logout': '退出登录',
 
   'link.lost': '连接已于 {time} 中断，当前显示的不是实时数据。正在自动重连，通话不依赖本页面。',
+  'link.busy': '系统繁忙，正在自动重试。通话和急救优先处理。',
   'link.nothing': '自 {time} 起无法连接任何节点，正在自动重连。',
   'link.moved': '页面已从节点 {before} 切换到节点 {now}，数据为实时数据。',
   'link.drServing': '灾备站点已接管业务，请坐席使用话机上的灾备线路。',
@@ -144,6 +145,7 @@ export const zh = {
   'error.PANEL_ROLES_SEPARATED': '安全管理员和审计管理员须专人担任，除“审计员”外不能兼任其他角色。',
   'error.PANEL_LAST_ADMINISTRATOR': '必须至少保留一名启用的安全管理员。',
   'error.PANEL_NODE_UNAVAILABLE': '该节点的管理服务无响应，通话可能仍然正常。详见“系统 → 节点”页。',
+  'error.PANEL_BUSY': '系统繁忙，本次请求未执行，请稍后重试。',
   'error.PANEL_TOO_MANY_REQUESTS': '请求过于频繁，请 {seconds} 秒后重试。',
   'error.PANEL_BAD_REQUEST': '输入内容有误，请修改后重试。',
   'error.STORE_NO_LEADER':

@@ -163,6 +163,27 @@ spec('web chat in a browser', { deadlineMs: DEADLINE_MS }, (it, before) => {
     await page.close();
   });
 
+  it('says that a node is busy, repeats the message, and shows the node an emergency that waits behind it', async () => {
+    for (const [query, busy] of [
+      ['', '当前繁忙'],
+      ['?lang=en', 'It is busy'],
+    ] as const) {
+      const page = await browser.newPage(query === '' ? WECHAT : { ...WECHAT, locale: 'en' });
+      await page.route('**/chat/send', (route) =>
+        route.request().postData()?.includes('救命') === true
+          ? route.continue()
+          : route.fulfill({ status: 503, headers: { 'retry-after': '1' }, json: { code: 'PUBLIC_BUSY' } }),
+      );
+      await page.goto(`${scene.b.url}chat/${query}`);
+      await say(page, '门诊几点上班？');
+      await page.getByText(busy).waitFor();
+      await say(page, '救命');
+      await shown(page, '120').first().waitFor();
+      assert.equal(await page.locator('.patient p').allTextContents(), ['门诊几点上班？', '救命']);
+      await page.close();
+    }
+  });
+
   it('tells the patient to call 120 after an emergency keyword, and takes a number for a callback', async () => {
     const page = await browser.newPage(WECHAT);
     await page.goto(`${scene.b.url}chat/`);

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { WALL_MS } from '#test/support/panel/open-panel.js';
+import { overloadPanel } from '#test/support/panel/overload-panel.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { CONTACTS, startLargeHistory, type LargeHistory } from '#test/support/reports/large-history.js';
 import { planCall, setDirectory, STORE_MS } from '#test/support/reports/report-site.js';
@@ -40,6 +41,29 @@ spec('long requests in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await page.getByText('请求超时').waitFor({ timeout: scaledMs(30_000) });
     assert.is(await page.getByText('NO_ANSWER').count(), 0);
     await page.unroute('**/api/risk');
+  });
+
+  it('say in both languages that the node is busy, and are repeated until it has room', async () => {
+    const { page, panel } = pages;
+    for (const [language, busy] of [
+      ['en', 'The system is busy'],
+      ['zh', '系统繁忙'],
+    ] as const) {
+      await pages.goTo('overview', { atWallMs: WALL_MS });
+      await pages.setLanguage(language);
+      await pages.show({ atWallMs: WALL_MS });
+      const end = await overloadPanel(panel);
+      await pages.goTo('risk', { atWallMs: WALL_MS });
+      const strip = page.getByRole('status').filter({ hasText: busy });
+      await strip.waitFor();
+      const served = page.waitForResponse(
+        (response) => response.url().endsWith('/api/risk') && response.ok(),
+      );
+      await end();
+      await served;
+      await strip.waitFor({ state: 'detached' });
+      assert.is(await page.getByText('PANEL_BUSY').count(), 0);
+    }
   });
 
   it('show the progress of a 100,000-row export, which can be cancelled or left to finish', async () => {

@@ -1,15 +1,20 @@
 /** Web chat through real listeners and business processes, on a real store. */
+import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { connect } from 'node:tls';
 import { planAddMessage } from '#appliance/business/channels/conversations/index.js';
 import { FakeClock } from '#cluster/base/clock.js';
+import { HOLD_MS_MAX } from '#cluster/base/load-shedder.js';
+import type { PublicContract } from '#cluster/contracts/chat.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { conversationIdOf } from '#appliance/business/channels/chat/patient-chats.js';
 import { ChatClient } from '#ops/lab/chat/chat-client.js';
+import { clientOf } from '#test/support/business/business-node.js';
 import { openChatScene, type ChatScene } from '#test/support/business/chat-scene.js';
-import { assert, assertRejects, spec } from '#test/support/spec.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
+import { waitFor } from '#test/support/wait.js';
 
 const PHONE = '13800138000';
 const MINUTE_MS = 60_000;
@@ -47,6 +52,21 @@ async function sendRaw(port: number, text: string): Promise<string> {
   const [data] = (await once(socket, 'data')) as [Buffer];
   socket.destroy();
   return data.toString().split('\r\n')[0] ?? '';
+}
+
+/** Keeps a node's writes waiting, as a lack of CPU does. They keep their slots, however slow the test is. */
+function holdWrites(
+  t: TestContext,
+  { node }: ChatScene['a'],
+): { readonly resume: () => void; readonly held: () => number } {
+  const resumed = new AbortController();
+  const waiting = once(resumed.signal, 'abort');
+  const before = node.transactions;
+  const schedule = node.clock.schedule.bind(node.clock);
+  node.clock.schedule = (delayMs, action) => schedule(delayMs === HOLD_MS_MAX ? Infinity : delayMs, action);
+  node.beforeWrite = async () => void (await waiting);
+  t.defer(() => resumed.abort());
+  return { resume: () => resumed.abort(), held: () => node.transactions - before };
 }
 
 /** Returns the priority, number and description of each ticket. */
@@ -271,6 +291,61 @@ spec('web chat', { deadlineMs: 60_000 }, (it, before) => {
     const excess = outcomes.filter((outcome) => outcome === 'opened').length - 20;
     await clock.advance(excess * 30_000);
     assert.is(await open(), 'full');
+  });
+
+  it('refuses ordinary messages in an overload without storing them, and never an emergency', async (t) => {
+    const { a } = await openChatScene(t, store);
+    const [urgent, asked] = [new ChatClient(a.url, '203.0.113.1'), new ChatClient(a.url, '203.0.113.2')];
+    await urgent.send('胸痛');
+    await asked.send('我妈突然很难受');
+    const { resume, held } = holdWrites(t, a);
+    const busy = Array.from({ length: 8 }, (_, index) =>
+      new ChatClient(a.url, `198.51.100.${index}`).send('你好'),
+    );
+    await waitFor('every slot is taken', () => held() >= 8);
+
+    const [refused, stuck] = [new ChatClient(a.url), new ChatClient(a.url)];
+    const send = ({ token }: ChatClient, fields: object): Promise<Response> =>
+      post(a.url, 'chat/send', { token, id: '1', text: '你好', language: 'zh', ...fields });
+    const emergencies = Promise.all([
+      new ChatClient(a.url, '203.0.113.3').send('我爸胸口疼'),
+      urgent.send('地址是朝阳区'),
+      asked.send('是'),
+      send(stuck, { following: '救命' }).then(({ status }) => status),
+    ]);
+    const response = await send(refused, {});
+    assert.equal([response.status, response.headers.get('retry-after')], [503, '1']);
+    assert.match(await response.text(), 'PUBLIC_BUSY');
+    resume();
+    assert.equal(await emergencies, ['opened', 'stored', 'stored', 200]);
+    await Promise.all(busy);
+    assert.is((await refused.wait()).state, 'new');
+    assert.is((await send(refused, {})).status, 200);
+  });
+
+  it('works on few messages at once although a flood claims emergencies, and takes another address first', async (t) => {
+    const { a } = await openChatScene(t, store);
+    const { resume, held } = holdWrites(t, a);
+    const business = clientOf<PublicContract>(a.node.business.publicMethods);
+    const order: string[] = [];
+    const send = async (client: string): Promise<void> => {
+      await business('chatSend', {
+        token: randomUUID(),
+        id: '1',
+        text: '救命',
+        language: 'zh',
+        mayOpen: true,
+        client,
+      });
+      order.push(client);
+    };
+    const flood = Array.from({ length: 60 }, (_, index) => send(`198.51.100.${index % 3}`));
+    await waitFor('every slot is taken', () => held() >= 12);
+    const genuine = send('203.0.113.1');
+    assert.is(held(), 12);
+    resume();
+    await Promise.all([...flood, genuine]);
+    assert.ok(order.indexOf('203.0.113.1') < 30, `it was number ${order.indexOf('203.0.113.1')}`);
   });
 
   it('limits a flood from one address, and still serves another', async (t) => {

@@ -7,6 +7,7 @@ import type { StorePort } from '#cluster/store/store-port.js';
 import type { PopView } from '#web-admin/features/patients/screen-pop/api.js';
 import { BARRED_NUMBER, openInboxScene } from '#test/support/panel/inbox-scene.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
+import { overloadPanel } from '#test/support/panel/overload-panel.js';
 import { FAMILY_NUMBER } from '#test/support/panel/screen-pop-site.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -148,6 +149,18 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     await write('c', '在吗');
     await dispatch(BOTH, 4 * MINUTE_MS);
     assert.equal(await whereAre('c'), ['1002']);
+  });
+
+  it('lets an agent answer an emergency while the panel refuses other replies', async (t) => {
+    const { queueChat, write, dispatch, first, panel } = await open(t);
+    await queueChat('plain');
+    await write('urgent', '我爸胸口疼');
+    await dispatch(['1001']);
+    t.defer(await overloadPanel(panel));
+    const reply = { messageId: 'm1', text: '请立即拨打120' };
+    assert.is((await first('POST conversations/urgent/messages', reply)).error, undefined);
+    assert.is((await first('GET conversations/urgent')).messages.at(-1)?.text, reply.text);
+    assert.is((await first('POST conversations/plain/messages', reply)).error?.code, 'PANEL_BUSY');
   });
 
   it('puts an emergency first, raises an alarm, and calls back a fourth typed number too', async (t) => {

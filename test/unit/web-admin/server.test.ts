@@ -132,7 +132,7 @@ spec('panel HTTP server', (it) => {
     await server.listen({ host: '127.0.0.1', port: 0 });
     const { port } = server.server.address() as AddressInfo;
     const answer = await fetch(`http://127.0.0.1:${String(port)}/api/status`);
-    assert.is(answer.headers.get('keep-alive'), 'timeout=30');
+    assert.is(answer.headers.get('keep-alive'), 'timeout=75');
     const { light, homeNodeId } = (await answer.json()) as { light: string; homeNodeId: string };
     assert.is(light, 'home');
     assert.is(homeNodeId, 'a');

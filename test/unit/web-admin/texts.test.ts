@@ -22,7 +22,7 @@ const NOT_AT_A_PAGE =
 
 /** Feature errors that no request of a page fails with. `CsvProblems` has its own text for RISK_BAD_CSV. */
 const NEEDS_NO_TEXT =
-  /^(PARTNER_\w+|CHAT_UNAVAILABLE|HIS_OVERLOADED|RETENTION_BLOCKED|RISK_BAD_CSV|SURVEY_SERVICE_FAILED)$/;
+  /^(PARTNER_\w+|CHAT_BUSY|CHAT_UNAVAILABLE|HIS_OVERLOADED|RETENTION_BLOCKED|RISK_BAD_CSV|SURVEY_SERVICE_FAILED)$/;
 
 /** Returns the string literals of the first union type after `start`, up to the next semicolon. */
 function wordsOf(path: string, start: string): readonly string[] {

@@ -1,4 +1,5 @@
 /** What a patient's browser does with its conversation. Nothing is kept in memory, so any node serves any request. */
+import { LoadShedder, type Release } from '#cluster/base/load-shedder.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { ChatView, PublicContract, SendOutcome } from '#cluster/contracts/chat.js';
 import type { ParamsOf } from '#cluster/base/contract.js';
@@ -60,6 +61,14 @@ const WAIT_MS = 10_000;
 const READABLE_AFTER_END_MS = 3_600_000;
 const MESSAGES_MAX = 400;
 const KEEP_ALL = Number.MAX_SAFE_INTEGER;
+/**
+ * Anyone can write that it is an emergency. Such messages are never refused, but they too run only a few at a time, so that
+ * a flood of them leaves the process time for screen pops and HL7.
+ */
+const LANES = {
+  emergency: { slots: 4, waitMs: Infinity },
+  ordinary: { slots: 8, waitMs: 2000 },
+} as const;
 const NO_CHAT: ChatView = { state: 'new', revision: 0, callback: null, kept: 0, messages: [] };
 
 const PROGRESS = `SELECT ${CONVERSATION_COLUMNS}, bot, COUNT(m.id) AS message_count, SUM(m.id = ?) AS is_stored,
@@ -78,10 +87,12 @@ export class PatientChats {
   readonly #context: FeatureContext;
   readonly #parts: PatientChatsParts;
   readonly #sending = new Set<string>();
+  readonly #shedder: LoadShedder<keyof typeof LANES>;
 
   constructor(context: FeatureContext, parts: PatientChatsParts) {
     this.#context = context;
     this.#parts = parts;
+    this.#shedder = new LoadShedder(context.clock, LANES);
   }
 
   async countOpen(): Promise<number> {
@@ -95,9 +106,12 @@ export class PatientChats {
     if (this.#sending.has(id))
       throw businessErrors.CHAT_UNAVAILABLE({ reason: 'the previous message is being handled' });
     this.#sending.add(id);
+    let release: Release | undefined;
     try {
+      release = await this.#admit(id, request);
       return await this.#send(id, request);
     } finally {
+      release?.();
       this.#sending.delete(id);
     }
   }
@@ -133,6 +147,26 @@ export class PatientChats {
     const found = await conversations.find(conversationIdOf(token));
     if (found === undefined || found.state === 'ended') return;
     await conversations.write(planEndConversation(dataKey, found.id, 'patient', clock.wallMs()));
+  }
+
+  /** @throws CHAT_BUSY */
+  async #admit(id: string, request: Send): Promise<Release> {
+    const { client = '' } = request;
+    // A message that cannot be judged is treated as an emergency.
+    const isUrgent =
+      !this.#shedder.hasRoom('ordinary', client) &&
+      (await this.#mayBeEmergency(id, request).catch(() => true));
+    const release = await this.#shedder.enter(isUrgent ? 'emergency' : 'ordinary', client);
+    if (release === undefined) throw businessErrors.CHAT_BUSY();
+    return release;
+  }
+
+  async #mayBeEmergency(id: string, { text, following }: Send): Promise<boolean> {
+    const { conversations, queue } = this.#parts;
+    for (const written of following === undefined ? [text] : [text, following])
+      if ((await queue.judge(written)) !== 'routine') return true;
+    const found = await conversations.find(id);
+    return found !== undefined && (found.emergencyWallMs !== null || found.suspicion === 'asked');
   }
 
   async #view(conversation: Conversation, lastId: string | undefined): Promise<ChatView> {

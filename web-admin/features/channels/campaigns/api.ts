@@ -257,12 +257,14 @@ export const CAMPAIGNS_API = {
   'POST /api/call-tasks/:id/call': {
     summary: "Call the reserved patient from the user's desk phone",
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: IdParams,
     response: Type.Object({ outcome: Type.String() }),
   },
   'POST /api/call-tasks/:id/result': {
     summary: 'Record the result of the call; without one, the patient returns to the list',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: IdParams,
     body: Type.Object(
       { result: Type.Optional(Type.Enum(AGENT_RESULTS, { description: 'Choose a result from the list.' })) },

@@ -121,12 +121,14 @@ export const FOLLOW_UP_API = {
   'POST /api/follow-up/calls/:id/dial': {
     summary: "Call the reserved patient from the user's desk phone",
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: IdParams,
     response: Type.Object({ outcome: Type.String() }),
   },
   'POST /api/follow-up/calls/:id/verify': {
     summary: 'Check the identity of the person on the phone; audited',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: IdParams,
     body: Type.Object(
       {
@@ -142,6 +144,7 @@ export const FOLLOW_UP_API = {
   'POST /api/follow-up/calls/:id/answer': {
     summary: 'Record the answer to the current question: the position of an option from 1, or free text',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: IdParams,
     body: Type.Object(
       {
@@ -155,6 +158,7 @@ export const FOLLOW_UP_API = {
   'POST /api/follow-up/calls/:id/finish': {
     summary: 'Give the patient back with the result of the call; audited',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: IdParams,
     body: Type.Object(
       { result: Type.Enum(FOLLOW_UP_RESULTS, { description: 'Choose a result from the list.' }) },

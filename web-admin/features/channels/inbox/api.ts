@@ -23,6 +23,7 @@ export const INBOX_API = {
     summary:
       "Wait up to 10 s for a change to the agent's conversations; only an agent who keeps asking is given any",
     access: AGENT_ROLES,
+    priority: 'essential',
     query: Type.Object(
       { version: Type.Optional(text(1000, 'Give the version of the last response, or none.')) },
       strict,
@@ -32,6 +33,7 @@ export const INBOX_API = {
   'GET /api/inbox/agents': {
     summary: 'List the agents with their number of conversations and their limit',
     access: AGENT_ROLES,
+    priority: 'essential',
     response: frozen(Type.Object({ agents: Type.Array(InboxAgent) })),
   },
   'PUT /api/inbox/agents/:agentId': {
@@ -50,23 +52,27 @@ export const INBOX_API = {
   'GET /api/conversations': {
     summary: 'List the waiting, active and last 100 ended conversations of the supervised departments',
     access: SUPERVISOR_ROLES,
+    priority: 'essential',
     response: frozen(Type.Object({ conversations: Type.Array(ConversationSummary) })),
   },
   'GET /api/conversations/:conversationId': {
     summary: 'Get the messages of an own or a supervised conversation; audited',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params,
     response: Messages,
   },
   'GET /api/calls/:callId/contacts/:conversationId': {
     summary: 'Get the messages of an earlier conversation in the contact history; audited',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: Type.Object({ ...callParams.properties, conversationId }, strict),
     response: Messages,
   },
   'POST /api/conversations/:conversationId/messages': {
     summary: 'Reply to the patient; safe to repeat',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params,
     body: Type.Object(
       {
@@ -83,6 +89,7 @@ export const INBOX_API = {
   'POST /api/conversations/:conversationId/transfer': {
     summary: "Pass a conversation to an agent, or to a department's queue",
     access: AGENT_ROLES,
+    priority: 'interactive',
     params,
     body: Type.Object(
       { departmentId: Type.Optional(text(64, TARGET_FIX)), agentId: Type.Optional(text(64, TARGET_FIX)) },
@@ -93,6 +100,7 @@ export const INBOX_API = {
   'POST /api/conversations/:conversationId/end': {
     summary: 'End a conversation, or give its disposition if the patient has ended it',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params,
     body: Type.Object({ disposition: text(16, DISPOSITION_FIX, 0) }, strict),
     response: Done,
@@ -100,24 +108,28 @@ export const INBOX_API = {
   'POST /api/conversations/:conversationId/emergency': {
     summary: 'Make a conversation an emergency, and tell the patient to call 120',
     access: AGENT_ROLES,
+    priority: 'essential',
     params,
     response: Done,
   },
   'POST /api/conversations/:conversationId/false-alarm': {
     summary: "Report a conversation's emergency or hint as a false alarm",
     access: AGENT_ROLES,
+    priority: 'interactive',
     params,
     response: Done,
   },
   'POST /api/conversations/:conversationId/call': {
     summary: "Call the patient from the user's phone",
     access: AGENT_ROLES,
+    priority: 'interactive',
     params,
     response: Type.Object({ outcome: Type.String() }),
   },
   'GET /api/canned-replies': {
     summary: 'List the canned replies of the hospital, whose department ID is empty, and of each department',
     access: AGENT_ROLES,
+    priority: 'interactive',
     response: frozen(Type.Object({ sets: Type.Array(CannedSet) })),
   },
   'PUT /api/canned-replies': {

@@ -87,6 +87,7 @@ export function addInboxRoutes(routes: RouteRegistry, parts: RouteParts): void {
     },
   });
   live.addAlarms(() => dispatcher.alarms);
+  parts.overload.emergencySources.add((id) => (monitor.find(id)?.emergencyWallMs ?? null) !== null);
 
   routes.add('GET /api/inbox', async ({ query, reply, session: { account } }) => {
     const agentId = getOwnAgent(live.directory, account.name).id;

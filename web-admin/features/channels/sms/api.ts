@@ -103,6 +103,7 @@ export const SMS_API = {
   'POST /api/sms/messages': {
     summary: 'Queue a notice to a patient; a repeated request with the same key sends nothing more',
     access: [...SMS_SENDERS, 'integration'],
+    priority: 'interactive',
     body: Type.Object(
       {
         ...DRAFT,

@@ -2,6 +2,7 @@
 import { numberFor, type Actor } from '#appliance/business/base/model/actor.js';
 import { draftSms } from '#appliance/business/channels/sms/model/sms-draft.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
+import { LoadShedder } from '#cluster/base/load-shedder.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
@@ -47,8 +48,13 @@ function addCallbackRoutes(routes: RouteRegistry, parts: RouteParts): void {
 
   // A gateway that has moved sends a receipt for every message, so a source is audited once a minute.
   let audited = { source: '', atMs: 0 };
-  routes.add('GET /api/sms/callback', ({ query, request: { ip: source } }) =>
-    business('smsCallback', { ...query, source }).catch((error: unknown) => {
+  // A reply may be an emergency, so none is refused. Anyone can send requests, so the business process gets a few at a time.
+  const turns = new LoadShedder(clock, { callback: { slots: 8, waitMs: Infinity } });
+  routes.add('GET /api/sms/callback', async ({ query, request: { ip: source } }) => {
+    const release = await turns.enter('callback', source);
+    try {
+      return await business('smsCallback', { ...query, source });
+    } catch (error) {
       const atMs = clock.monotonicMs();
       const isNews = source !== audited.source || atMs - audited.atMs >= MINUTE_MS;
       if (isOperatingError(error, 'SMS_CALLBACK_SOURCE') && isNews) {
@@ -56,8 +62,10 @@ function addCallbackRoutes(routes: RouteRegistry, parts: RouteParts): void {
         audit('', 'smsCallback', source, 'refused', { why: error.code });
       }
       throw error;
-    }),
-  );
+    } finally {
+      release?.();
+    }
+  });
 }
 
 function addSettingsRoutes(routes: RouteRegistry, parts: RouteParts): void {

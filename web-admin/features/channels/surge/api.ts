@@ -44,6 +44,7 @@ export const SURGE_API = {
   'GET /api/surge': {
     summary: "Get the load, the runs of the surge plan, and the reserve agents' answers",
     access: SURGE_MANAGERS,
+    priority: 'essential',
     response: Type.Unsafe<SurgeStatus>(Status),
   },
   'GET /api/surge/plan': {
@@ -61,12 +62,14 @@ export const SURGE_API = {
   'POST /api/surge/start': {
     summary: 'Start or extend the surge plan; after these minutes it ends as soon as the load is low',
     access: SURGE_MANAGERS,
+    priority: 'essential',
     body: Type.Object({ minutes: count(1, 1440) }, strict),
     response: Done,
   },
   'POST /api/surge/end': {
     summary: 'End the surge plan, and keep it from starting by itself for 30 minutes',
     access: SURGE_MANAGERS,
+    priority: 'essential',
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;

@@ -28,12 +28,14 @@ export function createApprovalsApi(kinds: ApprovalKind[]) {
     'GET /api/approvals': {
       summary: 'List pending and decided approval requests, newest first',
       access: APPROVAL_READERS,
+      priority: 'essential',
       query: pageQuery,
       response: Type.Array(ApprovalView),
     },
     'POST /api/approvals': {
       summary: 'Request approval from a second person',
       access: APPROVAL_ROLES,
+      priority: 'essential',
       body: Type.Object(
         {
           kind: Type.Enum(kinds, { description: `Use ${kinds.join(' or ')}.` }),
@@ -53,6 +55,7 @@ export function createApprovalsApi(kinds: ApprovalKind[]) {
     'POST /api/approvals/:approvalId/decision': {
       summary: "Approve or refuse another user's request, or withdraw your own",
       access: APPROVAL_ROLES,
+      priority: 'essential',
       params: Type.Object({ approvalId: text(40, 'Enter an approval ID.') }, strict),
       body: Type.Object(
         {

@@ -6,6 +6,7 @@ export const METRICS_API = {
   'GET /metrics': {
     summary: "Get this node's metrics in the Prometheus text format",
     access: VIEWERS_AND_API_CLIENTS,
+    priority: 'essential',
     produces: 'text/plain',
     response: Type.String(),
   },

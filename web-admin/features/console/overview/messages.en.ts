@@ -235,6 +235,9 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.diskFull': 'The disk on node {node} is {percent}% full',
   'alarm.diskFull.next':
     'Calls are not affected, but recordings need space, and the node’s database stops when the disk is almost full. Free up space or install a larger disk.',
+  'alarm.panelOverloaded': 'The panel on node {node} is overloaded and is postponing requests',
+  'alarm.panelOverloaded.next':
+    'Calls and emergencies are not affected by this. Check the CPU load on the Nodes page, put off exports and broadcasts, and compare the node with the sizing guide.',
   'alarm.certificateExpiring': 'The {of} certificate on node {node} expires in {days} days',
   'alarm.certificateExpiring.next':
     'Install a new certificate, then restart admin (panel) or sip-engine (SIP TLS) under Nodes. After expiry, browsers show warnings and TLS phones cannot register.',

@@ -189,6 +189,9 @@ export const zh = {
   'alarm.storeBehind.next': '记录已暂存在该节点的磁盘上，不会丢失。请确认多数节点在线。',
   'alarm.diskFull': '节点 {node} 的磁盘使用率达 {percent}%',
   'alarm.diskFull.next': '通话不受影响，但录音需要空间，且磁盘将满时该节点的数据库会停止。请清理磁盘或扩容。',
+  'alarm.panelOverloaded': '节点 {node} 的管理面板过载，部分请求被推迟',
+  'alarm.panelOverloaded.next':
+    '通话和急救不会被推迟。请在“节点”页面检查 CPU 负载，暂缓导出和群发，并对照容量规划指南检查节点配置。',
   'alarm.certificateExpiring': '节点 {node} 的证书（{of}）将在 {days} 天后到期',
   'alarm.certificateExpiring.next':
     '请更换证书，然后在“系统 → 节点”页重启 admin（管理面板）或 sip-engine（SIP TLS）。到期后浏览器将提示不安全，加密话机将无法注册。',

@@ -24,6 +24,7 @@ export const SETTINGS_API = {
   'GET /api/settings': {
     summary: "Get the site's installation settings",
     access: [...VIEWERS, 'wallBoard'],
+    priority: 'essential',
     response: SettingsView,
   },
   'GET /api/settings/versions': {

@@ -184,12 +184,14 @@ export const CONSENTS_API = {
   'GET /api/calls/:callId/patients/:patientRef/consents': {
     summary: 'List the forms of the patient whom you are serving; audited',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: OfCall,
     response: frozen(Type.Array(Summary)),
   },
   'POST /api/calls/:callId/patients/:patientRef/consents': {
     summary: 'Send a form to the patient whom you are serving, and link it to the call',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: OfCall,
     body: ConsentDraft,
     response: frozen(Summary),
@@ -197,6 +199,7 @@ export const CONSENTS_API = {
   'POST /api/calls/:callId/patients/:patientRef/consents/:id/withdraw': {
     summary: 'Record that the patient whom you are serving withdraws a consent',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: Type.Object({ ...OfCall.properties, id: key }),
     body: Reason,
     response: frozen(Summary),

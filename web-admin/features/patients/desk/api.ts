@@ -20,6 +20,7 @@ export const DESK_API = {
   'GET /api/desk/clinics': {
     summary: 'List the departments and doctors that the HIS has named in slots and appointments',
     access: AGENT_ROLES,
+    priority: 'interactive',
     response: frozen(
       Type.Array(
         Type.Object({
@@ -32,12 +33,14 @@ export const DESK_API = {
   'GET /api/calls/:callId/desk': {
     summary: "Get what the HIS supports, and the appointments of the contact's confirmed patient; audited",
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: callParams,
     response: DeskView,
   },
   'POST /api/calls/:callId/desk/identity': {
     summary: "Check the caller's answer against the contact's candidates, and choose that patient; audited",
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: callParams,
     body: Type.Object(
       {
@@ -52,6 +55,7 @@ export const DESK_API = {
     summary:
       "Register a first-time patient in the HIS, and make this the contact's patient; limited and audited",
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: callParams,
     body: Type.Object(
       {
@@ -68,6 +72,7 @@ export const DESK_API = {
   'POST /api/calls/:callId/desk/slots': {
     summary: 'Ask the HIS for up to 60 free slots in the 14 days from a time',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: callParams,
     body: Type.Object(
       {
@@ -89,6 +94,7 @@ export const DESK_API = {
   'POST /api/calls/:callId/desk/patients/:patientRef/changes': {
     summary: 'Book a slot, cancel an appointment, or with both move it; audited, and safe to repeat',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: patientParams,
     body: Type.Object(
       {
@@ -106,6 +112,7 @@ export const DESK_API = {
   'DELETE /api/calls/:callId/desk/patients/:patientRef/changes/:id': {
     summary: 'Give up a change with an unknown outcome that the HIS does not show; audited',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: Type.Object({ ...patientParams.properties, id: reference }, strict),
     response: Done,
   },
@@ -113,6 +120,7 @@ export const DESK_API = {
     summary:
       "Confirm that the contact's number, which came from a loaded file, is the identified patient's; audited",
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: patientParams,
     response: Done,
   },

@@ -37,12 +37,14 @@ export const KNOWLEDGE_API = {
   'POST /api/articles/search': {
     summary: 'Search or list articles, 20 per page, by Chinese or English words, pinyin or pinyin initials',
     access: ARTICLE_READERS,
+    priority: 'interactive',
     body: SearchRequest,
     response: frozen(Type.Object({ articles: Type.Array(ArticleSummary), total: Type.Integer() })),
   },
   'POST /api/articles/suggestions': {
     summary: "Suggest up to three published articles for a caller's intent or words",
     access: ARTICLE_READERS,
+    priority: 'interactive',
     body: Type.Object({ text: text(500, 'Enter at most 500 characters of the conversation.') }, strict),
     response: frozen(Type.Object({ articles: Type.Array(ArticleSummary) })),
   },
@@ -72,6 +74,7 @@ export const KNOWLEDGE_API = {
   'GET /api/articles/:articleId': {
     summary: 'Get the published version of an article; an editor may ask for any version',
     access: ARTICLE_READERS,
+    priority: 'interactive',
     params: articleParams,
     query: Type.Object({ versionId: Type.Optional(versionId) }, strict),
     response: ArticleView,

@@ -84,18 +84,21 @@ export const SCREEN_POP_API = {
   'GET /api/calls/:callId/patient': {
     summary: 'Get the patient card of the call that the agent is serving, from the index',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: callParams,
     response: PopView,
   },
   'POST /api/calls/:callId/patient/refresh': {
     summary: 'Ask the HIS, then get the patient card',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: callParams,
     response: PopView,
   },
   'POST /api/calls/:callId/patient': {
     summary: 'Choose one of the candidates; the choice follows the call through a transfer',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: callParams,
     body: Type.Object({ patientRef: reference }, strict),
     response: PopView,
@@ -104,6 +107,7 @@ export const SCREEN_POP_API = {
     summary:
       'Find the caller in the index by an exact identifier and choose that patient; limited and audited',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: callParams,
     body: Type.Object({ identifier: text(40, 'Enter the complete patient ID or ID card number.') }, strict),
     response: Type.Object({ found: nullable(PopView) }),
@@ -123,17 +127,20 @@ export const SCREEN_POP_API = {
   'GET /api/calls/:callId/contacts': {
     summary: 'List the notes of this call, and the earlier calls, chats and SMS of its patient or number',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: callParams,
     response: frozen(Type.Object({ notes: Type.Array(NoteView), earlier: Type.Array(ContactView) })),
   },
   'GET /api/note-drafts': {
     summary: 'List the open notes that the agent has typed in the last hour',
     access: AGENT_ROLES,
+    priority: 'interactive',
     response: frozen(Type.Object({ drafts: Type.Array(NoteDraft) })),
   },
   'PUT /api/calls/:callId/note-drafts/:draftId': {
     summary: 'Save the note that the agent is typing, up to an hour after the call',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: Type.Object(
       {
         ...callParams.properties,
@@ -154,6 +161,7 @@ export const SCREEN_POP_API = {
   'POST /api/calls/:callId/patients/:patientRef/notes': {
     summary: 'Save a call note and queue it for the HIS, up to an hour after the call; safe to repeat',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: patientParams,
     body: Type.Object({ text: text(4000, 'Enter a note of at most 4000 characters.') }, strict),
     response: NoteView,
@@ -161,6 +169,7 @@ export const SCREEN_POP_API = {
   'POST /api/calls/:callId/patients/:patientRef/access': {
     summary: "Request access to the patient's reports and medical record, or break glass",
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: patientParams,
     body: Type.Object(
       {
@@ -174,12 +183,14 @@ export const SCREEN_POP_API = {
   'GET /api/calls/:callId/patients/:patientRef/reports/:reportRef': {
     summary: 'Open a report; requires a grant',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: Type.Object({ ...patientParams.properties, reportRef: reference }, strict),
     response: Type.Object({ ...report, text: Type.String() }),
   },
   'GET /api/calls/:callId/patients/:patientRef/record': {
     summary: 'Open the medical record, which lists the prescribed medication; requires a grant',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: patientParams,
     response: Type.Object({
       medication: Type.Array(

@@ -56,12 +56,13 @@ export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): vo
   const { identity, commands, clock, settings } = parts;
   const patients = callPatientsOf(parts);
   const { findCallerWarning } = parts.features.find((one) => one.findCallerWarning !== undefined) ?? {};
+  const isEmergencyCall = (callId: string): boolean =>
+    parts.live.siteSnapshot().calls.some((one) => one.callId === callId && one.emergency !== null);
+  parts.overload.emergencySources.add(isEmergencyCall);
   const view = async (call: AgentCall, refresh = false): Promise<PopView> => {
     const { account, callId } = call;
     // A warning must not make the agent doubt an emergency.
-    const isEmergency = parts.live
-      .siteSnapshot()
-      .calls.some((one) => one.callId === callId && one.emergency !== null);
+    const isEmergency = isEmergencyCall(callId);
     const [{ cards, selected, isStale }, riskWarning] = await Promise.all([
       patients.show(call, refresh),
       call.isFromPatient && !isEmergency ? findCallerWarning?.(parts, call.number) : undefined,

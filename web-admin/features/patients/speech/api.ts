@@ -65,6 +65,7 @@ export const SPEECH_API = {
     summary: 'Get the live transcript of the call that this agent has answered, until wrap-up ends',
     // The other roles that take calls can link any agent to their own account.
     access: ['agent'],
+    priority: 'interactive',
     params: Type.Object({ callId: text(64, 'Enter a call ID.') }, strict),
     query: Type.Object(
       { after: Type.Optional(text(128, 'Use the cursor of the previous response.')) },

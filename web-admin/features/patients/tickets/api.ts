@@ -51,6 +51,7 @@ export const TICKETS_API = {
   'POST /api/tickets': {
     summary: 'Open a ticket for any department; with a call ID, for the caller whom the agent has served',
     access: AGENT_ROLES,
+    priority: 'interactive',
     body: Type.Object(
       {
         ...TicketRequest.properties,
@@ -92,6 +93,7 @@ export const TICKETS_API = {
   'POST /api/tickets/:ticketId/call': {
     summary: "Call the patient from the agent's desk phone, and note it in the history",
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: ticketParams,
     response: DialResult,
   },
@@ -131,6 +133,7 @@ export const TICKETS_API = {
   'GET /api/calls/:callId/tickets': {
     summary: 'List the latest tickets of the caller whom the agent is serving',
     access: AGENT_ROLES,
+    priority: 'interactive',
     params: callParams,
     response: frozen(
       Type.Object({

@@ -93,6 +93,7 @@ export const VOICEMAIL_API = {
   'POST /api/missed-calls/:callId/call': {
     summary: "Call the caller back from the agent's desk phone",
     access: AGENT_ROLES,
+    priority: 'interactive',
     params,
     response: DialResult,
   },

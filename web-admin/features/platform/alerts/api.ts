@@ -152,17 +152,20 @@ export const ALERTS_API = {
   'GET /api/alerts': {
     summary: 'Search the alert history by the time raised, newest first',
     access: VIEWERS_AND_API_CLIENTS,
+    priority: 'essential',
     query: AlertQuery,
     response: Type.Array(AlertView),
   },
   'GET /api/alerts/open': {
     summary: 'List the alerts that have not cleared',
     access: VIEWERS_AND_API_CLIENTS,
+    priority: 'essential',
     response: Type.Array(AlertView),
   },
   'POST /api/alerts/:alertId/acknowledgement': {
     summary: 'Acknowledge an alert; works without a quorum',
     access: ALERT_ACKNOWLEDGERS,
+    priority: 'essential',
     params: Type.Object({ alertId: Type.String({ maxLength: 64 }) }),
     body: Type.Object({ note: Type.Optional(text(200, 'Enter a note of up to 200 characters.', 0)) }, strict),
     response: Done,

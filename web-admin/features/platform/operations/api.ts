@@ -45,12 +45,14 @@ export const OPERATIONS_API = {
   'GET /api/operations': {
     summary: 'List drills, promotions and other operations, latest first, 100 at a time',
     access: OPERATION_READERS,
+    priority: 'essential',
     query: Type.Object({ kind: Type.Optional(kind), before: Type.Optional(id) }, strict),
     response: Type.Array(OperationView),
   },
   'POST /api/operations/preview': {
     summary: 'List the steps that an operation would run; changes nothing',
     access: OPERATION_READERS,
+    priority: 'essential',
     body: Type.Object(
       {
         kind,
@@ -69,6 +71,7 @@ export const OPERATIONS_API = {
   'GET /api/operations/:operationId': {
     summary: 'Get the progress or the result of an operation',
     access: OPERATION_READERS,
+    priority: 'essential',
     params,
     response: OperationView,
   },
@@ -91,6 +94,7 @@ export const OPERATIONS_API = {
   'POST /api/operations/:operationId/abort': {
     summary: 'Abort an operation and undo its steps',
     access: OPERATOR_ROLES,
+    priority: 'essential',
     params,
     response: Done,
   },

@@ -7,6 +7,7 @@ export const USER_JOBS_API = {
   'GET /api/jobs': {
     summary: "List the account's running exports and other jobs on this node, with their progress",
     access: VIEWERS_AND_API_CLIENTS,
+    priority: 'essential',
     response: Type.Array(
       Type.Object({
         id: Type.String(),
@@ -19,6 +20,7 @@ export const USER_JOBS_API = {
   'DELETE /api/jobs/:id': {
     summary: "Cancel one of the account's jobs; `done` is false if it is not running; audited",
     access: VIEWERS_AND_API_CLIENTS,
+    priority: 'essential',
     params: IdParams,
     response: Done,
   },

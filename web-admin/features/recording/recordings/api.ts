@@ -305,6 +305,7 @@ export const RECORDINGS_API = {
   'GET /api/playbacks/:playbackId/audio': {
     summary: 'Stream the audio as 8 kHz stereo WAV, with the caller on the left; supports Range',
     access: REQUESTER_ROLES,
+    priority: 'interactive',
     params: playbackParams,
     response: Type.String(),
     produces: 'audio/wav',

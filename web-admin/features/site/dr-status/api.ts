@@ -57,6 +57,7 @@ export const DR_STATUS_API = {
   'GET /api/dr-status': {
     summary: 'Get the replication lag, the current RPO and the last replica check',
     access: VIEWERS_AND_API_CLIENTS,
+    priority: 'essential',
     response: DrStatusView,
   },
   'POST /api/dr-status/replica-check': {

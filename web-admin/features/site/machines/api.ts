@@ -108,6 +108,7 @@ export const MACHINES_API = {
   'POST /api/nodes/:node/restart': {
     summary: 'Drain a node, restart its services or reboot it, and return it to service',
     access: OPERATOR_ROLES,
+    priority: 'essential',
     params,
     body: Type.Object(
       {

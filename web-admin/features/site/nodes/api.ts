@@ -22,12 +22,14 @@ export const SITE_API = {
   'GET /api/live': {
     summary: 'Get a site snapshot',
     access: LIVE_VIEWERS,
+    priority: 'essential',
     response: SiteSnapshotView,
     isPassThrough: true,
   },
   'GET /api/stream': {
     summary: 'Stream site snapshots (server-sent events)',
     access: LIVE_VIEWERS,
+    priority: 'essential',
     query: Type.Object(
       {
         format: Type.Optional(
@@ -43,18 +45,21 @@ export const SITE_API = {
     summary:
       'List departments, seats, agents and trunks; a wallboard account gets no seats, agents or trunks',
     access: LIVE_VIEWERS,
+    priority: 'essential',
     response: DirectoryView,
     isPassThrough: true,
   },
   'POST /api/addresses/:homeNodeId/move': {
     summary: "Move a node's service address to its partner without packet loss",
     access: ['operations', 'systemAdministrator'],
+    priority: 'essential',
     params: Type.Object({ homeNodeId: text(8, 'Enter the home node of the address.') }, strict),
     response: Done,
   },
   'POST /api/nodes/:node/drain': {
     summary: 'Drain a node (it accepts only emergency calls) or end the drain',
     access: ['operations', 'systemAdministrator'],
+    priority: 'essential',
     params: Type.Object({ node: text(8, 'Enter a node ID.') }, strict),
     body: Type.Object({ isDraining: flag }, strict),
     response: Done,
@@ -62,6 +67,7 @@ export const SITE_API = {
   'POST /api/nodes/:node/services/:service/restart': {
     summary: 'Restart a service on a node; calls continue',
     access: ['operations', 'systemAdministrator'],
+    priority: 'essential',
     params: Type.Object(
       {
         node: text(8, 'Enter a node ID.'),

@@ -57,16 +57,19 @@ export const PROMOTION_API = {
   'GET /api/promotion': {
     summary: "Get the DR node's evidence for a promotion, or the progress towards a failback",
     access: OPERATION_READERS,
+    priority: 'essential',
     response: PromotionView,
   },
   'GET /api/promotion/held': {
     summary: 'Count the messages, calls and HIS writes that are held since a promotion',
     access: OPERATION_READERS,
+    priority: 'essential',
     response: HeldView,
   },
   'POST /api/promotion/held': {
     summary: 'Release one kind of held work for sending, or decide not to send it',
     access: OPERATOR_ROLES,
+    priority: 'essential',
     body: Type.Object(
       {
         kind: Type.Enum(HELD_KINDS, { description: `Choose one of ${HELD_KINDS.join(', ')}.` }),

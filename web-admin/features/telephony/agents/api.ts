@@ -111,12 +111,14 @@ export const STAFF_API = {
   'POST /api/seat': {
     summary: 'Run a feature-code command for the logged-in agent',
     access: SEAT_ROLES,
+    priority: 'essential',
     body: SeatCommand,
     response: Type.Object({ outcome: Type.String() }),
   },
   'POST /api/seat/phone': {
     summary: "Operate the logged-in agent's phone: answer, hold, transfer, dial or hang up",
     access: SEAT_ROLES,
+    priority: 'essential',
     body: PhoneCommand,
     response: Type.Object({
       outcome: Type.String({ description: '`done`, or why the command was refused.' }),

@@ -206,6 +206,7 @@ export const CALLS_API = {
   'POST /api/calls/:callId/emergency': {
     summary: 'Escalate a call to an emergency; its agent stays connected until an emergency seat answers',
     access: ['dutyManager', 'supervisor', 'agent'],
+    priority: 'essential',
     params: callParams,
     response: Type.Object({
       outcome: Type.String({ description: 'done, already, or tooLate if the call cannot be escalated now' }),
@@ -216,6 +217,7 @@ export const CALLS_API = {
     summary:
       'Dismiss a keyword alert, or mark what a spoken phrase did to the call as a false alarm and undo it',
     access: ['dutyManager', 'supervisor', 'agent'],
+    priority: 'essential',
     params: callParams,
     body: Type.Object({ isFalseAlarm: flag }, strict),
     response: Type.Object({ isDismissed: Type.Boolean() }),
@@ -224,6 +226,7 @@ export const CALLS_API = {
   'POST /api/calls/:callId/emergency/undo': {
     summary: 'Undo an emergency escalation, or a transfer triggered by a DTMF digit or keyword',
     access: ['dutyManager', 'supervisor', 'agent'],
+    priority: 'essential',
     params: callParams,
     response: Type.Object({ isUndone: Type.Boolean() }),
     isPassThrough: true,
@@ -231,6 +234,7 @@ export const CALLS_API = {
   'POST /api/calls/:callId/callback/end': {
     summary: 'Mark a callback request as handled and cancel further attempts',
     access: ['dutyManager', 'supervisor', 'agent'],
+    priority: 'essential',
     params: callParams,
     response: Type.Object({ isEnded: Type.Boolean() }),
     isPassThrough: true,

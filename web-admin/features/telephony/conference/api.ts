@@ -13,6 +13,7 @@ export const CONFERENCE_API = {
   'POST /api/calls/:callId/guests': {
     summary: "Ring an extension or an external number and add it to the agent's own call",
     access: AGENT_ROLES,
+    priority: 'essential',
     params: callParams,
     body: Type.Object(
       {
@@ -28,18 +29,21 @@ export const CONFERENCE_API = {
   'POST /api/calls/:callId/on-call': {
     summary: "Ring the department's on-call doctor and add the doctor to the agent's own call",
     access: AGENT_ROLES,
+    priority: 'essential',
     params: callParams,
     response: Ringing,
   },
   'DELETE /api/calls/:callId/guests/:guestId': {
     summary: "Hang up a participant of the agent's own call",
     access: AGENT_ROLES,
+    priority: 'essential',
     params: Type.Object({ ...callParams.properties, guestId: text(64, 'Enter a guest ID.') }, strict),
     response: Done,
   },
   'PUT /api/calls/:callId/monitor': {
     summary: 'Listen, whisper or barge from a desk phone, or change the mode; audited before any audio flows',
     access: SUPERVISOR_ROLES,
+    priority: 'essential',
     params: callParams,
     body: Type.Object(
       {
@@ -56,6 +60,7 @@ export const CONFERENCE_API = {
   'DELETE /api/calls/:callId/monitor': {
     summary: 'Stop monitoring a call',
     access: SUPERVISOR_ROLES,
+    priority: 'essential',
     params: callParams,
     response: Done,
   },

@@ -11,6 +11,7 @@ export const SUPERVISION_API = {
   'POST /api/supervision/agents/:agentId/state': {
     summary: "Force an agent's state; during a call it applies when the call ends",
     access: SUPERVISOR_ROLES,
+    priority: 'essential',
     params: agentParams,
     body: Type.Object(
       {
@@ -31,17 +32,20 @@ export const SUPERVISION_API = {
   'POST /api/supervision/agents/:agentId/help': {
     summary: "Acknowledge an agent's request for help",
     access: SUPERVISOR_ROLES,
+    priority: 'essential',
     params: agentParams,
     response: Done,
   },
   'POST /api/help-request': {
     summary: "Ask the supervisors of the logged-in agent's departments for help",
     access: AGENT_ROLES,
+    priority: 'essential',
     response: Done,
   },
   'DELETE /api/help-request': {
     summary: "Cancel the logged-in agent's request for help",
     access: AGENT_ROLES,
+    priority: 'essential',
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;

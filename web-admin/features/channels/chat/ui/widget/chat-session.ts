@@ -33,6 +33,9 @@ const STORAGE_KEY = 'wardline.chat';
 const WAIT_TIMEOUT_MS = 13_000;
 const SEND_TIMEOUT_MS = 8000;
 const RETRY_MS_MAX = 5000;
+/** Gives a pause of one to two seconds. A longer one would delay an emergency that the patient writes meanwhile. */
+const BUSY_FAILURES = 3;
+const FOLLOWING_LENGTH_MAX = 1000;
 const NO_CHAT: ChatView = { state: 'new', revision: 0, callback: null, kept: 0, messages: [] };
 
 function randomHex(bytes: number): string {
@@ -155,7 +158,7 @@ export class ChatSession {
     fields: object,
     timeoutMs: number,
     stop?: AbortSignal,
-  ): Promise<Result | 'offline' | 'slowDown' | 'invalid'> {
+  ): Promise<Result | 'offline' | 'slowDown' | 'busy' | 'invalid'> {
     const request = new AbortController();
     const abort = (): void => request.abort();
     const timer = setTimeout(abort, timeoutMs);
@@ -169,7 +172,8 @@ export class ChatSession {
       });
       if (response.ok) return (await response.json()) as Result;
       if (response.status === 429) return 'slowDown';
-      return response.status === 400 || response.status === 413 ? 'invalid' : 'offline';
+      if (response.status === 400 || response.status === 413) return 'invalid';
+      return ((await response.json()) as { code?: string }).code === 'PUBLIC_BUSY' ? 'busy' : 'offline';
     } catch {
       return 'offline';
     } finally {
@@ -194,11 +198,14 @@ export class ChatSession {
     let failures = 0;
     for (let next = this.#saved.outbox[0]; next !== undefined; next = this.#saved.outbox[0]) {
       const { id, text } = next;
-      const fields = { ...next, language: this.#options.language };
+      // A busy node lets this message through if an emergency is waiting behind it.
+      const later = this.#saved.outbox.slice(1).map((one) => one.text);
+      const following = later.length === 0 ? undefined : later.join('\n').slice(-FOLLOWING_LENGTH_MAX);
+      const fields = { ...next, following, language: this.#options.language };
       const result = await this.#post<{ outcome: SendOutcome }>('send', fields, SEND_TIMEOUT_MS);
-      if (result === 'offline' || result === 'slowDown') {
-        this.#report(result);
-        await backOff(failures);
+      if (result === 'offline' || result === 'slowDown' || result === 'busy') {
+        this.#report(result === 'busy' ? 'slowDown' : result);
+        await backOff(result === 'busy' ? BUSY_FAILURES : failures);
         failures += 1;
         continue;
       }
