@@ -105,7 +105,7 @@ const TOPICS: Readonly<Record<Exclude<TriageCategory, 'help'>, Cue>> = {
 /** Patients who fall ill quickly. They count once, however often the text names them. */
 const AT_RISK: Readonly<Partial<Record<TriageCategory, Cue>>> = {
   obstetric: cue(2, PREGNANT, '[七八九]个多?月了|[三四]十.周', 'pregnant|[23]\\d weeks'),
-  infant: cue(2, BABY, 'bb|早产|个月大|半岁', 'baby|newborn'),
+  infant: cue(2, BABY, '(?<![\\da-z])bb(?![a-z])|早产|个月大|半岁', 'baby|newborn'),
 };
 
 /** The caller speaks of somebody else. */

@@ -54,6 +54,11 @@ spec('triage with the rules', (it) => {
     }
   });
 
+  it('finds no baby and no bleach inside a reference number, which would hold a chat back for a minute', () => {
+    assertAll('routine', ['转人工 75c31628-7c82-428f-9431-b4dbbac31843|转人工 dbb84136']);
+    assertNoneRoutine(['bb喝了84|bb3个月，舔了点84|孩子喝了84消毒液']);
+  });
+
   it('escalates every recommended phrase when it describes the present', () => {
     for (const phrase of DEFAULT_PHRASES['life-threatening'].keywords)
       assertAll('emergency', [
