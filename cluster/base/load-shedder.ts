@@ -10,7 +10,7 @@ import type { Clock, Timer } from './clock.js';
 export interface Lane {
   /** How many of the lane's requests run at once. */
   readonly slots: number;
-  /** How long a request waits for a slot. With Infinity, none is refused. */
+  /** How long a request waits for a slot. With Infinity, only a client that has 200 requests in the lane is refused. */
   readonly waitMs: number;
 }
 
@@ -33,7 +33,7 @@ interface Waiter extends Ticket {
 }
 
 const CLIENT_SLOTS = 4;
-/** Bounds the memory for a client that sends faster than it is served. */
+/** Bounds the memory and the work for a client that sends faster than it is served. */
 const CLIENT_REQUESTS_MAX = 200;
 /**
  * Unless the process is starved, a request that takes longer is waiting for something that is down. It must not keep out
@@ -45,8 +45,9 @@ const PROBE_MS = 250;
 const STARVED_LAG_MS = 100;
 /** A starved process has short good spells, and lists that were let in then would outlast them. */
 const STARVED_MS = 2000;
-/** In a starved process, a lane gives way while this many clients have requests running in earlier ones. */
+/** In a starved process, a lane gives way while this many clients have slow requests running in earlier ones. */
 const CROWD_CLIENTS = 3;
+const SLOW_MS = 1000;
 
 /** Whether a request that is waiting stays ahead of one that has just arrived. */
 function isAhead(one: Ticket, other: Ticket): boolean {
@@ -114,7 +115,10 @@ export class LoadShedder<Name extends string> {
 
   /** Whether the CPU is needed for the requests that are running in earlier lanes. */
   #mustSpareCpu({ rank }: Ticket): boolean {
-    const clients = this.#running.flatMap((one) => (one.rank < rank ? one.client : []));
+    const slowSinceMs = this.#clock.monotonicMs() - SLOW_MS;
+    const clients = this.#running.flatMap((one) =>
+      one.rank < rank && one.sinceMs <= slowSinceMs ? one.client : [],
+    );
     return this.#isStarved && new Set(clients).size >= CROWD_CLIENTS;
   }
 
@@ -132,10 +136,11 @@ export class LoadShedder<Name extends string> {
   /** A burst is over within moments. A queue that has lasted for half of the wait is not worth joining. */
   #isHopeless(ticket: Ticket): boolean {
     const { lane, turn, sinceMs } = ticket;
+    if (turn >= CLIENT_REQUESTS_MAX) return true;
     if (lane.waitMs === Infinity) return false;
     const isStuck = (one: Ticket): boolean =>
       isAhead(one, ticket) && sinceMs - one.sinceMs > lane.waitMs / 2 && this.#hasShare(one);
-    return turn >= CLIENT_REQUESTS_MAX || this.#mustSpareCpu(ticket) || this.#waiting.some(isStuck);
+    return this.#mustSpareCpu(ticket) || this.#waiting.some(isStuck);
   }
 
   #start(ticket: Ticket): Release {

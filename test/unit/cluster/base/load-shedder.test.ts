@@ -84,6 +84,8 @@ spec('the load shedder', (it) => {
     const { enter, outcome } = open();
     await enter('last', `${'x'.repeat(202)}ab`);
     assert.equal(outcome(), ['xxxxab', 'xx']);
+    await enter('urgent', 'y'.repeat(201));
+    assert.is(outcome()[1], 'xxy');
   });
 
   it('never refuses in a lane without a time limit, and takes the clients in turn', async () => {
@@ -93,12 +95,13 @@ spec('the load shedder', (it) => {
     assert.equal(outcome(), ['xxyayxyxx', '']);
   });
 
-  it('keeps a later lane from the CPU only while that is short and three clients need it', async () => {
+  it('keeps a later lane from the CPU while that is short and three clients have waited a second', async () => {
     const { clock, enter, finish, outcome } = open();
-    await enter('middle', 'abc');
-    await enter('last', 'w');
     clock.lagMs = 300;
-    await clock.advance(1000);
+    await enter('middle', 'abc');
+    await clock.advance(900);
+    await enter('last', 'w');
+    await clock.advance(100);
     await enter('last', 'x');
     assert.equal(outcome(), ['abcw', 'x']);
     await clock.advance(10_000);
@@ -107,6 +110,14 @@ spec('the load shedder', (it) => {
     await finish(1);
     await enter('last', 'z');
     assert.equal(outcome(), ['abcwz', 'xy']);
+  });
+
+  it('serves a later lane beside slow requests if the CPU is not what they lack', async () => {
+    const { clock, enter, outcome } = open();
+    await enter('middle', 'abc');
+    await clock.advance(2000);
+    await enter('last', 'x');
+    assert.equal(outcome(), ['abcx', '']);
   });
 
   it('frees the slots of requests that wait for something that is down', async () => {

@@ -7,6 +7,7 @@ import { isOperatingError } from '#cluster/base/errors.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
 import { isApiClient, OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { panelErrors } from '#web-admin/errors.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { askEveryNode } from '../../patients/his/business-nodes.js';
@@ -48,10 +49,11 @@ function addCallbackRoutes(routes: RouteRegistry, parts: RouteParts): void {
 
   // A gateway that has moved sends a receipt for every message, so a source is audited once a minute.
   let audited = { source: '', atMs: 0 };
-  // A reply may be an emergency, so none is refused. Anyone can send requests, so the business process gets a few at a time.
+  // A reply may be an emergency, so it waits for as long as it takes. Anyone can send requests, so the business process gets a few at a time.
   const turns = new LoadShedder(clock, { callback: { slots: 8, waitMs: Infinity } });
   routes.add('GET /api/sms/callback', async ({ query, request: { ip: source } }) => {
     const release = await turns.enter('callback', source);
+    if (release === undefined) throw panelErrors.PANEL_BUSY({ seconds: 1 });
     try {
       return await business('smsCallback', { ...query, source });
     } catch (error) {
@@ -63,7 +65,7 @@ function addCallbackRoutes(routes: RouteRegistry, parts: RouteParts): void {
       }
       throw error;
     } finally {
-      release?.();
+      release();
     }
   });
 }
