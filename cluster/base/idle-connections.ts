@@ -9,7 +9,6 @@ import type { Socket } from 'node:net';
 export function readBeforeClosingIdle(server: Server): void {
   server.on('timeout', (socket: Socket) => {
     const { bytesRead } = socket;
-    // oxlint-disable-next-line no-restricted-globals -- This waits for the sockets to be read, not for time to pass.
     setImmediate(() => {
       if (socket.bytesRead === bytesRead) socket.destroy();
     });

@@ -92,7 +92,9 @@ export class LoadShedder<Name extends string> {
       const waiter: Waiter = {
         ...ticket,
         settle,
-        timer: this.#clock.schedule(ticket.lane.waitMs, () => this.#expire(waiter)),
+        timer: this.#clock.schedule(ticket.lane.waitMs, () => {
+          this.#expire(waiter);
+        }),
       };
       const index = this.#waiting.findLastIndex((one) => isAhead(one, waiter)) + 1;
       this.#waiting = this.#waiting.toSpliced(index, 0, waiter);
@@ -176,10 +178,12 @@ export class LoadShedder<Name extends string> {
     for (const waiter of this.#waiting) if (this.#mayStart(waiter)) this.#leave(waiter, this.#start(waiter));
   }
 
-  /** A request that waits for its own client's requests goes on waiting, because that says nothing about an overload. */
+  /** A request that waits for its own client's requests keeps waiting, because that says nothing about an overload. */
   #expire(waiter: Waiter): void {
     if (!this.#hasShare(waiter)) {
-      waiter.timer = this.#clock.schedule(waiter.lane.waitMs, () => this.#expire(waiter));
+      waiter.timer = this.#clock.schedule(waiter.lane.waitMs, () => {
+        this.#expire(waiter);
+      });
       return;
     }
     this.#leave(waiter, undefined);

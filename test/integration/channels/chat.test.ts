@@ -64,7 +64,7 @@ function holdWrites(
   const before = node.transactions;
   const schedule = node.clock.schedule.bind(node.clock);
   node.clock.schedule = (delayMs, action) => schedule(delayMs === HOLD_MS_MAX ? Infinity : delayMs, action);
-  node.beforeWrite = async () => void (await waiting);
+  node.beforeWrite = () => waiting.then(() => undefined);
   t.defer(() => resumed.abort());
   return { resume: () => resumed.abort(), held: () => node.transactions - before };
 }
