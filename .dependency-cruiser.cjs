@@ -157,7 +157,7 @@ const PANEL_IMPORTS = [
   '^cluster/jobs/',
   '^cluster/(archive|files|outbound|pdf|qualifications|tabular)/',
   '^cluster/dr/(errors|held-work|preconditions)[.]ts$',
-  '^cluster/(store/crypto-profile|store/reencrypt-fields|sm/sm4)[.]ts$',
+  '^cluster/(store/crypto-profile|store/recording-codecs|store/reencrypt-fields|sm/sm4)[.]ts$',
 ];
 const NPM = ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-bundled', 'npm-no-pkg', 'npm-unknown'];
 const TYPES_ONLY = ['type-only', 'type-import'];
@@ -174,6 +174,7 @@ const PACKAGE_ROOMS = [
     names: 'iconv-lite',
     room: '^appliance/business/base/hl7/charset[.]ts$',
   },
+  { package: 'koffi', names: 'koffi', room: '^cluster/recording/opus[.]ts$' },
   { package: 'onnxruntime', names: 'onnxruntime-node', room: '^ops/triage/encoder[.]ts$' },
   { package: 'sherpa-onnx', names: 'sherpa-onnx-node', room: '^appliance/speech/engines/' },
   {

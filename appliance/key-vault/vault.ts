@@ -148,6 +148,7 @@ function describe(parts: Parts): VaultStatus {
     token: seal.tokenInfo,
     keys,
     retentionYears: retention.years,
+    readsOpus: true,
     approvers: approvers.list(),
     auditHeads: witness.heads,
     breakGlass: accesses.breakGlass,

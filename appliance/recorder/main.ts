@@ -27,6 +27,7 @@ import { isIsolated } from '#cluster/site-role/site-role-monitor.js';
 import { ChangeFeed } from '#cluster/store/changes.js';
 import { profileJob } from '#cluster/store/crypto-profile.js';
 import { openStore } from '#cluster/store/open-store.js';
+import { codecsJob } from '#cluster/store/recording-codecs.js';
 import { findPartner, recorderAddressOf } from '#firmware-config/derive/site-nodes.js';
 import { vaultsOf } from '#firmware-config/derive/vaults.js';
 import { readConfigs, type Configs } from '#firmware-config/load/read-config.js';
@@ -36,7 +37,9 @@ import { storeLogin } from '#firmware-config/paths/store-files.js';
 import { openArchive } from './archive/open-archive.js';
 import { invalidParam, type Archive } from './archive/start-archive.js';
 import { Capture } from './capture/capture.js';
+import { Compressor } from './capture/compressor.js';
 import { KeySupply } from './capture/key-supply.js';
+import { startOpusThread } from './capture/opus-thread.js';
 import { PartSealer } from './capture/part-sealer.js';
 import { RtpReceiver, type RtpEndpoints } from './capture/rtp-receiver.js';
 import { startTicks } from './capture/start-ticks.js';
@@ -48,7 +51,7 @@ import { MirrorSender } from './mirror/mirror-sender.js';
 
 /** The usual duration of a packet, for an estimate of the audio in dropped ones. */
 const PACKET_MS = 20;
-/** The recorder follows only the cryptography profile, which hardly ever changes. */
+/** The recorder follows only the cryptography profile and the codecs, which hardly ever change. */
 const CHANGE_INTERVAL_MS = 5000;
 const MIRROR_DEADLINE_MS = 2000;
 const VAULT_DEADLINE_MS = 5000;
@@ -170,10 +173,15 @@ async function main(): Promise<void> {
   const context = { ...configs, credentials, clock, log };
 
   const keys = createKeySupply(context);
-  const captureStatus = (): Pick<RecorderStatus, 'activeCalls' | 'cryptoProfile' | 'alarms'> => ({
+  const compressor = new Compressor({ startEncoder: startOpusThread, clock, log });
+  const captureStatus = (): Pick<
+    RecorderStatus,
+    'activeCalls' | 'cryptoProfile' | 'compression' | 'alarms'
+  > => ({
     activeCalls: capture.activeCalls,
     cryptoProfile: keys.profile,
-    alarms: [...certificateAlarms(), ...keys.alarms, ...sender.alarms],
+    compression: compressor.status,
+    alarms: [...certificateAlarms(), ...keys.alarms, ...compressor.alarms, ...sender.alarms],
   });
   const store = openStore(own, {
     site,
@@ -190,7 +198,7 @@ async function main(): Promise<void> {
     log,
   });
   const replica = new MirrorReplica({ sealer, readParts: archive.readManifests, clock, log });
-  const capture = new Capture({ sealer, clock, log }, replica);
+  const capture = new Capture({ sealer, compressor, clock, log }, replica);
   const transcripts = new TranscriptWriter({ sealer, isCapturing: (callId) => capture.has(callId), clock });
   const sender = createMirrorSender(context, capture, nextId());
 
@@ -250,6 +258,10 @@ async function main(): Promise<void> {
   const changes = new ChangeFeed(store).start(clock, CHANGE_INTERVAL_MS);
   const followProfile = profileJob(store, (profile) => keys.useProfile(profile));
   void new JobRunner({ clock, log }, followProfile).follow(changes);
+  const followCodecs = codecsJob(store, (codecs) => {
+    compressor.useCodecs(codecs);
+  });
+  void new JobRunner({ clock, log }, followCodecs).follow(changes);
 
   const { NOTIFY_SOCKET, WATCHDOG_USEC } = process.env;
   const notify = openServiceNotify({ socketPath: NOTIFY_SOCKET, watchdogUsec: WATCHDOG_USEC, clock, log });
@@ -265,6 +277,7 @@ async function main(): Promise<void> {
     await admin.close();
     rtp.close();
     capture.closeAll();
+    compressor.flush();
     transcripts.closeAll();
     await replica.sealTails();
     await Promise.race([sealer.settle(), clock.sleep(SEAL_ON_STOP_MS)]);

@@ -157,6 +157,8 @@ export interface VaultStatus {
   readonly token: { readonly label: string; readonly model: string; readonly isSoftware: boolean } | null;
   readonly keys: readonly VaultKey[];
   readonly retentionYears: Readonly<Record<RetentionClass, number>>;
+  /** Absent in a release that refuses the key of an Opus segment. */
+  readonly readsOpus?: true;
   readonly approvers: readonly ApproverState[];
   /** The newest head of each audit log that the vault has seen, with the vault's signature. */
   readonly auditHeads: readonly { readonly head: TreeHead; readonly signature: Signature }[];

@@ -8,7 +8,17 @@
 import { RETENTION_CLASSES } from '../base/recording-policy.js';
 import type { Signature } from '../pki/signature.js';
 import { method } from '../base/contract.js';
-import { array, integer, object, oneOf, optional, string, text, type Schema } from '../base/params.js';
+import {
+  array,
+  boolean,
+  integer,
+  object,
+  oneOf,
+  optional,
+  string,
+  text,
+  type Schema,
+} from '../base/params.js';
 import type { CryptoProfile } from './crypto-profiles.js';
 import type { CallRecord, ClosedPart } from './recorder-replication.js';
 import { transcriptLine } from './transcript.js';
@@ -56,6 +66,7 @@ export type ArchiveAlarmCode =
  * - `recordingCertificateExpiring`: the recorder's cluster certificate expires within 30 days.
  * - `recordingCertificateInvalid`: it is missing or has expired. Recording continues, but nothing is copied or played.
  * - `recordingMirrorDown`: the partner has not accepted the in-memory mirror for 30 s, so a crash would lose more audio.
+ * - `recordingOpusFailed`: the Opus encoder cannot be loaded or has failed. Recording continues in G.711.
  */
 export type CaptureAlarmCode =
   | 'recordingNoKey'
@@ -64,6 +75,7 @@ export type CaptureAlarmCode =
   | 'recordingSm2KeyMissing'
   | 'recordingCertificateExpiring'
   | 'recordingCertificateInvalid'
+  | 'recordingOpusFailed'
   | 'recordingMirrorDown';
 
 export type RecorderAlarmCode = ArchiveAlarmCode | CaptureAlarmCode;
@@ -78,6 +90,8 @@ const recordedCall = object({
   retentionClass,
   /** The department for which the caller is leaving a message. Absent at any other time. */
   mailbox: optional(text(64)),
+  /** True unless the call is an emergency. Without it, the call is stored in G.711 whatever its class has chosen. */
+  mayCompress: optional(boolean),
   /** While a call is paused, the recorder discards its packets. */
   state: oneOf('recording', 'paused'),
   /** The sources of the RTP copies, which carry PCMA or PCMU. They change whenever the tap is attached again. */
@@ -169,11 +183,20 @@ export interface StoredPart {
   readonly keyPackets: readonly KeyPacket[];
 }
 
+/** The audio that was due to be stored in Opus since the recorder started. */
+export interface CompressionStatus {
+  readonly opusMs: number;
+  /** Stored in G.711 instead, because the recorder was short of CPU or its encoder had failed. */
+  readonly fallbackMs: number;
+}
+
 export interface RecorderStatus {
   readonly nodeId: string;
   readonly activeCalls: number;
   /** The profile of new parts. Absent in a release that cannot read SM objects. */
   readonly cryptoProfile?: CryptoProfile;
+  /** Absent in a release that cannot read Opus segments. */
+  readonly compression?: CompressionStatus;
   readonly disk: {
     /** By recordings on this node's disk. */
     readonly usedBytes: number;

@@ -8,9 +8,10 @@ import { defineErrors } from '../base/errors.js';
 import { envelopeKeyOf } from '../sm/recording-envelope.js';
 import { isSm4Object, openSm4Object } from '../sm/sm4.js';
 
-/** Audio is 8 kHz A-law, so a sample is one byte. */
+/** Audio has 8,000 samples a second. In A-law, a sample is one byte. */
 export const SAMPLES_PER_MS = 8;
 export const ALAW_SILENCE = 0xd5;
+const CODECS = ['PCMA', 'OPUS', 'TEXT'] as const;
 
 /** Stored as the literal packet's filename, so it is encrypted and authenticated with the audio. */
 export interface SegmentHeader {
@@ -22,12 +23,15 @@ export interface SegmentHeader {
   readonly startWallMs: number;
   /** Per channel. For a line of a transcript, the length of the speech. */
   readonly samples: number;
-  readonly codec: 'PCMA' | 'TEXT';
+  readonly codec: (typeof CODECS)[number];
 }
 
 export interface OpenedSegment {
   readonly header: SegmentHeader;
-  /** `PCMA`: all of the caller's samples, then all of the callee's. `TEXT`: a line of the transcript. */
+  /**
+   * `PCMA`: all of the caller's samples, then all of the callee's. `OPUS`: an Ogg Opus file with the caller on the left.
+   * `TEXT`: a line of the transcript. cluster/recording decodes them.
+   */
   readonly data: Buffer;
 }
 
@@ -50,8 +54,7 @@ export const SEGMENT_KEY_BYTES = 36;
 const AUTH_TAG_BYTES = 16;
 export const LITERAL_DATE_BYTES = 4;
 /** The mailbox is a suffix of the part ID, so that earlier releases can still read such a segment. */
-const HEADER_PATTERN =
-  /^v1;c=([^;]+);p=([^;@]+)(?:@([^;]+))?;s=(\d{1,9});t=(\d{1,15});n=(\d{1,9});k=(PCMA|TEXT)$/;
+const HEADER_PATTERN = /^v1;c=([^;]+);p=([^;@]+)(?:@([^;]+))?;s=(\d{1,9});t=(\d{1,15});n=(\d{1,9});k=(\w+)$/;
 
 export function formatSegmentHeader(header: SegmentHeader): string {
   const { callId, partId, mailbox, seq, startWallMs, samples, codec } = header;
@@ -60,8 +63,10 @@ export function formatSegmentHeader(header: SegmentHeader): string {
 }
 
 export function parseSegmentHeader(text: string): SegmentHeader {
-  const [, callId, partId, mailbox, seq, startWallMs, samples, codec] = HEADER_PATTERN.exec(text) ?? [];
-  if (callId === undefined || partId === undefined) throw new RangeError('the header is malformed');
+  const [, callId, partId, mailbox, seq, startWallMs, samples, name] = HEADER_PATTERN.exec(text) ?? [];
+  const codec = CODECS.find((known) => known === name);
+  if (callId === undefined || partId === undefined || codec === undefined)
+    throw new RangeError('the header is malformed');
   return {
     callId,
     partId,
@@ -69,7 +74,7 @@ export function parseSegmentHeader(text: string): SegmentHeader {
     seq: Number(seq),
     startWallMs: Number(startWallMs),
     samples: Number(samples),
-    codec: codec === 'TEXT' ? 'TEXT' : 'PCMA',
+    codec,
   };
 }
 

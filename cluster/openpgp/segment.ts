@@ -105,7 +105,7 @@ function encryptChunk(
 /**
  * Returns one SEIPD packet (RFC 9580 section 5.13.2) with one literal data packet (section 5.9). openpgp's streams take
  * several times the CPU for this, and several turns of the event loop.
- * @param data A line of a transcript, or 8 kHz A-law: `header.samples` bytes of the caller, then as many of the callee.
+ * @param data As in `OpenedSegment`.
  * @throws RangeError if the header could not be read back, or does not match the audio.
  */
 export function sealSegment(sessionKey: Uint8Array, header: SegmentHeader, data: Uint8Array): Buffer {

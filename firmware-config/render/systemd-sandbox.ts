@@ -78,6 +78,10 @@ const NEEDS: Readonly<Record<SandboxNeed, Relaxation>> = {
     reason: "Root uses a service's folder only as that service.",
     lines: ['SystemCallFilter=@setuid capset'],
   },
+  lowerPriority: {
+    reason: 'A thread lowers its own priority. Without a capability, it cannot raise it.',
+    lines: ['SystemCallFilter=setpriority'],
+  },
   otherProcesses: {
     reason: "The service reports whether other users' processes are running.",
     lines: ['ProtectProc=default'],

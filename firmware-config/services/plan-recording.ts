@@ -37,7 +37,7 @@ export function planRecorder(node: NodeConfig): ServiceSpec {
     prepare: [grantStoreLogin(node, 'recorder', RECORDER_USER)],
     user: RECORDER_USER,
     group: RECORDER_USER,
-    needs: ['nodejs', 'interfaces'],
+    needs: ['nodejs', 'interfaces', 'lowerPriority'],
     niceness: NICENESS.recorder,
     outOfMemoryScore: OUT_OF_MEMORY.recorder,
     readiness: 'notify',

@@ -21,7 +21,7 @@ export function planShadow(node: NodeConfig): ServiceSpec {
     command: ourCommand(node, 'shadow', []),
     user: SHADOW_USER,
     group: SHADOW_USER,
-    needs: ['nodejs', 'interfaces', 'privateNetwork'],
+    needs: ['nodejs', 'interfaces', 'lowerPriority', 'privateNetwork'],
     niceness: NICENESS.shadow,
     outOfMemoryScore: OUT_OF_MEMORY.shadow,
     readiness: 'notify',

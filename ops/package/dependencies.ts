@@ -8,6 +8,7 @@ export const DEBIAN_DEPENDENCIES: readonly string[] = [
   'iproute2',
   'iputils-arping',
   'keepalived',
+  'libopus0',
   'libstdc++6',
   'netbase',
   'nftables',

@@ -8,6 +8,7 @@ const EXTERNAL = [
   '@cedar-policy/cedar-wasm',
   '@fastify/swagger-ui',
   '@node-rs/argon2',
+  'koffi',
   'node-sqlite3-wasm',
   'onnxruntime-common',
   'openpgp',
@@ -22,7 +23,8 @@ const EXTERNAL = [
 const ONNX_RUNTIME_PARTS = ['package.json', 'dist', `bin/napi-v6/linux/${process.arch}`];
 
 /** Files that a node never loads. */
-const UNUSED = /\.(map|d\.[cm]?ts)$|\/cedar-wasm\/(esm|web)$|\/pkcs11js\/build\/Release\/obj\.target$/;
+const UNUSED =
+  /\.(map|d\.[cm]?ts)$|\/cedar-wasm\/(esm|web)$|\/koffi\/(doc|lib|vendor)$|\/musl_\w+$|\/pkcs11js\/build\/Release\/obj\.target$/;
 
 interface LockEntry {
   readonly version?: string;

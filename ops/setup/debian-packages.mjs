@@ -16,6 +16,8 @@ const ALWAYS = [
   'redis-server',
   'keepalived',
   'softhsm2',
+  // For compact recordings.
+  'libopus0',
   // For PDF reports.
   'fonts-wqy-microhei',
   // Provides systemd-notify and systemd-socket-activate. Installing it does not make it the machine's init.

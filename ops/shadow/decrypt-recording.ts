@@ -1,8 +1,9 @@
 /** Decrypts the recording of a drill call with the drill key, and checks that both parties are on it. */
-import { findTone, SAMPLES } from '#cluster/base/tone.js';
+import { encodeALaw, findTone, SAMPLES } from '#cluster/base/tone.js';
 import type { Client } from '#cluster/base/contract.js';
 import type { ArchiveContract, StoredPart } from '#cluster/contracts/recorder.js';
 import { deriveSegmentKey, openSegment, SAMPLES_PER_MS } from '#cluster/openpgp/open-segment.js';
+import { decodeSegment } from '#cluster/recording/segment-audio.js';
 import type { Findings } from '../runner/plan.js';
 import type { DrillKeyContract } from './contract.js';
 import { TONES_HZ, type WaitFor } from './drill-phones.js';
@@ -24,7 +25,7 @@ function fail(problem: string): Error {
   return shadowErrors.SHADOW_RECORDING_FAILED({ problem });
 }
 
-function hasTone(channel: Buffer, hz: number): boolean {
+function hasTone(channel: Uint8Array, hz: number): boolean {
   let samples = 0;
   for (let at = 0; at < channel.length; at += SAMPLES)
     if (findTone(channel.subarray(at, at + SAMPLES), 'PCMA') === hz) samples += SAMPLES;
@@ -53,8 +54,10 @@ export async function decryptRecording({
   const opened = segments
     .map((text) => Buffer.from(text, 'base64'))
     .map((segment) => openSegment(deriveSegmentKey(sessionKey, segment), segment));
-  const caller = Buffer.concat(opened.map(({ header, data }) => data.subarray(0, header.samples)));
-  const agent = Buffer.concat(opened.map(({ header, data }) => data.subarray(header.samples)));
+  const decoded = await Promise.all(opened.map(decodeSegment));
+  const audio = Buffer.concat(decoded.map((samples) => Uint8Array.from(samples, encodeALaw)));
+  const caller = audio.filter((_, at) => at % 2 === 0);
+  const agent = audio.filter((_, at) => at % 2 === 1);
   if (!hasTone(caller, TONES_HZ.caller)) throw fail('the caller cannot be heard on it');
   if (!hasTone(agent, TONES_HZ.agent)) throw fail('the agent cannot be heard on it');
   return { decryptedMs: caller.length / SAMPLES_PER_MS, drillKey: keyPacket.fingerprint };

@@ -50,7 +50,10 @@ export interface ArchiveOptions {
   readonly timeZone: string;
   readonly measureDisk: () => Promise<DiskSize>;
   /** What the capture side adds to the `status` method. */
-  readonly captureStatus: () => Pick<RecorderStatus, 'activeCalls' | 'cryptoProfile' | 'alarms'>;
+  readonly captureStatus: () => Pick<
+    RecorderStatus,
+    'activeCalls' | 'cryptoProfile' | 'compression' | 'alarms'
+  >;
   readonly connector: Connector;
   readonly clock: Clock;
   readonly log: Log;

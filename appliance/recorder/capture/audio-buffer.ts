@@ -25,6 +25,8 @@ export interface PlainSegment {
   readonly gapBefore?: GapReason;
   /** The caller's samples and then the callee's, or a line of a transcript. */
   readonly data: Buffer;
+  /** True once the compressor has replaced the samples by an Ogg Opus file. */
+  readonly isOpus?: true;
 }
 
 function startMsOf({ position }: Chunk): number {

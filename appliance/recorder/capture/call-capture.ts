@@ -3,6 +3,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import type { RecordedCall } from '#cluster/contracts/recorder.js';
 import { AudioBuffer, endMsOf, type Channel, type Chunk } from './audio-buffer.js';
+import type { Compressor } from './compressor.js';
 import type { EndReason, OpenPart, PartSealer } from './part-sealer.js';
 import type { RtpAudio } from '#cluster/base/rtp-packet.js';
 import { StreamPlacer, type Anchor } from './stream-placer.js';
@@ -30,6 +31,7 @@ export interface CallUpdate {
 
 export interface CaptureContext {
   readonly sealer: PartSealer;
+  readonly compressor: Compressor;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -53,6 +55,8 @@ export class CallCapture {
   #call: RecordedCall;
   #pauses: number;
   #part: OpenPart;
+  /** Earlier audio may belong to an emergency: one that was cleared, or a call taken over before it was listed here. */
+  #compressFromMs = -Infinity;
   #storedAtMs: number | undefined;
   #unmirrored: Chunk[] = [];
 
@@ -102,6 +106,7 @@ export class CallCapture {
       for (const { placer } of this.#streams.values()) this.#release(placer, true);
       this.#pauses += 1;
     }
+    if (previous.mayCompress !== true) this.#compressFromMs = this.#nowMs();
     this.#call = { ...call, generation: Math.max(call.generation, previous.generation) };
     const isReclassified =
       call.retentionClass !== previous.retentionClass || call.mailbox !== previous.mailbox;
@@ -189,7 +194,12 @@ export class CallCapture {
 
   #openPart(): OpenPart {
     const { callId, generation, retentionClass, mailbox } = this.#call;
-    return this.#context.sealer.open({ callId, generation, retentionClass, mailbox });
+    const { sealer, compressor } = this.#context;
+    return compressor.wrap(
+      sealer.open({ callId, generation, retentionClass, mailbox }),
+      retentionClass,
+      ({ startWallMs }) => this.#call.mayCompress === true && startWallMs >= this.#compressFromMs,
+    );
   }
 
   #closePart(reason: EndReason): void {

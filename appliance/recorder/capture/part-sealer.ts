@@ -119,6 +119,8 @@ export class PartSealer {
   #seal(part: PartState, { sessionKey, keyPackets, isSm = false }: SessionKey, segment: PlainSegment): void {
     const { archive, seal } = this.#options;
     const { identity, partId, seq } = part;
+    const { data: plaintext, isOpus = false, ...entry } = segment;
+    const audioCodec = isOpus ? 'OPUS' : 'PCMA';
     const header = {
       callId: identity.callId,
       partId,
@@ -126,10 +128,9 @@ export class PartSealer {
       seq,
       startWallMs: segment.startWallMs,
       samples: segment.durationMs * SAMPLES_PER_MS,
-      codec: identity.isTranscript === true ? 'TEXT' : 'PCMA',
+      codec: identity.isTranscript === true ? 'TEXT' : audioCodec,
     } as const;
     try {
-      const { data: plaintext, ...entry } = segment;
       const packet = seal(sessionKey, header, plaintext);
       const data = isSm ? wrapSegment(sessionKey, packet) : packet;
       part.writer ??= archive.openPart({ ...identity, partId, keyPackets });

@@ -29,7 +29,7 @@ interface MirroredCall {
   readonly mailbox: string | undefined;
 }
 
-export interface MirrorReplicaOptions extends CaptureContext {
+export interface MirrorReplicaOptions extends Omit<CaptureContext, 'compressor'> {
   /** Returns the parts of a call that are in this node's archive. */
   readonly readParts: (callId: string) => Promise<readonly PartManifest[]>;
 }

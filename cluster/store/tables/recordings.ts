@@ -1,7 +1,11 @@
-/** The index of the recording archive, written by the recorders. It is large, and holds no keys, audio or patient fields. */
+/**
+ * The index of the recording archive, written by the recorders. It is large, and holds no keys, audio or patient fields.
+ * Also the codec of each retention class.
+ */
 import { IS_UNDER_DESTROYED_KEY } from '../archive/obsolete-rows.js';
 import { withCall } from '../archive/series.js';
-import { defineTables } from '../table-rules.js';
+import { trackChanges } from '../changes.js';
+import { ALWAYS, defineTables } from '../table-rules.js';
 
 const OF_RECENT_PART = 'part_id IN (SELECT part_id FROM recording_parts WHERE started_wall_ms >= ?)';
 
@@ -36,8 +40,27 @@ export const RECORDINGS_TABLES = defineTables({
 ) WITHOUT ROWID`,
       'CREATE INDEX recording_keys_fingerprint ON recording_keys (fingerprint)',
     ],
+    54: [
+      `CREATE TABLE recording_codecs (
+  retention_class TEXT NOT NULL PRIMARY KEY,
+  codec TEXT NOT NULL,
+  changed_wall_ms INTEGER NOT NULL
+)`,
+      // A panel publishes its node only after it has applied its migrations, so a row here means an upgraded site.
+      `INSERT INTO recording_codecs
+  SELECT column1, IIF(EXISTS (SELECT 1 FROM panel_nodes), 'g711', 'opus'), 0
+  FROM (VALUES ('emergency'), ('outpatient'), ('inpatient'))`,
+      ...trackChanges('recording_codecs'),
+    ],
   },
   tables: {
+    recording_codecs: {
+      content: 'data',
+      retention: 'bounded',
+      merge: { order: 371, since: ALWAYS, version: ['changed_wall_ms'] },
+      restore: 'settings',
+      encrypted: [],
+    },
     recording_parts: {
       content: 'data',
       retention: withCall('started_wall_ms'),

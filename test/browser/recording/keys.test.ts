@@ -86,6 +86,12 @@ spec('keys and retention in the browser', { deadlineMs: 280_000 }, (it) => {
     await click(officer, 'Save');
     await click(officer, 'Sign');
     await officer.page.getByText('1 of 2 signatures').waitFor();
+    await click(officer, 'Change format');
+    await officer.page.locator('#inpatient').getByText('G.711').click();
+    await officer.page.fill('#reason', 'Inpatient calls are kept in the original');
+    await officer.screenshot('codecs-form');
+    await click(officer, 'Save');
+    await officer.page.locator('.ant-statistic', { hasText: /Inpatient\s*G\.711/ }).waitFor();
     await click(officer, 'Place hold');
     for (const [index, day] of ['2026-01-01', '2026-03-31'].entries()) {
       await officer.page.locator('.ant-picker input').nth(index).fill(day);

@@ -1,8 +1,10 @@
 /** Tests the panel's recording API against a real store, real vaults, and Debian's gpg, tar and sox. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { decodeALaw } from '#cluster/base/tone.js';
+import { decodeALaw, toneFrame } from '#cluster/base/tone.js';
 import { signManifest } from '#cluster/recording/manifest.js';
+import { encodeOpus } from '#cluster/recording/opus.js';
+import { decodeALawPair } from '#cluster/recording/segment-audio.js';
 import type {
   BreakGlassView,
   PlaybackView,
@@ -10,7 +12,7 @@ import type {
   RequestView,
   StoredTranscriptView,
 } from '#web-admin/features/recording/recordings/api.js';
-import { channelsOf } from '#test/support/panel/recording-client.js';
+import { channelsOf, tonesOf } from '#test/support/panel/recording-client.js';
 import {
   byteAt,
   decide,
@@ -241,6 +243,36 @@ spec('access to recordings', { deadlineMs: 60_000 }, (it, before) => {
     [a.isDown, b.isDown] = [false, false];
   });
 
+  it('plays, seeks and exports a call whose segments are partly Opus, and states a malformed one as a gap', async () => {
+    const start = minute(31);
+    const segmentAt = (offsetMs: number, hz: number, isOpus: boolean) => {
+      const data = Buffer.concat([hz, hz + 100].map((one) => Buffer.alloc(1600, toneFrame(one, 'PCMA'))));
+      const stored = isOpus ? ({ data: encodeOpus(decodeALawPair(data)), codec: 'OPUS' } as const) : { data };
+      return { startWallMs: start + offsetMs, durationMs: 200, ...stored };
+    };
+    await site.storePart({ partId: 'mixed-1', callId: 'mixed', generation: 1 }, [
+      segmentAt(0, 400, true),
+      segmentAt(200, 600, false),
+      { ...segmentAt(400, 800, true), data: Buffer.from('not Ogg') },
+      segmentAt(700, 1000, true),
+    ]);
+    await grant({ callId: 'mixed', from: start + 100, to: start + 860, export: true });
+    const playback = await open('mixed');
+    const wav = (await audioOf(playback)).rawPayload;
+    const expected = [...Array<number>(5).fill(400), ...Array<number>(10).fill(600)];
+    expected.push(...Array<number>(15).fill(0), ...Array<number>(8).fill(1000));
+    const { caller, callee } = channelsOf(wav);
+    assert.equal([tonesOf(caller), tonesOf(callee)], [expected, expected.map((hz) => hz && hz + 100)]);
+    assert.ok(caller.subarray(300 * 8, 600 * 8).every((sample) => sample === 0));
+    assert.equal((await officer.call<PlaybackView>(`playbacks/${playback.playbackId}`)).gaps, [
+      { offsetMs: 300, durationMs: 200, reason: 'corrupt' },
+      { offsetMs: 500, durationMs: 100, reason: 'noAudio' },
+    ]);
+    assert.ok((await audioOf(playback, 'bytes=21001-')).rawPayload.equals(wav.subarray(21_001)));
+    const { playbackId } = await open('mixed', officer, { action: 'export' });
+    assert.ok((await officer.send('GET', `playbacks/${playbackId}/export`)).rawPayload.equals(wav));
+  });
+
   it('continues after a vault restart, falls back to the other vault, and says when both are sealed', async () => {
     const [near, far] = site.vaults;
     await site.addPart('sealed', minute(5), 3);
@@ -302,6 +334,7 @@ spec('access to recordings', { deadlineMs: 60_000 }, (it, before) => {
     assert.match(run('soxi', 'export/recording.wav'), /Channels +: 2\n.*: 8000\n.*16-bit\n.* 5600 samples/);
     const { gaps } = JSON.parse(readFileSync(`${cwd}/export/gaps.json`, 'utf8')) as PlaybackView;
     assert.equal(gaps, [{ offsetMs: 400, durationMs: 100, reason: 'failover' }]);
+    assert.match(readFileSync(`${cwd}/export/gaps.json`, 'utf8'), /"storedAs": \[\s+"PCMA"\s+]/);
     assert.match(readFileSync(`${cwd}/export/transcript.json`, 'utf8'), /"text": "您好"/);
     const plain = await open('export', officer, { action: 'export' });
     assert.ok((await download(`playbacks/${plain.playbackId}/export`)).equals(wav));

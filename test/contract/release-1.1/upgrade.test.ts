@@ -7,6 +7,7 @@ import { createDataKeyFile } from '#cluster/base/data-key-file.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { numberKeys, partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import { DataKey } from '#cluster/store/data-key.js';
+import { codecsOf, SELECT_CODECS } from '#cluster/store/recording-codecs.js';
 import { SealKey } from '#cluster/store/seals/seal-key.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
@@ -158,6 +159,13 @@ spec('the store of a 1.1 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
   it('gets the same schema as a new site', async () => {
     await applyMigrations(newStore, MIGRATION);
     assert.equal(await readSchema(store), await readSchema(newStore), 'a released migration was changed');
+  });
+
+  it('keeps recording in G.711, whereas a new site records in Opus', async () => {
+    await applyMigrations(newStore, MIGRATION);
+    const read = async (one: StorePort): Promise<string> =>
+      Object.values(codecsOf(await one.query(SELECT_CODECS, 'weak', DEADLINE_MS))).join();
+    assert.equal([await read(store), await read(newStore)], ['g711,g711,g711', 'opus,opus,opus']);
   });
 
   it("has the hash by which a caller's history finds a CDR", async () => {

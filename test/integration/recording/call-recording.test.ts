@@ -9,6 +9,7 @@ import { notYet, waitFor } from '#test/support/wait.js';
 const SLOW = { deadlineMs: 30_000, intervalMs: 200 };
 /** Longer than call control waits for a segment before it raises an alarm. */
 const ALARM_MS = 14_000;
+const G711_BYTES_PER_MS = 16;
 /** Keeps a stall of the machine from causing a failover of its own. */
 const TIMERS = {
   vrrp: { advertIntervalMs: 100 },
@@ -72,6 +73,12 @@ spec('call recording in the lab', { deadlineMs: 200_000 }, (it) => {
         return (row[0] === 1 && Number(row[1]) > ALARM_MS / 2) || notYet(row);
       },
       SLOW,
+    );
+    const size = `SELECT sum(bytes) / sum(duration_ms) FROM recording_parts WHERE call_id = '${callId}' AND node = 'b'`;
+    const [[bytesPerMs] = []] = await lab.query(size, 'b');
+    assert.ok(
+      Number(bytesPerMs) < G711_BYTES_PER_MS / 2,
+      'a new site records in Opus, also after a takeover',
     );
   });
 });

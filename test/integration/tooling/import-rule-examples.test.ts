@@ -16,6 +16,7 @@ const CONFIGURATION = join(projectRoot, '.dependency-cruiser.cjs');
 const ROOMS = ['appliance', 'cluster', 'firmware-config', 'ops', 'web-admin', 'test'];
 const PACKAGES = [
   'iconv-lite',
+  'koffi',
   'onnxruntime-node',
   'sherpa-onnx-node',
   'opencc-js',
@@ -554,6 +555,7 @@ const VIOLATIONS: readonly Violation[] = [
   { rule: 'package-fastify', from: 'appliance/key-vault/main.ts', to: '@fastify/static' },
   { rule: 'package-fastify', from: 'ops/drill/plan-drill.ts', to: 'fastify', how: 'type' },
   { rule: 'package-iconv-lite', from: 'web-admin/http/access.ts', to: 'iconv-lite' },
+  { rule: 'package-koffi', from: 'web-admin/http/access.ts', to: 'koffi' },
   { rule: 'package-onnxruntime', from: 'web-admin/http/access.ts', to: 'onnxruntime-node' },
   { rule: 'package-sherpa-onnx', from: 'web-admin/http/access.ts', to: 'sherpa-onnx-node' },
   { rule: 'package-opencc', from: 'web-admin/http/access.ts', to: 'opencc-js' },

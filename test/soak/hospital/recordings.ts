@@ -4,7 +4,7 @@ import type { CallReport } from '#ops/softphone/ua-call.js';
 import type { PlaybackView, RecordingView } from '#web-admin/features/recording/recordings/api.js';
 import { CARRIER_HZ } from '#test/support/box/hearing.js';
 import { NODE_ADDRESSES } from '#test/support/box/test-box.js';
-import { channelsOf, tonesOf, type RecordingClient } from '#test/support/panel/recording-client.js';
+import { channelsOf, isTone, tonesOf, type RecordingClient } from '#test/support/panel/recording-client.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 import { filterAgentTones, SAMPLE_MS, type Calls } from './calls.js';
 import { SLOW, type Day } from './day.js';
@@ -50,7 +50,7 @@ export async function play(panel: RecordingClient, callId: string) {
     problems: caller.length === 0 ? [...damage, 'empty'] : damage,
     durationMs: playback.durationMs,
     recordedCount: Math.min(
-      sample(caller).filter(({ hz }) => hz === CARRIER_HZ).length,
+      sample(caller).filter(({ hz }) => isTone(hz, CARRIER_HZ)).length,
       filterAgentTones(sample(callee)).length,
     ),
   };

@@ -1,5 +1,6 @@
 import type { ContactSummary } from '#appliance/business/channels/contacts/schemas.js';
 import { DAY_MS } from '#cluster/base/durations.js';
+import { queryStore } from '#test/support/box/store-query.js';
 import { assertRejects } from '#test/support/assert.js';
 import { CARRIER_HZ } from '#test/support/box/call-lab.js';
 import { channelsOf, mainToneOf, RecordingClient } from '#test/support/panel/recording-client.js';
@@ -50,6 +51,13 @@ story('a recorded call is played only with a grant, and the audit log proves who
   await site.lab.waitForTwoWayAudio(call.caller, call.agent);
   await site.lab.trunk.command({ do: 'hangUp', call: call.callerLeg });
   const callId = await panel.untilReplicated('13800130601');
+
+  const size = `SELECT sum(bytes) >= 16 * sum(duration_ms) FROM recording_parts WHERE call_id = '${callId}'`;
+  assert.equal(
+    await queryStore(site.box, size, 'a'),
+    [[1]],
+    'an emergency call takes the 16 bytes per ms of G.711',
+  );
 
   await assertRejects(panel.openPlayback(callId), /answered 403/);
   const request = await panel.request({ callId });

@@ -1,4 +1,4 @@
-/** Recorders and vaults that answer only what the cryptography profile asks them. */
+/** Recorders and vaults that answer only what the cryptography profile and the choice of codecs ask them. */
 import { createClient, type Contract } from '#cluster/base/contract.js';
 import type { CryptoProfile } from '#cluster/contracts/crypto-profiles.js';
 import type { KeyVaultContract } from '#cluster/contracts/key-vault.js';
@@ -17,6 +17,7 @@ export class ProfileServices {
       this.#host<ArchiveContract>(id, () => ({
         alarms: [],
         cryptoProfile: this.faults.get(id) === 'old' ? undefined : this.recordingProfile,
+        compression: this.faults.get(id) === 'old' ? undefined : { opusMs: 0, fallbackMs: 0 },
       })),
     );
     this.vaults = [
@@ -26,6 +27,7 @@ export class ProfileServices {
           state: this.faults.get('v') === 'sealed' ? 'sealed' : 'unsealed',
           keys: [{ fingerprint: 'f', destroyedWallMs: null }],
           retentionYears: { emergency: 2, outpatient: 15, inpatient: 30 },
+          readsOpus: this.faults.get('v') === 'old' ? undefined : true,
           approvers: [],
           breakGlass: [],
           alarms: [],

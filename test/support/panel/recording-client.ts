@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { readFile, rm } from 'node:fs/promises';
-import { encodeALaw, findTone, SAMPLES } from '#cluster/base/tone.js';
+import { encodeALaw, findTone, SAMPLES, STEP_HZ } from '#cluster/base/tone.js';
 import type { Box } from '#ops/lab/box.js';
 import type { DemoRole } from '#appliance/business/base/model/roles.js';
 import type {
@@ -34,6 +34,11 @@ export function tonesOf(samples: Int16Array): readonly number[] {
   return Array.from({ length: Math.floor(samples.length / SAMPLES) }, (_, frame) =>
     findTone(Uint8Array.from(samples.subarray(frame * SAMPLES, (frame + 1) * SAMPLES), encodeALaw), 'PCMA'),
   );
+}
+
+/** Opus is made for speech, and now and then lets a pure tone waver by one step. */
+export function isTone(foundHz: number, hz: number): boolean {
+  return Math.abs(foundHz - hz) <= STEP_HZ;
 }
 
 /** Speech has many dominant frequencies, whereas silence or a test tone has one. */

@@ -132,13 +132,15 @@ export async function startRecordingSite(t: TestContext, setup: PanelSetup = {})
   /** Stores a part on both recorders and indexes it. */
   async function storePart(
     identity: Pick<PartManifest, 'partId' | 'callId' | 'generation' | 'isTranscript' | 'mailbox'>,
-    plain: readonly (Pick<SegmentEntry, 'startWallMs' | 'durationMs'> & { readonly data: Uint8Array })[],
+    plain: readonly (Pick<SegmentEntry, 'startWallMs' | 'durationMs'> & {
+      readonly data: Uint8Array;
+      readonly codec?: 'OPUS';
+    })[],
   ): Promise<string> {
     const { partId, callId, mailbox, isTranscript = false } = identity;
     const { sessionKey, keyPackets } = await createSessionKey(recipients);
     const [segments, entries]: [Buffer[], SegmentEntry[]] = [[], []];
-    for (const [seq, { startWallMs, durationMs, data }] of plain.entries()) {
-      const codec = isTranscript ? 'TEXT' : 'PCMA';
+    for (const [seq, { startWallMs, durationMs, data, codec = 'PCMA' as const }] of plain.entries()) {
       const header: SegmentHeader = {
         callId,
         partId,
@@ -146,7 +148,7 @@ export async function startRecordingSite(t: TestContext, setup: PanelSetup = {})
         seq,
         startWallMs,
         samples: durationMs * 8,
-        codec,
+        codec: isTranscript ? 'TEXT' : codec,
       };
       const sealed = sealSegment(sessionKey, header, data);
       segments.push(sealed);

@@ -1,5 +1,5 @@
 /**
- * Writes a long recording into node a's archive as an open part, which the recorder closes at its next start.
+ * Writes a long recording in Opus into node a's archive as an open part, which the recorder closes at its next start.
  *
  *     node seed-recording-main.js <archive folder> <call ID> <part ID> <seconds> [<start time>]
  */
@@ -13,6 +13,8 @@ import type { VaultCertificates } from '#cluster/contracts/key-vault.js';
 import type { PartHeader } from '#cluster/contracts/recorder-replication.js';
 import type { SegmentEntry } from '#cluster/contracts/recorder.js';
 import { createSessionKey, readRecipient, sealSegment } from '#cluster/openpgp/segment.js';
+import { encodeOpus } from '#cluster/recording/opus.js';
+import { decodeALawPair } from '#cluster/recording/segment-audio.js';
 import { CARRIER_HZ, SEAT_HZ } from '../box/hearing.js';
 
 const SEGMENT_MS = 2000;
@@ -27,14 +29,15 @@ for (const name of await readdir(`${folder}/certificates`)) {
   recipients.push(await readRecipient(basename(name, '.json'), outpatient, Date.now()));
 }
 const { sessionKey, keyPackets } = await createSessionKey(recipients);
-const audio = Buffer.concat([CARRIER_HZ, SEAT_HZ].map((hz) => Buffer.alloc(SAMPLES, toneFrame(hz, 'PCMA'))));
+const tones = Buffer.concat([CARRIER_HZ, SEAT_HZ].map((hz) => Buffer.alloc(SAMPLES, toneFrame(hz, 'PCMA'))));
+const audio = encodeOpus(decodeALawPair(tones));
 const durationMs = Number(seconds) * 1000;
 const firstWallMs = Number(start ?? Date.now() - durationMs);
 const entries: SegmentEntry[] = [];
 const segments: Buffer[] = [];
 for (let seq = 0; seq < durationMs / SEGMENT_MS; seq += 1) {
   const startWallMs = firstWallMs + seq * SEGMENT_MS;
-  const header = { callId, partId, seq, startWallMs, samples: SAMPLES, codec: 'PCMA' } as const;
+  const header = { callId, partId, seq, startWallMs, samples: SAMPLES, codec: 'OPUS' } as const;
   const data = sealSegment(sessionKey, header, audio);
   segments.push(data);
   entries.push({ seq, startWallMs, durationMs: SEGMENT_MS, bytes: data.length, sha256: sha256Of(data) });

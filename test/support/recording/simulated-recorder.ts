@@ -1,6 +1,7 @@
 /** The capture side of a recorder on virtual time, with an in-memory archive and without encryption. */
 import type { ArchivePort, NewPart, SealedSegment } from '#appliance/recorder/archive/archive-port.js';
 import { Capture } from '#appliance/recorder/capture/capture.js';
+import { Compressor } from '#appliance/recorder/capture/compressor.js';
 import { PartSealer, type EndReason } from '#appliance/recorder/capture/part-sealer.js';
 import { MirrorReplica } from '#appliance/recorder/mirror/mirror-replica.js';
 import type { Clock } from '#cluster/base/clock.js';
@@ -8,6 +9,14 @@ import { openLog } from '#cluster/base/log.js';
 import type { PartManifest } from '#cluster/contracts/recorder.js';
 import { ALAW_SILENCE } from '#cluster/openpgp/open-segment.js';
 import { stitchParts, type Gap } from '#cluster/recording/timeline.js';
+
+/** The simulated encoder only puts this byte in front of the A-law, so that the samples can still be compared. */
+const OPUS_MARK = Buffer.of(0);
+const ENCODE_MS = 10;
+
+export function isOpus(data: Uint8Array): boolean {
+  return data.length % 2 === 1;
+}
 
 export interface MemoryPart extends NewPart {
   readonly nodeId: string;
@@ -19,6 +28,7 @@ export interface SimulatedRecorder {
   readonly capture: Capture;
   readonly replica: MirrorReplica;
   readonly sealer: PartSealer;
+  readonly compressor: Compressor;
 }
 
 /** @param parts The archive. Recorders that share it behave as if replication took no time. */
@@ -53,7 +63,17 @@ export function simulateRecorder(nodeId: string, clock: Clock, parts: MemoryPart
   const readParts = (callId: string): Promise<PartManifest[]> =>
     Promise.resolve(parts.filter((part) => part.callId === callId));
   const replica = new MirrorReplica({ sealer, clock, log, readParts });
-  return { capture: new Capture({ sealer, clock, log }, replica), replica, sealer };
+  const compressor = new Compressor({
+    startEncoder:
+      ({ onEncoded }) =>
+      (data) =>
+        clock.schedule(ENCODE_MS, () => {
+          onEncoded(Buffer.concat([OPUS_MARK, data]));
+        }),
+    clock,
+    log,
+  });
+  return { capture: new Capture({ sealer, compressor, clock, log }, replica), replica, sealer, compressor };
 }
 
 /** Consecutive samples with one value: `[value, durationMs]`. The value of silence is null. */
@@ -68,7 +88,8 @@ export function listen(
   const runsOf = (channel: number): Run[] => {
     const runs: Run[] = [];
     for (const { partId, seq, offsetMs, durationMs } of spans) {
-      const data = parts.find((part) => part.partId === partId)?.segments[seq]?.data ?? new Uint8Array();
+      const stored = parts.find((part) => part.partId === partId)?.segments[seq]?.data ?? new Uint8Array();
+      const data = stored.subarray(isOpus(stored) ? OPUS_MARK.length : 0);
       const start = (channel * data.length) / 2 + offsetMs * 8;
       for (const byte of data.subarray(start, start + durationMs * 8)) {
         const value = byte === ALAW_SILENCE ? null : byte;

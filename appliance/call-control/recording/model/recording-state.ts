@@ -161,6 +161,7 @@ export function describeForRecorder(call: CallState): RecordedCall | undefined {
     generation,
     retentionClass,
     ...(mailbox === undefined ? {} : { mailbox }),
+    mayCompress: !isUrgent(call),
     // A stopped recording may start again after another transfer, so it stays open until the call ends.
     state: state === 'recording' ? 'recording' : 'paused',
     streams: [

@@ -156,6 +156,14 @@ spec('call recording', (it) => {
     assert.equal(steps, ['recordingStarted emergency']);
   });
 
+  it('forbids compression as soon as a conversation escalates', async () => {
+    const { node, call, recorder, wait } = await openRecordedCall();
+    assert.is(recorder.calls[0]?.mayCompress, true);
+    node.control.calls.sessions.get(call().callId)?.apply({ kind: 'emergencyRaised', trigger: 'agent' });
+    await wait();
+    assert.is(recorder.calls[0]?.mayCompress, false);
+  });
+
   it('rings at once for a caller who escalates during the notice', async () => {
     const { dial, press, answer, status } = await openNode();
     await dial();

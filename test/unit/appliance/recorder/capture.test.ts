@@ -13,6 +13,7 @@ import type { RecordedCall, RecorderContract } from '#cluster/contracts/recorder
 import { coveredMsOf, stitchParts } from '#cluster/recording/timeline.js';
 import { rtpDatagram } from '#test/support/recording/rtp-datagram.js';
 import {
+  isOpus,
   listen,
   simulateRecorder,
   type MemoryPart,
@@ -458,6 +459,62 @@ spec('voicemail parts', (it) => {
       await pair.end(isKilled ? pair.b : pair.a);
       assert.equal(markedValues(pair), [7, 0xd5]);
     }
+  });
+});
+
+spec('a class that is recorded in Opus', (it) => {
+  async function startCompressed(durationMs: number): Promise<Pair> {
+    const pair = new Pair();
+    for (const { compressor } of [pair.a, pair.b])
+      compressor.useCodecs({ emergency: 'opus', outpatient: 'opus', inpatient: 'opus' });
+    pair.list({ mayCompress: true });
+    await pair.run(durationMs);
+    return pair;
+  }
+
+  /** Returns a letter for each segment of each part: `o` for Opus, and `g` for G.711. */
+  const codecsOf = ({ parts }: Pair): string[] =>
+    parts.map(({ segments }) => segments.map(({ data }) => (isOpus(data) ? 'o' : 'g')).join(''));
+
+  it('has G.711 in every segment that holds a moment of an emergency', async () => {
+    const pair = await startCompressed(5000);
+    pair.list({ mayCompress: false });
+    await pair.run(4000);
+    pair.list({ mayCompress: true });
+    await pair.run(3500);
+    assert.equal(codecsOf(pair), ['oogggo']);
+  });
+
+  it('stays in G.711 after a takeover unless call control has listed the call as ordinary', async () => {
+    for (const [mayCompress, expected] of [
+      [false, 'ggggg'],
+      [true, 'gggoo'],
+    ] as const) {
+      // The call may escalate in the last moment, of which the mirror knows nothing.
+      const pair = await startCompressed(3000);
+      pair.kill(pair.a);
+      pair.media = pair.b;
+      await pair.run(5000);
+      pair.list({ generation: 2, mayCompress }, pair.b);
+      await pair.run(5500);
+      assert.equal(codecsOf(pair).toSorted(), ['g', expected, 'o']);
+    }
+  });
+
+  it('has the same audio and gaps around a pause and at its end', async () => {
+    const pair = await startCompressed(2500);
+    pair.list({ mayCompress: true, state: 'paused' });
+    await pair.run(700);
+    pair.list({ mayCompress: true });
+    await pair.run(1000);
+    await pair.end();
+    await pair.clock.advance(100);
+    assert.equal(listen(pair.parts, 'call'), {
+      caller: [[1, 3500]],
+      callee: [[2, 3500]],
+      gaps: [['paused', 700]],
+    });
+    assert.equal([codecsOf(pair), pair.parts[0]?.endReason], [['ooo'], 'ended']);
   });
 });
 

@@ -1,6 +1,7 @@
-/** API contract for retention periods, legal holds and destruction certificates. */
+/** API contract for retention periods, codecs, legal holds and destruction certificates. */
 import Type, { type Static } from 'typebox';
 import { frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
+import { RECORDING_CODECS } from '#cluster/base/recording-policy.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { RETENTION_APPROVER_ROLES } from '#web-admin/auth/model/key-roles.js';
 import { ApprovalField, RetentionClassField } from '../keys/api.js';
@@ -31,6 +32,31 @@ const PeriodsView = Type.Object({
   ),
 });
 export type PeriodsView = Frozen<Static<typeof PeriodsView>>;
+
+const codec = Type.Enum([...RECORDING_CODECS], { description: `Use ${RECORDING_CODECS.join(', ')}.` });
+const codecsByClass = { emergency: codec, outpatient: codec, inpatient: codec };
+
+const CodecsView = Type.Object({
+  codecs: Type.Object(codecsByClass),
+  nodes: Type.Array(
+    Type.Object({
+      nodeId: Type.String(),
+      opusMs: Type.Number(),
+      fallbackMs: Type.Number({
+        description: 'Stored in G.711 for lack of CPU, or because the encoder failed.',
+      }),
+    }),
+    { description: 'The audio that was due for Opus since each responding recorder started.' },
+  ),
+  obstacles: Type.Array(
+    Type.Object({
+      code: Type.Enum(['upgrading', 'nodeSilent', 'nodeTooOld', 'vaultSilent', 'vaultTooOld']),
+      id: Type.String(),
+    }),
+    { description: 'Why a class cannot change to Opus now.' },
+  ),
+});
+export type CodecsView = Frozen<Static<typeof CodecsView>>;
 
 const HoldView = Type.Object({
   holdId: Type.String({ description: 'The subject of a releaseHold request (POST /api/approvals).' }),
@@ -91,6 +117,17 @@ export const RETENTION_API = {
   'DELETE /api/retention/periods/pending': {
     summary: 'Discard the pending change',
     access: RETENTION_APPROVER_ROLES,
+    response: Done,
+  },
+  'GET /api/retention/codecs': {
+    summary: 'Get the codec in which each retention class is recorded',
+    access: RETENTION_READER_ROLES,
+    response: frozen(CodecsView),
+  },
+  'PUT /api/retention/codecs': {
+    summary: 'Choose the codecs of new recordings; emergency calls are always recorded in G.711',
+    access: ['complianceOfficer'],
+    body: Type.Object({ ...codecsByClass, reason }, strict),
     response: Done,
   },
   'GET /api/retention/holds': {

@@ -17,6 +17,12 @@ export const retentionErrors = defineErrors({
     action: 'Choose a class with a longer period. A class cannot be lowered.',
     retryable: false,
   },
+  RETENTION_OPUS_NOT_READY: {
+    message: 'the site cannot record in Opus yet: {obstacles}',
+    action:
+      'Start and upgrade every node and key vault, finish the upgrade, and try again. Nothing was changed.',
+    retryable: false,
+  },
   RETENTION_DATE_CHANGED: {
     message: 'the clock no longer shows the date {day}, so it was not confirmed',
     action: 'Check the clocks of the nodes. If the alarm remains, request a new confirmation.',

@@ -41,6 +41,25 @@ export const en: Record<keyof typeof zh, string> = {
   'certificateFile.calls.txt': 'Call IDs',
   'certificateFile.vault.asc': 'Public key of the vault',
 
+  'codecs.title': 'Audio format',
+  'codecs.help':
+    'Emergency calls are recorded in G.711 from the moment that they escalate, whatever their class.',
+  'codecs.change': 'Change format',
+  'codecs.changeHelp':
+    'Opus keeps speech clear in a sixth of the space, but it is lossy: the original cannot be recovered. A change applies to new audio within seconds. Existing recordings stay as they are.',
+  'codecs.blocked': 'No class can change to Opus now',
+  'codecs.fallback':
+    'Since its recorder started, node {node} has stored {percent}% of the audio that was due for Opus in G.711, usually for lack of CPU. No audio was lost by this.',
+  'codecChoice.opus': 'Opus (about 10 MB an hour)',
+  'codecChoice.g711': 'G.711, the original (58 MB an hour)',
+  'codecObstacle.upgrading': 'An upgrade is running. Wait until it has finished.',
+  'codecObstacle.nodeSilent':
+    'The recorder of node {id} is not responding, so its release is unknown. Start the node.',
+  'codecObstacle.nodeTooOld': 'Node {id} runs a release that cannot play Opus. Upgrade it.',
+  'codecObstacle.vaultSilent': 'Key vault {id} is not responding, so its release is unknown. Start it.',
+  'codecObstacle.vaultTooOld':
+    'Key vault {id} runs a release that cannot open Opus recordings. Upgrade its host.',
+
   'hold.title': 'Legal holds',
   'hold.none': 'No legal holds.',
   'hold.place': 'Place hold',
@@ -73,6 +92,7 @@ export const en: Record<keyof typeof zh, string> = {
   'audit.retentionSigned': 'Retention change signed',
   'audit.retentionWithdrawn': 'Retention change discarded',
   'audit.retentionChanged': 'Retention periods changed',
+  'audit.recordingCodecsChanged': 'Audio format of recordings changed',
   'audit.retentionBlocked': 'Expiry suspended',
   'audit.recordingRewrapped': 'Recording moved to a longer-lived key',
   'audit.recordingErased': 'Expired recording erased',
@@ -81,10 +101,15 @@ export const en: Record<keyof typeof zh, string> = {
   'error.RETENTION_EXPIRED':
     'This recording has expired, and has been or is being destroyed. Nothing was changed.',
   'error.RETENTION_RANGE_EXPIRING': '{message}. {action}',
+  'error.RETENTION_OPUS_NOT_READY':
+    'Nothing was changed. Before you choose Opus, start and upgrade every node and key vault, and finish the upgrade.',
   'error.RETENTION_DATE_CHANGED':
     'The clock shows another date now. Check it, and request a new confirmation.',
   'error.RETENTION_NOT_LONGER': 'Choose a class with a longer period. A class cannot be lowered.',
 
+  'alarm.recorder.recordingOpusFailed': 'Node {node} cannot encode Opus, and records in G.711',
+  'alarm.recorder.recordingOpusFailed.next':
+    'No audio is lost, but recordings take six times the space. Run “apt install --reinstall libopus0” on the node. The alarm ends with the next Opus recording.',
   'alarm.clockJumped': 'Nothing expires: the clock shows {today}, but the site last ran on {lastDay}',
   'alarm.clockJumped.next':
     'If the date is wrong, correct the clocks of the nodes. If it is right, confirm it under Compliance → Retention.',

@@ -36,6 +36,22 @@ export const zh = {
   'certificateFile.calls.txt': '通话编号清单',
   'certificateFile.vault.asc': '密钥库公钥',
 
+  'codecs.title': '录音格式',
+  'codecs.help': '紧急通话自升级为紧急之时起一律以 G.711 录音，不受类别设置影响。',
+  'codecs.change': '修改格式',
+  'codecs.changeHelp':
+    'Opus 只占约六分之一的空间，语音依然清晰，但属于有损压缩，无法还原原始音频。修改在数秒内对新录制的音频生效，已有录音保持不变。',
+  'codecs.blocked': '暂时无法改用 Opus',
+  'codecs.fallback':
+    '节点 {node} 的录音服务启动以来，应以 Opus 保存的音频中有 {percent}% 改以 G.711 保存，通常是因为 CPU 不足。音频没有因此丢失。',
+  'codecChoice.opus': 'Opus（每小时约 10 MB）',
+  'codecChoice.g711': 'G.711 原始音频（每小时 58 MB）',
+  'codecObstacle.upgrading': '正在升级，请等待升级结束。',
+  'codecObstacle.nodeSilent': '节点 {id} 的录音服务无响应，无法确认其版本。请启动该节点。',
+  'codecObstacle.nodeTooOld': '节点 {id} 的版本无法播放 Opus 录音，请先升级。',
+  'codecObstacle.vaultSilent': '密钥库 {id} 无响应，无法确认其版本。请启动该密钥库。',
+  'codecObstacle.vaultTooOld': '密钥库 {id} 的版本无法打开 Opus 录音，请先升级其主机。',
+
   'hold.title': '法律保全',
   'hold.none': '暂无法律保全。',
   'hold.place': '设置保全',
@@ -66,6 +82,7 @@ export const zh = {
   'audit.retentionSigned': '签署保存期限变更',
   'audit.retentionWithdrawn': '作废保存期限变更',
   'audit.retentionChanged': '修改保存期限',
+  'audit.recordingCodecsChanged': '修改录音格式',
   'audit.retentionBlocked': '到期销毁已暂停',
   'audit.recordingRewrapped': '录音改用期限更长的密钥',
   'audit.recordingErased': '删除到期录音',
@@ -74,9 +91,14 @@ export const zh = {
   'error.RETENTION_EXPIRED': '该录音已到期，已销毁或正在销毁，本次操作未生效。',
   'error.RETENTION_RANGE_EXPIRING':
     '该时间范围内有到期录音正在销毁，保全未生效。请推后起始日期，或待销毁完成后重新设置。',
+  'error.RETENTION_OPUS_NOT_READY':
+    '未做任何更改。改用 Opus 之前，请启动并升级所有节点和密钥库，并等待升级结束。',
   'error.RETENTION_DATE_CHANGED': '时钟显示的日期已改变，请检查时钟后重新申请确认。',
   'error.RETENTION_NOT_LONGER': '请选择期限更长的类别，类别不能降低。',
 
+  'alarm.recorder.recordingOpusFailed': '节点 {node} 无法进行 Opus 编码，已改用 G.711 录音',
+  'alarm.recorder.recordingOpusFailed.next':
+    '音频不会丢失，但录音占用的空间为原来的六倍。请在该节点运行“apt install --reinstall libopus0”。下一次以 Opus 录音后告警自动消除。',
   'alarm.clockJumped': '到期清理已暂停：时钟显示 {today}，但站点上次运行于 {lastDay}',
   'alarm.clockJumped.next': '如果日期有误，请校正各节点的时钟；如果日期正确，请在“合规 → 保存期限”页确认。',
   'alarm.retentionBlocked': '到期录音的销毁已暂停',

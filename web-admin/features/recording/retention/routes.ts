@@ -1,9 +1,10 @@
-/** Routes and scheduled tasks for retention periods, legal holds and expiry. */
+/** Routes and scheduled tasks for retention periods, codecs, legal holds and expiry. */
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import { backUpRecording } from '../../site/backups/routes.js';
 import { addClockRoutes } from './clock-watch.js';
+import { changeCodecs, describeCodecs } from './codecs.js';
 import { ExpiryJob, formatCallIds, keysOf } from './expiry-job.js';
 import { ExpiryLedger } from './expiry-ledger.js';
 import { Holds } from './holds.js';
@@ -33,6 +34,14 @@ function addPeriodRoutes(routes: RouteRegistry, parts: RouteParts): void {
   });
   routes.add('DELETE /api/retention/periods/pending', async ({ session }) => {
     await periods.withdraw(session.account.accountId);
+    return { done: true };
+  });
+}
+
+function addCodecRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  routes.add('GET /api/retention/codecs', () => describeCodecs(parts));
+  routes.add('PUT /api/retention/codecs', async ({ body: { reason, ...codecs }, session }) => {
+    await changeCodecs(parts, session.account.accountId, codecs, reason);
     return { done: true };
   });
 }
@@ -89,6 +98,7 @@ function addExpiryRoutes(routes: RouteRegistry, parts: RouteParts): void {
 
 export function addRetentionRoutes(routes: RouteRegistry, parts: RouteParts): void {
   addPeriodRoutes(routes, parts);
+  addCodecRoutes(routes, parts);
   addHoldRoutes(routes, parts);
   addExpiryRoutes(routes, parts);
   addClockRoutes(routes, parts);

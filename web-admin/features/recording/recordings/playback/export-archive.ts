@@ -33,6 +33,7 @@ async function addFiles(archive: Pack, content: ExportContent): Promise<void> {
     start: new Date(playback.startWallMs).toISOString(),
     durationMs: playback.durationMs,
     channels: ['caller', 'callee'],
+    storedAs: playback.codecs,
     gaps: playback.gaps,
   });
   const transcript = await playback.readTranscript();

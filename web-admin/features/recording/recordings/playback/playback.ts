@@ -2,12 +2,14 @@
  * The granted stretch of one recording as continuous stereo audio, and its transcript. Segments are decrypted on demand
  * and never kept; only their keys are, so that a seek needs neither the vault nor another audit entry.
  */
+// oxlint-disable-next-line no-restricted-imports -- It yields to the event loop, and waits for no time.
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { batchesOf } from '#cluster/base/lists.js';
-import { decodeALaw } from '#cluster/base/tone.js';
 import type { Grant } from '#cluster/contracts/key-vault.js';
 import type { PartManifest, SegmentEntry, StoredPart } from '#cluster/contracts/recorder.js';
 import type { TranscriptLine } from '#cluster/contracts/transcript.js';
-import { openSegment, SAMPLES_PER_MS } from '#cluster/openpgp/open-segment.js';
+import { openSegment, SAMPLES_PER_MS, type OpenedSegment } from '#cluster/openpgp/open-segment.js';
+import { decodeSegment } from '#cluster/recording/segment-audio.js';
 import { stitchParts, type Span, type Timeline } from '#cluster/recording/timeline.js';
 import { decodeLine } from '#cluster/recording/transcript-segment.js';
 import { panelErrors } from '#web-admin/errors.js';
@@ -18,7 +20,6 @@ import type { VaultAccess } from './vault-access.js';
 
 /** The recorders and the vaults accept up to 60 segments per request. */
 const BATCH_SEGMENTS = 30;
-const LINEAR = Int16Array.from({ length: 256 }, (_, byte) => decodeALaw(byte));
 
 export interface PlaybackOptions {
   readonly recording: Recording;
@@ -83,6 +84,7 @@ export class Playback {
   readonly #timeline: Timeline;
   readonly #keys = new Map<string, Buffer>();
   readonly #corrupt = new Set<string>();
+  readonly #codecs = new Set<string>();
 
   /** @throws PANEL_RECORDING_UNAVAILABLE if the grant includes no audio. */
   constructor(options: PlaybackOptions) {
@@ -101,6 +103,11 @@ export class Playback {
 
   get parts(): readonly StoredPart[] {
     return this.#options.parts;
+  }
+
+  /** The codecs in which the audio that has been read so far is stored. */
+  get codecs(): readonly string[] {
+    return [...this.#codecs].sort();
   }
 
   get gaps(): PlaybackView['gaps'] {
@@ -135,10 +142,10 @@ export class Playback {
     const samples = new Int16Array(2 * frames);
     const spans = this.#spansIn(offsetMs, durationMs);
     const wanted = new Set(spans.map(({ partId, seq }) => keyOf(partId, seq)));
-    const audioOf = new Map<string, Buffer>();
+    const audioOf = new Map<string, Int16Array | undefined>();
     for (const part of this.#options.parts) {
       const opened = await this.#decrypt(part, ({ seq }) => wanted.has(keyOf(part.manifest.partId, seq)));
-      for (const [id, data] of opened) audioOf.set(id, data);
+      for (const [id, segment] of opened) audioOf.set(id, await this.#decode(id, segment));
     }
     for (const span of spans) {
       const audio = audioOf.get(keyOf(span.partId, span.seq));
@@ -147,10 +154,8 @@ export class Playback {
       const spanStart = (span.startWallMs - this.startWallMs - offsetMs) * SAMPLES_PER_MS;
       const shift = span.offsetMs * SAMPLES_PER_MS - spanStart;
       const end = Math.min(frames, spanStart + span.durationMs * SAMPLES_PER_MS, perChannel - shift);
-      for (let frame = Math.max(0, spanStart); frame < end; frame += 1) {
-        samples[2 * frame] = LINEAR[audio[frame + shift] ?? 0] ?? 0;
-        samples[2 * frame + 1] = LINEAR[audio[perChannel + frame + shift] ?? 0] ?? 0;
-      }
+      const start = Math.max(0, spanStart);
+      if (start < end) samples.set(audio.subarray(2 * (start + shift), 2 * (end + shift)), 2 * start);
     }
     return samples;
   }
@@ -168,11 +173,26 @@ export class Playback {
     for (const part of parts.filter(({ manifest }) => manifest.isTranscript === true)) {
       const { segments, lostTail } = part.manifest;
       const opened = await this.#decrypt(part, isGranted);
-      lines.push(...[...opened.values()].map(decodeLine));
+      lines.push(...[...opened.values()].map(({ data }) => decodeLine(data)));
       const isDiskFull = lostTail !== undefined || segments.some(({ gapBefore }) => gapBefore === 'diskFull');
       isIncomplete ||= isDiskFull || opened.size < segments.filter(isGranted).length;
     }
     return { lines: lines.sort((a, b) => a.startWallMs - b.startWallMs), isIncomplete };
+  }
+
+  /** Returns undefined for a corrupt segment. A missing libopus fails the playback, and is not taken for damage. */
+  async #decode(id: string, segment: OpenedSegment): Promise<Int16Array | undefined> {
+    const { codec } = segment.header;
+    // A minute of Opus takes about 70 ms, for which other requests must not wait.
+    if (codec === 'OPUS') await nextTurn();
+    this.#codecs.add(codec);
+    try {
+      return await decodeSegment(segment);
+    } catch (error) {
+      if (!(error instanceof RangeError)) throw error;
+      this.#corrupt.add(id);
+      return undefined;
+    }
   }
 
   #spansIn(offsetMs: number, durationMs: number): readonly Span[] {
@@ -189,11 +209,11 @@ export class Playback {
   async #decrypt(
     { manifest, keyPackets }: StoredPart,
     isWanted: (entry: SegmentEntry) => boolean,
-  ): Promise<ReadonlyMap<string, Buffer>> {
+  ): Promise<ReadonlyMap<string, OpenedSegment>> {
     const { partId, segments } = manifest;
     // The recorders serve only consecutive segments.
     const range = segments.slice(segments.findIndex(isWanted), segments.findLastIndex(isWanted) + 1);
-    const opened = new Map<string, Buffer>();
+    const opened = new Map<string, OpenedSegment>();
     for (const entries of batchesOf(range, BATCH_SEGMENTS)) {
       const packets = await this.#options.source.read(manifest, entries);
       const intact = entries.flatMap((entry, index) => {
@@ -210,7 +230,7 @@ export class Playback {
   async #openBatch(
     keyPackets: StoredPart['keyPackets'],
     intact: readonly { readonly id: string; readonly packet: Buffer }[],
-    opened: Map<string, Buffer>,
+    opened: Map<string, OpenedSegment>,
   ): Promise<void> {
     const locked = intact.filter(({ id }) => !this.#keys.has(id));
     const wanted = locked.map(({ packet }) => packet);
@@ -219,7 +239,7 @@ export class Playback {
     for (const { id, packet } of intact) {
       try {
         // The signed manifest has the packet's hash, so its header need not be compared.
-        opened.set(id, openSegment(this.#keys.get(id) ?? Buffer.of(), packet).data);
+        opened.set(id, openSegment(this.#keys.get(id) ?? Buffer.of(), packet));
       } catch {
         this.#corrupt.add(id);
       }

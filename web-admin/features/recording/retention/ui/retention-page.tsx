@@ -1,4 +1,4 @@
-/** The Retention page: periods, legal holds, what expires next, and destruction certificates. */
+/** The Retention page: periods, codecs, legal holds, what expires next, and destruction certificates. */
 import { Button, Card, Dropdown } from 'antd';
 import type { ReactNode } from 'react';
 import { dayOf } from '#cluster/base/calendar.ts';
@@ -15,6 +15,7 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { DestructionView, ErasureView } from '../api.ts';
 import { CERTIFICATE_FILES } from '../model/retention-rules.ts';
 import { ClockNotice } from './clock-notice.tsx';
+import { Codecs } from './codecs.tsx';
 import { DialogButton, HoldForm, HoldTable } from './holds.tsx';
 import { Periods } from './periods.tsx';
 
@@ -152,6 +153,7 @@ export default function RetentionPage(): ReactNode {
     <Page title={t('nav.retention')}>
       <ClockNotice />
       <Periods />
+      <Codecs />
       <Holds />
       <QueryResult query={expiry}>
         {({ upcoming, destructions, lateErasures }) => (
