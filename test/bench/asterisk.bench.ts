@@ -152,6 +152,8 @@ export async function run(context: BenchContext): Promise<void> {
     installAsterisk();
   }
   await withBenchBox(comparedHospital(), async (box, _phones, trunk) => {
+    // Asterisk does not compress its recordings either.
+    await chooseRecordingCodec(box, 'g711');
     const namespaceOf = (id: string): string => getSpace(box.plan, id).namespace;
     const asterisk = new AsteriskServer(namespaceOf('his'));
     try {

@@ -4,18 +4,22 @@
  */
 import { createIdSource } from '#cluster/base/ids.js';
 import { systemRng } from '#cluster/base/rng.js';
+import type { RecordingCodec } from '#cluster/store/recording-codecs.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { recorderFiles } from '#firmware-config/paths/recording-files.js';
 import { getSpace } from '#ops/lab/box-plan.js';
 import type { Box } from '#ops/lab/box.js';
 import { withBenchBox } from '#test/support/box/bench-box.js';
 import { readNodeUsage, readRssMiB } from '#test/support/box/node-usage.js';
+import { queryStore } from '#test/support/box/store-query.js';
 import { clock, isEverythingInSync, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
 import { channelsOf, RecordingClient } from '#test/support/panel/recording-client.js';
+import { chooseRecordingCodec } from '#test/support/recording/choose-codec.js';
 import { RecordedCalls, recordedHospital } from '#test/support/recording/recorded-calls.js';
 import { measureMissingMs } from '#test/support/recording/missing-audio.js';
 import { runOnNode } from '#test/support/recording/run-on-node.js';
 import { notYet, waitFor } from '#test/support/wait.js';
+import type { CodecsView } from '#web-admin/features/recording/retention/api.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 
@@ -28,7 +32,17 @@ export const metrics: Metrics = {
   crashLossMs: { unit: 'ms', help: 'the same when their recorder is killed' },
   recorderCoresAt100: {
     unit: 'cores',
-    help: 'CPU of one recorder that records, mirrors and replicates 100 generated calls, per 5 s',
+    help: 'CPU of one recorder that records, mirrors and replicates 100 generated calls in G.711, per 5 s',
+  },
+  recorderCoresAt100Opus: { unit: 'cores', help: 'the same in Opus' },
+  mbPerHour: {
+    unit: 'MB',
+    help: 'stored segments of those calls in Opus, in which the parties take turns to speak over faint noise',
+  },
+  mbPerHourG711: { unit: 'MB', help: 'the same in G.711' },
+  opusFallbackPercent: {
+    unit: '%',
+    help: 'the audio of the Opus calls that was stored in G.711 for lack of CPU, which raises mbPerHour',
   },
   recorderRssMiB: {
     unit: 'MiB',
@@ -36,12 +50,18 @@ export const metrics: Metrics = {
   },
   seekMs: {
     unit: 'ms',
-    help: 'time from connecting to the panel until one second of audio has arrived, at random positions in one hour',
+    help: 'time from connecting to the panel until one second of audio has arrived, at random positions in one hour of Opus',
   },
 };
 export const trials = { full: 10, quick: 1 };
 
 const LOAD_CALLS = 100;
+/** The generated calls start within this time. */
+const START_MS = 2000;
+const LOAD_METRICS = {
+  g711: { cores: 'recorderCoresAt100', size: 'mbPerHourG711' },
+  opus: { cores: 'recorderCoresAt100Opus', size: 'mbPerHour' },
+} as const;
 const WARM_UP_MS = 10_000;
 const SAMPLE_MS = 5000;
 const LOAD_SAMPLES = { full: 24, quick: 3 };
@@ -53,7 +73,13 @@ const TRIAL_MS_MAX = 90_000;
 const FILES = recorderFiles(parseNode({ version: 1, nodeId: 'a' }));
 const nextId = createIdSource({ node: 'bench', clock, rng: systemRng() });
 
-async function measureLoad({ add, quick }: BenchContext, box: Box, panel: RecordingClient): Promise<void> {
+async function measureLoad(
+  { add, quick }: BenchContext,
+  box: Box,
+  panel: RecordingClient,
+  codec: RecordingCodec,
+): Promise<void> {
+  await chooseRecordingCodec(box, codec);
   const samples = quick ? LOAD_SAMPLES.quick : LOAD_SAMPLES.full;
   const durationMs = WARM_UP_MS + samples * SAMPLE_MS;
   const callIds = Array.from({ length: LOAD_CALLS }, nextId);
@@ -64,23 +90,30 @@ async function measureLoad({ add, quick }: BenchContext, box: Box, panel: Record
       const [cpuMs, startMs] = [readNodeUsage(a)['recorder'] ?? NaN, clock.monotonicMs()];
       await clock.sleep(SAMPLE_MS);
       add(
-        'recorderCoresAt100',
+        LOAD_METRICS[codec].cores,
         ((readNodeUsage(a)['recorder'] ?? NaN) - cpuMs) / (clock.monotonicMs() - startMs),
       );
       add('recorderRssMiB', Math.max(readRssMiB(a, 'recorder'), readRssMiB(b, 'recorder')));
     }
   };
   const packets = String(durationMs / 20);
-  await Promise.all([runOnNode(box, 'feed-recorder', [FILES.socket, 'load', packets, ...callIds]), sample()]);
+  await Promise.all([
+    runOnNode(box, 'feed-recorder', [FILES.socket, 'speech', packets, ...callIds]),
+    sample(),
+  ]);
   await waitFor(
     'the generated calls were recorded, so that the figures are valid',
     async () => {
       const found = (await panel.search()).filter(({ callId }) => callIds.includes(callId));
-      const whole = found.filter((recording) => recording.durationMs > 0.95 * durationMs);
+      const whole = found.filter((recording) => recording.durationMs > 0.95 * (durationMs - START_MS));
       return whole.length === LOAD_CALLS || notYet(found.map((recording) => recording.durationMs));
     },
     { deadlineMs: 40_000, intervalMs: 1000 },
   );
+  const sql = `SELECT SUM(bytes), SUM(duration_ms) FROM recording_parts
+    WHERE duration_ms > 0 AND call_id IN ('${callIds.join("', '")}')`;
+  const [[bytes, storedMs] = []] = await queryStore(box, sql, 'b');
+  add(LOAD_METRICS[codec].size, ((Number(bytes) / Number(storedMs)) * HOUR_MS) / 1e6);
 }
 
 async function measureSeeks({ add, quick }: BenchContext, box: Box, panel: RecordingClient): Promise<void> {
@@ -115,7 +148,11 @@ export async function run(context: BenchContext): Promise<void> {
       const panel = await RecordingClient.open(box, SERVICE_ADDRESSES.b);
       await measureSeeks(context, box, panel);
       log('seeks measured');
-      await measureLoad(context, box, panel);
+      await measureLoad(context, box, panel, 'g711');
+      await measureLoad(context, box, panel, 'opus');
+      const { nodes } = await panel.call<CodecsView>('complianceOfficer', 'retention/codecs');
+      const { opusMs = NaN, fallbackMs = NaN } = nodes.find(({ nodeId }) => nodeId === 'a') ?? {};
+      add('opusFallbackPercent', (100 * fallbackMs) / (opusMs + fallbackMs));
       log(`${String(LOAD_CALLS)} calls measured`);
       const calls = new RecordedCalls(box, phones, trunk);
       await calls.open();

@@ -4,14 +4,12 @@
  */
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import process from 'node:process';
 import type { ValueSegment } from '#firmware-config/speech/model/speech-segment.js';
 import { valueWords } from '#firmware-config/speech/model/value-words.js';
 import { Voice } from '#firmware-config/speech/voice.js';
 import { readChinese } from '#ops/prompts/dictionary.js';
-import { WHISPER } from '#test/support/interop/tools.js';
+import { errorRateOf, transcribe } from '#test/support/interop/whisper.js';
 import { BUILT_IN_PROMPTS } from '#test/support/panel/open-prompt-store.js';
-import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 
@@ -37,13 +35,6 @@ const VALUES = [
   ],
 ];
 
-interface Score {
-  readonly file: string;
-  readonly characters: number;
-  readonly characterErrors: number;
-  readonly syllableErrors: number;
-}
-
 spec('the Mandarin voice', { deadlineMs: 600_000 }, (it) => {
   it('is recognised much better than espeak-ng', async (t) => {
     const folder = makeFolder(t);
@@ -64,21 +55,8 @@ spec('the Mandarin voice', { deadlineMs: 600_000 }, (it) => {
         voice.speakValues(values, 'zh'),
       );
 
-    const args = [`${projectRoot}/test/interop/transcribe.py`, `${WHISPER}/model`];
-    const output = execFileSync(`${WHISPER}/bin/python`, args, {
-      input: JSON.stringify(clips),
-      encoding: 'utf8',
-    });
-    process.stdout.write(output);
-    const scores = output
-      .trim()
-      .split('\n')
-      .map((line) => JSON.parse(line) as Score);
-    const errorRate = (name: string): number => {
-      const sum = (field: Exclude<keyof Score, 'file'>): number =>
-        scores.filter(({ file }) => file.includes(name)).reduce((total, score) => total + score[field], 0);
-      return sum('syllableErrors') / sum('characters');
-    };
+    const scores = transcribe(clips);
+    const errorRate = (name: string): number => errorRateOf(scores, name, 'syllableErrors');
     for (const kind of ['sentences', 'values']) {
       const [joined, espeak] = [errorRate(`joined-${kind}`), errorRate(`espeak-${kind}`)];
       assert.ok(

@@ -1,17 +1,35 @@
-/** Tests that gosop (GopenPGP), which shares no code with Wardline, reads a stored segment as an RFC 9580 message. */
+/**
+ * Tests that gosop (GopenPGP), which shares no code with Wardline, reads a stored segment as an RFC 9580 message, and
+ * that opusdec, FFmpeg and SoX read its audio.
+ */
 import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { generateKey } from 'openpgp';
 import { createSessionKey, readRecipient, sealSegment } from '#cluster/openpgp/segment.js';
+import { decodeOpus, encodeOpus } from '#cluster/recording/opus.js';
+import { decodeALawPair } from '#cluster/recording/segment-audio.js';
 import { GOSOP } from '#test/support/interop/tools.js';
+import { projectRoot } from '#test/support/project-files.js';
 import { ArchiveSite } from '#test/support/recording/archive-site.js';
+import { readTurn } from '#test/support/recording/conversation.js';
 import { assert, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 
 /** The OpenPGP algorithm ID of AES-256. */
 const AES_256 = 9;
+const PAGE = readFileSync(join(projectRoot, 'docs/developer/recording.md'), 'utf8');
+const FUNCTIONS = /```sh\n(.*?)```/s.exec(PAGE)?.[1] ?? '';
+
+/** Compares interleaved samples. Another decoder resamples differently, so they are only nearly equal. */
+function assertAlike(pcm: Buffer, expected: Int16Array, program: string, errorMax = 0.1): void {
+  assert.is(pcm.length / 2, expected.length, `the length from ${program}`);
+  const energyOf = (valueAt: (at: number) => number): number =>
+    expected.reduce((sum, _, at) => sum + valueAt(at) ** 2, 0);
+  const error = energyOf((at) => pcm.readInt16LE(2 * at) - expected[at]!) / energyOf((at) => expected[at]!);
+  assert.ok(error < errorMax, `the audio from ${program} differs by ${String(error)}`);
+}
 
 spec('a stored segment', { deadlineMs: 60_000 }, (it) => {
   it('decrypts in gosop after its key packet, with the session key or the private key', async (t) => {
@@ -50,5 +68,54 @@ spec('a stored segment', { deadlineMs: 60_000 }, (it) => {
     const damaged = Buffer.from(message);
     damaged[damaged.length >> 1]! ^= 1;
     assert.is.not(decrypt(['--with-session-key'], sessionKeyText, damaged).status, 0);
+  });
+
+  it('becomes a WAV file with the documented commands, in either codec', async (t) => {
+    const node = (await ArchiveSite.open(t, ['a'])).node('a');
+    const vault = await generateKey({ userIDs: { name: 'vault' }, curve: 'nistP384' });
+    const recipient = await readRecipient('v', vault.publicKey, Date.now());
+    const { sessionKey, keyPackets } = await createSessionKey([recipient]);
+    const part = node.record({ keyPackets });
+    const speech = readTurn();
+    const segments = [
+      { codec: 'OPUS', samples: 16_000 },
+      { codec: 'PCMA', samples: 16_000 },
+      { codec: 'OPUS', samples: 5432 },
+    ] as const;
+    const expected = segments.map(({ codec, samples }, seq) => {
+      const aLaw = speech.subarray(0, 2 * samples);
+      const data = codec === 'OPUS' ? encodeOpus(decodeALawPair(aLaw)) : aLaw;
+      const sealed = sealSegment(
+        sessionKey,
+        { ...part.ids, seq, startWallMs: 2000 * seq, samples, codec },
+        data,
+      );
+      part.append(1, () => sealed);
+      return codec === 'OPUS' ? decodeOpus(data, samples) : decodeALawPair(aLaw);
+    });
+    await node.waitForPart(part.end());
+
+    const cwd = makeFolder(t);
+    writeFileSync(join(cwd, 'key'), `${String(AES_256)}:${sessionKey.toString('hex')}`);
+    const run = (command: string): Buffer => {
+      const env = { PATH: `${dirname(GOSOP)}:/usr/bin` };
+      const { status, stdout, stderr } = spawnSync('bash', ['-ec', `${FUNCTIONS}\n${command}`], { cwd, env });
+      assert.is(status, 0, `${command}: ${stderr.toString()}`);
+      return stdout;
+    };
+    const { callId, partId } = part.ids;
+    const record = join(dirname(node.pathOf(part)), `${callId}.json`);
+    for (const [index, audio] of expected.entries()) {
+      run(
+        `decrypt_segment key ${record} ${partId} ${String(index)} >segment; segment_to_wav segment out.wav`,
+      );
+      assertAlike(run('sox out.wav -t s16 -'), audio, 'the documented commands');
+      if (segments[index]?.codec !== 'OPUS') continue;
+      const ffmpeg = (decoder: string): Buffer =>
+        run(`ffmpeg -v error -c:a ${decoder} -i segment -ar 8000 -f s16le -`);
+      assertAlike(ffmpeg('libopus'), audio, 'FFmpeg');
+      // Its resampler has another delay, by less than a sample, which RFC 6716 section 4.2.9 allows.
+      assertAlike(ffmpeg('opus'), audio, "FFmpeg's own decoder", 0.5);
+    }
   });
 });

@@ -1,6 +1,6 @@
 /**
  * Installs the third-party programs of `npm run test:interop` into `artefacts/interop`. Only LibreOffice,
- * Poppler and jq are installed on the machine itself, because Debian's builds run nowhere else.
+ * Poppler, FFmpeg, opus-tools and jq are installed on the machine itself, because Debian's builds run nowhere else.
  */
 import { execFileSync } from 'node:child_process';
 import {
@@ -248,6 +248,10 @@ function installJq(): void {
   run('apt-get', ['install', '-y', '--no-install-recommends', 'jq']);
 }
 
+function installAudioTools(): void {
+  run('apt-get', ['install', '-y', '--no-install-recommends', 'ffmpeg', 'opus-tools']);
+}
+
 function installOfficeTools(): void {
   run('apt-get', ['install', '-y', '--no-install-recommends', 'libreoffice-calc-nogui', 'poppler-utils']);
 }
@@ -276,6 +280,8 @@ const TOOLS: readonly (readonly [string, string, () => void, string])[] = [
   [join(PYHANKO, 'bin/certomancer'), 'pyHanko and Certomancer from PyPI', installPyHanko, 'PYHANKO'],
   [join(WHISPER, 'bin/pypinyin'), 'faster-whisper from PyPI', installWhisper, 'WHISPER'],
   ['/usr/bin/jq', 'jq from Debian', installJq, 'openssl'],
+  ['/usr/bin/ffmpeg', 'FFmpeg from Debian', installAudioTools, 'ffmpeg'],
+  ['/usr/bin/opusdec', 'opus-tools from Debian', installAudioTools, 'opusdec'],
   [GOSOP, 'gosop from Debian 13', installGosop, 'GOSOP'],
   [ASTERISK, 'Asterisk from Debian sid', installAsterisk, 'prepareAsterisk'],
   [KAMAILIO, 'Kamailio from Debian', installKamailio, 'KAMAILIO'],
