@@ -7,6 +7,7 @@ import { existsSync } from 'node:fs';
 import { getSpace } from '#ops/lab/box-plan.js';
 import { openCarriers, withBenchBox } from '#test/support/box/bench-box.js';
 import { ASTERISK, installAsterisk } from '#test/support/interop/tools.js';
+import { chooseRecordingCodec } from '#test/support/recording/choose-codec.js';
 import { AsteriskServer } from './asterisk/asterisk-server.js';
 import {
   combine,

@@ -10,6 +10,7 @@ import { openCarriers, staffSeat, withBenchBox } from '#test/support/box/bench-b
 import { largeHospital, largeSeats } from '#test/support/box/large-hospital.js';
 import { clock, RELAXED_TIMERS } from '#test/support/box/test-box.js';
 import { PanelBrowser } from '#test/support/browser/panel-browser.js';
+import { chooseRecordingCodec } from '#test/support/recording/choose-codec.js';
 import { BrowserUsers, POPPED_PATIENTS } from './browser.js';
 import { Calls, FIRST_CALLER } from './calls.js';
 import { measureCpu } from './cpu.js';
@@ -158,7 +159,11 @@ async function withUsers<T>(
 
 /** Calls `use` once the agents are logged in and every chat has an agent, and then stops the site. */
 export function withBusySite<T>(options: BusySiteOptions, use: (site: BusySite) => Promise<T>): Promise<T> {
-  return withBenchBox(configureHospital(options), (...parts) => withUsers(options, parts, use), {
+  const useSite: Parameters<typeof withBenchBox<T>>[1] = async (box, ...farms) => {
+    if (!options.usesDefaults) await chooseRecordingCodec(box, 'g711');
+    return withUsers(options, [box, ...farms], use);
+  };
+  return withBenchBox(configureHospital(options), useSite, {
     hasDemoLogin: true,
     hasPublicListener: true,
     // The site shares the machine with its users, and a stall must not cause a failover. No user waits for a DR node,

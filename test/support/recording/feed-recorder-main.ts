@@ -1,7 +1,8 @@
 /**
  * Plays call control and rtpengine for calls of node a, which costs far less CPU than real calls. Both parties send a
  * repeated marker every 20 ms, and each call's transcript gets a line of markers. The calls are left open. With the
- * marker `speech`, the parties take turns to speak instead, and the calls start over 2 s so that their segments do too.
+ * marker `speech`, the parties take turns to speak instead, and the calls start over 2 s, as their segments then do.
+ * Such calls are ended.
  *
  *     node feed-recorder-main.js <recorder socket> <marker> <packets> <call ID>...
  */
@@ -68,5 +69,6 @@ for (const { callId, generation, retentionClass } of packets === '0' ? [] : call
   await recorder('addLine', { callId, generation, retentionClass, line });
 }
 await clock.sleep(200);
-await recorder('sync', { calls, ended: [] });
+const ended = callIds.map((callId) => ({ callId, reason: 'ended' }) as const);
+await recorder('sync', turn === undefined ? { calls, ended: [] } : { calls: [], ended });
 for (const socket of sockets) socket.close();
