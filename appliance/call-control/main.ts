@@ -60,7 +60,7 @@ import { openSrtpSync, openPartnerRecords } from './replication/open-srtp-sync.j
 import { openRecorder } from './recording/open-recorder.js';
 import { openSpeech } from './speech/open-speech.js';
 import { openReconciler } from './failover/open-reconciler.js';
-import { openSiteRecovery } from './failover/open-site-recovery.js';
+import { openSiteRecovery, openWarmLogins } from './failover/open-site-recovery.js';
 import type { Reconciler } from './failover/reconciler.js';
 import {
   AddressOwnership,
@@ -524,6 +524,7 @@ async function main(): Promise<void> {
   });
   const qualifications = await openQualifications(configs, { control, store, clock, log });
   qualifications.start(changes);
+  const warmLogins = await openWarmLogins(configs, { store: store.recovery, changes, clock, log });
   await media.start();
   startCalls(control, clock);
   await Promise.all([liveRecords.open(), generation.open()]);
@@ -580,6 +581,7 @@ async function main(): Promise<void> {
     control,
     store,
     past,
+    listWarmLogins: () => warmLogins?.list() ?? [],
     ownership: generation,
     partnerRecords: partner?.liveRecords,
     settled: () => Promise.all([adopted, takeover.settled]),
@@ -648,6 +650,7 @@ async function main(): Promise<void> {
   const calls = [
     selfTest,
     siteRecovery,
+    warmLogins,
     phones,
     risk,
     rejections,

@@ -193,6 +193,8 @@ export interface DrStatus {
   readonly hasLeader: boolean;
   /** Why this node's rqlited cannot be queried. */
   readonly storeProblem?: string;
+  /** The rqlited that responds has not been restarted for the node's epoch yet. */
+  readonly isOldStoreRunning?: boolean;
   /** The loss of the other site; absent if that has not responded since the node service started. */
   readonly loss?: LossWindow;
   /** The time since the local replica was last in sync; null if it has not been since the node service started. */

@@ -86,8 +86,9 @@ export class DrControl {
   async status(): Promise<DrStatus> {
     const { nodeId, isDrNode, layout, keeper, readOtherSite, measureLoss, store, readFreeBytes, clock } =
       this.#options;
-    const [peers, raft, rows, freeBytes] = await Promise.all([
+    const [peers, isLaunched, raft, rows, freeBytes] = await Promise.all([
       readOtherSite(),
+      keeper.isLaunched(),
       store.raftStatus(STORE_TIMEOUT_MS).catch(describeErrorChain),
       store
         .query(
@@ -111,7 +112,7 @@ export class DrControl {
       own: keeper.report(),
       peers,
       hasLeader: typeof raft !== 'string' && raft.leaderId !== '',
-      ...(typeof raft === 'string' ? { storeProblem: raft } : {}),
+      ...(typeof raft === 'string' ? { storeProblem: raft } : { isOldStoreRunning: !isLaunched }),
       ...(loss === undefined ? {} : { loss }),
       outOfSyncMs: this.#inSyncAtMs === undefined ? null : Math.round(clock.monotonicMs() - this.#inSyncAtMs),
       newestCallWallMs: typeof newest === 'number' ? newest : null,

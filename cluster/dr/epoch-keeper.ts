@@ -85,6 +85,13 @@ export class EpochKeeper {
     };
   }
 
+  /** Whether rqlited was last started from the line of the current state. It may still be recovering. */
+  async isLaunched(): Promise<boolean> {
+    const { file, launchedFile } = this.#options;
+    const { launch } = file;
+    return isLaunchCurrent((await findFileText(launchedFile))?.trim() ?? '', launch);
+  }
+
   async peers(): Promise<readonly PeerStatus[]> {
     const { topology, clock } = this.#options;
     await this.#firstPoll;
@@ -171,9 +178,9 @@ export class EpochKeeper {
 
   /** Restarts rqlited if it was started from another line. Returns whether it runs from the current one. */
   async #ensureLaunched(): Promise<boolean> {
-    const { file, launchedFile, restartStore, clock } = this.#options;
+    const { file, restartStore, clock } = this.#options;
     const { launch } = file;
-    if (isLaunchCurrent((await findFileText(launchedFile))?.trim() ?? '', launch)) return true;
+    if (await this.isLaunched()) return true;
     const nowMs = clock.monotonicMs();
     if (this.#restart?.launch !== launch || nowMs - this.#restart.atMs >= RESTART_INTERVAL_MS) {
       this.#restart = { launch, atMs: nowMs };

@@ -12,7 +12,9 @@ interface Promotion {
   readonly isDrill?: boolean;
 }
 
-/** How long callers wait for the store. In a drill the primary site takes their calls meanwhile. */
+/** The longest that callers wait for the store of the old epoch to stop. */
+const STOP_MS = 20_000;
+/** No caller waits for the recovery. In a drill the primary site takes the calls meanwhile. */
 const RECOVERY_MS = 20_000;
 const LARGE_RECOVERY_MS = 600_000;
 /** From this size, slow recovery is not a fault. A store of 250 MB took 20 s. */
@@ -97,35 +99,32 @@ async function checkStore({ node }: DrServices): Promise<Findings> {
   return {};
 }
 
-/** Calls never wait long for the store. The node service keeps recovering it, and the last step waits for a large one. */
-function storeSteps(services: DrServices, isDrill: boolean): { recover: Step; confirm: Step } {
-  const check = (): Promise<Findings> => checkStore(services);
-  const recover = retryingStep(services, 'recoverStore', isDrill ? LARGE_RECOVERY_MS : RECOVERY_MS, check);
-  const confirm = retryingStep(services, 'confirmStore', LARGE_RECOVERY_MS, check);
+/** If the old epoch still has a leader, it would accept CDRs that the recovered store then lacks. */
+function stopOldStoreStep(services: DrServices): Step {
+  const step = retryingStep(services, 'stopOldStore', STOP_MS, async () => {
+    if ((await services.node('drStatus')).isOldStoreRunning === true)
+      throw drErrors.DR_NOT_READY({ what: 'rqlited' });
+    return {};
+  });
+  return { ...step, continuesOnFailure: true };
+}
+
+/** The node service recovers the store by itself, so this step only waits. */
+function recoverStoreStep(services: DrServices, isDrill: boolean): Step {
+  const waitFor = (patienceMs: number): Step =>
+    retryingStep(services, 'recoverStore', patienceMs, () => checkStore(services));
   return {
-    recover: {
-      ...recover,
-      continuesOnFailure: true,
-      run: (context) =>
-        recover.run(context).catch((error: unknown) => {
-          const isLarge = Number(context.findings['recordEvidence']?.['storeMib']) >= LARGE_STORE_MIB;
-          if (isDrill || !isLarge) throw error;
-          return { isStorePending: true };
-        }),
-    },
-    confirm: {
-      ...confirm,
-      run: async (context) =>
-        context.findings['recoverStore']?.['isStorePending'] === true ? confirm.run(context) : {},
+    ...waitFor(LARGE_RECOVERY_MS),
+    run: (context) => {
+      const isLarge = Number(context.findings['recordEvidence']?.['storeMib']) >= LARGE_STORE_MIB;
+      return waitFor(isDrill || isLarge ? LARGE_RECOVERY_MS : RECOVERY_MS).run(context);
     },
   };
 }
 
 export function promotionSteps(services: DrServices, promotion: Promotion): readonly Step[] {
   const { node, isAutomatic } = services;
-  const isDrill = promotion.isDrill === true;
-  const store = storeSteps(services, isDrill);
-  return [
+  const fencing: readonly Step[] = [
     { id: 'recordEvidence', deadlineMs: 15_000, run: () => recordEvidence(services, promotion) },
     {
       ...retryingStep(services, 'fenceSite', 20_000, async ({ operationId }) => {
@@ -134,10 +133,12 @@ export function promotionSteps(services: DrServices, promotion: Promotion): read
       }),
       isPointOfNoReturn: true,
     },
-    ...(isAutomatic === true ? [] : [store.recover]),
-    ...openingSteps(services),
-    ...(isAutomatic === true || isDrill ? [] : [store.confirm]),
   ];
+  const opening = openingSteps(services);
+  if (isAutomatic === true) return [...fencing, ...opening];
+  return promotion.isDrill === true
+    ? [...fencing, recoverStoreStep(services, true), ...opening]
+    : [...fencing, stopOldStoreStep(services), ...opening, recoverStoreStep(services, false)];
 }
 
 /** The parameter `isOverride: 'true'` promotes although the primary site responds. */

@@ -270,7 +270,7 @@ export class Instance {
     return findings;
   }
 
-  /** A real promotion soon stops waiting for a large store. The drill waits, because its agents' logins are in it. */
+  /** A real promotion accepts calls first. The drill waits, because it also tests that the store recovers. */
   async #recoverStore(): Promise<Findings> {
     await this.#waitFor(
       SCAN_TIMEOUT_MS,

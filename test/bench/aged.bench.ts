@@ -24,7 +24,7 @@ export const metrics: Metrics = {
   },
   firstCallMs: {
     unit: 'ms',
-    help: 'target 30,000: from that confirmation until a caller hears an agent at the DR site',
+    help: 'target 15,000: from that confirmation until a caller hears an agent at the DR site',
   },
   backupRssMiB: { unit: 'MiB', help: 'target 300: peak memory of the panel during a backup' },
   backupMs: { unit: 'ms', help: 'duration of that backup, with its trial restore' },

@@ -237,7 +237,12 @@ export class SeatRegistry {
     const { seatId, agentId, revision } = login;
     const entry = this.#seats.get(seatId);
     if (entry === undefined || revision <= loginOf(entry.state).revision) return 'done';
-    if (!this.#isOurs(entry) || this.isBusy(seatId) || entry.state.name === 'wrapUp') return 'later';
+    if (!this.#isOurs(entry)) return 'later';
+    if (this.isBusy(seatId) || entry.state.name === 'wrapUp') {
+      // On a busy site the next caller would ring the seat before it is seen to be free.
+      if (agentId === null) this.#apply(entry, { kind: 'logout' });
+      return 'later';
+    }
     const hasMoved = [...this.#seats.values()].some(
       ({ state }) => state.agentId === agentId && loginOf(state).revision > revision,
     );

@@ -11,9 +11,23 @@ const CUT_OFF = `SELECT call_id, direction, caller, department, priority, is_eme
 /** A revision is the wall-clock time of the write (outbox-cdrs.ts). */
 const LAST_WRITE = `SELECT MAX(revision) AS wall_ms FROM
   (SELECT revision FROM calls WHERE ${OF_NODES} ORDER BY opened_wall_ms DESC LIMIT 1000)`;
+/** Call control accepts a new staff config only from a leader, so the replica may know of a removal that it does not. */
+const LOGINS_OF_STAFF = `WITH staff AS (SELECT json FROM config_versions WHERE kind = 'staff' AND is_active = 1)
+  SELECT seat_id, not_ready_reason, revision, iif(NOT EXISTS (SELECT 1 FROM staff)
+    OR agent_id IN (SELECT value ->> 'id' FROM staff, json_each(staff.json, '$.config.agents')), agent_id, NULL) AS agent_id
+  FROM seat_logins`;
 
 function textOrNull(value: unknown): string | null {
   return typeof value === 'string' ? value : null;
+}
+
+function loginOf(row: Row): LoginRecord {
+  return {
+    seatId: String(row['seat_id']),
+    agentId: textOrNull(row['agent_id']),
+    notReadyReason: textOrNull(row['not_ready_reason']),
+    revision: Number(row['revision']),
+  };
 }
 
 function cutOffCallOf(row: Row, dataKey: DataKeyPort): CutOffCall {
@@ -38,12 +52,12 @@ export class RqliteSiteRecovery implements SiteRecoveryPort {
   }
 
   async findLogins(): Promise<readonly LoginRecord[]> {
-    return (await this.#query(['SELECT * FROM seat_logins ORDER BY revision'])).map((row) => ({
-      seatId: String(row['seat_id']),
-      agentId: textOrNull(row['agent_id']),
-      notReadyReason: textOrNull(row['not_ready_reason']),
-      revision: Number(row['revision']),
-    }));
+    return (await this.#query(['SELECT * FROM seat_logins ORDER BY revision'])).map(loginOf);
+  }
+
+  async findReplicatedLogins(): Promise<readonly LoginRecord[]> {
+    const { store, deadlineMs } = this.#options;
+    return (await store.query([LOGINS_OF_STAFF], 'none', deadlineMs)).map(loginOf);
   }
 
   async findCallbacksOf(homeNodeIds: readonly string[]): Promise<readonly CallbackRecord[]> {

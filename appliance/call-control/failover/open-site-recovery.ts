@@ -1,17 +1,23 @@
 /** Wires site recovery to the site role file, live state and the store. */
+import type { Changes } from '#cluster/jobs/job.js';
 import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
 import { findSiteRole, isDrServing, isPrimarySiteRunning } from '#cluster/site-role/site-role-monitor.js';
 import type { ApplianceConfigs } from '#firmware-config/load/read-config.js';
 import { dataPath } from '#firmware-config/paths/data-folders.js';
 import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
 import type { OpenedRecords } from '../cdr/open-cdr-store.js';
+import { SignedFile } from '../config/signed-file.js';
 import type { AddressOwnership } from '../replication/address-ownership.js';
 import { openPowerCut } from './power-cut-file.js';
 import type { LeftCalls } from './restart-recovery.js';
 import { decideSiteOff, SiteRecovery, type SiteRecoveryOptions } from './site-recovery.js';
 import type { TakeoverRecord } from './takeover.js';
+import { WarmLogins, type WarmLoginsOptions } from './warm-logins.js';
 
-interface OpenSiteRecoveryOptions extends Pick<SiteRecoveryOptions, 'control' | 'settled' | 'clock' | 'log'> {
+interface OpenSiteRecoveryOptions extends Pick<
+  SiteRecoveryOptions,
+  'control' | 'listWarmLogins' | 'settled' | 'clock' | 'log'
+> {
   /** When this process started, on the monotonic clock. */
   readonly startedMs: number;
   readonly store: OpenedRecords;
@@ -19,6 +25,19 @@ interface OpenSiteRecoveryOptions extends Pick<SiteRecoveryOptions, 'control' | 
   readonly ownership: Pick<AddressOwnership, 'read'>;
   /** The local replica of the partner's live state; undefined if there is no partner. */
   readonly partnerRecords: Pick<LiveRecordsPort, 'all'> | undefined;
+}
+
+/** Starts to keep the logins on a DR node. Returns undefined on any other. */
+export async function openWarmLogins(
+  { node, own }: ApplianceConfigs,
+  { changes, ...options }: Omit<WarmLoginsOptions, 'file'> & { readonly changes: Changes },
+): Promise<WarmLogins | undefined> {
+  if (own.location !== 'dr') return undefined;
+  const folder = dataPath(node.paths, 'calls');
+  const file = await SignedFile.open(`${folder}/warm-logins.json`, `${folder}/accepted-key.pem`);
+  const logins = new WarmLogins({ ...options, file });
+  void logins.start(changes);
+  return logins;
 }
 
 /** Creates site recovery without starting it. */

@@ -3,7 +3,8 @@
  * for it.
  *
  * - Promotion: the DR site registers its trunks, restores logins, takes the primary site's callback requests, and calls
- *   back the callers whose CDRs are still open. In a drill it takes only the logins.
+ *   back the callers whose CDRs are still open. In a drill it takes only the logins. It starts with the logins that it
+ *   has kept from its replica, and the store corrects them once it has recovered.
  * - Failback: the DR site unregisters and gives its callback requests back. The primary site takes them and restores
  *   the logins.
  * - Power cut of a whole site: each node restores logins and calls back the callers that it had. A node that comes back
@@ -56,7 +57,9 @@ export interface SiteRecoveryOptions {
     readonly registrar: Pick<TrunkRegistrar, 'refresh'>;
     readonly trunks: Pick<TrunkMonitor, 'list'>;
   };
-  readonly store: SiteRecoveryPort;
+  readonly store: Omit<SiteRecoveryPort, 'findReplicatedLogins'>;
+  /** The logins that a DR node has kept from its replica (warm-logins.ts). */
+  readonly listWarmLogins: () => readonly LoginRecord[];
   readonly records: Pick<OutboxCdrs, 'closeCutOff'>;
   /** Age in milliseconds of this node's oldest record that has not reached the store; 0 if there is none. */
   readonly oldestUnwrittenMs: () => number;
@@ -131,7 +134,8 @@ export class SiteRecovery {
   #hasRoleChanged = false;
   #readUntilMs = 0;
   #nextReadMs = 0;
-  #recovered: Recovered | undefined;
+  #restoredLogins = 0;
+  #recovered: Omit<Recovered, 'logins'> | undefined;
 
   constructor(options: SiteRecoveryOptions) {
     this.#options = options;
@@ -140,7 +144,7 @@ export class SiteRecovery {
 
   /** What has been taken over since this site came into service; undefined until the store has been read. */
   get recovered(): Readonly<Recovered> | undefined {
-    return this.#recovered;
+    return this.#recovered && { logins: this.#restoredLogins, ...this.#recovered };
   }
 
   start(): void {
@@ -186,6 +190,7 @@ export class SiteRecovery {
     this.#readSoon();
     this.#hasRoleChanged = true;
     this.#recovered = undefined;
+    this.#restoredLogins = 0;
     this.#logins.clear();
     // The other site may have replaced this site's registration at the carrier.
     control.registrar.refresh();
@@ -198,7 +203,9 @@ export class SiteRecovery {
       this.#isInService ? 'promoted: accepting all calls' : 'on standby: accepting only emergency calls',
     );
     this.#isFinishing = !this.#isInService;
-    if (this.#isInService) control.seats.publishLogins();
+    if (!this.#isInService) return;
+    control.seats.publishLogins();
+    for (const login of this.#options.listWarmLogins()) this.#logins.set(login.seatId, login);
   }
 
   /**
@@ -225,7 +232,7 @@ export class SiteRecovery {
     for (const login of this.#logins.values()) {
       const outcome = this.#options.control.seats.restoreLogin(login);
       if (outcome !== 'later') this.#logins.delete(login.seatId);
-      if (outcome === 'loggedIn' && this.#recovered !== undefined) this.#recovered.logins += 1;
+      if (outcome === 'loggedIn') this.#restoredLogins += 1;
     }
   }
 
@@ -327,7 +334,7 @@ export class SiteRecovery {
     }
     // The CDRs are closed after their callbacks are recorded, so that a crash in between loses no callback.
     for (const { callId } of open) records.closeCutOff(callId, lostWallMs);
-    this.#recovered ??= { logins: 0, callbacks: 0, closedCdrs: 0 };
+    this.#recovered ??= { callbacks: 0, closedCdrs: 0 };
     this.#recovered.callbacks += callbacks;
     this.#recovered.closedCdrs += open.length;
     if (callbacks + open.length > 0)

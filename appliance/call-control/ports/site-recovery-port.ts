@@ -29,6 +29,8 @@ export const ANY_HOME_NODE = '*';
 /** Every method may throw STORE_UNAVAILABLE, STORE_NO_LEADER, STORE_NO_TABLES or STORE_REFUSED. */
 export interface SiteRecoveryPort {
   findLogins(): Promise<readonly LoginRecord[]>;
+  /** Reads the local replica, which needs no leader. An agent who is not in that replica's staff counts as logged out. */
+  findReplicatedLogins(): Promise<readonly LoginRecord[]>;
   /** Returns the pending callback requests of these service addresses. */
   findCallbacksOf(homeNodeIds: readonly string[]): Promise<readonly CallbackRecord[]>;
   /** Returns the calls whose CDRs these nodes have left open. */

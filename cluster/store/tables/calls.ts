@@ -1,5 +1,6 @@
 /** The tables that call control writes: CDRs, emergency triggers, callbacks and seat logins (cluster/store/cdr). */
 import { withCall } from '../archive/series.js';
+import { trackChanges } from '../changes.js';
 import { defineTables } from '../table-rules.js';
 
 /** The conditions of three partial indexes, which list the rows whose numbers are not encrypted yet. */
@@ -126,6 +127,7 @@ export const CALLS_TABLES = defineTables({
       'DROP INDEX calls_opened',
       'CREATE INDEX calls_opened ON calls (opened_wall_ms, call_id, number_hashes)',
     ],
+    54: trackChanges('seat_logins'),
   },
   tables: {
     calls: {

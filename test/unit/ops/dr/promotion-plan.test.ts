@@ -4,11 +4,15 @@ import { promotionPlan } from '#ops/dr/promotion-plan.js';
 import type { Findings, StepContext } from '#ops/runner/plan.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 
-/** Runs one step against a store that becomes ready after a minute. */
+/** Runs one step against a store that stops after 5 s, and is ready again after a minute. */
 async function runStep(id: string, findings: StepContext['findings']): Promise<readonly [Findings, number]> {
   const clock = new FakeClock();
   const readyMs = clock.monotonicMs() + 60_000;
-  const node = () => Promise.resolve({ own: { isStoreReady: clock.monotonicMs() >= readyMs } });
+  const node = () =>
+    Promise.resolve({
+      own: { isStoreReady: clock.monotonicMs() >= readyMs },
+      isOldStoreRunning: clock.monotonicMs() < readyMs - 55_000,
+    });
   const steps = promotionPlan({ clock, node } as unknown as DrServices).steps({});
   const step = steps.find((one) => one.id === id)!;
   const result = step
@@ -33,12 +37,18 @@ spec('promotion of a drained DR node', (it) => {
 });
 
 spec('promotion with a slow store', (it) => {
-  it('opens calls before a large store has recovered, and waits for it at the end', async () => {
-    const [found, lateMs] = await runStep('recoverStore', { recordEvidence: { storeMib: 300 } });
-    assert.equal(found, { isStorePending: true });
-    assert.ok(lateMs < 0);
-    const [, confirmedLateMs] = await runStep('confirmStore', { recoverStore: found });
-    assert.ok(confirmedLateMs >= 0);
+  it('opens calls once the old store has stopped, and waits for a large one at the end', async () => {
+    const ids = promotionPlan({} as DrServices)
+      .steps({})
+      .map(({ id }) => id);
+    assert.equal(
+      [...ids.slice(1, 4), ids.at(-1)],
+      ['fenceSite', 'stopOldStore', 'openCalls', 'recoverStore'],
+    );
+    const [, stoppedMs] = await runStep('stopOldStore', {});
+    assert.is(Math.round(stoppedMs / 1000), -55);
+    const [, lateMs] = await runStep('recoverStore', { recordEvidence: { storeMib: 300 } });
+    assert.ok(lateMs >= 0);
   });
 
   it('reports a small store that does not recover', async () => {

@@ -120,10 +120,12 @@ export const en: Record<keyof typeof zh, string> = {
   'operationKind.failback': 'Failback',
   'operationStep.recordEvidence': 'Check the primary site',
   'operationStep.fenceSite': 'Fence the primary site',
+  'operationStep.stopOldStore': 'Stop the store of the old epoch',
   'operationStep.recoverStore': 'Recover the store',
   'operationStep.openCalls': 'Open call handling',
   'operationStep.registerTrunks': 'Register the trunks',
   'operationStep.placeSiteTestCall': 'Place a test call',
+  // These two are in the records of release 1.1.
   'operationStep.confirmStore': 'Confirm that the store has recovered',
   'finding.isStorePending': 'The store is large and still recovering. Calls are accepted meanwhile.',
   'operationStep.checkRejoined': 'Check that the old nodes have merged their records and caught up',

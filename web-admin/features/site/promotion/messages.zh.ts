@@ -107,6 +107,7 @@ export const zh = {
   'operationKind.failback': '回切',
   'operationStep.recordEvidence': '核实主站点状态',
   'operationStep.fenceSite': '隔离主站点',
+  'operationStep.stopOldStore': '停止旧纪元的数据库',
   'operationStep.recoverStore': '恢复数据库',
   'operationStep.openCalls': '开放呼叫处理',
   'operationStep.registerTrunks': '注册中继',

@@ -1,4 +1,5 @@
 import { decideSiteOff, SiteRecovery } from '#appliance/call-control/failover/site-recovery.js';
+import { WarmLogins } from '#appliance/call-control/failover/warm-logins.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { openLog } from '#cluster/base/log.js';
@@ -32,6 +33,10 @@ class Bench {
   wasSiteOff: boolean | undefined = false;
   isPowerCutForgotten = false;
   isPrimarySiteRunning = false;
+  #warm: WarmLogins | undefined;
+  #warmFile: unknown;
+  #replica: readonly LoginRecord[] | 'down' = [];
+  #onChange = (): void => undefined;
 
   constructor(id: 'a' | 'd') {
     const { clock } = this;
@@ -61,6 +66,7 @@ class Bench {
         findLastWriteWallMs: () => Promise.resolve(LOST_WALL_MS),
         findOrphans: () => Promise.resolve(this.orphans),
       },
+      listWarmLogins: () => this.#warm?.list() ?? [],
       records: {
         closeCutOff: (callId, endedWallMs) => void this.closed.push(`${callId} ${String(endedWallMs)}`),
       },
@@ -70,6 +76,29 @@ class Bench {
       log: openLog({ name: 'test', level: 'silent' }),
     });
     this.recovery.start();
+  }
+
+  /** Starts to keep the replica's logins, as a new process does. */
+  async startWarmLogins(): Promise<void> {
+    this.#warm?.stop();
+    this.#warm = new WarmLogins({
+      store: {
+        findReplicatedLogins: async () => {
+          if (this.#replica === 'down') throw new Error('no replica');
+          return this.#replica;
+        },
+      },
+      file: { read: async () => this.#warmFile, write: async (value) => void (this.#warmFile = value) },
+      clock: this.clock,
+      log: openLog({ name: 'test', level: 'silent' }),
+    });
+    await this.#warm.start({ subscribe: (_topics, listener) => void (this.#onChange = listener) });
+  }
+
+  async setReplica(replica: readonly LoginRecord[] | 'down'): Promise<void> {
+    this.#replica = replica;
+    this.#onChange();
+    await this.clock.advance(SOON_MS);
   }
 
   async setStandby(isStandby: boolean): Promise<void> {
@@ -355,6 +384,78 @@ spec('logins in the store', (it) => {
     bench.node.isFenced = false;
     await bench.clock.advance(SOON_MS);
     assert.is(bench.seat('8005'), 'loggedOut');
+  });
+});
+
+spec('a DR site that is promoted before its store has recovered', (it) => {
+  const later = (record: LoginRecord): LoginRecord => ({ ...record, revision: 2 });
+  const seatsOf = (bench: Bench): string => ['8005', '8006'].map((one) => bench.seat(one)).join();
+
+  async function openBench(): Promise<Bench> {
+    const bench = new Bench('d');
+    bench.isStoreDown = true;
+    for (const extension of ['8005', '8006']) bench.node.register(extension);
+    await bench.startWarmLogins();
+    await bench.setReplica([login('8005', '1005'), login('8006', '1006')]);
+    return bench;
+  }
+
+  it('rings the agents that its replica last showed as logged in', async () => {
+    const bench = await openBench();
+    await bench.setReplica([login('8005', '1005'), later(login('8006', null))]);
+    await bench.setReplica('down');
+    assert.is(seatsOf(bench), 'loggedOut,loggedOut', 'on standby');
+    await bench.setStandby(false);
+    assert.is(seatsOf(bench), 'ready 1005,loggedOut');
+    const callId = bench.node.calls(PATIENT, MAIN);
+    await bench.clock.advance(SOON_MS);
+    assert.ok(bench.node.recorded.includes(`INVITE ${callId}-1`));
+  });
+
+  it('remembers a logout when the node restarts and its replica goes back to a snapshot', async () => {
+    const bench = await openBench();
+    await bench.setReplica([login('8005', '1005'), later(login('8006', null))]);
+    await bench.setReplica([login('8005', '1005'), login('8006', '1006')]);
+    await bench.startWarmLogins();
+    await bench.setStandby(false);
+    assert.is(seatsOf(bench), 'ready 1005,loggedOut');
+  });
+
+  it('waits for the store if it has long been unable to read its replica', async () => {
+    const bench = await openBench();
+    await bench.setReplica('down');
+    await bench.clock.advance(60_000);
+    await bench.setStandby(false);
+    assert.is(seatsOf(bench), 'loggedOut,loggedOut');
+  });
+
+  it('applies what only the recovered store knows, and keeps what has changed here', async () => {
+    const bench = await openBench();
+    await bench.setStandby(false);
+    await bench.node.control.phones.command('seat-8005', { kind: 'logout' });
+    bench.logins = [later(login('8005', '1005')), later(login('8006', '1006', '2'))];
+    bench.isStoreDown = false;
+    await bench.clock.advance(3000);
+    assert.is(seatsOf(bench), 'loggedOut,notReady 1006 2');
+  });
+
+  it('offers no further call to a busy seat that the recovered store shows as logged out', async () => {
+    const bench = await openBench();
+    const { node, clock } = bench;
+    await bench.setReplica([login('8005', '1005')]);
+    await bench.setStandby(false);
+    const first = node.calls(PATIENT, MAIN);
+    await clock.advance(200);
+    node.answers(`${first}-1`);
+    bench.logins = [later(login('8005', null))];
+    bench.isStoreDown = false;
+    const second = node.calls('13900139000', MAIN);
+    await clock.advance(3000);
+    assert.is(bench.seat('8005'), 'talking 1005');
+    node.control.sip.onLeg({ kind: 'ended', legId: `${first}-0`, cause: 'hung up' });
+    // The agent's wrap-up ends meanwhile.
+    await clock.advance(60_000);
+    assert.equal([node.recorded.includes(`INVITE ${second}-1`), bench.seat('8005')], [false, 'loggedOut']);
   });
 });
 
