@@ -4,6 +4,7 @@ import { createReadStream } from 'node:fs';
 import { access, readdir, stat } from 'node:fs/promises';
 import { findJsonFile, ifMissing } from '../base/durable-file.js';
 import type { ArchiveManifest } from '../store/archive/archive-port.js';
+import { SERIES } from '../store/archive/series.js';
 import { archiveErrors } from './errors.js';
 import { dateOf, type KnownFile, type SignedManifest, type Verifier } from './register.js';
 
@@ -12,7 +13,14 @@ export interface Note extends KnownFile {
   /** The file's modification time then. */
   readonly modifiedMs: number;
   readonly indexSha256: string;
+  /** Set if the index names rows. Release 1.1 wrote none that does. */
+  readonly hasRowids?: boolean;
   readonly isInS3: boolean;
+}
+
+/** Whether a file's index should be built again. Searches are correct meanwhile, but read the whole day. */
+export function isIndexOutdated({ manifest, hasRowids }: Note): boolean {
+  return SERIES[manifest.series].indexedTable !== undefined && hasRowids !== true;
 }
 
 type Notes = ReadonlyMap<string, Note>;

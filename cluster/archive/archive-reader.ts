@@ -1,7 +1,7 @@
 /** Answers the queries of cluster/store/archive/history.ts from this node's files. */
 import { nowOf, type Clock } from '../base/clock.js';
 import type { ArchiveManifest, ArchivePort, Scope } from '../store/archive/archive-port.js';
-import { dayOfKey, type SeriesName } from '../store/archive/series.js';
+import { dayOfKey, type RecordKey, type SeriesName } from '../store/archive/series.js';
 import type { Row, Statement, StorePort } from '../store/store-port.js';
 import { Store } from '../store/store.js';
 import { ArchiveFolder } from './archive-folder.js';
@@ -34,6 +34,11 @@ export class ArchiveReader implements ArchivePort {
 
   async list(scope: Scope): Promise<readonly ArchiveManifest[]> {
     return this.#select(await this.#options.register.read(), scope);
+  }
+
+  findKeys(file: ArchiveManifest, lookups: readonly string[]): Promise<readonly RecordKey[] | undefined> {
+    const index = this.#options.folder.pathOf(file.sha256, 'index');
+    return this.#use(file, (path) => this.#worker.run('findKeys', path, index, file.series, lookups));
   }
 
   query(file: ArchiveManifest, statement: Statement): Promise<readonly Row[]> {

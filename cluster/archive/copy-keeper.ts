@@ -6,6 +6,7 @@ import { AGAIN, IDLE, type Job } from '../jobs/job.js';
 import { SERIES } from '../store/archive/series.js';
 import { findTimeBeforeJump } from '../store/clock-guard.js';
 import type { Store } from '../store/store.js';
+import { isIndexOutdated } from './archive-folder.js';
 import type { ArchiveTier } from './copies-port.js';
 import type { LocalCopies } from './local-copies.js';
 import { planRegister, type ArchiveFile, type Listing, type Register } from './register.js';
@@ -111,8 +112,10 @@ export class CopyKeeper implements Job {
     const due = [...drafts, ...current]
       .flatMap(({ sha256 }) => notes.get(sha256) ?? [])
       .filter(
-        ({ checkedWallMs, isInS3 }) =>
-          Math.abs(clock.wallMs() - checkedWallMs) >= (isInS3 ? S3_SCRUB_INTERVAL_MS : SCRUB_INTERVAL_MS),
+        (note) =>
+          Math.abs(clock.wallMs() - note.checkedWallMs) >=
+            (note.isInS3 ? S3_SCRUB_INTERVAL_MS : SCRUB_INTERVAL_MS) ||
+          (!note.isInS3 && isIndexOutdated(note)),
       )
       // The files on the disk come first, because an S3 server that is down fails every attempt.
       .toSorted((a, b) => Number(a.isInS3) - Number(b.isInS3));

@@ -15,8 +15,9 @@ import { pullFile, type Collection } from '../files/replicate.js';
 import type { Credentials } from '../pki/credentials.js';
 import { findSigner } from '../pki/signature.js';
 import type { ArchiveManifest } from '../store/archive/archive-port.js';
+import { SERIES } from '../store/archive/series.js';
 import type { DataKeyPort } from '../store/data-key-port.js';
-import { ArchiveFolder, findFileHash, unavailable, type Note } from './archive-folder.js';
+import { ArchiveFolder, findFileHash, isIndexOutdated, unavailable, type Note } from './archive-folder.js';
 import { CHUNK_BYTES, type ArchivePeers, type ArchiveTier } from './copies-port.js';
 import { archiveErrors } from './errors.js';
 import type { FileWorker } from './file-worker.js';
@@ -264,7 +265,7 @@ export class LocalCopies extends ArchiveFolder {
     const { sha256, series } = manifest;
     const known = (await this.readNotes()).get(sha256);
     let indexSha256 = await findFileHash(this.pathOf(sha256, 'index'));
-    if (indexSha256 === undefined || indexSha256 !== known?.indexSha256) {
+    if (indexSha256 === undefined || indexSha256 !== known?.indexSha256 || isIndexOutdated(known)) {
       const index = await worker.run('buildIndex', this.pathOf(sha256), series);
       await replaceFile(this.pathOf(sha256, 'index'), index, { mode: FILE_MODE });
       indexSha256 = sha256Of(Buffer.from(index));
@@ -276,6 +277,7 @@ export class LocalCopies extends ArchiveFolder {
       checkedWallMs: nowOf(clock),
       modifiedMs: (await stat(this.pathOf(sha256))).mtimeMs,
       indexSha256,
+      hasRowids: SERIES[series].indexedTable !== undefined,
       isInS3: known?.isInS3 ?? false,
     });
   }

@@ -2,15 +2,22 @@
  * Tells which files may have a value, such as a patient or the hash of a number, without opening them. A file's index is the
  * sorted 32-bit hashes of its values. Each node derives its own, and keeps it when the file moves to S3.
  *
+ * If the series has an `indexedTable`, a hash is repeated for each row of that table that has it, and a second list gives
+ * the rowids in the same order. Release 1.1 neither writes nor reads that list.
+ *
  * A search reads only a few pages, so each one proves that it is intact. In 32-bit words, a page has a CRC-32 of its number
- * and content, the number of hashes in the whole index, and its share of the hashes.
+ * and content, the length of its list, and its share of the list.
  */
 import { closeSync, openSync, readSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 
 const PAGE_WORDS = 1024;
 const HEADER_WORDS = 2;
-const PAGE_HASHES = PAGE_WORDS - HEADER_WORDS;
+const PAGE_ENTRIES = PAGE_WORDS - HEADER_WORDS;
+/** Stands for the rowid of a value that is in another table, or in too many rows. */
+export const ANY_ROW = 0;
+/** Most calls of a day have the same dialled number, and a search for it fills its page without the index. */
+const ROWS_PER_HASH_MAX = 100;
 
 function wordsOf(text: string): readonly string[] {
   return text.split(/[ ,]+/).filter((word) => word !== '');
@@ -27,67 +34,117 @@ function checksumOf(page: Uint32Array, number: number): number {
   return crc32(page.subarray(1), number);
 }
 
-export function buildIndex(values: Iterable<string>): Uint8Array {
-  const hashes = new Set<number>();
-  for (const value of values) for (const word of wordsOf(value)) hashes.add(hashOf(word));
-  const sorted = Uint32Array.from(hashes).sort();
-  const pages = Math.max(1, Math.ceil(sorted.length / PAGE_HASHES));
-  const words = new Uint32Array(pages * PAGE_WORDS);
-  for (let number = 0; number < pages; number += 1) {
+function pagesOf(entries: number): number {
+  return Math.max(1, Math.ceil(entries / PAGE_ENTRIES));
+}
+
+export function buildIndex(
+  values: Iterable<readonly [value: string, rowid: number]>,
+  hasRowids: boolean,
+): Uint8Array {
+  const found = new Map<number, number[]>();
+  for (const [value, rowid] of values)
+    for (const hash of wordsOf(value).map(hashOf)) {
+      const rowids = found.get(hash);
+      if (rowids === undefined) found.set(hash, [rowid]);
+      else rowids.push(rowid);
+    }
+  const [hashes, rows]: [number[], number[]] = [[], []];
+  for (const hash of Uint32Array.from(found.keys()).sort()) {
+    const rowids = found.get(hash) ?? [];
+    for (const rowid of rowids.length > ROWS_PER_HASH_MAX || rowids.includes(ANY_ROW) ? [ANY_ROW] : rowids) {
+      hashes.push(hash);
+      rows.push(rowid);
+    }
+  }
+  const pages = pagesOf(hashes.length);
+  const words = new Uint32Array((hasRowids ? 2 : 1) * pages * PAGE_WORDS);
+  for (let number = 0; number < words.length / PAGE_WORDS; number += 1) {
     const page = words.subarray(number * PAGE_WORDS, (number + 1) * PAGE_WORDS);
-    page.set(sorted.subarray(number * PAGE_HASHES, (number + 1) * PAGE_HASHES), HEADER_WORDS);
-    page[1] = sorted.length;
+    const first = (number % pages) * PAGE_ENTRIES;
+    page.set((number < pages ? hashes : rows).slice(first, first + PAGE_ENTRIES), HEADER_WORDS);
+    page[1] = hashes.length;
     page[0] = checksumOf(page, number);
   }
   return new Uint8Array(words.buffer);
 }
 
-/**
- * A binary search that reads only the pages that it visits.
- * @throws Error if the index is missing, or one of those pages is damaged.
- */
-function hasAny(path: string, wanted: readonly number[]): boolean {
-  const file = openSync(path, 'r');
+/** Reads only the pages that it needs. Each method throws if one of them is missing or damaged. */
+class IndexReader {
+  readonly #file: number;
+  readonly #pages = new Map<number, Uint32Array>();
+
+  constructor(file: number) {
+    this.#file = file;
+  }
+
+  /** Returns the positions of a hash. The hashes are evenly spread, so they are usually on the first page that is tried. */
+  find(hash: number): readonly number[] {
+    const count = this.#count();
+    let at = Math.floor((hash / 2 ** 32) * count);
+    while (at > 0 && this.#entryAt(0, at - 1) >= hash) at -= 1;
+    while (at < count && this.#entryAt(0, at) < hash) at += 1;
+    const positions: number[] = [];
+    for (; at < count && this.#entryAt(0, at) === hash; at += 1) positions.push(at);
+    return positions;
+  }
+
+  rowidAt(position: number): number {
+    return this.#entryAt(pagesOf(this.#count()), position);
+  }
+
+  #count(): number {
+    return this.#getPage(0)[1] ?? 0;
+  }
+
+  #entryAt(firstPage: number, position: number): number {
+    const page = this.#getPage(firstPage + Math.floor(position / PAGE_ENTRIES));
+    return page[HEADER_WORDS + (position % PAGE_ENTRIES)] ?? 0;
+  }
+
+  #getPage(number: number): Uint32Array {
+    let page = this.#pages.get(number);
+    if (page === undefined) {
+      page = new Uint32Array(PAGE_WORDS);
+      readSync(this.#file, page, 0, page.byteLength, number * page.byteLength);
+      if (page[0] !== checksumOf(page, number)) throw new Error('the index is damaged');
+      this.#pages.set(number, page);
+    }
+    return page;
+  }
+}
+
+/** Returns undefined if the index cannot tell. */
+function search<T>(
+  path: string,
+  values: readonly string[],
+  answer: (positions: readonly number[], index: IndexReader) => T,
+): T | undefined {
+  // An empty value is in no index, but a row may have it.
+  if (values.some((value) => wordsOf(value).length === 0)) return undefined;
+  const wanted = values.flatMap((value) => wordsOf(value).slice(0, 1)).map(hashOf);
+  let file: number | undefined;
   try {
-    const pages = new Map<number, Uint32Array>();
-    const getPage = (number: number): Uint32Array => {
-      let page = pages.get(number);
-      if (page === undefined) {
-        page = new Uint32Array(PAGE_WORDS);
-        readSync(file, page, 0, page.byteLength, number * page.byteLength);
-        if (page[0] !== checksumOf(page, number)) throw new Error('the index is damaged');
-        pages.set(number, page);
-      }
-      return page;
-    };
-    const count = getPage(0)[1] ?? 0;
-    const hashAt = (index: number): number | undefined =>
-      getPage(Math.floor(index / PAGE_HASHES))[HEADER_WORDS + (index % PAGE_HASHES)];
-    return wanted.some((hash) => {
-      for (let [low, high] = [0, count]; low < high;) {
-        const middle = Math.floor((low + high) / 2);
-        const found = hashAt(middle) ?? 0;
-        if (found === hash) return true;
-        if (found < hash) low = middle + 1;
-        else high = middle;
-      }
-      return false;
-    });
+    file = openSync(path, 'r');
+    const index = new IndexReader(file);
+    return answer(
+      wanted.flatMap((hash) => index.find(hash)),
+      index,
+    );
+  } catch {
+    return undefined;
   } finally {
-    closeSync(file);
+    if (file !== undefined) closeSync(file);
   }
 }
 
 /** Returns for each index whether its file may have one of the values. A file without an intact index may. */
 export function searchIndexes(paths: readonly string[], values: readonly string[]): readonly boolean[] {
-  // An empty value is in no index, but a row may have it.
-  if (values.some((value) => wordsOf(value).length === 0)) return paths.map(() => true);
-  const wanted = values.flatMap((value) => wordsOf(value).slice(0, 1)).map(hashOf);
-  return paths.map((path) => {
-    try {
-      return hasAny(path, wanted);
-    } catch {
-      return true;
-    }
-  });
+  return paths.map((path) => search(path, values, (positions) => positions.length > 0) ?? true);
+}
+
+/** Returns the rows of the series' `indexedTable` that may have one of the values, or undefined if any row may. */
+export function findRowids(path: string, values: readonly string[]): readonly number[] | undefined {
+  const rowids = search(path, values, (positions, index) => positions.map((at) => index.rowidAt(at)));
+  return rowids?.includes(ANY_ROW) === false ? rowids : undefined;
 }

@@ -3,7 +3,7 @@ import sqlite, { type Database } from 'node-sqlite3-wasm';
 import type { ArchiveManifest } from '../store/archive/archive-port.js';
 import { SERIES, type RecordKey, type SeriesName } from '../store/archive/series.js';
 import type { Row, Statement } from '../store/store-port.js';
-import { buildIndex, searchIndexes } from './lookup-index.js';
+import { ANY_ROW, buildIndex, findRowids, searchIndexes } from './lookup-index.js';
 import {
   contentOf,
   insertRows,
@@ -143,17 +143,34 @@ export const FILE_TASKS = {
     ),
 
   buildIndex: (path: string, series: SeriesName): Uint8Array =>
-    withDatabase(openFile(path), (database) =>
-      buildIndex(
-        tablesOf(series).flatMap(({ name, lookups = [] }) =>
-          lookups.flatMap((lookup) =>
-            database
-              .all(`SELECT DISTINCT CAST(${lookup} AS TEXT) AS text FROM ${name} WHERE text IS NOT NULL`)
-              .map(({ text }) => text as string),
-          ),
-        ),
-      ),
-    ),
+    withDatabase(openFile(path), (database) => {
+      const { indexedTable } = SERIES[series];
+      const values = tablesOf(series).flatMap(({ name, lookups = [] }) =>
+        lookups.flatMap((lookup) => {
+          const columns = `CAST(${lookup} AS TEXT) AS text, ${name === indexedTable ? 'rowid' : String(ANY_ROW)} AS place`;
+          return database
+            .all(`SELECT DISTINCT ${columns} FROM ${name} WHERE text IS NOT NULL`)
+            .map(({ text, place }) => [text as string, place as number] as const);
+        }),
+      );
+      return buildIndex(values, indexedTable !== undefined);
+    }),
+
+  /** Returns the keys of the records that may have one of the values, or undefined if any record may. */
+  findKeys: (
+    path: string,
+    indexPath: string,
+    series: SeriesName,
+    values: readonly string[],
+  ): readonly RecordKey[] | undefined => {
+    const table = tablesOf(series).find(({ name }) => name === SERIES[series].indexedTable);
+    const rowids = findRowids(indexPath, values);
+    if (table === undefined || rowids === undefined) return undefined;
+    const sql = `SELECT ${table.key} AS record FROM ${table.name} WHERE rowid IN (${LISTED})`;
+    return withDatabase(openFile(path), (database) =>
+      database.all(sql, JSON.stringify(rowids)).map(({ record }) => record as RecordKey),
+    );
+  },
 
   /** Returns the keys of the records that would add nothing to a file. Only they may leave the store. */
   findIncluded: (

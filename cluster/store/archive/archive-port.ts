@@ -46,6 +46,8 @@ type Rows = readonly Readonly<Record<string, unknown>>[];
 export interface ArchivePort {
   /** Returns the current files according to the local replica, the one with the latest rows first. */
   list(scope: Scope): Promise<readonly ArchiveManifest[]>;
+  /** Returns the keys of a file's records that may have one of the values, or undefined if any record may. */
+  findKeys(file: ArchiveManifest, lookups: readonly string[]): Promise<readonly RecordKey[] | undefined>;
   /** Runs a statement on one file, which has only the tables of its series. */
   query(file: ArchiveManifest, statement: Query): Promise<Rows>;
   /** Runs a statement on the files and the store's rows of a period together. The series' keys must be times. */

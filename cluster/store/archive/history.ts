@@ -1,6 +1,7 @@
 /** Runs one statement on the store and on the archive's files, as if the records had never left the store. */
 import type { Row, Statement, StorePort } from '../store-port.js';
 import type { Scope } from './archive-port.js';
+import type { RecordKey } from './series.js';
 
 export interface HistoryQuery<T> extends Scope {
   /**
@@ -8,6 +9,8 @@ export interface HistoryQuery<T> extends Scope {
    * it, so the archive's version counts.
    */
   readonly idOf: (row: T) => string;
+  /** Returns the statement limited to some records. A file whose index names those with the `lookups` runs this instead. */
+  readonly narrow?: ((keys: readonly RecordKey[]) => Statement) | undefined;
   /** For a statement that returns the newest rows, ordered by time and then by ID. Older files are then not opened. */
   readonly newest?: { readonly limit: number; readonly timeOf: (row: T) => number };
 }
@@ -35,14 +38,15 @@ export async function addArchived<T>(
   statement: Statement,
   query: HistoryQuery<T>,
 ): Promise<readonly T[]> {
-  const { idOf, newest } = query;
+  const { idOf, newest, lookups, narrow } = query;
   const files = (await archive?.list(query)) ?? [];
   if (archive === undefined || files.length === 0) return stored;
   let rows = stored;
   for (const file of files) {
     const last = newest && rows[newest.limit - 1];
     if (newest !== undefined && last !== undefined && newest.timeOf(last) > file.toWallMs) break;
-    const archived = (await archive.query(file, statement)) as readonly T[];
+    const keys = narrow && lookups && (await archive.findKeys(file, lookups));
+    const archived = (await archive.query(file, (keys && narrow?.(keys)) ?? statement)) as readonly T[];
     if (archived.length === 0) continue;
     const ids = new Set(archived.map(idOf));
     rows = [...archived, ...rows.filter((row) => !ids.has(idOf(row)))];

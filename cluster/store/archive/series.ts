@@ -17,6 +17,8 @@ export interface Series {
   readonly firstKeyAt: (wallMs: number) => RecordKey;
   /** Limits how long one transaction blocks the other writes. */
   readonly recordsPerBatch: number;
+  /** The table for whose `lookups` a file's index names the rows, so that a search need not read the whole day. */
+  readonly indexedTable?: string;
   /** The files never move to S3. */
   readonly staysLocal?: true;
   /** Returns the SQL condition under which a record must stay in the store. `key` is an SQL expression. */
@@ -52,6 +54,7 @@ const DEFINITIONS = {
     afterDays: WORKING_DAYS,
     firstKeyAt: firstIdAt,
     recordsPerBatch: 200,
+    indexedTable: 'calls',
     // The notes and the patient of a chat have its random ID as their call ID, which tells no day.
     isOpen: (key) =>
       `(length(${key}) <> ${String(ID_LENGTH)} OR ${anyOf(

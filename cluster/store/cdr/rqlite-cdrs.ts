@@ -205,6 +205,10 @@ export class RqliteCdrs implements CdrReadPort {
         number === undefined
           ? party?.flatMap((form) => partyHashes(dataKey, form))
           : endingLookups(dataKey, number),
+      narrow:
+        number === undefined || callIds !== undefined
+          ? undefined
+          : (keys) => planFindCalls({ ...filter, callIds: keys.map(String) }, dataKey),
       idOf: (row) => text(row['call_id']),
       newest: { limit, timeOf: (row) => Number(row['opened_wall_ms']) },
     });

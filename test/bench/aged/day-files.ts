@@ -122,6 +122,7 @@ export class DayFiles {
       checkedWallMs: today * DAY_MS,
       modifiedMs: statSync(folder.pathOf(sha256)).mtimeMs,
       indexSha256: hashOf(index),
+      hasRowids: series === 'calls',
       isInS3: false,
     };
     writeFileSync(folder.pathOf(sha256, 'json'), JSON.stringify(note));

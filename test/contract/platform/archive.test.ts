@@ -7,7 +7,9 @@ import { withArchiveFolder } from '#cluster/archive/archive-reader.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
+import { endingLookups } from '#cluster/store/cdr/call-numbers.js';
 import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
@@ -86,6 +88,44 @@ spec('the archive', { deadlineMs: 60_000 }, (it, before) => {
     for (const table of ['calls', 'call_steps', 'recording_keys', 'agent_states', 'archive_batch'])
       assert.is(await count(table), 0, table);
     for (const id of ['a', 'b', 'd']) assert.equal(await readAll(id), earlier, id);
+  });
+
+  it('reads only the calls with a number, also in the files of 1.1 once it has indexed them again', async (t) => {
+    const { nodes, write, cdrs, storeOf } = await openSite(t, client, ['a']);
+    const { caller, wallMs } = CALLS[3]!;
+    const frequent = Array.from({ length: 101 }, (_, at) => ({
+      wallMs: wallMs + 1 + at,
+      caller: '13900139000',
+    }));
+    await write(...planAgedCalls(dataKey, [...frequent, { wallMs: wallMs + 500, caller, isRecorded: true }]));
+    await nodes.settle();
+    const file = (await nodes.node('a').store.archive!.list({ series: 'calls' }))[1]!;
+    const keysOf = (number: string) =>
+      nodes.node('a').store.archive!.findKeys(file, endingLookups(dataKey, number));
+    const search = async () => [
+      (await cdrs().findCalls({ ...ALWAYS, number: caller })).map(({ callId }) => callId),
+      (await findRecordings(storeOf(), dataKey, { number: '8003', limit: 9 })).map(({ callId }) => callId),
+      (await cdrs().findCalls({ ...ALWAYS, number: '13900139000', limit: 200 })).length,
+    ];
+    const ids = [callIdAt(wallMs + 500), IDS[3]];
+    assert.equal([await keysOf(caller), await keysOf('13900139000')], [ids.toReversed(), undefined]);
+    assert.equal(await search(), [ids, ids, 101]);
+
+    // The index of 1.1 is the first half, and its note does not have the flag.
+    const { copies } = nodes.node('a');
+    const index = readFileSync(copies.pathOf(file.sha256, 'index'));
+    const old = index.subarray(0, index.length / 2);
+    writeFileSync(copies.pathOf(file.sha256, 'index'), old);
+    const note = {
+      ...(await copies.readNotes()).get(file.sha256),
+      indexSha256: sha256Of(old),
+      hasRowids: undefined,
+    };
+    writeFileSync(copies.pathOf(file.sha256, 'json'), JSON.stringify(note));
+    nodes.restart('a');
+    assert.equal([await keysOf(caller), await search()], [undefined, [ids, ids, 101]]);
+    await nodes.settle();
+    assert.equal(await keysOf(caller), ids.toReversed());
   });
 
   it('keeps open and recent records, and moves nothing while the clock is not trusted', async (t) => {
@@ -170,6 +210,7 @@ spec('the archive', { deadlineMs: 60_000 }, (it, before) => {
       zeroed: Buffer.alloc(index.length),
       emptied: Buffer.alloc(0),
       cut: index.subarray(0, 8),
+      wrongRows: Buffer.concat([index.subarray(0, -4088), Buffer.alloc(4088, 1)]),
       flipped: index.map((byte, at) => (at % 4 === 0 ? byte ^ 1 : byte)),
     };
     for (const [name, content] of Object.entries(damagedIndexes)) {

@@ -2,7 +2,7 @@
 import { fillPage } from '#cluster/base/fill-page.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { QUEUEING_STEPS, type CallHandlers } from '#cluster/store/cdr/cdr-read-port.js';
-import type { SqlValue } from '#cluster/store/store-port.js';
+import type { SqlValue, Statement } from '#cluster/store/store-port.js';
 import { LISTED, type Store } from '#cluster/store/store.js';
 import { maskDialled } from '#web-admin/auth/model/mask-numbers.js';
 import type { RecordingView } from './api.js';
@@ -25,7 +25,7 @@ export interface RecordingFilter {
   readonly from?: number | undefined;
   readonly to?: number | undefined;
   readonly callId?: string | undefined;
-  readonly callIds?: readonly string[];
+  readonly callIds?: readonly string[] | undefined;
   readonly number?: string | undefined;
   /** Confirms a match of `number` with the unmasked numbers. */
   readonly isWanted?: (call: Record<'caller' | 'dialled', string>) => boolean;
@@ -173,15 +173,19 @@ export async function findRecordings(
   const { from, to, callId, number, limit, isWanted, masksNumbers = false } = filter;
   const read = (last: IndexRow | undefined): Promise<readonly IndexRow[]> => {
     const cursor = last && { beforeMs: last.started_wall_ms, beforeId: last.call_id };
-    const conditions = conditionsOf({ ...filter, ...cursor }, dataKey);
-    const where = [SELECT, ...conditions.map(([sql]) => sql)].join(' AND ');
-    const sql = `${where} ORDER BY head.started_wall_ms DESC, head.call_id DESC LIMIT ?`;
-    return store.history<IndexRow>([sql, ...conditions.flatMap(([, ...values]) => values), limit], {
+    const plan = (callIds: readonly string[] | undefined): Statement => {
+      const conditions = conditionsOf({ ...filter, ...cursor, callIds }, dataKey);
+      const where = [SELECT, ...conditions.map(([sql]) => sql)].join(' AND ');
+      const sql = `${where} ORDER BY head.started_wall_ms DESC, head.call_id DESC LIMIT ?`;
+      return [sql, ...conditions.flatMap(([, ...values]) => values), limit];
+    };
+    return store.history<IndexRow>(plan(filter.callIds), {
       series: 'calls',
       fromWallMs: from === undefined ? undefined : from - CALL_MS_MAX,
       toWallMs: Math.min(to ?? Infinity, cursor?.beforeMs ?? filter.beforeMs ?? Infinity),
       keys: callId === undefined ? filter.callIds : [callId],
       lookups: number === undefined ? undefined : endingLookups(dataKey, number),
+      narrow: filter.callIds === undefined ? (keys) => plan(keys.map(String)) : undefined,
       idOf: (row) => row.call_id,
       newest: { limit, timeOf: (row) => row.started_wall_ms },
     });
