@@ -46,7 +46,10 @@ export async function addArchived<T>(
     const last = newest && rows[newest.limit - 1];
     if (newest !== undefined && last !== undefined && newest.timeOf(last) > file.toWallMs) break;
     const keys = narrow && lookups && (await archive.findKeys(file, lookups));
-    const archived = (await archive.query(file, (keys && narrow?.(keys)) ?? statement)) as readonly T[];
+    const archived = (await archive.query(
+      file,
+      keys === undefined ? statement : narrow(keys),
+    )) as readonly T[];
     if (archived.length === 0) continue;
     const ids = new Set(archived.map(idOf));
     rows = [...archived, ...rows.filter((row) => !ids.has(idOf(row)))];

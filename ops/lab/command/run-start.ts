@@ -119,6 +119,8 @@ class BoxStart {
   #commands: RpcServer | undefined;
   #demoPage: DemoServer | undefined;
   #history: DemoFacts['history'] = 'none';
+  /** Resolves when the demo HIS has sent its patients, or has failed to. */
+  #fed: Promise<unknown> = Promise.resolve();
   #isAttached = false;
   #traffic: HospitalTraffic | undefined;
   #texts: TextTraffic | undefined;
@@ -163,6 +165,10 @@ class BoxStart {
     const { clock, args, projectRoot } = this.#options;
     if (args.attach !== undefined) await checkAttach(args.attach, this.#box.plan, clock);
     await this.#box.start((work) => this.#step(work));
+    // The remaining steps mostly wait, and the history should be there before a newcomer opens the panel.
+    let onStarted = (): void => undefined;
+    const started = new Promise<void>((resolve) => (onStarted = resolve));
+    if (decideDemoLogin(args)) void this.#addDemoData(started.then(() => this.#fed));
     await this.#step(() => this.#findLeader());
     if (args.attach !== undefined) await this.#attach();
     await this.#step(async () => {
@@ -193,7 +199,10 @@ class BoxStart {
     this.#options.stop.throwIfRequested();
     this.#options.print(`\n${renderStatus(status)}\n\n${this.#renderHints()}`);
     void this.#keepShowing(traffic);
-    if (decideDemoLogin(args)) void this.#startDemo();
+    if (!decideDemoLogin(args)) return;
+    startDemoAgents(this.#box, clock, this.#stopDemo.signal);
+    this.#printEvent('demo data: adding samples and 90 days of history in the background');
+    onStarted();
   }
 
   /** Aborts a start in progress by powering the machines off repeatedly until `bringUp` settles. */
@@ -288,11 +297,13 @@ class BoxStart {
     retrySetUp(clock, () => saveDemoSurgePlan(this.#box)).catch((error: unknown) => {
       this.#printEvent(describe(error));
     });
-    this.#his
+    const fed = this.#his
       .ask('feed', { patients: FED_PATIENTS })
       .then(() => this.#his.ask('feedIrregular'))
       .then(() => this.#his.ask('feedEncounters', { kind: 'discharge', from: 40, count: 3 }))
-      .then(() => this.#his.ask('feedEncounters', { kind: 'visit', from: 43, count: 3 }))
+      .then(() => this.#his.ask('feedEncounters', { kind: 'visit', from: 43, count: 3 }));
+    this.#fed = fed.catch(() => undefined);
+    fed
       .then(() => createDemoCampaigns(this.#box, clock))
       .then(() => cancelDemoClinic(this.#box, this.#his, clock))
       .catch((error: unknown) => {
@@ -318,13 +329,12 @@ class BoxStart {
   }
 
   /** Never rejects: calls do not depend on the demo data. */
-  async #startDemo(): Promise<void> {
+  async #addDemoData(started: Promise<unknown>): Promise<void> {
     const { signal } = this.#stopDemo;
-    startDemoAgents(this.#box, this.#options.clock, signal);
-    this.#printEvent('demo data: adding samples and 90 days of history in the background');
     this.#history = 'adding';
     try {
-      await seedDespitePowerCuts(this.#box, this.#options.clock, signal);
+      await seedDespitePowerCuts(this.#box, started, this.#options.clock, signal);
+      if (signal.aborted) return;
       this.#history = 'complete';
       this.#printEvent('demo data: complete');
     } catch (error) {

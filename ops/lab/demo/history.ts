@@ -1,11 +1,16 @@
 /** Gives the demo hospital a history, so that its reports and forecasts have content. Its contacts have no CDRs. */
 import { planDay, planSegments, readQueueRules } from '#appliance/business/workforce/reports/index.js';
+import { nowOf } from '#cluster/base/clock.js';
+import { MINUTE_MS } from '#cluster/base/durations.js';
 import { seededRng } from '#cluster/base/rng.js';
 import type { DemoContext } from './context.js';
 import { DemoDay } from './demo-day.js';
 import { addDays, dayOf, listDays, periodOf } from '#cluster/base/calendar.js';
 
 const DAYS = 90;
+/** Archiving the older half costs more than adding all of it, so it waits until a newcomer has looked around. */
+const ARCHIVE_AFTER_MS = 10 * MINUTE_MS;
+const PAUSE_ARCHIVE = "INSERT OR REPLACE INTO archive_pauses (series, until_wall_ms) VALUES ('activity', ?)";
 
 const STATES = `INSERT OR IGNORE INTO agent_states (seat, agent, state, reason, from_wall_ms, to_wall_ms)
   SELECT 'demo-' || (value ->> 0), value ->> 0, value ->> 1, iif(value ->> 1 = 'notReady', '1', NULL), value ->> 2, value ->> 3
@@ -34,6 +39,7 @@ export async function addDemoHistory({
     const { from, to } = periodOf([day, day], zone);
     const demo = new DemoDay(day, from, agents, rules, seededRng(day));
     await store.write([
+      [PAUSE_ARCHIVE, nowOf(clock) + ARCHIVE_AFTER_MS],
       planSegments(null, demo.segments),
       [STATES, JSON.stringify(demo.states)],
       [RATINGS, from, to],

@@ -18,9 +18,12 @@ import { addDemoTriage } from './triage.js';
 
 /**
  * In the order in which they are added. Each adds only what is missing. `history` reads `surveys`, `rosters` needs
- * `history`, and `consents` needs `consentTemplates`. Those from `consents` on need the demo HIS.
+ * `history`, and `consents` needs `consentTemplates`. Those from `consents` on need the demo HIS. The history slows the
+ * panel down most, so it comes first.
  */
 export const DEMO_PARTS = {
+  surveys: addDemoSurveys,
+  history: addDemoHistory,
   articles: addDemoArticles,
   tickets: addDemoTickets,
   consentTemplates: addDemoTemplates,
@@ -28,10 +31,8 @@ export const DEMO_PARTS = {
   reviews: addDemoReviews,
   triage: addDemoTriage,
   risk: addDemoRisk,
-  surveys: addDemoSurveys,
   bookings: addDemoBookings,
   attendance: addDemoAttendance,
-  history: addDemoHistory,
   rosters: addDemoRosters,
   storage: addDemoStorage,
   backupTarget: addDemoBackupTarget,
@@ -41,3 +42,6 @@ export const DEMO_PARTS = {
 };
 
 export type DemoPart = keyof typeof DEMO_PARTS;
+
+/** The parts before this one need only the store and call control, so they are added while the demo is still starting. */
+export const FIRST_LATE_PART: DemoPart = 'storage';

@@ -37,7 +37,7 @@ const NEXT_LINK = `(() => {
 })()`;
 
 /** Resolves to the time from a click to the first frame in which the page has no placeholder and no open request. */
-const OPEN_NEXT_PAGE = `new Promise((resolve, reject) => {
+export const OPEN_NEXT_PAGE = `new Promise((resolve, reject) => {
   globalThis.plainFetch ??= fetch;
   let open = 0;
   globalThis.fetch = (...args) => {

@@ -142,6 +142,7 @@ spec('DR promotion and failback', { deadlineMs: 120_000 }, (it, before) => {
     await approve('promote');
     await operationWhen(isDone('openCalls'));
     await talk(phone, 3);
+    await operationWhen(isDone('recoverStore'));
     await assertRejects(approve('promoteOverride'), /DR_ALREADY_PROMOTED/);
     // The call that was made during the WAN cut is only on the lost disks.
     await findClosedRecords(queryDr, CALLERS, 2);

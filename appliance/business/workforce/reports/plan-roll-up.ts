@@ -4,8 +4,10 @@ import { periodOf, QUARTER_HOUR_MS, slotsOf } from '#cluster/base/calendar.js';
 import { AGGREGATES, COUNTS, countWhere, MEASURES, sumOf, WAIT_CLASSES } from './model/measures.js';
 import { columnOf, SEGMENT_FIELDS, type Segment } from './model/segment.js';
 
+/** Converting each row to JSONB once saves a third of the time. The offset keeps SQLite from doing so for each column. */
 const INSERT_SEGMENTS = `INSERT OR REPLACE INTO report_segments (period_wall_ms, ${SEGMENT_FIELDS.map(columnOf).join(', ')})
-  SELECT ?1, ${SEGMENT_FIELDS.map((_, at) => `value ->> ${String(at)}`).join(', ')} FROM json_each(?2)`;
+  SELECT ?1, ${SEGMENT_FIELDS.map((_, at) => `value ->> ${String(at)}`).join(', ')}
+  FROM (SELECT jsonb(value) AS value FROM json_each(?2) LIMIT -1 OFFSET 0)`;
 
 /** @param periodWallMs The quarter hour in which the contacts began, or null for demo data. */
 export function planSegments(periodWallMs: number | null, segments: readonly Segment[]): Statement {
