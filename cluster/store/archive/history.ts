@@ -1,6 +1,6 @@
 /** Runs one statement on the store and on the archive's files, as if the records had never left the store. */
 import type { Row, Statement, StorePort } from '../store-port.js';
-import type { Scope } from './archive-port.js';
+import type { ArchiveManifest, ArchivePort, Scope } from './archive-port.js';
 import type { RecordKey } from './series.js';
 
 export interface HistoryQuery<T> extends Scope {
@@ -31,6 +31,17 @@ export async function readHistory<T = Row>(
   return addArchived(store, stored, statement, query);
 }
 
+/** Returns the statement for only those records of a file that may have the query's lookups, if its index tells them. */
+async function narrowed(
+  archive: ArchivePort,
+  file: ArchiveManifest,
+  { lookups, narrow }: Pick<HistoryQuery<never>, 'lookups' | 'narrow'>,
+): Promise<Statement | undefined> {
+  if (lookups === undefined || narrow === undefined) return undefined;
+  const keys = await archive.findKeys(file, lookups);
+  return keys && narrow(keys);
+}
+
 /** Like `readHistory`, for rows that have just been read from the store in another way. */
 export async function addArchived<T>(
   { archive }: StorePort,
@@ -38,17 +49,16 @@ export async function addArchived<T>(
   statement: Statement,
   query: HistoryQuery<T>,
 ): Promise<readonly T[]> {
-  const { idOf, newest, lookups, narrow } = query;
+  const { idOf, newest } = query;
   const files = (await archive?.list(query)) ?? [];
   if (archive === undefined || files.length === 0) return stored;
   let rows = stored;
   for (const file of files) {
     const last = newest && rows[newest.limit - 1];
     if (newest !== undefined && last !== undefined && newest.timeOf(last) > file.toWallMs) break;
-    const keys = narrow && lookups && (await archive.findKeys(file, lookups));
     const archived = (await archive.query(
       file,
-      keys === undefined ? statement : narrow(keys),
+      (await narrowed(archive, file, query)) ?? statement,
     )) as readonly T[];
     if (archived.length === 0) continue;
     const ids = new Set(archived.map(idOf));
