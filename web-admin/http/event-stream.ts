@@ -5,6 +5,7 @@
  * latest values, so slow clients use no extra memory.
  */
 import { compactTextOf, jsonTextOf } from '../site-state/json-text.js';
+import type { StreamView } from '../site-state/model/page-link.js';
 import type { SiteSnapshot } from '../site-state/site-snapshot.js';
 
 export type Topic = Exclude<keyof SiteSnapshot, 'atWallMs'>;
@@ -47,20 +48,38 @@ export function streamsMaxOf(seats: number): number {
   return STREAMS_BESIDE_SEATS + 2 * seats;
 }
 
-/** Each list of nodes without the values that change at every poll. */
-const steadyNodes = new WeakMap<object, object>();
-
-/** Returns the JSON by which a change of the topic is detected. */
-function comparedTextOf(snapshot: SiteSnapshot, topic: Topic): string {
-  if (topic !== 'nodes') return textOf(snapshot[topic]);
-  const steady =
-    steadyNodes.get(snapshot.nodes) ??
-    snapshot.nodes.map((node) =>
-      node.state === 'fresh' ? { ...node, seenWallMs: 0, clockAheadMs: 0 } : node,
-    );
-  steadyNodes.set(snapshot.nodes, steady);
-  return jsonTextOf(steady);
+/** Returns a function that derives a text from a list only once, however many clients ask. */
+function once<List extends object>(derive: (list: List) => object): (list: List) => string {
+  const texts = new WeakMap<List, string>();
+  return (list) => {
+    const text = texts.get(list) ?? JSON.stringify(derive(list));
+    texts.set(list, text);
+    return text;
+  };
 }
+
+/** For the topics in which not every change is worth an event: the text that changes with those that are. */
+type Comparisons = Partial<Record<Topic, (snapshot: SiteSnapshot) => string>>;
+
+const steadyNodes = once((nodes: SiteSnapshot['nodes']) =>
+  nodes.map((node) => (node.state === 'fresh' ? { ...node, seenWallMs: 0, clockAheadMs: 0 } : node)),
+);
+const nodeStates = once((nodes: SiteSnapshot['nodes']) =>
+  nodes.map(({ nodeId, state, speech }) => [nodeId, state, speech]),
+);
+const waitingCounts = once((queues: SiteSnapshot['queues']) =>
+  queues.map(({ departmentId, waiting }) => [departmentId, waiting]),
+);
+
+const COMPARISONS: Readonly<Record<StreamView, Comparisons>> = {
+  site: { nodes: ({ nodes }) => steadyNodes(nodes) },
+  // The workspace shows none of the counters that every call of the site changes.
+  seat: {
+    nodes: ({ nodes }) => nodeStates(nodes),
+    queues: ({ queues }) => waitingCounts(queues),
+    capacity: () => '',
+  },
+};
 
 function textOf(value: SiteSnapshot[Topic]): string {
   return typeof value === 'object' ? jsonTextOf(value) : JSON.stringify(value ?? null);
@@ -70,6 +89,7 @@ function textOf(value: SiteSnapshot[Topic]): string {
 export class EventStream {
   readonly #writer: StreamWriter;
   readonly #isCompact: boolean;
+  readonly #comparisons: Comparisons;
   /** What the client has. */
   #sent: SiteSnapshot | undefined;
   #latest: SiteSnapshot | undefined;
@@ -78,9 +98,10 @@ export class EventStream {
   #missedHeartbeats = 0;
 
   /** @param isCompact Whether unchanged calls and seats are sent as their previous index (`applyTopics`). */
-  constructor(writer: StreamWriter, isCompact = false) {
+  constructor(writer: StreamWriter, isCompact = false, view: StreamView = 'site') {
     this.#writer = writer;
     this.#isCompact = isCompact;
+    this.#comparisons = COMPARISONS[view];
   }
 
   send(snapshot: SiteSnapshot): void {
@@ -105,6 +126,10 @@ export class EventStream {
     this.#flush(undefined);
   }
 
+  #comparedTextOf(snapshot: SiteSnapshot, topic: Topic): string {
+    return this.#comparisons[topic]?.(snapshot) ?? textOf(snapshot[topic]);
+  }
+
   #flush(atWallMs: number | undefined): void {
     const [sent, latest] = [this.#sent, this.#latest];
     if (this.#isFull || latest === undefined) return;
@@ -112,7 +137,7 @@ export class EventStream {
     const changed = TOPICS.filter((topic) =>
       sent === undefined
         ? latest[topic] !== undefined
-        : comparedTextOf(latest, topic) !== comparedTextOf(sent, topic),
+        : this.#comparedTextOf(latest, topic) !== this.#comparedTextOf(sent, topic),
     );
     if (changed.length === 0) return;
     const parts = changed.map((topic) => {

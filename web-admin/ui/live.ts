@@ -1,5 +1,5 @@
 /** Connects the page to the live site snapshot (web-admin/site-state/model/page-link.ts). */
-import { useSyncExternalStore } from 'react';
+import { useEffect, useSyncExternalStore } from 'react';
 import { PageLink, type PageState } from '../site-state/model/page-link.ts';
 
 const POLL_INTERVAL_MS = 500;
@@ -33,8 +33,8 @@ let pausedUntilMs = 0;
 let pendingRender: number | undefined;
 
 const link = new PageLink({
-  open: (onEvent) => {
-    const source = new EventSource('/api/stream?format=compact');
+  open: (onEvent, view) => {
+    const source = new EventSource(`/api/stream?format=compact${view === 'site' ? '' : `&view=${view}`}`);
     for (const name of ['snapshot', 'heartbeat', 'over'] as const)
       source.addEventListener(name, (event: MessageEvent<string>) => {
         // Close the source, or the browser would reconnect automatically.
@@ -104,6 +104,14 @@ export function stopLive(): void {
   watch = undefined;
   link.stop();
   render();
+}
+
+/** While the component is shown, the snapshot has only the user's own seat and calls (site-state/model/seat-view.ts). */
+export function useSeatView(isWanted: boolean): void {
+  useEffect(() => {
+    link.setView(isWanted ? 'seat' : 'site');
+    return () => link.setView('site');
+  }, [isWanted]);
 }
 
 function subscribe(listener: () => void): () => void {

@@ -88,7 +88,7 @@ export class WorkspaceSession {
 
   async #followStream(): Promise<never> {
     const { client, agentId } = this.#options;
-    const input = await client.open('GET', '/api/stream?format=compact');
+    const input = await client.open('GET', '/api/stream?format=compact&view=seat');
     let snapshot: SiteSnapshot | undefined;
     for await (const line of createInterface({ input })) {
       if (!line.startsWith('data: {')) continue;

@@ -26,6 +26,9 @@ export interface PageState {
 
 export type StreamEvent = 'snapshot' | 'heartbeat' | 'over';
 
+/** `seat` leaves out the seats and calls that an agent's workspace does not show (seat-view.ts). */
+export type StreamView = 'site' | 'seat';
+
 export interface PageStream {
   /**
    * True if the server responded with something other than a stream. The browser itself retries when there is no
@@ -36,7 +39,7 @@ export interface PageStream {
 }
 
 export interface PageLinkOptions {
-  readonly open: (onEvent: (event: StreamEvent, data: string) => void) => PageStream;
+  readonly open: (onEvent: (event: StreamEvent, data: string) => void, view: StreamView) => PageStream;
   /** Called when the link is lost. Each idle connection to a dead node would otherwise waste one attempt to reopen. */
   readonly dropIdleConnections: () => void;
   /** The browser's wall clock. */
@@ -78,6 +81,7 @@ export class PageLink {
   readonly #options: PageLinkOptions;
   #state = NOTHING;
   #stream: PageStream | undefined;
+  #view: StreamView = 'site';
   #openedAtMs = 0;
   /** Browser time of the last event, or of the start of waiting. */
   #heardAtMs = 0;
@@ -112,6 +116,13 @@ export class PageLink {
     if (this.#state.isRefused) this.#open();
   }
 
+  /** Replaces the stream if it has another view. The last snapshot stays until the new stream has sent its first. */
+  setView(view: StreamView): void {
+    if (view === this.#view) return;
+    this.#view = view;
+    if (this.#stream !== undefined) this.#open();
+  }
+
   /**
    * Checks the connection; call it twice a second. A node that loses power does not close its connections, so silence
    * is the only sign of failure.
@@ -136,8 +147,11 @@ export class PageLink {
       this.#options.dropIdleConnections();
       this.#set({ link: 'lost' });
     }
-    if (stream.isRefused && !this.#state.isRefused && openMs > REOPEN_MS) this.#set({ isRefused: true });
-    else if (isSilent && openMs > SILENCE_TIMEOUT_MS) this.#open();
+    if (stream.isRefused && !this.#state.isRefused && openMs > REOPEN_MS) {
+      // During an upgrade the page may have moved to a node of release 1.1, which refuses to be asked for a view.
+      this.#view = 'site';
+      this.#set({ isRefused: true });
+    } else if (isSilent && openMs > SILENCE_TIMEOUT_MS) this.#open();
   }
 
   /** Opens a stream and marks the data as stale, without yet reporting the link as lost. */
@@ -152,7 +166,7 @@ export class PageLink {
     this.#openedAtMs = this.#options.nowMs();
     this.#stream = this.#options.open((event, data) => {
       this.#onEvent(event, data);
-    });
+    }, this.#view);
     if (this.#state.isRefused) this.#set({ isRefused: false });
   }
 

@@ -4,7 +4,10 @@
 import { get, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { streamsMaxOf } from '#web-admin/http/event-stream.js';
+import { applyTopics } from '#web-admin/site-state/model/page-link.js';
+import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { callOf, prepareScreenPop, seatOf, talkingAt } from '#test/support/panel/screen-pop-site.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
@@ -31,10 +34,19 @@ function countConnections({ server }: OpenedPanel): Promise<number> {
   });
 }
 
-async function read(panel: OpenedPanel, port: number, cookie: string, last?: string): Promise<Reader> {
+async function read(
+  panel: OpenedPanel,
+  port: number,
+  cookie: string,
+  last?: string,
+  query = '',
+): Promise<Reader> {
   const headers = { ...panel.headers(cookie), ...(last === undefined ? {} : { 'last-event-id': last }) };
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
-    get({ host: '127.0.0.1', port, path: '/api/stream', headers, agent: false }, resolve).on('error', reject);
+    get({ host: '127.0.0.1', port, path: `/api/stream${query}`, headers, agent: false }, resolve).on(
+      'error',
+      reject,
+    );
   });
   let [text, isClosed] = ['', false];
   response.setEncoding('utf8').on('data', (chunk: string) => (text += chunk));
@@ -51,6 +63,43 @@ spec('snapshot stream route', (it) => {
     const { node, nodes } = JSON.parse(snapshot) as { node: string; nodes: readonly object[] };
     assert.equal([node, nodes.length], ['a', 3]);
     reader.response.destroy();
+  });
+
+  it("sends an agent's workspace only its own seat and calls, and nothing for the calls of others", async (t) => {
+    const panel = await openPanel();
+    const port = await listen(t, panel);
+    const cookie = await panel.logIn(['agent'], ['reception']);
+    const { show } = await prepareScreenPop(panel);
+    const reader = await read(panel, port, cookie, undefined, '?format=compact&view=seat');
+    t.defer(() => void reader.response.destroy());
+    const events = () =>
+      [...reader.text().matchAll(/^data: (\{.*\})$/gm)].map(
+        ([, json = '']) => JSON.parse(json) as SiteSnapshot,
+      );
+    const until = (expected: string): Promise<unknown> =>
+      waitFor(expected, () => {
+        const page = events().reduce<SiteSnapshot | undefined>(applyTopics, undefined);
+        const shown = `${String(page?.seats.map((one) => one.extension))} / ${String(page?.calls.map((one) => one.callId))}`;
+        return shown === expected || notYet(shown);
+      });
+    const [own, busy] = [seatOf('8001'), seatOf('8002', { state: 'talking' })];
+    const theirs = callOf('theirs', talkingAt('8002'));
+    await until('8001 / ');
+
+    const before = events().length;
+    await show([theirs], [own, busy]);
+    await show([theirs, callOf('ringing', { ringingSeatIds: ['seat-8001'] })], [own, busy]);
+    await until('8001 / ringing');
+    assert.is(events().length, before + 1);
+
+    const colleague = { kind: 'seat', seatId: 'seat-8002' };
+    await show([callOf('consultation', { ...talkingAt('8001'), caller: colleague })], [own, busy]);
+    await until('8001,8002 / consultation');
+    await show([theirs], [seatOf('8001', { state: 'wrapUp', callId: 'theirs' }), busy]);
+    await until('8001,8002 / theirs');
+    // A phone must be chosen for the next login.
+    await show([theirs], [seatOf('8001', { state: 'loggedOut', agentId: undefined }), busy, seatOf('8003')]);
+    await until('8001,8002,8003 / ');
   });
 
   it('does not start for a client that disconnected during authentication', async (t) => {

@@ -35,6 +35,7 @@ export const SITE_API = {
         format: Type.Optional(
           Type.Enum(['full', 'compact'], { description: 'Choose one of the listed values.' }),
         ),
+        view: Type.Optional(Type.Enum(['site', 'seat'], { description: 'Choose one of the listed values.' })),
       },
       strict,
     ),

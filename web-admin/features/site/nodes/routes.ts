@@ -1,13 +1,17 @@
 /** Routes for the live site state and for node and address commands. */
 import type { FastifyReply } from 'fastify';
 import type { MethodName } from '#cluster/base/contract.js';
+import { every } from '#cluster/base/every.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { Session } from '#web-admin/auth/identity.js';
+import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
 import { isWallBoard, CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
 import type { Contracts, Service } from '#web-admin/site-state/commands-port.js';
 import type { Directory } from '#appliance/business/base/directory.js';
 import { EventStream, streamsMaxOf } from '#web-admin/http/event-stream.js';
+import type { StreamView } from '#web-admin/site-state/model/page-link.js';
+import { seatViewOf } from '#web-admin/site-state/model/seat-view.js';
 import { jsonTextOf } from '#web-admin/site-state/json-text.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
@@ -91,7 +95,7 @@ class Streams {
   }
 
   /** Streams snapshots until the client disconnects or the session ends. */
-  serve(session: Session, reply: FastifyReply, isCompact: boolean): FastifyReply {
+  serve(session: Session, reply: FastifyReply, isCompact: boolean, view: StreamView): FastifyReply {
     const { live, clock, identity } = this.#parts;
     const { raw } = reply;
     // The client disconnected during authentication, so no further `close` event will fire.
@@ -101,11 +105,15 @@ class Streams {
     reply.hijack();
     raw.writeHead(200, { ...reply.getHeaders(), ...HEAD } as Record<string, string>);
     raw.write('retry: 1000\n\n');
-    const stream = new EventStream(raw, isCompact);
+    const stream = new EventStream(raw, isCompact, view);
     const send = (snapshot: SiteSnapshot): void => {
       // The account's roles may have changed since the stream was opened.
       const account = identity.options.cache.findAccount(session.account.accountId);
-      if (account !== undefined) stream.send(live.snapshotOf(account, snapshot));
+      if (account === undefined) return;
+      const visible = live.snapshotOf(account, snapshot);
+      stream.send(
+        view === 'site' ? visible : seatViewOf(visible, findAgent(live.directory, account.name)?.id),
+      );
     };
     this.#count += 1;
     const stopListening = live.onChange(send);
@@ -113,10 +121,9 @@ class Streams {
     raw.on('drain', () => {
       if (!raw.writableEnded) stream.drained();
     });
-    let timer = clock.schedule(HEARTBEAT_INTERVAL_MS, () => {
-      heartbeat();
-    });
-    const heartbeat = (): void => {
+    const closed = new AbortController();
+    // The heartbeats of all streams fall into step, and so wake the process once.
+    every(HEARTBEAT_INTERVAL_MS, { clock, signal: closed.signal }, () => {
       if (raw.writableEnded || stream.missedHeartbeats > MISSED_HEARTBEATS_MAX) {
         raw.destroy();
         return;
@@ -125,10 +132,9 @@ class Streams {
         stopListening();
         raw.end('event: over\ndata: 0\n\n');
       } else stream.heartbeat(clock.wallMs());
-      timer = clock.schedule(HEARTBEAT_INTERVAL_MS, heartbeat);
-    };
+    });
     raw.on('close', () => {
-      timer.cancel();
+      closed.abort();
       stopListening();
       this.#count -= 1;
     });
@@ -161,7 +167,7 @@ function addLive(routes: RouteRegistry, parts: RouteParts): void {
     // A HEAD request would otherwise never complete.
     request.method === 'HEAD'
       ? reply.headers(HEAD).send()
-      : streams.serve(session, reply, query.format === 'compact'),
+      : streams.serve(session, reply, query.format === 'compact', query.view ?? 'site'),
   );
   routes.add('GET /api/directory', ({ session, reply }) =>
     sendText(reply, directoryFor(session, live.directory)),

@@ -28,10 +28,12 @@ class Desk {
   nowMs = START;
   isSeen = true;
   readonly streams: FakeStream[] = [];
+  readonly views: string[] = [];
   /** The number of streams opened before each drop of the idle connections. */
   readonly drops: number[] = [];
   readonly link = new PageLink({
-    open: (hear) => {
+    open: (hear, view) => {
+      this.views.push(view);
       const stream = new FakeStream(hear);
       this.streams.push(stream);
       return stream;
@@ -70,6 +72,21 @@ class Desk {
 }
 
 spec('page connection to the panel', (it) => {
+  it('changes the view without losing the link, and gives the view up if a node refuses it', () => {
+    const desk = new Desk();
+    desk.show('a');
+    desk.link.setView('seat');
+    desk.link.setView('seat');
+    assert.equal([desk.views, desk.open], [['site', 'seat'], 1]);
+    assert.equal([desk.link.state.link, desk.link.state.snapshot?.node], ['open', 'a']);
+    desk.stream.emit('over', 0);
+    desk.link.reopen();
+    desk.stream.isRefused = true;
+    desk.wait(1000);
+    desk.link.reopen();
+    assert.equal(desk.views, ['site', 'seat', 'seat', 'site']);
+  });
+
   it('is lost when the first stream never opens, and keeps retrying', () => {
     const desk = new Desk();
     desk.wait(3000);

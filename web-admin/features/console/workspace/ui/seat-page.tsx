@@ -2,12 +2,13 @@
 import { Empty, Skeleton } from 'antd';
 import { useEffect, type ReactNode } from 'react';
 import { findAgent } from '#appliance/business/base/model/directory-lookups.ts';
+import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.ts';
 import { findOwnSeat } from '#web-admin/site-state/model/own-seat.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { useLivePart } from '#web-admin/ui/live.ts';
+import { useLivePart, useSeatView } from '#web-admin/ui/live.ts';
 import { ShortcutHelp } from '#web-admin/ui/shortcuts.tsx';
-import { useSite } from '#web-admin/ui/site-context.ts';
+import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { ConferenceControls } from '../../../telephony/conference/ui/conference-controls.tsx';
 import { ConversationPanel } from '../../../channels/inbox/ui/conversation-panel.tsx';
 import { ConversationTabs, useSelection } from '../../../channels/inbox/ui/conversation-tabs.tsx';
@@ -115,6 +116,8 @@ function Workspace(): ReactNode {
 export default function SeatPage(): ReactNode {
   const t = useTexts();
   const { account, directory } = useSite();
+  // A supervisor is alerted to other agents' calls on every page.
+  useSeatView(!hasRole(account, ...SUPERVISOR_ROLES));
   const isLinked = useLivePart(({ link }) => link === 'open');
   const isLoggedIn = useLivePart(
     ({ snapshot }) => snapshot && findOwnSeat(directory, snapshot, account.name) !== undefined,

@@ -3,6 +3,7 @@ import { Input } from 'antd';
 import { useEffect, useId, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import type { PhoneDestination } from '#cluster/contracts/phone-control.ts';
 import { codeText, useI18n } from '#web-admin/ui/i18n.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useDialogFocus } from '#web-admin/ui/use-dialog-focus.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
@@ -26,14 +27,20 @@ const SEAT_TONES: Readonly<Record<string, Entry['tone']>> = {
   talking: 'bad',
 };
 const SHOWN_MAX = 60;
+const PRESENCE_INTERVAL_MS = 1000;
 
 function useEntries(hasDepartments: boolean): readonly Entry[] {
   const { t, language, department, agent } = useTranslator();
   const { directory } = useSite();
-  const live = useSeatPart((own, { seats, queues }) => ({
-    seats: seats.filter(({ seatId }) => seatId !== own.seatId),
-    queues: hasDepartments ? queues : [],
-  }));
+  // The workspace's stream has only the agent's own seat. Until the others arrive, it provides the departments.
+  const { data: site } = useApi('GET /api/live', { refetchInterval: PRESENCE_INTERVAL_MS });
+  const live = useSeatPart((own, streamed) => {
+    const { seats, queues } = site ?? streamed;
+    return {
+      seats: seats.filter(({ seatId }) => seatId !== own.seatId),
+      queues: hasDepartments ? queues : [],
+    };
+  });
   const departments = (live?.queues ?? []).map(({ departmentId, seatsIn, seatsReady, waiting }): Entry => ({
     key: `department ${departmentId}`,
     to: { departmentId },
