@@ -8,6 +8,7 @@ import { exampleSite } from '#firmware-config/defaults/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { maskLiveCalls } from '#web-admin/auth/model/mask-numbers.js';
+import { seatViewOf } from '#web-admin/site-state/model/seat-view.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
@@ -108,7 +109,7 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
       });
     });
     await site.show(calls, [seatOf('8001', { stateSinceWallMs: Date.now(), ...own }), ...colleagues]);
-    const { nodes, seats, queues, calls: shown } = pages.panel.live.siteSnapshot();
+    const { nodes, seats, queues, calls: shown } = seatViewOf(pages.panel.live.siteSnapshot(), '1001');
     await pages.show({ nodes: nodes.slice(0, 1), seats, queues, calls: maskLiveCalls(shown, ['agent']) });
   }
 
@@ -188,6 +189,7 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
     await page.keyboard.press('Alt+X');
     await see('.directory input:focus');
     await page.keyboard.type('李娜');
+    await see('.directory [aria-selected=true]');
     assert.equal(await press('Enter'), phone({ action: 'consult', callId: 'c-1', to: { number: '8002' } }));
     const consultation = callOf('c-2', {
       ...talkingAt('8002'),
@@ -202,6 +204,7 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
       consultation,
     );
     await see('.my-second-call');
+    await page.getByText('8002 李娜').first().waitFor();
     await page.locator('.directory').waitFor({ state: 'detached' });
     await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/workspace-consulting.png') });
     assert.equal(await press('Alt+Q'), phone({ action: 'cancelTransfer', callId: 'c-2' }));
@@ -226,6 +229,15 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
     assert.equal(await press('Enter'), phone({ action: 'dial', to: { number: '13900139000' } }));
     await page.locator('.directory').waitFor({ state: 'detached' });
     await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/workspace-idle.png') });
+  });
+
+  it("asks for the agent's own view of the site only while it is open", async () => {
+    const until = (url: string) =>
+      waitFor(url, async () => (await pages.page.evaluate('globalThis.streamUrl')) === url);
+    await pages.page.evaluate("location.hash = '#/overview'");
+    await until('/api/stream?format=compact');
+    await pages.page.evaluate("location.hash = '#/seat'");
+    await until('/api/stream?format=compact&view=seat');
   });
 
   for (const [language, suffix] of [
@@ -261,6 +273,7 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
       assert.equal(await findViolations(page), []);
       await page.keyboard.press('Alt+X');
       await see('.directory input:focus');
+      await see('.directory li:has-text("8002")');
       for (let row = 0; row < 3; row += 1) await page.keyboard.press('ArrowDown');
       await shoot('workspace-transfer');
       assert.equal(await findViolations(page), []);

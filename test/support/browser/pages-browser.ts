@@ -22,8 +22,9 @@ const STREAM = `
   globalThis.EventSource = class extends EventTarget {
     static CLOSED = 2;
     readyState = 1;
-    constructor() {
+    constructor(url) {
       super();
+      globalThis.streamUrl = url;
       sources.add(this);
       setTimeout(() => this.emit('snapshot', globalThis.shown));
       this.heartbeats = setInterval(() => this.emit('heartbeat', String(Date.now())), 500);
