@@ -154,6 +154,11 @@ export const businessErrors = defineErrors({
     action: 'Check the address and the access key on the Surveys page.',
     retryable: true,
   },
+  HIS_INDEX_BEHIND: {
+    message: 'messages from the HIS are still waiting to be indexed',
+    action: 'Try again in a moment. If it lasts, check the store and the load on the Nodes page.',
+    retryable: true,
+  },
   HIS_OVERLOADED: {
     message: '{count} messages are already waiting for the store',
     action: 'Check the store on the Nodes page. The sender repeats the message.',

@@ -79,6 +79,7 @@ async function main(): Promise<void> {
       createAdapter: (config, context) =>
         createAdapter(config, { ...context, listenAddress: node.loopbackAddress }),
       breakerOpenMs: BREAKER_OPEN_MS,
+      location: own.location === 'dr' ? 'dr' : 'site',
     },
     signal,
     triage: {

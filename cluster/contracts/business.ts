@@ -177,6 +177,8 @@ export interface InterfaceStatus {
   readonly lastOutboundWallMs: number | null;
   readonly counts: Readonly<Record<'received' | 'refused' | 'sent' | 'failed', number>>;
   readonly backlog: { readonly waiting: number; readonly dead: number; readonly oldestWallMs: number | null };
+  /** The site's acknowledged messages that wait to be indexed. Absent if there are none. */
+  readonly unindexed?: { readonly count: number; readonly oldestWallMs: number };
 }
 
 export interface BusinessStatus {
@@ -217,7 +219,8 @@ export interface LoggedMessage {
   readonly direction: 'in' | 'out';
   /** Such as `ADT^A08` or `GET Patient`. */
   readonly type: string;
-  readonly outcome: 'ok' | 'duplicate' | 'refused' | 'notSent' | 'unknown';
+  /** `held`: acknowledged, and then put on the review list. */
+  readonly outcome: 'ok' | 'duplicate' | 'held' | 'refused' | 'notSent' | 'unknown';
   readonly durationMs: number | null;
 }
 
@@ -297,6 +300,8 @@ export const HIS_CONTRACT = {
     beforeId: optional(integer(0)),
     limit: integer(1),
   }).returns<{ readonly messages: readonly LoggedMessage[] }>(),
+  /** Resolves once the messages acknowledged so far are in the index or the review list. @throws HIS_INDEX_BEHIND */
+  indexMessages: method({}).returns<{ readonly done: true }>(),
   /** @throws HIS_NOT_FOUND */
   messageContent: method({ id: integer(0) }).returns<MessageContent>(),
 

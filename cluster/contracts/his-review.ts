@@ -5,7 +5,8 @@ import type { Patient } from './patient.js';
 
 /** The value in which a message contradicts the patient that it names. */
 export type Contradiction = 'authority' | 'name' | 'sex' | 'birthDate' | 'idNumber';
-export type ReviewReason = Contradiction | 'ambiguous' | 'invalid' | 'unsupported';
+/** `unapplied`: the message was acknowledged, and could not be indexed for a reason other than its patient. */
+export type ReviewReason = Contradiction | 'ambiguous' | 'unapplied' | 'invalid' | 'unsupported';
 
 /** Contains no patient data. */
 export interface ReviewEntry {

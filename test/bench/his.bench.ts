@@ -14,6 +14,7 @@ import { openCarriers, staffSeats, withBenchBox } from '#test/support/box/bench-
 import { BenchHospital } from '#test/support/box/bench-hospital.js';
 import { largeHospital } from '#test/support/box/large-hospital.js';
 import { readRssMiB } from '#test/support/box/node-usage.js';
+import { queryStore } from '#test/support/box/store-query.js';
 import { clock, RELAXED_TIMERS, SERVICE_ADDRESSES, SITE_NODES } from '#test/support/box/test-box.js';
 import { startBulkLoad } from '#test/support/browser/bulk-load-form.js';
 import { PanelBrowser } from '#test/support/browser/panel-browser.js';
@@ -26,7 +27,7 @@ export const name = 'his';
 export const metrics: Metrics = {
   hl7PerSecond: {
     unit: 'messages/s',
-    help: 'new patients stored and acknowledged one after the other on one connection, with a full index',
+    help: 'new patients sent one after the other on one connection, until the last is in a full index',
   },
   hl7ParallelPerSecond: { unit: 'messages/s', help: 'the same on 30 connections' },
   hl7UpdatesPerSecond: { unit: 'messages/s', help: 'the same for known patients on one connection' },
@@ -44,11 +45,12 @@ export const metrics: Metrics = {
 export const trials = { full: 1, quick: 1 };
 export const deadlineMs = 60 * 60_000;
 
-const FULL = { patients: 200_000, batches: 10, callSeconds: 40 };
+const FULL = { patients: 200_000, batches: 4, callSeconds: 40 };
 const QUICK = { patients: 2000, batches: 2, callSeconds: 8 };
 const PARALLEL_BATCH = 600;
 const CONNECTIONS = 30;
-const SERIAL_BATCH = 150;
+/** Long enough that the wait for the last transaction is a small part. */
+const SERIAL_BATCH = 500;
 const MEMORY_INTERVAL_MS = 5000;
 const SEATS = 30;
 const CALLS_PER_SECOND = 5;
@@ -118,6 +120,9 @@ async function measureFeed(context: BenchContext, { box, his }: Site): Promise<v
     context.signal.throwIfAborted();
     const startMs = clock.monotonicMs();
     await his.ask('register', { from, count, connections });
+    // An acknowledged message may still be queued. Watching the queue does not hasten the indexing.
+    const isEmpty = async () => (await queryStore(box, 'SELECT 1 FROM his_queue LIMIT 1', 'a')).length === 0;
+    await waitFor('the queue is empty', isEmpty, { intervalMs: 50 });
     context.add(metric, (count * 1000) / (clock.monotonicMs() - startMs));
     sampleMemory(context, box);
     await untilIndexed(box, from + count - 1);

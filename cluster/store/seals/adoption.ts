@@ -39,9 +39,21 @@ export async function adoptBackupKeys(seals: Seals): Promise<void> {
  */
 export async function adopt(seals: Seals): Promise<void> {
   if (!seals.isAdopting) return;
+  // Release 1.1 knows nothing of queued HL7 messages. This row stops the queueing, so it precedes the settings (docs/adr/0104).
+  await seals.options.store.execute([['INSERT OR IGNORE INTO open_adoption (id) VALUES (1)']], DEADLINE_MS);
   await checkDevices(seals);
   // The business process starts to send once it has its settings, and must then find its campaigns.
   await adoptRows(seals.options.store, seals.options.dataKey);
   await adoptSettings(seals);
   await adoptBackupKeys(seals);
+}
+
+/**
+ * Call it once no node can run release 1.1 any more.
+ * @throws STORE_...
+ */
+export async function endAdoption({ options: { store, ledger } }: Seals): Promise<void> {
+  await store.execute([['DELETE FROM open_adoption']], DEADLINE_MS);
+  ledger.change({ phase: 'adopted' });
+  await ledger.save();
 }

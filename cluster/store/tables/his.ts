@@ -3,6 +3,7 @@
  * `sealed` and `result` are encrypted, and `fields` is a JSON object of encrypted values.
  */
 import { DAY_MS } from '../../base/durations.js';
+import { trackChanges } from '../changes.js';
 import { OUTBOX_RANK } from '../outbox-rank.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
@@ -137,6 +138,20 @@ export const HIS_TABLES = defineTables({
     ],
     // The changes of a polled feed before `wall_ms` are in the index.
     52: ['CREATE TABLE his_cursors (feed TEXT NOT NULL PRIMARY KEY, wall_ms INTEGER NOT NULL)'],
+    56: [
+      // The acknowledged messages that wait to be indexed (docs/adr/0104).
+      `CREATE TABLE his_queue (
+  position INTEGER PRIMARY KEY,
+  interface_id TEXT NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  sealed TEXT NOT NULL)`,
+      // Counting the rows then reads none of the messages.
+      'CREATE INDEX his_queue_interface ON his_queue (interface_id, wall_ms)',
+      ...trackChanges('his_queue'),
+      'CREATE TABLE his_queue_cursors (location TEXT NOT NULL PRIMARY KEY, last_position INTEGER NOT NULL, proof TEXT)',
+      // Has one row, which closes the queue, while a node may run release 1.1 or return to it (seals/adoption.ts).
+      'CREATE TABLE open_adoption (id INTEGER PRIMARY KEY)',
+    ],
   },
   tables: {
     his_patients: {
@@ -196,6 +211,34 @@ export const HIS_TABLES = defineTables({
       merge: 'ignore',
       restore: 'never',
       encrypted: ['his_messages.sealed'],
+    },
+    his_queue: {
+      content: { authority: 'encrypted' },
+      retention: {
+        custom: {
+          en: 'Until the message is indexed or in the review list, normally for a second. At most 5,000 messages.',
+          zh: '保留至消息写入索引或进入待核对列表，通常约 1 秒。最多 5,000 条。',
+        },
+      },
+      // After the cards and the removals, against which the messages are then checked.
+      merge: { order: 122, since: ALWAYS, pageRows: 10, version: [] },
+      restore: 'records',
+      encrypted: ['his_queue.sealed'],
+    },
+    his_queue_cursors: {
+      content: { authority: 'proven' },
+      retention: 'bounded',
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: ['row.proof'],
+      proof: { columns: ['location', 'last_position'] },
+    },
+    open_adoption: {
+      content: 'data',
+      retention: 'bounded',
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: [],
     },
     his_identity_checks: {
       content: { authority: 'proven' },

@@ -130,7 +130,9 @@ export class DemoHis implements Handlers<DemoHisContract> {
   readonly feedDoubtful = async (): Promise<null> => {
     // The reports are held only if the site has the two cards that they contradict.
     await this.feed({ patients: 2 });
-    for (const message of irregularMessages(this.#now()).held) await this.#send(message, this.#feed, 'AE');
+    // The first is refused as ambiguous. The second is acknowledged, and held when it is indexed.
+    for (const message of irregularMessages(this.#now()).held)
+      await this.#send(message, this.#feed, ['AA', 'AE']);
     return null;
   };
 
@@ -152,8 +154,8 @@ export class DemoHis implements Handlers<DemoHisContract> {
     return this.#timestamps.format(this.#clock.wallMs());
   }
 
-  /** @throws Unless the site answers with the expected code. */
-  async #send({ type, body }: FeedMessage, feed = this.#feed, expected = 'AA'): Promise<void> {
+  /** @throws Unless the site answers with an expected code. */
+  async #send({ type, body }: FeedMessage, feed = this.#feed, expected = ['AA']): Promise<void> {
     const header = segment('MSH', {
       3: 'DEMO-HIS',
       4: '示范医院',
@@ -166,7 +168,7 @@ export class DemoHis implements Handlers<DemoHisContract> {
       18: CHARSET_LABELS[DEMO_CHARSET],
     });
     const { code, text } = await feed.send(header + body);
-    if (code !== expected) throw new Error(`the site answered ${code} to ${type.join('^')}: ${text}`);
+    if (!expected.includes(code)) throw new Error(`the site answered ${code} to ${type.join('^')}: ${text}`);
   }
 
   #feedOnce(patient: DemoPatient): Promise<void> {

@@ -3,7 +3,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import type { Clock } from '#cluster/base/clock.js';
-import { socketClient, type Client } from '#cluster/base/contract.js';
+import { createClient, socketClient, type Client, type Contract } from '#cluster/base/contract.js';
 import { HL7_PORTS } from '#firmware-config/schema/hl7-ports.js';
 import { opsErrors } from '../../errors.js';
 import { getSpace, sourceAddressOf } from '../box-plan.js';
@@ -41,7 +41,10 @@ export function demoInterface(host: string, source = host): object {
 }
 
 export class LabHis {
-  /** Calls a method of the demo HIS, such as `ask('setMode', { mode: 'hung' })`. */
+  /**
+   * Calls a method of the demo HIS, such as `ask('setMode', { mode: 'hung' })`. The `feed` methods prepare data, and so
+   * also wait until the site has indexed it.
+   */
   readonly ask: Client<DemoHisContract & SmsCentreContract>;
   readonly #box: Box;
   readonly #clock: Clock;
@@ -52,7 +55,12 @@ export class LabHis {
     this.#box = box;
     this.#clock = clock;
     this.#socket = `${box.stateFolder}/his.sock`;
-    this.ask = socketClient({ path: this.#socket, deadlineMs: REQUEST_DEADLINE_MS, clock });
+    const his = socketClient<Contract>({ path: this.#socket, deadlineMs: REQUEST_DEADLINE_MS, clock });
+    this.ask = createClient(async (name, params) => {
+      const result = await his(name, params as never);
+      if (name.startsWith('feed')) await this.untilIndexed();
+      return result;
+    });
   }
 
   /**
@@ -94,6 +102,21 @@ export class LabHis {
       version,
       by: 'lab',
     });
+  }
+
+  /** Resolves once the site has indexed the messages that it has acknowledged. Any serving node can tell. */
+  async untilIndexed(): Promise<void> {
+    const endMs = this.#clock.monotonicMs() + CONFIGURE_TIMEOUT_MS;
+    const nodeIds = this.#box.site.nodes.filter(({ role }) => role === 'full').map(({ id }) => id);
+    for (let attempt = 0; ; attempt += 1) {
+      try {
+        await this.#box.requestBusiness(nodeIds[attempt % nodeIds.length] ?? '', 'indexMessages');
+        return;
+      } catch (error) {
+        if (!nodeIds.some((id) => this.#box.isOn(id)) || this.#clock.monotonicMs() > endMs) throw error;
+        await this.#clock.sleep(RETRY_MS);
+      }
+    }
   }
 
   /** Idempotent. */

@@ -41,7 +41,7 @@ spec('hospital inputs in the panel', { deadlineMs: 120_000 }, (it, before) => {
     const { accepted, held } = irregularMessages(TIME);
     const registrations = [0, 1, 19].map((index) => registration(demoPatient(index), TIME));
     for (const { type, body } of [...registrations, ...accepted]) await site.store(type.join('^'), body);
-    for (const { type, body } of held) assert.match(await site.send(type.join('^'), body), /^AE/);
+    for (const { type, body } of held) assert.match(await site.send(type.join('^'), body), /^(AE|held)/);
     await site.send('ORM^O01', pid('1'));
   });
 

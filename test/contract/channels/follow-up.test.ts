@@ -7,6 +7,7 @@ import type { QuestionnaireRecord } from '#cluster/contracts/patient.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { resetStore } from '#test/support/business/business-node.js';
 import { FollowUpScene, PLAN, type Person } from '#test/support/business/follow-up-scene.js';
+import { stallIndexing } from '#test/support/business/stall-indexing.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { openTicketPanel, type TicketPanel } from '#test/support/tickets/ticket-site.js';
@@ -197,6 +198,28 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
     );
     assert.is((await readEmergencies()).length, 2);
     assert.equal([(await untilRecord(scene, WANG)).version, (await untilRecord(scene, LI)).version], [1, 2]);
+  });
+
+  it('call no patient while a readmission waits to be indexed, but do not interrupt one who is answering', async (t) => {
+    const scene = await open(t, { channels: ['call'] });
+    await scene.sendAdt('A03', WANG);
+    const press = await scene.answerCall();
+    await scene.sendAdt('A03', LI);
+    const listWaiting = () => query("SELECT 1 FROM outbound_calls WHERE state = 'waiting'");
+    await scene.until('the call waits', async () => (await listWaiting())[0]);
+    await scene.approve({ channels: ['agent'] });
+    await scene.sendAdt('A03', YE);
+    const { post } = await takeCall(scene);
+
+    const resume = stallIndexing(scene.nodes.site.a, scene.nodes.site.b);
+    await scene.sendAdt('A01', LI, { visit: 'V2', isIndexed: false });
+    assert.equal(await scene.nodes.claimCalls(), []);
+    assert.is((await post('dial', {})).status, 503);
+    await press();
+    await press(WANG.birth);
+    assert.match(await press('4'), '"isEmergency":true');
+    resume();
+    assert.equal([await scene.nodes.claimCalls(), await listWaiting()], [[], []]);
   });
 
   it('end on readmission, death, opt-out and refusal, and then contact none of these patients', async (t) => {

@@ -160,25 +160,4 @@ spec('bulk load', { deadlineMs: 30_000 }, (it, before) => {
     scene.a.isServing = false;
     await assertRejects(load(scene, file), /standby/);
   });
-
-  it('needs no read for a live run of new patients, and still checks a known one within it', async (t) => {
-    let reads = 0;
-    const counted: StorePort = {
-      execute: (...request) => store.execute(...request),
-      query: (...request) => {
-        if (request[0][0].includes("'logged '")) reads += 1;
-        return store.query(...request);
-      },
-    };
-    const scene = await HisScene.open(t, counted, true);
-    for (let index = 0; index < 20; index += 1)
-      await scene.feed(1000, { kind: 'patient', patient: { id: `N${String(index)}`, name: '周静' } });
-    assert.is(reads, 8);
-    // A row of release 1.0 has no revision, which would otherwise fail the write too.
-    await store.execute([["UPDATE his_patients SET fields = json_remove(fields, '$.revision')"]], 5000);
-    await assertRejects(
-      scene.feed(2000, { kind: 'patient', patient: { id: 'N0', name: '赵敏' }, isSecondary: true }),
-      /name is not/,
-    );
-  });
 });

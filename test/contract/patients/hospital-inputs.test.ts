@@ -83,26 +83,26 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
     const readCards = () => Promise.all([site.card('11'), site.card('22')]);
     const cards = await readCards();
     const cases = [
-      ['PID-3', RESULT, pid('11^^^LIS^MR'), ...POTASSIUM],
-      ['PID-3', UPDATE, pid('11^^^EAST^MR', QIAN)],
-      ['PID-3', UPDATE, pid('11^^^HIS&1.2.4^MR', QIAN)],
-      ['PID-3', RESULT, pid('11~22'), ...POTASSIUM],
-      ['PID-3', RESULT, pid('11^^^HIS^PI~22^^^HIS^MR'), ...POTASSIUM],
-      ['PID-3', RESULT, pid('11^^^HIS^VN'), ...POTASSIUM],
-      ['PID-3', RESULT, pid('11', ZHAO, { 19: '110105491231004' }), ...POTASSIUM],
-      ['PID-5', RESULT, pid('11', 'QIAN^NAN'), ...POTASSIUM],
-      ['PID-5', RESULT, pid('22', QIAN), ...POTASSIUM, pid('11', QIAN), ...POTASSIUM],
-      ['OBR', RESULT, ...POTASSIUM, pid('11'), ...POTASSIUM],
-      ['PID-5', REGISTER, pid('11', QIAN, { 13: MOBILE })],
-      ['PID-7', 'SIU^S12', ...VISIT, pid('11', ZHAO, { 7: '1950' })],
-      ['PID', 'SIU^S12', ...VISIT, pid('11'), pid('22')],
-      ['PID-8', 'RDE^O11', pid('11', ZHAO, { 8: '男' }), 'ORC|NW||M1', 'RXE||D1'],
-      ['MRG-1', MERGE, pid('22^^^HIS'), 'MRG|11^^^LIS'],
-      ['PID-3', MERGE, pid('33^^^LIS'), 'MRG|11^^^LIS'],
-      ['PID-5', MERGE, pid('22', '孙^西'), 'MRG|11'],
+      ['held PID-3', RESULT, pid('11^^^LIS^MR'), ...POTASSIUM],
+      ['held PID-3', UPDATE, pid('11^^^EAST^MR', QIAN)],
+      ['held PID-3', UPDATE, pid('11^^^HIS&1.2.4^MR', QIAN)],
+      ['AE PID-3', RESULT, pid('11~22'), ...POTASSIUM],
+      ['AE PID-3', RESULT, pid('11^^^HIS^PI~22^^^HIS^MR'), ...POTASSIUM],
+      ['AE PID-3', RESULT, pid('11^^^HIS^VN'), ...POTASSIUM],
+      ['held PID-3', RESULT, pid('11', ZHAO, { 19: '110105491231004' }), ...POTASSIUM],
+      ['held PID-5', RESULT, pid('11', 'QIAN^NAN'), ...POTASSIUM],
+      ['held PID-5', RESULT, pid('22', QIAN), ...POTASSIUM, pid('11', QIAN), ...POTASSIUM],
+      ['AE OBR', RESULT, ...POTASSIUM, pid('11'), ...POTASSIUM],
+      ['held PID-5', REGISTER, pid('11', QIAN, { 13: MOBILE })],
+      ['held PID-7', 'SIU^S12', ...VISIT, pid('11', ZHAO, { 7: '1950' })],
+      ['AE PID', 'SIU^S12', ...VISIT, pid('11'), pid('22')],
+      ['held PID-8', 'RDE^O11', pid('11', ZHAO, { 8: '男' }), 'ORC|NW||M1', 'RXE||D1'],
+      ['AE MRG-1', MERGE, pid('22^^^HIS'), 'MRG|11^^^LIS'],
+      ['held PID-3', MERGE, pid('33^^^LIS'), 'MRG|11^^^LIS'],
+      ['held PID-5', MERGE, pid('22', '孙^西'), 'MRG|11'],
     ] as const;
-    for (const [place, type, ...segments] of cases)
-      assert.is(await site.send(type, ...segments), `AE ${place}`, segments.join());
+    for (const [outcome, type, ...segments] of cases)
+      assert.is(await site.send(type, ...segments), outcome, segments.join());
     assert.equal(await readCards(), cards);
     assert.is((await site.reasons()).length, cases.length);
     assert.not.match(
@@ -126,13 +126,13 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
     assert.is(await site.deliver(early), 'AA', 'a repeat is a duplicate, not a contradiction');
     await site.store(MERGE, pid('11^^^HIS'), 'MRG|12^^^HIS');
     await site.store(RESULT, pid('12', '赵^冬'), ...POTASSIUM);
-    assert.is(await site.send(RESULT, pid('12', QIAN), ...POTASSIUM), 'AE PID-5');
+    assert.is(await site.send(RESULT, pid('12', QIAN), ...POTASSIUM), 'held PID-5');
   });
 
   it('checks a registration against the results that arrived before it', async (t) => {
     const site = await Hl7Site.open(t, store);
     await site.store(RESULT, pid('11', QIAN), ...POTASSIUM, pid('22'), ...POTASSIUM);
-    assert.is(await site.send(UPDATE, pid('11', ZHAO)), 'AE PID-5');
+    assert.is(await site.send(UPDATE, pid('11', ZHAO)), 'held PID-5');
     await site.store(REGISTER, pid('22^^^HIS', ZHAO));
   });
 
@@ -246,10 +246,8 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
     const [first = '', second = ''] = [ZHAO, QIAN].map((name) =>
       site.next(RESULT, pid('11', name), ...POTASSIUM),
     );
-    assert.equal((await Promise.all([site.deliver(first), site.deliver(second, 'b')])).toSorted(), [
-      'AA',
-      'AE PID-5',
-    ]);
+    await Promise.all([site.deliver(first), site.deliver(second, 'b')]);
+    assert.equal([await site.reasons(), await site.reports('11')], [['name'], ['final K: 6.8']]);
   });
 
   it("carries out a reviewer's decision", async (t) => {
@@ -270,7 +268,7 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
     );
 
     await site.configure({ assigningAuthority: 'HIS', patientIdType: 'MR' });
-    assert.is(await site.send(UPDATE, pid('22^^^HIS^PI~11^^^HIS^MR', '孙^西')), 'AE PID-3');
+    assert.is(await site.send(UPDATE, pid('22^^^HIS^PI~11^^^HIS^MR', '孙^西')), 'held PID-3');
     await site.send(RESULT, pid('11^^^HIS^MR', ZHAO), ...POTASSIUM);
     await site.resolve('replace');
     // The report was compared with the card that has just been replaced.
@@ -351,8 +349,8 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
     const { patient } = await site.card('22');
     for (const fields of [{ 7: '19000101' }, { 7: '18991230' }, { 7: '99991231' }, { 19: '0'.repeat(18) }]) {
       await site.store(UPDATE, pid('11', ZHAO, fields), pid('22', ZHAO, fields));
-      assert.is(await site.send(RESULT, pid('11', 'QIAN^NAN', fields), ...POTASSIUM), 'AE PID-5');
-      assert.is(await site.send(REGISTER, pid('11', QIAN, fields)), 'AE PID-5');
+      assert.is(await site.send(RESULT, pid('11', 'QIAN^NAN', fields), ...POTASSIUM), 'held PID-5');
+      assert.is(await site.send(REGISTER, pid('11', QIAN, fields)), 'held PID-5');
       assert.equal((await site.card('22')).patient, patient);
     }
   });
@@ -360,7 +358,7 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
   it("does not give a laboratory's earlier report to a patient who only has the same number", async (t) => {
     const site = await Hl7Site.open(t, store);
     await site.store(RESULT, pid('11^^^LIS'), ...POTASSIUM, pid('22^^^LIS', QIAN), ...POTASSIUM);
-    assert.is(await site.send(REGISTER, pid('11', ZHAO, { 13: MOBILE })), 'AE PID-3');
+    assert.is(await site.send(REGISTER, pid('11', ZHAO, { 13: MOBILE })), 'held PID-3');
     await site.store(REGISTER, pid('22', QIAN));
   });
 
@@ -370,7 +368,7 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
     const { patient } = await site.card('11');
     await site.store('ADT^A47', pid('12', '', { 14: WORK }), 'MRG|11');
     assert.equal((await site.card('12')).patient, { ...patient, id: '12', phones: [MOBILE, WORK] });
-    assert.is(await site.send(RESULT, pid('12', QIAN), ...POTASSIUM), 'AE PID-5');
+    assert.is(await site.send(RESULT, pid('12', QIAN), ...POTASSIUM), 'held PID-5');
   });
 
   it('closes an appointment that a change cancels without a time, or returns to the waiting list', async (t) => {
@@ -397,12 +395,12 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
   it('holds a message whose ID has the same number but another type', async (t) => {
     const site = await Hl7Site.open(t, store);
     await site.store(REGISTER, pid('11^^^HIS^MR', ZHAO));
-    assert.is(await site.send(RESULT, pid('11^^^HIS^IP'), ...POTASSIUM), 'AE PID-3');
-    assert.is(await site.send(UPDATE, pid('11^^^HIS^PI', QIAN)), 'AE PID-3');
+    assert.is(await site.send(RESULT, pid('11^^^HIS^IP'), ...POTASSIUM), 'held PID-3');
+    assert.is(await site.send(UPDATE, pid('11^^^HIS^PI', QIAN)), 'held PID-3');
     assert.equal(await site.reports('11'), []);
     await site.store(RESULT, pid('11^^^HIS^PI', ZHAO), ...POTASSIUM, pid('22^^^HIS^IP'), ...POTASSIUM);
     await site.store(RESULT, pid('11^^^HIS^MR'), ...POTASSIUM);
-    assert.is(await site.send(REGISTER, pid('22^^^HIS^MR', QIAN)), 'AE PID-3');
+    assert.is(await site.send(REGISTER, pid('22^^^HIS^MR', QIAN)), 'held PID-3');
   });
 
   it('finds an appointment by either of its IDs, and holds a cancellation that is in doubt', async (t) => {
@@ -410,10 +408,10 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
     const cases = [
       ['1', ['P1|F1'], 'P1', 'AA', 'cancelled'],
       ['2', ['P2'], 'P2|F2', 'AA', 'cancelled'],
-      ['3', ['|F3'], 'P3', 'AE SCH-2', 'booked'],
-      ['4', ['P4'], '|F4', 'AE SCH-2', 'booked'],
-      ['5', ['P5|F5', 'P5|G5'], 'P5', 'AE SCH-2', 'booked,booked'],
-      ['6', ['P6|F6'], 'F6', 'AE SCH-2', 'booked'],
+      ['3', ['|F3'], 'P3', 'held SCH-2', 'booked'],
+      ['4', ['P4'], '|F4', 'held SCH-2', 'booked'],
+      ['5', ['P5|F5', 'P5|G5'], 'P5', 'held SCH-2', 'booked,booked'],
+      ['6', ['P6|F6'], 'F6', 'held SCH-2', 'booked'],
     ] as const;
     for (const [id, bookings, cancelled, ...expected] of cases) {
       for (const ids of bookings) await site.store('SIU^S12', `SCH|${ids}`, START, pid(id));
@@ -437,7 +435,7 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
     await site.store('SIU^S14', ...VISIT, pid('3'));
     await site.deliver(late);
     assert.equal(await read(), ['cancelled', 'cancelled', 'booked']);
-    assert.is(await site.send('SIU^S12', ...VISIT, pid('2')), 'AE SCH-2');
+    assert.is(await site.send('SIU^S12', ...VISIT, pid('2')), 'held SCH-2');
     await site.store('SIU^S14', ...VISIT, pid('1'));
     assert.equal(await read(), ['booked', 'cancelled', 'cancelled']);
     await site.store(MERGE, pid('4'), 'MRG|1');
@@ -669,8 +667,8 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
         ),
       );
     assert.equal(await find(), [['11'], ['11'], ['11']]);
-    assert.is(await site.send(RESULT, pid('11', QIAN), ...POTASSIUM), 'AE PID-5');
-    assert.is(await site.send(RESULT, pid('11^^^LIS'), ...POTASSIUM), 'AE PID-3');
+    assert.is(await site.send(RESULT, pid('11', QIAN), ...POTASSIUM), 'held PID-5');
+    assert.is(await site.send(RESULT, pid('11^^^LIS'), ...POTASSIUM), 'held PID-3');
     await site.store(UPDATE, pid('11^^^HIS', ZHAO, { 14: WORK }));
     assert.equal(await find(), [['11'], ['11'], ['11']]);
     await site.store(RESULT, pid('11'), obr('P'), obx('K', '6.9', 'P'));

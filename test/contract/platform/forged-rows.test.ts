@@ -17,6 +17,11 @@ import { readPatientRecord } from '#appliance/business/patients/his/patients/ind
 import { IdentityChecks } from '#appliance/business/patients/his/self-service/identity-checks.js';
 import { findRegistry } from '#appliance/business/workforce/qualifications/registry.js';
 import { Schedules } from '#appliance/business/workforce/reports/schedules.js';
+import {
+  QueueCursors,
+  READ_CURSORS,
+  type CursorRow,
+} from '#appliance/business/patients/his/queue/queue-cursors.js';
 import { Register } from '#cluster/archive/register.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
@@ -130,6 +135,14 @@ const PROVEN: Readonly<Record<ProvenTable, Probe>> = {
       return isFound(new IdentityChecks(context, parts as never).findForDisplay('c'));
     },
   },
+  his_queue_cursors: {
+    row: () => ({ location: 'site', last_position: 2 }),
+    isUsed: async () => {
+      const cursors = new QueueCursors(dataKey);
+      cursors.follow((await query(store, READ_CURSORS[0])) as readonly CursorRow[]);
+      return cursors.hasPassed(2);
+    },
+  },
   report_schedules: {
     row: () => ({ json: '{}' }),
     isUsed: () => hasAny(new Schedules(context, {} as never).list({ accountId: 'x' } as never)),
@@ -174,6 +187,25 @@ const ENCRYPTED: Readonly<Record<string, Probe>> = {
     isUsed: async () => {
       const rows = await query(store, 'SELECT * FROM his_patients');
       return JSON.stringify(rows.map((row) => readPatientRecord(dataKey, row))).includes('13800138000');
+    },
+  },
+  his_queue: {
+    row: (encrypt) => {
+      const message = { interfaceId: 'his', digest: 'x', type: 'x', text: '', events: [], receivedWallMs: 1 };
+      return { position: 2, sealed: encrypt('his_queue.sealed', `2 ${JSON.stringify(message)}`) };
+    },
+    isUsed: async (t) => {
+      const node = new BusinessNode(t, store, createAdapter, dataKey);
+      const config = {
+        kind: 'hl7',
+        id: 'his',
+        name: 'HIS',
+        isEnabled: false,
+        outbound: { host: 'his.example' },
+      };
+      await node.panel('putInterface', { config, by: 'test' });
+      await node.indexMessages();
+      return hasAny(query(store, "SELECT 1 FROM his_messages WHERE outcome = 'ok'"));
     },
   },
   outbound_calls: {

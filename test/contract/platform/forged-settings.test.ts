@@ -171,9 +171,12 @@ spec('forged settings', { deadlineMs: 60_000 }, (it, before) => {
     await a.seals.put('operations', upgrade);
     const b = await site.start('b');
     assert.equal(await later(a), [[], true], 'the upgrade can still be undone');
+    const isQueueClosed = async () => (await query(store.port, 'SELECT 1 FROM open_adoption')).length > 0;
+    assert.ok(await isQueueClosed(), 'release 1.1 would not index queued HL7 messages');
     await a.seals.put('operations', { ...upgrade, state: 'passed' });
     const leftovers = [`backup_keys ["${planted}"] forged`, 'config_versions surge forged'];
     assert.equal([await later(a), await findSettings(store, dataKey, 'sms')], [[leftovers, false], SECOND]);
+    assert.not(await isQueueClosed());
     await a.monitor.clear();
 
     const [intruder] = await query(

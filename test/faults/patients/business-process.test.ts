@@ -73,6 +73,7 @@ spec('the business process', { deadlineMs: 90_000 }, (it, before) => {
     await stateIs('done');
     assert.is((await his.ask('received')).filter(({ type }) => type === 'MDM^T02').length, 1);
     await his.ask('register', { from: 100, count: 20, connections: 2 });
+    await his.untilIndexed();
     const { cards } = await box.requestBusiness('b', 'patientCards', {
       identifier: 'P0000110',
       refresh: true,
@@ -92,6 +93,7 @@ spec('the business process', { deadlineMs: 90_000 }, (it, before) => {
     await box.requestNode('d', 'advanceDr', { phase: 'serving' });
     await waitForHealth('d', 'up');
     await his.ask('register', { from: 200, count: 1, connections: 1 });
+    await his.untilIndexed();
     const { cards } = await box.requestBusiness('d', 'patientCards', {
       identifier: 'P0000200',
       refresh: true,

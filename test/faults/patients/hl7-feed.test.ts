@@ -75,6 +75,7 @@ spec('the HL7 feed', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('loses no acknowledged message when the receiving node fails', async () => {
+    await his.untilIndexed();
     const before = await countPatients();
     let isDone = false;
     const feeding = his
@@ -84,6 +85,7 @@ spec('the HL7 feed', { deadlineMs: 120_000 }, (it, before) => {
     assert.not(isDone, 'the feed is still running');
     await box.kill('a');
     await feeding;
+    await his.untilIndexed();
     assert.is(await countPatients(), before + PATIENTS);
     const { family, given, phones } = demoPatient(99 + PATIENTS);
     await waitFor('node b finds the last patient', async () => {

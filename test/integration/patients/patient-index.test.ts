@@ -141,12 +141,13 @@ spec('the patient index', { deadlineMs: 30_000 }, (it, before) => {
     });
     const before = scene.a.transactions;
     await Promise.all(Array.from({ length: 100 }, (_, index) => first.accept(message(index, 'first'))));
-    assert.ok(scene.a.transactions - before <= 2);
+    await scene.a.indexMessages();
+    assert.ok(scene.a.transactions - before <= 4);
     assert.is(await count('his_patients'), 100);
-    const results = await Promise.all(
-      [100, 7, 101, 101].map((index) => second.accept(message(index, 'again'))),
-    );
-    assert.equal(results, ['stored', 'duplicate', 'stored', 'duplicate']);
+    await Promise.all([100, 7, 101, 101].map((index) => second.accept(message(index, 'again'))));
+    await scene.b.indexMessages();
+    const latest = (await scene.b.panel('messages', { limit: 4 })).messages;
+    assert.equal(latest.map(({ outcome }) => outcome).toReversed(), ['ok', 'duplicate', 'ok', 'duplicate']);
     assert.is((await scene.cards('13900000007'))[0]?.patient.name, 'first');
     const { messages } = await scene.a.panel('messages', { beforeId: 2, limit: 5 });
     assert.equal(

@@ -68,6 +68,7 @@ function hl7Client(site: SiteAccess): PlantingClient {
       send: () => register(site, FIRST_PATIENT.hl7 + index).then(acknowledged),
     }),
     async collect(keys) {
+      await site.business(READER)('indexMessages');
       // A merge brings the cards and not the message log, so the log can only show a duplicate.
       const applied = await countApplied(site);
       return lookUpEach(keys, async (key) => {
@@ -87,6 +88,7 @@ function bookingClient(site: SiteAccess): PlantingClient {
   const slotTimes = new Set<number>();
   const prepareBooking = async (key: string, index: number, node: string): Promise<Request> => {
     const period = { fromWallMs: 0, toWallMs: Date.now() + SLOT_DAYS * DAY_MS };
+    await site.business(node)('indexMessages');
     const { slots } = await site.business(node)('findSlots', period);
     const [card] = await findCards(site, key, node);
     const slot = slots[index % slots.length];

@@ -48,6 +48,7 @@ export class HisTraffic implements Traffic {
 
   async finish(): Promise<void> {
     await this.#running;
+    await this.#his.untilIndexed();
     const isEmpty = async () => {
       const open = await this.#day.query(
         "SELECT id, state FROM his_outbox WHERE state IN ('waiting', 'sending')",

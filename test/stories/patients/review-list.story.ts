@@ -9,7 +9,8 @@ story("a report under another patient's ID is held until a compliance officer as
   const reportsOf = async (identifier: string) =>
     (await site.box.requestBusiness('a', 'patientCards', { identifier, refresh: false })).cards[0]?.reports;
   assert.is(await send(hl7(1, 'ADT^A04', pid('R1', '赵^东'), pid('R2', '钱^南'))), 'AA');
-  assert.is(await send(hl7(2, 'ORU^R01', pid('R1', '钱^南'), obr('F'), obx('K', '6.8', 'F'))), 'AE');
+  assert.is(await send(hl7(2, 'ORU^R01', pid('R1', '钱^南'), obr('F'), obx('K', '6.8', 'F'))), 'AA');
+  await site.hospital.his.untilIndexed();
 
   const officer = await site.panel('complianceOfficer', site.otherNode);
   const findHeld = async () =>

@@ -17,6 +17,7 @@ story('a patient from an HL7 message pops up on a call, and the note reaches the
   const message = `${header}\rEVN||${sent}\r${patientSegment(patient)}PV1|1|O\r`;
   const { code, text } = await site.hospital.his.ask('send', { message });
   assert.is(code, 'AA', text);
+  await site.hospital.his.untilIndexed();
 
   const { callId } = await site.serveCall(number);
   const agent = await site.panel('agent');

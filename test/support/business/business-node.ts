@@ -3,7 +3,7 @@ import type { Feature } from '#appliance/business/base/feature.js';
 import type { ChangeSignal } from '#appliance/business/channels/conversations/change-signal.js';
 import { composeBusiness, type Business } from '#appliance/business/compose.js';
 import { createFeatures } from '#appliance/business/features.js';
-import type { HisOptions } from '#appliance/business/patients/his/feature.js';
+import { HisFeature, type HisOptions } from '#appliance/business/patients/his/feature.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { createClient, type Client, type Contract } from '#cluster/base/contract.js';
 import { isOperatingError } from '#cluster/base/errors.js';
@@ -78,6 +78,8 @@ export async function resetStore(store: StorePort): Promise<void> {
     'his_items',
     'his_conflicts',
     'his_cursors',
+    'his_queue',
+    'his_queue_cursors',
     'his_removals',
     'his_reviews',
     'his_review_parts',
@@ -85,6 +87,7 @@ export async function resetStore(store: StorePort): Promise<void> {
     'his_messages',
     'his_identity_checks',
     'his_outbox',
+    'open_adoption',
     'reminder_answers',
     'sms_messages',
     'sms_opt_outs',
@@ -140,7 +143,7 @@ export class BusinessNode {
   constructor(
     t: TestContext,
     store: StorePort,
-    createAdapter: HisOptions['createAdapter'],
+    his: HisOptions['createAdapter'] | Omit<HisOptions, 'breakerOpenMs'>,
     key: DataKeyPort = dataKey,
     signal?: ChangeSignal,
   ) {
@@ -170,7 +173,7 @@ export class BusinessNode {
       log: openLog({ name: 'business', level: 'silent' }),
     };
     this.features = createFeatures(context, {
-      his: { createAdapter, breakerOpenMs: 300 },
+      his: { ...(typeof his === 'function' ? { createAdapter: his } : his), breakerOpenMs: 300 },
       ...(signal && { signal }),
     });
     this.changes = new ChangeFeed(faulty);
@@ -178,6 +181,11 @@ export class BusinessNode {
     this.call = clientOf(this.business.callMethods);
     this.panel = clientOf(this.business.panelMethods);
     t.defer(() => this.business.stop());
+  }
+
+  /** Indexes the acknowledged HL7 messages now, instead of within a second. */
+  async indexMessages(): Promise<void> {
+    await this.features.find((one) => one instanceof HisFeature)!.parts.queue.drain();
   }
 
   /** Runs every job once, in place of the scheduler. Infrequent work runs only if the clock has moved on far enough. */

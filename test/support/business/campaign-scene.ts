@@ -107,6 +107,7 @@ export class CampaignScene {
     const dialect = { timestamps: TIMESTAMPS, assigningAuthority: undefined };
     const answer = String(await receiveFrame(received!, { sink: sink!, charset: 'utf-8', dialect, clock }));
     if (!answer.includes('MSA|AA')) throw new Error(`the message was refused: ${answer}`);
+    await this.site.indexMessages();
   }
 
   sendHl7(type: string, ...segments: readonly string[]): Promise<void> {

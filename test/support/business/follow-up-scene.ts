@@ -125,7 +125,7 @@ export class FollowUpScene {
   async sendAdt(
     event: string,
     { id, name, birth, number }: Person,
-    { visit = 'V1', diagnosis = 'I50.9', patient = {} } = {},
+    { visit = 'V1', diagnosis = 'I50.9', patient = {}, isIndexed = true } = {},
   ): Promise<void> {
     this.#sequence += 1;
     this.nodes.skip(2000);
@@ -140,6 +140,7 @@ export class FollowUpScene {
     socket.write(`\v${segments.join('\r')}\r\x1c\r`);
     const answer = String(await once(socket, 'data'));
     if (!answer.includes('MSA|AA')) throw new Error(`the message was refused: ${answer}`);
+    if (isIndexed) await this.nodes.site.indexMessages();
   }
 
   /** Returns the tokens of the links that were sent to a patient, whom the SMS names by the last character. */

@@ -62,8 +62,18 @@ export class HisScene {
     this.his.appointments = [APPOINTMENT];
   }
 
-  /** Sends a new message to the first listener. */
-  feed(eventWallMs: number, ...events: readonly HisEvent[]): Promise<'stored' | 'duplicate'> {
+  /** Sends a new message to the first listener, and waits until it is indexed. */
+  async feed(eventWallMs: number, ...events: readonly HisEvent[]): Promise<void> {
+    await this.queue(eventWallMs, ...events);
+    await this.indexMessages();
+  }
+
+  indexMessages(): Promise<void> {
+    return (this.a.isServing && this.a.storeState === 'up' ? this.a : this.b).indexMessages();
+  }
+
+  /** Sends a new message to the first listener, and waits only for the acknowledgement. */
+  queue(eventWallMs: number, ...events: readonly HisEvent[]): Promise<void> {
     const [sink] = this.his.sinks;
     if (sink === undefined) throw new Error('no node is listening');
     return sink.accept({ messageId: this.#nextKey(), type: 'ADT^A08', text: 'MSH|', eventWallMs, events });

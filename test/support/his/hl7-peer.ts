@@ -20,9 +20,9 @@ export class MemorySink implements InboundSink {
   readonly accepted: InboundMessage[] = [];
   readonly refused: Parameters<InboundSink['refuse']>[0][] = [];
 
-  accept(message: InboundMessage): Promise<'stored' | 'duplicate'> {
+  accept(message: InboundMessage): Promise<void> {
     this.accepted.push(message);
-    return Promise.resolve('stored');
+    return Promise.resolve();
   }
 
   refuse(message: Parameters<InboundSink['refuse']>[0]): Promise<void> {

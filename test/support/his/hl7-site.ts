@@ -1,6 +1,7 @@
 /** Two business processes with the real adapters and default settings. HL7 frames are handed over without a socket. */
 import { createAdapter } from '#appliance/business/patients/his/adapters.js';
 import { receiveFrame, type ReceiverOptions } from '#appliance/business/patients/his/hl7/receiver.js';
+import type { SiteLocation } from '#appliance/business/patients/his/queue/queued-message.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import { readAcknowledgement } from '#appliance/business/base/hl7/acknowledgement.js';
 import { decodeMessage } from '#appliance/business/base/hl7/charset.js';
@@ -25,14 +26,26 @@ export class Hl7Site {
     return site;
   }
 
-  private constructor(t: TestContext, store: StorePort) {
+  /** Starts two more processes on a store that has its interface. */
+  static async join(t: TestContext, store: StorePort, location: SiteLocation): Promise<Hl7Site> {
+    const site = new Hl7Site(t, store, location);
+    await Promise.all([site.a.tick(), site.b.tick()]);
+    return site;
+  }
+
+  private constructor(t: TestContext, store: StorePort, location: SiteLocation = 'site') {
     const open = (node: 'a' | 'b'): BusinessNode =>
-      new BusinessNode(t, store, async (config, context) => {
-        if (config.kind !== 'hl7') return createAdapter(config, context);
-        const { timeZone, tally, clock } = context;
-        const { assigningAuthority, patientIdType, charset } = config;
-        const dialect = { timestamps: new Timestamps(timeZone), assigningAuthority, patientIdType, tally };
-        return { listen: async (sink) => void this.#receivers.set(node, { sink, charset, dialect, clock }) };
+      new BusinessNode(t, store, {
+        location,
+        createAdapter: async (config, context) => {
+          if (config.kind !== 'hl7') return createAdapter(config, context);
+          const { timeZone, tally, clock } = context;
+          const { assigningAuthority, patientIdType, charset } = config;
+          const dialect = { timestamps: new Timestamps(timeZone), assigningAuthority, patientIdType, tally };
+          return {
+            listen: async (sink) => void this.#receivers.set(node, { sink, charset, dialect, clock }),
+          };
+        },
       });
     this.a = open('a');
     this.b = open('b');
@@ -52,8 +65,22 @@ export class Hl7Site {
     return hl7(this.#minute, type, ...segments);
   }
 
-  /** @returns `AA`, or the code and the place of the error, such as `AE PID-3`. */
+  /**
+   * Delivers a message, and has it indexed.
+   * @returns `AA`, or the place of the error after the acknowledgement's code or `held`, such as `AE PID-3`.
+   */
   async deliver(message: string, node: 'a' | 'b' = 'a'): Promise<string> {
+    const answer = await this.queue(message, node);
+    if (answer !== 'AA') return answer;
+    await this[node].indexMessages();
+    const { id, outcome } = (await this[node].panel('messages', { limit: 1 })).messages[0]!;
+    if (outcome !== 'held') return answer;
+    const { problem = '' } = await this[node].panel('messageContent', { id });
+    return `held ${problem.split(':')[0] ?? ''}`;
+  }
+
+  /** Like `deliver`, but returns with the acknowledgement. */
+  async queue(message: string, node: 'a' | 'b' = 'a'): Promise<string> {
     const [received] = new FrameReader().read(frame(Buffer.from(message)));
     const reply = await receiveFrame(received!, this.#receivers.get(node)!);
     const { code, text } = readAcknowledgement(decodeMessage(reply, 'utf-8'));

@@ -77,6 +77,7 @@ export async function dialTask(parts: CampaignParts, request: Params<'dialCallTa
   const recipient = await getReserved(parts, request);
   const campaign = await campaigns.get(recipient.campaignId);
   const isOpen = campaign.state === 'running' && !isQuiet(parts, campaign.settings);
+  await parts.his.indexMessages();
   // The task stays reserved, so that the agent sees the reason and can record the result of an earlier call.
   const isBarred = (await checkRecipients(parts, [recipient])).bars.size > 0;
   const [current] = isOpen && !isBarred ? await screen(parts, campaign, [recipient]) : [];

@@ -104,6 +104,7 @@ export async function screen(
 ): Promise<readonly Recipient[]> {
   const { recipients, nowWallMs } = parts;
   const { settings, endsWallMs } = campaign;
+  await parts.his.indexMessages();
   const { bars, revised } = await checkRecipients(parts, due);
   const current = [
     ...due.filter(({ id }) => !revised.has(id)),

@@ -30,6 +30,7 @@ export async function checkOutbox(
   entries: Parameters<SendCheck>[0],
 ): ReturnType<SendCheck> {
   if (entries.length === 0) return new Map();
+  await parts.his.indexMessages();
   const ids = JSON.stringify(entries.map(({ id }) => id));
   const found = await parts.recipients.list(`delivery_id IN ${LISTED}`, ids);
   const verdicts = await check(

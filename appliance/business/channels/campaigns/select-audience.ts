@@ -14,6 +14,8 @@ export async function selectAudience(
   const { id, settings, createdWallMs } = campaign;
   const { channels, seenWithinDays } = settings;
   if (!(await his.isReady())) return;
+  // A broadcast keeps the numbers that it selects now.
+  await his.indexMessages();
   const plan = await getNumberPlan();
   const today = timestamps.format(createdWallMs).slice(0, 8);
   const seenSinceWallMs = seenWithinDays === undefined ? undefined : createdWallMs - seenWithinDays * DAY_MS;

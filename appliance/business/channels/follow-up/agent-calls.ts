@@ -122,7 +122,7 @@ function decideFinish(
 }
 
 export function agentHandlers(parts: FollowUpParts): Omit<Handlers<FollowUpContract>, 'patientNames'> {
-  const { store, contacts, patients, clock } = parts;
+  const { store, his, contacts, patients, clock } = parts;
   return {
     followUpCalls: async (request) => {
       const contact = await findReserved(parts, request);
@@ -130,16 +130,21 @@ export function agentHandlers(parts: FollowUpParts): Omit<Handlers<FollowUpContr
       const task = contact === undefined ? null : await describe(parts, contact, request);
       return { due: Number(row?.['due']), isQuiet: await isQuiet(parts), task };
     },
-    takeFollowUpCall: async (request) => ({ id: await retryIfChanged(() => take(parts, request)) }),
-    dialFollowUpCall: (request) =>
-      withTask(parts, request, async (contact) => {
+    takeFollowUpCall: async (request) => {
+      await his.outreach.indexMessages();
+      return { id: await retryIfChanged(() => take(parts, request)) };
+    },
+    dialFollowUpCall: async (request) => {
+      await his.outreach.indexMessages();
+      return withTask(parts, request, async (contact) => {
         const isOpen = contact.state === 'open' && contact.endReason === null && !(await isQuiet(parts));
         if (!isOpen) throw badField('id', 'the patient must not be called now', 'Close this task.');
         // Another member of the family may pick up this time.
         const agentDueWallMs = nowOf(clock) + RESERVATION_MS;
         await contacts.save({ ...contact, sessionHash: null, sessionUntilWallMs: 0, agentDueWallMs });
         return { number: (await patients.find(contact.patientRef))?.number ?? '' };
-      }),
+      });
+    },
     verifyFollowUpCall: (request) =>
       withTask(parts, request, async (contact) => {
         const after = await verify(parts, contact, respondentOf(request), request.digits);

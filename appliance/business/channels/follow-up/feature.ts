@@ -65,6 +65,7 @@ export class FollowUpFeature implements Feature {
       contact?.key.startsWith(INVITATION_KEY) === true ? { id, contactId: contact.key.split(' ')[1] } : [],
     );
     if (invitations.length === 0) return next(entries);
+    await this.#parts.his.outreach.indexMessages();
     await updateEnrolments(this.#parts);
     const contactIds = JSON.stringify(invitations.map(({ contactId }) => contactId));
     const contacts = await this.#parts.contacts.list(`c.id IN ${LISTED}`, contactIds);

@@ -1,6 +1,7 @@
 /** The one way from the other features of the business process to a patient (docs/developer/patient-access.md). */
 import { SELF_SERVICE_CONTRACT } from '#cluster/contracts/business.js';
 import type { ConsentRecord, Patient, QuestionnaireRecord } from '#cluster/contracts/patient.js';
+import { Deadline } from '../../base/deadline.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import { businessErrors } from '../../errors.js';
 import type { HisParts } from '../his/feature.js';
@@ -9,6 +10,7 @@ import { recordUse } from './record-use.js';
 import { SelfService, type SendReportLink } from './self-service.js';
 
 const action = 'patientAnswerWritten';
+const QUERY_MS = 4500;
 
 export class PatientAccess implements Feature {
   readonly rpc: FeatureRpc;
@@ -30,10 +32,15 @@ export class PatientAccess implements Feature {
   /**
    * Returns whether a one-time code may be sent to a number, and nothing about whose it is.
    * @param asksHis If false, only the index is read.
+   * @throws HIS_INDEX_BEHIND, because a waiting message may take the number away from its patient.
    */
   async isPatientsNumber(number: string, asksHis: boolean): Promise<boolean> {
-    const { cards } = await this.#his.cards.find({ number, refresh: asksHis });
-    return cards.some(({ isNumberUnconfirmed }) => isNumberUnconfirmed !== true);
+    const { keys, queue, directory } = this.#his;
+    if (!keys.isReady) return false;
+    await queue.catchUp();
+    const deadline = asksHis ? new Deadline(this.#context.clock, QUERY_MS) : undefined;
+    const { patients } = await directory.findByNumber(number, deadline, directory.latest);
+    return patients.some((one) => !directory.isUnconfirmed(number, one));
   }
 
   /**
@@ -43,6 +50,17 @@ export class PatientAccess implements Feature {
   async getAddressee(patientRef: string) {
     const { ref, mergedRefs, patient } = await this.#his.cards.getPatient(patientRef);
     return { ref, mergedRefs, patient };
+  }
+
+  /**
+   * Like `getAddressee`, for sending: the numbers include every acknowledged change.
+   * @throws HIS_NOT_FOUND, HIS_INDEX_BEHIND
+   */
+  async getCurrentAddressee(patientRef: string) {
+    await this.outreach.indexMessages();
+    const indexed = await this.#his.directory.latest.find(patientRef);
+    if (indexed === undefined) throw businessErrors.HIS_NOT_FOUND({ what: 'patient' });
+    return { ref: indexed.ref, patient: indexed.patient };
   }
 
   get takesConsents(): boolean {

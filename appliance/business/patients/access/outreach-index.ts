@@ -86,6 +86,15 @@ export class OutreachIndex {
   }
 
   /**
+   * Resolves once the index has every HL7 message that was acknowledged before. Call it before contacting a patient, but
+   * not while one is answering, who must not be held up by the feed.
+   * @throws HIS_INDEX_BEHIND. The contact must then wait.
+   */
+  async indexMessages(): Promise<void> {
+    if (await this.isReady()) await this.#parts.queue.catchUp();
+  }
+
+  /**
    * Returns for each addressee whether the HIS has reported the death. Families share numbers, so without a known ref
    * this is true only if all patients with that number and name have died or, if none has the name, all with the number.
    */

@@ -120,7 +120,7 @@ export class ConsentsFeature implements Feature {
     const { template, details, patientRef, callId = null, callerNumber = '', sender, clinician } = request;
     this.#requireServing();
     const { settings } = await this.#settings.get();
-    const { ref, patient } = await this.#his.getAddressee(patientRef);
+    const { ref, patient } = await this.#his.getCurrentAddressee(patientRef);
     const { id, name = '', birthDate = '' } = patient;
     const wallMs = Math.floor(this.#context.clock.wallMs());
     const consent: Consent = {
@@ -159,7 +159,7 @@ export class ConsentsFeature implements Feature {
     }
     const [{ settings }, known] = await Promise.all([this.#settings.get(), this.#consents.get(id)]);
     // The number may have been corrected in the HIS.
-    const { patient } = await this.#his.getAddressee(known.patientRef);
+    const { patient } = await this.#his.getCurrentAddressee(known.patientRef);
     const phone = await this.#chooseNumber(patient, known.phone);
     const expiresWallMs = Math.floor(this.#context.clock.wallMs()) + settings.validHours * HOUR_MS;
     const consent = await this.#consents.change(id, change, { phone, expiresWallMs });

@@ -16,7 +16,6 @@ import { businessErrors } from '../../errors.js';
 import type { BulkParts } from './bulk/bulk-load.js';
 import { AppointmentDesk } from './desk/appointment-desk.js';
 import { SlotSearch } from './desk/slot-search.js';
-import type { InboundMessage } from './his-adapter.js';
 import { decideAlarms, describeInterface } from './his-status.js';
 import { ChangePoller } from './interfaces/change-poller.js';
 import { InterfaceConfigs } from './interfaces/interface-configs.js';
@@ -30,11 +29,16 @@ import { IndexKeys } from './patients/index-keys.js';
 import { IndexWriter } from './patients/index-writer.js';
 import { PatientCards } from './patients/patient-cards.js';
 import { PatientDirectory } from './patients/patient-directory.js';
+import { MessageQueue } from './queue/message-queue.js';
+import type { SiteLocation } from './queue/queued-message.js';
 import { InputCounts } from './review/input-counts.js';
 import { ReviewList } from './review/review-list.js';
 import { IdentityChecks } from './self-service/identity-checks.js';
 
-export type HisOptions = Pick<InterfaceLinksOptions, 'createAdapter' | 'breakerOpenMs'>;
+export interface HisOptions extends Pick<InterfaceLinksOptions, 'createAdapter' | 'breakerOpenMs'> {
+  /** Default: the primary site. */
+  readonly location?: SiteLocation;
+}
 
 interface Parts {
   readonly patientMessages: PatientMessagesPort;
@@ -47,6 +51,7 @@ export interface HisParts {
   readonly links: InterfaceLinks;
   readonly directory: PatientDirectory;
   readonly conflicts: IndexConflicts;
+  readonly queue: MessageQueue;
   readonly cards: PatientCards;
   readonly identity: IdentityChecks;
   readonly outbox: WriteOutbox;
@@ -100,15 +105,20 @@ export class HisFeature implements Feature {
     const counts = new InputCounts(context);
     const ingest = new IndexIngest(context, { keys, writer, counts });
     const reviews = new ReviewList(context, { keys, ingest, messages, configs: this.#configs });
+    const queue = new MessageQueue(
+      context,
+      { keys, ingest, messages, reviews: reviews.table },
+      options.location ?? 'site',
+    );
     const links = new InterfaceLinks(context, {
       ...options,
       messages,
       reviews,
       counts,
-      storeInbound: (interfaceId, message) => this.#storeInbound(interfaceId, message),
+      storeInbound: (interfaceId, message) => queue.accept(interfaceId, message),
     });
-    const directory = new PatientDirectory(context, { keys, writer, ingest, reviews, links });
-    const identity = new IdentityChecks(context, { keys, directory, patientMessages });
+    const directory = new PatientDirectory(context, { keys, writer, ingest, queue, reviews, links });
+    const identity = new IdentityChecks(context, { keys, directory, queue, patientMessages });
     const table = new OutboxStore(context);
     const outbox = new WriteOutbox(context, {
       table,
@@ -138,6 +148,7 @@ export class HisFeature implements Feature {
       links,
       directory,
       conflicts,
+      queue,
       cards: this.#cards,
       identity,
       outbox,
@@ -166,6 +177,7 @@ export class HisFeature implements Feature {
         topics: ['config_versions', 'his_outbox', 'his_patients', 'his_conflicts', 'his_reviews'],
         run: () => this.#findWork(),
       },
+      this.parts.queue.job,
       {
         name: 'his-changes',
         scope: 'site',
@@ -190,14 +202,18 @@ export class HisFeature implements Feature {
   get statusFields(): Partial<BusinessStatus> {
     const configs = this.#configs.active?.interfaces ?? [];
     return {
-      interfaces: configs.map((config) => describeInterface(config, this.#links, this.#backlog)),
+      interfaces: configs.map((config) =>
+        describeInterface(config, this.#links, this.#backlog, this.parts.queue),
+      ),
       patientCount: this.#patientCount,
     };
   }
 
   get alarms(): BusinessStatus['alarms'] {
     const { isServing, clock } = this.#context;
-    return isServing() ? decideAlarms(this.#links, this.#backlog, this.#doubtCount, clock.wallMs()) : [];
+    return isServing()
+      ? decideAlarms(this.#links, this.#backlog, this.parts.queue, this.#doubtCount, clock.wallMs())
+      : [];
   }
 
   get #panel(): Handlers<HisContract> {
@@ -210,6 +226,12 @@ export class HisFeature implements Feature {
     ];
     return {
       ...this.#reviews.handlers,
+      resolveReview: async (decision) => {
+        // The decision is checked against the card, which a waiting message may change.
+        await this.parts.queue.catchUp();
+        return this.#reviews.handlers.resolveReview(decision);
+      },
+      indexMessages: () => this.parts.queue.catchUp().then(() => DONE),
       inputCounts: async () => ({ counts: await this.#counts.list() }),
       loadSlice: async (request) =>
         (await import('./bulk/bulk-load.js')).loadSlice(this.#context, this.#bulk, request),
@@ -282,6 +304,7 @@ export class HisFeature implements Feature {
     void this.#join.stop();
     await this.#outbox.stop();
     await this.#applyConfigs();
+    await this.parts.queue.stop();
     await this.#ingest.settle();
     await this.#counts.flush();
     await this.#messages.settle();
@@ -309,13 +332,5 @@ export class HisFeature implements Feature {
     this.#outbox.wake();
     this.#backlog = await this.#table.readBacklog();
     return DONE;
-  }
-
-  async #storeInbound(interfaceId: string, message: InboundMessage): Promise<'stored' | 'duplicate'> {
-    const { messageId, type, text, events, eventWallMs } = message;
-    const digest = this.#keys.hash('message', interfaceId, messageId, text);
-    const entry = { interfaceId, direction: 'in', type, outcome: 'ok', content: { request: text } } as const;
-    const statements = [this.#messages.planInsert(digest, entry)];
-    return this.#ingest.submit({ interfaceId, digest, events, eventWallMs, statements });
   }
 }

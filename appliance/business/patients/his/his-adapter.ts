@@ -256,6 +256,8 @@ export interface InboundMessage {
   readonly events: readonly HisEvent[];
   /** The decoded message, for the message log. */
   readonly text: string;
+  /** The HL7 message as it arrived, for the review list. */
+  readonly bytes?: Buffer;
 }
 
 export interface RefusedMessage extends Pick<InboundMessage, 'type' | 'text'> {
@@ -275,12 +277,13 @@ export interface RefusedMessage extends Pick<InboundMessage, 'type' | 'text'> {
 
 export interface InboundSink {
   /**
-   * Resolves once the message is in the store; acknowledge it only then. Concurrent calls share a transaction and are
-   * applied in the order of the calls. A duplicate, which has the ID and the text of an earlier message, has no effect.
-   * @throws IdentityError if the message contradicts the index. Nothing of it is stored.
-   * @throws If the store is unavailable. Tell the sender to try again.
+   * Resolves once the message is in the store; acknowledge it only then. It is indexed later, after every message that
+   * was accepted before it, and goes to the review list if it contradicts the index. A duplicate, which has the ID and
+   * the text of an earlier message, has no effect.
+   * @throws IdentityError if a message that could not be queued contradicts the index. Nothing of it is stored.
+   * @throws If the store is unavailable or the queue is full. Tell the sender to try again.
    */
-  accept(message: InboundMessage): Promise<'stored' | 'duplicate'>;
+  accept(message: InboundMessage): Promise<void>;
   /**
    * Counts and logs a message that the adapter has refused, and resolves once it is in the review list.
    * @throws If it has `review` and the store is unavailable.

@@ -3,6 +3,7 @@ import type { BusinessStatus, InterfaceStatus } from '#cluster/contracts/busines
 import type { InterfaceConfig } from '#firmware-config/schema/interfaces.js';
 import type { InterfaceLinks } from './interfaces/interface-links.js';
 import type { Backlog } from './outbox/outbox-store.js';
+import type { MessageQueue } from './queue/message-queue.js';
 
 const BACKLOG_ALARM_MS = 15 * 60_000;
 
@@ -10,6 +11,7 @@ export function describeInterface(
   config: InterfaceConfig,
   links: InterfaceLinks,
   backlog: Backlog,
+  queue: MessageQueue,
 ): InterfaceStatus {
   const { id, name, kind, uses, isEnabled } = config;
   const status = links.find(id)?.status ?? {
@@ -20,12 +22,14 @@ export function describeInterface(
     counts: { received: 0, refused: 0, sent: 0, failed: 0 },
   };
   const own = backlog.byInterface.get(id) ?? { waiting: 0, dead: 0, oldestWallMs: null };
-  return { id, name, kind, uses, ...status, backlog: own };
+  const unindexed = queue.backlog.get(id);
+  return { id, name, kind, uses, ...status, backlog: own, ...(unindexed && { unindexed }) };
 }
 
 export function decideAlarms(
   links: InterfaceLinks,
   backlog: Backlog,
+  queue: MessageQueue,
   doubtCount: number,
   nowWallMs: number,
 ): BusinessStatus['alarms'] {
@@ -50,6 +54,7 @@ export function decideAlarms(
       ),
     ],
     ['hisDeadLetters', backlogs.flatMap(([id, { dead }]) => (dead > 0 ? `${id}: ${String(dead)}` : []))],
+    ['hisUnindexed', queue.overdue.map(([id, { count }]) => `${id}: ${String(count)}`)],
     ['hisReview', doubtCount > 0 ? [String(doubtCount)] : []],
   ] as const;
   return causes.flatMap(([code, details]) =>

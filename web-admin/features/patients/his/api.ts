@@ -36,6 +36,15 @@ const InterfaceStatusView = Type.Object({
     dead: Type.Integer(),
     oldestWallMs: nullable(Type.Number()),
   }),
+  unindexed: Type.Optional(
+    Type.Object(
+      { count: Type.Integer(), oldestWallMs: Type.Number() },
+      {
+        description:
+          'The acknowledged messages that wait to be indexed, site-wide. Absent if there are none.',
+      },
+    ),
+  ),
 });
 
 /** The result is null if the node's business process has not answered. */
@@ -60,7 +69,7 @@ const Message = Type.Object({
   wallMs: Type.Number(),
   direction: Type.Enum(['in', 'out']),
   type: Type.String(),
-  outcome: Type.Enum(['ok', 'duplicate', 'refused', 'notSent', 'unknown']),
+  outcome: Type.Enum(['ok', 'duplicate', 'held', 'refused', 'notSent', 'unknown']),
   durationMs: nullable(Type.Number()),
 });
 

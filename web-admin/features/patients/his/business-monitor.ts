@@ -5,7 +5,13 @@ import type { BusinessStatus } from '#cluster/contracts/business.js';
 /** Alarms outlast a restart of the process. The node service reports one that stays down. */
 const MISSED_POLLS_MAX = 3;
 /** Every node reports these alike, so they are listed once. */
-const SITE_WIDE: readonly string[] = ['hisBacklog', 'hisDeadLetters', 'hisReview', 'surgeRunning'];
+const SITE_WIDE: readonly string[] = [
+  'hisBacklog',
+  'hisDeadLetters',
+  'hisReview',
+  'hisUnindexed',
+  'surgeRunning',
+];
 
 export class BusinessMonitor {
   readonly #node: string;

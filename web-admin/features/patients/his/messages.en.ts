@@ -27,6 +27,8 @@ export const en: Record<keyof typeof zh, string> = {
   'interfaces.sent': '{sent} sent, {failed} failed',
   'interfaces.last': 'Last: {time}',
   'interfaces.backlog': 'Backlog: {waiting} · Dead letters: {dead}',
+  'interfaces.allIndexed': 'Waiting to be indexed: 0',
+  'interfaces.unindexed': 'Waiting to be indexed: {count}, since {time}',
   'interfaces.idTaken': 'Another interface has this ID. Choose a different one.',
   'interfaces.secretStored': 'Stored. Leave it empty to keep it, unless you change an address.',
   'interfaces.secretRemove': 'Remove',
@@ -292,6 +294,7 @@ export const en: Record<keyof typeof zh, string> = {
   'hisReviewReason.birthDate': 'Date of birth differs',
   'hisReviewReason.idNumber': 'Resident ID differs',
   'hisReviewReason.invalid': 'Invalid message',
+  'hisReviewReason.unapplied': 'Acknowledged, but not indexed',
   'hisReviewReason.unsupported': 'Unsupported message',
   'hisInputs.question':
     "Which authority assigns the hospital's patient IDs? Choose it below, then replay any messages in the review list.",
@@ -333,6 +336,7 @@ export const en: Record<keyof typeof zh, string> = {
   'messageLog.reveal': 'Show patient data',
   'messageOutcome.ok': 'OK',
   'messageOutcome.duplicate': 'Duplicate',
+  'messageOutcome.held': 'Held for review',
   'messageOutcome.refused': 'Refused',
   'messageOutcome.notSent': 'Not sent',
   'messageOutcome.unknown': 'No valid response',
@@ -340,9 +344,14 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.business.hisInterfaceDown': 'A HIS interface is down on node {node}',
   'alarm.business.hisInterfaceDown.next':
     'The IVR offers an agent instead. Open “HIS interfaces” and test the interface to find the cause.',
-  'alarm.business.hisReview': 'Messages from the HIS are held because their patient is in doubt',
+  'alarm.business.hisReview':
+    'Messages from the HIS are held for review, usually because their patient is in doubt',
   'alarm.business.hisReview.next':
     'Cards may lack reports or updates. Open the review list under “HIS interfaces”.',
+  'alarm.business.hisUnindexed':
+    'Messages from the HIS have been waiting to be indexed for more than a minute',
+  'alarm.business.hisUnindexed.next':
+    'They are safe, but reminders, notices and self-service wait for them. Check the store and the load on the Nodes page.',
   'alarm.business.hisBacklog': 'Writes to the HIS have been waiting for more than 15 minutes',
   'alarm.business.hisBacklog.next':
     'They are retried automatically. Open “HIS interfaces” to see why they fail.',
@@ -369,6 +378,7 @@ export const en: Record<keyof typeof zh, string> = {
   'error.HIS_STILL_REFUSED': 'The message is still refused, and is on no card.',
   'error.HIS_NO_SUCH_INTERFACE': 'This interface no longer exists.',
   'error.HIS_UNAVAILABLE': 'The HIS is not responding. Try again in a moment.',
+  'error.HIS_INDEX_BEHIND': 'Updates from the HIS are still being applied. Try again in a moment.',
   'error.HIS_NOT_FOUND': 'This record has changed or expired. Reload the page.',
 
   'error.OUTBOUND_REFUSED':

@@ -24,6 +24,8 @@ export const zh = {
   'interfaces.sent': '已发送 {sent}，失败 {failed}',
   'interfaces.last': '最近：{time}',
   'interfaces.backlog': '积压 {waiting} · 死信 {dead}',
+  'interfaces.allIndexed': '待写入索引：0',
+  'interfaces.unindexed': '待写入索引：{count}，最早 {time}',
   'interfaces.idTaken': '该 ID 已被其他接口使用，请换一个。',
   'interfaces.secretStored': '已保存。留空则沿用；修改地址后须重新填写。',
   'interfaces.secretRemove': '清除',
@@ -268,6 +270,7 @@ export const zh = {
   'hisReviewReason.birthDate': '出生日期不一致',
   'hisReviewReason.idNumber': '身份证号不一致',
   'hisReviewReason.invalid': '消息格式有误',
+  'hisReviewReason.unapplied': '已应答，未写入索引',
   'hisReviewReason.unsupported': '不支持的消息',
   'hisInputs.question': '哪个机构分配本院的患者 ID？请在下方选择，然后重新处理待核对消息。',
   'hisInputs.authorities': '近 30 天出现的分配机构',
@@ -306,6 +309,7 @@ export const zh = {
   'messageLog.reveal': '查看原文',
   'messageOutcome.ok': '成功',
   'messageOutcome.duplicate': '重复',
+  'messageOutcome.held': '转待核对',
   'messageOutcome.refused': '被拒绝',
   'messageOutcome.notSent': '未发出',
   'messageOutcome.unknown': '无有效响应',
@@ -313,9 +317,12 @@ export const zh = {
   'alarm.business.hisInterfaceDown': '节点 {node} 的 HIS 接口故障',
   'alarm.business.hisInterfaceDown.next':
     'IVR 将转人工坐席。请在“接入管理 → HIS 接口”页面测试该接口以查明原因。',
-  'alarm.business.hisReview': '有 HIS 消息因患者身份存疑而待核对',
+  'alarm.business.hisReview': '有 HIS 消息待核对，通常是因为患者身份存疑',
   'alarm.business.hisReview.next':
     '患者卡片可能缺少报告或更新。请在“接入管理 → HIS 接口”页面处理待核对消息。',
+  'alarm.business.hisUnindexed': 'HIS 消息等待写入索引已超过 1 分钟',
+  'alarm.business.hisUnindexed.next':
+    '消息不会丢失，但提醒、通知和自助服务须等其写入后才能继续。请在“节点”页面检查数据库和负载。',
   'alarm.business.hisBacklog': 'HIS 回写已积压超过 15 分钟',
   'alarm.business.hisBacklog.next': '系统会自动重试。请在“接入管理 → HIS 接口”页面查看失败原因。',
   'alarm.business.hisDeadLetters': '有 HIS 回写失败或结果未知',
@@ -337,6 +344,7 @@ export const zh = {
   'error.HIS_STILL_REFUSED': '消息仍被拒绝，未写入任何卡片。',
   'error.HIS_NO_SUCH_INTERFACE': '该接口已不存在。',
   'error.HIS_UNAVAILABLE': 'HIS 无响应，请稍后重试。',
+  'error.HIS_INDEX_BEHIND': 'HIS 的更新仍在写入，请稍后重试。',
   'error.HIS_NOT_FOUND': '该记录已变更或过期，请刷新页面。',
 
   'error.OUTBOUND_REFUSED':

@@ -20,6 +20,11 @@ export function interfaceMetrics(interfaces: readonly InterfaceStatus[]): readon
       ),
     ],
     [
+      'his_unindexed_messages',
+      'Acknowledged messages that wait to be indexed, site-wide.',
+      perInterface(({ unindexed }) => unindexed?.count ?? 0),
+    ],
+    [
       'his_waiting_writes',
       'Writes that wait for a retry, site-wide.',
       perInterface(({ backlog }) => backlog.waiting),

@@ -16,6 +16,7 @@ const Entry = Type.Object({
     'sex',
     'birthDate',
     'idNumber',
+    'unapplied',
     'invalid',
     'unsupported',
   ]),

@@ -2,7 +2,7 @@
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { batchesOf } from '#cluster/base/lists.js';
-import { adopt, mayBeAdopted } from '#cluster/store/seals/adoption.js';
+import { adopt, endAdoption, mayBeAdopted } from '#cluster/store/seals/adoption.js';
 import { checkSettings, removeForgedRows } from '#cluster/store/seals/check-settings.js';
 import type { SealFinding } from '#cluster/store/seals/ledger.js';
 import type { RowVersion } from '#cluster/store/seals/row-version.js';
@@ -79,7 +79,6 @@ export class SealMonitor {
    */
   async adopt(): Promise<void> {
     const { seals, identity, clock } = this.#parts;
-    const { ledger } = seals.options;
     if (!seals.isAdopting) return;
     const { nodes, silentNodes } = await this.broadcast();
     if (nodes.every(({ phase }) => phase !== 'adopted')) {
@@ -89,8 +88,7 @@ export class SealMonitor {
       if (!isLast) return;
       identity.audit('', 'rowsSealed', '', 'done', {});
     } else await this.#collectRefusals();
-    ledger.change({ phase: 'adopted' });
-    await ledger.save();
+    await endAdoption(seals);
   }
 
   /** Applies another panel's message, and returns this panel's state. */

@@ -73,7 +73,7 @@ async function store(
     return refuse(message === undefined || error.location.startsWith('MSH') ? 'header' : 'content', error);
   }
   try {
-    await sink.accept({ ...read, messageId, type, text });
+    await sink.accept({ ...read, messageId, type, text, bytes: frame.bytes });
     return undefined;
   } catch (error) {
     return error instanceof IdentityError ? refuse('content', error) : askAgain();

@@ -26,7 +26,7 @@ import type { MessageEntry } from './message-log.js';
 export interface LinkOptions {
   readonly config: InterfaceConfig;
   readonly adapter: HisAdapter;
-  readonly storeInbound: (message: InboundMessage) => Promise<'stored' | 'duplicate'>;
+  readonly storeInbound: (message: InboundMessage) => Promise<void>;
   readonly hold: (message: RefusedMessage) => Promise<void>;
   readonly logMessage: (entry: MessageEntry) => void;
   /** How long the breaker stays open before it lets one request through. */
@@ -36,7 +36,7 @@ export interface LinkOptions {
 }
 
 type Operation<T> = (exchange: Exchange) => Promise<T>;
-type LinkStatus = Omit<InterfaceStatus, 'id' | 'name' | 'kind' | 'uses' | 'backlog'>;
+type LinkStatus = Omit<InterfaceStatus, 'id' | 'name' | 'kind' | 'uses' | 'backlog' | 'unindexed'>;
 
 interface Trace {
   readonly type: string;
@@ -235,13 +235,10 @@ export class InterfaceLink {
     });
   }
 
-  async #accept(message: InboundMessage): Promise<'stored' | 'duplicate'> {
-    const result = await this.#options.storeInbound(message);
+  async #accept(message: InboundMessage): Promise<void> {
+    await this.#options.storeInbound(message);
     this.#counts.received += 1;
     this.#lastInboundWallMs = Math.floor(this.#options.clock.wallMs());
-    if (result === 'duplicate')
-      this.#log({ direction: 'in', type: message.type, outcome: result, content: { request: message.text } });
-    return result;
   }
 
   #breakerError(): HisError {

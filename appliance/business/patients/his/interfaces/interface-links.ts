@@ -11,7 +11,7 @@ import type { MessageLog } from './message-log.js';
 
 export interface InterfaceLinksOptions {
   readonly createAdapter: (config: InterfaceConfig, context: AdapterContext) => Promise<HisAdapter>;
-  readonly storeInbound: (interfaceId: string, message: InboundMessage) => Promise<'stored' | 'duplicate'>;
+  readonly storeInbound: (interfaceId: string, message: InboundMessage) => Promise<void>;
   readonly messages: MessageLog;
   readonly reviews: ReviewList;
   readonly counts: InputCounts;

@@ -11,6 +11,9 @@ import type { FeatureContext } from '../../../base/feature.js';
 import { businessErrors } from '../../../errors.js';
 
 export type MessageEntry = Pick<LoggedMessage, 'interfaceId' | 'direction' | 'type' | 'outcome'> & {
+  /** Where and when a queued message was received. Default: here and now. */
+  readonly nodeId?: string;
+  readonly wallMs?: number;
   readonly durationMs?: number;
   readonly content: { readonly [Name in keyof MessageContent]: MessageContent[Name] | undefined };
 };
@@ -104,8 +107,8 @@ export class MessageLog {
       INSERT,
       digest,
       entry.interfaceId,
-      nodeId,
-      Math.floor(clock.wallMs()),
+      entry.nodeId ?? nodeId,
+      entry.wallMs ?? Math.floor(clock.wallMs()),
       entry.direction,
       safeType(entry.type),
       entry.outcome,

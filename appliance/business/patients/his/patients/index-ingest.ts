@@ -7,6 +7,7 @@ import { JobRunner } from '#cluster/jobs/job.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { businessErrors } from '../../../errors.js';
+import { HisError, IdentityError } from '../his-adapter.js';
 import type { InputCounts } from '../review/input-counts.js';
 import { planClose } from '../review/review-store.js';
 import type { IndexKeys } from './index-keys.js';
@@ -18,13 +19,20 @@ export interface Submission extends IndexChange {
   readonly digest?: string;
   /** Executed in the same transaction, such as the entry of the message log. */
   readonly statements?: readonly Statement[];
+  /** Why the change fails, unless it is a duplicate. */
+  readonly obstacle?: string;
 }
 
 type Result = 'stored' | 'duplicate';
 
-interface Pending {
-  readonly submission: Submission;
-  readonly refs: readonly string[];
+export interface Planned<Of extends Submission> {
+  readonly submission: Of;
+  readonly result: Result | 'failed';
+  readonly error?: unknown;
+  readonly statements: readonly Statement[];
+}
+
+interface Pending extends Submission {
   readonly resolve: (result: Result) => void;
   readonly reject: (error: unknown) => void;
 }
@@ -44,18 +52,15 @@ const ATTEMPTS_MAX = 8;
 const READ = `${READ_ROWS}
   UNION ALL SELECT 'logged ' || digest, NULL, NULL, NULL, NULL FROM his_messages WHERE digest IN (SELECT value FROM json_each(?))
   UNION ALL SELECT 'held ' || id, NULL, NULL, NULL, NULL FROM his_reviews
-    WHERE id IN (SELECT value FROM json_each(?)) AND sealed IS NOT NULL`;
-/** Violates NOT NULL, and so fails the transaction, if `READ` would have returned a row. */
-const ASSERT_UNKNOWN = `INSERT INTO his_lookup (key, ref) SELECT NULL, ref FROM (${READ})`;
-/** After so many commits in a row with only new patients, the HIS is taken to be sending its whole register. */
-const NEW_STREAK_MIN = 8;
+    WHERE id IN (SELECT value FROM json_each(?)) AND sealed IS NOT NULL
+  UNION ALL SELECT 'replaced ' || ref, NULL, wall_ms, NULL, NULL FROM his_removals
+    WHERE ref IN (SELECT value FROM json_each(?)) AND person IS NOT NULL`;
 
 export class IndexIngest {
   readonly #context: FeatureContext;
   readonly #parts: Parts;
   readonly #pending: Pending[] = [];
   readonly #task: JobRunner;
-  #newStreak = 0;
 
   constructor(context: FeatureContext, parts: Parts) {
     this.#context = context;
@@ -68,89 +73,110 @@ export class IndexIngest {
    * @throws IdentityError, HIS_OVERLOADED, or the errors of the store and the data key.
    */
   async submit(submission: Submission): Promise<Result> {
-    const { keys, writer, counts } = this.#parts;
-    const { events, interfaceId } = submission;
     if (this.#pending.length >= PENDING_MAX) throw businessErrors.HIS_OVERLOADED({ count: PENDING_MAX });
-    const result = await new Promise<Result>((resolve, reject) => {
-      this.#pending.push({ submission, refs: writer.refsOf(events), resolve, reject });
+    return new Promise<Result>((resolve, reject) => {
+      this.#pending.push({ ...submission, resolve, reject });
       void this.#task.run();
     });
-    // The adapters cannot judge a number, because that needs the number plan.
-    const phones = events.flatMap((event) => (event.kind === 'patient' ? (event.patient.phones ?? []) : []));
-    for (const phone of phones)
-      if (result === 'stored' && !keys.isUsablePhone(phone)) counts.tallyOf(interfaceId)('phone');
-    return result;
+  }
+
+  /**
+   * Reads the index, and plans the first changes, as many as fit into one transaction. The store refuses that
+   * transaction if one of the rows or messages has been written since.
+   */
+  async plan<Of extends Submission>(submissions: readonly Of[]): Promise<readonly Planned<Of>[]> {
+    const batch = this.#selectBatch(submissions);
+    const refs = JSON.stringify(batch.flatMap((one) => one.refs));
+    const digests = JSON.stringify(batch.flatMap(({ submission }) => submission.digest ?? []));
+    const found = await this.#context.store.read([READ, refs, refs, refs, refs, digests, digests, refs]);
+    const rows = new Map(found.map((row) => [String(row['ref']), row]));
+    const planned: Planned<Of>[] = [];
+    let bytes = 0;
+    for (const { submission, refs: own } of batch) {
+      if (bytes >= BATCH_BYTES) break;
+      try {
+        const [result, statements] = this.#plan(submission, own, rows);
+        planned.push({ submission, result, statements });
+        bytes += statements.flat().reduce<number>((sum, part) => sum + String(part).length, 0);
+      } catch (error) {
+        planned.push({ submission, result: 'failed', error, statements: [] });
+        // The same transaction may put it on the review list, and store a repeat of it.
+        if (submission.digest !== undefined) rows.set(`held ${submission.digest}`, {});
+      }
+    }
+    return planned;
+  }
+
+  /** Counts the unusable phone numbers after a commit. The adapters cannot, because that needs the number plan. */
+  tally(planned: readonly Planned<Submission>[]): void {
+    const { keys, counts } = this.#parts;
+    for (const { submission } of planned.filter(({ result }) => result === 'stored'))
+      for (const event of submission.events)
+        for (const phone of event.kind === 'patient' ? (event.patient.phones ?? []) : [])
+          if (!keys.isUsablePhone(phone)) counts.tallyOf(submission.interfaceId)('phone');
   }
 
   settle(): Promise<void> {
     return this.#task.settle();
   }
 
+  #selectBatch<Of extends Submission>(submissions: readonly Of[]) {
+    const batch: { readonly submission: Of; readonly refs: readonly string[] }[] = [];
+    let count = 0;
+    for (const submission of submissions) {
+      const refs = this.#parts.writer.refsOf(submission.events);
+      batch.push({ submission, refs });
+      count += refs.length;
+      // A merge changes which rows the later messages must be compared with.
+      if (count >= BATCH_REFS || submission.events.some(({ kind }) => kind === 'merge')) break;
+    }
+    return batch;
+  }
+
   async #writeAll(): Promise<void> {
     // Let the other messages of the same network read join the first one.
     await Promise.resolve();
     while (this.#pending.length > 0) {
-      let count = 0;
-      // A merge changes which rows the later messages must be compared with.
-      const last = this.#pending.findIndex(
-        ({ refs, submission }) =>
-          (count += refs.length) >= BATCH_REFS || submission.events.some(({ kind }) => kind === 'merge'),
-      );
-      const batch = this.#pending.splice(0, last < 0 ? Infinity : last + 1);
+      const batch = this.#pending.splice(0, BATCH_REFS);
       try {
-        const answered = await this.#write(batch);
-        this.#pending.unshift(...batch.slice(answered));
+        const planned = await this.#write(batch);
+        this.#pending.unshift(...batch.slice(planned.length));
+        for (const { submission, result, error } of planned)
+          if (result === 'failed') submission.reject(error);
+          else submission.resolve(result);
       } catch (error) {
         for (const { reject } of batch) reject(error);
       }
     }
   }
 
-  /** @returns How many of the changes fitted into the transaction. */
-  async #write(batch: readonly Pending[], attempt = 1): Promise<number> {
-    const { store } = this.#context;
-    const refs = JSON.stringify(batch.flatMap((one) => one.refs));
-    const digests = JSON.stringify(batch.flatMap(({ submission }) => submission.digest ?? []));
-    const values = [refs, refs, refs, refs, digests, digests];
-    // The write then checks that there was nothing to read, which saves a round trip.
-    const skipsRead = attempt === 1 && this.#newStreak >= NEW_STREAK_MIN;
-    const found = skipsRead ? [] : await store.read([READ, ...values]);
-    this.#newStreak = found.length === 0 ? this.#newStreak + 1 : 0;
-    const rows = new Map(found.map((row) => [String(row['ref']), row]));
-    const statements: Statement[] = skipsRead ? [[ASSERT_UNKNOWN, ...values]] : [];
-    const answers: (() => void)[] = [];
-    let bytes = 0;
-    for (const { submission, resolve, reject } of batch) {
-      if (bytes >= BATCH_BYTES) break;
-      try {
-        const [result, planned] = this.#plan(submission, rows);
-        statements.push(...planned);
-        bytes += planned.flat().reduce<number>((sum, part) => sum + String(part).length, 0);
-        answers.push(() => {
-          resolve(result);
-        });
-      } catch (error) {
-        answers.push(() => {
-          reject(error);
-        });
-      }
-    }
+  async #write(batch: readonly Pending[], attempt = 1): Promise<readonly Planned<Pending>[]> {
+    const planned = await this.plan(batch);
+    const statements = planned.flatMap((one) => one.statements);
     try {
-      if (statements.length > 0) await store.write(statements);
+      if (statements.length > 0) await this.#context.store.write(statements);
     } catch (error) {
-      // The other node has written one of the rows or messages since the read.
+      // The other node or the queue's indexer has written one of the rows or messages since the read.
       if (isOperatingError(error, 'STORE_REFUSED') && attempt < ATTEMPTS_MAX)
         return this.#write(batch, attempt + 1);
       throw error;
     }
-    for (const answer of answers) answer();
-    return answers.length;
+    this.tally(planned);
+    return planned;
   }
 
-  #plan(submission: Submission, rows: Map<string, Row>): readonly [Result, readonly Statement[]] {
-    const { digest = '', statements = [] } = submission;
+  #plan(
+    submission: Submission,
+    refs: readonly string[],
+    rows: Map<string, Row>,
+  ): readonly [Result, readonly Statement[]] {
+    const { digest = '', statements = [], obstacle, receivedWallMs = Infinity } = submission;
     const closing = rows.has(`held ${digest}`) ? [planClose(digest, this.#context.clock.wallMs())] : [];
     if (rows.has(`logged ${digest}`)) return ['duplicate', closing];
+    if (obstacle !== undefined) throw new HisError('refused', obstacle);
+    // A message that has only an ID would pass the identity check, and put the former person's data on the card.
+    if (refs.some((ref) => Number(rows.get(`replaced ${ref}`)?.['event_wall_ms']) > receivedWallMs))
+      throw new IdentityError('ambiguous', 'the card was given to another person after the message arrived');
     const planned = this.#parts.writer.plan(submission, rows);
     if (digest !== '') rows.set(`logged ${digest}`, {});
     return ['stored', [...planned, ...statements, ...closing]];

@@ -21,6 +21,7 @@ import {
   encryptFields,
   readPatientRecord,
   readReportHistory,
+  type ItemFields,
 } from './index-rows.js';
 import {
   afterConfirmation,
@@ -44,6 +45,8 @@ export interface IndexChange {
   readonly events: readonly HisEvent[];
   /** Default: now. A time in the future counts as now, or the record could never be updated again. */
   readonly eventWallMs?: number | undefined;
+  /** For a queued message. It takes the place of now, because the node that indexes it may have another clock. */
+  readonly receivedWallMs?: number;
   /** Marks what the HIS has just returned or confirmed, which overrides whatever is stored. */
   readonly isCurrent?: boolean;
   /** A reviewer's decision, which takes the place of the identity check. See `resolveReview`. */
@@ -145,6 +148,27 @@ export function patientIdOf(event: HisEvent): string {
   return event.kind === 'patient' ? event.patient.id : event.patientId;
 }
 
+/** Does to a row what `MERGE_FIELDS` will do, so that the later changes of a transaction see what they would read. */
+function predictMerge(
+  row: Row | undefined,
+  fields: object,
+  { eventWallMs, nowWallMs, isCurrent }: Draft,
+): Row {
+  const earlier = JSON.parse((row?.['fields'] as string | undefined) ?? '{}') as ItemFields;
+  const rowWallMs = Number(row?.['event_wall_ms'] ?? 0);
+  const latest = Object.entries(fields).filter(
+    ([name]) => isCurrent || !(name in earlier) || eventWallMs >= (earlier.stated?.[name]?.[0] ?? rowWallMs),
+  );
+  const stated = {
+    ...earlier.stated,
+    ...Object.fromEntries(latest.map(([name]) => [name, [eventWallMs, nowWallMs]])),
+  };
+  return {
+    fields: JSON.stringify({ ...earlier, ...Object.fromEntries(latest), stated }),
+    event_wall_ms: Math.max(rowWallMs, eventWallMs),
+  };
+}
+
 function identityOf(record: PatientRecord): Identity {
   return { ...patientOf(record), ...present({ authority: record.authority, idType: record.idType }) };
 }
@@ -187,7 +211,9 @@ export class IndexWriter {
     const { events, isCurrent = false, eventWallMs = nowWallMs, verdict, loadedBy, confirmedPhone } = change;
     const written = new Map<string, Row>();
     const draft: Draft = {
-      eventWallMs: isCurrent ? nowWallMs - CLOCK_MARGIN_MS : Math.min(Math.floor(eventWallMs), nowWallMs),
+      eventWallMs: isCurrent
+        ? nowWallMs - CLOCK_MARGIN_MS
+        : Math.min(Math.floor(eventWallMs), change.receivedWallMs ?? nowWallMs),
       isCurrent,
       nowWallMs,
       verdict,
@@ -306,9 +332,8 @@ export class IndexWriter {
     const [ref, patientRef] = [this.#itemRef(event), this.#keys.patientRef(event.patientId)];
     const fields = encryptFields(this.#context.dataKey, 'his_items.fields', item);
     const stated = Object.fromEntries(Object.keys(fields).map((name) => [name, [eventWallMs, nowWallMs]]));
-    const earlier = JSON.parse((draft.findRow(ref)?.['fields'] as string | undefined) ?? '{}') as object;
     draft.written.set(ref, {
-      fields: JSON.stringify({ ...earlier, ...fields }),
+      ...predictMerge(draft.findRow(ref), fields, draft),
       merged_into: `${event.kind} ${this.#rootOf(event.patientId, draft)}`,
     });
     return [

@@ -16,6 +16,7 @@ import {
 } from '../his-adapter.js';
 import type { InterfaceLink } from '../interfaces/interface-link.js';
 import type { InterfaceLinks } from '../interfaces/interface-links.js';
+import type { MessageQueue } from '../queue/message-queue.js';
 import type { ReviewList } from '../review/review-list.js';
 import type { IndexIngest } from './index-ingest.js';
 import type { IndexKeys } from './index-keys.js';
@@ -74,6 +75,7 @@ interface Parts {
   readonly keys: IndexKeys;
   readonly writer: IndexWriter;
   readonly ingest: IndexIngest;
+  readonly queue: MessageQueue;
   readonly reviews: ReviewList;
   readonly links: InterfaceLinks;
 }
@@ -98,14 +100,15 @@ export class PatientDirectory {
     return this.#feeds.length > 0;
   }
 
-  async findByNumber(number: string, deadline?: Deadline): Promise<FoundPatients> {
+  /** @param index Is read unless the HIS has answered. */
+  async findByNumber(number: string, deadline?: Deadline, index = this.replica): Promise<FoundPatients> {
     const { keys, links } = this.#parts;
     const key = keys.findPhoneKey(number);
     if (key === undefined) return { patients: [], isStale: false };
     const link = links.findFor('patients');
     const find = link?.adapter.findPatients?.bind(link.adapter);
     if (deadline === undefined || link === undefined || find === undefined)
-      return { patients: await this.replica.findByKey(key), isStale: this.#isDown(find && link) };
+      return { patients: await index.findByKey(key), isStale: this.#isDown(find && link) };
     let named: readonly string[] = [];
     const isFresh = await this.#refresh(deadline, async () => {
       const found = (await link.query((exchange) => find(keys.nationalForm(number), exchange))).slice(
@@ -114,7 +117,7 @@ export class PatientDirectory {
       );
       named = (await Promise.all(found.map((patient) => this.#storePatient(link, patient)))).flat();
     });
-    const patients = await (isFresh ? this.latest : this.replica).findByKey(key);
+    const patients = await (isFresh ? this.latest : index).findByKey(key);
     if (!isFresh || this.hasFeed) return { patients, isStale: !isFresh };
     // Without a feed, only the HIS's answer shows that a patient no longer has the number.
     const isNamed = ({ ref, mergedRefs }: IndexedPatient): boolean =>
@@ -191,7 +194,8 @@ export class PatientDirectory {
   /** @param queried The interface that can be asked. Without one, the data is as current as the feeds. */
   #isDown(queried: InterfaceLink | undefined): boolean {
     const sources = queried === undefined ? this.#feeds : [queried];
-    return !this.#context.isServing() || sources.some(({ status }) => status.health === 'down');
+    const isBehind = queried === undefined && this.#parts.queue.overdue.length > 0;
+    return !this.#context.isServing() || isBehind || sources.some(({ status }) => status.health === 'down');
   }
 
   /** @returns Whether the answer of the HIS was stored in time. */

@@ -163,7 +163,9 @@ export class ReviewList {
       return { patientRefs: [...new Set(change.events.map((event) => keys.patientRef(patientIdOf(event))))] };
     } catch (error) {
       if (!(error instanceof IdentityError || error instanceof Hl7Error)) throw error;
-      const { reason, patients, error: located } = describeRefusal(error);
+      const { reason: found, patients, error: located } = describeRefusal(error);
+      // As `invalid`, an acknowledged message would leave the alarm.
+      const reason = held.reason === 'unapplied' && found === 'invalid' ? held.reason : found;
       const problem = (held.source !== undefined && 'hl7' in held.source ? located : error).message;
       if (decision.action !== 'assign')
         await this.#put({ ...held, reason, problem, content: { text, ...patients } });

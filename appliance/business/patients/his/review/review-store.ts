@@ -33,7 +33,7 @@ const PART_BYTES = 192 * 1024;
 /** 192 MiB of messages, so that a sender whose messages are all refused cannot fill the store. */
 const PARTS_MAX = 1024;
 
-const PUT = `INSERT OR REPLACE INTO his_reviews
+const INTO = `INTO his_reviews
   (id, interface_id, type, reason, problem, can_replay, wall_ms, changed_wall_ms, sealed) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)`;
 const COLUMNS = 'id, interface_id AS interfaceId, type, reason, problem, wall_ms AS wallMs';
 const OPEN = 'FROM his_reviews WHERE sealed IS NOT NULL';
@@ -56,7 +56,8 @@ export class ReviewStore {
   }
 
   /** A message that is refused again has one entry, with the latest reason. */
-  planPut({ id, interfaceId, type, reason, problem, wallMs, content, source }: HeldMessage): Statement {
+  planPut(held: HeldMessage, onConflict: 'REPLACE' | 'IGNORE' = 'REPLACE'): Statement {
+    const { id, interfaceId, type, reason, problem, wallMs, content, source } = held;
     const { dataKey, clock } = this.#context;
     const canReplay = source !== undefined && JSON.stringify(source).length <= SOURCE_CHARACTERS_MAX;
     const kept = {
@@ -65,7 +66,8 @@ export class ReviewStore {
     };
     const sealed = dataKey.encrypt(FIELD, JSON.stringify(kept));
     const times = [wallMs, clock.wallMs()].map(Math.floor);
-    return [PUT, id, interfaceId, safeType(type), reason, problem, canReplay, ...times, sealed];
+    const sql = `INSERT OR ${onConflict} ${INTO}`;
+    return [sql, id, interfaceId, safeType(type), reason, problem, canReplay, ...times, sealed];
   }
 
   /**
@@ -114,7 +116,7 @@ export class ReviewStore {
     };
   }
 
-  /** Counts the open entries whose patient is in doubt. */
+  /** Counts the open entries whose patient is in doubt, or whose sender believes that they are stored. */
   async countDoubts(): Promise<number> {
     const sql = `SELECT COUNT(*) AS count ${OPEN} AND reason NOT IN ('invalid', 'unsupported')`;
     return Number((await this.#context.store.readReplica([sql]))[0]?.['count']);

@@ -12,6 +12,7 @@ import { CODE_VALID_MS, type PatientMessagesPort } from '../../../base/sms-port.
 import type { IndexKeys } from '../patients/index-keys.js';
 import type { IndexedPatient, IndexReader } from '../patients/index-reader.js';
 import type { FoundPatients, PatientDirectory } from '../patients/patient-directory.js';
+import type { MessageQueue } from '../queue/message-queue.js';
 
 export interface IdentityClaim {
   readonly callId: string;
@@ -29,6 +30,7 @@ export interface IdentifiedPatient extends IndexedPatient {
 interface Parts {
   readonly keys: IndexKeys;
   readonly directory: PatientDirectory;
+  readonly queue: MessageQueue;
   readonly patientMessages: PatientMessagesPort;
 }
 
@@ -160,8 +162,9 @@ export class IdentityChecks {
   /** Returns the patient for whom self-service may act at this level. A caller who is only matched is sent a code. */
   async require(callId: string, needed: IdentityLevel): Promise<IdentifiedPatient | Unproven> {
     const { store, clock } = this.#context;
-    const { directory, patientMessages } = this.#parts;
-    const check = await this.#findLast(callId);
+    const { directory, queue, patientMessages } = this.#parts;
+    // A code, a link or a notice must not go to a number that a waiting message replaces.
+    const [check] = await Promise.all([this.#findLast(callId), queue.catchUp()]);
     const patient = await findIdentified(check, directory.latest);
     if (check === undefined || patient === undefined) return this.#refuse(callId, 'callerNotIdentified');
     if (patient.level === 'verified' || needed === 'matched') return patient;
@@ -265,13 +268,16 @@ export class IdentityChecks {
 
   /** With a feed the index is current, so the HIS is asked only if the index has no match. */
   async #findMatches(claim: IdentityClaim, deadline: Deadline): Promise<FoundPatients> {
+    const { directory, queue } = this.#parts;
+    // A waiting message may take the number away from the patient.
+    await queue.catchUp();
     const find = async (until?: Deadline): Promise<FoundPatients> => {
-      const { patients, isStale } = await this.#parts.directory.findByNumber(claim.number, until);
+      const { patients, isStale } = await directory.findByNumber(claim.number, until, directory.latest);
       const fits = (one: IndexedPatient): boolean =>
-        isProven(one.patient, claim) && !this.#parts.directory.isUnconfirmed(claim.number, one);
+        isProven(one.patient, claim) && !directory.isUnconfirmed(claim.number, one);
       return { patients: patients.filter(fits), isStale };
     };
-    const indexed = this.#parts.directory.hasFeed ? await find() : undefined;
+    const indexed = directory.hasFeed ? await find() : undefined;
     return indexed !== undefined && indexed.patients.length > 0 ? indexed : find(deadline);
   }
 }

@@ -90,7 +90,7 @@ function InterfaceCard(props: {
 }): ReactNode {
   const { saved, version, nodes, edit, reload } = props;
   const { config } = saved;
-  const t = useTexts();
+  const { t, dateTime } = useTranslator();
   const mayEdit = useHasRole(...OPERATOR_ROLES);
   const { isBusy, notice, send } = useSubmission();
   const [results, setResults] = useState<readonly NodeTest[]>([]);
@@ -100,6 +100,7 @@ function InterfaceCard(props: {
     status: result?.interfaces.find(({ id }) => id === config.id),
   }));
   const { waiting = 0, dead = 0 } = rows.find(({ status }) => status !== undefined)?.status?.backlog ?? {};
+  const unindexed = rows.find(({ status }) => status?.unindexed !== undefined)?.status?.unindexed;
   const test = (): void => {
     setResults([]);
     send(() => callApi('POST /api/his/test', { body: { config } }), setResults);
@@ -149,6 +150,13 @@ function InterfaceCard(props: {
         <span className="code wrap-anywhere">{destinationOf(config)}</span>
         <span>{config.uses.map((use) => t(`interfaceUse.${use}`)).join(' · ')}</span>
         <span className={dead > 0 ? 'bad-text' : 'hint'}>{t('interfaces.backlog', { waiting, dead })}</span>
+        {config.kind === 'hl7' && config.inbound !== undefined ? (
+          <span className="hint">
+            {unindexed === undefined
+              ? t('interfaces.allIndexed')
+              : t('interfaces.unindexed', { count: unindexed.count, time: dateTime(unindexed.oldestWallMs) })}
+          </span>
+        ) : null}
       </Space>
       {config.isEnabled && rows.length > 0 ? <NodeTable rows={rows} /> : null}
       <ReceivedInputs config={config} save={mayEdit ? save : undefined} />

@@ -11,7 +11,7 @@ const ADMITTED: readonly string[] = [...new Set(Object.values(PURPOSES).flatMap(
 /** Their results have no patient data. `replay` sends only a write that has been admitted before. */
 const WITHOUT_PATIENTS = [
   ['interfaces', 'putInterface', 'checkInterface', 'removeInterface', 'testInterface', 'testInterfaces'],
-  ['messages', 'outbox', 'replay', 'discard', 'reviews', 'discardReview', 'inputCounts'],
+  ['messages', 'outbox', 'replay', 'discard', 'reviews', 'discardReview', 'inputCounts', 'indexMessages'],
   ['deskAbilities', 'clinics', 'findSlots'],
 ].flat();
 

@@ -171,7 +171,7 @@ spec('inbound HL7', (it) => {
     assert.is(await Promise.race([answer, setImmediate('waiting')]), 'waiting');
     fail();
     assert.equal([(await answer).code, (await answer).condition], ['AR', '207']);
-    sink.accept = () => Promise.resolve('duplicate');
+    sink.accept = () => Promise.resolve();
     assert.is((await receive(frameOf('ADT^A08|M1|P|2.5|||AL|AL', PID), sink)).code, 'CA');
   });
 
