@@ -127,7 +127,7 @@ export const CALLS_TABLES = defineTables({
       'DROP INDEX calls_opened',
       'CREATE INDEX calls_opened ON calls (opened_wall_ms, call_id, number_hashes)',
     ],
-    54: trackChanges('seat_logins'),
+    55: trackChanges('seat_logins'),
   },
   tables: {
     calls: {
