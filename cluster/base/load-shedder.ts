@@ -45,6 +45,8 @@ const PROBE_MS = 250;
 const STARVED_LAG_MS = 100;
 /** A starved process has short good spells, and lists that were let in then would outlast them. */
 const STARVED_MS = 2000;
+/** More requests at once would only make each of them slower. Two clients still have their full shares. */
+const STARVED_SLOTS = 2 * CLIENT_SLOTS;
 /** In a starved process, a lane gives way while this many clients have slow requests running in earlier ones. */
 const CROWD_CLIENTS = 3;
 const SLOW_MS = 1000;
@@ -127,7 +129,8 @@ export class LoadShedder<Name extends string> {
   /** Whether the lane is full, or has to give way to an earlier one. */
   #isCrowded(ticket: Ticket): boolean {
     const { rank, lane } = ticket;
-    if (this.#running.filter((one) => one.rank === rank).length >= lane.slots) return true;
+    const slots = this.#isStarved ? Math.min(lane.slots, STARVED_SLOTS) : lane.slots;
+    if (this.#running.filter((one) => one.rank === rank).length >= slots) return true;
     return this.#mustSpareCpu(ticket) || this.#waiting.some((one) => one.rank < rank && this.#hasShare(one));
   }
 

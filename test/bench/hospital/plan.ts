@@ -3,6 +3,8 @@
 export const AGENTS = 65;
 export const CHATS = 20;
 export const HL7_PER_SECOND = 5;
+/** The feed's patients are not among the callers. Each gets a registration, a result and a prescription. */
+export const FIRST_FED_PATIENT = 10_000;
 export const CONCURRENT_CALLS = 55;
 /** 1,000 calls an hour. */
 const ARRIVAL_MS = 3600;

@@ -13,7 +13,7 @@ import { HL7_PORTS } from '#firmware-config/schema/hl7-ports.js';
 import { DemoFeed } from '#ops/lab/his/demo-feed.js';
 import { clinicalMessages, registration } from '#ops/lab/his/demo-messages.js';
 import { demoPatient } from '#ops/lab/his/demo-patients.js';
-import { CHATS, HL7_PER_SECOND, RAMP_MS } from './plan.js';
+import { CHATS, FIRST_FED_PATIENT, HL7_PER_SECOND, RAMP_MS } from './plan.js';
 import { Samples } from './samples.js';
 import type { UsersOptions } from './users.js';
 import { WebClient } from './web-client.js';
@@ -23,8 +23,6 @@ import { WorkspaceSession } from './workspace-session.js';
 const CHAT_TURN_MS = 10_000;
 const RETRY_MS = 1000;
 const START_STEP_MS = 40;
-/** The feed's patients are not among the callers. */
-const FIRST_FED_PATIENT = 10_000;
 
 const { agents, addresses, ports, timeZone, listMs } = JSON.parse(process.argv[2] ?? '') as UsersOptions;
 const clock = new RealClock();

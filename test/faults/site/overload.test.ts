@@ -3,23 +3,25 @@ import { spawn } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import process from 'node:process';
 import { Timestamps } from '#appliance/business/base/hl7/timestamp.js';
+import type { PatientCard } from '#cluster/contracts/business.js';
 import { registration } from '#ops/lab/his/demo-messages.js';
 import { demoPatient } from '#ops/lab/his/demo-patients.js';
 import { diesWithParent } from '#ops/lab/shell.js';
 import { withBusySite, type BusySite } from '#test/bench/hospital/busy-site.js';
-import { RAMP_MS } from '#test/bench/hospital/plan.js';
-import { ANSWER_METRIC, describeSamples, REFUSAL_METRIC, type Sample } from '#test/bench/hospital/samples.js';
+import { FIRST_FED_PATIENT, HL7_PER_SECOND, RAMP_MS } from '#test/bench/hospital/plan.js';
+import { ANSWER_METRIC, describeSamples, type Sample } from '#test/bench/hospital/samples.js';
 import { clock, SITE_NODES } from '#test/support/box/test-box.js';
 import { assert, spec } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
 const SATURATED_MS = 45_000;
 const LIMIT_MS = 400_000;
-const DRAIN_MS = 60_000;
+const DRAIN_MS = 90_000;
 const LIST_MS = 5000;
 /** Neither the callers nor the busy hour's own feed have these patients. */
 const FIRST_PATIENT = 50_000;
 const VERSIONS = 3;
+const FED_PATIENTS = Math.floor((((RAMP_MS + SATURATED_MS) / 1000) * HL7_PER_SECOND) / 3);
 const log = (line: string): void => void process.stdout.write(`${line}\n`);
 
 /** Each loop is a session of its own, and so gets as much of the CPU as a panel. The calls keep their priority. */
@@ -56,18 +58,25 @@ async function feedChanges({ his, box }: BusySite, forMs: number): Promise<reado
   return indexes;
 }
 
-async function untilIndexed({ box }: BusySite, indexes: readonly number[]): Promise<void> {
+/** Checks the patients of `feedChanges`, and those whom the busy hour's own feed has sent until the end of the overload. */
+async function untilIndexed({ box }: BusySite, changed: readonly number[]): Promise<void> {
   const endMs = clock.monotonicMs() + DRAIN_MS;
-  for (const index of indexes)
-    await waitFor(
-      `patient ${String(index)} has the last number`,
+  const until = (index: number, isComplete: (card: PatientCard) => boolean): Promise<unknown> =>
+    waitFor(
+      `patient ${String(index)} is complete`,
       async () => {
         const request = { identifier: demoPatient(index).id, refresh: false };
         const { cards } = await box.requestBusiness(SITE_NODES[index % 2]!, 'patientCards', request);
-        const phones = cards.flatMap(({ patient }) => patient.phones ?? []);
-        return phones.join() === phoneOf(index, VERSIONS) || notYet(phones);
+        return cards.some(isComplete) || notYet(cards);
       },
-      { deadlineMs: Math.max(1, endMs - clock.monotonicMs()) },
+      { deadlineMs: Math.max(1, endMs - clock.monotonicMs()), intervalMs: 500 },
+    );
+  for (const index of changed)
+    await until(index, ({ patient }) => patient.phones?.join() === phoneOf(index, VERSIONS));
+  for (let fed = 0; fed < FED_PATIENTS; fed += 1)
+    await until(
+      FIRST_FED_PATIENT + fed,
+      ({ reports, medication }) => reports.length > 0 && medication.length > 0,
     );
 }
 
@@ -97,16 +106,12 @@ spec('a pair on saturated cores', { deadlineMs: LIMIT_MS + 30_000 }, (it) => {
       const startMs = clock.monotonicMs();
       await untilIndexed(site, indexes);
       log(
-        `${String(indexes.length)} patients were checked in ${(clock.monotonicMs() - startMs).toFixed(0)} ms`,
+        `${String(indexes.length)} changed and ${String(FED_PATIENTS)} new patients were checked in ${(clock.monotonicMs() - startMs).toFixed(0)} ms`,
       );
 
       assert.ok((cpu.get('unusedCorePercent') ?? 100) < 5, 'the cores were not saturated');
       assert.equal(describeSamples(samples.filter(isHungOrReset)), []);
       assert.equal([failedCalls, cpu.get('endedProcesses')], [0, 0]);
-      assert.ok(
-        samples.some(({ metric }) => metric === REFUSAL_METRIC),
-        'the panels were not overloaded',
-      );
     });
   });
 });

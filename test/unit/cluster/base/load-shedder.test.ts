@@ -5,7 +5,7 @@ import { assert, spec } from '#test/support/spec.js';
 const LANES = {
   urgent: { slots: 2, waitMs: Infinity },
   first: { slots: 2, waitMs: 2000 },
-  middle: { slots: 4, waitMs: 2000 },
+  middle: { slots: 16, waitMs: 2000 },
   last: { slots: 8, waitMs: 1000 },
 } as const;
 
@@ -118,6 +118,15 @@ spec('the load shedder', (it) => {
     await clock.advance(2000);
     await enter('last', 'x');
     assert.equal(outcome(), ['abcx', '']);
+  });
+
+  it('runs fewer requests at once while the CPU is short', async () => {
+    const { clock, enter, outcome } = open();
+    clock.lagMs = 300;
+    await enter('middle', 'a');
+    await clock.advance(600);
+    await enter('middle', 'bcdefghij');
+    assert.equal(outcome(), ['abcdefgh', '']);
   });
 
   it('frees the slots of requests that wait for something that is down', async () => {
