@@ -50,6 +50,8 @@ const STARVED_SLOTS = 2 * CLIENT_SLOTS;
 /** In a starved process, a lane gives way while this many clients have slow requests running in earlier ones. */
 const CROWD_CLIENTS = 3;
 const SLOW_MS = 1000;
+/** After a refusal, the later lanes stay closed for this long. They would otherwise fill every gap in the overload. */
+export const CLOSED_MS = 5000;
 
 /** Whether a request that is waiting stays ahead of one that has just arrived. */
 function isAhead(one: Ticket, other: Ticket): boolean {
@@ -69,6 +71,8 @@ export class LoadShedder<Name extends string> {
   #waiting: readonly Waiter[] = [];
   #probe: Timer | undefined;
   #starvedUntilMs = -Infinity;
+  /** When each lane last refused a request for lack of slots, by rank. */
+  readonly #refusedMs = new Map<number, number>();
 
   /** @param lanes In order of precedence. A lane starts nothing while an earlier one is short of slots. */
   constructor(clock: Clock, lanes: Readonly<Record<Name, Lane>>) {
@@ -89,7 +93,11 @@ export class LoadShedder<Name extends string> {
   enter(name: Name, client: string): Promise<Release | undefined> {
     const ticket = this.#ticketOf(name, client);
     if (this.#mayStart(ticket)) return Promise.resolve(this.#start(ticket));
-    if (this.#isHopeless(ticket)) return Promise.resolve(undefined);
+    if (ticket.turn >= CLIENT_REQUESTS_MAX) return Promise.resolve(undefined);
+    if (this.#isHopeless(ticket)) {
+      this.#refusedMs.set(ticket.rank, ticket.sinceMs);
+      return Promise.resolve(undefined);
+    }
     return new Promise((settle) => {
       const waiter: Waiter = {
         ...ticket,
@@ -117,9 +125,12 @@ export class LoadShedder<Name extends string> {
     return this.#clock.monotonicMs() < this.#starvedUntilMs;
   }
 
-  /** Whether the CPU is needed for the requests that are running in earlier lanes. */
-  #mustSpareCpu({ rank }: Ticket): boolean {
-    const slowSinceMs = this.#clock.monotonicMs() - SLOW_MS;
+  /** Whether an earlier lane has just refused a request, or needs the CPU for those that it is running. */
+  #isClosed({ rank }: Ticket): boolean {
+    const nowMs = this.#clock.monotonicMs();
+    if ([...this.#refusedMs].some(([earlier, atMs]) => earlier < rank && nowMs - atMs < CLOSED_MS))
+      return true;
+    const slowSinceMs = nowMs - SLOW_MS;
     const clients = this.#running.flatMap((one) =>
       one.rank < rank && one.sinceMs <= slowSinceMs ? one.client : [],
     );
@@ -131,7 +142,7 @@ export class LoadShedder<Name extends string> {
     const { rank, lane } = ticket;
     const slots = this.#isStarved ? Math.min(lane.slots, STARVED_SLOTS) : lane.slots;
     if (this.#running.filter((one) => one.rank === rank).length >= slots) return true;
-    return this.#mustSpareCpu(ticket) || this.#waiting.some((one) => one.rank < rank && this.#hasShare(one));
+    return this.#isClosed(ticket) || this.#waiting.some((one) => one.rank < rank && this.#hasShare(one));
   }
 
   #mayStart(ticket: Ticket): boolean {
@@ -140,12 +151,11 @@ export class LoadShedder<Name extends string> {
 
   /** A burst is over within moments. A queue that has lasted for half of the wait is not worth joining. */
   #isHopeless(ticket: Ticket): boolean {
-    const { lane, turn, sinceMs } = ticket;
-    if (turn >= CLIENT_REQUESTS_MAX) return true;
+    const { lane, sinceMs } = ticket;
     if (lane.waitMs === Infinity) return false;
     const isStuck = (one: Ticket): boolean =>
       isAhead(one, ticket) && sinceMs - one.sinceMs > lane.waitMs / 2 && this.#hasShare(one);
-    return this.#mustSpareCpu(ticket) || this.#waiting.some(isStuck);
+    return this.#isClosed(ticket) || this.#waiting.some(isStuck);
   }
 
   #start(ticket: Ticket): Release {
@@ -189,6 +199,7 @@ export class LoadShedder<Name extends string> {
       });
       return;
     }
+    this.#refusedMs.set(waiter.rank, this.#clock.monotonicMs());
     this.#leave(waiter, undefined);
     this.#startWaiting();
   }

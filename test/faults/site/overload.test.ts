@@ -19,7 +19,7 @@ const LIMIT_MS = 400_000;
 const DRAIN_MS = 90_000;
 const LIST_MS = 5000;
 /** Neither the callers nor the busy hour's own feed have these patients. */
-const FIRST_PATIENT = 50_000;
+const CHANGED_PATIENTS = Array.from({ length: 20 }, (_, index) => 50_000 + index);
 const VERSIONS = 3;
 const FED_PATIENTS = Math.floor((((RAMP_MS + SATURATED_MS) / 1000) * HL7_PER_SECOND) / 3);
 const log = (line: string): void => void process.stdout.write(`${line}\n`);
@@ -37,29 +37,22 @@ async function saturateCores(forMs: number): Promise<void> {
 const phoneOf = (index: number, version: number): string =>
   `137${String(version)}${String(index).padStart(7, '0')}`;
 
-/**
- * Registers one patient after another, each several times with a new number. All messages have the same time, so only
- * their order decides which number stays.
- * @returns The indexes of the patients.
- */
-async function feedChanges({ his, box }: BusySite, forMs: number): Promise<readonly number[]> {
+/** Registers each patient several times with a new number. All messages have the same time, so only their order decides. */
+async function feedChanges({ his, box }: BusySite): Promise<void> {
   const now = new Timestamps(box.site.timeZone).format(clock.wallMs());
-  const indexes: number[] = [];
-  for (const endMs = clock.monotonicMs() + forMs; clock.monotonicMs() < endMs;) {
-    const index = FIRST_PATIENT + indexes.length;
+  const change = async (index: number): Promise<void> => {
     for (let version = 1; version <= VERSIONS; version += 1) {
       const phone = phoneOf(index, version);
       const { type, body } = registration({ ...demoPatient(index), phones: [phone] }, now);
       const message = `MSH|^~\\&|DEMO-HIS||WARDLINE||${now}||${type.join('^')}|${phone}|P|2.5.1\r${body}`;
       assert.is((await his.ask('send', { message })).code, 'AA');
     }
-    indexes.push(index);
-  }
-  return indexes;
+  };
+  await Promise.all(CHANGED_PATIENTS.map(change));
 }
 
 /** Checks the patients of `feedChanges`, and those whom the busy hour's own feed has sent until the end of the overload. */
-async function untilIndexed({ box }: BusySite, changed: readonly number[]): Promise<void> {
+async function untilIndexed({ box }: BusySite): Promise<void> {
   const endMs = clock.monotonicMs() + DRAIN_MS;
   const until = (index: number, isComplete: (card: PatientCard) => boolean): Promise<unknown> =>
     waitFor(
@@ -71,7 +64,7 @@ async function untilIndexed({ box }: BusySite, changed: readonly number[]): Prom
       },
       { deadlineMs: Math.max(1, endMs - clock.monotonicMs()), intervalMs: 500 },
     );
-  for (const index of changed)
+  for (const index of CHANGED_PATIENTS)
     await until(index, ({ patient }) => patient.phones?.join() === phoneOf(index, VERSIONS));
   for (let fed = 0; fed < FED_PATIENTS; fed += 1)
     await until(
@@ -98,16 +91,14 @@ spec('a pair on saturated cores', { deadlineMs: LIMIT_MS + 30_000 }, (it) => {
       log(`the last chat reached its agent after ${Math.max(...site.assignmentsMs).toFixed(0)} ms`);
       const measurement = site.measure(SATURATED_MS);
       await clock.sleep(RAMP_MS);
-      const [indexes] = await Promise.all([feedChanges(site, SATURATED_MS), saturateCores(SATURATED_MS)]);
+      await Promise.all([feedChanges(site), saturateCores(SATURATED_MS)]);
       const [samples, cpu] = await Promise.all([measurement.samples, measurement.cpu]);
       for (const line of describeSamples(samples)) log(line);
       log([...cpu].map(([metric, value]) => `${metric} ${value.toFixed(0)}`).join(', '));
       const failedCalls = await measurement.failedCalls;
       const startMs = clock.monotonicMs();
-      await untilIndexed(site, indexes);
-      log(
-        `${String(indexes.length)} changed and ${String(FED_PATIENTS)} new patients were checked in ${(clock.monotonicMs() - startMs).toFixed(0)} ms`,
-      );
+      await untilIndexed(site);
+      log(`the HL7 backlog was indexed and checked in ${(clock.monotonicMs() - startMs).toFixed(0)} ms`);
 
       assert.ok((cpu.get('unusedCorePercent') ?? 100) < 5, 'the cores were not saturated');
       assert.equal(describeSamples(samples.filter(isHungOrReset)), []);

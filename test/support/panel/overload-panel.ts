@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { setImmediate } from 'node:timers/promises';
 import type { LightMyRequestResponse } from 'fastify';
+import { CLOSED_MS } from '#cluster/base/load-shedder.js';
 import { waitFor } from '../wait.js';
 import type { OpenedPanel } from './open-panel.js';
 
@@ -47,5 +48,6 @@ export async function overloadPanel(
   return async () => {
     resumed.abort();
     await Promise.all(answers);
+    await panel.clock.advance(CLOSED_MS);
   };
 }

@@ -72,6 +72,17 @@ spec('the load shedder', (it) => {
     assert.equal(outcome(), ['abcy', 'x']);
   });
 
+  it('keeps a later lane closed for some seconds after an earlier one has refused a request', async () => {
+    const { clock, enter, finish, outcome } = open();
+    await enter('first', 'abc');
+    await clock.advance(2000);
+    await finish(2);
+    await enter('last', 'x');
+    await clock.advance(5000);
+    await enter('last', 'y');
+    assert.equal(outcome(), ['aby', 'cx']);
+  });
+
   it('never refuses one or two clients, however slow their requests are', async () => {
     const { clock, enter, outcome } = open();
     await enter('last', 'ab'.repeat(20));
