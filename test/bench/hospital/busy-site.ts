@@ -147,6 +147,7 @@ async function withUsers<T>(
         'the patient index',
         Promise.all([his.ask('feed', { patients: POPPED_PATIENTS }), his.ask('register', callers)]),
       ),
+      options.usesDefaults || step('the choice of G.711', chooseRecordingCodec(box, 'g711')),
     ]);
     const load = { box, calls, users, browserUsers, log, signal: stop.signal };
     const site = { box, his, assignmentsMs: users.assignmentsMs, measure: (ms: number) => measure(load, ms) };
@@ -159,11 +160,7 @@ async function withUsers<T>(
 
 /** Calls `use` once the agents are logged in and every chat has an agent, and then stops the site. */
 export function withBusySite<T>(options: BusySiteOptions, use: (site: BusySite) => Promise<T>): Promise<T> {
-  const useSite: Parameters<typeof withBenchBox<T>>[1] = async (box, ...farms) => {
-    if (!options.usesDefaults) await chooseRecordingCodec(box, 'g711');
-    return withUsers(options, [box, ...farms], use);
-  };
-  return withBenchBox(configureHospital(options), useSite, {
+  return withBenchBox(configureHospital(options), (...parts) => withUsers(options, parts, use), {
     hasDemoLogin: true,
     hasPublicListener: true,
     // The site shares the machine with its users, and a stall must not cause a failover. No user waits for a DR node,
