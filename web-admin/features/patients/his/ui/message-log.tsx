@@ -20,6 +20,7 @@ import { Diagnosis, type InterfaceNames } from './parts.tsx';
 const BADGES = {
   ok: 'success',
   duplicate: 'default',
+  held: 'warning',
   refused: 'warning',
   notSent: 'error',
   unknown: 'error',
