@@ -1,11 +1,11 @@
 /**
  * HTTPS client for one rqlited. This is the only file that imports the rqlite-js package.
  *
- * The package sends the bulk writes of a restore, a promotion or a merge, and the changes of membership. Only its inherited
- * `fetch` is used. Its query and execute methods drop most options and resend a POST after a connection reset, which
+ * The package sends the long requests, such as those of reports, searches and restores, and the changes of membership. Only its
+ * inherited `fetch` is used. Its query and execute methods drop most options and resend a POST after a connection reset, which
  * writes twice (measured). Retries are left to code that knows whether a statement is idempotent.
  *
- * Reads and everyday writes bypass the package, which more than doubles the CPU time of a small request (docs/adr/0103).
+ * Short reads and writes bypass the package, which more than doubles their CPU time (docs/adr/0103).
  */
 import { Agent } from 'node:https';
 import { createSecureContext } from 'node:tls';
@@ -102,7 +102,8 @@ function parseBody(text: string): unknown {
  */
 function mayBeCredentials(error: unknown): boolean {
   const { status = 401 } = fieldsOf(fieldsOf(error)['response']);
-  return status === 401 && !(error instanceof HttpTimeoutError);
+  const isTimeout = error instanceof HttpTimeoutError || fieldsOf(error)['code'] === 'ECONNABORTED';
+  return status === 401 && !isTimeout;
 }
 
 export class RqliteClient implements StorePort {
@@ -116,11 +117,7 @@ export class RqliteClient implements StorePort {
   }
 
   async execute(statements: readonly Statement[], deadlineMs: number): Promise<void> {
-    const path = '/db/execute?transaction=true';
-    const body = await (deadlineMs > SCAN_DEADLINE_MS
-      ? this.#fetch('POST', path, deadlineMs, statements)
-      : this.#send(path, deadlineMs, statements));
-    this.#resultsOf(body, statements);
+    await this.#run('/db/execute?transaction=true', statements, deadlineMs);
   }
 
   query(statement: Statement, level: ReadLevel, deadlineMs: number): Promise<readonly Row[]> {
@@ -128,8 +125,8 @@ export class RqliteClient implements StorePort {
   }
 
   readonly #batcher = new QueryBatcher(async (statements, level, deadlineMs) => {
-    const body = await this.#send(`/db/query?level=${level}&associative=true`, deadlineMs, statements);
-    return this.#resultsOf(body, statements).map(({ rows }) => (Array.isArray(rows) ? (rows as Row[]) : []));
+    const results = await this.#run(`/db/query?level=${level}&associative=true`, statements, deadlineMs);
+    return results.map(({ rows }) => (Array.isArray(rows) ? (rows as Row[]) : []));
   });
 
   /** True when the node has a leader and has caught up with it. */
@@ -181,6 +178,13 @@ export class RqliteClient implements StorePort {
    */
   async removeMember(raftId: string, deadlineMs: number): Promise<void> {
     await this.#fetch('DELETE', '/remove', deadlineMs, { id: raftId });
+  }
+
+  async #run(path: string, statements: readonly Statement[], deadlineMs: number): Promise<readonly Fields[]> {
+    const body = await (deadlineMs >= SCAN_DEADLINE_MS
+      ? this.#fetch('POST', path, deadlineMs, statements)
+      : this.#send(path, deadlineMs, statements));
+    return this.#resultsOf(body, statements);
   }
 
   /**
