@@ -21,7 +21,7 @@ const MAIN = '[/-]main[.]m?ts$';
 const CONTRACTS = '^cluster/contracts/';
 const SCHEMA = '^firmware-config/schema/';
 /** The flow editor validates its draft in the browser. */
-const SCHEMA_CHECK = '^firmware-config/validate/check-schema[.]ts$';
+const SCHEMA_CHECK = '^cluster/schema/check-schema[.]ts$';
 const CALL_CONTROL = '^appliance/call-control/';
 /** The folders of call control, lowest first. A folder may import only the folders listed before it. */
 const CALL_CONTROL_FOLDERS = [
@@ -182,7 +182,7 @@ const PACKAGE_ROOMS = [
     names: 'opencc-js',
     room: '^(appliance/speech/engines/|cluster/base/written-text[.]ts$)',
   },
-  { package: 'ws', names: 'ws', room: '^appliance/speech/engines/funasr[.]ts$|^ops/lab/demo-page/' },
+  { package: 'ws', names: 'ws', room: '^appliance/speech/engines/funasr[.]ts$|^ops/tooling/lab/demo-page/' },
   { package: 'node-sqlite3-wasm', names: 'node-sqlite3-wasm', room: '^cluster/archive/sqlite-files[.]ts$' },
   { package: 'aws4fetch', names: 'aws4fetch', room: '^cluster/outbound/s3[.]ts$' },
   {
@@ -225,7 +225,7 @@ const PACKAGE_ROOMS = [
   {
     package: 'smpp',
     names: 'smpp',
-    room: '^(appliance/business/(channels/sms/gateways|base/smpp)|ops/lab/sms)/',
+    room: '^(appliance/business/(channels/sms/gateways|base/smpp)|ops/tooling/lab/sms)/',
   },
   { package: 'fastify', names: 'fastify|fastify-plugin|@fastify/[^/]+', room: '^web-admin/' },
   { package: 'argon2', names: '@node-rs/argon2', room: '^web-admin/auth/passwords[.]ts$' },
@@ -254,7 +254,7 @@ const PACKAGE_ROOMS = [
     package: 'browser-libraries',
     names:
       'react|react-dom|antd|dayjs|@vant/area-data|@ant-design/[^/]+|echarts|@xyflow/[^/]+|@dagrejs/[^/]+|@simplewebauthn/browser|@tanstack/[^/]+|@tiptap/[^/]+|wouter',
-    room: `${BROWSER}|^ops/lab/demo-page/ui/`,
+    room: `${BROWSER}|^ops/tooling/lab/demo-page/ui/`,
   },
   {
     package: 'noble-curves',
@@ -327,8 +327,8 @@ module.exports = {
       name: 'no-import-of-lab',
       comment: 'Product code does not import the lab.',
       severity: 'error',
-      from: { path: ROOMS, pathNot: '^ops/lab/' },
-      to: { path: '^ops/lab/' },
+      from: { path: ROOMS, pathNot: '^ops/tooling/lab/' },
+      to: { path: '^ops/tooling/lab/' },
     },
     roomRule('base-stands-alone', 'cluster/base imports no other project code.', { path: BASE }, [BASE]),
     roomRule(
@@ -458,28 +458,28 @@ module.exports = {
     roomRule(
       'simulator-imports',
       "The lab's hospital system and SMS centre use the protocol code of the business process.",
-      { path: '^ops/lab/(his|sms)/' },
+      { path: '^ops/tooling/lab/(his|sms)/' },
       ['^(ops|cluster|firmware-config)/', `${BUSINESS}base/(hl7|smpp)/`],
     ),
     roomRule(
       'ops-imports',
       'ops controls a node through its admin socket, so that operations also work at the DR site.',
-      { path: '^ops/', pathNot: '^ops/lab/(demo|his|sms)/' },
+      { path: '^ops/', pathNot: '^ops/tooling/lab/(demo|his|sms)/' },
       ['^(ops|cluster|firmware-config)/'],
     ),
     roomRule(
       'demo-imports',
       "The lab adds the demo's data through the business services.",
-      { path: '^ops/lab/demo/' },
+      { path: '^ops/tooling/lab/demo/' },
       ['^(ops|cluster|firmware-config)/', SERVICES],
     ),
     {
       name: 'setup-stands-alone',
       comment:
-        'ops/setup runs before installation and compilation, so it imports only its own files and Node.js modules.',
+        'ops/tooling/setup runs before installation and compilation, so it imports only its own files and Node.js modules.',
       severity: 'error',
-      from: { path: '^ops/setup/' },
-      to: { pathNot: '^ops/setup/', dependencyTypesNot: ['core'] },
+      from: { path: '^ops/tooling/setup/' },
+      to: { pathNot: '^ops/tooling/setup/', dependencyTypesNot: ['core'] },
     },
     roomRule(
       'web-admin-imports',

@@ -4,7 +4,7 @@
  */
 import { execFileSync } from 'node:child_process';
 import { resolve } from 'node:path';
-import { shareShapes } from './ops/setup/share-shapes.mjs';
+import { shareShapes } from './ops/tooling/setup/share-shapes.mjs';
 
 const here = import.meta.dirname;
 
@@ -24,7 +24,7 @@ const PROGRAMS = {
   'triage-model': 'ops/triage/model-main',
   mixer: 'appliance/mixer/main',
   vault: 'appliance/key-vault/main',
-  node: 'cluster/main',
+  node: 'appliance/node-service/main',
   'raft-guard': 'cluster/store/raft-guard-main',
   host: 'ops/host/main',
   shadow: 'ops/shadow/main',
@@ -61,7 +61,7 @@ const shapes = {
   },
 };
 
-/** Compiles the recorder's addon next to its program. ops/setup/programs.mjs watches the source. */
+/** Compiles the recorder's addon next to its program. ops/tooling/setup/programs.mjs watches the source. */
 const udpBatch = {
   name: 'udp-batch',
   writeBundle() {

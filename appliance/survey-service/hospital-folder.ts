@@ -12,9 +12,14 @@ import * as fs from 'node:fs';
 import { join } from 'node:path';
 // oxlint-disable-next-line no-restricted-imports -- It only yields to the event loop, and waits for no time.
 import { setImmediate } from 'node:timers/promises';
-import { findValidAnswers, hashToken, sealAnswers, type FetchedAnswers } from '#cluster/surveys/answers.js';
-import type { SurveyPage } from '#cluster/surveys/form.js';
-import type { FormQuestion, OutboundRequest } from '#firmware-config/schema/survey-types.js';
+import {
+  findValidAnswers,
+  hashToken,
+  sealAnswers,
+  type FetchedAnswers,
+} from '#cluster/rules/surveys/answers.js';
+import type { SurveyPage } from '#cluster/rules/surveys/form.js';
+import type { FormQuestion, OutboundRequest } from '#cluster/schema/survey-types.js';
 import { surveyServiceErrors } from './errors.js';
 
 interface Link {

@@ -9,7 +9,7 @@ import {
   type InvalidParam,
   type Schema,
 } from '#cluster/base/params.js';
-import { QUESTION_KINDS, QUESTIONS_MAX, type OutboundRequest } from '#firmware-config/schema/survey-types.js';
+import { QUESTION_KINDS, QUESTIONS_MAX, type OutboundRequest } from '#cluster/schema/survey-types.js';
 import { surveyServiceErrors } from './errors.js';
 
 const QUESTION = object({ kind: oneOf(...QUESTION_KINDS), texts: object({ zh: text(400), en: text(400) }) });

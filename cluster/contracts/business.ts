@@ -5,7 +5,7 @@
  *
  * A `ref` is opaque and reveals nothing about the patient, so it may be kept in live state, CDRs and audit entries.
  */
-import type { InterfaceConfig, InterfaceKind, InterfaceUse } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceConfig, InterfaceKind, InterfaceUse } from '../schema/interfaces.js';
 import type { ChatStatus } from './chat.js';
 import { method, type Done } from '../base/contract.js';
 import { HIS_BULK_CONTRACT } from './his-bulk.js';

@@ -1,11 +1,6 @@
 /** Results of call control's configuration methods. */
-import type { Routing } from '#firmware-config/schema/routing.js';
-import type {
-  SeatDuties,
-  TelephonyAgent,
-  TelephonySeat,
-  TelephonyTrunk,
-} from '#firmware-config/schema/telephony.js';
+import type { Routing } from '../schema/routing.js';
+import type { SeatDuties, TelephonyAgent, TelephonySeat, TelephonyTrunk } from '../schema/telephony.js';
 
 export interface ConfigVersion {
   readonly kind: string;

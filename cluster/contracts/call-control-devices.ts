@@ -1,9 +1,9 @@
 /** The methods of call control for phones and trunks. Only `phoneSecrets`, `changeDevices` and `exportConfig` return secrets. */
-import type { Flow } from '#firmware-config/flows/model/flow-types.js';
-import type { DeviceChange, DeviceOptions, MediaAdmission } from '#firmware-config/schema/devices.js';
-import type { Routing } from '#firmware-config/schema/routing.js';
-import type { Settings } from '#firmware-config/schema/settings.js';
-import type { TelephonyAgent, TelephonySeat, TelephonyTrunk } from '#firmware-config/schema/telephony.js';
+import type { Flow } from '../rules/flows/model/flow-types.js';
+import type { DeviceChange, DeviceOptions, MediaAdmission } from '../schema/devices.js';
+import type { Routing } from '../schema/routing.js';
+import type { Settings } from '../schema/settings.js';
+import type { TelephonyAgent, TelephonySeat, TelephonyTrunk } from '../schema/telephony.js';
 import { method } from '../base/contract.js';
 import {
   anyValue,

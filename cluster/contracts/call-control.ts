@@ -1,8 +1,8 @@
 /** The contract of call control's admin socket. An invalid parameter is rejected with CALLS_BAD_COMMAND. */
-import type { Flows } from '#firmware-config/flows/model/flow-types.js';
-import type { Routing } from '#firmware-config/schema/routing.js';
-import type { Settings } from '#firmware-config/schema/settings.js';
-import type { StaffChange } from '#firmware-config/schema/telephony.js';
+import type { Flows } from '../rules/flows/model/flow-types.js';
+import type { Routing } from '../schema/routing.js';
+import type { Settings } from '../schema/settings.js';
+import type { StaffChange } from '../schema/telephony.js';
 import type {
   ConfigVersion,
   ControlConfig,

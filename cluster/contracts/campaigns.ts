@@ -10,7 +10,7 @@ import {
   type ContactBar,
   type RecipientResult,
   type RecipientState,
-} from '#firmware-config/schema/campaign-states.js';
+} from '../schema/campaign-states.js';
 import { method, type Done } from '../base/contract.js';
 import {
   array,

@@ -1,5 +1,5 @@
 /** The web chat's methods of the business process (docs/developer/chat.md). */
-import type { ChatSettings } from '#firmware-config/schema/chat.js';
+import type { ChatSettings } from '../schema/chat.js';
 import type { ConsentPageContract } from './consents.js';
 import { method, type Done } from '../base/contract.js';
 import type {

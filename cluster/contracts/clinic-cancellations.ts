@@ -1,5 +1,5 @@
 /** The methods of the business process for a clinic cancellation, which then runs as a campaign. Nothing is masked. */
-import { SESSION_PARTS, type CampaignChannel } from '#firmware-config/schema/campaign-states.js';
+import { SESSION_PARTS, type CampaignChannel } from '../schema/campaign-states.js';
 import { method, type Done } from '../base/contract.js';
 import {
   array,

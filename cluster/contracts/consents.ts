@@ -9,8 +9,8 @@ import {
   type DocumentKind,
   type SignerRelation,
   type VERIFICATION_RESULTS,
-} from '#firmware-config/schema/consent-types.js';
-import type { ConsentSettings, ConsentText } from '#firmware-config/schema/consents.js';
+} from '../schema/consent-types.js';
+import type { ConsentSettings, ConsentText } from '../schema/consents.js';
 import { method } from '../base/contract.js';
 import { anyValue, integer, object, oneOf, optional, string, text } from '../base/params.js';
 import type { Patient } from './patient.js';

@@ -2,7 +2,7 @@
  * Automated outbound calls (docs/developer/dialer.md). They wait in the store. Call control fetches as many as it has
  * lines for from its node's business process, on the socket of `SELF_SERVICE_CONTRACT`.
  */
-import type { SpeechSegment } from '#firmware-config/speech/model/speech-segment.js';
+import type { SpeechSegment } from '../rules/speech/model/speech-segment.js';
 import { method, type ParamsOf } from '../base/contract.js';
 import { array, integer, object, oneOf, optional, text } from '../base/params.js';
 

@@ -1,5 +1,5 @@
 /** The methods of follow-up plans in the business process (docs/developer/follow-up.md). */
-import type { SpeechSegment } from '#firmware-config/speech/model/speech-segment.js';
+import type { SpeechSegment } from '../rules/speech/model/speech-segment.js';
 import { method, type Done } from '../base/contract.js';
 import { array, oneOf, optional, string, text } from '../base/params.js';
 

@@ -2,7 +2,7 @@
  * What Wardline knows about a patient. Adapters produce these records, and the patient index stores them encrypted.
  * Every value is patient data: keep it out of logs, metrics, CDRs and audit details.
  */
-import type { ConsentKind, DocumentKind } from '#firmware-config/schema/consent-types.js';
+import type { ConsentKind, DocumentKind } from '../schema/consent-types.js';
 
 export interface Patient {
   /** The hospital's patient ID. All interfaces must use the same one. */

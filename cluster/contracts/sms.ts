@@ -1,11 +1,6 @@
 /** The SMS methods of the business process (docs/administrator/sms.md). */
-import type { SmsSettings } from '#firmware-config/schema/sms.js';
-import {
-  SMS_PURPOSES,
-  SMS_STATES,
-  type SmsPurpose,
-  type SmsState,
-} from '#firmware-config/schema/sms-states.js';
+import type { SmsSettings } from '../schema/sms.js';
+import { SMS_PURPOSES, SMS_STATES, type SmsPurpose, type SmsState } from '../schema/sms-states.js';
 import { method, type Done } from '../base/contract.js';
 import { anyValue, array, boolean, integer, object, oneOf, optional, string, text } from '../base/params.js';
 

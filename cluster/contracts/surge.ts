@@ -1,6 +1,6 @@
 /** Surge handling (docs/administrator/surge.md). The business process decides, and call control applies the measures. */
-import type { SmsState } from '#firmware-config/schema/sms-states.js';
-import type { SurgePlan } from '#firmware-config/schema/surge.js';
+import type { SmsState } from '../schema/sms-states.js';
+import type { SurgePlan } from '../schema/surge.js';
 import { method, type Done } from '../base/contract.js';
 import type { OutboundState } from './dialer.js';
 import { anyValue, array, integer, object, text } from '../base/params.js';

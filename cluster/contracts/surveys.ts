@@ -1,5 +1,5 @@
 /** The survey methods of the business process (docs/developer/surveys.md). */
-import type { SurveySettings } from '#firmware-config/schema/surveys.js';
+import type { SurveySettings } from '../schema/surveys.js';
 import { method } from '../base/contract.js';
 import { anyValue, integer, oneOf, string, text } from '../base/params.js';
 

@@ -1,5 +1,5 @@
 /** The learned layer of triage, which the business process serves to call control and the panel. */
-import type { ModelOpinion } from '#firmware-config/intent/model/triage-types.js';
+import type { ModelOpinion } from '../rules/triage/model/triage-types.js';
 import { method } from '../base/contract.js';
 import { string } from '../base/params.js';
 

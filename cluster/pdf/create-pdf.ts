@@ -1,6 +1,6 @@
 /** Starts PDF documents. pdfkit is loaded on first use, because it would delay every start of the process. */
 import { existsSync } from 'node:fs';
-import { REPORT_FONT } from '#firmware-config/schema/report-font.js';
+import { REPORT_FONT } from '../base/report-font.js';
 import { defineErrors } from '../base/errors.js';
 
 /** In points. */

@@ -1,4 +1,4 @@
-import type { TriageExample } from '#firmware-config/intent/model/triage-types.js';
+import type { TriageExample } from '../rules/triage/model/triage-types.js';
 import type { Job } from '../jobs/job.js';
 import type { DataKeyPort } from './data-key-port.js';
 import type { StorePort } from './store-port.js';

@@ -1,10 +1,10 @@
 /** Applies a user's change to the devices config. The result has not been validated. Pure apart from node:crypto. */
 import { randomBytes } from 'node:crypto';
-import { configErrors } from '../errors.js';
-import type { DeviceChange, Devices, MediaAdmission, PhoneInput } from '../schema/devices.js';
-import type { TelephonySeat, TelephonyTrunk } from '../schema/telephony.js';
+import { configErrors } from '#cluster/schema/errors.js';
+import type { DeviceChange, Devices, MediaAdmission, PhoneInput } from '#cluster/schema/devices.js';
+import type { TelephonySeat, TelephonyTrunk } from '#cluster/schema/telephony.js';
 import { makeHa1 } from '../secrets/telephony-secrets.js';
-import { invalidConfig, type Problem } from '../schema/problems.js';
+import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 import { deviceRevisionOf, omit, optionsOf } from '../derive/devices.js';
 import { phoneNetworksOf } from '../derive/media-networks.js';
 import type { Site } from '../derive/site-nodes.js';

@@ -6,9 +6,9 @@ import { checkRoutingChange } from './check-routing-change.js';
 import { checkSettingsChange } from './check-settings-change.js';
 import { checkTogether, type ChangedConfigs } from './check-together.js';
 import type { Staff } from '../derive/staff.js';
-import type { Devices } from '../schema/devices.js';
-import type { Routing } from '../schema/routing.js';
-import type { Telephony } from '../schema/telephony.js';
+import type { Devices } from '#cluster/schema/devices.js';
+import type { Routing } from '#cluster/schema/routing.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import type { Site } from '../derive/site-nodes.js';
 
 /** A proposed change, with this node's other configs. */

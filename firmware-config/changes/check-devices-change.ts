@@ -4,12 +4,12 @@ import { withDevices } from '../derive/devices.js';
 import { withStaff, type Staff } from '../derive/staff.js';
 import { sealConfig } from '../load/sealed-config.js';
 import { findLeadingZeros } from '../schema/leading-zeros.js';
-import { DevicesSchema, type Devices } from '../schema/devices.js';
-import type { Telephony } from '../schema/telephony.js';
+import { DevicesSchema, type Devices } from '#cluster/schema/devices.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import { checkDuplicates } from '../validate/check-lists.js';
-import { checkAgainstSchema } from '../validate/check-schema.js';
+import { checkAgainstSchema } from '#cluster/schema/check-schema.js';
 import { checkTelephony, type TelephonyContext } from '../validate/check-telephony.js';
-import { invalidConfig, type Problem } from '../schema/problems.js';
+import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 
 const HOST_NAME = /^([a-z\d]([a-z\d-]{0,61}[a-z\d])?\.)*[a-z]([a-z\d-]{0,61}[a-z\d])?$/i;
 

@@ -1,12 +1,12 @@
 /** Validates a flows config: first its schema, then each flow's graph. Pure, but slow to load. */
-import { validateFlow } from '../flows/model/validate-flow.js';
-import type { Flows } from '../flows/model/flow-types.js';
-import { toConfigProblem } from '../flows/flow-problems.js';
+import { validateFlow } from '#cluster/rules/flows/model/validate-flow.js';
+import type { Flows } from '#cluster/rules/flows/model/flow-types.js';
+import { toConfigProblem } from '#cluster/rules/flows/flow-problems.js';
 import { sealConfig } from '../load/sealed-config.js';
-import { FlowsConfigSchema, type CheckedFlows } from '../schema/flows.js';
+import { FlowsConfigSchema, type CheckedFlows } from '#cluster/schema/flows.js';
 import { checkDuplicates } from '../validate/check-lists.js';
-import { checkAgainstSchema } from '../validate/check-schema.js';
-import { invalidConfig } from '../schema/problems.js';
+import { checkAgainstSchema } from '#cluster/schema/check-schema.js';
+import { invalidConfig } from '#cluster/schema/problems.js';
 
 /** Prompts and departments come and go independently of a stored version, so call control checks them on activation. */
 const ANY_REFERENCE = { hasPrompt: () => true, hasDepartment: () => true };

@@ -1,9 +1,9 @@
 /** Validates a routing config proposed at run time against the unchanged configs. Pure, but slow to load. */
 import { checkTelephony } from '../validate/check-telephony.js';
 import { parseRouting } from '../load/parse-routing.js';
-import { invalidConfig } from '../schema/problems.js';
+import { invalidConfig } from '#cluster/schema/problems.js';
 import { sealConfig } from '../load/sealed-config.js';
-import type { Telephony } from '../schema/telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import { withoutOrphanedQueues } from '../derive/settings.js';
 import type { Site } from '../derive/site-nodes.js';
 

@@ -1,9 +1,9 @@
 /** Validates settings proposed at run time against the unchanged configs. Pure, but slow to load. */
-import { checkAgainstSchema } from '../validate/check-schema.js';
+import { checkAgainstSchema } from '#cluster/schema/check-schema.js';
 import { checkTelephony, type TelephonyContext } from '../validate/check-telephony.js';
-import { invalidConfig } from '../schema/problems.js';
-import { SettingsSchema, type Settings } from '../schema/settings.js';
-import type { Telephony } from '../schema/telephony.js';
+import { invalidConfig } from '#cluster/schema/problems.js';
+import { SettingsSchema, type Settings } from '#cluster/schema/settings.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import { sealConfig } from '../load/sealed-config.js';
 import { withSettings } from '../derive/settings.js';
 

@@ -3,7 +3,7 @@ import { parseTelephony } from '../load/parse-telephony.js';
 import { staffOf, withStaff, type Staff } from '../derive/staff.js';
 import { sealConfig } from '../load/sealed-config.js';
 import type { TelephonyContext } from '../validate/check-telephony.js';
-import type { Telephony } from '../schema/telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 
 /**
  * @returns The text of the sealed config.

@@ -5,14 +5,14 @@
  */
 import { findNewEntryProblems, parseDevices } from './check-devices-change.js';
 import { withDevices } from '../derive/devices.js';
-import type { Devices } from '../schema/devices.js';
-import { checkAgainstSchema } from '../validate/check-schema.js';
+import type { Devices } from '#cluster/schema/devices.js';
+import { checkAgainstSchema } from '#cluster/schema/check-schema.js';
 import { parseRouting } from '../load/parse-routing.js';
 import { parseTelephony } from '../load/parse-telephony.js';
 import { staffOf, withStaff, type Staff } from '../derive/staff.js';
-import { invalidConfig } from '../schema/problems.js';
-import { SettingsSchema, type Settings } from '../schema/settings.js';
-import type { Telephony } from '../schema/telephony.js';
+import { invalidConfig } from '#cluster/schema/problems.js';
+import { SettingsSchema, type Settings } from '#cluster/schema/settings.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import { sealConfig } from '../load/sealed-config.js';
 import { withoutOrphanedQueues, withSettings } from '../derive/settings.js';
 import type { Site } from '../derive/site-nodes.js';

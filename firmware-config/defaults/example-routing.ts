@@ -1,5 +1,5 @@
 /** Routing config of the lab's demo hospital. Also a starting point for a real one. */
-import { DEFAULT_PHRASES } from '../intent/model/default-phrases.js';
+import { DEFAULT_PHRASES } from '#cluster/rules/triage/model/default-phrases.js';
 import { planDefaultOutbound } from './default-outbound.js';
 
 function whenAsked(id: keyof typeof DEFAULT_PHRASES, departmentId: string, disposition: string) {

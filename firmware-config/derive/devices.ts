@@ -1,7 +1,7 @@
 /** The devices config as a part of the telephony config. Pure. */
 import { sha256Of } from '#cluster/base/sha256.js';
-import type { DeviceOptions, Devices } from '../schema/devices.js';
-import type { Telephony } from '../schema/telephony.js';
+import type { DeviceOptions, Devices } from '#cluster/schema/devices.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import { mediaNetworksOf } from './media-networks.js';
 import type { Site } from './site-nodes.js';
 

@@ -3,7 +3,7 @@
  * cluster/base/telephone-number.ts. Pure.
  */
 import { hasNoPrefix, normalisePattern, type NumberPlan } from '#cluster/base/telephone-number.js';
-import type { TelephonyTrunk } from '../schema/telephony.js';
+import type { TelephonyTrunk } from '#cluster/schema/telephony.js';
 
 /**
  * Returns every dialled form of a number, starting with the number itself.

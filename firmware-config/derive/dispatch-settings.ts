@@ -1,7 +1,7 @@
 /** Derives the ACD settings from the telephony and routing configs. Pure. */
-import { TELEPHONY_DEFAULTS } from '../schema/telephony-defaults.js';
-import type { Routing } from '../schema/routing.js';
-import type { Telephony, TelephonyQueue, TelephonySeat } from '../schema/telephony.js';
+import { TELEPHONY_DEFAULTS } from '#cluster/schema/telephony-defaults.js';
+import type { Routing } from '#cluster/schema/routing.js';
+import type { Telephony, TelephonyQueue, TelephonySeat } from '#cluster/schema/telephony.js';
 
 /** Matches `DepartmentSettings` in appliance/. Unused options are present with the value undefined. */
 export type QueueSettings = Required<{ [Key in keyof TelephonyQueue]: TelephonyQueue[Key] | undefined }> &

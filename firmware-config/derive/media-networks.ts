@@ -1,5 +1,5 @@
 /** Which hosts may send media to a node, and which streams are pinned to their SDP address (docs/adr/0053). Pure. */
-import type { Telephony } from '../schema/telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import { addressToNumber, parseSubnet } from './ipv4.js';
 import { addressesOfNode, type Site } from './site-nodes.js';
 

@@ -2,7 +2,7 @@
  * Plans where a desk phone registers: permanently at both service addresses, so that it keeps working whichever node
  * fails, and at the DR site in case the primary site is lost. Pure.
  */
-import type { TelephonySeat } from '../schema/telephony.js';
+import type { TelephonySeat } from '#cluster/schema/telephony.js';
 import { dispatchNodeOfSeat } from './dispatch-settings.js';
 import type { Site } from './site-nodes.js';
 

@@ -2,9 +2,9 @@
  * The settings config: the part of the telephony config that defines how callers are served, which the hospital
  * replaces as a whole at run time. Data about individual agents and seats is in staff.ts. Pure.
  */
-import type { Routing } from '../schema/routing.js';
-import type { Settings } from '../schema/settings.js';
-import type { Telephony } from '../schema/telephony.js';
+import type { Routing } from '#cluster/schema/routing.js';
+import type { Settings } from '#cluster/schema/settings.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 
 export function settingsOf(telephony: Telephony): Settings {
   const { hospital, queues, dispatch, wrapUpMs, ringFirstMs } = telephony;

@@ -3,7 +3,7 @@
  * CPU to load. Pure.
  */
 import { addressToNumber } from './ipv4.js';
-import { invalidConfig } from '../schema/problems.js';
+import { invalidConfig } from '#cluster/schema/problems.js';
 import type { SiteConfig, SiteNode } from '../schema/site.js';
 
 /** A complete site config, as returned by `parseSite`. */

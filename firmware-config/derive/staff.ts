@@ -3,8 +3,8 @@
  * time. Pure.
  */
 import { sha256Of } from '#cluster/base/sha256.js';
-import { configErrors } from '../errors.js';
-import type { SeatDuties, StaffChange, Telephony, TelephonyAgent } from '../schema/telephony.js';
+import { configErrors } from '#cluster/schema/errors.js';
+import type { SeatDuties, StaffChange, Telephony, TelephonyAgent } from '#cluster/schema/telephony.js';
 
 export interface Staff {
   readonly agents: readonly TelephonyAgent[];

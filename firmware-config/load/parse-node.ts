@@ -1,7 +1,7 @@
 /** Parses a node config. Pure. */
 import { deepFreeze } from '#cluster/base/json.js';
-import { checkAgainstSchema } from '../validate/check-schema.js';
-import { invalidConfig, type Problem } from '../schema/problems.js';
+import { checkAgainstSchema } from '#cluster/schema/check-schema.js';
+import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 import { NodeConfigSchema, type NodeConfig } from '../schema/node.js';
 
 /** The key and certificate must be given together. One alone would be paired with the node's generated counterpart. */

@@ -5,11 +5,11 @@
 import { deepFreeze } from '#cluster/base/json.js';
 import { normalisePattern, type NumberPlan } from '#cluster/base/telephone-number.js';
 import { RECORDING_DECLINE_KEY } from '#cluster/base/recording-policy.js';
-import { RESERVED_KEYS } from '../flows/model/flow-steps.js';
+import { RESERVED_KEYS } from '#cluster/rules/flows/model/flow-steps.js';
 import { checkDuplicates, isInCycle } from '../validate/check-lists.js';
-import { checkAgainstSchema } from '../validate/check-schema.js';
-import { invalidConfig, type Problem } from '../schema/problems.js';
-import { RoutingConfigSchema, type Routing } from '../schema/routing.js';
+import { checkAgainstSchema } from '#cluster/schema/check-schema.js';
+import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
+import { RoutingConfigSchema, type Routing } from '#cluster/schema/routing.js';
 
 interface Reference {
   readonly path: string;

@@ -8,9 +8,9 @@ import { deepFreeze } from '#cluster/base/json.js';
 import { countNodesAt, layoutOf, LAYOUTS } from '#cluster/base/site-layout.js';
 import { DEFAULTS } from '../schema/defaults.js';
 import { isHostIn, overlap, parseSubnet } from '../derive/ipv4.js';
-import { checkAgainstSchema } from '../validate/check-schema.js';
+import { checkAgainstSchema } from '#cluster/schema/check-schema.js';
 import { checkSignIn } from '../validate/check-sign-in.js';
-import { invalidConfig, type Problem } from '../schema/problems.js';
+import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 import { SiteConfigSchema, type SiteNode } from '../schema/site.js';
 import type { Site } from '../derive/site-nodes.js';
 

@@ -3,10 +3,10 @@
  * Pure.
  */
 import { deepFreeze } from '#cluster/base/json.js';
-import { checkAgainstSchema } from '../validate/check-schema.js';
+import { checkAgainstSchema } from '#cluster/schema/check-schema.js';
 import { checkTelephony, type TelephonyContext } from '../validate/check-telephony.js';
-import { invalidConfig } from '../schema/problems.js';
-import { TelephonyConfigSchema, type Telephony } from '../schema/telephony.js';
+import { invalidConfig } from '#cluster/schema/problems.js';
+import { TelephonyConfigSchema, type Telephony } from '#cluster/schema/telephony.js';
 
 /**
  * @param context The routing and site configs that it is used with.

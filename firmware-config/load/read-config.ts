@@ -7,14 +7,14 @@ import { readFile } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
 import { deepFreeze } from '#cluster/base/json.js';
 import { checkTelephony, type TelephonyContext } from '../validate/check-telephony.js';
-import { configErrors } from '../errors.js';
+import { configErrors } from '#cluster/schema/errors.js';
 import { getNode, type Site } from '../derive/site-nodes.js';
-import { invalidConfig, type ConfigKind } from '../schema/problems.js';
+import { invalidConfig, type ConfigKind } from '#cluster/schema/problems.js';
 import { openSealed } from './sealed-config.js';
 import type { NodeConfig } from '../schema/node.js';
-import type { Routing } from '../schema/routing.js';
+import type { Routing } from '#cluster/schema/routing.js';
 import type { SiteNode } from '../schema/site.js';
-import type { Telephony } from '../schema/telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 
 export interface Configs {
   readonly site: Site;

@@ -1,7 +1,7 @@
 /** Loads the readings of characters from the voice's index, without its audio. */
 import { readFile } from 'node:fs/promises';
-import type { Readings } from '../intent/model/read-tokens.js';
-import type { VoiceIndex } from '../speech/voice.js';
+import type { Readings } from '#cluster/rules/triage/model/read-tokens.js';
+import type { VoiceIndex } from '#cluster/rules/speech/voice.js';
 
 /** @param wardline The folder that contains `artefacts`. */
 export async function readReadings(wardline: string): Promise<Readings> {

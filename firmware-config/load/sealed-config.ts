@@ -6,7 +6,7 @@
  *     { "seal": "<sha256 in hex>", "config": { ... } }
  */
 import { sha256Of } from '#cluster/base/sha256.js';
-import type { ConfigKind } from '../schema/problems.js';
+import type { ConfigKind } from '#cluster/schema/problems.js';
 
 /**
  * Increment this whenever a schema changes (a test enforces it), so that a config from another release is validated

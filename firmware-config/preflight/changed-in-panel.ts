@@ -8,7 +8,7 @@ import { RealClock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { runAsOwner } from '#cluster/base/run-as-owner.js';
 import { checkTogether } from '../changes/check-together.js';
-import { configErrors } from '../errors.js';
+import { configErrors } from '#cluster/schema/errors.js';
 import { devicesOf } from '../derive/devices.js';
 import { staffOf } from '../derive/staff.js';
 import type { ApplianceConfigs } from '../load/read-config.js';

@@ -18,7 +18,7 @@ import { parseArgs } from 'node:util';
 import { RealClock } from '#cluster/base/clock.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import { dataPath } from '../paths/data-folders.js';
-import { describeProblem } from '../schema/problems.js';
+import { describeProblem } from '#cluster/schema/problems.js';
 import { readCallConfigs, readHostConfigs, type CallConfigPaths } from '../load/read-config.js';
 import { renderNode } from '../render/render-node.js';
 import { renderSystem } from '../render/render-system.js';

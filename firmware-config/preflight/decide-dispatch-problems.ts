@@ -3,7 +3,7 @@
  * such a config, because there may be few seats and it worked before. Pure.
  */
 import { findOneSided, type ServingConfigs } from '../validate/find-one-sided.js';
-import type { Problem } from '../schema/problems.js';
+import type { Problem } from '#cluster/schema/problems.js';
 import type { Site } from '../derive/site-nodes.js';
 
 export function decideDispatchProblems(site: Site, calls: ServingConfigs): readonly Problem[] {

@@ -1,6 +1,6 @@
 /** Decides whether a host can run as a given node. Every problem names the field or component and gives a fix. Pure. */
 import { CLOCK_OFFSET_MS_MAX } from '../schema/defaults.js';
-import type { Problem } from '../schema/problems.js';
+import type { Problem } from '#cluster/schema/problems.js';
 import type { NodeConfig } from '../schema/node.js';
 import { planServices } from '../services/plan-services.js';
 import { findPartner, getHost, type Site } from '../derive/site-nodes.js';

@@ -2,8 +2,8 @@
 import { parseSubnet } from '../derive/ipv4.js';
 import { phoneNetworksOf } from '../derive/media-networks.js';
 import type { Site } from '../derive/site-nodes.js';
-import type { Telephony } from '../schema/telephony.js';
-import type { Problem } from '../schema/problems.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
+import type { Problem } from '#cluster/schema/problems.js';
 
 /** A /20 holds twice the maximum number of seats. */
 const ADDRESSES_MAX = 4096;

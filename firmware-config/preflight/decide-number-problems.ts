@@ -3,8 +3,8 @@
  * numbers that they can. A node still accepts such a config, because it worked before. Pure.
  */
 import { findNumberRule, matchesNumber } from '#cluster/base/telephone-number.js';
-import type { Problem } from '../schema/problems.js';
-import type { Routing } from '../schema/routing.js';
+import type { Problem } from '#cluster/schema/problems.js';
+import type { Routing } from '#cluster/schema/routing.js';
 
 /** China: police, fire brigade, ambulance. */
 const SERVICES = ['110', '119', '120'];

@@ -2,8 +2,8 @@
  * Reports easily guessed phone passwords, which allow toll fraud, to the author of the config. A node still accepts
  * such a config, because it worked before. Pure.
  */
-import type { Problem } from '../schema/problems.js';
-import type { Telephony, TelephonySeat } from '../schema/telephony.js';
+import type { Problem } from '#cluster/schema/problems.js';
+import type { Telephony, TelephonySeat } from '#cluster/schema/telephony.js';
 import { makeHa1 } from '../secrets/telephony-secrets.js';
 
 const GUESSES = ['1234', '123456'];

@@ -2,7 +2,7 @@
 import { salvagePorts } from '#cluster/base/epoch-ports.js';
 import { TONE_ADDRESS } from '#cluster/base/tone-address.js';
 import type { DEFAULTS } from '../schema/defaults.js';
-import type { Problem } from '../schema/problems.js';
+import type { Problem } from '#cluster/schema/problems.js';
 import type { NodeConfig } from '../schema/node.js';
 import { findPartner, getHost, type Site } from '../derive/site-nodes.js';
 import { findVault } from '../derive/vaults.js';

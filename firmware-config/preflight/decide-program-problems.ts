@@ -1,7 +1,7 @@
 /** Checks that the programs started by a node's services exist and are usable. Pure. */
-import type { Problem } from '../schema/problems.js';
+import type { Problem } from '#cluster/schema/problems.js';
 import type { NodeConfig } from '../schema/node.js';
-import { REPORT_FONT } from '../schema/report-font.js';
+import { REPORT_FONT } from '#cluster/base/report-font.js';
 import { planServices } from '../services/plan-services.js';
 import type { Site } from '../derive/site-nodes.js';
 import { findVault } from '../derive/vaults.js';

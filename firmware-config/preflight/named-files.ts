@@ -1,7 +1,7 @@
 /** Checks the certificate and password files that the configs refer to and the hospital installs itself. Pure. */
-import type { Problem } from '../schema/problems.js';
+import type { Problem } from '#cluster/schema/problems.js';
 import type { NodeConfig } from '../schema/node.js';
-import type { Telephony } from '../schema/telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import { planServices } from '../services/plan-services.js';
 import type { Site } from '../derive/site-nodes.js';
 import { HIDDEN } from './hidden-folders.js';

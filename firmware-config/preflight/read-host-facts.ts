@@ -8,7 +8,7 @@ import { networkInterfaces, totalmem } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { NodeConfig } from '../schema/node.js';
-import type { Telephony } from '../schema/telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import { findPartner, getHost, type Site } from '../derive/site-nodes.js';
 import { neededFiles } from './decide-program-problems.js';
 import { namedFiles, type NamedFile, type NamedFileFacts } from './named-files.js';

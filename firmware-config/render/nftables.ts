@@ -8,10 +8,10 @@
  */
 import { lastEpochRaftPort } from '#cluster/base/epoch-ports.js';
 import { TONE_ADDRESS } from '#cluster/base/tone-address.js';
-import { HL7_PORTS } from '../schema/hl7-ports.js';
+import { HL7_PORTS } from '#cluster/schema/hl7-ports.js';
 import { hostFiles } from '../paths/host-files.js';
 import type { NodeConfig } from '../schema/node.js';
-import type { Telephony } from '../schema/telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import { mediaNetworksOf } from '../derive/media-networks.js';
 import { findPartner, getHost, getNode, hostsOf, type Site } from '../derive/site-nodes.js';
 import { findVault, vaultsOf } from '../derive/vaults.js';

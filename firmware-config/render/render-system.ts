@@ -1,6 +1,6 @@
 /** Renders the system files that a node needs in production but not in the lab. Pure. */
 import type { NodeConfig } from '../schema/node.js';
-import type { Telephony } from '../schema/telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import { planServices } from '../services/plan-services.js';
 import type { ServiceSpec } from '../services/service-spec.js';
 import type { Site } from '../derive/site-nodes.js';

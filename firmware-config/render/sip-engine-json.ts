@@ -4,8 +4,8 @@
  */
 import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
 import type { NodeConfig } from '../schema/node.js';
-import type { Routing } from '../schema/routing.js';
-import type { Telephony } from '../schema/telephony.js';
+import type { Routing } from '#cluster/schema/routing.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import { liveStateFiles } from '../paths/live-state-files.js';
 import { sipEngineFiles } from '../paths/sip-engine-files.js';
 import { sipFallback } from './sip-fallback.js';

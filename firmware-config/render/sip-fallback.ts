@@ -4,8 +4,8 @@
  */
 import { dialledForms, writeNumber } from '../derive/dialled-forms.js';
 import type { NodeConfig } from '../schema/node.js';
-import type { Routing } from '../schema/routing.js';
-import type { Telephony, TelephonyTrunk } from '../schema/telephony.js';
+import type { Routing } from '#cluster/schema/routing.js';
+import type { Telephony, TelephonyTrunk } from '#cluster/schema/telephony.js';
 import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
 import { trunkUri } from '../derive/trunk-uri.js';
 

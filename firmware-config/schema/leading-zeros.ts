@@ -3,7 +3,7 @@
  * 77. The check runs at installation rather than in the schemas, so that a node already installed with such an address
  * can still read its config. Pure.
  */
-import { invalidConfig, type ConfigKind, type Problem } from './problems.js';
+import { invalidConfig, type ConfigKind, type Problem } from '#cluster/schema/problems.js';
 
 const ADDRESS = /^\d+(?:\.\d+){3}(?:\/\d+)?$/;
 const ZEROS = /(?<=^|\.)0+(?=\d)/g;

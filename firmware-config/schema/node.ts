@@ -1,7 +1,7 @@
 /** Schema of the node config: the settings that differ between the machines of a site. Unknown keys are rejected. */
 import Type, { type Static } from 'typebox';
 import { DEFAULTS } from './defaults.js';
-import { address, path, port, strict, version } from './fields.js';
+import { address, path, port, strict, version } from '#cluster/schema/fields.js';
 
 export const NodeConfigSchema = Type.Object(
   {

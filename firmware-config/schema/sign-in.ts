@@ -3,8 +3,8 @@
  * (OpenID Connect). Secrets are never in a config; they are in files that only the panel's user can read.
  */
 import Type, { type Static } from 'typebox';
-import { id, names, path, strict } from './fields.js';
-import { ROLES } from './roles.js';
+import { id, names, path, strict } from '#cluster/schema/fields.js';
+import { ROLES } from '#cluster/schema/roles.js';
 
 /**
  * Roles that a directory group can grant. A duty manager needs a local account that works when the directory is down

@@ -5,7 +5,7 @@
 import Type, { type Static } from 'typebox';
 import { LAYOUT_NAMES } from '#cluster/base/site-layout.js';
 import { DEFAULTS } from './defaults.js';
-import { address, count, milliseconds, path, port, strict, version } from './fields.js';
+import { address, count, milliseconds, path, port, strict, version } from '#cluster/schema/fields.js';
 import { SignInSchema } from './sign-in.js';
 
 export const LocationSchema = Type.Object(

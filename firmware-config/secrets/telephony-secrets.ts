@@ -4,7 +4,7 @@
  */
 import { createHash, createHmac, scrypt, scryptSync, timingSafeEqual } from 'node:crypto';
 import { deriveCertificate, type DerivedCertificate } from './deterministic-certificate.js';
-import type { Telephony } from '../schema/telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 
 export interface Ha1 {
   readonly sha256: string;

@@ -1,5 +1,5 @@
 /** Checks shared by several configs: duplicates in a list, and reference cycles. Pure. */
-import type { Problem } from '../schema/problems.js';
+import type { Problem } from '#cluster/schema/problems.js';
 
 /**
  * Reports duplicate values of a field in a list.

@@ -1,6 +1,6 @@
 /** Checks on the sign-in groups that a schema cannot express. Pure. */
-import type { Problem } from '../schema/problems.js';
-import { findForbiddenCombination } from '../schema/roles.js';
+import type { Problem } from '#cluster/schema/problems.js';
+import { findForbiddenCombination } from '#cluster/schema/roles.js';
 import type { SignIn, SignInGroup } from '../schema/sign-in.js';
 
 function checkGroups(groups: readonly SignInGroup[], path: string): Problem[] {

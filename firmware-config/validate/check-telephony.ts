@@ -4,10 +4,10 @@
  */
 import { matchesNumber, normaliseNumber } from '#cluster/base/telephone-number.js';
 import { checkDuplicates, isInCycle } from './check-lists.js';
-import { TELEPHONY_DEFAULTS } from '../schema/telephony-defaults.js';
-import type { Problem } from '../schema/problems.js';
-import type { Routing } from '../schema/routing.js';
-import type { Telephony, TelephonyTrunk } from '../schema/telephony.js';
+import { TELEPHONY_DEFAULTS } from '#cluster/schema/telephony-defaults.js';
+import type { Problem } from '#cluster/schema/problems.js';
+import type { Routing } from '#cluster/schema/routing.js';
+import type { Telephony, TelephonyTrunk } from '#cluster/schema/telephony.js';
 import type { Site } from '../derive/site-nodes.js';
 import { findPinHashProblem } from '../secrets/telephony-secrets.js';
 

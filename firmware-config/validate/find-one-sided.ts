@@ -3,7 +3,7 @@
  * that it dispatches (continuity rule 16), so callers on the other node would never be answered. Pure.
  */
 import { dispatchNodeOfSeat } from '../derive/dispatch-settings.js';
-import type { TelephonySeat } from '../schema/telephony.js';
+import type { TelephonySeat } from '#cluster/schema/telephony.js';
 
 export interface OneSided {
   readonly departmentId: string;

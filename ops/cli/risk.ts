@@ -4,8 +4,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import type { Command } from 'commander';
 import { utcDayOf } from '#cluster/base/calendar.js';
 import { RealClock } from '#cluster/base/clock.js';
-import { BUILT_IN_PACK } from '#firmware-config/schema/risk.js';
-import { packErrors } from '#firmware-config/risk/errors.js';
+import { BUILT_IN_PACK } from '#cluster/schema/risk.js';
+import { packErrors } from '#cluster/rules/risk/errors.js';
 
 const YEAR_MS = 365 * 86_400_000;
 const clock = new RealClock();
@@ -30,7 +30,7 @@ export function addRiskCommands(program: Command): void {
     .command('new-key <file>')
     .description('Write a new signing key to a file, and print the public key to enter in the panel.')
     .action(async (file: string) => {
-      const { publicKeyOf } = await import('#firmware-config/risk/pack-file.js');
+      const { publicKeyOf } = await import('#cluster/rules/risk/pack-file.js');
       const { privateKey } = generateKeyPairSync('ed25519');
       useFile(file, () => {
         writeFileSync(file, privateKey.export({ type: 'pkcs8', format: 'pem' }), { mode: 0o600, flag: 'wx' });
@@ -50,7 +50,7 @@ export function addRiskCommands(program: Command): void {
     .description('Check a pack, and print it with its signature.')
     .requiredOption('--key <file>', 'the signing key')
     .action(async (file: string, { key }: { readonly key: string }) => {
-      const { signPack } = await import('#firmware-config/risk/pack-file.js');
+      const { signPack } = await import('#cluster/rules/risk/pack-file.js');
       const pack = useFile(file, (): unknown =>
         JSON.parse(readFileSync(file, 'utf8').replace(/^\uFEFF/, '')),
       );

@@ -1,4 +1,4 @@
-/** Controls the services of a lab machine through its supervisor (ops/lab/machine/machine-main.ts). */
+/** Controls the services of a lab machine through its supervisor (ops/tooling/lab/machine/machine-main.ts). */
 import type { Clock } from '#cluster/base/clock.js';
 import { callRpc, type RpcParams } from '#cluster/base/local-rpc.js';
 import { runCommand } from '#cluster/base/run-command.js';

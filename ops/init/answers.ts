@@ -1,10 +1,10 @@
 /** The answers from which `wardline init` sets up the first node, whether they come from the wizard or from a file. */
 import Type, { type Static } from 'typebox';
-import { address, count, flag, id, name, names, port, strict } from '#firmware-config/schema/fields.js';
+import { address, count, flag, id, name, names, port, strict } from '#cluster/schema/fields.js';
 import { LocationSchema, SiteConfigSchema, SiteNodeSchema } from '#firmware-config/schema/site.js';
-import { TelephonyConfigSchema, TrunkSchema } from '#firmware-config/schema/telephony.js';
-import { checkAgainstSchema } from '#firmware-config/validate/check-schema.js';
-import { invalidConfig } from '#firmware-config/schema/problems.js';
+import { TelephonyConfigSchema, TrunkSchema } from '#cluster/schema/telephony.js';
+import { checkAgainstSchema } from '#cluster/schema/check-schema.js';
+import { invalidConfig } from '#cluster/schema/problems.js';
 
 const site = SiteConfigSchema.properties;
 const trunk = TrunkSchema.properties;

@@ -3,7 +3,7 @@ import { isIPv4 } from 'node:net';
 import { planDefaultOutbound } from '#firmware-config/defaults/default-outbound.js';
 import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';
-import { DEFAULT_PHRASES } from '#firmware-config/intent/model/default-phrases.js';
+import { DEFAULT_PHRASES } from '#cluster/rules/triage/model/default-phrases.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseTelephony } from '#firmware-config/load/parse-telephony.js';

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { layoutOf } from '#cluster/base/site-layout.js';
 import type { InvitationRequest } from '#cluster/contracts/membership.js';
 import { getHost, hostsOf, type Site } from '#firmware-config/derive/site-nodes.js';
-import { invalidConfig } from '#firmware-config/schema/problems.js';
+import { invalidConfig } from '#cluster/schema/problems.js';
 import { createPrivatePem, fingerprintOfPem, type FullState, type HostKeys } from './state-files.js';
 
 const LOCATIONS = { node: 'site', vault: 'site', dr: 'dr', drVault: 'dr', witness: 'witness' } as const;

@@ -4,7 +4,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import { runCommand } from '#cluster/base/run-command.js';
 import { membershipFolder } from '#firmware-config/paths/host-files.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
-import { ACTIVE_RELEASE, type Release } from '../package/release.js';
+import { ACTIVE_RELEASE, type Release } from '../release/release.js';
 import type { Versions } from './contract.js';
 
 export async function readRelease(): Promise<Release> {

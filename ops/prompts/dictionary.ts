@@ -1,6 +1,6 @@
 /** Chinese readings from pinyin-pro, which is loaded on first use because its dictionary takes about 20 MB. */
-import { readText, WORD_PAUSE_MS, type TextToken } from '#firmware-config/speech/model/read-text.js';
-import type { VoiceIndex } from '#firmware-config/speech/voice.js';
+import { readText, WORD_PAUSE_MS, type TextToken } from '#cluster/rules/speech/model/read-text.js';
+import type { VoiceIndex } from '#cluster/rules/speech/voice.js';
 
 const OPTIONS = { type: 'array', toneType: 'num', v: true, toneSandhi: false } as const;
 /** The CJK Unified Ideographs block. */

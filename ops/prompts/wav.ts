@@ -6,7 +6,7 @@
  * only A-law quality anyway.
  */
 import { decodeALaw, encodeALaw } from '#cluster/base/tone.js';
-import { A_LAW_FORMAT, aLawWav, HEAD_BYTES, WAV_RATE } from '#firmware-config/speech/a-law-wav.js';
+import { A_LAW_FORMAT, aLawWav, HEAD_BYTES, WAV_RATE } from '#cluster/rules/speech/a-law-wav.js';
 import { opsErrors } from '../errors.js';
 
 export { WAV_RATE };

@@ -23,7 +23,7 @@ import { shadowFiles } from '#firmware-config/paths/shadow-files.js';
 import { storeLogin } from '#firmware-config/paths/store-files.js';
 import { renderNode } from '#firmware-config/render/render-node.js';
 import { writeRendered } from '#firmware-config/render/write-rendered.js';
-import type { Telephony } from '#firmware-config/schema/telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import { promotionPlan } from '../dr/promotion-plan.js';
 import type { Findings } from '../runner/plan.js';
 import type { DrillKeyContract, ShadowStep } from './contract.js';

@@ -8,8 +8,8 @@ import type { Site } from '#firmware-config/derive/site-nodes.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
 import type { CallConfigs } from '#firmware-config/render/render-node.js';
-import type { Routing } from '#firmware-config/schema/routing.js';
-import type { Telephony } from '#firmware-config/schema/telephony.js';
+import type { Routing } from '#cluster/schema/routing.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import { hashPin, makeHa1 } from '#firmware-config/secrets/telephony-secrets.js';
 import { ADDRESSES } from './plan-instance.js';
 

@@ -14,7 +14,7 @@ import {
   type FunAsrSetting,
   type LocalSetting,
   type RecogniserSetting,
-} from '#firmware-config/speech/recogniser-setting.js';
+} from '#firmware-config/load/recogniser-setting.js';
 import { convertWhisper } from './convert-whisper.js';
 import {
   ALTERNATIVE_MODEL,

@@ -2,15 +2,15 @@
  * Logistic regression on a sentence's embedding, character n-grams and cue points. The embedding generalises to new
  * wording, and the n-grams catch what it blurs, such as tense, denial and dialect. Pure and deterministic.
  */
-import { normalise, readTokens } from '#firmware-config/intent/model/read-tokens.js';
-import type { LabelledSentence } from '#firmware-config/intent/model/score-triage.js';
-import { Clauses } from '#firmware-config/intent/model/signs/clauses.js';
-import { scoreCues } from '#firmware-config/intent/model/signs/cues.js';
+import { normalise, readTokens } from '#cluster/rules/triage/model/read-tokens.js';
+import type { LabelledSentence } from '#cluster/rules/triage/model/score-triage.js';
+import { Clauses } from '#cluster/rules/triage/model/signs/clauses.js';
+import { scoreCues } from '#cluster/rules/triage/model/signs/cues.js';
 import {
   TRIAGE_CATEGORIES,
   type ModelOpinion,
   type TriageCategory,
-} from '#firmware-config/intent/model/triage-types.js';
+} from '#cluster/rules/triage/model/triage-types.js';
 
 export interface Embedded {
   readonly text: string;

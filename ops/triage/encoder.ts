@@ -1,7 +1,7 @@
 /** Runs the sentence encoder with ONNX Runtime, on one thread. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { normalise } from '#firmware-config/intent/model/read-tokens.js';
+import { normalise } from '#cluster/rules/triage/model/read-tokens.js';
 import { Tokeniser, type Pieces } from './tokeniser.js';
 
 export const ENCODER_FILES = ['encoder.onnx', 'pieces.json'];

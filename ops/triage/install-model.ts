@@ -7,8 +7,8 @@ import { chmod, copyFile, mkdir, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { replaceFile } from '#cluster/base/durable-file.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
-import type { LabelledSentence } from '#firmware-config/intent/model/score-triage.js';
-import { TRAINING_SENTENCES } from '#firmware-config/intent/model/training/index.js';
+import type { LabelledSentence } from '#cluster/rules/triage/model/score-triage.js';
+import { TRAINING_SENTENCES } from '#cluster/rules/triage/model/training/index.js';
 import { downloadModel, type DownloadOptions, type HubModel } from '../speech/download-model.js';
 import {
   createModelFolder,

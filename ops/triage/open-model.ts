@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { describeErrorChain } from '#cluster/base/errors.js';
-import type { ModelOpinion } from '#firmware-config/intent/model/triage-types.js';
+import type { ModelOpinion } from '#cluster/rules/triage/model/triage-types.js';
 import { verifyChecksums, type Checksums } from '../speech/model-folder.js';
 import { decideOpinion, type Classifier } from './classifier.js';
 import { openEncoder, shorten } from './encoder.js';

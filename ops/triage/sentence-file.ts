@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { decodeText } from '#cluster/base/decode-text.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
-import { SENTENCE_LABELS, type LabelledSentence } from '#firmware-config/intent/model/score-triage.js';
+import { SENTENCE_LABELS, type LabelledSentence } from '#cluster/rules/triage/model/score-triage.js';
 import { triageSetupErrors } from './errors.js';
 
 function parseLine(line: string, index: number): readonly LabelledSentence[] {

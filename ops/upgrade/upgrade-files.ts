@@ -6,8 +6,8 @@ import type { UpgradeRequest } from '#cluster/contracts/upgrade.js';
 import { hostFiles } from '#firmware-config/paths/host-files.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { StateFile } from '../membership/state-files.js';
-import { compareVersions, RELEASE_KEYS_FILE } from '../package/release.js';
-import { findSignedVersion, parseReleaseKeys } from '../package/signature.js';
+import { compareVersions, RELEASE_KEYS_FILE } from '../release/release.js';
+import { findSignedVersion, parseReleaseKeys } from '../release/signature.js';
 import { upgradeErrors } from './errors.js';
 
 /** Written only by the host service. */

@@ -14,7 +14,7 @@ import type { UpgradeContract, UpgradeRequest, UpgradeStatus } from '#cluster/co
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import type { UpgradePeerContract } from '../membership/contract.js';
 import { attemptFile } from '../membership/state-files.js';
-import { findSignature } from '../package/signature.js';
+import { findSignature } from '../release/signature.js';
 import { decideAction } from './decide-action.js';
 import { upgradeErrors } from './errors.js';
 import { packagePath, readActiveVersion, requestFile, verifyPackage } from './upgrade-files.js';

@@ -4,7 +4,7 @@
  * virtual machine varies. Every ratio is Wardline's figure divided by Asterisk's.
  */
 import { existsSync } from 'node:fs';
-import { getSpace } from '#ops/lab/box-plan.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
 import { openCarriers, withBenchBox } from '#test/support/box/bench-box.js';
 import { ASTERISK, installAsterisk } from '#test/support/interop/tools.js';
 import { chooseRecordingCodec } from '#test/support/recording/choose-codec.js';

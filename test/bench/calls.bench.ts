@@ -2,7 +2,7 @@
  * Sends calls through trunk, queue and seat on both nodes at once. Measures the time until a seat rings, the number of
  * failed calls and the CPU time per call. The parties send no RTP, because media load falls on rtpengine.
  */
-import { getSpace } from '#ops/lab/box-plan.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
 import { BenchHospital, type Load, type Reports } from '#test/support/box/bench-hospital.js';
 import { largeHospital } from '#test/support/box/large-hospital.js';
 import { readNodeUsage } from '#test/support/box/node-usage.js';

@@ -1,9 +1,9 @@
 /** Measures the appointment desk from an agent's browser during a call, on a lab site with many patients. */
 import type { DeskView, Visit } from '#appliance/business/patients/desk/schemas.js';
-import { getSpace } from '#ops/lab/box-plan.js';
-import type { Box } from '#ops/lab/box.js';
-import { demoPatient } from '#ops/lab/his/demo-patients.js';
-import { LabHis } from '#ops/lab/his/lab-his.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
+import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import { rings } from '#test/support/box/call-lab.js';
 import { readRssMiB } from '#test/support/box/node-usage.js';
 import { openSeedWriter } from '#test/support/box/seed-writer.js';

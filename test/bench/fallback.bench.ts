@@ -3,9 +3,9 @@
  * trial a carrier calls node a in three situations: call control on a is killed, it is stalled, and it is stalled on
  * both nodes.
  */
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import type { CallReport } from '#ops/softphone/ua-call.js';
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import { withBenchBox } from '#test/support/box/bench-box.js';
 import { largeHospital } from '#test/support/box/large-hospital.js';
 import { clock, findHolders, SERVICE_ADDRESSES, SITE_NODES, until } from '#test/support/box/test-box.js';

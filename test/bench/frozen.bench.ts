@@ -3,8 +3,8 @@
  * acknowledges them (continuity rule 12), so this measures how much later seats ring for callers of a than before the
  * first freeze. Calls that arrive while Redis is recovering are not counted in any phase.
  */
-import type { Box } from '#ops/lab/box.js';
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import { withBenchBox } from '#test/support/box/bench-box.js';
 import { BenchHospital, type Load, type Reports } from '#test/support/box/bench-hospital.js';
 import { largeHospital } from '#test/support/box/large-hospital.js';

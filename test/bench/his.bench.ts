@@ -5,11 +5,11 @@
 import { writeFile } from 'node:fs/promises';
 import { DEMO_ROLES } from '#appliance/business/base/model/roles.js';
 import { encodeText } from '#appliance/business/base/hl7/charset.js';
-import { getSpace } from '#ops/lab/box-plan.js';
-import type { Box } from '#ops/lab/box.js';
-import { demoPatient } from '#ops/lab/his/demo-patients.js';
-import { LabHis } from '#ops/lab/his/lab-his.js';
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
+import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import { openCarriers, staffSeats, withBenchBox } from '#test/support/box/bench-box.js';
 import { BenchHospital } from '#test/support/box/bench-hospital.js';
 import { largeHospital } from '#test/support/box/large-hospital.js';

@@ -21,7 +21,7 @@ import {
   until,
   type SiteNodeId,
 } from '#test/support/box/test-box.js';
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 
 export const name = 'lab';
 export const metrics: Metrics = {

@@ -3,9 +3,9 @@
  * covers the remaining level): the time to ringing, and whether there is two-way audio. Each trial places ten calls
  * within one second at each level.
  */
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import type { CallReport } from '#ops/softphone/ua-call.js';
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import { staffSeat, withBenchBox } from '#test/support/box/bench-box.js';
 import { CARRIER_HZ, hears, SEAT_HZ } from '#test/support/box/hearing.js';
 import { largeHospital, largeSeats } from '#test/support/box/large-hospital.js';

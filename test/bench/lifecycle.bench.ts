@@ -5,7 +5,7 @@ import { HeldCalls } from '#test/support/containers/held-calls.js';
 import { ANSWERS, DR_NODE, Operator, PARTNER } from '#test/support/containers/operator.js';
 import { startCarrier } from '#test/support/containers/telephones.js';
 import { measureConfigApply, type PhonesApi } from '#test/support/devices/config-apply.js';
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 

@@ -2,7 +2,7 @@
  * Measures packet loss through rtpengine on calls that last several minutes, compared with a direct stream that
  * bypasses it.
  */
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import type { CallReport } from '#ops/softphone/ua-call.js';
 import { largeHospital, largeSeats, PASSWORD, PIN } from '#test/support/box/large-hospital.js';
 import { clock, SERVICE_ADDRESSES, SITE_NODES } from '#test/support/box/test-box.js';

@@ -2,7 +2,7 @@
  * Registers 500 phones, one for every desk of a hospital, over UDP, TCP and TLS at both service addresses. After a node
  * failure it measures how soon a called phone rings and how much the registration rate rises.
  */
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import { withBenchBox } from '#test/support/box/bench-box.js';
 import { largeHospital, largeSeats, PASSWORD, type LargeSeat } from '#test/support/box/large-hospital.js';
 import { clock, isEverythingInSync, SERVICE_ADDRESSES, type SiteNodeId } from '#test/support/box/test-box.js';

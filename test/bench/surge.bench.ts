@@ -10,7 +10,7 @@
  */
 import { every } from '#cluster/base/every.js';
 import { seededRng } from '#cluster/base/rng.js';
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import type { UaEvent } from '#ops/softphone/ua-commands.js';
 import { openCarriers, staffSeat, withBenchBox } from '#test/support/box/bench-box.js';
 import { largeHospital, largeSeats } from '#test/support/box/large-hospital.js';

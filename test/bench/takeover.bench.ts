@@ -3,7 +3,7 @@
  * calls are lost, how much audio is lost, and whether the calls can still be operated afterwards. Only calls owned by
  * the failed node count. Packets are counted by sequence number, never by time.
  */
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import type { CallReport } from '#ops/softphone/ua-call.js';
 import { withBenchBox } from '#test/support/box/bench-box.js';
 import { CARRIER_HZ, hears, SEAT_HZ, type Sound } from '#test/support/box/hearing.js';

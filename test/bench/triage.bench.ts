@@ -3,9 +3,9 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import process from 'node:process';
-import { scoreTriage } from '#firmware-config/intent/model/score-triage.js';
-import type { ModelOpinion } from '#firmware-config/intent/model/triage-types.js';
-import { triage } from '#firmware-config/intent/model/triage.js';
+import { scoreTriage } from '#cluster/rules/triage/model/score-triage.js';
+import type { ModelOpinion } from '#cluster/rules/triage/model/triage-types.js';
+import { triage } from '#cluster/rules/triage/model/triage.js';
 import { readSentences } from '#ops/triage/sentence-file.js';
 import {
   HELD_OUT_FILE,

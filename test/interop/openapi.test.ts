@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
-import { ROLES } from '#firmware-config/schema/roles.js';
+import { ROLES } from '#cluster/schema/roles.js';
 import { LEFT_OUT } from '#test/support/fuzz/requests.js';
 import { HOST, tally } from '#test/support/fuzz/send.js';
 import { isFault, openWholePanel } from '#test/support/fuzz/whole-panel.js';

@@ -4,9 +4,9 @@
  */
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import type { ValueSegment } from '#firmware-config/speech/model/speech-segment.js';
-import { valueWords } from '#firmware-config/speech/model/value-words.js';
-import { Voice } from '#firmware-config/speech/voice.js';
+import type { ValueSegment } from '#cluster/rules/speech/model/speech-segment.js';
+import { valueWords } from '#cluster/rules/speech/model/value-words.js';
+import { Voice } from '#cluster/rules/speech/voice.js';
 import { readChinese } from '#ops/prompts/dictionary.js';
 import { errorRateOf, transcribe } from '#test/support/interop/whisper.js';
 import { BUILT_IN_PROMPTS } from '#test/support/panel/open-prompt-store.js';

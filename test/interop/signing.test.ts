@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { runSigner } from '#appliance/business/patients/consents/signer/run-signer.js';
 import { RealClock } from '#cluster/base/clock.js';
-import type { ConsentSettings } from '#firmware-config/schema/consents.js';
+import type { ConsentSettings } from '#cluster/schema/consents.js';
 import { createDemoSigningCa } from '#firmware-config/secrets/demo-signing-ca.js';
 import { exampleConsent } from '#test/support/business/example-consent.js';
 import { PYHANKO_PYTHON } from '#test/support/interop/tools.js';

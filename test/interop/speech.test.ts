@@ -5,10 +5,10 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { decodeALaw, decodeMuLaw, encodeALaw, encodeMuLaw } from '#cluster/base/tone.js';
-import { HEAD_BYTES } from '#firmware-config/speech/a-law-wav.js';
-import type { RecogniserSetting } from '#firmware-config/speech/recogniser-setting.js';
-import { Voice } from '#firmware-config/speech/voice.js';
-import { diesWithParent, run } from '#ops/lab/shell.js';
+import { HEAD_BYTES } from '#cluster/rules/speech/a-law-wav.js';
+import type { RecogniserSetting } from '#firmware-config/load/recogniser-setting.js';
+import { Voice } from '#cluster/rules/speech/voice.js';
+import { diesWithParent, run } from '#ops/tooling/lab/shell.js';
 import { readChinese } from '#ops/prompts/dictionary.js';
 import { CARRIER_HZ, type Phone } from '#test/support/box/call-lab.js';
 import { clock } from '#test/support/box/test-box.js';

@@ -1,8 +1,8 @@
 /** The real triage model on a lab node: installed by root's command, and run by the business service's user. */
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
-import { run } from '#ops/lab/shell.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
+import { run } from '#ops/tooling/lab/shell.js';
 import type { ModelSetting } from '#ops/triage/open-model.js';
 import { clock, makeTestBox, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
 import { assert, spec } from '#test/support/spec.js';

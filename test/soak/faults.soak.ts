@@ -6,7 +6,7 @@
 import { randomBytes } from 'node:crypto';
 import { seededRng, type Rng } from '#cluster/base/rng.js';
 import { RESTARTABLE } from '#firmware-config/schema/restartable.js';
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import type { Metrics } from '#test/bench/figures.js';
 import type { BenchContext } from '#test/bench/frame.js';
 import { withBenchBox } from '#test/support/box/bench-box.js';

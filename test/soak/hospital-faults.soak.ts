@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { seededRng, type Rng } from '#cluster/base/rng.js';
-import { LabHis } from '#ops/lab/his/lab-his.js';
+import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import type { Metrics } from '#test/bench/figures.js';
 import type { BenchContext } from '#test/bench/frame.js';
 import { DrSite } from '#test/support/box/dr-site.js';

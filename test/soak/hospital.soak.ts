@@ -4,11 +4,11 @@
  * what the site has stored. A failed check does not end the run; all failures are reported at its end.
  */
 import { once } from 'node:events';
-import { labSite } from '#firmware-config/defaults/example-site.js';
+import { labSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { LabChat } from '#ops/lab/chat/lab-chat.js';
-import { seedDemo, startDemoAgents } from '#ops/lab/demo/lab-demo.js';
-import { LabHis } from '#ops/lab/his/lab-his.js';
+import { LabChat } from '#ops/tooling/lab/chat/lab-chat.js';
+import { seedDemo, startDemoAgents } from '#ops/tooling/lab/demo/lab-demo.js';
+import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import type { Metrics } from '#test/bench/figures.js';
 import type { BenchContext } from '#test/bench/frame.js';
 import { clock, makeTestBox, RELAXED_TIMERS } from '#test/support/box/test-box.js';

@@ -3,8 +3,8 @@
  * observed while other processes saturate every core; neither the store leader nor the owner of any address may change.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
-import { diesWithParent } from '#ops/lab/shell.js';
-import type { Box } from '#ops/lab/box.js';
+import { diesWithParent } from '#ops/tooling/lab/shell.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import { BoxTraces } from '#test/support/box/box-traces.js';
 import type { Metrics } from '#test/bench/figures.js';
 import type { BenchContext } from '#test/bench/frame.js';

@@ -2,7 +2,7 @@
  * Kills nodes repeatedly while they have calls in every state. Afterwards every call must have exactly one closed CDR,
  * and nothing may remain in the SIP engine, in rtpengine or in live state.
  */
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import type { Metrics } from '#test/bench/figures.js';
 import type { BenchContext } from '#test/bench/frame.js';
 import { withBenchBox } from '#test/support/box/bench-box.js';

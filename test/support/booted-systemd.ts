@@ -11,7 +11,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Clock } from '#cluster/base/clock.js';
 import type { RenderedFile } from '#firmware-config/render/render-node.js';
-import { diesWithParent, run } from '#ops/lab/shell.js';
+import { diesWithParent, run } from '#ops/tooling/lab/shell.js';
 import { scaledMs } from './slowness.js';
 import type { TestContext } from './spec.js';
 import { notYet, waitFor } from './wait.js';

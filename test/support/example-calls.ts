@@ -1,11 +1,11 @@
 /** Parses and validates the telephony and routing configuration of the example hospital. */
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
-import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
+import { exampleTelephony } from '#ops/tooling/lab/example-telephony.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
 import type { CallConfigs } from '#firmware-config/render/render-node.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';
-import { lanOf } from '#ops/lab/box-plan.js';
+import { lanOf } from '#ops/tooling/lab/box-plan.js';
 
 /**
  * @param isAllDay Removes the business hours, so that every department is always open.

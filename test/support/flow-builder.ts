@@ -1,5 +1,5 @@
 /** Builds small IVR flows for tests. */
-import type { Flow, FlowStep, HisOperation, SayPart } from '#firmware-config/flows/model/flow-types.js';
+import type { Flow, FlowStep, HisOperation, SayPart } from '#cluster/rules/flows/model/flow-types.js';
 
 type Exits = FlowStep['exits'];
 

@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import { mkdtemp, rmdir, writeFile } from 'node:fs/promises';
 import { RealClock } from '#cluster/base/clock.js';
-import { run } from '#ops/lab/shell.js';
+import { run } from '#ops/tooling/lab/shell.js';
 import { projectRoot } from './project-files.js';
 import { RunningProgram } from './running-program.js';
 import type { TestContext } from './spec.js';

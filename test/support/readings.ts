@@ -1,7 +1,7 @@
 /** The readings of single characters from pinyin-pro, which the voice's table is extracted from. */
 import { createRequire } from 'node:module';
 import type * as PinyinPro from 'pinyin-pro';
-import type { Readings } from '#firmware-config/intent/model/read-tokens.js';
+import type { Readings } from '#cluster/rules/triage/model/read-tokens.js';
 
 const require = createRequire(import.meta.url);
 const known = new Map<string, string>();

@@ -1,4 +1,4 @@
-/** Single mode (ops/lab/single-mode.ts), which `npm test` selects where it cannot create namespaces. */
+/** Single mode (ops/tooling/lab/single-mode.ts), which `npm test` selects where it cannot create namespaces. */
 import type { TestContext } from './spec-case.js';
 
 export const isSingleMode = process.env['WARDLINE_SINGLE'] === '1';

@@ -13,7 +13,7 @@ import type { SeatState } from '#appliance/call-control/acd/model/seat.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import type { Rng } from '#cluster/base/rng.js';
-import { TELEPHONY_DEFAULTS } from '#firmware-config/schema/telephony-defaults.js';
+import { TELEPHONY_DEFAULTS } from '#cluster/schema/telephony-defaults.js';
 
 export interface SurgeRules {
   /** With two nodes, each dispatches every second seat. */

@@ -122,7 +122,7 @@ export const timer = setTimeout(() => undefined, 1);
 export const home = process.env['HOME'];
 process.exit(0);
 `,
-  'ops/lab/wan/shuttle-main.ts': `
+  'ops/tooling/lab/wan/shuttle-main.ts': `
 export const wall = Date.now();
 `,
 };

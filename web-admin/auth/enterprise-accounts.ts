@@ -4,7 +4,7 @@
  * changes nothing needs no quorum. A role from a group needs confirmation like any other.
  */
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import { findForbiddenCombination } from '#firmware-config/schema/roles.js';
+import { findForbiddenCombination } from '#cluster/schema/roles.js';
 import type { SignInGroup } from '#firmware-config/schema/sign-in.js';
 import { panelErrors } from '../errors.js';
 import { describeChange } from './account-changes.js';

@@ -3,7 +3,7 @@
  * client are derived from it.
  */
 import Type, { type Static, type TSchema } from 'typebox';
-import type { Role } from '#firmware-config/schema/roles.js';
+import type { Role } from '#cluster/schema/roles.js';
 
 /**
  * The access rule of a route:

@@ -1,7 +1,7 @@
 import type { NumberPlan } from '#cluster/base/telephone-number.js';
 import type { Store } from '#cluster/store/store.js';
 import { openSealed } from '#firmware-config/load/sealed-config.js';
-import type { Routing } from '#firmware-config/schema/routing.js';
+import type { Routing } from '#cluster/schema/routing.js';
 
 /** The active routing config and its number plan, as of the last `load`. */
 export class NumberPlanSource {

@@ -1,5 +1,5 @@
 import type { CountedContact } from '#cluster/contracts/sms.js';
-import type { ContactBar } from '#firmware-config/schema/campaign-states.js';
+import type { ContactBar } from '#cluster/schema/campaign-states.js';
 
 /** The problem of an entry that its campaign or plan has taken back, usually to replace it with a current one. */
 export const WITHDRAWN = 'withdrawn by its campaign';

@@ -1,6 +1,6 @@
 /** Connects calls to the ACD: turns their queue requests into ACD events, and ACD decisions into call events. */
 import type { Clock } from '#cluster/base/clock.js';
-import type { Telephony } from '#firmware-config/schema/telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import { findTalkEndWallMs } from '../calls/model/call-survey.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { QueueServices, RefusalReason } from '../calls/call-services.js';

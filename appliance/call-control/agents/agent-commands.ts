@@ -1,6 +1,6 @@
 /** Executes an agent's commands at a seat that this node dispatches: login, logout, ready, not ready, disposition. */
 import type { Log } from '#cluster/base/log.js';
-import type { Telephony, TelephonyAgent } from '#firmware-config/schema/telephony.js';
+import type { Telephony, TelephonyAgent } from '#cluster/schema/telephony.js';
 import { verifyPin } from '#firmware-config/secrets/telephony-secrets.js';
 import type { FeatureCommand } from '../routing/model/feature-codes.js';
 import type { AgentEvent } from './model/agent-state.js';

@@ -9,7 +9,7 @@ import {
   NO_QUALIFICATIONS,
   type Qualifications,
   type Queue,
-} from '#cluster/qualifications/eligibility.js';
+} from '#cluster/rules/qualifications/eligibility.js';
 import type { SeatUpdate } from '../acd/model/seat.js';
 import type { RoutingConfig } from '../routing/model/routing-types.js';
 

@@ -2,7 +2,7 @@
 import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import type { Rng } from '#cluster/base/rng.js';
-import type { TelephonySeat } from '#firmware-config/schema/telephony.js';
+import type { TelephonySeat } from '#cluster/schema/telephony.js';
 import type { LegOwner } from '../calls/leg-router.js';
 import type { MediaLeg, MediaPort } from '../ports/media-port.js';
 import type { IncomingCall, LegEvent, SignallingPort } from '../ports/signalling-port.js';

@@ -3,7 +3,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import type { Rng } from '#cluster/base/rng.js';
 import type { PhoneCommand } from '#cluster/contracts/phone-control.js';
-import type { TelephonySeat } from '#firmware-config/schema/telephony.js';
+import type { TelephonySeat } from '#cluster/schema/telephony.js';
 import type { LegClaims } from '../calls/leg-router.js';
 import type { MediaPort } from '../ports/media-port.js';
 import type {

@@ -1,4 +1,4 @@
-import type { TelephonySeat } from '#firmware-config/schema/telephony.js';
+import type { TelephonySeat } from '#cluster/schema/telephony.js';
 import { openSeat, type AgentState } from './model/agent-state.js';
 import type { Binding } from './model/bindings.js';
 

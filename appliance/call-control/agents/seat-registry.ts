@@ -8,7 +8,7 @@ import { every } from '#cluster/base/every.js';
 import type { Log } from '#cluster/base/log.js';
 import type { LoginRecord } from '../ports/site-recovery-port.js';
 import { dispatchNodeOfSeat } from '#firmware-config/derive/dispatch-settings.js';
-import type { Telephony, TelephonyAgent, TelephonySeat } from '#firmware-config/schema/telephony.js';
+import type { Telephony, TelephonyAgent, TelephonySeat } from '#cluster/schema/telephony.js';
 import { AgentCommands, type CommandOutcome } from './agent-commands.js';
 import { planDevices, usableBindings, type Binding } from './model/bindings.js';
 import {

@@ -21,7 +21,7 @@ import type { InvalidParam } from '#cluster/base/params.js';
 import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
 import { findOneSided } from '#firmware-config/validate/find-one-sided.js';
 import { revisionOf } from '#firmware-config/derive/staff.js';
-import type { StaffChange, Telephony } from '#firmware-config/schema/telephony.js';
+import type { StaffChange, Telephony } from '#cluster/schema/telephony.js';
 import { makePinHash } from '#firmware-config/secrets/telephony-secrets.js';
 import { applianceErrors } from '../errors.js';
 import type { AdminControl } from './admin-control.js';

@@ -17,9 +17,9 @@ import {
 import { admittedNetworksOf, deviceRevisionOf, omit, optionsOf } from '#firmware-config/derive/devices.js';
 import { planPhoneServers } from '#firmware-config/derive/phone-servers.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';
-import { configErrors } from '#firmware-config/errors.js';
-import type { DeviceChange, Devices } from '#firmware-config/schema/devices.js';
-import type { TelephonySeat } from '#firmware-config/schema/telephony.js';
+import { configErrors } from '#cluster/schema/errors.js';
+import type { DeviceChange, Devices } from '#cluster/schema/devices.js';
+import type { TelephonySeat } from '#cluster/schema/telephony.js';
 import type { EnginePeers } from '../config/engine-peers.js';
 import type { RuntimeConfig } from '../config/open-config.js';
 import { findBlockedAudio } from '../diagnostics/blocked-audio.js';

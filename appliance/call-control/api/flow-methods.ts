@@ -2,7 +2,7 @@
 import type { CallControlContract } from '#cluster/contracts/call-control.js';
 import type { Handlers } from '#cluster/base/contract.js';
 import type { ServiceAlarm } from '#cluster/contracts/recorder.js';
-import type { FlowReferences } from '#firmware-config/flows/model/validate-flow.js';
+import type { FlowReferences } from '#cluster/rules/flows/model/validate-flow.js';
 import type { RuntimeConfig } from '../config/open-config.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
 

@@ -12,7 +12,7 @@ import { sha256Of } from '#cluster/base/sha256.js';
 import type { ControlConfig } from '#cluster/contracts/call-control-config.js';
 import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import type { SignedFile } from './signed-file.js';
-import type { ConfigKind } from '#firmware-config/schema/problems.js';
+import type { ConfigKind } from '#cluster/schema/problems.js';
 import { sealConfig } from '#firmware-config/load/sealed-config.js';
 
 export interface ActiveConfigOptions<T extends object> {

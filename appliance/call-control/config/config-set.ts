@@ -7,10 +7,10 @@ import { deepFreeze } from '#cluster/base/json.js';
 import type { ChangedConfigs } from '#firmware-config/changes/check-together.js';
 import type { Staff } from '#firmware-config/derive/staff.js';
 import { openSealed } from '#firmware-config/load/sealed-config.js';
-import type { Devices } from '#firmware-config/schema/devices.js';
-import type { ConfigKind } from '#firmware-config/schema/problems.js';
-import type { Routing } from '#firmware-config/schema/routing.js';
-import type { Settings } from '#firmware-config/schema/settings.js';
+import type { Devices } from '#cluster/schema/devices.js';
+import type { ConfigKind } from '#cluster/schema/problems.js';
+import type { Routing } from '#cluster/schema/routing.js';
+import type { Settings } from '#cluster/schema/settings.js';
 import type { ActiveConfig } from './active-config.js';
 
 export interface Followed {

@@ -12,8 +12,8 @@ import {
 import { retireNetworks } from '#firmware-config/derive/devices.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';
 import { openSealed } from '#firmware-config/load/sealed-config.js';
-import type { DeviceChange, Devices } from '#firmware-config/schema/devices.js';
-import { invalidConfig, type Problem } from '#firmware-config/schema/problems.js';
+import type { DeviceChange, Devices } from '#cluster/schema/devices.js';
+import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 import { VersionedConfig, type VersionedConfigOptions } from './versioned-config.js';
 
 export interface DeviceConfigOptions extends Omit<VersionedConfigOptions<Devices>, 'kind' | 'check'> {

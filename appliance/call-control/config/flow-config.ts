@@ -1,11 +1,11 @@
 /** Manages the versions of the IVR flows. They are valid on their own, so they are not part of the config set. */
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { ConfigVersion } from '#cluster/contracts/call-control-config.js';
-import { DEFAULT_FLOWS } from '#firmware-config/defaults/default-flows.js';
-import { toConfigProblem } from '#firmware-config/flows/flow-problems.js';
-import type { Flow, Flows } from '#firmware-config/flows/model/flow-types.js';
-import { validateReferences, type FlowReferences } from '#firmware-config/flows/model/validate-flow.js';
-import { invalidConfig } from '#firmware-config/schema/problems.js';
+import { DEFAULT_FLOWS } from '#cluster/rules/flows/default-flows.js';
+import { toConfigProblem } from '#cluster/rules/flows/flow-problems.js';
+import type { Flow, Flows } from '#cluster/rules/flows/model/flow-types.js';
+import { validateReferences, type FlowReferences } from '#cluster/rules/flows/model/validate-flow.js';
+import { invalidConfig } from '#cluster/schema/problems.js';
 import { VersionedConfig, type VersionedConfigOptions } from './versioned-config.js';
 
 export interface RevisedFlow {

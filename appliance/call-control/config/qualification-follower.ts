@@ -6,8 +6,8 @@ import type { Clock } from '#cluster/base/clock.js';
 import { every } from '#cluster/base/every.js';
 import type { Log } from '#cluster/base/log.js';
 import { JobRunner, type Changes } from '#cluster/jobs/job.js';
-import { NO_QUALIFICATIONS, type Qualifications } from '#cluster/qualifications/eligibility.js';
-import { readQualifications } from '#cluster/qualifications/read-qualifications.js';
+import { NO_QUALIFICATIONS, type Qualifications } from '#cluster/rules/qualifications/eligibility.js';
+import { readQualifications } from '#cluster/store/read-qualifications.js';
 import type { SignedFile } from './signed-file.js';
 import type { ReadLevel, StorePort } from '#cluster/store/store-port.js';
 

@@ -1,6 +1,6 @@
 /** Manages versions of the routing rules, which can be tried on past calls before activation. */
 import type { CdrReadPort } from '#cluster/store/cdr/cdr-read-port.js';
-import type { Routing } from '#firmware-config/schema/routing.js';
+import type { Routing } from '#cluster/schema/routing.js';
 import { RoutingDryRun, type DryRunStatus } from './routing-dry-run.js';
 import { VersionedConfig, type VersionedConfigOptions } from './versioned-config.js';
 

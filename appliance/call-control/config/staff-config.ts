@@ -13,7 +13,7 @@ import {
   type Staff,
 } from '#firmware-config/derive/staff.js';
 import { openSealed, sealConfig } from '#firmware-config/load/sealed-config.js';
-import type { StaffChange, Telephony } from '#firmware-config/schema/telephony.js';
+import type { StaffChange, Telephony } from '#cluster/schema/telephony.js';
 import { ActiveConfig, type ActiveConfigOptions } from './active-config.js';
 
 export interface StaffConfigOptions extends Pick<

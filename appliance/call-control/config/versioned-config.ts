@@ -5,7 +5,7 @@
 import { deepFreeze } from '#cluster/base/json.js';
 import type { ConfigVersion, ControlConfig } from '#cluster/contracts/call-control-config.js';
 import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
-import { configErrors } from '#firmware-config/errors.js';
+import { configErrors } from '#cluster/schema/errors.js';
 import { openSealed } from '#firmware-config/load/sealed-config.js';
 import { ActiveConfig, type ActiveConfigOptions } from './active-config.js';
 

@@ -9,7 +9,7 @@ import {
   phoneNetworksOf,
 } from '#firmware-config/derive/media-networks.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';
-import type { Telephony } from '#firmware-config/schema/telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import { contactHostOf, type Binding } from '../agents/model/bindings.js';
 import { addressOf } from './rejected-media.js';
 

@@ -18,7 +18,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import type { Rng } from '#cluster/base/rng.js';
 import { normaliseNumber, type NumberPlan } from '#cluster/base/telephone-number.js';
-import type { Telephony, TelephonyTrunk } from '#firmware-config/schema/telephony.js';
+import type { Telephony, TelephonyTrunk } from '#cluster/schema/telephony.js';
 import { makeTestCallKey } from '#firmware-config/secrets/telephony-secrets.js';
 import type { MediaLeg, MediaPort } from '../ports/media-port.js';
 import type { Credentials, IncomingCall, SignallingPort } from '../ports/signalling-port.js';

@@ -1,7 +1,7 @@
 /** Speaks the message of an automated call and collects one key. It continues after a takeover. */
 import type { Clock } from '#cluster/base/clock.js';
 import type { OutboundCall } from '#cluster/contracts/dialer.js';
-import type { SpeechSegment } from '#firmware-config/speech/model/speech-segment.js';
+import type { SpeechSegment } from '#cluster/rules/speech/model/speech-segment.js';
 import type { ApplicationEvent, ApplicationTransition, CallApplication } from '../calls/call-applications.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { CallStep } from '../calls/model/call-types.js';

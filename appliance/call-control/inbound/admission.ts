@@ -1,7 +1,7 @@
 /** Admission control: decides whether this node accepts a new call. An emergency is always accepted. */
 import type { Log } from '#cluster/base/log.js';
 import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
-import type { Telephony } from '#firmware-config/schema/telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallbackCalls } from '../callbacks/callback-calls.js';
 import type { CallRegistry } from '../calls/call-registry.js';

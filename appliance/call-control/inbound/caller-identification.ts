@@ -3,7 +3,7 @@
  * rights; it only distinguishes a carrier's trunks that share an address.
  */
 import { addressToNumber, parseSubnet, type Subnet } from '#firmware-config/derive/ipv4.js';
-import type { Telephony, TelephonySeat, TelephonyTrunk } from '#firmware-config/schema/telephony.js';
+import type { Telephony, TelephonySeat, TelephonyTrunk } from '#cluster/schema/telephony.js';
 import type { Party } from '../calls/model/call-types.js';
 import type { Diversion, IncomingCall } from '../ports/signalling-port.js';
 import type { Peer } from '../routing/model/peer.js';

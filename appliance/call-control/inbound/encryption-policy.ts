@@ -1,5 +1,5 @@
 /** Enforces the policy that requires TLS and SRTP. */
-import type { Telephony } from '#firmware-config/schema/telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import { profileOf } from '../media/sdp.js';
 import type { IncomingCall } from '../ports/signalling-port.js';
 import type { Peer } from '../routing/model/peer.js';

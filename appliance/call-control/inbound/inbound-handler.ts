@@ -1,7 +1,7 @@
 /** Handles a new INVITE: identifies the caller, plans the route, applies admission control and opens the call. */
 import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
-import type { Telephony } from '#firmware-config/schema/telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import type { PhoneRequests } from '../agents/phone-requests.js';
 import type { CallbackCalls } from '../callbacks/callback-calls.js';
 import type { CallRegistry } from '../calls/call-registry.js';

@@ -1,6 +1,6 @@
 /** Sends a call to the destination with which its IVR flow ends. */
 import type { Clock } from '#cluster/base/clock.js';
-import type { FlowDestination } from '#firmware-config/flows/model/run-types.js';
+import type { FlowDestination } from '#cluster/rules/flows/model/run-types.js';
 import type { CallbackCalls } from '../callbacks/callback-calls.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { CallState, QueuePosition } from '../calls/model/call-types.js';

@@ -1,7 +1,7 @@
 /** Listens for a caller's answer to an IVR step that asks what the caller needs. The words stay in memory. */
 import type { Clock, Timer } from '#cluster/base/clock.js';
 import type { Utterance } from '#cluster/contracts/speech.js';
-import type { FlowEvent } from '#firmware-config/flows/model/run-types.js';
+import type { FlowEvent } from '#cluster/rules/flows/model/run-types.js';
 import type { CallEvents } from '../calls/call-events.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { Audio } from '../ports/media-port.js';

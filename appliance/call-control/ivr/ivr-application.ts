@@ -1,16 +1,16 @@
-/** Runs IVR flows as a call application. The interpreter decides (firmware-config/flows/model/run-flow.ts). */
+/** Runs IVR flows as a call application. The interpreter decides (cluster/rules/flows/model/run-flow.ts). */
 import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
-import type { Flow } from '#firmware-config/flows/model/flow-types.js';
-import { nextFlowState, startFlow } from '#firmware-config/flows/model/run-flow.js';
+import type { Flow } from '#cluster/rules/flows/model/flow-types.js';
+import { nextFlowState, startFlow } from '#cluster/rules/flows/model/run-flow.js';
 import type {
   FlowAction,
   FlowContext,
   FlowEvent,
   FlowState,
   FlowTransition,
-} from '#firmware-config/flows/model/run-types.js';
-import type { SpeechSegment } from '#firmware-config/speech/model/speech-segment.js';
+} from '#cluster/rules/flows/model/run-types.js';
+import type { SpeechSegment } from '#cluster/rules/speech/model/speech-segment.js';
 import type {
   ApplicationEvent,
   ApplicationTransition,

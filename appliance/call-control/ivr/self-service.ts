@@ -3,8 +3,8 @@ import type { Log } from '#cluster/base/log.js';
 import type { Referenced, SelfServiceContract } from '#cluster/contracts/business.js';
 import type { Client } from '#cluster/base/contract.js';
 import type { Slot } from '#cluster/contracts/patient.js';
-import type { StepOf } from '#firmware-config/flows/model/flow-types.js';
-import type { FlowRequest, Variables } from '#firmware-config/flows/model/run-types.js';
+import type { StepOf } from '#cluster/rules/flows/model/flow-types.js';
+import type { FlowRequest, Variables } from '#cluster/rules/flows/model/run-types.js';
 import { localTimeOf } from '../routing/local-time.js';
 import {
   answerIdentity,

@@ -1,12 +1,12 @@
 /** Maps prompts and spoken values to playable audio. Pure. */
-import { aLawWav, HEAD_BYTES } from '#firmware-config/speech/a-law-wav.js';
-import { allPrompts } from '#firmware-config/speech/model/prompt-catalogue.js';
+import { aLawWav, HEAD_BYTES } from '#cluster/rules/speech/a-law-wav.js';
+import { allPrompts } from '#cluster/rules/speech/model/prompt-catalogue.js';
 import type {
   SpeechLanguage,
   SpeechSegment,
   ValueSegment,
-} from '#firmware-config/speech/model/speech-segment.js';
-import { SPOKEN_MINUTES, SPOKEN_POSITIONS } from '#firmware-config/speech/model/spoken-numbers.js';
+} from '#cluster/rules/speech/model/speech-segment.js';
+import { SPOKEN_MINUTES, SPOKEN_POSITIONS } from '#cluster/rules/speech/model/spoken-numbers.js';
 import { AUDIO_BYTES_MAX, type Audio } from '../ports/media-port.js';
 
 export type PromptLanguage = SpeechLanguage;

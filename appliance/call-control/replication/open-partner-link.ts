@@ -6,7 +6,7 @@ import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
 import { RedisLiveRecords } from '#cluster/live-state/redis-live-records.js';
 import { NodeLink } from '#cluster/node-link/node-link.js';
 import type { SiteNode } from '#firmware-config/schema/site.js';
-import type { Telephony } from '#firmware-config/schema/telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import { findPartner, type Site } from '#firmware-config/derive/site-nodes.js';
 import { makeLinkKey, makeLiveStatePassword } from '#firmware-config/secrets/telephony-secrets.js';
 import type { AddressOwnership } from './address-ownership.js';

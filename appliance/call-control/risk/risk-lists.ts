@@ -2,10 +2,10 @@
  * Keeps the number lists and the rules' restrictions in memory, so that a call never waits for the store. It holds keyed
  * hashes, not numbers. Until the first read succeeds, nothing is restricted.
  */
-import { IS_IN_FORCE, matchingKeys } from '#cluster/risk/numbers.js';
+import { IS_IN_FORCE, matchingKeys } from '#cluster/store/risk-numbers.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { StorePort } from '#cluster/store/store-port.js';
-import { RISK_ACTIONS, type RiskAction, type RiskList } from '#firmware-config/schema/risk.js';
+import { RISK_ACTIONS, type RiskAction, type RiskList } from '#cluster/schema/risk.js';
 
 type Entry = readonly [key: string, list: RiskList, expiresWallMs: number | null];
 /** The key is that of a calling number, or the ID of a seat. */

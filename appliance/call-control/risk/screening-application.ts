@@ -3,8 +3,8 @@
  * also after a takeover. If the application fails, the caller is queued.
  */
 import type { Clock } from '#cluster/base/clock.js';
-import type { RiskAction } from '#firmware-config/schema/risk.js';
-import type { Telephony } from '#firmware-config/schema/telephony.js';
+import type { RiskAction } from '#cluster/schema/risk.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import type { ApplicationEvent, ApplicationTransition, CallApplication } from '../calls/call-applications.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { CallStep } from '../calls/model/call-types.js';

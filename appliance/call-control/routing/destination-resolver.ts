@@ -1,7 +1,7 @@
 /** Resolves a seat or an external number to its contacts, caller ID, ring timeout and media profile. */
 import { normaliseNumber, type NumberPlan } from '#cluster/base/telephone-number.js';
 import { writeNumber } from '#firmware-config/derive/dialled-forms.js';
-import type { Telephony, TelephonyTrunk, TelephonySeat } from '#firmware-config/schema/telephony.js';
+import type { Telephony, TelephonyTrunk, TelephonySeat } from '#cluster/schema/telephony.js';
 import { trunkUri } from '#firmware-config/derive/trunk-uri.js';
 import type { CallState, Leg, Party, Target } from '../calls/model/call-types.js';
 import { connectedParty, isUrgent, shownNumber } from '../calls/model/shown-number.js';

@@ -1,7 +1,7 @@
 /** Holds the active routing configuration and applies the pure routing rules to it at the current time. */
 import type { Clock } from '#cluster/base/clock.js';
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
-import type { Telephony, TelephonySeat } from '#firmware-config/schema/telephony.js';
+import type { Telephony, TelephonySeat } from '#cluster/schema/telephony.js';
 import { localTimeOf } from './local-time.js';
 import { closedUntil } from '#cluster/base/business-hours.js';
 import { decideOutbound } from './model/decide-route.js';

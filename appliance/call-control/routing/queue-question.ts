@@ -3,7 +3,7 @@
  * agent who answers in the meantime takes over the question.
  */
 import type { Clock } from '#cluster/base/clock.js';
-import { URGENCY_KEYS } from '#firmware-config/intent/model/urgency-answer.js';
+import { URGENCY_KEYS } from '#cluster/rules/triage/model/urgency-answer.js';
 import type { CallEvents } from '../calls/call-events.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { CallState } from '../calls/model/call-types.js';

@@ -5,11 +5,11 @@
  */
 import type { Log } from '#cluster/base/log.js';
 import type { Utterance } from '#cluster/contracts/speech.js';
-import type { Intent } from '#firmware-config/intent/model/classify.js';
-import { DEFAULT_PHRASES } from '#firmware-config/intent/model/default-phrases.js';
-import type { FlowEvent } from '#firmware-config/flows/model/run-types.js';
-import type { Triage } from '#firmware-config/intent/model/triage-types.js';
-import { findUrgencyAnswer, URGENCY_KEYS } from '#firmware-config/intent/model/urgency-answer.js';
+import type { Intent } from '#cluster/rules/triage/model/classify.js';
+import { DEFAULT_PHRASES } from '#cluster/rules/triage/model/default-phrases.js';
+import type { FlowEvent } from '#cluster/rules/flows/model/run-types.js';
+import type { Triage } from '#cluster/rules/triage/model/triage-types.js';
+import { findUrgencyAnswer, URGENCY_KEYS } from '#cluster/rules/triage/model/urgency-answer.js';
 import type { CallEvents } from '../calls/call-events.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { CallState } from '../calls/model/call-types.js';

@@ -4,10 +4,10 @@
  */
 import type { LocalTime } from '#cluster/base/calendar.js';
 import type { Log } from '#cluster/base/log.js';
-import type { Intent } from '#firmware-config/intent/model/classify.js';
-import type { Triage, TriagePolicy } from '#firmware-config/intent/model/triage-types.js';
-import { triage } from '#firmware-config/intent/model/triage.js';
-import { triageWithModel, type ModelAccess } from '#firmware-config/intent/triage-client.js';
+import type { Intent } from '#cluster/rules/triage/model/classify.js';
+import type { Triage, TriagePolicy } from '#cluster/rules/triage/model/triage-types.js';
+import { triage } from '#cluster/rules/triage/model/triage.js';
+import { triageWithModel, type ModelAccess } from '#cluster/rules/triage/triage-client.js';
 import { staysConnected } from '../calls/model/call-draft.js';
 import type { CallState, Leg } from '../calls/model/call-types.js';
 import { isUrgent } from '../calls/model/shown-number.js';

@@ -7,7 +7,7 @@ import type { Log } from '#cluster/base/log.js';
 import type { Client } from '#cluster/base/contract.js';
 import { every } from '#cluster/base/every.js';
 import type { CallMeasures, LoadContract } from '#cluster/contracts/surge.js';
-import type { Telephony } from '#firmware-config/schema/telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import type { AcdBridge } from '../acd/acd-bridge.js';
 import type { Acd } from '../acd/acd.js';
 import type { CallRegistry } from '../calls/call-registry.js';

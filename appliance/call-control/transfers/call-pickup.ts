@@ -4,7 +4,7 @@
  */
 import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
-import type { Telephony, TelephonySeat } from '#firmware-config/schema/telephony.js';
+import type { Telephony, TelephonySeat } from '#cluster/schema/telephony.js';
 import type { AgentEligibility } from '../agents/agent-eligibility.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallRegistry } from '../calls/call-registry.js';

@@ -4,7 +4,7 @@
  */
 import type { Log } from '#cluster/base/log.js';
 import { addressToNumber, parseSubnet } from '#firmware-config/derive/ipv4.js';
-import type { Telephony, TelephonyTrunk } from '#firmware-config/schema/telephony.js';
+import type { Telephony, TelephonyTrunk } from '#cluster/schema/telephony.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { LegFailed } from '../calls/leg-router.js';
 import type { TrunkRedirect } from '../calls/model/call-types.js';

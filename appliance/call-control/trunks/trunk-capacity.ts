@@ -5,7 +5,7 @@
  */
 import type { Clock } from '#cluster/base/clock.js';
 import { every } from '#cluster/base/every.js';
-import type { TelephonyTrunk } from '#firmware-config/schema/telephony.js';
+import type { TelephonyTrunk } from '#cluster/schema/telephony.js';
 import { guestLegsOf } from '../calls/model/call-guests.js';
 import type { CallState } from '../calls/model/call-types.js';
 import type { TrunkMonitor } from './trunk-monitor.js';

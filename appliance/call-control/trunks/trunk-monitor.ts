@@ -5,7 +5,7 @@
  */
 import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
-import type { TelephonyTrunk } from '#firmware-config/schema/telephony.js';
+import type { TelephonyTrunk } from '#cluster/schema/telephony.js';
 import type { ProbeAnswer, SignallingPort } from '../ports/signalling-port.js';
 
 export interface TrunkStatus {

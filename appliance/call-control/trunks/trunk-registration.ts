@@ -4,7 +4,7 @@
  */
 import type { Clock, Timer } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
-import type { TelephonyTrunk } from '#firmware-config/schema/telephony.js';
+import type { TelephonyTrunk } from '#cluster/schema/telephony.js';
 import type { Credentials, SignallingPort } from '../ports/signalling-port.js';
 import type { ServiceAddresses } from '../routing/destination-resolver.js';
 import { serverUriOf } from './trunk-monitor.js';

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Log } from '#cluster/base/log.js';
 import { omit } from '#firmware-config/derive/devices.js';
-import type { Telephony, TelephonyTrunk } from '#firmware-config/schema/telephony.js';
+import type { Telephony, TelephonyTrunk } from '#cluster/schema/telephony.js';
 import type { Credentials } from '../ports/signalling-port.js';
 
 async function withPassword(trunk: TelephonyTrunk, log: Log): Promise<TelephonyTrunk> {

@@ -1,6 +1,6 @@
 /** Chooses the trunks for an outbound leg. */
 import type { Log } from '#cluster/base/log.js';
-import type { Telephony } from '#firmware-config/schema/telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import type { Target } from '../calls/model/call-types.js';
 import type { TrunkCapacity } from './trunk-capacity.js';
 

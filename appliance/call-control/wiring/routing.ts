@@ -1,5 +1,5 @@
 /** Wires the seats, the queues, the dial plan and the trunks. */
-import type { TelephonyTrunk } from '#firmware-config/schema/telephony.js';
+import type { TelephonyTrunk } from '#cluster/schema/telephony.js';
 import { AcdBridge } from '../acd/acd-bridge.js';
 import { Acd } from '../acd/acd.js';
 import { AfterHours } from '../acd/after-hours.js';

@@ -4,7 +4,7 @@
  */
 import { WebSocket } from 'ws';
 import type { Clock, Timer } from '#cluster/base/clock.js';
-import type { FunAsrSetting } from '#firmware-config/speech/recogniser-setting.js';
+import type { FunAsrSetting } from '#firmware-config/load/recogniser-setting.js';
 import { RECOGNISER_RATE } from '../model/signal.js';
 import type { Recogniser } from './recogniser.js';
 

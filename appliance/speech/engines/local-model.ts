@@ -2,7 +2,7 @@
 import { availableParallelism } from 'node:os';
 import { Converter } from 'opencc-js/t2cn';
 import { hashFile } from '#cluster/base/sha256.js';
-import type { LocalSetting } from '#firmware-config/speech/recogniser-setting.js';
+import type { LocalSetting } from '#firmware-config/load/recogniser-setting.js';
 import { removeRepetitions } from '../model/clean-text.js';
 import { RECOGNISER_RATE } from '../model/signal.js';
 import type { Recogniser } from './recogniser.js';

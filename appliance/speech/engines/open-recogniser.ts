@@ -2,9 +2,9 @@
 import { readFile } from 'node:fs/promises';
 import type { Clock } from '#cluster/base/clock.js';
 import { decodeALaw } from '#cluster/base/tone.js';
-import { HEAD_BYTES } from '#firmware-config/speech/a-law-wav.js';
-import { PROMPTS } from '#firmware-config/speech/model/prompt-catalogue.js';
-import type { RecogniserSetting } from '#firmware-config/speech/recogniser-setting.js';
+import { HEAD_BYTES } from '#cluster/rules/speech/a-law-wav.js';
+import { PROMPTS } from '#cluster/rules/speech/model/prompt-catalogue.js';
+import type { RecogniserSetting } from '#firmware-config/load/recogniser-setting.js';
 import { upsample } from '../model/signal.js';
 import { openFunAsr } from './funasr.js';
 import { openLocalModel } from './local-model.js';

@@ -1,6 +1,6 @@
 /** Removes from a recogniser's output what the party did not say. Pure. */
-import { readTokens, type Readings, type Token } from '#firmware-config/intent/model/read-tokens.js';
-import { allPrompts } from '#firmware-config/speech/model/prompt-catalogue.js';
+import { readTokens, type Readings, type Token } from '#cluster/rules/triage/model/read-tokens.js';
+import { allPrompts } from '#cluster/rules/speech/model/prompt-catalogue.js';
 
 /** Whisper sometimes repeats a phrase until it reaches its token limit, where it may stop within a character. */
 export function removeRepetitions(text: string): string {

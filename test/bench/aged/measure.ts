@@ -6,7 +6,7 @@ import type { Report } from '#appliance/business/workforce/reports/schemas.js';
 import { addDays, dayOf } from '#cluster/base/calendar.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
-import { getSpace } from '#ops/lab/box-plan.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
 import type { Operation } from '#ops/runner/plan.js';
 import { DR_ADDRESS, DrSite, failuresOf } from '#test/support/box/dr-site.js';
 import { readNodeUsage, readRssMiB } from '#test/support/box/node-usage.js';

@@ -19,7 +19,7 @@ import type { Credentials } from '#cluster/pki/credentials.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
-import type { SiteSecrets } from '#ops/lab/box.js';
+import type { SiteSecrets } from '#ops/tooling/lab/box.js';
 import { createTestCa } from '#test/support/pki/test-credentials.js';
 import { AuditChain } from './audit-chain.js';
 import {

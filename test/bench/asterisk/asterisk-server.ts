@@ -5,7 +5,7 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { NICENESS } from '#firmware-config/services/service-defaults.js';
-import { withNiceness } from '#ops/lab/shell.js';
+import { withNiceness } from '#ops/tooling/lab/shell.js';
 import { largeSeats } from '#test/support/box/large-hospital.js';
 import { prepareAsterisk } from '#test/support/interop/asterisk.js';
 import { LineProcess } from '#test/support/sip/line-process.js';

@@ -2,9 +2,9 @@
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { recorderFiles } from '#firmware-config/paths/recording-files.js';
 import type { CallConfigs } from '#firmware-config/render/render-node.js';
-import { getSpace } from '#ops/lab/box-plan.js';
-import type { Box } from '#ops/lab/box.js';
-import { run } from '#ops/lab/shell.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import { run } from '#ops/tooling/lab/shell.js';
 import { largeHospital, largeSeats, PASSWORD, PIN } from '#test/support/box/large-hospital.js';
 import { clock, SERVICE_ADDRESSES, SITE_NODES } from '#test/support/box/test-box.js';
 import { registerScenario } from '#test/support/sip/sipp-scenarios.js';

@@ -1,5 +1,5 @@
 /** Measures `emergencyRingDuringBroadcastMs` while both nodes play a voice broadcast at their full rate. */
-import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
+import { exampleTelephony } from '#ops/tooling/lab/example-telephony.js';
 import { openCarriers, staffSeats, withBenchBox } from '#test/support/box/bench-box.js';
 import { largeHospital } from '#test/support/box/large-hospital.js';
 import { clock } from '#test/support/box/test-box.js';

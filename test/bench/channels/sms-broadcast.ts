@@ -1,7 +1,7 @@
 /** Measures `smsPerSecond` in the first half of a broadcast, kills a node, and counts `duplicateMessages` at the end. */
 import type { CampaignProgress } from '#cluster/contracts/campaigns.js';
-import type { Box } from '#ops/lab/box.js';
-import { LabHis } from '#ops/lab/his/lab-his.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import { clock } from '#test/support/box/test-box.js';
 import { countStates, LabBroadcast } from '#test/support/business/lab-broadcast.js';
 import type { BenchContext } from '../frame.js';

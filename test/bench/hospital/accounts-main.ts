@@ -8,8 +8,8 @@ import { accountRowOf } from '#cluster/store/identity/account-rows.js';
 import { CONFIRMED } from '#cluster/store/identity/account-trust.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { panelFiles } from '#firmware-config/paths/panel-files.js';
-import { addDemoArticles } from '#ops/lab/demo/articles.js';
-import { openDemoContext } from '#ops/lab/demo/open-context.js';
+import { addDemoArticles } from '#ops/tooling/lab/demo/articles.js';
+import { openDemoContext } from '#ops/tooling/lab/demo/open-context.js';
 import { openPanelKeys } from '#web-admin/auth/panel-keys.js';
 import { SessionTokens } from '#web-admin/auth/session-tokens.js';
 

@@ -4,8 +4,8 @@
  */
 import type { Page } from 'playwright-core';
 import { waitAtMost } from '#cluster/base/clock.js';
-import { demoPatient } from '#ops/lab/his/demo-patients.js';
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import { clock, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
 import type { PanelBrowser } from '#test/support/browser/panel-browser.js';
 import { FAILED_MS } from './plan.js';

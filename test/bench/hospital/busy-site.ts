@@ -1,11 +1,11 @@
 /** Runs a lab site with the users and the traffic of its busiest hour, for the benchmark and the overload tests. */
 import { once } from 'node:events';
-import { labSite } from '#firmware-config/defaults/example-site.js';
+import { labSite } from '#ops/tooling/lab/example-site.js';
 import type { CallConfigs } from '#firmware-config/render/render-node.js';
-import type { Box } from '#ops/lab/box.js';
-import { linkDemoAgent } from '#ops/lab/demo-login.js';
-import { LabHis } from '#ops/lab/his/lab-his.js';
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import { linkDemoAgent } from '#ops/tooling/lab/demo-login.js';
+import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import { openCarriers, staffSeat, withBenchBox } from '#test/support/box/bench-box.js';
 import { largeHospital, largeSeats } from '#test/support/box/large-hospital.js';
 import { clock, RELAXED_TIMERS } from '#test/support/box/test-box.js';

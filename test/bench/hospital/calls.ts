@@ -1,6 +1,6 @@
 /** The callers and the agents' phones. They are SIPp, which sends and echoes G.711 for little CPU time. */
-import { getSpace } from '#ops/lab/box-plan.js';
-import type { Box } from '#ops/lab/box.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import { largeSeats, PASSWORD } from '#test/support/box/large-hospital.js';
 import { SERVICE_ADDRESSES, serviceAddressOf } from '#test/support/box/test-box.js';
 import {

@@ -1,7 +1,7 @@
 /** Divides the machine's CPU time among the site's processes, the load generator, the browser and the lab. */
 import { cpus } from 'node:os';
-import { getSpace } from '#ops/lab/box-plan.js';
-import type { Box } from '#ops/lab/box.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import { readProcessUsage } from '#test/support/box/node-usage.js';
 import { clock } from '#test/support/box/test-box.js';
 import type { Metrics } from '../figures.js';

@@ -2,9 +2,9 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
-import { getSpace, sourceAddressOf } from '#ops/lab/box-plan.js';
-import type { Box } from '#ops/lab/box.js';
-import { diesWithParent, inNamespace, run, withHighPriority } from '#ops/lab/shell.js';
+import { getSpace, sourceAddressOf } from '#ops/tooling/lab/box-plan.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import { diesWithParent, inNamespace, run, withHighPriority } from '#ops/tooling/lab/shell.js';
 import { largeSeats } from '#test/support/box/large-hospital.js';
 import { clock } from '#test/support/box/test-box.js';
 import { accountOf, AGENTS } from './plan.js';

@@ -1,6 +1,6 @@
 /** Back-tests the forecast on a year of the demo hospital's simulated calls. */
 import { seededRng } from '#cluster/base/rng.js';
-import { DemoDay } from '#ops/lab/demo/demo-day.js';
+import { DemoDay } from '#ops/tooling/lab/demo/demo-day.js';
 import { listDays } from '#cluster/base/calendar.js';
 import { backtest, HISTORY_DAYS } from '#appliance/business/workforce/staffing/model/forecast.js';
 import { DAY_SLOTS, range } from '#appliance/business/workforce/staffing/model/week.js';

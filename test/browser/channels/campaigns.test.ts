@@ -4,7 +4,7 @@
  */
 import { CAMPAIGNS_CONTRACT } from '#cluster/contracts/campaigns.js';
 import { encodeText } from '#appliance/business/base/hl7/charset.js';
-import { demoPatient } from '#ops/lab/his/demo-patients.js';
+import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';

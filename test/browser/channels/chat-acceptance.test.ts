@@ -3,10 +3,10 @@
  * serves both of them and dispatches conversations is killed.
  */
 import { chromium, type Page } from 'playwright-core';
-import { LabChat } from '#ops/lab/chat/lab-chat.js';
-import { ChatClient } from '#ops/lab/chat/chat-client.js';
-import { demoPatient } from '#ops/lab/his/demo-patients.js';
-import { LabHis } from '#ops/lab/his/lab-his.js';
+import { LabChat } from '#ops/tooling/lab/chat/lab-chat.js';
+import { ChatClient } from '#ops/tooling/lab/chat/chat-client.js';
+import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
+import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import { rings } from '#test/support/box/call-lab.js';
 import { clock } from '#test/support/box/test-box.js';
 import { openWorkspaceSite, type WorkspaceSite } from '#test/support/browser/workspace-site.js';

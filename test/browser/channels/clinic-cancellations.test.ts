@@ -6,7 +6,7 @@ import { dayOf } from '#cluster/base/calendar.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import { CAMPAIGNS_CONTRACT } from '#cluster/contracts/campaigns.js';
 import { CLINIC_CONTRACT } from '#cluster/contracts/clinic-cancellations.js';
-import { demoPatient } from '#ops/lab/his/demo-patients.js';
+import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';

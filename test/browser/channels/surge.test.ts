@@ -1,6 +1,6 @@
 /** The surge plan's page and its banner on the wall board, in a browser against an in-memory panel. */
 import type { Surge, SurgeStatus } from '#cluster/contracts/surge.js';
-import type { SurgePlan } from '#firmware-config/schema/surge.js';
+import type { SurgePlan } from '#cluster/schema/surge.js';
 import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
 import { findClipped } from '#test/support/browser/find-clipped.js';
 import { findViolations } from '#test/support/browser/find-violations.js';

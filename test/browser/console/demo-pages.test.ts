@@ -40,7 +40,7 @@ spec('a new demo', { deadlineMs: 600_000 }, (it, before) => {
     await rm(FOLDER, { recursive: true, force: true });
     await mkdir(FOLDER, { recursive: true });
     const demo = new RunningProgram(process.execPath, [
-      join(projectRoot, 'dist/ops/lab/lab-main.js'),
+      join(projectRoot, 'dist/ops/tooling/lab/lab-main.js'),
       'start',
     ]).endWith(t, 'SIGINT');
     await demo.shows(/demo data: (in)?complete/, 360_000);

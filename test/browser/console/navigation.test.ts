@@ -8,7 +8,7 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import type { DrStatus } from '#cluster/contracts/node-service.js';
 import { FIRST_EPOCH } from '#cluster/dr/epoch-state.js';
 import type { StorePort } from '#cluster/store/store-port.js';
-import { ROLES } from '#firmware-config/schema/roles.js';
+import { ROLES } from '#cluster/schema/roles.js';
 import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
 import { findClipped } from '#test/support/browser/find-clipped.js';
 import { findViolations } from '#test/support/browser/find-violations.js';

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { applyMigrations } from '#cluster/store/migrations.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { maskLiveCalls } from '#web-admin/auth/model/mask-numbers.js';

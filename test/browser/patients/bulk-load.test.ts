@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import type { ParamsOf } from '#cluster/base/contract.js';
 import type { HisBulkContract } from '#cluster/contracts/his-bulk.js';
-import { demoPatient } from '#ops/lab/his/demo-patients.js';
+import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import { startBulkLoad } from '#test/support/browser/bulk-load-form.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';

@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { FakeClock, RealClock } from '#cluster/base/clock.js';
 import { Store } from '#cluster/store/store.js';
-import { addDemoBookings } from '#ops/lab/demo/bookings.js';
-import { demoPatient } from '#ops/lab/his/demo-patients.js';
+import { addDemoBookings } from '#ops/tooling/lab/demo/bookings.js';
+import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import { maskLiveCalls } from '#web-admin/auth/model/mask-numbers.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';

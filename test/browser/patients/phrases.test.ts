@@ -2,10 +2,10 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { applyMigrations } from '#cluster/store/migrations.js';
-import { DEFAULT_FLOWS } from '#firmware-config/defaults/default-flows.js';
+import { DEFAULT_FLOWS } from '#cluster/rules/flows/default-flows.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
-import type { Routing } from '#firmware-config/schema/routing.js';
+import type { Routing } from '#cluster/schema/routing.js';
 import { PromptFolder } from '#web-admin/features/telephony/prompts/prompt-folder.js';
 import type { SnapshotCall } from '#web-admin/site-state/site-snapshot.js';
 import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';

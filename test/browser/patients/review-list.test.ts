@@ -1,6 +1,6 @@
 /** The review list and the patient card in a browser, with the demo's messages, the business process and a real store. */
-import { irregularMessages, registration } from '#ops/lab/his/demo-messages.js';
-import { demoPatient } from '#ops/lab/his/demo-patients.js';
+import { irregularMessages, registration } from '#ops/tooling/lab/his/demo-messages.js';
+import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { Hl7Site } from '#test/support/his/hl7-site.js';

@@ -1,10 +1,10 @@
 /** Browser tests of the screen pop with real calls and the demo HIS. The calls arrive at node A, and node B serves the pages. */
 import type { Locator } from 'playwright-core';
-import { labSite } from '#firmware-config/defaults/example-site.js';
+import { labSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { linkDemoAgent } from '#ops/lab/demo-login.js';
-import { demoPatient } from '#ops/lab/his/demo-patients.js';
-import { LabHis } from '#ops/lab/his/lab-his.js';
+import { linkDemoAgent } from '#ops/tooling/lab/demo-login.js';
+import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
+import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import { CallLab, rings, type Phone } from '#test/support/box/call-lab.js';
 import {
   clock,

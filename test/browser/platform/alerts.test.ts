@@ -1,8 +1,8 @@
 /** Sets up an alert channel in a browser on a whole site, then stalls the primary site's panels and cuts its power. */
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import { getSpace } from '#ops/lab/box-plan.js';
-import type { Box } from '#ops/lab/box.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import { isEverythingInSync, makeTestBox } from '#test/support/box/test-box.js';
 import { PanelBrowser } from '#test/support/browser/panel-browser.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';

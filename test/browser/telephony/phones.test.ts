@@ -1,5 +1,5 @@
 /** The questions and the repair on the Phones page. Screenshots are left in artefacts/panel-shots. */
-import type { DeviceChange, DeviceOptions } from '#firmware-config/schema/devices.js';
+import type { DeviceChange, DeviceOptions } from '#cluster/schema/devices.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { projectRoot } from '#test/support/project-files.js';

@@ -2,9 +2,9 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { RealClock } from '#cluster/base/clock.js';
-import { machineLayout, type MachineConfigs } from '#ops/lab/machine/machine-layout.js';
-import { run } from '#ops/lab/shell.js';
-import { stateFolderOf } from '#ops/lab/state-folder.js';
+import { machineLayout, type MachineConfigs } from '#ops/tooling/lab/machine/machine-layout.js';
+import { run } from '#ops/tooling/lab/shell.js';
+import { stateFolderOf } from '#ops/tooling/lab/state-folder.js';
 import { openDemoBrowser, reachAgent, startDemo, untilSound } from '#test/support/browser/demo-browser.js';
 import { isSpeech, RecordingClient } from '#test/support/panel/recording-client.js';
 import { projectRoot } from '#test/support/project-files.js';

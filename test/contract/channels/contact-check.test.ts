@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { Timestamps } from '#appliance/business/base/hl7/timestamp.js';
 import type { StorePort } from '#cluster/store/store-port.js';
-import type { SmsPurpose } from '#firmware-config/schema/sms-states.js';
+import type { SmsPurpose } from '#cluster/schema/sms-states.js';
 import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';
 import { findFreePortRange } from '#test/support/free-port.js';
 import { inboundOn, openHl7Adapter, TIME_ZONE } from '#test/support/his/hl7-peer.js';

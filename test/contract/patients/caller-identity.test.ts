@@ -2,8 +2,8 @@
 import { randomUUID } from 'node:crypto';
 import { SELF_SERVICE_CONTRACT, type SelfServiceContract } from '#cluster/contracts/business.js';
 import type { StorePort } from '#cluster/store/store-port.js';
-import { DemoSmsCentre } from '#ops/lab/sms/demo-sms-centre.js';
-import { DEMO_SMS_LOGIN } from '#ops/lab/sms/sms-centre-contract.js';
+import { DemoSmsCentre } from '#ops/tooling/lab/sms/demo-sms-centre.js';
+import { DEMO_SMS_LOGIN } from '#ops/tooling/lab/sms/sms-centre-contract.js';
 import { DAY_MS, HisScene, INTERFACE, NUMBER, PATIENT } from '#test/support/business/his-scene.js';
 import { serveHttp } from '#test/support/business/web-adapters.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';

@@ -3,7 +3,7 @@ import { gzipSync } from 'node:zlib';
 import { SLICE_BYTES, type LoadedSlice } from '#cluster/contracts/his-bulk.js';
 import { encodeText } from '#appliance/business/base/hl7/charset.js';
 import type { StorePort } from '#cluster/store/store-port.js';
-import { demoPatient } from '#ops/lab/his/demo-patients.js';
+import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import { HisScene } from '#test/support/business/his-scene.js';
 import { fhirConfig } from '#test/support/business/web-adapters.js';
 import { adtMessage, adtMessages, batchOf, EXPORTED_WALL_MS } from '#test/support/his/batch-file.js';

@@ -5,7 +5,7 @@ import { isOperatingError } from '#cluster/base/errors.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
-import { LIST_COLUMNS } from '#firmware-config/schema/campaign-states.js';
+import { LIST_COLUMNS } from '#cluster/schema/campaign-states.js';
 import { REMINDER } from '#test/support/business/campaign-scene.js';
 import { serveHttp } from '#test/support/business/web-adapters.js';
 import { Hl7Site } from '#test/support/his/hl7-site.js';

@@ -9,7 +9,7 @@ import { text } from '#cluster/base/params.js';
 import { readCredentials, type Credentials } from '#cluster/pki/credentials.js';
 import { createMtlsServer, mtlsClient } from '#cluster/pki/mtls-rpc.js';
 import { findSigner, signValue } from '#cluster/pki/signature.js';
-import { labSite } from '#firmware-config/defaults/example-site.js';
+import { labSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { sealConfig } from '#firmware-config/load/sealed-config.js';
 import { createTestCa } from '#test/support/pki/test-credentials.js';

@@ -22,7 +22,7 @@ import { Connector, type ConnectorOptions, type Refusal } from '#cluster/outboun
 import { sendHttp } from '#cluster/outbound/http.js';
 import { openConnector } from '#cluster/outbound/open-connector.js';
 import { policyOf } from '#cluster/outbound/policy.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import type { OidcSettings } from '#firmware-config/schema/sign-in.js';
 import { S3Target } from '#ops/backup/target/s3-target.js';

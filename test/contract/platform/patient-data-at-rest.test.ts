@@ -1,9 +1,9 @@
 /** Runs every kind of exchange with the demo HIS over HL7, and then searches the store's files for patient data. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { createAdapter } from '#appliance/business/patients/his/adapters.js';
-import { DemoHis } from '#ops/lab/his/demo-his.js';
-import { demoPatient } from '#ops/lab/his/demo-patients.js';
-import { demoInterface } from '#ops/lab/his/lab-his.js';
+import { DemoHis } from '#ops/tooling/lab/his/demo-his.js';
+import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
+import { demoInterface } from '#ops/tooling/lab/his/lab-his.js';
 import { BusinessNode, resetStore, skipCode } from '#test/support/business/business-node.js';
 import { findFreePortRange } from '#test/support/free-port.js';
 import { assert, spec } from '#test/support/spec.js';

@@ -9,7 +9,7 @@ import { rowIdOf, SEALED_TABLES, type SealedTable } from '#cluster/store/seals/s
 import type { Row, Statement, StorePort } from '#cluster/store/store-port.js';
 import { hashApiKey } from '#web-admin/auth/api-keys.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { planPhoneServers } from '#firmware-config/derive/phone-servers.js';
 import { Person } from '#test/support/panel/person.js';
 import { openPanel } from '#test/support/panel/open-panel.js';

@@ -5,7 +5,7 @@ import { applyMigrations, MIGRATIONS } from '#cluster/store/migrations.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { defineTables } from '#cluster/store/table-rules.js';
 import { FEATURE_TABLES } from '#cluster/store/tables/index.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { DATA_FOLDERS } from '#firmware-config/paths/data-folders.js';

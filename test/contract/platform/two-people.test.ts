@@ -7,7 +7,7 @@ import type { StorePort } from '#cluster/store/store-port.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { panelFiles } from '#firmware-config/paths/panel-files.js';
 import { dataKeyFile, storeLogin } from '#firmware-config/paths/store-files.js';
-import { ROLES } from '#firmware-config/schema/roles.js';
+import { ROLES } from '#cluster/schema/roles.js';
 import type { SignIn } from '#firmware-config/schema/sign-in.js';
 import { planRequest, saveApproval, type TwoPersonDecision } from '#web-admin/auth/approvals.js';
 import type { ExternalUser, IdentityProviders } from '#web-admin/auth/enterprise-port.js';

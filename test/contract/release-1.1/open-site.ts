@@ -13,7 +13,7 @@ import { DataKey } from '#cluster/store/data-key.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { adopt } from '#cluster/store/seals/adoption.js';
 import { SealKey } from '#cluster/store/seals/seal-key.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { checkConfigChange } from '#firmware-config/changes/check-change.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { argon2Passwords } from '#web-admin/auth/passwords.js';

@@ -4,7 +4,7 @@ import { Command } from 'commander';
 import { RealClock } from '#cluster/base/clock.js';
 import { callRpc, serveRpc } from '#cluster/base/local-rpc.js';
 import { runAsOwner } from '#cluster/base/run-as-owner.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { checkPanelChangesSurvive } from '#firmware-config/preflight/changed-in-panel.js';

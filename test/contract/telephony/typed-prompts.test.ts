@@ -1,6 +1,6 @@
 /** Types prompts through the panel's API, with the voice that the build has prepared and the installed espeak-ng. */
-import { allPrompts } from '#firmware-config/speech/model/prompt-catalogue.js';
-import { Voice } from '#firmware-config/speech/voice.js';
+import { allPrompts } from '#cluster/rules/speech/model/prompt-catalogue.js';
+import { Voice } from '#cluster/rules/speech/voice.js';
 import { readChinese } from '#ops/prompts/dictionary.js';
 import type { PromptView, ReadingView } from '#web-admin/features/telephony/prompts/api.js';
 import { AGENT, flowOf, play, prompt } from '#test/support/flow-builder.js';

@@ -1,5 +1,5 @@
 import { chmod, chown, mkdir, stat, symlink } from 'node:fs/promises';
-import { prepareStateRoot } from '#ops/lab/box-owner.js';
+import { prepareStateRoot } from '#ops/tooling/lab/box-owner.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 

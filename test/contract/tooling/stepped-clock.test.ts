@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { promisify } from 'node:util';
 import { DAY_MS } from '#cluster/base/durations.js';
-import { installSteppedClock, stepClock } from '#ops/lab/machine/stepped-clock.js';
+import { installSteppedClock, stepClock } from '#ops/tooling/lab/machine/stepped-clock.js';
 import { assert, spec } from '#test/support/spec.js';
 
 /** Prints its time, waits until that has moved, and prints it again. */

@@ -2,8 +2,8 @@
  * A node is killed in the middle of a broadcast. Its claims expire after two minutes, and meanwhile the other node places
  * reminder calls. The cases build on each other.
  */
-import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
-import { LabHis } from '#ops/lab/his/lab-his.js';
+import { exampleTelephony } from '#ops/tooling/lab/example-telephony.js';
+import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import { openCarriers } from '#test/support/box/bench-box.js';
 import { CallLab } from '#test/support/box/call-lab.js';
 import { largeHospital } from '#test/support/box/large-hospital.js';

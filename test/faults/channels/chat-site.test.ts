@@ -1,6 +1,6 @@
 /** Web chat on a lab site: the listener's ports, a node failure in the middle of a chat, and the promoted DR site. */
-import { ChatClient } from '#ops/lab/chat/chat-client.js';
-import { LabChat } from '#ops/lab/chat/lab-chat.js';
+import { ChatClient } from '#ops/tooling/lab/chat/chat-client.js';
+import { LabChat } from '#ops/tooling/lab/chat/lab-chat.js';
 import {
   clock,
   makeTestBox,

@@ -1,7 +1,7 @@
 /** The built-in risk rules against real calls and registrations on a lab site, also across a node failure. */
 import type { ControlCall } from '#cluster/contracts/call-control-status.js';
-import { demoPatient } from '#ops/lab/his/demo-patients.js';
-import { LabHis } from '#ops/lab/his/lab-his.js';
+import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
+import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import { CallLab, CARRIER_HZ, isOver, rings, type Phone } from '#test/support/box/call-lab.js';
 import {
   clock,

@@ -1,7 +1,7 @@
 /** The partner API on a lab site: the packet filter, the real patient index, a node failure and the promoted DR site. */
 import type { AgreementView } from '#appliance/business/governance/sharing/schemas.js';
-import { seedDemo } from '#ops/lab/demo/lab-demo.js';
-import { LabHis } from '#ops/lab/his/lab-his.js';
+import { seedDemo } from '#ops/tooling/lab/demo/lab-demo.js';
+import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import {
   clock,
   makeTestBox,

@@ -1,6 +1,6 @@
 /** The business process on every node of a lab site, with the demo HIS. */
 import type { PatientCard } from '#cluster/contracts/business.js';
-import { LabHis } from '#ops/lab/his/lab-his.js';
+import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import { clock, makeTestBox, RELAXED_TIMERS } from '#test/support/box/test-box.js';
 import { assert, spec } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';

@@ -1,8 +1,8 @@
 /** A signed consent form on a lab site, through the loss of both nodes and at the promoted DR site. */
-import { enableDemoConsents } from '#ops/lab/chat/demo-consents.js';
-import { LabChat } from '#ops/lab/chat/lab-chat.js';
-import { seedDemo } from '#ops/lab/demo/lab-demo.js';
-import { LabHis } from '#ops/lab/his/lab-his.js';
+import { enableDemoConsents } from '#ops/tooling/lab/chat/demo-consents.js';
+import { LabChat } from '#ops/tooling/lab/chat/lab-chat.js';
+import { seedDemo } from '#ops/tooling/lab/demo/lab-demo.js';
+import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import type { ConsentRow } from '#web-admin/features/patients/consents/api.js';
 import { clock, isEverythingInSync, makeTestBox, RELAXED_TIMERS } from '#test/support/box/test-box.js';
 import { ConsentPatient, SIGNING_LINK } from '#test/support/business/consent-patient.js';

@@ -1,8 +1,8 @@
 /** The HL7 feed on a lab site: through the firewall, to both service addresses, and during a node failure. */
 import { encodeText } from '#appliance/business/base/hl7/charset.js';
 import { frame } from '#appliance/business/base/hl7/mllp-frames.js';
-import { demoPatient } from '#ops/lab/his/demo-patients.js';
-import { LabHis } from '#ops/lab/his/lab-his.js';
+import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
+import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import { queryStore } from '#test/support/box/store-query.js';
 import {
   clock,

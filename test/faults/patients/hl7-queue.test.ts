@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { RealClock } from '#cluster/base/clock.js';
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
 import { DataKey } from '#cluster/store/data-key.js';
-import { DEMO_CHARSET, DemoFeed } from '#ops/lab/his/demo-feed.js';
+import { DEMO_CHARSET, DemoFeed } from '#ops/tooling/lab/his/demo-feed.js';
 import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
 import { archiveOutput } from '#test/support/daemon-logs.js';
 import { findFreePortRange } from '#test/support/free-port.js';

@@ -1,16 +1,16 @@
 /** Callers use the default hospital flow against the demo HIS, also while a node or the HIS fails. */
 import { readdirSync, readFileSync } from 'node:fs';
 import type { ControlCall } from '#cluster/contracts/call-control-status.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
-import { HOSPITAL_FLOW } from '#firmware-config/flows/model/hospital-flow.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
+import { HOSPITAL_FLOW } from '#cluster/rules/flows/model/hospital-flow.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { HEAD_BYTES } from '#firmware-config/speech/a-law-wav.js';
-import { Voice } from '#firmware-config/speech/voice.js';
-import { getSpace } from '#ops/lab/box-plan.js';
-import { demoPatient, type DemoPatient } from '#ops/lab/his/demo-patients.js';
-import { LabHis } from '#ops/lab/his/lab-his.js';
-import { machineLayout } from '#ops/lab/machine/machine-layout.js';
+import { HEAD_BYTES } from '#cluster/rules/speech/a-law-wav.js';
+import { Voice } from '#cluster/rules/speech/voice.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
+import { demoPatient, type DemoPatient } from '#ops/tooling/lab/his/demo-patients.js';
+import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
+import { machineLayout } from '#ops/tooling/lab/machine/machine-layout.js';
 import { CallLab, CARRIER_HZ, rings, type Phone } from '#test/support/box/call-lab.js';
 import { untilCodePrompt } from '#test/support/box/code-prompt.js';
 import {

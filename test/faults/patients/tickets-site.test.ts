@@ -1,10 +1,10 @@
 /** A closed department's voicemail, its ticket and the missed calls on a lab site, with a node failure at the end. */
 import type { TicketSummary, TicketView } from '#appliance/business/patients/tickets/schemas.js';
 import type { MissedCall } from '#appliance/business/patients/voicemail/schemas.js';
-import { labSite } from '#firmware-config/defaults/example-site.js';
+import { labSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import type { Routing } from '#firmware-config/schema/routing.js';
-import { linkDemoAgent } from '#ops/lab/demo-login.js';
+import type { Routing } from '#cluster/schema/routing.js';
+import { linkDemoAgent } from '#ops/tooling/lab/demo-login.js';
 import { CallLab } from '#test/support/box/call-lab.js';
 import { clock, makeTestBox, RELAXED_TIMERS, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';

@@ -5,7 +5,7 @@
 import type { Rng } from '#cluster/base/rng.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
-import { ROLES } from '#firmware-config/schema/roles.js';
+import { ROLES } from '#cluster/schema/roles.js';
 import { requestFor, ROUTES } from '#test/support/fuzz/requests.js';
 import { tally } from '#test/support/fuzz/send.js';
 import { isFault, openWholePanel } from '#test/support/fuzz/whole-panel.js';

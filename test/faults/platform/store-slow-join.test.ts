@@ -14,7 +14,7 @@ import { downloadDatabase } from '#cluster/store/database-file.js';
 import { openStoreNode, readStoreEndpoint } from '#cluster/store/open-store.js';
 import type { RqliteClient } from '#cluster/store/rqlite-client.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { getNode, type Site } from '#firmware-config/derive/site-nodes.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';

@@ -1,5 +1,5 @@
 /** Recording on a site whose nodes are short of CPU, because many calls are answered at once. */
-import { getSpace } from '#ops/lab/box-plan.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
 import { NUMBERS } from '#test/bench/asterisk/contender.js';
 import { SippLoad } from '#test/bench/asterisk/sipp-load.js';
 import { comparedHospital, staffWardline } from '#test/bench/asterisk/wardline-site.js';

@@ -1,6 +1,6 @@
 /** Loses the store on all nodes of a lab site while their other files survive, and restores a backup that they hold. */
 import { writeFile } from 'node:fs/promises';
-import { diesWithParent, run } from '#ops/lab/shell.js';
+import { diesWithParent, run } from '#ops/tooling/lab/shell.js';
 import { listBackups, PEOPLE, wardline } from '#test/support/backup/backup-commands.js';
 import { queryStore } from '#test/support/box/store-query.js';
 import { clock, isEverythingInSync, makeTestBox, NODE_ADDRESSES } from '#test/support/box/test-box.js';

@@ -4,8 +4,8 @@
  */
 import { readFile, writeFile } from 'node:fs/promises';
 import type { SiteStatus } from '#ops/drill/contract.js';
-import type { Box } from '#ops/lab/box.js';
-import { diesWithParent, run } from '#ops/lab/shell.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import { diesWithParent, run } from '#ops/tooling/lab/shell.js';
 import type { Operation } from '#ops/runner/plan.js';
 import { listBackups, PEOPLE, wardline } from '#test/support/backup/backup-commands.js';
 import { CallLab } from '#test/support/box/call-lab.js';

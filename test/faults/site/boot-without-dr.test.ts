@@ -3,8 +3,8 @@
  * the DR site reports that it is serving the hospital (rule 7).
  */
 import { fileURLToPath } from 'node:url';
-import { getSpace } from '#ops/lab/box-plan.js';
-import { diesWithParent, inNamespace } from '#ops/lab/shell.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
+import { diesWithParent, inNamespace } from '#ops/tooling/lab/shell.js';
 import { CallLab, CARRIER_HZ, isOver, rings } from '#test/support/box/call-lab.js';
 import { clock, makeTestBox, SITE_NODES } from '#test/support/box/test-box.js';
 import { RunningProgram } from '#test/support/running-program.js';

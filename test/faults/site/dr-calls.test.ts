@@ -3,12 +3,12 @@
  * configured once with all three addresses and are told nothing afterwards.
  */
 import { chmod, writeFile } from 'node:fs/promises';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
-import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
+import { exampleTelephony } from '#ops/tooling/lab/example-telephony.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
-import type { Box } from '#ops/lab/box.js';
-import { HospitalTraffic } from '#ops/lab/traffic/hospital-traffic.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import { HospitalTraffic } from '#ops/tooling/lab/traffic/hospital-traffic.js';
 import { CallLab, CARRIER_HZ, rings, type Phone } from '#test/support/box/call-lab.js';
 import {
   clock,

@@ -3,7 +3,7 @@
  * which the old nodes return. dr-promotion.test.ts has the fourth order: B first with the WAN cut.
  */
 import { issueCertificate } from '#firmware-config/secrets/cluster-ca.js';
-import { diesWithParent, run } from '#ops/lab/shell.js';
+import { diesWithParent, run } from '#ops/tooling/lab/shell.js';
 import { DrSite, failuresOf, findingOf, SLOW } from '#test/support/box/dr-site.js';
 import { clock, requestStore, SITE_NODES } from '#test/support/box/test-box.js';
 import { assert, spec } from '#test/support/spec.js';

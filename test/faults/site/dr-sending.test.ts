@@ -1,5 +1,5 @@
 /** A promotion and a failback repeat no SMS, and lose no opt-out or legal hold that the DR replica lacked. */
-import { LabHis } from '#ops/lab/his/lab-his.js';
+import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import type { HeldView, PromotionView } from '#web-admin/features/site/promotion/api.js';
 import type { CallRetentionView } from '#web-admin/features/recording/retention/api.js';
 import { DR_ADDRESS, DrSite, failuresOf, SLOW } from '#test/support/box/dr-site.js';

@@ -1,6 +1,6 @@
 /** A promoted DR site answers calls while its store cannot recover (continuity rule 19e). */
 import { open, rm } from 'node:fs/promises';
-import { run } from '#ops/lab/shell.js';
+import { run } from '#ops/tooling/lab/shell.js';
 import { DR_ADDRESS, DrSite, failuresOf, SLOW } from '#test/support/box/dr-site.js';
 import { clock } from '#test/support/box/test-box.js';
 import { assert, spec } from '#test/support/spec.js';

@@ -3,7 +3,7 @@
  * report why. In production the other nodes' packet filter keeps it away from the store and live state
  * (test/contract/site/packet-filter.test.ts); the lab site has no such filter.
  */
-import type { Machine } from '#ops/lab/machine/machine.js';
+import type { Machine } from '#ops/tooling/lab/machine/machine.js';
 import { CallLab } from '#test/support/box/call-lab.js';
 import { LastingCalls } from '#test/support/box/lasting-calls.js';
 import { clock, findHolders, makeTestBox, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';

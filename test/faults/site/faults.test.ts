@@ -4,10 +4,10 @@
  */
 import { spawn } from 'node:child_process';
 import { readdir, readFile } from 'node:fs/promises';
-import { Box } from '#ops/lab/box.js';
-import { getSpace } from '#ops/lab/box-plan.js';
-import { diesWithParent, inNamespace } from '#ops/lab/shell.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { Box } from '#ops/tooling/lab/box.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
+import { diesWithParent, inNamespace } from '#ops/tooling/lab/shell.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { PingMonitor, longestSilenceMs } from '#test/support/box/ping-watch.js';
 import { StoreWriter } from '#test/support/box/store-writer.js';

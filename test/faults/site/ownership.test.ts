@@ -2,7 +2,7 @@
  * Stalls and fails the components of address ownership one by one, with real daemons. Each address must always be answered by
  * exactly one node (continuity rules 1, 2, 4, 9).
  */
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import {
   clock,
   findHolders,

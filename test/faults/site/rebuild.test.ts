@@ -5,8 +5,8 @@ import type { TicketView } from '#appliance/business/patients/tickets/schemas.js
 import { createClient, type Client } from '#cluster/base/contract.js';
 import type { KeyVaultContract } from '#cluster/contracts/key-vault.js';
 import type { SiteStatus } from '#ops/drill/contract.js';
-import type { Box } from '#ops/lab/box.js';
-import { diesWithParent, run } from '#ops/lab/shell.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import { diesWithParent, run } from '#ops/tooling/lab/shell.js';
 import { PEOPLE, wardline } from '#test/support/backup/backup-commands.js';
 import { limitShare, mountShare } from '#test/support/backup/mount-share.js';
 import { CallLab, CARRIER_HZ } from '#test/support/box/call-lab.js';

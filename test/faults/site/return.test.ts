@@ -1,5 +1,5 @@
 /** A failed node returns with an empty disk, as after a repair, while its partner has connected and queued calls. */
-import type { Settings } from '#firmware-config/schema/settings.js';
+import type { Settings } from '#cluster/schema/settings.js';
 import { CallLab } from '#test/support/box/call-lab.js';
 import { LastingCalls } from '#test/support/box/lasting-calls.js';
 import { isEverythingInSync, makeTestBox, SITE_NODES, type SiteNodeId } from '#test/support/box/test-box.js';

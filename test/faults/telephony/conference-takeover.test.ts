@@ -1,8 +1,8 @@
 /** A recorded conference with a whispering supervisor, driven through the panel, while its mixer and its node fail. */
 import type { ControlCall } from '#cluster/contracts/call-control-status.js';
-import { labSite } from '#firmware-config/defaults/example-site.js';
+import { labSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { linkDemoAgent } from '#ops/lab/demo-login.js';
+import { linkDemoAgent } from '#ops/tooling/lab/demo-login.js';
 import { CallLab, isOver, rings, type Party, type Phone } from '#test/support/box/call-lab.js';
 import { untilHeardTogether } from '#test/support/box/hearing.js';
 import { isEverythingInSync, makeTestBox, RELAXED_TIMERS } from '#test/support/box/test-box.js';

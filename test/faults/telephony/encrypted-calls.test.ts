@@ -2,7 +2,7 @@
  * Tests SRTP calls across planned moves and failovers. No audio may be lost, even after a sequence number rollover or
  * while the phone is unreachable.
  */
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { relayDatabaseOf } from '#firmware-config/derive/site-nodes.js';
 import type { CallReport } from '#ops/softphone/ua-call.js';

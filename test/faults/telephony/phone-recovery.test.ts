@@ -1,5 +1,5 @@
 /** Checks with baresip that phones, the queue order and the call history recover from the loss of one or both nodes. */
-import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { examplePin } from '#ops/tooling/lab/example-telephony.js';
 import { CallLab, isOver, rings } from '#test/support/box/call-lab.js';
 import { LabBaresip, type BaresipOptions } from '#test/support/box/lab-baresip.js';
 import {

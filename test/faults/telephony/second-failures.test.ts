@@ -1,5 +1,5 @@
 /** Injects a second failure soon after the first. Connected, held and queued calls must survive throughout. */
-import { NODE_INTERFACE } from '#ops/lab/box-plan.js';
+import { NODE_INTERFACE } from '#ops/tooling/lab/box-plan.js';
 import { CallLab } from '#test/support/box/call-lab.js';
 import { LastingCalls } from '#test/support/box/lasting-calls.js';
 import {

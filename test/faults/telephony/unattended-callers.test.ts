@@ -1,5 +1,5 @@
 /** Checks on a lab site, with production timers, that no caller is left alone and that no working call is cut off. */
-import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { examplePin } from '#ops/tooling/lab/example-telephony.js';
 import type { OpenUaCommand } from '#ops/softphone/ua-commands.js';
 import { CallLab, isOver, rings, type Phone } from '#test/support/box/call-lab.js';
 import { BARESIP_HZ, LabBaresip, type BaresipOptions } from '#test/support/box/lab-baresip.js';

@@ -1,7 +1,7 @@
 /** Tests the supervisor's API in a lab site. The calls arrive at node A, and the supervisor uses node B. */
-import { labSite } from '#firmware-config/defaults/example-site.js';
+import { labSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { linkDemoAgent } from '#ops/lab/demo-login.js';
+import { linkDemoAgent } from '#ops/tooling/lab/demo-login.js';
 import type { TodayView } from '#web-admin/features/telephony/queue-metrics/api.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';

@@ -8,7 +8,7 @@ import { HOLD_MS_MAX } from '#cluster/base/load-shedder.js';
 import type { PublicContract } from '#cluster/contracts/chat.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { conversationIdOf } from '#appliance/business/channels/chat/patient-chats.js';
-import { ChatClient } from '#ops/lab/chat/chat-client.js';
+import { ChatClient } from '#ops/tooling/lab/chat/chat-client.js';
 import { clientOf } from '#test/support/business/business-node.js';
 import { openChatScene, type ChatScene } from '#test/support/business/chat-scene.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';

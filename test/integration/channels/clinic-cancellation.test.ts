@@ -7,7 +7,7 @@ import type { Appointment } from '#cluster/contracts/patient.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { ProvenSettings } from '#cluster/store/config/proven-settings.js';
 import { Store } from '#cluster/store/store.js';
-import type { AgentResult } from '#firmware-config/schema/campaign-states.js';
+import type { AgentResult } from '#cluster/schema/campaign-states.js';
 import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';

@@ -1,6 +1,6 @@
 /** Automated calls and the surge plan in a lab site, with real SIP, audio and DTMF. */
-import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
-import { LabHis } from '#ops/lab/his/lab-his.js';
+import { exampleTelephony } from '#ops/tooling/lab/example-telephony.js';
+import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import type { UaEvent } from '#ops/softphone/ua-commands.js';
 import { openCarriers, staffSeat } from '#test/support/box/bench-box.js';
 import { CallLab } from '#test/support/box/call-lab.js';

@@ -6,7 +6,7 @@ import type { ConsentsContract } from '#cluster/contracts/consents.js';
 import { salvageRecords } from '#cluster/dr/salvage.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { Restorer } from '#ops/backup/restorer.js';
-import { ChatClient } from '#ops/lab/chat/chat-client.js';
+import { ChatClient } from '#ops/tooling/lab/chat/chat-client.js';
 import { webAuthnPasskeys } from '#web-admin/auth/passkeys.js';
 import type { ConsentRow, ConsentStatus } from '#web-admin/features/patients/consents/api.js';
 import { SAMPLE_TEMPLATES } from '#appliance/business/patients/consents/model/sample-templates.js';

@@ -4,7 +4,7 @@ import { FakeClock } from '#cluster/base/clock.js';
 import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { withCheckCharacter } from '#cluster/base/written-text.js';
 import type { StorePort } from '#cluster/store/store-port.js';
-import { demoPatient } from '#ops/lab/his/demo-patients.js';
+import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import { BusinessNode } from '#test/support/business/business-node.js';
 import {
   addDeskInterface,

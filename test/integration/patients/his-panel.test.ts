@@ -2,9 +2,9 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { LoggedMessage, OutboxEntry } from '#cluster/contracts/business.js';
-import { getSpace } from '#ops/lab/box-plan.js';
-import { LabHis } from '#ops/lab/his/lab-his.js';
-import { diesWithParent, inNamespace } from '#ops/lab/shell.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
+import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
+import { diesWithParent, inNamespace } from '#ops/tooling/lab/shell.js';
 import type { NodeStatus, NodeTest } from '#web-admin/features/patients/his/api.js';
 import { findCause } from '#web-admin/features/patients/his/model/diagnose.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';

@@ -6,9 +6,9 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { KeywordQuality } from '#appliance/business/patients/speech/schemas.js';
 import type { ControlCall } from '#cluster/contracts/call-control-status.js';
-import { labSite } from '#firmware-config/defaults/example-site.js';
+import { labSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { linkDemoAgent } from '#ops/lab/demo-login.js';
+import { linkDemoAgent } from '#ops/tooling/lab/demo-login.js';
 import type { StoredTranscriptView } from '#web-admin/features/recording/recordings/api.js';
 import { CallLab, rings } from '#test/support/box/call-lab.js';
 import {

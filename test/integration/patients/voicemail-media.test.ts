@@ -1,7 +1,7 @@
 /** Audio from memory and the media tap of a lone caller on a real rtpengine, before and after a takeover. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { toneFrame } from '#cluster/base/tone.js';
-import { aLawWav } from '#firmware-config/speech/a-law-wav.js';
+import { aLawWav } from '#cluster/rules/speech/a-law-wav.js';
 import { AGENT, flowOf, menu, voicemail } from '#test/support/flow-builder.js';
 import type { RtpPartyOptions } from '#test/support/media-lab/rtp-party.js';
 import { forAll, IVR_NUMBER, SipLab } from '#test/support/media-lab/sip-lab.js';

@@ -12,7 +12,7 @@ import { RealClock } from '#cluster/base/clock.js';
 import { readCredentials, type Credentials } from '#cluster/pki/credentials.js';
 import { openStoreNode, type StoreLogin } from '#cluster/store/open-store.js';
 import type { RqliteClient } from '#cluster/store/rqlite-client.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { getNode, type Site } from '#firmware-config/derive/site-nodes.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';

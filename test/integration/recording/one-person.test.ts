@@ -3,7 +3,7 @@
  * and real vaults outside demo mode. Roles and routes come from the code. The vaults' journals show what was decrypted.
  */
 import { baseErrors } from '#cluster/base/base-errors.js';
-import { ROLES } from '#firmware-config/schema/roles.js';
+import { ROLES } from '#cluster/schema/roles.js';
 import type { PlaybackView, RequestView } from '#web-admin/features/recording/recordings/api.js';
 import { isAllowed } from '#web-admin/http/access.js';
 import { requestFor, ROUTES } from '#test/support/fuzz/requests.js';

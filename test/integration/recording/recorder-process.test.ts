@@ -8,7 +8,7 @@ import { createIdSource } from '#cluster/base/ids.js';
 import { systemRng } from '#cluster/base/rng.js';
 import type { CallRecord } from '#cluster/contracts/recorder-replication.js';
 import { deriveSegmentKey, openSegment } from '#cluster/openpgp/open-segment.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { pkiFiles, pkiFolder, recorderFiles } from '#firmware-config/paths/recording-files.js';
 import { createSoftwareVault, type SoftwareVault } from '#test/support/pki/software-vault.js';

@@ -1,9 +1,9 @@
 /** The node page's API and the host service's repairs, on a lab site with a call in progress. */
 import { appendFile } from 'node:fs/promises';
 import { gunzipSync } from 'node:zlib';
-import { examplePassword } from '#firmware-config/defaults/example-telephony.js';
+import { examplePassword } from '#ops/tooling/lab/example-telephony.js';
 import { makeLiveStatePassword } from '#firmware-config/secrets/telephony-secrets.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import type { Operation } from '#ops/runner/plan.js';
 import type { MachineView } from '#web-admin/features/site/machines/api.js';

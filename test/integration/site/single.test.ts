@@ -1,6 +1,6 @@
 /** The `single` layout: one node with one address, alone behind NAT or with a DR node that does not vote. */
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
-import type { Box } from '#ops/lab/box.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { CallLab, CARRIER_HZ } from '#test/support/box/call-lab.js';
 import { makeTestBox, requestStore, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';

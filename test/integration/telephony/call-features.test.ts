@@ -1,6 +1,6 @@
 /** Checks redirects, diversions, pickup and connected identity on a lab site, with SIPp and baresip as peers. */
 import { readFile } from 'node:fs/promises';
-import { getSpace } from '#ops/lab/box-plan.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
 import { CallLab, CARRIER_HZ, isOver, rings, type Phone } from '#test/support/box/call-lab.js';
 import { BARESIP_HZ, LabBaresip } from '#test/support/box/lab-baresip.js';
 import { makeTestBox, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';

@@ -2,9 +2,9 @@
  * End-to-end call scenarios for patients and agents. Each party sends its own tone, and the tests check which tone it
  * receives.
  */
-import { examplePassword } from '#firmware-config/defaults/example-telephony.js';
+import { examplePassword } from '#ops/tooling/lab/example-telephony.js';
 import type { CallReport } from '#ops/softphone/ua-call.js';
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import { CallLab, CARRIER_HZ, isOver, type Party, type Phone, rings } from '#test/support/box/call-lab.js';
 import { makeTestBox, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';

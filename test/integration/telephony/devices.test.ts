@@ -1,10 +1,10 @@
 /** Phones, trunks and emergency numbers that are changed in the panel while calls are in progress. */
-import { labSite } from '#firmware-config/defaults/example-site.js';
+import { labSite } from '#ops/tooling/lab/example-site.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { renderNftables } from '#firmware-config/render/nftables.js';
-import type { Routing } from '#firmware-config/schema/routing.js';
-import { diesWithParent, run } from '#ops/lab/shell.js';
+import type { Routing } from '#cluster/schema/routing.js';
+import { diesWithParent, run } from '#ops/tooling/lab/shell.js';
 import type { ConfigFile } from '#web-admin/features/telephony/config-file/api.js';
 import type {
   Answers,

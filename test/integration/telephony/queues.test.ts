@@ -3,8 +3,8 @@
  * wait. Every prompt is replaced with a tone, so the tests can tell which prompts a caller heard.
  */
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
-import { examplePin, exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
+import { examplePin, exampleTelephony } from '#ops/tooling/lab/example-telephony.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseTelephony } from '#firmware-config/load/parse-telephony.js';

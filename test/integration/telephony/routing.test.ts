@@ -1,6 +1,6 @@
 /** Tests changes to the routing rules and the call-handling settings on a running site. */
 import type { DryRunStatus } from '#appliance/call-control/config/routing-dry-run.js';
-import type { Settings } from '#firmware-config/schema/settings.js';
+import type { Settings } from '#cluster/schema/settings.js';
 import { CallLab, isOver, type Phone } from '#test/support/box/call-lab.js';
 import { makeTestBox, SITE_NODES, type SiteNodeId } from '#test/support/box/test-box.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';

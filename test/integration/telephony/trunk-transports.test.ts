@@ -3,8 +3,8 @@
  * each call to the right trunk. A carrier with an untrusted certificate must receive no calls.
  */
 import { chmod, readFile, writeFile } from 'node:fs/promises';
-import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleTelephony } from '#ops/tooling/lab/example-telephony.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
 import type { CallConfigs } from '#firmware-config/render/render-node.js';

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { RealClock } from '#cluster/base/clock.js';
 import type { HostPort } from '#ops/softphone/sip-wire.js';
 import type { CallProgress, CallReport } from '#ops/softphone/ua-call.js';
-import { UaFarm } from '#ops/lab/ua-farm.js';
+import { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import type { OpenUaCommand, UaEvent } from '#ops/softphone/ua-commands.js';
 import { RawDialog } from '#test/support/sip/raw-dialog.js';
 import { RawSipPeer, type ReceivedSip } from '#test/support/sip/raw-sip-peer.js';

@@ -1,19 +1,21 @@
 import { fileURLToPath } from 'node:url';
 import { RealClock } from '#cluster/base/clock.js';
 import { systemRng } from '#cluster/base/rng.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { BoxNetwork } from '#ops/lab/box-network.js';
-import { getSpace, planBox } from '#ops/lab/box-plan.js';
-import { claimBox, releaseBox } from '#ops/lab/leftovers.js';
-import { inNamespace, run } from '#ops/lab/shell.js';
-import { NO_IMPAIRMENT } from '#ops/lab/wan/impairment.js';
+import { BoxNetwork } from '#ops/tooling/lab/box-network.js';
+import { getSpace, planBox } from '#ops/tooling/lab/box-plan.js';
+import { claimBox, releaseBox } from '#ops/tooling/lab/leftovers.js';
+import { inNamespace, run } from '#ops/tooling/lab/shell.js';
+import { NO_IMPAIRMENT } from '#ops/tooling/lab/wan/impairment.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 
 const clock = new RealClock();
 const boxId = `t${String(systemRng().integer(0, 999_999))}`;
 const plan = planBox(boxId, parseSite(exampleSite()));
-const shuttleProgram = fileURLToPath(new URL('../../../ops/lab/wan/shuttle-main.js', import.meta.url));
+const shuttleProgram = fileURLToPath(
+  new URL('../../../ops/tooling/lab/wan/shuttle-main.js', import.meta.url),
+);
 const lines: string[] = [];
 const network = new BoxNetwork({
   plan,

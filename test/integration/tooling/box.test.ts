@@ -1,5 +1,5 @@
 /** Tests the life cycle of a lab site: start-up, simulated traffic, a node failure and recovery, and a clean shutdown. */
-import { HospitalTraffic } from '#ops/lab/traffic/hospital-traffic.js';
+import { HospitalTraffic } from '#ops/tooling/lab/traffic/hospital-traffic.js';
 import {
   clock,
   DR_ADDRESSES,

@@ -1,7 +1,7 @@
 /** The data of `npm start`, added to a lab site with production timers and read through the other node's API. */
 import { stat } from 'node:fs/promises';
-import { ChatClient } from '#ops/lab/chat/chat-client.js';
-import { seedDemo, startDemoAgents } from '#ops/lab/demo/lab-demo.js';
+import { ChatClient } from '#ops/tooling/lab/chat/chat-client.js';
+import { seedDemo, startDemoAgents } from '#ops/tooling/lab/demo/lab-demo.js';
 import { clock, makeTestBox, requestStore, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
 import { RecordingClient } from '#test/support/panel/recording-client.js';
 import { Hospital } from '#test/support/site/hospital.js';

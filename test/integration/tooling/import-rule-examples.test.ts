@@ -71,7 +71,10 @@ const TREE: Readonly<Record<string, readonly string[]>> = {
   'cluster/audit/audit-port.ts': [],
   'cluster/audit/verify-chain.ts': ['cluster/base/errors.ts'],
   'cluster/audit/append-entry.ts': ['cluster/audit/verify-chain.ts', 'cluster/store/rqlite-state-store.ts'],
-  'cluster/main.ts': ['cluster/store/rqlite-state-store.ts', 'firmware-config/render/keepalived.ts'],
+  'appliance/node-service/main.ts': [
+    'cluster/store/rqlite-state-store.ts',
+    'firmware-config/render/keepalived.ts',
+  ],
   'appliance/call-control/calls/model/call-state.ts': [
     'type:cluster/base/clock.ts',
     'cluster/base/errors.ts',
@@ -150,9 +153,9 @@ const TREE: Readonly<Record<string, readonly string[]>> = {
   'appliance/business/patients/tickets/index.ts': ['appliance/business/patients/tickets/sla.ts'],
   'web-admin/features/patients/tickets/routes.ts': ['appliance/business/patients/tickets/index.ts'],
   'ops/cli/drill-schedule.ts': ['ops/drill/plan-drill.ts'],
-  'ops/lab/shuttle-main.ts': ['cluster/base/clock.ts'],
-  'ops/setup/runner.mjs': ['node:child_process'],
-  'ops/setup/bootstrap.mjs': ['ops/setup/runner.mjs', 'node:fs'],
+  'ops/tooling/lab/shuttle-main.ts': ['cluster/base/clock.ts'],
+  'ops/tooling/setup/runner.mjs': ['node:child_process'],
+  'ops/tooling/setup/bootstrap.mjs': ['ops/tooling/setup/runner.mjs', 'node:fs'],
   'web-admin/server.ts': [
     'fastify',
     '@fastify/static',
@@ -214,7 +217,7 @@ const VIOLATIONS: readonly Violation[] = [
     to: 'firmware-config/render/keepalived.ts',
   },
   { rule: 'layer-folder-order', from: 'ops/runner/plan.ts', to: 'ops/drill/plan-drill.ts' },
-  { rule: 'no-import-of-lab', from: 'web-admin/server.ts', to: 'ops/lab/shuttle-main.ts' },
+  { rule: 'no-import-of-lab', from: 'web-admin/server.ts', to: 'ops/tooling/lab/shuttle-main.ts' },
   { rule: 'no-loose-appliance-file', from: 'appliance/loose.ts', to: 'cluster/base/clock.ts' },
   {
     rule: 'call-control-unlisted-folder',
@@ -305,7 +308,7 @@ const VIOLATIONS: readonly Violation[] = [
     to: 'firmware-config/render/keepalived.ts',
   },
   { rule: 'cluster-imports', from: 'cluster/live-state/redis-live-state.ts', to: 'ops/drill/plan-drill.ts' },
-  { rule: 'cluster-main-layer', from: 'cluster/main.ts', to: 'ops/drill/plan-drill.ts' },
+  { rule: 'cluster-main-layer', from: 'appliance/node-service/main.ts', to: 'ops/drill/plan-drill.ts' },
   {
     rule: 'call-control-order-calls',
     from: 'appliance/call-control/calls/model/call-state.ts',
@@ -476,10 +479,10 @@ const VIOLATIONS: readonly Violation[] = [
     how: 'type',
   },
   { rule: 'ops-imports', from: 'ops/drill/plan-drill.ts', to: 'web-admin/recordings.ts' },
-  { rule: 'demo-imports', from: 'ops/lab/demo/tickets.ts', to: 'web-admin/recordings.ts' },
-  { rule: 'simulator-imports', from: 'ops/lab/his/demo-his.ts', to: 'web-admin/recordings.ts' },
-  { rule: 'setup-stands-alone', from: 'ops/setup/runner.mjs', to: 'typebox' },
-  { rule: 'setup-stands-alone', from: 'ops/setup/bootstrap.mjs', to: 'cluster/base/errors.ts' },
+  { rule: 'demo-imports', from: 'ops/tooling/lab/demo/tickets.ts', to: 'web-admin/recordings.ts' },
+  { rule: 'simulator-imports', from: 'ops/tooling/lab/his/demo-his.ts', to: 'web-admin/recordings.ts' },
+  { rule: 'setup-stands-alone', from: 'ops/tooling/setup/runner.mjs', to: 'typebox' },
+  { rule: 'setup-stands-alone', from: 'ops/tooling/setup/bootstrap.mjs', to: 'cluster/base/errors.ts' },
   { rule: 'web-admin-imports', from: 'web-admin/server.ts', to: 'cluster/store/rqlite-state-store.ts' },
   {
     rule: 'web-admin-imports',
@@ -497,7 +500,7 @@ const VIOLATIONS: readonly Violation[] = [
   {
     rule: 'no-import-of-main',
     from: 'ops/drill/plan-drill.ts',
-    to: 'ops/lab/shuttle-main.ts',
+    to: 'ops/tooling/lab/shuttle-main.ts',
     how: 'dynamic',
   },
   {

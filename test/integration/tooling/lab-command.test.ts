@@ -6,7 +6,7 @@ import { get, request } from 'node:https';
 import { join } from 'node:path';
 import { RealClock } from '#cluster/base/clock.js';
 import { systemRng } from '#cluster/base/rng.js';
-import { run } from '#ops/lab/shell.js';
+import { run } from '#ops/tooling/lab/shell.js';
 import { BoxTraces } from '#test/support/box/box-traces.js';
 import { openOffice } from '#test/support/box/office-lan.js';
 import { projectRoot } from '#test/support/project-files.js';
@@ -15,7 +15,7 @@ import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
 const clock = new RealClock();
-const LAB = join(projectRoot, 'dist/ops/lab/lab-main.js');
+const LAB = join(projectRoot, 'dist/ops/tooling/lab/lab-main.js');
 const id = (letter: string): string => `t${letter}${String(systemRng().integer(0, 99_999))}`;
 const [first, second, killed] = [id('a'), id('b'), id('k')];
 const lan = `t${String(systemRng().integer(0, 99_999))}`;

@@ -1,12 +1,12 @@
 /** The clients and collectors of the fault soak, against business processes and a panel on a real store. */
 import { FakeClock, RealClock } from '#cluster/base/clock.js';
 import { implement } from '#cluster/base/contract.js';
-import { HL7_PORTS } from '#firmware-config/schema/hl7-ports.js';
-import { DemoHis } from '#ops/lab/his/demo-his.js';
-import { DEMO_HIS_CONTRACT } from '#ops/lab/his/his-contract.js';
-import { demoInterface } from '#ops/lab/his/lab-his.js';
-import { DemoSmsCentre } from '#ops/lab/sms/demo-sms-centre.js';
-import { DEMO_SMS_LOGIN, SMS_CENTRE_CONTRACT } from '#ops/lab/sms/sms-centre-contract.js';
+import { HL7_PORTS } from '#cluster/schema/hl7-ports.js';
+import { DemoHis } from '#ops/tooling/lab/his/demo-his.js';
+import { DEMO_HIS_CONTRACT } from '#ops/tooling/lab/his/his-contract.js';
+import { demoInterface } from '#ops/tooling/lab/his/lab-his.js';
+import { DemoSmsCentre } from '#ops/tooling/lab/sms/demo-sms-centre.js';
+import { DEMO_SMS_LOGIN, SMS_CENTRE_CONTRACT } from '#ops/tooling/lab/sms/sms-centre-contract.js';
 import { decideVerdict } from '#test/soak/hospital-faults/checker.js';
 import { ClientLog, collectStored } from '#test/soak/hospital-faults/client-log.js';
 import { plantAndCatch } from '#test/soak/hospital-faults/plant.js';

@@ -1,10 +1,10 @@
 /** An agent's licence expires on a lab site. The calls arrive at node A, and the supervisor uses node B. */
 import type { Notice } from '#appliance/business/workforce/qualifications/schemas.js';
-import { labSite } from '#firmware-config/defaults/example-site.js';
+import { labSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { linkDemoAgent } from '#ops/lab/demo-login.js';
-import { seedDemo } from '#ops/lab/demo/lab-demo.js';
-import { sampleCertificate } from '#ops/lab/demo/qualifications.js';
+import { linkDemoAgent } from '#ops/tooling/lab/demo-login.js';
+import { seedDemo } from '#ops/tooling/lab/demo/lab-demo.js';
+import { sampleCertificate } from '#ops/tooling/lab/demo/qualifications.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { CallLab, isOver, rings } from '#test/support/box/call-lab.js';
 import {

@@ -3,7 +3,7 @@
  * out by hand. The expected durations are timed at the phones, and never read from Wardline.
  */
 import type { Contact, Report } from '#appliance/business/workforce/reports/schemas.js';
-import { labSite } from '#firmware-config/defaults/example-site.js';
+import { labSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { METRICS, type Metric } from '#appliance/business/workforce/reports/model/metrics.js';
 import { CallLab, isOver, rings, type Phone } from '#test/support/box/call-lab.js';

@@ -4,7 +4,7 @@
  */
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
 import { createClusterCa } from '#firmware-config/secrets/cluster-ca.js';
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import { ContainerSite, type BuiltPackage } from '#test/support/containers/container-site.js';
 import type { ConsoleCommand, Container } from '#test/support/containers/container.js';
 import { GUIDE_COMMANDS } from '#test/support/containers/guide.js';

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 import { certifyKey } from '#firmware-config/secrets/cluster-ca.js';
 import type { FullState } from '#ops/membership/state-files.js';
 import type { GoLiveResult } from '#ops/drill/go-live-contract.js';
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import { CARRIER_ADDRESS, clock, ContainerSite } from '#test/support/containers/container-site.js';
 import type { Container } from '#test/support/containers/container.js';
 import { GUIDE_COMMANDS } from '#test/support/containers/guide.js';

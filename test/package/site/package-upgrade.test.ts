@@ -8,7 +8,7 @@ import { LATEST_SCHEMA } from '#test/support/containers/later-release.js';
 import { DR_NODE, Operator, PARTNER, SLOW, waitForOutput } from '#test/support/containers/operator.js';
 import { openPanelPage, SHOTS } from '#test/support/containers/site-browser.js';
 import { startCarrier } from '#test/support/containers/telephones.js';
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import { scaledMs } from '#test/support/slowness.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { waitFor } from '#test/support/wait.js';

@@ -3,7 +3,7 @@ import { ContainerSite, type BuiltPackage } from '#test/support/containers/conta
 import type { Container } from '#test/support/containers/container.js';
 import { Operator } from '#test/support/containers/operator.js';
 import { addAgents, callReception, startCarrier } from '#test/support/containers/telephones.js';
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 
 const WAY_FORWARD = /upgrades start at 1\.1\W+Upgrade the site to 1\.1 first/;

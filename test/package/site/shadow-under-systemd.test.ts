@@ -8,7 +8,7 @@ import { RealClock } from '#cluster/base/clock.js';
 import { socketClient, type Client } from '#cluster/base/contract.js';
 import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versions.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { settingsOf } from '#firmware-config/derive/settings.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';

@@ -5,7 +5,7 @@
 import { RealClock } from '#cluster/base/clock.js';
 import { createClient } from '#cluster/base/contract.js';
 import type { HostContract } from '#cluster/contracts/host.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { liveStateFiles } from '#firmware-config/paths/live-state-files.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';

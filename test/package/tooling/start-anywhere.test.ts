@@ -3,11 +3,11 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
-import { findStartTicks, readOwner } from '#ops/lab/box-owner.js';
-import { machineLayout, type MachineConfigs } from '#ops/lab/machine/machine-layout.js';
-import { descendants } from '#ops/lab/machine/process-tree.js';
-import { run } from '#ops/lab/shell.js';
-import { STATE_ROOT, stateFolderOf } from '#ops/lab/state-folder.js';
+import { findStartTicks, readOwner } from '#ops/tooling/lab/box-owner.js';
+import { machineLayout, type MachineConfigs } from '#ops/tooling/lab/machine/machine-layout.js';
+import { descendants } from '#ops/tooling/lab/machine/process-tree.js';
+import { run } from '#ops/tooling/lab/shell.js';
+import { STATE_ROOT, stateFolderOf } from '#ops/tooling/lab/state-folder.js';
 import { clock } from '#test/support/box/test-box.js';
 import { isSpeech, RecordingClient } from '#test/support/panel/recording-client.js';
 import { PrivateClone } from '#test/support/private-clone.js';
@@ -102,7 +102,7 @@ spec('npm start below a home folder of mode 700', { deadlineMs: 300_000 }, (it) 
 
     const owner = await readOwner(stateFolderOf(BOX));
     assert.ok(owner);
-    const lab = `nsenter --mount --target ${String(owner.pid)} ${process.execPath} ${clone.folder}/dist/ops/lab/lab-main.js`;
+    const lab = `nsenter --mount --target ${String(owner.pid)} ${process.execPath} ${clone.folder}/dist/ops/tooling/lab/lab-main.js`;
     await shell(`${lab} kill a --box ${BOX} && ${lab} power-on a --box ${BOX}`);
     await shell(`${lab} wardline --box ${BOX} a vault status`);
     await assertRejects(shell(`${lab} unplug a --box ${BOX}`), /not available in single mode/);

@@ -1,6 +1,6 @@
 /** Carries out the faults of a schedule in a lab site, and repairs the site as its operators would. */
 import type { PromotionView } from '#web-admin/features/site/promotion/api.js';
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import { failuresOf, findingOf, type DrSite } from '#test/support/box/dr-site.js';
 import { clock, isEverythingInSync, SITE_NODES } from '#test/support/box/test-box.js';
 import { notYet, waitFor } from '#test/support/wait.js';

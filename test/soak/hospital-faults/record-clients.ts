@@ -1,7 +1,7 @@
 /** The clients that create records: each sends one kind of request, finds its records again, and can damage one. */
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
-import { demoPatient } from '#ops/lab/his/demo-patients.js';
+import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
 import { countBy } from '../hospital/count.js';
 import type { Outcome, Received } from './checker.js';

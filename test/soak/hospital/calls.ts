@@ -1,6 +1,6 @@
 /** The demo's callers and agents. The carrier's report of each call is compared with the CDRs. */
 import { seededRng, systemRng } from '#cluster/base/rng.js';
-import { HospitalTraffic } from '#ops/lab/traffic/hospital-traffic.js';
+import { HospitalTraffic } from '#ops/tooling/lab/traffic/hospital-traffic.js';
 import type { CallReport } from '#ops/softphone/ua-call.js';
 import { clock, DR_ADDRESSES, SERVICE_ADDRESSES, SITE_NODES } from '#test/support/box/test-box.js';
 import { notYet, waitFor } from '#test/support/wait.js';

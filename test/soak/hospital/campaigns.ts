@@ -1,6 +1,6 @@
 /** An SMS broadcast that lasts all day, and a few automated calls at the start of each event. */
 import type { CampaignProgress } from '#cluster/contracts/campaigns.js';
-import type { LabHis } from '#ops/lab/his/lab-his.js';
+import type { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import { countStates, LabBroadcast } from '#test/support/business/lab-broadcast.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 import type { Calls } from './calls.js';

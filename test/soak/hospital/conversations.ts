@@ -1,8 +1,8 @@
 /** Patients who chat or send an SMS. The demo's simulated agents answer them. */
 import { readMessage } from '#appliance/business/channels/conversations/conversation-rows.js';
 import { DataKey } from '#cluster/store/data-key.js';
-import { ChatClient } from '#ops/lab/chat/chat-client.js';
-import type { LabHis } from '#ops/lab/his/lab-his.js';
+import { ChatClient } from '#ops/tooling/lab/chat/chat-client.js';
+import type { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 import { countBy } from './count.js';
 import { SLOW, type Day, type Traffic } from './day.js';

@@ -2,7 +2,7 @@
 import { setMaxListeners } from 'node:events';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { describeErrorChain } from '#cluster/base/errors.js';
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import type { BenchContext } from '#test/bench/frame.js';
 import { queryStore, type Rows } from '#test/support/box/store-query.js';
 import { clock, SERVICE_ADDRESSES, type SiteNodeId } from '#test/support/box/test-box.js';

@@ -1,6 +1,6 @@
 /** The node failure, the WAN outage and the drill. Each fails unless the site shows that it has happened. */
 import { NICENESS } from '#firmware-config/services/service-defaults.js';
-import { diesWithParent, run } from '#ops/lab/shell.js';
+import { diesWithParent, run } from '#ops/tooling/lab/shell.js';
 import type { Operation } from '#ops/runner/plan.js';
 import { failuresOf } from '#test/support/box/dr-site.js';
 import { clock, findHolders, isEverythingInSync } from '#test/support/box/test-box.js';

@@ -1,7 +1,7 @@
 /** The HIS registers patients, and the site writes call notes to it. The IVR's queries come from the calls. */
 import { DataKey } from '#cluster/store/data-key.js';
-import { demoPatient } from '#ops/lab/his/demo-patients.js';
-import type { LabHis } from '#ops/lab/his/lab-his.js';
+import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
+import type { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import { clock } from '#test/support/box/test-box.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 import { countBy } from './count.js';

@@ -4,7 +4,7 @@ import type {
   InboxView,
   MessageView,
 } from '#appliance/business/channels/inbox/schemas.js';
-import { ChatClient } from '#ops/lab/chat/chat-client.js';
+import { ChatClient } from '#ops/tooling/lab/chat/chat-client.js';
 import { CARRIER_HZ, rings } from '#test/support/box/call-lab.js';
 import { PANEL_AGENT, story } from '#test/support/site/story.js';
 import { assert } from '#test/support/spec.js';

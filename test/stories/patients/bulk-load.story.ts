@@ -1,6 +1,6 @@
 import type { LoadedSlice } from '#cluster/contracts/his-bulk.js';
 import { encodeText } from '#appliance/business/base/hl7/charset.js';
-import { demoPatient } from '#ops/lab/his/demo-patients.js';
+import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import { adtMessages, batchOf, EXPORTED_WALL_MS } from '#test/support/his/batch-file.js';
 import { story } from '#test/support/site/story.js';
 import { assert } from '#test/support/spec.js';

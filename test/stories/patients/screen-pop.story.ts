@@ -1,4 +1,4 @@
-import { patientSegment } from '#ops/lab/his/demo-messages.js';
+import { patientSegment } from '#ops/tooling/lab/his/demo-messages.js';
 import type { PopView } from '#web-admin/features/patients/screen-pop/api.js';
 import { clock } from '#test/support/box/test-box.js';
 import { PATIENTS } from '#test/support/site/hospital.js';

@@ -1,7 +1,7 @@
 /** Runs the `wardline` command on a node of a lab site. */
 import type { ListedBackup } from '#ops/backup/contract.js';
-import type { Box } from '#ops/lab/box.js';
-import { diesWithParent, run } from '#ops/lab/shell.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import { diesWithParent, run } from '#ops/tooling/lab/shell.js';
 import { clock } from '../box/test-box.js';
 
 const DEADLINE_MS = 140_000;

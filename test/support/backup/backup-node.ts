@@ -9,7 +9,7 @@ import { applyMigrations, MIGRATIONS } from '#cluster/store/migrations.js';
 import { readLogin } from '#cluster/store/open-store.js';
 import { RqliteClient } from '#cluster/store/rqlite-client.js';
 import { SealKey } from '#cluster/store/seals/seal-key.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { getNode } from '#firmware-config/derive/site-nodes.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';

@@ -5,7 +5,7 @@ import { SERIES_NAMES } from '#cluster/store/archive/series.js';
 import { encryptCallNumbers, partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import { notYet, waitFor } from '../wait.js';
 import { queryStore } from './store-query.js';
 import { clock, requestStore } from './test-box.js';

@@ -1,5 +1,5 @@
 /** Uses ARP to detect two nodes that hold the same address. */
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 
 /** Returns the number of network interfaces that answer an ARP broadcast for the address from the phones' namespace. */
 export async function countArpResponders(box: Box, address: string): Promise<number> {

@@ -1,8 +1,8 @@
 /** Runs a lab site with a custom hospital configuration and both user-agent farms for the duration of a benchmark. */
 import type { CallConfigs } from '#firmware-config/render/render-node.js';
-import type { Box } from '#ops/lab/box.js';
-import { getSpace } from '#ops/lab/box-plan.js';
-import { UaFarm } from '#ops/lab/ua-farm.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
+import { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import type { OpenUaCommand } from '#ops/softphone/ua-commands.js';
 import { waitFor } from '../wait.js';
 import { largeSeats, PASSWORD, PIN, type LargeSeat } from './large-hospital.js';

@@ -1,6 +1,6 @@
 /** Generates short calls without RTP at a steady rate, through trunk, queue and seat on both nodes. */
 import type { CallReport } from '#ops/softphone/ua-call.js';
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import { openCarriers, staffSeats } from './bench-box.js';
 import { clock } from './test-box.js';
 

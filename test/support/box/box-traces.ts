@@ -6,7 +6,7 @@
  */
 import { readdir, readFile, readlink, stat } from 'node:fs/promises';
 import { RealClock } from '#cluster/base/clock.js';
-import { run } from '#ops/lab/shell.js';
+import { run } from '#ops/tooling/lab/shell.js';
 
 const NAMESPACES = '/run/netns';
 const clock = new RealClock();

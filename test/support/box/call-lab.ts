@@ -1,9 +1,9 @@
 /** A lab site with phones and a carrier, plus helpers for checking audio between the parties. */
-import { examplePassword, examplePin } from '#firmware-config/defaults/example-telephony.js';
-import type { Box } from '#ops/lab/box.js';
-import { getSpace } from '#ops/lab/box-plan.js';
+import { examplePassword, examplePin } from '#ops/tooling/lab/example-telephony.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
 import type { CallReport } from '#ops/softphone/ua-call.js';
-import { UaFarm } from '#ops/lab/ua-farm.js';
+import { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import type { OpenUaCommand } from '#ops/softphone/ua-commands.js';
 import { assert } from '../assert.js';
 import type { TestContext } from '../spec-case.js';

@@ -9,7 +9,7 @@ import { RqliteRecordUpkeep } from '#cluster/store/cdr/rqlite-cdr-upkeep.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import type { Row, SqlValue, Statement, StorePort } from '#cluster/store/store-port.js';
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import {
   DEADLINE_MS,
   KEY_FILES,

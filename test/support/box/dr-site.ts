@@ -4,13 +4,13 @@
  */
 import { mkdtemp, chmod, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { labSite } from '#firmware-config/defaults/example-site.js';
-import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
+import { labSite } from '#ops/tooling/lab/example-site.js';
+import { exampleTelephony } from '#ops/tooling/lab/example-telephony.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
 import type { DrAction } from '#ops/dr/contract.js';
-import type { Box } from '#ops/lab/box.js';
-import { diesWithParent, run } from '#ops/lab/shell.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import { diesWithParent, run } from '#ops/tooling/lab/shell.js';
 import type { Operation } from '#ops/runner/plan.js';
 import type { ApprovalView } from '#web-admin/features/platform/accounts/api.js';
 import type { PromotionView } from '#web-admin/features/site/promotion/api.js';

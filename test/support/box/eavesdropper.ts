@@ -1,6 +1,6 @@
 /** Port sweeps and NAT on the LAN of a lab site. */
 import { fileURLToPath } from 'node:url';
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import { SWEEP_SSRC } from '../port-sweep.js';
 import { assert, type TestContext } from '../spec.js';
 import type { CallLab } from './call-lab.js';

@@ -3,7 +3,7 @@
  * frequencies.
  */
 import type { CallReport } from '#ops/softphone/ua-call.js';
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import { notYet, waitFor } from '../wait.js';
 
 export const CARRIER_HZ = 900;

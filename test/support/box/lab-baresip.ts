@@ -1,10 +1,10 @@
 /** Runs Debian's baresip as the phone of a demo seat, in the phones' namespace of a lab site. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { examplePassword } from '#firmware-config/defaults/example-telephony.js';
-import { getSpace } from '#ops/lab/box-plan.js';
-import type { Box } from '#ops/lab/box.js';
-import { run } from '#ops/lab/shell.js';
+import { examplePassword } from '#ops/tooling/lab/example-telephony.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import { run } from '#ops/tooling/lab/shell.js';
 import { WAV_RATE } from '#ops/prompts/wav.js';
 import { writePcmWav } from '../pcm-wav.js';
 import { RunningProgram } from '../running-program.js';

@@ -1,5 +1,5 @@
 /** Maintains connected, held and queued calls on both nodes and checks that they survive node failures. */
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import { assert } from '../assert.js';
 import { notYet, waitFor } from '../wait.js';
 import { type CallLab, CARRIER_HZ, type Party, type Phone, rings } from './call-lab.js';

@@ -3,7 +3,7 @@
  * host interface and the namespace are both named after the LAN.
  */
 import type { Clock } from '#cluster/base/clock.js';
-import { run } from '#ops/lab/shell.js';
+import { run } from '#ops/tooling/lab/shell.js';
 import type { TestContext } from '../spec.js';
 
 /** @param addresses Phone addresses to configure in the namespace, within the site's subnet. */

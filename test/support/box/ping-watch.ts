@@ -1,9 +1,9 @@
 /** Pings an address of the lab site every 5 ms and reports outages and duplicate replies. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { getSpace } from '#ops/lab/box-plan.js';
-import type { Box } from '#ops/lab/box.js';
-import { withHighPriority, diesWithParent, inNamespace } from '#ops/lab/shell.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import { withHighPriority, diesWithParent, inNamespace } from '#ops/tooling/lab/shell.js';
 
 export interface PingReport {
   /** Wall-clock time of each reply, in milliseconds. */

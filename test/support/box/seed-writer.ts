@@ -1,5 +1,5 @@
 import type { StorePort } from '#cluster/store/store-port.js';
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import { requestStore } from './test-box.js';
 
 /** Returns a port that writes to a lab site's store through node A, for a benchmark's seeds. It cannot read. */

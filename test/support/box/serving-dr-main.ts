@@ -3,7 +3,7 @@ import { RealClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { FIRST_EPOCH } from '#cluster/dr/epoch-state.js';
 import { serveDrQueries } from '#cluster/site-role/dr-query.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { getNode } from '#firmware-config/derive/site-nodes.js';
 import { makeLiveStatePassword } from '#firmware-config/secrets/telephony-secrets.js';

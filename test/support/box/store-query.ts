@@ -1,5 +1,5 @@
 /** Queries the CDRs in a lab site's store from a node, because no other host has a certificate. */
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import { assert } from '../assert.js';
 import { notYet, waitFor } from '../wait.js';
 import { requestStore, type SiteNodeId } from './test-box.js';

@@ -1,8 +1,8 @@
 /** Writes to one node's store in the background during a test and records when each write is acknowledged. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import type { Box } from '#ops/lab/box.js';
-import { diesWithParent } from '#ops/lab/shell.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import { diesWithParent } from '#ops/tooling/lab/shell.js';
 import { clock } from './test-box.js';
 
 const PROGRAM = fileURLToPath(new URL('./store-writer-main.js', import.meta.url));

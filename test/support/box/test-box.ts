@@ -1,19 +1,19 @@
 /** Creates a private lab site for a test, benchmark or soak test, and provides common queries against it. */
 import { RealClock } from '#cluster/base/clock.js';
 import { systemRng } from '#cluster/base/rng.js';
-import { exampleSite, labSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite, labSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import type { StoreUser } from '#firmware-config/paths/store-files.js';
 import type { CallConfigs } from '#firmware-config/render/render-node.js';
 import { makeLiveStatePassword } from '#firmware-config/secrets/telephony-secrets.js';
-import type { RecogniserSetting } from '#firmware-config/speech/recogniser-setting.js';
-import { lanOf } from '#ops/lab/box-plan.js';
-import { Box, type ExistingData } from '#ops/lab/box.js';
-import { linkDemoAgent } from '#ops/lab/demo-login.js';
+import type { RecogniserSetting } from '#firmware-config/load/recogniser-setting.js';
+import { lanOf } from '#ops/tooling/lab/box-plan.js';
+import { Box, type ExistingData } from '#ops/tooling/lab/box.js';
+import { linkDemoAgent } from '#ops/tooling/lab/demo-login.js';
 import { RQLITED } from '../store/test-rqlited.js';
-import type { MachineInspection } from '#ops/lab/machine/inspection.js';
-import { diesWithParent, run } from '#ops/lab/shell.js';
-import { singleSite, TEST_SLOT } from '#ops/lab/single-mode.js';
+import type { MachineInspection } from '#ops/tooling/lab/machine/inspection.js';
+import { diesWithParent, run } from '#ops/tooling/lab/shell.js';
+import { singleSite, TEST_SLOT } from '#ops/tooling/lab/single-mode.js';
 import { logArchive } from '../daemon-logs.js';
 import { parseExampleCalls } from '../example-calls.js';
 import { projectRoot } from '../project-files.js';

@@ -1,7 +1,7 @@
 /** Runs a voice broadcast in a lab site, without a campaign, and times emergency calls during it. */
 import { OUTBOUND_PURPOSES, type OutboundContent } from '#cluster/contracts/dialer.js';
-import type { Box } from '#ops/lab/box.js';
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import { notYet, waitFor } from '../wait.js';
 import { clock, requestStore, SITE_NODES } from './test-box.js';
 

@@ -2,9 +2,9 @@
  * Sets up calls in every state on both nodes, for benchmarks and soak tests that kill nodes. Phones of every kind log
  * in once, and patients are identified by their numbers.
  */
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import type { CallReport } from '#ops/softphone/ua-call.js';
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import type { OpenUaCommand } from '#ops/softphone/ua-commands.js';
 import type { CallConfigs } from '#firmware-config/render/render-node.js';
 import { notYet, waitFor } from '../wait.js';

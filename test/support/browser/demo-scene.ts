@@ -3,10 +3,10 @@ import { RealClock } from '#cluster/base/clock.js';
 import type { Layout } from '#cluster/base/site-layout.js';
 import { toneFrame } from '#cluster/base/tone.js';
 import type { DrPhase } from '#cluster/contracts/node-service.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
-import { serveDemoPage } from '#ops/lab/demo-page/demo-server.js';
-import { DemoSession, type DemoSessionOptions } from '#ops/lab/demo-page/demo-session.js';
-import { UaFarm } from '#ops/lab/ua-farm.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
+import { serveDemoPage } from '#ops/tooling/lab/demo-page/demo-server.js';
+import { DemoSession, type DemoSessionOptions } from '#ops/tooling/lab/demo-page/demo-session.js';
+import { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import { projectRoot } from '../project-files.js';
 import type { TestContext } from '../spec.js';
 

@@ -3,9 +3,9 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
-import type { Box } from '#ops/lab/box.js';
-import { getSpace } from '#ops/lab/box-plan.js';
-import { diesWithParent, inNamespace } from '#ops/lab/shell.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
+import { diesWithParent, inNamespace } from '#ops/tooling/lab/shell.js';
 import type { TestContext } from '../spec.js';
 
 /**

@@ -2,9 +2,9 @@
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { chromium, type Browser, type Page, type Response } from 'playwright-core';
-import type { Box } from '#ops/lab/box.js';
-import { getSpace } from '#ops/lab/box-plan.js';
-import { inNamespace } from '#ops/lab/shell.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
+import { inNamespace } from '#ops/tooling/lab/shell.js';
 import { totpCode, totpStepOf } from '../panel/totp-code.js';
 import { findEndpoint, findSchemaMismatches } from '../panel/find-schema-mismatches.js';
 import { logArchive } from '../daemon-logs.js';

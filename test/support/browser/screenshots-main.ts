@@ -9,7 +9,7 @@ import process from 'node:process';
 import type { Page } from 'playwright-core';
 import { RealClock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
-import { run } from '#ops/lab/shell.js';
+import { run } from '#ops/tooling/lab/shell.js';
 import { projectRoot } from '../project-files.js';
 import { openDemoBrowser, reachAgent, startDemo } from './demo-browser.js';
 import { recordPowerCut } from './record-power-cut.js';

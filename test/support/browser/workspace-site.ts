@@ -1,10 +1,10 @@
 /** A lab site with the demo agent at phone 8001 and in a browser. Node A serves the phone, the calls and the pages. */
 import type { Page } from 'playwright-core';
-import { labSite } from '#firmware-config/defaults/example-site.js';
+import { labSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import type { Box } from '#ops/lab/box.js';
-import { linkDemoAgent } from '#ops/lab/demo-login.js';
-import { seedDemo } from '#ops/lab/demo/lab-demo.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import { linkDemoAgent } from '#ops/tooling/lab/demo-login.js';
+import { seedDemo } from '#ops/tooling/lab/demo/lab-demo.js';
 import { CallLab, type Phone } from '../box/call-lab.js';
 import { isEverythingInSync, makeTestBox, RELAXED_TIMERS, SERVICE_ADDRESSES } from '../box/test-box.js';
 import { parseExampleCalls } from '../example-calls.js';

@@ -3,7 +3,7 @@ import type { FakeClock } from '#cluster/base/clock.js';
 import { CONSENTS_CONTRACT } from '#cluster/contracts/consents.js';
 import type { RpcParams } from '#cluster/base/local-rpc.js';
 import type { StorePort } from '#cluster/store/store-port.js';
-import type { ConsentSettings } from '#firmware-config/schema/consents.js';
+import type { ConsentSettings } from '#cluster/schema/consents.js';
 import { totpCode, totpStepOf } from '../panel/totp-code.js';
 import type { OpenedPanel } from '../panel/open-panel.js';
 import type { TestContext } from '../spec.js';

@@ -3,11 +3,11 @@ import type { DeskPatient, DeskView, Visit } from '#appliance/business/patients/
 import { FakeClock, RealClock } from '#cluster/base/clock.js';
 import { DESK_CONTRACT, type ChangeOutcome } from '#cluster/contracts/desk.js';
 import type { StorePort } from '#cluster/store/store-port.js';
-import { labSite } from '#firmware-config/defaults/example-site.js';
+import { labSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { DemoHis } from '#ops/lab/his/demo-his.js';
-import { DemoSmsCentre } from '#ops/lab/sms/demo-sms-centre.js';
-import { DEMO_SMS_LOGIN } from '#ops/lab/sms/sms-centre-contract.js';
+import { DemoHis } from '#ops/tooling/lab/his/demo-his.js';
+import { DemoSmsCentre } from '#ops/tooling/lab/sms/demo-sms-centre.js';
+import { DEMO_SMS_LOGIN } from '#ops/tooling/lab/sms/sms-centre-contract.js';
 import { parseExampleCalls } from '../example-calls.js';
 import { findFreePortRange } from '../free-port.js';
 import { openPanel, type OpenedPanel } from '../panel/open-panel.js';

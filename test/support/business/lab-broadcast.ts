@@ -1,7 +1,7 @@
 /** Sends an SMS broadcast at a lab site, and compares Wardline's report with what the SMS centre has received. */
 import type { CampaignProgress } from '#cluster/contracts/campaigns.js';
-import type { Box } from '#ops/lab/box.js';
-import type { LabHis } from '#ops/lab/his/lab-his.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import type { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import { requestStore } from '../box/test-box.js';
 import { notYet, waitFor } from '../wait.js';
 

@@ -1,9 +1,9 @@
 /** Two nodes' business processes on one real store, for tests of SMS. */
 import { randomUUID } from 'node:crypto';
 import { createAdapter } from '#appliance/business/patients/his/adapters.js';
-import type { SmsPurpose, SmsState } from '#firmware-config/schema/sms-states.js';
+import type { SmsPurpose, SmsState } from '#cluster/schema/sms-states.js';
 import type { StorePort } from '#cluster/store/store-port.js';
-import type { SmsGatewaySettings, SmsSettings } from '#firmware-config/schema/sms.js';
+import type { SmsGatewaySettings, SmsSettings } from '#cluster/schema/sms.js';
 import type { TestContext } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';
 import { BusinessNode, resetStore } from './business-node.js';

@@ -11,7 +11,7 @@ import {
 } from '#appliance/business/patients/his/his-adapter.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
-import type { InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import { WST846_PRESET } from '#web-admin/features/patients/his/model/wst846-preset.js';
 import { connector } from '../loopback-connector.js';
 import type { TestContext } from '../spec.js';

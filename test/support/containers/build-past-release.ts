@@ -1,8 +1,8 @@
 /** The past releases, each built once from this repository's history and cached outside it. */
 import { existsSync } from 'node:fs';
 import { RealClock } from '#cluster/base/clock.js';
-import { run } from '#ops/lab/shell.js';
-import type { buildPackage, PackageOptions } from '#ops/package/build-package.js';
+import { run } from '#ops/tooling/lab/shell.js';
+import type { buildPackage, PackageOptions } from '#ops/tooling/package/build-package.js';
 import { projectRoot } from '../project-files.js';
 
 const RELEASES = {

@@ -5,8 +5,8 @@
 import { copyFile, link, mkdir, mkdtemp, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { RealClock } from '#cluster/base/clock.js';
-import { inNamespace, run } from '#ops/lab/shell.js';
-import { signPackage } from '#ops/package/signature.js';
+import { inNamespace, run } from '#ops/tooling/lab/shell.js';
+import { signPackage } from '#ops/release/signature.js';
 import { findControlGroups } from '../booted-systemd.js';
 import { logArchive } from '../daemon-logs.js';
 import { Container } from './container.js';

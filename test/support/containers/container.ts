@@ -9,7 +9,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import type { Clock } from '#cluster/base/clock.js';
-import { diesWithParent, run } from '#ops/lab/shell.js';
+import { diesWithParent, run } from '#ops/tooling/lab/shell.js';
 import { removeControlGroup } from '../booted-systemd.js';
 import { scaledMs } from '../slowness.js';
 import { notYet, waitFor } from '../wait.js';

@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, rename, rm } from 'node:fs/promises';
 import type { Clock } from '#cluster/base/clock.js';
-import { run } from '#ops/lab/shell.js';
-import { DEBIAN_DEPENDENCIES } from '#ops/package/dependencies.js';
+import { run } from '#ops/tooling/lab/shell.js';
+import { DEBIAN_DEPENDENCIES } from '#ops/tooling/package/dependencies.js';
 
 const CACHE = '/var/cache/wardline-test';
 const SOURCES = ['/etc/apt/sources.list.d/debian.sources', '/etc/apt/sources.list'];

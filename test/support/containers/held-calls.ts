@@ -1,5 +1,5 @@
 /** Recorded calls that stay up on a pair of containers while something happens to it. */
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import type { RecordingView } from '#web-admin/features/recording/recordings/api.js';
 import { assert } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';

@@ -1,6 +1,6 @@
 /** Makes the source of a package that differs from this checkout as a later release would. */
 import { mkdir, readdir, readFile, symlink, writeFile } from 'node:fs/promises';
-import { run } from '#ops/lab/shell.js';
+import { run } from '#ops/tooling/lab/shell.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { MIGRATIONS } from '#cluster/store/migrations.js';
 import { projectRoot } from '../project-files.js';

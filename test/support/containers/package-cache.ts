@@ -4,8 +4,8 @@ import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, readdir, rename, rm, stat, utimes } from 'node:fs/promises';
 import { RealClock } from '#cluster/base/clock.js';
 import { sha256Of } from '#cluster/base/sha256.js';
-import { run } from '#ops/lab/shell.js';
-import { buildPackage } from '#ops/package/build-package.js';
+import { run } from '#ops/tooling/lab/shell.js';
+import { buildPackage } from '#ops/tooling/package/build-package.js';
 import { projectRoot } from '../project-files.js';
 import { buildPastRelease, isPastRelease, type PastRelease } from './build-past-release.js';
 import { writeLaterRelease, type LaterRelease } from './later-release.js';
@@ -20,7 +20,7 @@ const INPUTS = [
   'artefacts/prompts',
   'docs/administrator',
   'ops/monitoring',
-  'ops/package',
+  'ops/tooling/package',
   'package.json',
   'package-lock.json',
   'test/support/containers/later-release.ts',

@@ -1,6 +1,6 @@
 /** An SMS gateway beside a site of containers, with a campaign that outlasts the test and a client that has an API key. */
 import { spawn } from 'node:child_process';
-import { inNamespace } from '#ops/lab/shell.js';
+import { inNamespace } from '#ops/tooling/lab/shell.js';
 import { assert, type TestContext } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';
 import type { ContainerSite } from './container-site.js';

@@ -1,5 +1,5 @@
 /** A carrier and a desk phone for a site of containers. */
-import { UaFarm } from '#ops/lab/ua-farm.js';
+import { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import { notYet, waitFor } from '../wait.js';
 import { CARRIER_ADDRESS, clock, type ContainerSite } from './container-site.js';
 import { ANSWERS, SLOW, type Operator } from './operator.js';

@@ -1,5 +1,5 @@
 /** Records that are written on both nodes of a pair while something happens to it, and must be found afterwards. */
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import { assert } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';
 import { clock } from './container-site.js';

@@ -1,7 +1,7 @@
 /** Command lines for sipp, and the two functions with which the suite starts its own sipp processes. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { join } from 'node:path';
-import { diesWithParent } from '#ops/lab/shell.js';
+import { diesWithParent } from '#ops/tooling/lab/shell.js';
 import type { SuiteHost } from './compose-file.js';
 import type { TestbedSettings } from './suite-folder.js';
 

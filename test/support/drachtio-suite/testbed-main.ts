@@ -11,7 +11,7 @@ import { openSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { RealClock } from '#cluster/base/clock.js';
-import { diesWithParent, run } from '#ops/lab/shell.js';
+import { diesWithParent, run } from '#ops/tooling/lab/shell.js';
 import { notYet, waitFor } from '../wait.js';
 import type { SuiteHost } from './compose-file.js';
 import { answerDnsQuery } from './dns-answer.js';

@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { diesWithParent } from '#ops/lab/shell.js';
+import { diesWithParent } from '#ops/tooling/lab/shell.js';
 import { projectRoot } from '../project-files.js';
 import type { TestContext } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';

@@ -20,7 +20,7 @@ import { openLog } from '#cluster/base/log.js';
 import { seededRng } from '#cluster/base/rng.js';
 import type { LoginRecord } from '#appliance/call-control/ports/site-recovery-port.js';
 import type { CallbackUpdate } from '#appliance/call-control/cdr/call-observer.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { dispatchSettingsOf } from '#firmware-config/derive/dispatch-settings.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '../example-calls.js';

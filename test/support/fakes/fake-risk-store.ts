@@ -1,7 +1,7 @@
 /** Answers the two queries of `RiskLists` from memory. test/integration/governance/risk.test.ts runs them on a real store. */
 import { numberKeys } from '#cluster/store/cdr/call-numbers.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
-import type { RiskAction, RiskList } from '#firmware-config/schema/risk.js';
+import type { RiskAction, RiskList } from '#cluster/schema/risk.js';
 import { dataKey } from '../store/test-data-key.js';
 
 const PAGE_ROWS = 1000;

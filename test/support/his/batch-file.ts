@@ -1,6 +1,6 @@
 /** HL7 batch files of the demo's patients. */
-import { registration } from '#ops/lab/his/demo-messages.js';
-import { demoPatient, type DemoPatient } from '#ops/lab/his/demo-patients.js';
+import { registration } from '#ops/tooling/lab/his/demo-messages.js';
+import { demoPatient, type DemoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 
 /** Later than the default time of a message. */
 export const EXPORTED_WALL_MS = Date.parse('2025-03-02T00:00:00+08:00');

@@ -8,7 +8,7 @@ import type {
 import { createHl7Adapter } from '#appliance/business/patients/his/hl7/hl7-adapter.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
-import type { InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import { connector } from '../loopback-connector.js';
 import type { TestContext } from '../spec.js';
 

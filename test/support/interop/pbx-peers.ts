@@ -6,9 +6,9 @@
  */
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { getSpace, type BoxPlan } from '#ops/lab/box-plan.js';
-import { run, withHighPriority } from '#ops/lab/shell.js';
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import { getSpace, type BoxPlan } from '#ops/tooling/lab/box-plan.js';
+import { run, withHighPriority } from '#ops/tooling/lab/shell.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import { CARRIER_HZ } from '../box/hearing.js';
 import { clock } from '../box/test-box.js';
 import { writeTone } from '../media-lab/media-lab.js';

@@ -1,10 +1,10 @@
 /** A lab site beside Asterisk and Kamailio, set up through the panel as docs/administrator/pilot.md describes. */
 import { readFileSync } from 'node:fs';
 import { planDefaultOutbound } from '#firmware-config/defaults/default-outbound.js';
-import { labSite } from '#firmware-config/defaults/example-site.js';
+import { labSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import type { Box } from '#ops/lab/box.js';
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import type { CallCommand } from '#ops/softphone/ua-commands.js';
 import { assert } from '../assert.js';
 import { CallLab, CARRIER_HZ, isOver, rings, type Party } from '../box/call-lab.js';

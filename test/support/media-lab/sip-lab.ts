@@ -15,10 +15,10 @@ import { PromptResolver } from '#appliance/call-control/prompts/prompt-resolver.
 import { DrachtioSignalling } from '#appliance/call-control/signalling/drachtio-signalling.js';
 import type { SpeechAccess } from '#appliance/call-control/speech/call-speech.js';
 import { openLog } from '#cluster/base/log.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
-import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
+import { examplePin } from '#ops/tooling/lab/example-telephony.js';
 import { dispatchSettingsOf } from '#firmware-config/derive/dispatch-settings.js';
-import type { Flow } from '#firmware-config/flows/model/flow-types.js';
+import type { Flow } from '#cluster/rules/flows/model/flow-types.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { MediaTicker } from '#ops/softphone/media-ticker.js';
 import { parseExampleCalls } from '../example-calls.js';

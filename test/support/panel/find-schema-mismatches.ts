@@ -1,6 +1,6 @@
 /** Finds differences between a panel response and its schema in the API contract. */
 import type { TSchema } from 'typebox';
-import { checkAgainstSchema } from '#firmware-config/validate/check-schema.js';
+import { checkAgainstSchema } from '#cluster/schema/check-schema.js';
 import type { ContractKey } from '#web-admin/http/contract.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { CONTRACT } from '#web-admin/manifests.js';

@@ -14,11 +14,11 @@ import type { Conversation } from '#cluster/contracts/conversations.js';
 import { planOpenConversation } from '#appliance/business/channels/conversations/conversation-rows.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
-import { labSite } from '#firmware-config/defaults/example-site.js';
+import { labSite } from '#ops/tooling/lab/example-site.js';
 import { dispatchSettingsOf } from '#firmware-config/derive/dispatch-settings.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { DemoSmsCentre } from '#ops/lab/sms/demo-sms-centre.js';
-import { DEMO_SMS_LOGIN } from '#ops/lab/sms/sms-centre-contract.js';
+import { DemoSmsCentre } from '#ops/tooling/lab/sms/demo-sms-centre.js';
+import { DEMO_SMS_LOGIN } from '#ops/tooling/lab/sms/sms-centre-contract.js';
 import { EXAMPLE_DIRECTORY } from '../browser/example-snapshot.js';
 import { SmsScene } from '../business/sms-scene.js';
 import { parseExampleCalls } from '../example-calls.js';
@@ -29,7 +29,7 @@ import { waitFor } from '../wait.js';
 import type { OpenedPanel } from './open-panel.js';
 import { prepareScreenPop, seatOf } from './screen-pop-site.js';
 import { TriageFeature } from '#appliance/business/patients/triage/feature.js';
-import type { ModelAccess } from '#firmware-config/intent/triage-client.js';
+import type { ModelAccess } from '#cluster/rules/triage/triage-client.js';
 import { readings } from '../readings.js';
 
 /** Call control refuses to call this number back. */

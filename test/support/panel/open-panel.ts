@@ -12,7 +12,7 @@ import type { CommandsPort } from '#web-admin/site-state/commands-port.js';
 import type { CallFilter, CallHistory, Cdr, CdrReadPort } from '#cluster/store/cdr/cdr-read-port.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { storageFolders } from '#firmware-config/paths/data-folders.js';
 import { getNode, type Site } from '#firmware-config/derive/site-nodes.js';

@@ -1,6 +1,6 @@
 /** An HTTP client for a node's panel API, which connects over the lab site's network. */
 import { writeFile } from 'node:fs/promises';
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import { WAV_RATE } from '#ops/prompts/wav.js';
 import { totpCode, totpStepOf } from './totp-code.js';
 import { clock, SERVICE_ADDRESSES, type SiteNodeId } from '../box/test-box.js';

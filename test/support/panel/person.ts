@@ -1,6 +1,6 @@
 /** A person with a browser and an authenticator app, who uses only the public API of a panel outside demo mode. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import { totpCode, totpStepOf } from './totp-code.js';
 import type { AccountView, SessionView } from '#web-admin/features/platform/login/api.js';
 import type { OpenedPanel } from './open-panel.js';

@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import { readFile, rm } from 'node:fs/promises';
 import { encodeALaw, findTone, SAMPLES, STEP_HZ } from '#cluster/base/tone.js';
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import type { DemoRole } from '#appliance/business/base/model/roles.js';
 import type {
   PlaybackView,

@@ -1,8 +1,8 @@
 /** Demo data for an in-memory panel with a real store. A lab site uses `seedDemo` instead. */
 import { sha256Of } from '#cluster/base/sha256.js';
 import { HashedFolder } from '#cluster/files/hashed-files.js';
-import type { DemoContext } from '#ops/lab/demo/context.js';
-import { DEMO_PARTS, type DemoPart } from '#ops/lab/demo/parts.js';
+import type { DemoContext } from '#ops/tooling/lab/demo/context.js';
+import { DEMO_PARTS, type DemoPart } from '#ops/tooling/lab/demo/parts.js';
 import { serviceContextOf } from '#web-admin/http/service-context.js';
 import type { OpenedPanel } from './open-panel.js';
 

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { writeFile, mkdir } from 'node:fs/promises';
 import { connect } from 'node:net';
 import type { LdapSettings } from '#firmware-config/schema/sign-in.js';
-import { diesWithParent } from '#ops/lab/shell.js';
+import { diesWithParent } from '#ops/tooling/lab/shell.js';
 import { findFreePort } from '../free-port.js';
 import type { TestContext } from '../spec.js';
 import { makeFolder } from '../store/make-folder.js';

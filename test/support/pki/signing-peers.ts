@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { SOFT_HSM_MODULE } from '#appliance/key-vault/token/soft-hsm.js';
-import type { ConsentSettings } from '#firmware-config/schema/consents.js';
+import type { ConsentSettings } from '#cluster/schema/consents.js';
 
 export const TOKEN_PIN = '27182818';
 

@@ -1,6 +1,6 @@
 import { RETENTION_CLASSES } from '#cluster/base/recording-policy.js';
 import { planCodec, type RecordingCodec } from '#cluster/store/recording-codecs.js';
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import { openSeedWriter } from '../box/seed-writer.js';
 import { clock } from '../box/test-box.js';
 import { notYet, waitFor } from '../wait.js';

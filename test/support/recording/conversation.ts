@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { systemRng } from '#cluster/base/rng.js';
 import { encodeALaw } from '#cluster/base/tone.js';
-import { HEAD_BYTES } from '#firmware-config/speech/a-law-wav.js';
+import { HEAD_BYTES } from '#cluster/rules/speech/a-law-wav.js';
 import { projectRoot } from '../project-files.js';
 
 /** About 60 dB below full scale, like a quiet telephone line. */

@@ -1,7 +1,7 @@
 /** Real, recorded calls on node a, and the two failures that their recordings must survive. */
 import type { CallConfigs } from '#firmware-config/render/render-node.js';
-import type { Box } from '#ops/lab/box.js';
-import type { UaFarm } from '#ops/lab/ua-farm.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import type { PlaybackView } from '#web-admin/features/recording/recordings/api.js';
 import { staffSeat } from '../box/bench-box.js';
 import { CARRIER_HZ, hears, SEAT_HZ } from '../box/hearing.js';

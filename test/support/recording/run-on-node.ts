@@ -1,5 +1,5 @@
 import { runCommand } from '#cluster/base/run-command.js';
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import { clock } from '../box/test-box.js';
 import { projectRoot } from '../project-files.js';
 

@@ -1,5 +1,5 @@
 /** In-memory panels on a real store, with the demo hospital's directory, for the tests of reports. */
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { encryptCallNumbers, partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import { applyMigrations } from '#cluster/store/migrations.js';

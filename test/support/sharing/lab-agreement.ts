@@ -1,7 +1,7 @@
 import type { AgreementView } from '#appliance/business/governance/sharing/schemas.js';
-import { getSpace } from '#ops/lab/box-plan.js';
-import type { Box } from '#ops/lab/box.js';
-import { inNamespace } from '#ops/lab/shell.js';
+import { getSpace } from '#ops/tooling/lab/box-plan.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import { inNamespace } from '#ops/tooling/lab/shell.js';
 import { addDays, dayOf } from '#cluster/base/calendar.js';
 import { clock } from '../box/test-box.js';
 import type { RecordingClient } from '../panel/recording-client.js';

@@ -5,7 +5,7 @@
 import { openSeat } from '#appliance/call-control/agents/model/agent-state.js';
 import type { CallRecovery } from '#appliance/call-control/failover/call-recovery.js';
 import type { Rng } from '#cluster/base/rng.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import type { CallConfigs } from '#firmware-config/render/render-node.js';
 import { parseExampleCalls } from '../example-calls.js';

@@ -5,7 +5,7 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { diesWithParent, inNamespace } from '#ops/lab/shell.js';
+import { diesWithParent, inNamespace } from '#ops/tooling/lab/shell.js';
 import { scaledMs } from '../slowness.js';
 import { notYet, waitFor } from '../wait.js';
 import { archiveOutput } from '../daemon-logs.js';

@@ -5,7 +5,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { withHighPriority } from '#ops/lab/shell.js';
+import { withHighPriority } from '#ops/tooling/lab/shell.js';
 import { scaledMs } from '../slowness.js';
 import type { SipPort } from './engine-process.js';
 import { LineProcess } from './line-process.js';

@@ -9,12 +9,12 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { systemRng } from '#cluster/base/rng.js';
 import { callRpc } from '#cluster/base/local-rpc.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { BoxNetwork } from '#ops/lab/box-network.js';
-import { getSpace, NODE_INTERFACE, planBox } from '#ops/lab/box-plan.js';
-import { claimBox, releaseBox } from '#ops/lab/leftovers.js';
-import { inNamespace, run } from '#ops/lab/shell.js';
+import { BoxNetwork } from '#ops/tooling/lab/box-network.js';
+import { getSpace, NODE_INTERFACE, planBox } from '#ops/tooling/lab/box-plan.js';
+import { claimBox, releaseBox } from '#ops/tooling/lab/leftovers.js';
+import { inNamespace, run } from '#ops/tooling/lab/shell.js';
 import { clock, NODE_ADDRESSES, SERVICE_ADDRESSES, type SiteNodeId } from '../box/test-box.js';
 import type { TestContext } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';
@@ -44,7 +44,7 @@ export class TakeoverLab {
   readonly #network = new BoxNetwork({
     plan: this.#plan,
     clock,
-    shuttleProgram: fileURLToPath(new URL('../../../ops/lab/wan/shuttle-main.js', import.meta.url)),
+    shuttleProgram: fileURLToPath(new URL('../../../ops/tooling/lab/wan/shuttle-main.js', import.meta.url)),
     seed: this.#boxId,
     nodeProgram: process.execPath,
     report: () => undefined,

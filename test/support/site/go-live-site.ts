@@ -9,7 +9,7 @@ import type { VaultStatus } from '#cluster/contracts/key-vault.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { Store } from '#cluster/store/store.js';
 import { devicesOf, optionsOf } from '#firmware-config/derive/devices.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import type { TargetStatus, TrialStatus } from '#ops/backup/target/target-status.js';
 import type { GoLiveLine } from '#ops/drill/go-live-contract.js';

@@ -1,10 +1,10 @@
-import type { Box } from '#ops/lab/box.js';
-import { enableDemoConsents } from '#ops/lab/chat/demo-consents.js';
-import { LabChat } from '#ops/lab/chat/lab-chat.js';
-import { seedDemo } from '#ops/lab/demo/lab-demo.js';
-import { demoPatient, type DemoPatient } from '#ops/lab/his/demo-patients.js';
-import { LabHis } from '#ops/lab/his/lab-his.js';
-import { enableDemoSurveys } from '#ops/lab/surveys/demo-surveys.js';
+import type { Box } from '#ops/tooling/lab/box.js';
+import { enableDemoConsents } from '#ops/tooling/lab/chat/demo-consents.js';
+import { LabChat } from '#ops/tooling/lab/chat/lab-chat.js';
+import { seedDemo } from '#ops/tooling/lab/demo/lab-demo.js';
+import { demoPatient, type DemoPatient } from '#ops/tooling/lab/his/demo-patients.js';
+import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
+import { enableDemoSurveys } from '#ops/tooling/lab/surveys/demo-surveys.js';
 import { clock } from '../box/test-box.js';
 import { eventually, notYet } from '../wait.js';
 

@@ -1,4 +1,4 @@
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import type { DemoRole } from '#appliance/business/base/model/roles.js';
 import { RecordingClient } from '../panel/recording-client.js';
 

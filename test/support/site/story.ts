@@ -1,6 +1,6 @@
 /** The API of a story: a short end-to-end test that runs on the lab site shared by all of `test/stories`. */
 import type { ControlCall } from '#cluster/contracts/call-control-status.js';
-import type { Box } from '#ops/lab/box.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import type { OpenUaCommand } from '#ops/softphone/ua-commands.js';
 import type { DemoRole } from '#appliance/business/base/model/roles.js';
 import { isConnectedAt } from '#web-admin/features/telephony/conference/model/conference-rules.js';

@@ -1,7 +1,7 @@
 /** Speech clips and the model for the tests and the benchmark that need a real recogniser. */
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { RecogniserSetting } from '#firmware-config/speech/recogniser-setting.js';
+import type { RecogniserSetting } from '#firmware-config/load/recogniser-setting.js';
 import { DEFAULT_MODEL } from '#ops/speech/download-model.js';
 import { installLabModel } from '#ops/speech/install-recogniser.js';
 import { clock } from '../box/test-box.js';

@@ -1,7 +1,7 @@
 /** A lab site with speech recognition, in which callers wait in a queue that has no agent. */
 import type { SpeechStatus } from '#cluster/contracts/speech.js';
-import type { RecogniserSetting } from '#firmware-config/speech/recogniser-setting.js';
-import type { Box } from '#ops/lab/box.js';
+import type { RecogniserSetting } from '#firmware-config/load/recogniser-setting.js';
+import type { Box } from '#ops/tooling/lab/box.js';
 import type { CallReport } from '#ops/softphone/ua-call.js';
 import { CallLab, rings, type Phone } from '../box/call-lab.js';
 import { makeTestBox, RELAXED_TIMERS, type SiteNodeId } from '../box/test-box.js';

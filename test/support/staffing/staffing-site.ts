@@ -1,7 +1,7 @@
 /** Gives an in-memory panel the demo hospital's routing, seats and agents. */
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
-import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
+import { exampleTelephony } from '#ops/tooling/lab/example-telephony.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseTelephony } from '#firmware-config/load/parse-telephony.js';

@@ -1,4 +1,4 @@
-import { findRqlited } from '#ops/package/find-rqlited.js';
+import { findRqlited } from '#ops/release/find-rqlited.js';
 import { projectRoot } from '../project-files.js';
 
 /** The rqlited that the tests run: the environment variable of this name, or the build from npm. */

@@ -13,7 +13,7 @@ import type { RpcMethods } from '#cluster/base/local-rpc.js';
 import type { UpgradeContract } from '#cluster/contracts/upgrade.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
-import { findSignature, signPackage } from '#ops/package/signature.js';
+import { findSignature, signPackage } from '#ops/release/signature.js';
 import { Execution } from '#ops/runner/execution.js';
 import type { Operation } from '#ops/runner/plan.js';
 import { packagePath, readActiveVersion } from '#ops/upgrade/upgrade-files.js';

@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { FakeClock } from '#cluster/base/clock.js';
 import type { OperatingError } from '#cluster/base/errors.js';
-import { parseStartArguments } from '#ops/lab/command/start-arguments.js';
+import { parseStartArguments } from '#ops/tooling/lab/command/start-arguments.js';
 import { installLabModel, installModel } from '#ops/speech/install-recogniser.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';

@@ -2,8 +2,8 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { findHits } from '#appliance/business/governance/risk/detect.js';
-import { BUILT_IN_PACK } from '#firmware-config/schema/risk.js';
-import { publicKeyOf, signPack, verifyPack } from '#firmware-config/risk/pack-file.js';
+import { BUILT_IN_PACK } from '#cluster/schema/risk.js';
+import { publicKeyOf, signPack, verifyPack } from '#cluster/rules/risk/pack-file.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const { privateKey } = generateKeyPairSync('ed25519');

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { FakeClock } from '#cluster/base/clock.js';
-import { TRAINING_SENTENCES } from '#firmware-config/intent/model/training/index.js';
+import { TRAINING_SENTENCES } from '#cluster/rules/triage/model/training/index.js';
 import { installTriageModel } from '#ops/triage/install-model.js';
 import { readSentences } from '#ops/triage/sentence-file.js';
 import { Tokeniser } from '#ops/triage/tokeniser.js';

@@ -4,7 +4,7 @@ import { baseErrors } from '#cluster/base/base-errors.js';
 import type { ErrorFactory } from '#cluster/base/errors.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { clusterErrors } from '#cluster/errors.js';
-import { configErrors } from '#firmware-config/errors.js';
+import { configErrors } from '#cluster/schema/errors.js';
 import { panelErrors } from '#web-admin/errors.js';
 import { assert, spec } from '#test/support/spec.js';
 import { HTTP_STATUS } from '#web-admin/manifests.js';

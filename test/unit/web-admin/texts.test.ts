@@ -5,7 +5,7 @@ import { applianceErrors } from '#appliance/call-control/errors.js';
 import { baseErrors } from '#cluster/base/base-errors.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { clusterErrors } from '#cluster/errors.js';
-import { configErrors } from '#firmware-config/errors.js';
+import { configErrors } from '#cluster/schema/errors.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { TextKey } from '#web-admin/ui/messages.js';
 import { projectRoot, readProjectFiles } from '#test/support/project-files.js';

@@ -1,5 +1,5 @@
 /** Who may do what with keys and the recordings that they protect. Pure. */
-import type { Role } from '#firmware-config/schema/roles.js';
+import type { Role } from '#cluster/schema/roles.js';
 
 export const ENDORSER_ROLES = [
   'securityAdministrator',

@@ -1,7 +1,7 @@
 /** Masks the phone numbers of calls, and decides who may reveal them. Pure. */
 import { maskNumber } from '#cluster/base/masks.js';
 import type { CallHistory, Cdr } from '#cluster/store/cdr/cdr-read-port.js';
-import type { Role } from '#firmware-config/schema/roles.js';
+import type { Role } from '#cluster/schema/roles.js';
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
 import type { SnapshotCall, SnapshotParty } from '../../site-state/site-snapshot.js';
 import { mapGuestParties } from '../../site-state/model/call-guests.js';

@@ -2,7 +2,7 @@
 import { maskNumber } from '#cluster/base/masks.js';
 import { badField } from '#cluster/base/request-errors.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import type { Role } from '#firmware-config/schema/roles.js';
+import type { Role } from '#cluster/schema/roles.js';
 import { callerScopeOf, isInScope, type CallerScope } from './roles.js';
 
 /** The route has authenticated the account and checked its role. The service checks the department. */

@@ -1,5 +1,5 @@
 /** Role groups, and which callers an account may see. Route permissions are in each feature's api.ts. Pure. */
-import type { Role } from '#firmware-config/schema/roles.js';
+import type { Role } from '#cluster/schema/roles.js';
 
 /** Roles that may change routing, settings, agents and prompts, and operate nodes. */
 export const OPERATOR_ROLES = [

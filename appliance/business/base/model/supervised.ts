@@ -1,5 +1,5 @@
 /** Decides which agents an account supervises and may change. Pure. */
-import type { Role } from '#firmware-config/schema/roles.js';
+import type { Role } from '#cluster/schema/roles.js';
 import { OPERATOR_ROLES } from './roles.js';
 
 export const SUPERVISOR_ROLES = ['supervisor', 'dutyManager'] as const satisfies readonly Role[];

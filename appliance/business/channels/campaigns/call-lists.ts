@@ -2,7 +2,7 @@
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { CallTask, CampaignsContract } from '#cluster/contracts/campaigns.js';
 import type { ParamsOf, ResultOf } from '#cluster/base/contract.js';
-import type { AgentResult } from '#firmware-config/schema/campaign-states.js';
+import type { AgentResult } from '#cluster/schema/campaign-states.js';
 import type { CallerScope } from '../../base/model/roles.js';
 import { businessErrors } from '../../errors.js';
 import { readClinicMap } from '../../patients/access/clinic-map.js';

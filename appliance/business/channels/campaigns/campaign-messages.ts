@@ -2,10 +2,10 @@
 import { plainText } from '#cluster/base/written-text.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import type { Appointment, Patient } from '#cluster/contracts/patient.js';
-import type { CampaignVariable } from '#firmware-config/schema/campaign-states.js';
-import { fillVariables, listVariables } from '#firmware-config/sms/model/sms-text.js';
-import type { SpeechSegment, ValueSegment } from '#firmware-config/speech/model/speech-segment.js';
-import { valueWords } from '#firmware-config/speech/model/value-words.js';
+import type { CampaignVariable } from '#cluster/schema/campaign-states.js';
+import { fillVariables, listVariables } from '#cluster/rules/sms/model/sms-text.js';
+import type { SpeechSegment, ValueSegment } from '#cluster/rules/speech/model/speech-segment.js';
+import { valueWords } from '#cluster/rules/speech/model/value-words.js';
 import type { Timestamps } from '../../base/hl7/timestamp.js';
 import { present } from '../../patients/his/records.js';
 import { SPEECH_CHARACTERS_MAX } from '../dialer/feature.js';

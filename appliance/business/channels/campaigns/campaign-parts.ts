@@ -1,6 +1,6 @@
 import type { Timestamps } from '../../base/hl7/timestamp.js';
 import type { NumberPlan } from '#cluster/base/telephone-number.js';
-import type { Routing } from '#firmware-config/schema/routing.js';
+import type { Routing } from '#cluster/schema/routing.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { DialerFeature } from '../dialer/feature.js';
 import type { SlotSearch } from '../../patients/his/desk/slot-search.js';

@@ -12,8 +12,8 @@ import {
   type CampaignVariable,
   type RecipientResult,
   type RecipientState,
-} from '#firmware-config/schema/campaign-states.js';
-import { isMobileNumber, listVariables } from '#firmware-config/sms/model/sms-text.js';
+} from '#cluster/schema/campaign-states.js';
+import { isMobileNumber, listVariables } from '#cluster/rules/sms/model/sms-text.js';
 import { WITHDRAWN } from '../../base/send-check.js';
 import { businessErrors } from '../../errors.js';
 import { decideNoticeOutcome } from './clinic/clinic-rules.js';

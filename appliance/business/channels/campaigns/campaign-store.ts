@@ -11,7 +11,7 @@ import type {
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import { isProven, prove, type ProvenRow } from '#cluster/store/proofs.js';
-import type { CampaignState } from '#firmware-config/schema/campaign-states.js';
+import type { CampaignState } from '#cluster/schema/campaign-states.js';
 import type { DataContext } from '../../base/context.js';
 import { businessErrors } from '../../errors.js';
 import { validMsOf } from './campaign-rules.js';

@@ -2,7 +2,7 @@
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import { LISTED } from '#cluster/store/store.js';
-import type { ContactBar } from '#firmware-config/schema/campaign-states.js';
+import type { ContactBar } from '#cluster/schema/campaign-states.js';
 import { WITHDRAWN, type SendBar, type SendCheck } from '../../base/send-check.js';
 import { admitContacts } from '../contact-limit/contact-limit.js';
 import type { CampaignParts } from './campaign-parts.js';

@@ -5,8 +5,8 @@ import type { CampaignsContract, CampaignSettings } from '#cluster/contracts/cam
 import type { ParamsOf } from '#cluster/base/contract.js';
 import type { NumberPlan } from '#cluster/base/telephone-number.js';
 import type { Patient } from '#cluster/contracts/patient.js';
-import { LIST_COLUMNS, type ListColumn } from '#firmware-config/schema/campaign-states.js';
-import { isMobileNumber, listVariables } from '#firmware-config/sms/model/sms-text.js';
+import { LIST_COLUMNS, type ListColumn } from '#cluster/schema/campaign-states.js';
+import { isMobileNumber, listVariables } from '#cluster/rules/sms/model/sms-text.js';
 import { businessErrors } from '../../errors.js';
 import { findContradiction } from '../../patients/his/patients/decide-identity.js';
 import { present } from '../../patients/his/records.js';

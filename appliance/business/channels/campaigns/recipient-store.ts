@@ -8,13 +8,9 @@ import type { ParamsOf } from '#cluster/base/contract.js';
 import type { OutboundState } from '#cluster/contracts/dialer.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
-import type {
-  CampaignChannel,
-  RecipientResult,
-  RecipientState,
-} from '#firmware-config/schema/campaign-states.js';
-import type { SmsState } from '#firmware-config/schema/sms-states.js';
-import { isMobileNumber } from '#firmware-config/sms/model/sms-text.js';
+import type { CampaignChannel, RecipientResult, RecipientState } from '#cluster/schema/campaign-states.js';
+import type { SmsState } from '#cluster/schema/sms-states.js';
+import { isMobileNumber } from '#cluster/rules/sms/model/sms-text.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { WITHDRAWN } from '../../base/send-check.js';
 import type { AppointmentLink } from '../../patients/access/outreach-index.js';

@@ -2,8 +2,8 @@
 import { HOUR_MS } from '#cluster/base/durations.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import type { Appointment } from '#cluster/contracts/patient.js';
-import type { CampaignChannel } from '#firmware-config/schema/campaign-states.js';
-import { listVariables } from '#firmware-config/sms/model/sms-text.js';
+import type { CampaignChannel } from '#cluster/schema/campaign-states.js';
+import { listVariables } from '#cluster/rules/sms/model/sms-text.js';
 import type { ClinicScope } from '../../patients/access/outreach-index.js';
 import { isOpen } from '../../patients/his/records.js';
 import type { Values } from './campaign-messages.js';

@@ -15,7 +15,7 @@ import type {
 } from '#cluster/contracts/campaigns.js';
 import { readCsv } from '#cluster/tabular/read-csv.js';
 import { openSheet, timeCell, type Column, type Pages, type SheetWriter } from '#cluster/tabular/sheet.js';
-import { LIST_COLUMNS } from '#firmware-config/schema/campaign-states.js';
+import { LIST_COLUMNS } from '#cluster/schema/campaign-states.js';
 import type { ServiceContext } from '../../base/context.js';
 import { checkDepartment, DEPARTMENT_FIX, seesFullNumbers, type Actor } from '../../base/model/actor.js';
 import { callerScopeOf, isInScope } from '../../base/model/roles.js';

@@ -6,7 +6,7 @@ import { randomInt, randomUUID } from 'node:crypto';
 import { localeTimeText } from '#cluster/base/calendar.js';
 import { findDate, plainText } from '#cluster/base/written-text.js';
 import type { Conversation, ConversationLanguage, MessageBody } from '#cluster/contracts/conversations.js';
-import type { ChatSettings } from '#firmware-config/schema/chat.js';
+import type { ChatSettings } from '#cluster/schema/chat.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { CODE_VALID_MS, type CodeRequest } from '../../base/sms-port.js';
 import type { SelfService } from '../../patients/access/self-service.js';

@@ -12,7 +12,7 @@ import { LISTED } from '#cluster/store/store.js';
 import { planEndConversation } from '../conversations/conversation-rows.js';
 import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import type { ChatSettings } from '#firmware-config/schema/chat.js';
+import type { ChatSettings } from '#cluster/schema/chat.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import { businessErrors } from '../../errors.js';
 import type { SelfService } from '../../patients/access/self-service.js';

@@ -14,7 +14,7 @@ import {
   type ConversationRow,
 } from '../conversations/conversation-rows.js';
 import type { Row, SqlValue, Statement } from '#cluster/store/store-port.js';
-import type { Verdict } from '#firmware-config/intent/model/triage-types.js';
+import type { Verdict } from '#cluster/rules/triage/model/triage-types.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { Conversations } from '../conversations/feature.js';
 import { businessErrors } from '../../errors.js';

@@ -1,8 +1,8 @@
 /** Finds the published articles of the knowledge base that are marked as public. The bot can read no others. */
 import { dayOf } from '#cluster/base/calendar.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import { textOfHtml } from '#firmware-config/knowledge/model/article-text.js';
-import { matchSubject } from '#firmware-config/knowledge/model/search-terms.js';
+import { textOfHtml } from '#cluster/rules/knowledge/model/article-text.js';
+import { matchSubject } from '#cluster/rules/knowledge/model/search-terms.js';
 import type { FeatureContext } from '../../base/feature.js';
 
 export interface PublicArticle {

@@ -10,7 +10,7 @@ import { badField } from '#cluster/base/request-errors.js';
 import type { CountedContact } from '#cluster/contracts/sms.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { findSettings, ProvenSettings } from '#cluster/store/config/proven-settings.js';
-import type { SmsSettings } from '#firmware-config/schema/sms.js';
+import type { SmsSettings } from '#cluster/schema/sms.js';
 import type { DataContext } from '../../base/context.js';
 import type { ContactLimit } from './schemas.js';
 

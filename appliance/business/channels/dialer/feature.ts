@@ -21,7 +21,7 @@ import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import { openGenuine } from '#cluster/store/data-key-port.js';
-import { valueWords } from '#firmware-config/speech/model/value-words.js';
+import { valueWords } from '#cluster/rules/speech/model/value-words.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import type { SendCheck } from '../../base/send-check.js';
 import { businessErrors } from '../../errors.js';

@@ -4,7 +4,7 @@ import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { LISTED } from '#cluster/store/store.js';
-import { isMobileNumber } from '#firmware-config/sms/model/sms-text.js';
+import { isMobileNumber } from '#cluster/rules/sms/model/sms-text.js';
 import { admitContacts } from '../contact-limit/contact-limit.js';
 import { draftSms, type SmsDraft } from '../sms/model/sms-draft.js';
 import { planEnd, type Contact } from './contact-store.js';

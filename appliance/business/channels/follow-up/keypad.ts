@@ -2,7 +2,7 @@
 import { nowOf } from '#cluster/base/clock.js';
 import type { ParamsOf } from '#cluster/base/contract.js';
 import type { FollowUpCallContract, KeypadTurn } from '#cluster/contracts/follow-up.js';
-import type { SpeechSegment } from '#firmware-config/speech/model/speech-segment.js';
+import type { SpeechSegment } from '#cluster/rules/speech/model/speech-segment.js';
 import { answer, decline, findCurrent, stepOf, verify, type Respondent } from './answers.js';
 import { findOption } from './model/questionnaire.js';
 import { GREETING } from './patient-texts.js';

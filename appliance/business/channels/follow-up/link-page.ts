@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { nowOf } from '#cluster/base/clock.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { findDate } from '#cluster/base/written-text.js';
-import type { FormResponse } from '#cluster/surveys/form.js';
+import type { FormResponse } from '#cluster/rules/surveys/form.js';
 import { answer, decline, findCurrent, stepOf, verify, type Respondent } from './answers.js';
 import { retryIfChanged } from './contact-store.js';
 import { TEXT_LENGTH_MAX, textIn } from './model/questionnaire.js';

@@ -11,8 +11,8 @@ import {
 import { AGAIN, IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { mainDepartmentOf } from '#firmware-config/derive/dispatch-settings.js';
-import type { Verdict } from '#firmware-config/intent/model/triage-types.js';
-import type { Routing } from '#firmware-config/schema/routing.js';
+import type { Verdict } from '#cluster/rules/triage/model/triage-types.js';
+import type { Routing } from '#cluster/schema/routing.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
 import type { Conversations } from '../conversations/feature.js';

@@ -3,9 +3,9 @@ import { inState, noticeOf, planAddMessage } from '../conversations/conversation
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { mainDepartmentOf } from '#firmware-config/derive/dispatch-settings.js';
-import type { TriagePolicy } from '#firmware-config/intent/model/triage-types.js';
-import { triage } from '#firmware-config/intent/model/triage.js';
-import type { Routing } from '#firmware-config/schema/routing.js';
+import type { TriagePolicy } from '#cluster/rules/triage/model/triage-types.js';
+import { triage } from '#cluster/rules/triage/model/triage.js';
+import type { Routing } from '#cluster/schema/routing.js';
 
 export interface QueueContext {
   readonly dataKey: DataKeyPort;

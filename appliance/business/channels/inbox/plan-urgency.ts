@@ -1,8 +1,8 @@
 /** Decides what a patient's message does to the urgency of a chat or an SMS conversation. Pure. */
 import type { Conversation, ConversationLanguage } from '#cluster/contracts/conversations.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import type { Verdict } from '#firmware-config/intent/model/triage-types.js';
-import { findUrgencyAnswer, URGENCY_KEYS } from '#firmware-config/intent/model/urgency-answer.js';
+import type { Verdict } from '#cluster/rules/triage/model/triage-types.js';
+import { findUrgencyAnswer, URGENCY_KEYS } from '#cluster/rules/triage/model/urgency-answer.js';
 import { planAddMessage } from '../conversations/conversation-rows.js';
 import { planEmergency, type QueueContext } from './plan-queue.js';
 

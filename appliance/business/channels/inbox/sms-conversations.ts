@@ -10,7 +10,7 @@ import { planAddMessage, planOpenConversation } from '../conversations/conversat
 import { partyHashes, showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { isOperatingError } from '#cluster/base/errors.js';
-import type { Verdict } from '#firmware-config/intent/model/triage-types.js';
+import type { Verdict } from '#cluster/rules/triage/model/triage-types.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { isSameNumber } from '../../base/model/directory-lookups.js';
 import type { SmsPort } from '../../base/sms-port.js';

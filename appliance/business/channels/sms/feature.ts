@@ -11,7 +11,7 @@ import {
   SMS_PARTS_MAX,
   splitSms,
   withSignature,
-} from '#firmware-config/sms/model/sms-text.js';
+} from '#cluster/rules/sms/model/sms-text.js';
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
 import { DONE, type Handlers, type ParamsOf, type ResultOf } from '#cluster/base/contract.js';
@@ -19,7 +19,7 @@ import { SMS_CONTRACT, type SmsContract, type SmsStatus } from '#cluster/contrac
 import type { Patient } from '#cluster/contracts/patient.js';
 import { IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import type { SmsSettings } from '#firmware-config/schema/sms.js';
+import type { SmsSettings } from '#cluster/schema/sms.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
 import type { SendCheck } from '../../base/send-check.js';

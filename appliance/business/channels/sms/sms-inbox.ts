@@ -5,7 +5,7 @@ import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { IDLE } from '#cluster/jobs/job.js';
 import { LISTED } from '#cluster/store/store.js';
-import { isMobileNumber } from '#firmware-config/sms/model/sms-text.js';
+import { isMobileNumber } from '#cluster/rules/sms/model/sms-text.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { shorten, type InboundSink, type InboundSms } from './gateways/sms-gateway.js';

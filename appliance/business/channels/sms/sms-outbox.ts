@@ -8,7 +8,7 @@ import type { CountedContact } from '#cluster/contracts/sms.js';
 import { claimDue, planExpiry, type AtMostOnce } from '#cluster/store/claim.js';
 import { IDLE } from '#cluster/jobs/job.js';
 import { LISTED } from '#cluster/store/store.js';
-import { SMS_PURPOSES, type SmsPurpose } from '#firmware-config/schema/sms-states.js';
+import { SMS_PURPOSES, type SmsPurpose } from '#cluster/schema/sms-states.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { openGenuine } from '#cluster/store/data-key-port.js';
 import type { FeatureContext } from '../../base/feature.js';

@@ -1,6 +1,6 @@
 /** Sends the waiting messages through the gateway, and tracks the gateway's health. */
 import { JobRunner } from '#cluster/jobs/job.js';
-import type { SmsSettings } from '#firmware-config/schema/sms.js';
+import type { SmsSettings } from '#cluster/schema/sms.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { SendCheck } from '../../base/send-check.js';
 import { HttpGateway } from './gateways/http-gateway.js';

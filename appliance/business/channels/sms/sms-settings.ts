@@ -1,12 +1,12 @@
 /** Keeps the SMS settings, which are versioned and encrypted in the store, and follows changes to them. */
 import { randomBytes } from 'node:crypto';
 import { isCertificate } from '#cluster/base/ca-file.js';
-import { listVariables, RECIPIENTS_PER_USER } from '#firmware-config/sms/model/sms-text.js';
+import { listVariables, RECIPIENTS_PER_USER } from '#cluster/rules/sms/model/sms-text.js';
 import type { SmsSettingsView } from '#cluster/contracts/sms.js';
 import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
-import type { SmsGatewaySettings, SmsSettings } from '#firmware-config/schema/sms.js';
-import { invalidConfig, type Problem } from '#firmware-config/schema/problems.js';
+import type { SmsGatewaySettings, SmsSettings } from '#cluster/schema/sms.js';
+import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { describeNewDestination, type Receiver } from '../../base/new-destination.js';
 import { StoredSettings } from '../../base/stored-settings.js';

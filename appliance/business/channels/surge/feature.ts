@@ -16,7 +16,7 @@ import {
 } from '#cluster/contracts/surge.js';
 import { JobRunner, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import type { SurgePlan } from '#firmware-config/schema/surge.js';
+import type { SurgePlan } from '#cluster/schema/surge.js';
 import { serve, type Feature, type FeatureRpc } from '../../base/feature.js';
 import { businessErrors } from '../../errors.js';
 import { decideSurge, followLoad, type LoadTrend } from './model/decide-surge.js';

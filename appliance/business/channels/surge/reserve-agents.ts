@@ -2,8 +2,8 @@
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { ReserveAgentStatus } from '#cluster/contracts/surge.js';
 import { LISTED } from '#cluster/store/store.js';
-import type { SmsState } from '#firmware-config/schema/sms-states.js';
-import type { ReserveAgent, SurgePlan } from '#firmware-config/schema/surge.js';
+import type { SmsState } from '#cluster/schema/sms-states.js';
+import type { ReserveAgent, SurgePlan } from '#cluster/schema/surge.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { outboundIdOf, type DialerFeature } from '../dialer/feature.js';
 import type { SmsFeature } from '../sms/feature.js';

@@ -2,9 +2,9 @@
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
 import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
-import type { SurgePlan } from '#firmware-config/schema/surge.js';
-import { isMobileNumber } from '#firmware-config/sms/model/sms-text.js';
-import { invalidConfig, type Problem } from '#firmware-config/schema/problems.js';
+import type { SurgePlan } from '#cluster/schema/surge.js';
+import { isMobileNumber } from '#cluster/rules/sms/model/sms-text.js';
+import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
 import { StoredSettings } from '../../base/stored-settings.js';

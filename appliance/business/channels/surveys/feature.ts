@@ -13,8 +13,8 @@ import {
   type SurveyContract,
 } from '#cluster/contracts/surveys.js';
 import { AGAIN, IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
-import { readFormValues, renderSurveyPage, type FormResponse } from '#cluster/surveys/form.js';
-import type { SurveySettings } from '#firmware-config/schema/surveys.js';
+import { readFormValues, renderSurveyPage, type FormResponse } from '#cluster/rules/surveys/form.js';
+import type { SurveySettings } from '#cluster/schema/surveys.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import type { SmsPort } from '../../base/sms-port.js';
 import { CallSurveys } from './call-surveys.js';

@@ -5,7 +5,7 @@
 import { localTimeOf } from '#cluster/base/calendar.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
-import { findSealedAnswers, hashToken, type FetchedAnswers } from '#cluster/surveys/answers.js';
+import { findSealedAnswers, hashToken, type FetchedAnswers } from '#cluster/rules/surveys/answers.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { SmsPort } from '../../base/sms-port.js';
 import { draftSms } from '../sms/model/sms-draft.js';

@@ -2,8 +2,8 @@
 import { array, findInvalidParam, object, text } from '#cluster/base/params.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import { findJson, sendHttp } from '#cluster/outbound/http.js';
-import { hashToken, type FetchedAnswers } from '#cluster/surveys/answers.js';
-import type { OutboundRequest } from '#firmware-config/schema/survey-types.js';
+import { hashToken, type FetchedAnswers } from '#cluster/rules/surveys/answers.js';
+import type { OutboundRequest } from '#cluster/schema/survey-types.js';
 import { businessErrors } from '../../errors.js';
 import { formQuestionsOf, type Link } from './survey-links.js';
 import type { ActiveSurveySettings } from './survey-settings.js';

@@ -1,6 +1,6 @@
 /** Reads survey results from the local replica. A survey belongs to the period in which it was offered. */
 import type { Statement } from '#cluster/store/store-port.js';
-import { surveyTicketId } from '#firmware-config/schema/survey-types.js';
+import { surveyTicketId } from '#cluster/schema/survey-types.js';
 import { callerScopeOf, isInScope } from '../../base/model/roles.js';
 import type { DataContext } from '../../base/context.js';
 import { scopeParameterOf, type Actor } from '../../base/model/actor.js';

@@ -1,7 +1,7 @@
 /** The filter and the views of survey results. */
 import Type, { type Static } from 'typebox';
-import { id } from '#firmware-config/schema/fields.js';
-import { SURVEY_CHANNELS } from '#firmware-config/schema/survey-types.js';
+import { id } from '#cluster/schema/fields.js';
+import { SURVEY_CHANNELS } from '#cluster/schema/survey-types.js';
 import { nullable, strict, type Frozen } from '../../base/schemas.js';
 
 const wallMs = Type.Integer({ minimum: 0 });

@@ -4,10 +4,10 @@ import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
-import { findValidAnswers, hashToken, TOKEN_PATTERN } from '#cluster/surveys/answers.js';
-import type { SurveyPage } from '#cluster/surveys/form.js';
-import type { FormQuestion } from '#firmware-config/schema/survey-types.js';
-import type { Question, Questionnaire } from '#firmware-config/schema/surveys.js';
+import { findValidAnswers, hashToken, TOKEN_PATTERN } from '#cluster/rules/surveys/answers.js';
+import type { SurveyPage } from '#cluster/rules/surveys/form.js';
+import type { FormQuestion } from '#cluster/schema/survey-types.js';
+import type { Question, Questionnaire } from '#cluster/schema/surveys.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { BATCH, type Contact, type SurveyResponses } from './survey-responses.js';
 

@@ -1,6 +1,6 @@
 /** Reads the rule packs that apply. */
 import type { Store } from '#cluster/store/store.js';
-import { BUILT_IN_PACK, BUILT_IN_PACK_ID, type RulePack } from '#firmware-config/schema/risk.js';
+import { BUILT_IN_PACK, BUILT_IN_PACK_ID, type RulePack } from '#cluster/schema/risk.js';
 
 export interface AppliedPack {
   readonly packId: string;

@@ -6,10 +6,10 @@ import { MINUTE_MS } from '#cluster/base/durations.js';
 import { groupBy } from '#cluster/base/group-by.js';
 import { normaliseNumber, type NumberPlan } from '#cluster/base/telephone-number.js';
 import type { Store } from '#cluster/store/store.js';
-import { DETECTORS, type Detector, type RiskRule } from '#firmware-config/schema/risk.js';
+import { DETECTORS, type Detector, type RiskRule } from '#cluster/schema/risk.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
-import { isDestination, matchingKeys, selectEntries, type ListEntry } from '#cluster/risk/numbers.js';
+import { isDestination, matchingKeys, selectEntries, type ListEntry } from '#cluster/store/risk-numbers.js';
 
 interface DetectionSource {
   readonly store: Store;

@@ -1,4 +1,4 @@
-/** Error catalogue of the fraud and risk rules. The errors of a pack file are in firmware-config/risk. */
+/** Error catalogue of the fraud and risk rules. The errors of a pack file are in cluster/rules/risk. */
 import { defineErrors } from '#cluster/base/errors.js';
 
 export const riskErrors = defineErrors({

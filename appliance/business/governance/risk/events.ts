@@ -4,13 +4,13 @@ import { dayOf, lastDays, listDays, utcDayOf } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
-import { IS_IN_FORCE } from '#cluster/risk/numbers.js';
+import { IS_IN_FORCE } from '#cluster/store/risk-numbers.js';
 import type { ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import { ACTIVE_PACK_ID } from './applied-packs.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { Row } from '#cluster/store/store-port.js';
-import { DETECTORS, type Detector, type RiskRule, type SubjectKind } from '#firmware-config/schema/risk.js';
+import { DETECTORS, type Detector, type RiskRule, type SubjectKind } from '#cluster/schema/risk.js';
 import { IS_LISTED, PAGE_ROWS, saveEntries, showTo } from './numbers.js';
 import type { EventFilter, RiskOverview, RiskEvent } from './schemas.js';
 

@@ -12,7 +12,7 @@ import { numberKeys, showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { planOpenTicket } from '../../patients/tickets/open-ticket.js';
 import { loadSla } from '../../patients/tickets/sla.js';
-import { RISK_DEPARTMENT, type Detector, type RiskRule } from '#firmware-config/schema/risk.js';
+import { RISK_DEPARTMENT, type Detector, type RiskRule } from '#cluster/schema/risk.js';
 import type { Feature, FeatureContext } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
 

@@ -11,10 +11,10 @@ import {
   PREFIX_DIGITS_MIN,
   selectEntries,
   type ListEntry,
-} from '#cluster/risk/numbers.js';
+} from '#cluster/store/risk-numbers.js';
 import { numberKeys } from '#cluster/store/cdr/call-numbers.js';
 import { readCsv, type LineProblem } from '#cluster/tabular/read-csv.js';
-import type { RiskList, RiskRule } from '#firmware-config/schema/risk.js';
+import type { RiskList, RiskRule } from '#cluster/schema/risk.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
 import { numberFor, type Actor } from '../../base/model/actor.js';
 import { riskErrors } from './errors.js';

@@ -16,7 +16,7 @@ import {
   type PackState,
   type RegulatoryNotice,
   type RulePack,
-} from '#firmware-config/schema/risk.js';
+} from '#cluster/schema/risk.js';
 import { riskErrors } from './errors.js';
 import { PACK_BYTES_MAX } from './model/limits.js';
 import type { Received, FeedCheck, PackSource, PackView, Trial } from './schemas.js';
@@ -108,7 +108,7 @@ function planReviewTask(context: ServiceContext, notice: RegulatoryNotice): Stat
 
 async function storePack(context: ServiceContext, file: string, accountId: string): Promise<Received> {
   // The validator takes half a second to load.
-  const { verifyPack } = await import('#firmware-config/risk/pack-file.js');
+  const { verifyPack } = await import('#cluster/rules/risk/pack-file.js');
   const trusted = (await readSettings(context)).source.publishers.map((one) => one.publicKey);
   const { packId, publicKey, pack } = verifyPack(file, trusted, nowOf(context.clock));
   const readNewest = async () => (await context.store.read([NEWEST, publicKey]))[0] ?? { version: 0 };

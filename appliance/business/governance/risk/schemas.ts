@@ -1,13 +1,7 @@
 /** The requests and views of the fraud and risk rules. */
 import Type, { type Static } from 'typebox';
-import { name } from '#firmware-config/schema/fields.js';
-import {
-  DETECTORS,
-  PACK_STATES,
-  RISK_ACTIONS,
-  RISK_LISTS,
-  type Detector,
-} from '#firmware-config/schema/risk.js';
+import { name } from '#cluster/schema/fields.js';
+import { DETECTORS, PACK_STATES, RISK_ACTIONS, RISK_LISTS, type Detector } from '#cluster/schema/risk.js';
 import { nullable, strict, text, type Frozen } from '../../base/schemas.js';
 import { EXPIRY_FIX, NUMBER_FIX, URL_FIX } from './model/limits.js';
 

@@ -11,7 +11,7 @@ import { claimDue } from '#cluster/store/claim.js';
 import { AGAIN, IDLE, JobRunner } from '#cluster/jobs/job.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
-import type { DocumentKind } from '#firmware-config/schema/consent-types.js';
+import type { DocumentKind } from '#cluster/schema/consent-types.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { PatientAccess } from '../access/feature.js';
 import type { ActiveConfig, ConsentSettingsStore } from './consent-settings.js';

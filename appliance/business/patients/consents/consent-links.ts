@@ -8,7 +8,7 @@ import { sha256Of } from '#cluster/base/sha256.js';
 import type { Consent } from '#cluster/contracts/consents.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { isProven, prove, type ProvenRow } from '#cluster/store/proofs.js';
-import type { ConsentSettings } from '#firmware-config/schema/consents.js';
+import type { ConsentSettings } from '#cluster/schema/consents.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { CODE_VALID_MS, type CodesPort, type SmsPort } from '../../base/sms-port.js';
 

@@ -10,7 +10,7 @@ import { WORKING_DAYS } from '#cluster/store/archive/series.js';
 import { auditStatement } from '#cluster/store/identity/plan-panel-statements.js';
 import type { Row, SqlValue, Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
-import { STATES_BEFORE, type ConsentState } from '#firmware-config/schema/consent-types.js';
+import { STATES_BEFORE, type ConsentState } from '#cluster/schema/consent-types.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { consentErrors } from './errors.js';
 

@@ -11,7 +11,7 @@ import {
 } from '#cluster/contracts/consents.js';
 import type { Handlers, ParamsOf, ResultOf } from '#cluster/base/contract.js';
 import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
-import type { ConsentSettings } from '#firmware-config/schema/consents.js';
+import type { ConsentSettings } from '#cluster/schema/consents.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import type { CodesPort, SmsPort } from '../../base/sms-port.js';
 import type { PatientAccess } from '../access/feature.js';

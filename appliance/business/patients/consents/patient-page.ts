@@ -1,7 +1,7 @@
 /** The pages that the patient sees. They load nothing else, and work without their script, which is the signature pad. */
 import { createHash } from 'node:crypto';
 import type { Consent } from '#cluster/contracts/consents.js';
-import { SIGNATURE_PAD, SIGNER_RELATIONS, type DocumentKind } from '#firmware-config/schema/consent-types.js';
+import { SIGNATURE_PAD, SIGNER_RELATIONS, type DocumentKind } from '#cluster/schema/consent-types.js';
 import { PATIENT_TEXTS } from './patient-texts.js';
 
 export const NAME_LENGTH_MAX = 60;

@@ -2,7 +2,7 @@
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { Consent, ConsentPageContract, PatientSignature } from '#cluster/contracts/consents.js';
 import type { ParamsOf, ResultOf } from '#cluster/base/contract.js';
-import { DOCUMENT_KINDS, SIGNATURE_PAD, SIGNER_RELATIONS } from '#firmware-config/schema/consent-types.js';
+import { DOCUMENT_KINDS, SIGNATURE_PAD, SIGNER_RELATIONS } from '#cluster/schema/consent-types.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { ConsentDocuments } from './consent-documents.js';
 import type { ConsentLinks, Link } from './consent-links.js';

@@ -1,7 +1,7 @@
 /** The templates of consent forms, and the request to send one. */
 import Type, { type Static } from 'typebox';
-import { ConsentTextSchema } from '#firmware-config/schema/consents.js';
-import { id } from '#firmware-config/schema/fields.js';
+import { ConsentTextSchema } from '#cluster/schema/consents.js';
+import { id } from '#cluster/schema/fields.js';
 import { strict, text, type Frozen } from '../../base/schemas.js';
 
 export const TemplateChange = Type.Object(

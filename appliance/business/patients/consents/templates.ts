@@ -1,7 +1,7 @@
 /** Stores the templates. A change adds a version, and no version is ever changed or deleted. */
 import { nowOf } from '#cluster/base/clock.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import type { ConsentText } from '#firmware-config/schema/consents.js';
+import type { ConsentText } from '#cluster/schema/consents.js';
 import type { DataContext } from '../../base/context.js';
 import { consentErrors } from './errors.js';
 import type { ConsentTemplate, TemplateChange } from './schemas.js';

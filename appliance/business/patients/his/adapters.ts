@@ -1,5 +1,5 @@
 /** Creates the adapter for each kind of interface. An adapter's code is loaded when it is first needed. */
-import type { InterfaceConfig } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceConfig } from '#cluster/schema/interfaces.js';
 import type { AdapterContext, HisAdapter } from './his-adapter.js';
 
 /** Opens no connection. */

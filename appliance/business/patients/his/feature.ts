@@ -8,7 +8,7 @@ import {
 import { DONE, type Handlers } from '#cluster/base/contract.js';
 import { DESK_CONTRACT } from '#cluster/contracts/desk.js';
 import { AGAIN, IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
-import type { InterfaceConfig, InterfaceUse } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceConfig, InterfaceUse } from '#cluster/schema/interfaces.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
 import type { PatientMessagesPort } from '../../base/sms-port.js';

@@ -1,6 +1,6 @@
 /** Describes the interfaces and decides their alarms. */
 import type { BusinessStatus, InterfaceStatus } from '#cluster/contracts/business.js';
-import type { InterfaceConfig } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceConfig } from '#cluster/schema/interfaces.js';
 import type { InterfaceLinks } from './interfaces/interface-links.js';
 import type { Backlog } from './outbox/outbox-store.js';
 import type { MessageQueue } from './queue/message-queue.js';

@@ -6,13 +6,13 @@ import { dayOf } from '#cluster/base/calendar.js';
 import { nowOf, type Clock } from '#cluster/base/clock.js';
 import type { Row, SqlValue, Statement } from '#cluster/store/store-port.js';
 import type { Store } from '#cluster/store/store.js';
-import { textOfHtml } from '#firmware-config/knowledge/model/article-text.js';
+import { textOfHtml } from '#cluster/rules/knowledge/model/article-text.js';
 import {
   excerptOf,
   matchAllWords,
   matchSubject,
   termsOf,
-} from '#firmware-config/knowledge/model/search-terms.js';
+} from '#cluster/rules/knowledge/model/search-terms.js';
 import type { Actor } from '../../base/model/actor.js';
 import { articleErrors } from './errors.js';
 import {

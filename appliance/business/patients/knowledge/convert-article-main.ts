@@ -11,7 +11,7 @@ import Type from 'typebox';
 import { decodeText } from '#cluster/base/decode-text.js';
 import { readCsv } from '#cluster/tabular/read-csv.js';
 import type { Conversion } from './import-file.js';
-import { textOfHtml } from '#firmware-config/knowledge/model/article-text.js';
+import { textOfHtml } from '#cluster/rules/knowledge/model/article-text.js';
 import { ARTICLE_LIMITS } from './model/articles.js';
 import { sanitise } from './sanitise.js';
 import { ArticleContent } from './schemas.js';

@@ -9,7 +9,7 @@ import type { Actor } from '../../base/model/actor.js';
 import { checkKnownDepartment, normalisePhone } from '../../base/model/directory-lookups.js';
 import { Assignee, type TicketChange } from './schemas.js';
 import { loadSla } from './sla.js';
-import type { TicketStatus } from '#firmware-config/schema/tickets.js';
+import type { TicketStatus } from '#cluster/schema/tickets.js';
 import { AGENT_ROLES, callerScopeOf, isInScope } from '../../base/model/roles.js';
 import { ticketErrors } from './errors.js';
 import { planEvent, type TicketRow } from './ticket-store.js';

@@ -8,7 +8,7 @@ import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { planOpenTicket } from './open-ticket.js';
 import { loadSla } from './sla.js';
-import { voicemailTicketId } from '#firmware-config/schema/tickets.js';
+import { voicemailTicketId } from '#cluster/schema/tickets.js';
 import type { Feature, FeatureContext } from '../../base/feature.js';
 
 /** Kept small because a write blocks all others. The rest follows in the next run. */

@@ -1,5 +1,5 @@
 /** Plans the creation of a ticket, from any channel and in any process. */
-import type { TicketChannel, TicketPriority, TicketType } from '#firmware-config/schema/tickets.js';
+import type { TicketChannel, TicketPriority, TicketType } from '#cluster/schema/tickets.js';
 import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { Statement } from '#cluster/store/store-port.js';

@@ -1,6 +1,6 @@
 /** The requests and views of tickets. */
 import Type, { type Static } from 'typebox';
-import { TICKET_PRIORITIES, TICKET_STATUSES, TICKET_TYPES } from '#firmware-config/schema/tickets.js';
+import { TICKET_PRIORITIES, TICKET_STATUSES, TICKET_TYPES } from '#cluster/schema/tickets.js';
 import { flag, frozen, nullable, strict, text, type Frozen } from '../../base/schemas.js';
 import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from './model/ticket-rules.js';
 

@@ -5,8 +5,8 @@ import {
   TICKET_PRIORITIES,
   type SlaTarget,
   type TicketPriority,
-} from '#firmware-config/schema/tickets.js';
-import type { Routing } from '#firmware-config/schema/routing.js';
+} from '#cluster/schema/tickets.js';
+import type { Routing } from '#cluster/schema/routing.js';
 import { addBusinessMinutes } from '#cluster/base/business-hours.js';
 import type { DataContext } from '../../base/context.js';
 

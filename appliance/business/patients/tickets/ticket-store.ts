@@ -2,7 +2,7 @@
 import { nowOf } from '#cluster/base/clock.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { SqlValue, Statement } from '#cluster/store/store-port.js';
-import type { TicketPriority, TicketStatus, TicketType } from '#firmware-config/schema/tickets.js';
+import type { TicketPriority, TicketStatus, TicketType } from '#cluster/schema/tickets.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
 import { numberFor, type Actor } from '../../base/model/actor.js';
 import { callerScopeOf, isInScope } from '../../base/model/roles.js';

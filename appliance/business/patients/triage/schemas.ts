@@ -1,7 +1,7 @@
 /** The requests and views of the clinical review of triage. */
 import Type, { type Static } from 'typebox';
 import { TRIAGE_CASE_KINDS } from '#cluster/contracts/triage-cases.js';
-import { TRIAGE_CATEGORIES } from '#firmware-config/intent/model/triage-types.js';
+import { TRIAGE_CATEGORIES } from '#cluster/rules/triage/model/triage-types.js';
 import { nullable, strict, type Frozen } from '../../base/schemas.js';
 
 const LISTED = { description: 'Choose one of the listed values.' };

@@ -8,7 +8,7 @@ import { requestErrors } from '#cluster/base/request-errors.js';
 import type { WaitingVoicemail } from '#cluster/contracts/call-control.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { Store } from '#cluster/store/store.js';
-import { voicemailTicketId } from '#firmware-config/schema/tickets.js';
+import { voicemailTicketId } from '#cluster/schema/tickets.js';
 import { ofCall } from '#cluster/store/archive/history.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
 import { numberFor, scopeParameterOf, type Actor } from '../../base/model/actor.js';

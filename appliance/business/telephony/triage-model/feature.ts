@@ -7,9 +7,9 @@ import { statSync } from 'node:fs';
 import { waitAtMost, type Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import { TRIAGE_MODEL_CONTRACT, type TriageModelState } from '#cluster/contracts/triage-model.js';
-import type { Readings } from '#firmware-config/intent/model/read-tokens.js';
-import type { ModelOpinion } from '#firmware-config/intent/model/triage-types.js';
-import type { ModelAccess } from '#firmware-config/intent/triage-client.js';
+import type { Readings } from '#cluster/rules/triage/model/read-tokens.js';
+import type { ModelOpinion } from '#cluster/rules/triage/model/triage-types.js';
+import type { ModelAccess } from '#cluster/rules/triage/triage-client.js';
 import { serve, type Feature, type FeatureRpc } from '../../base/feature.js';
 
 export interface TriageModelOptions {

@@ -5,7 +5,11 @@ import type { Actor } from '../../base/model/actor.js';
 import { findAgent } from '../../base/model/directory-lookups.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
-import { listBarredQueues, type Qualifications, type Queue } from '#cluster/qualifications/eligibility.js';
+import {
+  listBarredQueues,
+  type Qualifications,
+  type Queue,
+} from '#cluster/rules/qualifications/eligibility.js';
 import { supervises } from '../../base/model/supervised.js';
 import type { Files } from '../../patients/tickets/attachments.js';
 import { qualificationErrors } from './errors.js';

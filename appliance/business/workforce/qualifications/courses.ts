@@ -4,7 +4,7 @@ import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import { QUIZ_ATTEMPTS_PER_DAY } from '#firmware-config/schema/qualifications.js';
+import { QUIZ_ATTEMPTS_PER_DAY } from '#cluster/schema/qualifications.js';
 import type { DataContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import { getOwnAgent } from '../../base/model/directory-lookups.js';

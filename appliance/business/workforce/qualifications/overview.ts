@@ -7,8 +7,8 @@ import {
   ruleOf,
   type QualificationPolicy,
   type Qualifications,
-} from '#cluster/qualifications/eligibility.js';
-import { NOTICE_DAYS } from '#firmware-config/schema/qualifications.js';
+} from '#cluster/rules/qualifications/eligibility.js';
+import { NOTICE_DAYS } from '#cluster/schema/qualifications.js';
 import type { Actor } from '../../base/model/actor.js';
 import { listVisibleAgents, type QualificationContext, type VisibleAgent } from './access.js';
 import { findRecheck, readFacts, readLicences, showDetails, type LicenceRow } from './qualification-store.js';

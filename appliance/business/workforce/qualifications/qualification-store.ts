@@ -4,10 +4,10 @@ import { storeAttachment, type Files } from '../../patients/tickets/attachments.
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
-import type { QualificationPolicy, Qualifications } from '#cluster/qualifications/eligibility.js';
-import { readQualifications } from '#cluster/qualifications/read-qualifications.js';
+import type { QualificationPolicy, Qualifications } from '#cluster/rules/qualifications/eligibility.js';
+import { readQualifications } from '#cluster/store/read-qualifications.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import type { LicenceScope, LicenceState, RegistryResult } from '#firmware-config/schema/qualifications.js';
+import type { LicenceScope, LicenceState, RegistryResult } from '#cluster/schema/qualifications.js';
 import type { CertificateType } from './certificate-file.js';
 
 export interface LicenceRow {

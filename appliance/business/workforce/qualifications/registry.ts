@@ -5,7 +5,7 @@ import type { Connector } from '#cluster/outbound/connector.js';
 import { sendHttp } from '#cluster/outbound/http.js';
 import { NEW_CA_FIX, trustsNewCa } from '#cluster/outbound/new-ca.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import type { RegistryResult } from '#firmware-config/schema/qualifications.js';
+import type { RegistryResult } from '#cluster/schema/qualifications.js';
 import type { DataContext } from '../../base/context.js';
 import type { QualificationContext } from './access.js';
 import { detailsOf, planSetting, TOUCH, type LicenceRow } from './qualification-store.js';

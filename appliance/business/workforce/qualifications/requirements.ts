@@ -3,7 +3,7 @@ import { endOfDay } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { HOUR_MS } from '#cluster/base/durations.js';
 import { badField } from '#cluster/base/request-errors.js';
-import { decideEligibility, type Gap } from '#cluster/qualifications/eligibility.js';
+import { decideEligibility, type Gap } from '#cluster/rules/qualifications/eligibility.js';
 import type { Actor } from '../../base/model/actor.js';
 import { getDepartment } from '../../base/model/directory-lookups.js';
 import { supervises } from '../../base/model/supervised.js';

@@ -5,7 +5,7 @@ import {
   LICENCE_SCOPES,
   LICENCE_STATES,
   REGISTRY_RESULTS,
-} from '#firmware-config/schema/qualifications.js';
+} from '#cluster/schema/qualifications.js';
 import { filled, flag, frozen, nullable, strict, text } from '../../base/schemas.js';
 import { DATE_FIX, FILE_FIX } from './model/hints.js';
 

@@ -7,8 +7,8 @@ import { dayOf, daysLeftUntil, endOfDay, localTimeOf } from '#cluster/base/calen
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
-import { decideEligibility, type Qualifications } from '#cluster/qualifications/eligibility.js';
-import { NOTICE_DAYS } from '#firmware-config/schema/qualifications.js';
+import { decideEligibility, type Qualifications } from '#cluster/rules/qualifications/eligibility.js';
+import { NOTICE_DAYS } from '#cluster/schema/qualifications.js';
 import { listAgents, type QualificationContext } from './access.js';
 import {
   findRecheck,

@@ -1,5 +1,5 @@
 /** What staffing needs from call control, in addition to the store. */
-import type { Routing } from '#firmware-config/schema/routing.js';
+import type { Routing } from '#cluster/schema/routing.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
 
 interface LiveSite {

@@ -3,7 +3,7 @@ import { isOpen } from '#cluster/base/business-hours.js';
 import { addDays, dayOf } from '#cluster/base/calendar.js';
 import { sum } from '#cluster/base/lists.js';
 import { badField } from '#cluster/base/request-errors.js';
-import type { Routing } from '#firmware-config/schema/routing.js';
+import type { Routing } from '#cluster/schema/routing.js';
 import type { Actor } from '../../base/model/actor.js';
 import { getDepartment } from '../../base/model/directory-lookups.js';
 import { maySee } from '../../base/model/supervised.js';

@@ -1,7 +1,7 @@
 /** One week's roster together with everything that it is checked against. */
 import { addDays, periodOf } from '#cluster/base/calendar.js';
-import { listBarredQueues } from '#cluster/qualifications/eligibility.js';
-import { readQualifications } from '#cluster/qualifications/read-qualifications.js';
+import { listBarredQueues } from '#cluster/rules/qualifications/eligibility.js';
+import { readQualifications } from '#cluster/store/read-qualifications.js';
 import { DepartmentSetting, type Revised } from '../../base/department-settings.js';
 import type { DataContext } from '../../base/context.js';
 import type { StaffingContext } from './context.js';

@@ -1,7 +1,7 @@
 /** Turns the results of the business process into the exits and variables of a flow. */
 import type { LocalTime } from '#cluster/base/calendar.js';
 import type { IdentityResult, WriteResult } from '#cluster/contracts/business.js';
-import type { FlowEvent, Variables } from '#firmware-config/flows/model/run-types.js';
+import type { FlowEvent, Variables } from '#cluster/rules/flows/model/run-types.js';
 
 export type FlowAnswer = Extract<FlowEvent, { readonly kind: 'answered' }>;
 

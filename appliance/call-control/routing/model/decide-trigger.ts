@@ -2,10 +2,10 @@
  * Decides what a DTMF digit, a keyword or an agent's hot key does to a queued or connected call. Pure. Every input is
  * evaluated and recorded, even if it has no effect, so that the accuracy of triggers can be measured.
  */
-import type { Intent } from '#firmware-config/intent/model/classify.js';
-import type { Readings } from '#firmware-config/intent/model/read-tokens.js';
-import type { Triage } from '#firmware-config/intent/model/triage-types.js';
-import { triage } from '#firmware-config/intent/model/triage.js';
+import type { Intent } from '#cluster/rules/triage/model/classify.js';
+import type { Readings } from '#cluster/rules/triage/model/read-tokens.js';
+import type { Triage } from '#cluster/rules/triage/model/triage-types.js';
+import { triage } from '#cluster/rules/triage/model/triage.js';
 import type { KeywordRule, Reason, RoutingConfig, TriggerAction } from './routing-types.js';
 
 /** An intent that has been recognised in a caller's speech. */

@@ -1,5 +1,5 @@
 /** The identified source of an incoming call. */
-import type { TelephonySeat, TelephonyTrunk } from '#firmware-config/schema/telephony.js';
+import type { TelephonySeat, TelephonyTrunk } from '#cluster/schema/telephony.js';
 
 export type Peer =
   | { readonly kind: 'seat'; readonly seat: TelephonySeat }

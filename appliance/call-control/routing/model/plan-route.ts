@@ -1,7 +1,7 @@
 /** Decides where a new call goes, from the caller, the dialled number and the configuration. Pure. */
 import type { LocalTime } from '#cluster/base/calendar.js';
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
-import type { Telephony, TelephonySeat } from '#firmware-config/schema/telephony.js';
+import type { Telephony, TelephonySeat } from '#cluster/schema/telephony.js';
 import type { CallEvent, QueuePosition, Target } from '../../calls/model/call-types.js';
 import { findFeatureCommand, isCode, type FeatureCommand } from './feature-codes.js';
 import { decideNamedRoute, decideOutbound, decideRoute, findOpen, type FlowRoute } from './decide-route.js';

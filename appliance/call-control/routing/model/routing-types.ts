@@ -5,7 +5,7 @@
 import type { BusinessHours } from '#cluster/base/business-hours.js';
 import type { NumberPlan } from '#cluster/base/telephone-number.js';
 import type { RetentionClass } from '#cluster/contracts/recorder.js';
-import type { IntentRule } from '#firmware-config/intent/model/classify.js';
+import type { IntentRule } from '#cluster/rules/triage/model/classify.js';
 
 export interface RecordingPolicy {
   readonly mode: 'always' | 'onDemand' | 'never';

@@ -2,7 +2,7 @@
 import { FakeClock } from '#cluster/base/clock.js';
 import { createClient } from '#cluster/base/contract.js';
 import type { MixerConference, MixerContract } from '#cluster/contracts/mixer.js';
-import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { examplePin } from '#ops/tooling/lab/example-telephony.js';
 import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
 import { assert, spec } from '#test/support/spec.js';
 

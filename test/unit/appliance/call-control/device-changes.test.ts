@@ -1,7 +1,7 @@
 /** Changes to phones and to the encryption policy, on the composed call control of a pair. */
 import { FakeClock } from '#cluster/base/clock.js';
-import { examplePin } from '#firmware-config/defaults/example-telephony.js';
-import type { Telephony } from '#firmware-config/schema/telephony.js';
+import { examplePin } from '#ops/tooling/lab/example-telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
 import { assert, spec } from '#test/support/spec.js';
 

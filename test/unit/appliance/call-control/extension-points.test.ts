@@ -3,7 +3,7 @@ import { CallEventEmitter } from '#appliance/call-control/calls/call-events.js';
 import type { LegOwner } from '#appliance/call-control/calls/leg-router.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
-import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { examplePin } from '#ops/tooling/lab/example-telephony.js';
 import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
 import { assert, spec } from '#test/support/spec.js';
 

@@ -6,8 +6,8 @@ import {
   type AgentFacts,
   type LicenceFacts,
   type Qualifications,
-} from '#cluster/qualifications/eligibility.js';
-import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+} from '#cluster/rules/qualifications/eligibility.js';
+import { examplePin } from '#ops/tooling/lab/example-telephony.js';
 import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
 import { assert, spec } from '#test/support/spec.js';
 

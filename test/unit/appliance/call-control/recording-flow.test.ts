@@ -5,7 +5,7 @@ import type { RecordedCall, RecorderContract } from '#cluster/contracts/recorder
 import type { Utterance } from '#cluster/contracts/speech.js';
 import type { TranscriptLine } from '#cluster/contracts/transcript.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
-import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { examplePin } from '#ops/tooling/lab/example-telephony.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
 import { assert, spec } from '#test/support/spec.js';

@@ -2,7 +2,7 @@
 import { RiskLists } from '#appliance/call-control/risk/risk-lists.js';
 import type { ScreeningState } from '#appliance/call-control/risk/screening-application.js';
 import { FakeClock } from '#cluster/base/clock.js';
-import { HOSPITAL_FLOW } from '#firmware-config/flows/model/hospital-flow.js';
+import { HOSPITAL_FLOW } from '#cluster/rules/flows/model/hospital-flow.js';
 import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
 import { FakeRiskStore } from '#test/support/fakes/fake-risk-store.js';
 import { assert, spec } from '#test/support/spec.js';

@@ -6,7 +6,7 @@ import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { encodeMuLaw } from '#cluster/base/tone.js';
 import { SPEECH_PRIORITIES, type SpeechPriority } from '#cluster/contracts/speech.js';
-import { holdMusic } from '#ops/prompts/melody.js';
+import { holdMusic } from '#ops/tooling/prompts/melody.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { FakeFunAsr, type FunAsrRequest } from '#test/support/speech/fake-funasr.js';
 import { babble, dtmfTones, silence, sound } from '#test/support/speech/sounds.js';

@@ -1,8 +1,8 @@
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { createPinningRule, mediaNetworksOf } from '#firmware-config/derive/media-networks.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { decideMediaProblems } from '#firmware-config/preflight/decide-media-problems.js';
-import type { Telephony } from '#firmware-config/schema/telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { assert, spec } from '#test/support/spec.js';
 

@@ -1,7 +1,7 @@
 import { OperatingError } from '#cluster/base/errors.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
-import { describeProblem, type Problem } from '#firmware-config/schema/problems.js';
+import { describeProblem, type Problem } from '#cluster/schema/problems.js';
 import { assert, spec } from '#test/support/spec.js';
 
 type Json = Record<string, unknown>;

@@ -1,9 +1,9 @@
 import { OperatingError } from '#cluster/base/errors.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { findPartner, fullNodeIndex, getNode } from '#firmware-config/derive/site-nodes.js';
-import type { Problem } from '#firmware-config/schema/problems.js';
+import type { Problem } from '#cluster/schema/problems.js';
 import { assert, spec } from '#test/support/spec.js';
 
 type Json = Record<string, unknown>;

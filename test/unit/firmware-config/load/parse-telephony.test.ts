@@ -1,11 +1,11 @@
 import { OperatingError } from '#cluster/base/errors.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
-import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
+import { exampleTelephony } from '#ops/tooling/lab/example-telephony.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
-import type { Problem } from '#firmware-config/schema/problems.js';
+import type { Problem } from '#cluster/schema/problems.js';
 import { assert, spec } from '#test/support/spec.js';
 
 type Json = Record<string, unknown>;

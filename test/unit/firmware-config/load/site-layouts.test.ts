@@ -1,5 +1,5 @@
 import { layoutOf, LAYOUT_NAMES } from '#cluster/base/site-layout.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { rqlitedArguments } from '#firmware-config/services/rqlited-arguments.js';

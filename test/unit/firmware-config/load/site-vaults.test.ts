@@ -1,5 +1,5 @@
 import { isOperatingError } from '#cluster/base/errors.js';
-import { exampleSite, labSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite, labSite } from '#ops/tooling/lab/example-site.js';
 import { vaultsOf } from '#firmware-config/derive/vaults.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
@@ -7,7 +7,7 @@ import { renderNode } from '#firmware-config/render/render-node.js';
 import { renderPki } from '#firmware-config/render/render-pki.js';
 import { createClusterCa } from '#firmware-config/secrets/cluster-ca.js';
 import { planServices } from '#firmware-config/services/plan-services.js';
-import type { Problem } from '#firmware-config/schema/problems.js';
+import type { Problem } from '#cluster/schema/problems.js';
 import { assert, spec } from '#test/support/spec.js';
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
 

@@ -1,6 +1,6 @@
 import { SignedFile } from '#appliance/call-control/config/signed-file.js';
 import { checkPanelChangesSurvive } from '#firmware-config/preflight/changed-in-panel.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { sealConfig } from '#firmware-config/load/sealed-config.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';

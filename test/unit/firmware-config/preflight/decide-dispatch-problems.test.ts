@@ -1,5 +1,5 @@
 import { decideDispatchProblems } from '#firmware-config/preflight/decide-dispatch-problems.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { dispatchNodeOfSeat } from '#firmware-config/derive/dispatch-settings.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';

@@ -2,10 +2,10 @@ import { decideHostProblems } from '#firmware-config/preflight/decide-host-probl
 import { namedFiles } from '#firmware-config/preflight/named-files.js';
 import type { HeldPort, HostFacts } from '#firmware-config/preflight/host-facts.js';
 import { neededFiles } from '#firmware-config/preflight/decide-program-problems.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { describeProblem } from '#firmware-config/schema/problems.js';
+import { describeProblem } from '#cluster/schema/problems.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { assert, spec } from '#test/support/spec.js';
 

@@ -1,5 +1,5 @@
 import { decidePasswordProblems } from '#firmware-config/preflight/decide-password-problems.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { makeHa1 } from '#firmware-config/secrets/telephony-secrets.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';

@@ -1,6 +1,6 @@
 import { parseEngineArguments } from '#appliance/sip-engine/config/parse-engine-arguments.js';
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { dialledForms } from '#firmware-config/derive/dialled-forms.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';

@@ -1,5 +1,5 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { deriveCertificate } from '#firmware-config/secrets/deterministic-certificate.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import {

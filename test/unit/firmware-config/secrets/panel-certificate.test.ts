@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { connect, createServer } from 'node:tls';
 import type { AddressInfo } from 'node:net';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { makePanelCertificate } from '#firmware-config/secrets/panel-certificate.js';
 import { panelFiles } from '#firmware-config/paths/panel-files.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';

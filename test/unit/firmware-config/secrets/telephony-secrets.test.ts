@@ -1,7 +1,7 @@
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
-import { examplePassword, examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
+import { examplePassword, examplePin } from '#ops/tooling/lab/example-telephony.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import type { Telephony } from '#firmware-config/schema/telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import {
   findPinHashProblem,
   hashPin,

@@ -1,7 +1,7 @@
 /** Tests the duplicate node check at boot, with a stub arping. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { rejectDuplicateNode } from '#firmware-config/services/reject-duplicate-node.js';

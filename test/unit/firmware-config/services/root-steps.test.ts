@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { renderNode } from '#firmware-config/render/render-node.js';
@@ -115,8 +115,8 @@ spec("root's steps", (it) => {
 
   it("use no path in a service's folder: the package's scripts and units", () => {
     const files = [
-      ...list('ops/package/debian'),
-      ...list('ops/package').filter((path) => !/(\.ts|debian)$/.test(path)),
+      ...list('ops/tooling/package/debian'),
+      ...list('ops/tooling/package').filter((path) => !/(\.ts|debian)$/.test(path)),
     ];
     assert.equal(files.map(read).flatMap(listRootSteps).flatMap(findUnsafePaths), []);
   });

@@ -1,10 +1,10 @@
-import { holdMusic, RATE } from '#ops/prompts/melody.js';
+import { holdMusic, RATE } from '#ops/tooling/prompts/melody.js';
 import {
   chineseNumber,
   SPOKEN_MINUTES,
   SPOKEN_POSITIONS,
-} from '#firmware-config/speech/model/spoken-numbers.js';
-import { allPrompts } from '#firmware-config/speech/model/prompt-catalogue.js';
+} from '#cluster/rules/speech/model/spoken-numbers.js';
+import { allPrompts } from '#cluster/rules/speech/model/prompt-catalogue.js';
 import { readWav, WAV_RATE, wavLengthMs, writeWav } from '#ops/prompts/wav.js';
 import { writePcmWav } from '#test/support/pcm-wav.js';
 import { assert, spec } from '#test/support/spec.js';

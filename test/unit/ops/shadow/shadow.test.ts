@@ -1,7 +1,7 @@
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { planDrillCalls } from '#ops/shadow/plan-calls.js';
 import { ShadowService } from '#ops/shadow/shadow-service.js';

@@ -1,7 +1,7 @@
 /** Tests the one-click login to the lab's demo accounts. */
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
-import { ROLES } from '#firmware-config/schema/roles.js';
+import { ROLES } from '#cluster/schema/roles.js';
 import { DEMO_ROLES } from '#appliance/business/base/model/roles.js';
 import type { SessionView } from '#web-admin/features/platform/login/api.js';
 import { FakeIdentityStore } from '#test/support/panel/fake-identity-store.js';

@@ -1,5 +1,5 @@
 /** Requests that try to deny service to other users. */
-import { configErrors } from '#firmware-config/errors.js';
+import { configErrors } from '#cluster/schema/errors.js';
 import { FakeStore } from '#test/support/fakes/fake-store.js';
 import { FIRST_CODE, openPanel } from '#test/support/panel/open-panel.js';
 import { post, totpCodeOf } from '#test/support/panel/visit.js';

@@ -1,6 +1,6 @@
 /** Enters a forbidden address into every form field that takes one. The fields are found in the API contract. */
-import { InterfaceSchema } from '#firmware-config/schema/interfaces.js';
-import { ROLES } from '#firmware-config/schema/roles.js';
+import { InterfaceSchema } from '#cluster/schema/interfaces.js';
+import { ROLES } from '#cluster/schema/roles.js';
 import type { Endpoint, ErrorBody } from '#web-admin/http/endpoint.js';
 import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';

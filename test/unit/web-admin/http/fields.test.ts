@@ -1,7 +1,7 @@
 /** Checks, for every form in the API contract, that invalid input gets an error that names the field and the fix. */
 import type { ContractKey } from '#web-admin/http/contract.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
-import { ROLES } from '#firmware-config/schema/roles.js';
+import { ROLES } from '#cluster/schema/roles.js';
 import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
 import { CONTRACT } from '#web-admin/manifests.js';

@@ -2,7 +2,7 @@ import { isAllowed } from '#web-admin/http/access.js';
 import type { ContractKey } from '#web-admin/http/contract.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { callerScopeOf, isInScope } from '#appliance/business/base/model/roles.js';
-import { ROLES } from '#firmware-config/schema/roles.js';
+import { ROLES } from '#cluster/schema/roles.js';
 import { EMPTY_CONTROL, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
 import { CONTRACT } from '#web-admin/manifests.js';

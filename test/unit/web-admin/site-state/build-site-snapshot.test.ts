@@ -1,5 +1,5 @@
 import type { ControlEntry, ControlSnapshot, ControlTrunk } from '#cluster/contracts/call-control-status.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { callerScopeOf } from '#appliance/business/base/model/roles.js';
 import { decideReadOnly } from '#web-admin/site-state/model/decide-read-only.js';

@@ -2,7 +2,7 @@ import type { RequestListener } from 'node:http';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { isOperatingError } from '#cluster/base/errors.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { HttpsPeers } from '#web-admin/site-state/https-peers.js';
 import { makeHospitalCertificate } from '#test/support/panel/loopback-certificate.js';

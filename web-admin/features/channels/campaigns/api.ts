@@ -12,7 +12,7 @@ import {
   CONTACT_BARS,
   RECIPIENT_RESULTS,
   RECIPIENT_STATES,
-} from '#firmware-config/schema/campaign-states.js';
+} from '#cluster/schema/campaign-states.js';
 import { AGENT_ROLES, OUTCOME_READERS } from '#appliance/business/base/model/roles.js';
 import { Done, IdParams, type Endpoint } from '#web-admin/http/endpoint.js';
 import { RECIPIENTS_MAX } from './model/limits.js';

@@ -1,7 +1,7 @@
 /** API contract for the web chat's settings. Patients use the public listener, never this API. */
 import Type from 'typebox';
 import { editedSettings, frozen, nullable } from '#appliance/business/base/schemas.js';
-import { ChatSettingsSchema } from '#firmware-config/schema/chat.js';
+import { ChatSettingsSchema } from '#cluster/schema/chat.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { CONFIG_BYTES_MAX, Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { CHAT_VIEWERS } from './model/roles.js';

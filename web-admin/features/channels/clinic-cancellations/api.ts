@@ -1,7 +1,7 @@
 /** API contract for clinic cancellations. Once started, one is read and controlled as a campaign. */
 import Type from 'typebox';
 import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
-import { CAMPAIGN_CHANNELS, SESSION_PARTS } from '#firmware-config/schema/campaign-states.js';
+import { CAMPAIGN_CHANNELS, SESSION_PARTS } from '#cluster/schema/campaign-states.js';
 import { Done, IdParams, type Endpoint } from '#web-admin/http/endpoint.js';
 import { REMINDER_MANAGERS } from '../campaigns/model/roles.js';
 

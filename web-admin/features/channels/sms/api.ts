@@ -1,8 +1,8 @@
 /** API contract for SMS. The business process does the work. */
 import Type from 'typebox';
 import { editedSettings, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
-import { SMS_PURPOSES, SMS_STATES } from '#firmware-config/schema/sms-states.js';
-import { SmsSettingsSchema } from '#firmware-config/schema/sms.js';
+import { SMS_PURPOSES, SMS_STATES } from '#cluster/schema/sms-states.js';
+import { SmsSettingsSchema } from '#cluster/schema/sms.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { CONFIG_BYTES_MAX, Done, IdParams, type Endpoint } from '#web-admin/http/endpoint.js';
 import { SMS_READERS, SMS_SENDERS, SMS_VIEWERS } from './model/roles.js';

@@ -2,8 +2,8 @@
 import Type from 'typebox';
 import { editedSettings, nullable, strict } from '#appliance/business/base/schemas.js';
 import type { SurgeStatus } from '#cluster/contracts/surge.js';
-import { count } from '#firmware-config/schema/fields.js';
-import { SurgePlanSchema } from '#firmware-config/schema/surge.js';
+import { count } from '#cluster/schema/fields.js';
+import { SurgePlanSchema } from '#cluster/schema/surge.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { CONFIG_BYTES_MAX, Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { SURGE_MANAGERS } from './model/roles.js';

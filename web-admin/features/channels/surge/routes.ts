@@ -1,6 +1,6 @@
 /** Routes for the surge plan. */
 import { maskNumber } from '#cluster/base/masks.js';
-import type { SurgePlan } from '#firmware-config/schema/surge.js';
+import type { SurgePlan } from '#cluster/schema/surge.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { withWordingApproval } from '#web-admin/http/approve-wording.js';

@@ -2,7 +2,7 @@
 import Type from 'typebox';
 import { editedSettings, frozen, nullable } from '#appliance/business/base/schemas.js';
 import { SurveyFilter, SurveyResponse, SurveyResults } from '#appliance/business/channels/surveys/schemas.js';
-import { SurveySettingsSchema } from '#firmware-config/schema/surveys.js';
+import { SurveySettingsSchema } from '#cluster/schema/surveys.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { CONFIG_BYTES_MAX, type Endpoint } from '#web-admin/http/endpoint.js';
 import { contactParams } from '../../telephony/calls/api.js';

@@ -1,7 +1,7 @@
 /** API contract for the versioned call-handling settings and the site's fixed setup. */
 import Type, { type Static } from 'typebox';
 import { strict } from '#appliance/business/base/schemas.js';
-import { SettingsSchema, type Settings } from '#firmware-config/schema/settings.js';
+import { SettingsSchema, type Settings } from '#cluster/schema/settings.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { CONFIG_BYTES_MAX, VIEWERS, type Endpoint } from '#web-admin/http/endpoint.js';
 import { insteadOf, version, versionsOf, VersionView } from '../../platform/config-versions/api.js';

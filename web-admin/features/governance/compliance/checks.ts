@@ -3,7 +3,7 @@ import type { SharingFact } from '#appliance/business/governance/sharing/schemas
 import type { AuditReport } from '#cluster/audit/audit-port.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import { findForbiddenCombination } from '#firmware-config/schema/roles.js';
+import { findForbiddenCombination } from '#cluster/schema/roles.js';
 import type { Operation } from '#ops/runner/plan.js';
 import { isApiClient } from '#appliance/business/base/model/roles.js';
 import type { Alarm } from '#web-admin/site-state/site-snapshot.js';

@@ -21,8 +21,8 @@ import {
   SIGNER_RELATIONS,
   VERIFICATION_RESULTS,
   VERIFIED_BYTES_MAX,
-} from '#firmware-config/schema/consent-types.js';
-import { ConsentSettingsSchema } from '#firmware-config/schema/consents.js';
+} from '#cluster/schema/consent-types.js';
+import { ConsentSettingsSchema } from '#cluster/schema/consents.js';
 import { AGENT_ROLES, OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { CONFIG_BYTES_MAX, type Endpoint } from '#web-admin/http/endpoint.js';
 import {

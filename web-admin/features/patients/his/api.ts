@@ -2,7 +2,7 @@
 import Type, { type Static } from 'typebox';
 import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { SLICE_BASE64_LENGTH } from '#cluster/contracts/his-bulk.js';
-import { INTERFACE_USES, InterfaceSchema } from '#firmware-config/schema/interfaces.js';
+import { INTERFACE_USES, InterfaceSchema } from '#cluster/schema/interfaces.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { CONFIG_BYTES_MAX, Done, IdParams, type Endpoint } from '#web-admin/http/endpoint.js';
 import { FULL_MESSAGE_READERS, INTERFACE_VIEWERS, MASKED_MESSAGE_READERS } from './model/roles.js';

@@ -1,7 +1,7 @@
 /** Routes for the HIS interfaces, their message log and their outbox. */
 import { admit } from '#appliance/business/patients/access/index.js';
-import { HL7_PORTS } from '#firmware-config/schema/hl7-ports.js';
-import type { InterfaceConfig, InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
+import { HL7_PORTS } from '#cluster/schema/hl7-ports.js';
+import type { InterfaceConfig, InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';

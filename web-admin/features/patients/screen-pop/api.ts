@@ -4,7 +4,7 @@ import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
 import { flag, frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
 import { ContactView, NoteDraft, NoteView } from '#appliance/business/patients/screen-pop/schemas.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
-import { RISK_LISTS } from '#firmware-config/schema/risk.js';
+import { RISK_LISTS } from '#cluster/schema/risk.js';
 import { callParams, contactParams } from '../../telephony/calls/api.js';
 import { ACCESS_STATES, PURPOSES } from './model/record-grants.js';
 

@@ -1,7 +1,7 @@
 /** API contract for accounts and their confirmation. */
 import Type, { type Static } from 'typebox';
 import { flag, nullable, strict, text } from '#appliance/business/base/schemas.js';
-import { ROLES } from '#firmware-config/schema/roles.js';
+import { ROLES } from '#cluster/schema/roles.js';
 import { APPROVAL_READERS } from '#web-admin/auth/model/approval-actions.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { accountName, AccountView, newPassword } from '../login/api.js';

@@ -3,7 +3,7 @@ import { requestErrors } from '#cluster/base/request-errors.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { Identity } from '#web-admin/auth/identity.js';
-import { findForbiddenCombination } from '#firmware-config/schema/roles.js';
+import { findForbiddenCombination } from '#cluster/schema/roles.js';
 import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
 import { describeChange } from '#web-admin/auth/account-changes.js';
 import { hashApiKey, generateApiKey } from '#web-admin/auth/api-keys.js';

@@ -5,7 +5,7 @@ import { maskNumber } from '#cluster/base/masks.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import type { ControlConfig, ControlDryRun, ConfigVersion } from '#cluster/contracts/call-control-config.js';
 import { listDialablePremium } from '#firmware-config/preflight/decide-number-problems.js';
-import type { Routing } from '#firmware-config/schema/routing.js';
+import type { Routing } from '#cluster/schema/routing.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { queryAllNodes } from '#web-admin/http/primary-site-commands.js';
 import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';

@@ -3,7 +3,7 @@ import type { OperatingError } from '#cluster/base/errors.js';
 import type { Client } from '#cluster/base/contract.js';
 import type { HostSummary, MembershipContract } from '#cluster/contracts/membership.js';
 import type { UpgradeContract, UpgradeStatus } from '#cluster/contracts/upgrade.js';
-import { compareVersions } from '#ops/package/release.js';
+import { compareVersions } from '#ops/release/release.js';
 import { upgradeErrors } from '#ops/upgrade/errors.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { findFaults, type DrillSite } from '../drills/drill-site.js';

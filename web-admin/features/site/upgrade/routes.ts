@@ -2,7 +2,7 @@
 import { isOperatingError } from '#cluster/base/errors.js';
 import { createClient } from '#cluster/base/contract.js';
 import { membershipErrors } from '#ops/membership/errors.js';
-import { compareVersions } from '#ops/package/release.js';
+import { compareVersions } from '#ops/release/release.js';
 import { runnerErrors } from '#ops/runner/errors.js';
 import { isFinished } from '#ops/runner/plan.js';
 import { upgradeErrors } from '#ops/upgrade/errors.js';

@@ -1,7 +1,7 @@
 /** API contract for agents, seat assignments and the logged-in user's own seat. */
 import Type from 'typebox';
 import { flag, strict, text } from '#appliance/business/base/schemas.js';
-import { AgentSchema } from '#firmware-config/schema/telephony.js';
+import { AgentSchema } from '#cluster/schema/telephony.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { AGENT_MANAGERS } from '#appliance/business/base/model/supervised.js';

@@ -1,9 +1,9 @@
 /** API contract for IVR flows. All flows of a site form one versioned configuration. */
 import Type, { type Static } from 'typebox';
 import { frozen, nullable, strict } from '#appliance/business/base/schemas.js';
-import type { Flows } from '#firmware-config/flows/model/flow-types.js';
-import { id } from '#firmware-config/schema/fields.js';
-import { FlowsConfigSchema } from '#firmware-config/schema/flows.js';
+import type { Flows } from '#cluster/rules/flows/model/flow-types.js';
+import { id } from '#cluster/schema/fields.js';
+import { FlowsConfigSchema } from '#cluster/schema/flows.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { CONFIG_BYTES_MAX, Done, VIEWERS, type Endpoint } from '#web-admin/http/endpoint.js';
 import { insteadOf, version, versionsOf, VersionView } from '../../platform/config-versions/api.js';

@@ -1,9 +1,9 @@
 /** API contract for phones, trunks, media networks and provisioning. Only POST requests return secrets. */
 import Type, { type Static } from 'typebox';
 import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
-import { DeviceOptionsSchema, PhoneInputSchema, TrunkInputSchema } from '#firmware-config/schema/devices.js';
-import { address, flag } from '#firmware-config/schema/fields.js';
-import { SeatSchema } from '#firmware-config/schema/telephony.js';
+import { DeviceOptionsSchema, PhoneInputSchema, TrunkInputSchema } from '#cluster/schema/devices.js';
+import { address, flag } from '#cluster/schema/fields.js';
+import { SeatSchema } from '#cluster/schema/telephony.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { CONFIG_BYTES_MAX, Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { version, VersionView } from '../../platform/config-versions/api.js';

@@ -3,13 +3,13 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Static, TObject } from 'typebox';
 import { isOperatingError, OperatingError } from '#cluster/base/errors.js';
 import type { PhoneSecrets } from '#cluster/contracts/call-control-devices.js';
-import { TELEPHONY_DEFAULTS } from '#firmware-config/schema/telephony-defaults.js';
+import { TELEPHONY_DEFAULTS } from '#cluster/schema/telephony-defaults.js';
 import {
   PhoneInputSchema,
   TrunkInputSchema,
   type DeviceChange,
   type DeviceOptions,
-} from '#firmware-config/schema/devices.js';
+} from '#cluster/schema/devices.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';

@@ -1,7 +1,7 @@
 /** Reads the built-in prompts from this node's files. */
 import { readdir, readFile, stat } from 'node:fs/promises';
-import { allPrompts } from '#firmware-config/speech/model/prompt-catalogue.js';
-import type { VoiceIndex } from '#firmware-config/speech/voice.js';
+import { allPrompts } from '#cluster/rules/speech/model/prompt-catalogue.js';
+import type { VoiceIndex } from '#cluster/rules/speech/voice.js';
 import { wavLengthMs } from '#ops/prompts/wav.js';
 import type { PromptView } from './api.js';
 import type { PromptName } from './prompt-port.js';

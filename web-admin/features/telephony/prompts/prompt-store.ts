@@ -11,8 +11,8 @@ import { hashedCollection, type FilePeers } from '#cluster/files/hashed-files.js
 import { pullFile } from '#cluster/files/replicate.js';
 import { AGAIN, IDLE, JobRunner, type Changes } from '#cluster/jobs/job.js';
 import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
-import { sayOf } from '#firmware-config/flows/model/flow-steps.js';
-import type { Flow } from '#firmware-config/flows/model/flow-types.js';
+import { sayOf } from '#cluster/rules/flows/model/flow-steps.js';
+import type { Flow } from '#cluster/rules/flows/model/flow-types.js';
 import { readWav, wavLengthMs, writeWav } from '#ops/prompts/wav.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { PromptView } from './api.js';

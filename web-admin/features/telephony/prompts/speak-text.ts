@@ -1,7 +1,7 @@
 /** Turns the text of a typed prompt into audio. */
 import type { Clock } from '#cluster/base/clock.js';
-import type { TextToken } from '#firmware-config/speech/model/read-text.js';
-import { Voice } from '#firmware-config/speech/voice.js';
+import type { TextToken } from '#cluster/rules/speech/model/read-text.js';
+import { Voice } from '#cluster/rules/speech/voice.js';
 import { listReadings, readChinese } from '#ops/prompts/dictionary.js';
 import { speakEnglish } from '#ops/prompts/english.js';
 import { writeWav } from '#ops/prompts/wav.js';

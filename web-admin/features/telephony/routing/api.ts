@@ -1,7 +1,7 @@
 /** API contract for the versioned routing configuration. */
 import Type, { type Static } from 'typebox';
 import { frozen, nullable, strict } from '#appliance/business/base/schemas.js';
-import { RoutingConfigSchema } from '#firmware-config/schema/routing.js';
+import { RoutingConfigSchema } from '#cluster/schema/routing.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { CONFIG_BYTES_MAX, type Endpoint } from '#web-admin/http/endpoint.js';
 import { insteadOf, version, versionsOf, VersionView } from '../../platform/config-versions/api.js';

@@ -16,7 +16,7 @@ import {
   RegistryInput,
   revision,
 } from '#appliance/business/workforce/qualifications/schemas.js';
-import { OVERRIDE_HOURS_MAX, REGISTRY_RESULTS } from '#firmware-config/schema/qualifications.js';
+import { OVERRIDE_HOURS_MAX, REGISTRY_RESULTS } from '#cluster/schema/qualifications.js';
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.js';

@@ -12,7 +12,7 @@ import type {
   SessionChoice,
 } from '#cluster/contracts/clinic-cancellations.js';
 import type { Appointment } from '#cluster/contracts/patient.js';
-import { isMobileNumber } from '#firmware-config/sms/model/sms-text.js';
+import { isMobileNumber } from '#cluster/rules/sms/model/sms-text.js';
 import { businessErrors } from '../../../errors.js';
 import type { PatientSchedule } from '../../../patients/access/outreach-index.js';
 import { isOpen, present } from '../../../patients/his/records.js';

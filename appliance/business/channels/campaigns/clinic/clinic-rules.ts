@@ -5,8 +5,8 @@
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { CampaignSettings, CancelledSession } from '#cluster/contracts/campaigns.js';
 import type { Appointment, Slot } from '#cluster/contracts/patient.js';
-import type { RecipientResult } from '#firmware-config/schema/campaign-states.js';
-import { isMobileNumber } from '#firmware-config/sms/model/sms-text.js';
+import type { RecipientResult } from '#cluster/schema/campaign-states.js';
+import { isMobileNumber } from '#cluster/rules/sms/model/sms-text.js';
 import { isOpen } from '../../../patients/his/records.js';
 import type { Recipient } from '../recipient-store.js';
 

@@ -1,5 +1,5 @@
 /** The outcome of a clinic cancellation for one appointment. Pure. */
-import type { RecipientResult, RecipientState } from '#firmware-config/schema/campaign-states.js';
+import type { RecipientResult, RecipientState } from '#cluster/schema/campaign-states.js';
 
 /** All but `pending` are final. `notNeeded`: the patient has died or has another appointment, or the notice was withdrawn. */
 export const NOTICE_OUTCOMES = ['pending', 'acknowledged', 'unreachable', 'notNeeded'] as const;

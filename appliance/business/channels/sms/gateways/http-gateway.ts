@@ -3,8 +3,8 @@ import { randomUUID } from 'node:crypto';
 import type { Clock } from '#cluster/base/clock.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import { failureOf, findJson, HttpError, sendHttp } from '#cluster/outbound/http.js';
-import { fillVariables } from '#firmware-config/sms/model/sms-text.js';
-import type { SmsSettings } from '#firmware-config/schema/sms.js';
+import { fillVariables } from '#cluster/rules/sms/model/sms-text.js';
+import type { SmsSettings } from '#cluster/schema/sms.js';
 import { planAliyun, planTencent, type PlannedRequest } from './cloud-requests.js';
 import {
   DELIVERED,

@@ -5,8 +5,8 @@ import type { Clock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import { encodeParts, findPart, receiptTextOf, textOf } from '../../../base/smpp/smpp-text.js';
-import type { SmsGatewaySettings } from '#firmware-config/schema/sms.js';
-import { splitSms } from '#firmware-config/sms/model/sms-text.js';
+import type { SmsGatewaySettings } from '#cluster/schema/sms.js';
+import { splitSms } from '#cluster/rules/sms/model/sms-text.js';
 import { SmppSession } from './smpp-session.js';
 import {
   DELIVERED,

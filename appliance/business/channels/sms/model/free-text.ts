@@ -1,5 +1,5 @@
 /** Tells a sender's own words from the values of an approved template. Pure. */
-import { fillVariables } from '#firmware-config/sms/model/sms-text.js';
+import { fillVariables } from '#cluster/rules/sms/model/sms-text.js';
 
 /** Enough for a name, a date or a room. Aliyun allows a variable as much. */
 const VALUE_LENGTH_MAX = 35;

@@ -1,6 +1,6 @@
 /** Decides when the surge plan starts and ends. */
 import type { QueueLoad, Surge, SurgeLoad } from '#cluster/contracts/surge.js';
-import type { SurgePlan } from '#firmware-config/schema/surge.js';
+import type { SurgePlan } from '#cluster/schema/surge.js';
 
 export interface LoadTrend {
   readonly load: SurgeLoad;

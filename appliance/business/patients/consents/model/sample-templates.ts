@@ -1,5 +1,5 @@
 /** Starting points for a hospital's own templates. No lawyer has reviewed them. */
-import type { ConsentText } from '#firmware-config/schema/consents.js';
+import type { ConsentText } from '#cluster/schema/consents.js';
 
 export const SAMPLE_TEMPLATES: Readonly<Record<string, ConsentText>> = {
   'informed-consent': {

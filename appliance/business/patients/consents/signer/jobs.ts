@@ -2,8 +2,8 @@
 import type { Consent, PdfVerification, SignedPdf } from '#cluster/contracts/consents.js';
 import type { Refusal } from '#cluster/outbound/connector.js';
 import type { OutboundPolicy } from '#cluster/outbound/policy.js';
-import type { DocumentKind } from '#firmware-config/schema/consent-types.js';
-import type { ConsentSettings } from '#firmware-config/schema/consents.js';
+import type { DocumentKind } from '#cluster/schema/consent-types.js';
+import type { ConsentSettings } from '#cluster/schema/consents.js';
 import type { DemoSigningCa } from '#firmware-config/secrets/demo-signing-ca.js';
 
 export interface SigningConfig {

@@ -2,7 +2,7 @@
 import { dateTimeText } from '#cluster/base/calendar.js';
 import type { Consent, ConsentEvent } from '#cluster/contracts/consents.js';
 import { createPdf, MARGIN } from '#cluster/pdf/create-pdf.js';
-import { SIGNATURE_PAD, type ConsentEventKind } from '#firmware-config/schema/consent-types.js';
+import { SIGNATURE_PAD, type ConsentEventKind } from '#cluster/schema/consent-types.js';
 import { PATIENT_TEXTS } from '../patient-texts.js';
 import type { SignJob } from './jobs.js';
 

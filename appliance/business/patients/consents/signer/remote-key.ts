@@ -2,7 +2,7 @@
 import { createHash, X509Certificate } from 'node:crypto';
 import type { Connector } from '#cluster/outbound/connector.js';
 import { basicAuthorization, findJson, sendHttp } from '#cluster/outbound/http.js';
-import type { ConsentSettings } from '#firmware-config/schema/consents.js';
+import type { ConsentSettings } from '#cluster/schema/consents.js';
 import { OID, signatureAlgorithmOf } from './cms.js';
 import { DeniedError } from './jobs.js';
 import type { SigningKey } from './signing-key.js';

@@ -2,7 +2,7 @@
 import { Attribute, SignedAndUnsignedAttributes, type ContentInfo } from 'pkijs';
 import type { SignedPdf } from '#cluster/contracts/consents.js';
 import type { Connector } from '#cluster/outbound/connector.js';
-import type { ConsentSettings } from '#firmware-config/schema/consents.js';
+import type { ConsentSettings } from '#cluster/schema/consents.js';
 import { OID, signCms, toContentInfo, toDer } from './cms.js';
 import type { SigningConfig, SignJob } from './jobs.js';
 import { layOutDocument } from './lay-out-document.js';

@@ -1,7 +1,7 @@
 /** Signs with a key in a PKCS#11 token. This must not be the key vault's token. */
 import { createHash } from 'node:crypto';
 import { describeErrorChain } from '#cluster/base/errors.js';
-import type { ConsentSettings } from '#firmware-config/schema/consents.js';
+import type { ConsentSettings } from '#cluster/schema/consents.js';
 import { DeniedError } from './jobs.js';
 import { isRsa, parseCertificates, type SigningKey } from './signing-key.js';
 

@@ -14,7 +14,7 @@ import { withoutAttachments } from '../../../base/hl7/attachments.js';
 import { decodeMessage, decodeText, readEnvelope } from '../../../base/hl7/charset.js';
 import { Hl7Error } from '../../../base/hl7/message.js';
 import { Timestamps } from '../../../base/hl7/timestamp.js';
-import type { InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { businessErrors } from '../../../errors.js';
 import { parseTime, readPatient } from '../fhir/read-resources.js';

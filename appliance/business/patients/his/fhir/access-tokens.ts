@@ -2,7 +2,7 @@
 import type { Clock } from '#cluster/base/clock.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import { basicAuthorization, findJson } from '#cluster/outbound/http.js';
-import type { InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import { HisError, type Exchange } from '../his-adapter.js';
 import { describeResponse, sendToHis } from '../http/his-request.js';
 

@@ -10,7 +10,7 @@ import type {
   Report,
   Slot,
 } from '#cluster/contracts/patient.js';
-import type { InterfaceOfKind, InterfaceUse } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceOfKind, InterfaceUse } from '#cluster/schema/interfaces.js';
 import {
   HisError,
   CHANGE_FEEDS,

@@ -1,6 +1,6 @@
 /** Asks a FHIR server for the patients, encounters and conditions that have changed (ADR 99). */
 import { fieldsOf, type Fields } from '#cluster/base/json.js';
-import type { InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import {
   EntryError,
   HisError,

@@ -10,7 +10,7 @@ import {
   type HttpRequest,
   type HttpResponse,
 } from '#cluster/outbound/http.js';
-import type { InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import { HisError, type Exchange } from '../his-adapter.js';
 import { describeResponse, sendToHis } from '../http/his-request.js';
 import { present } from '../records.js';

@@ -4,7 +4,7 @@
  */
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { Appointment, Medication, Patient, Report, Slot } from '#cluster/contracts/patient.js';
-import type { InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import {
   EntryError,
   HisError,

@@ -2,7 +2,7 @@
 import { isDay, utcDayOf } from '#cluster/base/calendar.js';
 import { findResidentId } from '#cluster/base/written-text.js';
 import type { Medication, Report } from '#cluster/contracts/patient.js';
-import type { InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import { EntryError, IdentityError, type StatedPatient, type Tally } from '../his-adapter.js';
 import { present, readDeath, readDemographics, REGION_CODE, REPORT_LENGTH_MAX, shorten } from '../records.js';
 import type { Answer } from './answer.js';

@@ -5,7 +5,7 @@ import type { Appointment, Patient } from '#cluster/contracts/patient.js';
 import { Hl7Error, type Message, type Segment } from '../../../base/hl7/message.js';
 import { listenMllp, type MllpServer, type MllpServerOptions } from '../../../base/hl7/mllp-server.js';
 import { Timestamps } from '../../../base/hl7/timestamp.js';
-import type { InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import {
   HisError,
   IdentityError,

@@ -14,7 +14,7 @@ import {
 import { Hl7Error, type Message } from '../../../base/hl7/message.js';
 import { FRAME_BYTES_MAX, type Frame } from '../../../base/hl7/mllp-frames.js';
 import { Timestamps } from '../../../base/hl7/timestamp.js';
-import type { InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import { IdentityError, type InboundSink } from '../his-adapter.js';
 import { describeType, readEvents } from './read-events.js';
 import type { Dialect } from './read-records.js';

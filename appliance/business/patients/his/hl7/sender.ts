@@ -16,7 +16,7 @@ import { Hl7Error, segment, type Message } from '../../../base/hl7/message.js';
 import { MllpConnection } from '../../../base/hl7/mllp-client.js';
 import type { Timestamps } from '../../../base/hl7/timestamp.js';
 import type { Connector } from '#cluster/outbound/connector.js';
-import type { InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import { HisError, type Exchange } from '../his-adapter.js';
 import type { Request } from './requests.js';
 

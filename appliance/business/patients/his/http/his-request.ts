@@ -1,7 +1,7 @@
 /** What the FHIR, SOAP and JSON adapters add to an HTTP request: the interface's certificates and `HisError`. */
 import type { Connector } from '#cluster/outbound/connector.js';
 import { HttpError, sendHttp, type HttpRequest, type HttpResponse } from '#cluster/outbound/http.js';
-import type { InterfaceConfig } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceConfig } from '#cluster/schema/interfaces.js';
 import { HisError } from '../his-adapter.js';
 
 /** Formats a response for the message log. */

@@ -1,7 +1,7 @@
 /** Sends the JSON requests of an IVR flow's HTTP request step. */
 import type { Connector } from '#cluster/outbound/connector.js';
 import { failureOf, findJson, isSuccess } from '#cluster/outbound/http.js';
-import type { InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import { HisError, type Exchange, type HisAdapter, type WriteExchange } from '../his-adapter.js';
 import { describeResponse, sendToHis } from './his-request.js';
 

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import type { InterfaceList } from '#cluster/contracts/business.js';
 import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
-import type { InterfaceConfig } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceConfig } from '#cluster/schema/interfaces.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { describeNewDestination, listChangedFields, showUrl } from '../../../base/new-destination.js';
 import { StoredSettings } from '../../../base/stored-settings.js';

@@ -11,7 +11,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
 import type { InterfaceStatus, InterfaceTest } from '#cluster/contracts/business.js';
-import type { InterfaceConfig } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceConfig } from '#cluster/schema/interfaces.js';
 import { Deadline } from '../../../base/deadline.js';
 import {
   HisError,

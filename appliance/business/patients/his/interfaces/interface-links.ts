@@ -1,7 +1,7 @@
 /** Runs the enabled interfaces. A change replaces only the interface that it concerns. */
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { InterfaceTest } from '#cluster/contracts/business.js';
-import type { InterfaceConfig, InterfaceUse } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceConfig, InterfaceUse } from '#cluster/schema/interfaces.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { HisError, type AdapterContext, type HisAdapter, type InboundMessage } from '../his-adapter.js';
 import type { InputCounts } from '../review/input-counts.js';

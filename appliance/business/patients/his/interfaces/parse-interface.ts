@@ -1,8 +1,8 @@
 /** Validates the config of one interface, on its own and against the others. */
 import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
-import { InterfaceSchema, type InterfaceConfig } from '#firmware-config/schema/interfaces.js';
-import { checkAgainstSchema } from '#firmware-config/validate/check-schema.js';
-import { invalidConfig, type Problem } from '#firmware-config/schema/problems.js';
+import { InterfaceSchema, type InterfaceConfig } from '#cluster/schema/interfaces.js';
+import { checkAgainstSchema } from '#cluster/schema/check-schema.js';
+import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 import { checkSoap } from '../soap/check-soap.js';
 
 /** Returns every URL and host in a config. */

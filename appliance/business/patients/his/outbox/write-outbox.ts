@@ -11,7 +11,7 @@ import type { OutboxEntry } from '#cluster/contracts/business.js';
 import type { Appointment, ConsentRecord } from '#cluster/contracts/patient.js';
 import { JobRunner } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import type { InterfaceUse } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceUse } from '#cluster/schema/interfaces.js';
 import { Deadline } from '../../../base/deadline.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import type { PatientMessagesPort } from '../../../base/sms-port.js';

@@ -4,7 +4,7 @@
  */
 import type { Freshness } from '#cluster/contracts/business.js';
 import type { Patient } from '#cluster/contracts/patient.js';
-import type { InterfaceUse } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceUse } from '#cluster/schema/interfaces.js';
 import type { Deadline } from '../../../base/deadline.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import {

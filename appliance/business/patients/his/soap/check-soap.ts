@@ -1,8 +1,8 @@
 /** Checks the templates and XPath expressions of a SOAP interface before it is saved. */
 import { Timestamps } from '../../../base/hl7/timestamp.js';
-import { COMMON_PLACEHOLDERS, SOAP_OPERATIONS } from '#firmware-config/schema/soap-operations.js';
-import type { InterfaceUse } from '#firmware-config/schema/interfaces.js';
-import type { Problem } from '#firmware-config/schema/problems.js';
+import { COMMON_PLACEHOLDERS, SOAP_OPERATIONS } from '#cluster/schema/soap-operations.js';
+import type { InterfaceUse } from '#cluster/schema/interfaces.js';
+import type { Problem } from '#cluster/schema/problems.js';
 import type { SoapConfig, SoapOperation } from './soap-client.js';
 import { listPlaceholders, renderRequest } from './template.js';
 import { parseXml, selectNodes, selectText } from './xml.js';

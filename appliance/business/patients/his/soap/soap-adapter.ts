@@ -1,7 +1,7 @@
 /** The adapter for integration platforms with a SOAP or XML interface (docs/integrator/soap.md). */
 import type { Appointment, Patient, Slot } from '#cluster/contracts/patient.js';
 import { Timestamps } from '../../../base/hl7/timestamp.js';
-import type { SoapOperationName } from '#firmware-config/schema/soap-operations.js';
+import type { SoapOperationName } from '#cluster/schema/soap-operations.js';
 import {
   HisError,
   type AdapterContext,

@@ -1,5 +1,5 @@
 /** The life cycle of an article's versions, and who may do what. Pure. */
-import type { Role } from '#firmware-config/schema/roles.js';
+import type { Role } from '#cluster/schema/roles.js';
 
 /** Roles that write and review articles. */
 export const ARTICLE_EDITORS = ['supervisor', 'dutyManager', 'pharmacist'] as const satisfies readonly Role[];

@@ -1,5 +1,5 @@
 /** Who may work with tickets, and when a ticket is due. Pure. */
-import type { Role } from '#firmware-config/schema/roles.js';
+import type { Role } from '#cluster/schema/roles.js';
 import { AGENT_ROLES } from '../../../base/model/roles.js';
 import type { TicketSummary } from '../schemas.js';
 

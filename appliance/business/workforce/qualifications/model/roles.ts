@@ -1,5 +1,5 @@
 /** Who may see and change licences and training. Pure. */
-import type { Role } from '#firmware-config/schema/roles.js';
+import type { Role } from '#cluster/schema/roles.js';
 
 /** Roles that verify licences and maintain courses. A supervisor does so only for the agents of own departments. */
 export const VERIFIERS = [

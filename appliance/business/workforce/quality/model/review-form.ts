@@ -1,5 +1,5 @@
 /** The quality review form and its score. Pure. */
-import type { Role } from '#firmware-config/schema/roles.js';
+import type { Role } from '#cluster/schema/roles.js';
 
 /** Agents see only their own reviews. */
 export const REVIEW_READERS = ['supervisor', 'dutyManager', 'agent'] as const satisfies readonly Role[];

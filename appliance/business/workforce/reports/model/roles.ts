@@ -1,5 +1,5 @@
 /** Who may read reports. Each sees the departments whose CDRs the account may see. */
-import type { Role } from '#firmware-config/schema/roles.js';
+import type { Role } from '#cluster/schema/roles.js';
 
 export const REPORT_READERS = [
   'supervisor',

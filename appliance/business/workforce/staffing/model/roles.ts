@@ -1,4 +1,4 @@
-import type { Role } from '#firmware-config/schema/roles.js';
+import type { Role } from '#cluster/schema/roles.js';
 
 /** Roles that may see forecasts, rosters and routing suggestions. `mayManageAgent` decides whose shifts they may change. */
 export const PLANNERS = ['supervisor', 'dutyManager', 'operations'] as const satisfies readonly Role[];

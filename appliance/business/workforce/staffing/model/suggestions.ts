@@ -1,6 +1,6 @@
 /** Derives routing suggestions from past calls, and applies one to a routing config. Pure. */
 import { sum } from '#cluster/base/lists.js';
-import type { Routing } from '#firmware-config/schema/routing.js';
+import type { Routing } from '#cluster/schema/routing.js';
 
 /** The calls that share a first department, an enquiry type and a result. */
 export interface CallGroup {

@@ -3,7 +3,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { TriageModelFeature } from '#appliance/business/telephony/triage-model/feature.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
-import { TRIAGE_DEADLINE_MS, triageWithModel } from '#firmware-config/intent/triage-client.js';
+import { TRIAGE_DEADLINE_MS, triageWithModel } from '#cluster/rules/triage/triage-client.js';
 import { readings } from '#test/support/readings.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';

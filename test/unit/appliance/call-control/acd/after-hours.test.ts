@@ -1,7 +1,7 @@
 import type { CallEvent, CallState } from '#appliance/call-control/calls/model/call-types.js';
 import { AfterHours } from '#appliance/call-control/acd/after-hours.js';
 import { FakeClock } from '#cluster/base/clock.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { assert, spec } from '#test/support/spec.js';

@@ -4,8 +4,8 @@ import { readSeat } from '#appliance/call-control/replication/model/decode-live-
 import { SeatRegistry, type SeatRegistryOptions } from '#appliance/call-control/agents/seat-registry.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
-import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
+import { examplePin } from '#ops/tooling/lab/example-telephony.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { assert, spec } from '#test/support/spec.js';

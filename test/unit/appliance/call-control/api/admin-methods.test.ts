@@ -1,8 +1,8 @@
 import { adminMethods, type AdminParts } from '#appliance/call-control/api/admin-methods.js';
 import { openCall } from '#appliance/call-control/calls/model/next-call-state.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import type { TelephonySeat } from '#firmware-config/schema/telephony.js';
+import type { TelephonySeat } from '#cluster/schema/telephony.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { assert, spec } from '#test/support/spec.js';
 

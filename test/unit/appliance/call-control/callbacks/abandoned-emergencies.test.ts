@@ -1,6 +1,6 @@
 /** A flood of one-ring calls to the emergency number, against two linked nodes with four emergency seats. */
 import { FakeClock } from '#cluster/base/clock.js';
-import { examplePin } from '#firmware-config/defaults/example-telephony.js';
+import { examplePin } from '#ops/tooling/lab/example-telephony.js';
 import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
 import { assert, spec } from '#test/support/spec.js';
 

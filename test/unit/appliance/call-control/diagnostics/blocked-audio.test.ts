@@ -1,9 +1,9 @@
 import { applyRegister, DEFAULT_REGISTRAR_RULES } from '#appliance/call-control/agents/model/bindings.js';
 import { findBlockedAudio, listUnrepaired } from '#appliance/call-control/diagnostics/blocked-audio.js';
 import type { ControlRejectedMedia } from '#cluster/contracts/call-control-status.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import type { Telephony } from '#firmware-config/schema/telephony.js';
+import type { Telephony } from '#cluster/schema/telephony.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { assert, spec } from '#test/support/spec.js';
 

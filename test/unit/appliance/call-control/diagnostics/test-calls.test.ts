@@ -4,7 +4,7 @@ import { TestCalls, type TonePartyPort } from '#appliance/call-control/diagnosti
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { seededRng } from '#cluster/base/rng.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { FakeLegClaims } from '#test/support/fakes/fake-leg-claims.js';

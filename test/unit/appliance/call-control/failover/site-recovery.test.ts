@@ -5,8 +5,8 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import { openLog } from '#cluster/base/log.js';
 import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
 import type { CutOffCall, LoginRecord } from '#appliance/call-control/ports/site-recovery-port.js';
-import { examplePin } from '#firmware-config/defaults/example-telephony.js';
-import { HOSPITAL_FLOW } from '#firmware-config/flows/model/hospital-flow.js';
+import { examplePin } from '#ops/tooling/lab/example-telephony.js';
+import { HOSPITAL_FLOW } from '#cluster/rules/flows/model/hospital-flow.js';
 import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
 import { assert, spec } from '#test/support/spec.js';
 

@@ -1,8 +1,8 @@
 import type { IncomingCall } from '#appliance/call-control/ports/signalling-port.js';
 import { Peers } from '#appliance/call-control/inbound/caller-identification.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import type { TelephonyTrunk } from '#firmware-config/schema/telephony.js';
+import type { TelephonyTrunk } from '#cluster/schema/telephony.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { assert, spec } from '#test/support/spec.js';
 

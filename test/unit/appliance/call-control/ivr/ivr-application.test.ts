@@ -6,9 +6,9 @@ import { FakeClock } from '#cluster/base/clock.js';
 import type { SelfServiceContract } from '#cluster/contracts/business.js';
 import { createClient } from '#cluster/base/contract.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
-import { examplePin } from '#firmware-config/defaults/example-telephony.js';
-import type { Flow } from '#firmware-config/flows/model/flow-types.js';
-import { HOSPITAL_FLOW } from '#firmware-config/flows/model/hospital-flow.js';
+import { examplePin } from '#ops/tooling/lab/example-telephony.js';
+import type { Flow } from '#cluster/rules/flows/model/flow-types.js';
+import { HOSPITAL_FLOW } from '#cluster/rules/flows/model/hospital-flow.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
 import {

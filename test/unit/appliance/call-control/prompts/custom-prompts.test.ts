@@ -6,7 +6,7 @@ import { CustomPrompts } from '#appliance/call-control/prompts/custom-prompts.js
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { AUDIO_BYTES_MAX } from '#appliance/call-control/ports/media-port.js';
-import { aLawWav, HEAD_BYTES } from '#firmware-config/speech/a-law-wav.js';
+import { aLawWav, HEAD_BYTES } from '#cluster/rules/speech/a-law-wav.js';
 import { assert, spec } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 

@@ -1,7 +1,7 @@
 import { openCall } from '#appliance/call-control/calls/model/next-call-state.js';
 import type { CallState, Party } from '#appliance/call-control/calls/model/call-types.js';
 import { DestinationResolver } from '#appliance/call-control/routing/destination-resolver.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { assert, spec } from '#test/support/spec.js';

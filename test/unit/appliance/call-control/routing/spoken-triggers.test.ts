@@ -4,13 +4,13 @@ import type { CallState } from '#appliance/call-control/calls/model/call-types.j
 import { FakeClock } from '#cluster/base/clock.js';
 import type { Utterance } from '#cluster/contracts/speech.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
-import { examplePin } from '#firmware-config/defaults/example-telephony.js';
-import { HOSPITAL_FLOW } from '#firmware-config/flows/model/hospital-flow.js';
+import { examplePin } from '#ops/tooling/lab/example-telephony.js';
+import { HOSPITAL_FLOW } from '#cluster/rules/flows/model/hospital-flow.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
 import { assert, spec } from '#test/support/spec.js';
 import { createClient } from '#cluster/base/contract.js';
-import type { ModelOpinion } from '#firmware-config/intent/model/triage-types.js';
+import type { ModelOpinion } from '#cluster/rules/triage/model/triage-types.js';
 
 const MAIN = '01065129000';
 const IVR = '01065129100';

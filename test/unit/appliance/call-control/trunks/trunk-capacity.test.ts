@@ -3,8 +3,8 @@ import { openCall } from '#appliance/call-control/calls/model/next-call-state.js
 import { routeOverTrunk } from '#appliance/call-control/routing/destination-resolver.js';
 import { TrunkCapacity, type LinesInUse } from '#appliance/call-control/trunks/trunk-capacity.js';
 import { FakeClock } from '#cluster/base/clock.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
-import type { TelephonyTrunk } from '#firmware-config/schema/telephony.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
+import type { TelephonyTrunk } from '#cluster/schema/telephony.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { assert, spec } from '#test/support/spec.js';

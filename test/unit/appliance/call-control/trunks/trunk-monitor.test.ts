@@ -1,7 +1,7 @@
 import { TrunkMonitor } from '#appliance/call-control/trunks/trunk-monitor.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { assert, spec } from '#test/support/spec.js';

@@ -2,7 +2,7 @@ import type { OutgoingRegistration } from '#appliance/call-control/ports/signall
 import { TrunkRegistrar } from '#appliance/call-control/trunks/trunk-registration.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { assert, spec } from '#test/support/spec.js';

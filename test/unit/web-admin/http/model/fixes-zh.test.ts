@@ -1,17 +1,17 @@
 /** Checks that every field validation hint has a Chinese translation. */
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
-import { exampleTelephony } from '#firmware-config/defaults/example-telephony.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
+import { exampleTelephony } from '#ops/tooling/lab/example-telephony.js';
 import { checkTelephony } from '#firmware-config/validate/check-telephony.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
-import type { Problem } from '#firmware-config/schema/problems.js';
-import { FlowsConfigSchema } from '#firmware-config/schema/flows.js';
-import { RoutingConfigSchema } from '#firmware-config/schema/routing.js';
-import { InterfaceSchema } from '#firmware-config/schema/interfaces.js';
-import { SettingsSchema } from '#firmware-config/schema/settings.js';
-import { AgentSchema, SeatSchema } from '#firmware-config/schema/telephony.js';
+import type { Problem } from '#cluster/schema/problems.js';
+import { FlowsConfigSchema } from '#cluster/schema/flows.js';
+import { RoutingConfigSchema } from '#cluster/schema/routing.js';
+import { InterfaceSchema } from '#cluster/schema/interfaces.js';
+import { SettingsSchema } from '#cluster/schema/settings.js';
+import { AgentSchema, SeatSchema } from '#cluster/schema/telephony.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { assert, spec } from '#test/support/spec.js';
 import { CONTRACT } from '#web-admin/manifests.js';

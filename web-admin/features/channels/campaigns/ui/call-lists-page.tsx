@@ -2,7 +2,7 @@
 import { App, Button, Card, Empty, Space } from 'antd';
 import type { ReactNode } from 'react';
 import type { CallTask } from '#cluster/contracts/campaigns.ts';
-import type { AgentResult } from '#firmware-config/schema/campaign-states.ts';
+import type { AgentResult } from '#cluster/schema/campaign-states.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';

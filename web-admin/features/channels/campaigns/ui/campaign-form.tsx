@@ -9,7 +9,7 @@ import {
   CAMPAIGN_VARIABLES,
   LIST_COLUMNS,
   type CampaignKind,
-} from '#firmware-config/schema/campaign-states.ts';
+} from '#cluster/schema/campaign-states.ts';
 import type { Body } from '#web-admin/http/contract.ts';
 import { callApi, saveFile } from '#web-admin/ui/api.ts';
 import {

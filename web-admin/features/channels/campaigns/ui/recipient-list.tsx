@@ -6,7 +6,7 @@ import {
   RECIPIENT_STATES,
   type RecipientResult,
   type RecipientState,
-} from '#firmware-config/schema/campaign-states.ts';
+} from '#cluster/schema/campaign-states.ts';
 import { codeText } from '#web-admin/ui/i18n.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';

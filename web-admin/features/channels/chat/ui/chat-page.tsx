@@ -2,7 +2,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { Badge, Card, Flex, QRCode, Row, Space, Statistic, Typography } from 'antd';
 import { useState, type ReactNode } from 'react';
-import type { ChatSettings } from '#firmware-config/schema/chat.ts';
+import type { ChatSettings } from '#cluster/schema/chat.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { IntegerField, SelectField, SwitchField, TextAreaField, TextField } from '#web-admin/ui/fields.tsx';

@@ -8,7 +8,7 @@ import {
   type NoticeOutcome,
 } from '#appliance/business/channels/campaigns/model/notice-outcome.ts';
 import type { CampaignProgress, RecipientEntry } from '#cluster/contracts/campaigns.ts';
-import type { CampaignChannel } from '#firmware-config/schema/campaign-states.ts';
+import type { CampaignChannel } from '#cluster/schema/campaign-states.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, download } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';

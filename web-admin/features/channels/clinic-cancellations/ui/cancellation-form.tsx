@@ -3,7 +3,7 @@ import { Flex, Form, Tag } from 'antd';
 import type { ReactNode } from 'react';
 import { addDays, dayOf } from '#cluster/base/calendar.ts';
 import type { AffectedPatient, SessionChoice } from '#cluster/contracts/clinic-cancellations.ts';
-import { SESSION_PARTS } from '#firmware-config/schema/campaign-states.ts';
+import { SESSION_PARTS } from '#cluster/schema/campaign-states.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { CheckboxField, IntegerField, RadioField, SelectField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';

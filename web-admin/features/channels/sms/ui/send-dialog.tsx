@@ -1,13 +1,8 @@
 /** The dialog that fills in a template and previews the message. */
 import { Form } from 'antd';
 import { useState, type ReactNode } from 'react';
-import {
-  fillVariables,
-  listVariables,
-  splitSms,
-  withSignature,
-} from '#firmware-config/sms/model/sms-text.ts';
-import type { SmsSettings } from '#firmware-config/schema/sms.ts';
+import { fillVariables, listVariables, splitSms, withSignature } from '#cluster/rules/sms/model/sms-text.ts';
+import type { SmsSettings } from '#cluster/schema/sms.ts';
 import { SelectField, TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';

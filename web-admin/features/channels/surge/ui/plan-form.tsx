@@ -2,7 +2,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { Button, Form, Row } from 'antd';
 import { useState, type ReactNode } from 'react';
-import type { SurgePlan } from '#firmware-config/schema/surge.ts';
+import type { SurgePlan } from '#cluster/schema/surge.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { IntegerField, SelectField, SwitchField, TextField } from '#web-admin/ui/fields.tsx';

@@ -3,7 +3,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { Alert, Button, Card, Flex, Statistic, Tabs, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { ReserveAgentStatus, Surge, SurgeStatus } from '#cluster/contracts/surge.ts';
-import type { SurgePlan } from '#firmware-config/schema/surge.ts';
+import type { SurgePlan } from '#cluster/schema/surge.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { durationText, timeText } from '#web-admin/ui/clock.ts';

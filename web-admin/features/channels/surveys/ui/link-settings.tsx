@@ -1,7 +1,7 @@
 /** Edits where the form behind an SMS link runs, and when links are sent. */
 import { App, Button, Form, Row, Space } from 'antd';
 import type { ReactNode } from 'react';
-import type { SurveySettings } from '#firmware-config/schema/surveys.ts';
+import type { SurveySettings } from '#cluster/schema/surveys.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import {

@@ -1,6 +1,6 @@
 /** Lists exactly which survey data leaves the hospital, and who receives it. */
 import type { ReactNode } from 'react';
-import { OUTBOUND_FIELDS } from '#firmware-config/schema/survey-types.ts';
+import { OUTBOUND_FIELDS } from '#cluster/schema/survey-types.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';

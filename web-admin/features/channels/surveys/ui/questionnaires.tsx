@@ -2,8 +2,8 @@
 import { ArrowUpOutlined, DeleteOutlined, PlusOutlined } from '@ant-design/icons';
 import { Button, Card, Form, Input, Row } from 'antd';
 import type { ReactNode } from 'react';
-import { QUESTION_KINDS, QUESTIONS_MAX } from '#firmware-config/schema/survey-types.ts';
-import type { SurveySettings } from '#firmware-config/schema/surveys.ts';
+import { QUESTION_KINDS, QUESTIONS_MAX } from '#cluster/schema/survey-types.ts';
+import type { SurveySettings } from '#cluster/schema/surveys.ts';
 import { DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { Field, SelectField, TextField } from '#web-admin/ui/fields.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';

@@ -5,8 +5,8 @@ import type { SurveyFilter, SurveyResults, Tally } from '#appliance/business/cha
 import { dayOf, lastDays, periodOf } from '#cluster/base/calendar.ts';
 import { DAY_MS } from '#cluster/base/durations.ts';
 import { sum } from '#cluster/base/lists.ts';
-import { SURVEY_CHANNELS, type SurveyChannel } from '#firmware-config/schema/survey-types.ts';
-import type { Questionnaire } from '#firmware-config/schema/surveys.ts';
+import { SURVEY_CHANNELS, type SurveyChannel } from '#cluster/schema/survey-types.ts';
+import type { Questionnaire } from '#cluster/schema/surveys.ts';
 import { Chart } from '#web-admin/ui/chart.tsx';
 import { DaysPicker } from '#web-admin/ui/days-picker.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';

@@ -1,8 +1,8 @@
 /** Edits which contacts are surveyed, and which scores open a ticket. */
 import { Form, Row } from 'antd';
 import type { ReactNode } from 'react';
-import { SURVEY_CHANNELS } from '#firmware-config/schema/survey-types.ts';
-import type { SurveySettings } from '#firmware-config/schema/surveys.ts';
+import { SURVEY_CHANNELS } from '#cluster/schema/survey-types.ts';
+import type { SurveySettings } from '#cluster/schema/surveys.ts';
 import { IntegerField, SelectField } from '#web-admin/ui/fields.tsx';
 import { FormRows } from '#web-admin/ui/form-rows.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';

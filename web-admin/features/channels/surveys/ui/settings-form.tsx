@@ -3,7 +3,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import type { FormInstance } from 'antd';
 import type { ReactNode } from 'react';
 import type { SurveySettingsView } from '#cluster/contracts/surveys.ts';
-import type { SurveySettings } from '#firmware-config/schema/surveys.ts';
+import type { SurveySettings } from '#cluster/schema/surveys.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { PageForm, withoutBlanks } from '#web-admin/ui/form-frame.tsx';

@@ -6,7 +6,7 @@ import type { BlockedAudio, DeviceAnswer, SiteConfig } from '#cluster/contracts/
 import type { ControlTest } from '#cluster/contracts/call-control-status.js';
 import { listUndialableServices } from '#firmware-config/preflight/decide-number-problems.js';
 import { isGuessable } from '#firmware-config/preflight/decide-password-problems.js';
-import type { TelephonyTrunk } from '#firmware-config/schema/telephony.js';
+import type { TelephonyTrunk } from '#cluster/schema/telephony.js';
 import type { Findings } from '#ops/runner/plan.js';
 import { placeSelfTest, retryFor } from '../../../site/drills/drill-site.js';
 import { PATIENCE_MS } from '../../../site/drills/health-check.js';

@@ -1,7 +1,7 @@
 /** Form for the hospital's call-handling settings. Each save creates a version that can be rolled back. */
 import { Alert, App, Card, Form, Skeleton } from 'antd';
 import { useEffect, useState, type ReactNode } from 'react';
-import type { Settings } from '#firmware-config/schema/settings.ts';
+import type { Settings } from '#cluster/schema/settings.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { SubmitButton } from '#web-admin/ui/buttons.tsx';
 import { SelectField, TextField } from '#web-admin/ui/fields.tsx';

@@ -1,5 +1,5 @@
 /** Who may do what with the fraud and risk rules. Pure. */
-import type { Role } from '#firmware-config/schema/roles.js';
+import type { Role } from '#cluster/schema/roles.js';
 
 /** They may edit the lists, lift a restriction, and take a pack from its upload to its approval. */
 export const RISK_MANAGERS = [

@@ -2,7 +2,7 @@
 import { Button, Flex, Segmented, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { RiskEvent } from '#appliance/business/governance/risk/schemas.ts';
-import { DETECTORS } from '#firmware-config/schema/risk.ts';
+import { DETECTORS } from '#cluster/schema/risk.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { CheckboxField } from '#web-admin/ui/fields.tsx';

@@ -4,7 +4,7 @@ import { useState, type ReactNode } from 'react';
 import type { ListedNumber } from '#appliance/business/governance/risk/schemas.ts';
 import { dayOf } from '#cluster/base/calendar.ts';
 import { decodeText } from '#cluster/base/decode-text.ts';
-import { RISK_LISTS, type RiskList } from '#firmware-config/schema/risk.ts';
+import { RISK_LISTS, type RiskList } from '#cluster/schema/risk.ts';
 import type { Body } from '#web-admin/http/contract.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';

@@ -7,7 +7,7 @@ import type {
   PackStep,
   PackView,
 } from '#appliance/business/governance/risk/schemas.ts';
-import { BUILT_IN_PACK_ID, type RiskRule } from '#firmware-config/schema/risk.ts';
+import { BUILT_IN_PACK_ID, type RiskRule } from '#cluster/schema/risk.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton, DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';

@@ -3,7 +3,7 @@ import { App, Divider } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { ConsentDraft } from '#appliance/business/patients/consents/schemas.ts';
 import { dayOf } from '#cluster/base/calendar.ts';
-import { STATES_BEFORE } from '#firmware-config/schema/consent-types.ts';
+import { STATES_BEFORE } from '#cluster/schema/consent-types.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';

@@ -2,7 +2,7 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import { Tag } from 'antd';
 import type { ReactNode } from 'react';
-import type { ConsentState } from '#firmware-config/schema/consent-types.ts';
+import type { ConsentState } from '#cluster/schema/consent-types.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { SelectField, TextAreaField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';

@@ -1,7 +1,7 @@
 /** One consent form: its history, its content, the countersignature and the downloads. */
 import { Alert, App, Button, Card, Col, Row, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { SIGNATURE_PAD, STATES_BEFORE } from '#firmware-config/schema/consent-types.ts';
+import { SIGNATURE_PAD, STATES_BEFORE } from '#cluster/schema/consent-types.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, download } from '#web-admin/ui/api.ts';
 import { TextField } from '#web-admin/ui/fields.tsx';

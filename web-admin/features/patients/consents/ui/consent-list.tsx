@@ -1,7 +1,7 @@
 /** Lists the forms that the user may see, and sends one outside a call. */
 import { App, Button, Input, Select, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { CONSENT_STATES, type ConsentState } from '#firmware-config/schema/consent-types.ts';
+import { CONSENT_STATES, type ConsentState } from '#cluster/schema/consent-types.ts';
 import type { Body } from '#web-admin/http/contract.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { DialogButton } from '#web-admin/ui/buttons.tsx';

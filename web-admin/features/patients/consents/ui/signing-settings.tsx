@@ -2,8 +2,8 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { App, Button, Col, Form, Input, InputNumber, Row, Select } from 'antd';
 import type { ReactNode } from 'react';
-import { SIGNING_PROVIDERS, SIGNING_SECRETS } from '#firmware-config/schema/consent-types.ts';
-import type { ConsentSettings } from '#firmware-config/schema/consents.ts';
+import { SIGNING_PROVIDERS, SIGNING_SECRETS } from '#cluster/schema/consent-types.ts';
+import type { ConsentSettings } from '#cluster/schema/consents.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';

@@ -1,7 +1,7 @@
 /** Verifies an uploaded PDF. */
 import { Alert } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { VERIFIED_BYTES_MAX } from '#firmware-config/schema/consent-types.ts';
+import { VERIFIED_BYTES_MAX } from '#cluster/schema/consent-types.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';

@@ -1,6 +1,6 @@
 /** Says where an interface connects to, for the list and the audit log. Pure. */
 import type { Frozen } from '#appliance/business/base/schemas.js';
-import type { InterfaceConfig } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceConfig } from '#cluster/schema/interfaces.js';
 
 /** A query is left out, because it may contain a key. */
 export function destinationOf(config: Frozen<InterfaceConfig>): string {

@@ -1,5 +1,5 @@
 /** Converts between an interface's configuration and the values of its form. Pure. */
-import type { InterfaceKind } from '#firmware-config/schema/interfaces.js';
+import type { InterfaceKind } from '#cluster/schema/interfaces.js';
 import { WST846_PRESET } from './wst846-preset.js';
 
 export interface FormValues {

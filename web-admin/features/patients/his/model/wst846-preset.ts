@@ -2,8 +2,8 @@
  * A starting point for a platform that follows WS/T 846. It is based on public descriptions of the standard's draft, and
  * has not been tested against a real platform.
  */
-import type { InterfaceOfKind } from '#firmware-config/schema/interfaces.js';
-import type { SoapOperationName } from '#firmware-config/schema/soap-operations.js';
+import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
+import type { SoapOperationName } from '#cluster/schema/soap-operations.js';
 
 /** The services that correspond to Wardline's operations. */
 export const WST846_ACTIONS: Readonly<Partial<Record<SoapOperationName, string>>> = {

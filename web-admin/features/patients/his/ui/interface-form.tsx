@@ -1,7 +1,7 @@
 /** The dialog that adds or edits an interface of any kind. */
 import { Button, Form, Input, InputNumber, Select, Switch } from 'antd';
 import { useState, type ComponentType, type ReactNode } from 'react';
-import type { InterfaceKind, InterfaceUse } from '#firmware-config/schema/interfaces.ts';
+import type { InterfaceKind, InterfaceUse } from '#cluster/schema/interfaces.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { TextField } from '#web-admin/ui/fields.tsx';

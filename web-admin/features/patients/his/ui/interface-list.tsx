@@ -2,7 +2,7 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import { Badge, Button, Card, Dropdown, Space, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
-import type { InterfaceKind } from '#firmware-config/schema/interfaces.ts';
+import type { InterfaceKind } from '#cluster/schema/interfaces.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';

@@ -6,7 +6,7 @@ import {
   SOAP_OPERATION_NAMES,
   SOAP_OPERATIONS,
   type SoapOperationName,
-} from '#firmware-config/schema/soap-operations.ts';
+} from '#cluster/schema/soap-operations.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { Field, TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';

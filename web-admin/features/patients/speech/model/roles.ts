@@ -1,4 +1,4 @@
-import type { Role } from '#firmware-config/schema/roles.js';
+import type { Role } from '#cluster/schema/roles.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 
 /** Roles that see the Speech page. It shows counts and configured phrases, but no caller or call. */

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { SlaTarget } from '#firmware-config/schema/tickets.ts';
+import type { SlaTarget } from '#cluster/schema/tickets.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { Field, IntegerField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';

@@ -6,7 +6,7 @@ import {
   TEXT_LENGTH_MAX,
 } from '#appliance/business/patients/tickets/model/ticket-rules.ts';
 import type { TicketView } from '#appliance/business/patients/tickets/schemas.ts';
-import { TICKET_PRIORITIES, TICKET_TYPES } from '#firmware-config/schema/tickets.ts';
+import { TICKET_PRIORITIES, TICKET_TYPES } from '#cluster/schema/tickets.ts';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
 import { Field, RadioField, SelectField, TextAreaField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';

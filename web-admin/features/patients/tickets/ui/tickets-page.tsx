@@ -10,7 +10,7 @@ import {
   TICKET_STATUSES,
   TICKET_TYPES,
   type TicketStatus,
-} from '#firmware-config/schema/tickets.ts';
+} from '#cluster/schema/tickets.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';

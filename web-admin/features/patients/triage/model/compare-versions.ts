@@ -1,12 +1,12 @@
 /** Compares the draft with the approved version. Pure. */
 import type { Example, TriageDraft, TriageRules } from '#appliance/business/patients/triage/schemas.js';
-import type { Readings } from '#firmware-config/intent/model/read-tokens.js';
+import type { Readings } from '#cluster/rules/triage/model/read-tokens.js';
 import {
   scoreTriage,
   type LabelledSentence,
   type TriageScore,
-} from '#firmware-config/intent/model/score-triage.js';
-import { triage } from '#firmware-config/intent/model/triage.js';
+} from '#cluster/rules/triage/model/score-triage.js';
+import { triage } from '#cluster/rules/triage/model/triage.js';
 
 export interface Change<Item> {
   readonly item: Item;

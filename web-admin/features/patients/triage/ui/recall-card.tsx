@@ -2,8 +2,8 @@
 import { Card, Flex, Segmented } from 'antd';
 import { useMemo, useState, type ReactNode } from 'react';
 import type { TriageDraft } from '#appliance/business/patients/triage/schemas.ts';
-import type { Readings } from '#firmware-config/intent/model/read-tokens.ts';
-import { TRAINING_SENTENCES } from '#firmware-config/intent/model/training/index.ts';
+import type { Readings } from '#cluster/rules/triage/model/read-tokens.ts';
+import { TRAINING_SENTENCES } from '#cluster/rules/triage/model/training/index.ts';
 import { EChart } from '#web-admin/ui/echart.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';

@@ -8,7 +8,7 @@ import type {
   TriageCase,
   TriageDraft,
 } from '#appliance/business/patients/triage/schemas.ts';
-import { TRIAGE_CATEGORIES } from '#firmware-config/intent/model/triage-types.ts';
+import { TRIAGE_CATEGORIES } from '#cluster/rules/triage/model/triage-types.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';

@@ -1,4 +1,4 @@
-import type { Role } from '#firmware-config/schema/roles.js';
+import type { Role } from '#cluster/schema/roles.js';
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
 
 /** Roles that see the lists of messages and missed calls. */

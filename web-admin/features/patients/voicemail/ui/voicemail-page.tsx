@@ -3,7 +3,7 @@ import { Empty, Segmented, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { VoicemailView } from '#appliance/business/patients/voicemail/schemas.ts';
-import { voicemailTicketId } from '#firmware-config/schema/tickets.ts';
+import { voicemailTicketId } from '#cluster/schema/tickets.ts';
 import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';

@@ -10,7 +10,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import type { AccountView } from '../../login/api.ts';
 import { isApiClient } from '#appliance/business/base/model/roles.ts';
-import { findForbiddenCombination, ROLES, type Role } from '#firmware-config/schema/roles.ts';
+import { findForbiddenCombination, ROLES, type Role } from '#cluster/schema/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts, codeText } from '#web-admin/ui/i18n.tsx';

@@ -1,5 +1,5 @@
 /** Who may see and change the storage of recordings. Pure. */
-import type { Role } from '#firmware-config/schema/roles.js';
+import type { Role } from '#cluster/schema/roles.js';
 
 export const STORAGE_VIEWERS = [
   'operations',

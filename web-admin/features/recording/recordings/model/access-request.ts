@@ -4,7 +4,7 @@
  */
 import type { Approval, Grant, GrantApproval } from '#cluster/contracts/key-vault.js';
 import type { ApprovalRecord } from '#cluster/store/identity/identity-port.js';
-import type { Role } from '#firmware-config/schema/roles.js';
+import type { Role } from '#cluster/schema/roles.js';
 
 export const APPROVER_ROLES = [
   'complianceOfficer',

@@ -1,6 +1,6 @@
 /** How long a recording is kept, and who may change that. Pure. */
 import type { RetentionClass } from '#cluster/contracts/recorder.js';
-import type { Role } from '#firmware-config/schema/roles.js';
+import type { Role } from '#cluster/schema/roles.js';
 import { RETENTION_APPROVER_ROLES } from '#web-admin/auth/model/key-roles.js';
 import { CLASSES } from '../../keys/model/retention-classes.js';
 

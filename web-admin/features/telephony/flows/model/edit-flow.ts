@@ -1,6 +1,6 @@
 /** Edits of a flows draft. Pure. A draft may be incomplete; validation reports what is missing. */
-import { exitsOf } from '#firmware-config/flows/model/flow-steps.js';
-import type { Flow, Flows, FlowStep, StepOf } from '#firmware-config/flows/model/flow-types.js';
+import { exitsOf } from '#cluster/rules/flows/model/flow-steps.js';
+import type { Flow, Flows, FlowStep, StepOf } from '#cluster/rules/flows/model/flow-types.js';
 
 export type StepKind = FlowStep['kind'];
 export type Point = NonNullable<FlowStep['position']>;

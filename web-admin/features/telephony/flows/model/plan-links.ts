@@ -1,6 +1,6 @@
 /** Decides which connections of a flow are drawn as lines. Pure. */
-import { exitsOf } from '#firmware-config/flows/model/flow-steps.js';
-import type { Flow } from '#firmware-config/flows/model/flow-types.js';
+import { exitsOf } from '#cluster/rules/flows/model/flow-steps.js';
+import type { Flow } from '#cluster/rules/flows/model/flow-types.js';
 import type { Exit } from './edit-flow.js';
 
 export interface Link extends Exit {

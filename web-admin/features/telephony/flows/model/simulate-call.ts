@@ -4,9 +4,9 @@
  */
 import { utcDayOf } from '#cluster/base/calendar.js';
 import { DAY_MS } from '#cluster/base/durations.js';
-import { exitsOf, variablesSet } from '#firmware-config/flows/model/flow-steps.js';
-import type { Flow } from '#firmware-config/flows/model/flow-types.js';
-import { nextFlowState, startFlow } from '#firmware-config/flows/model/run-flow.js';
+import { exitsOf, variablesSet } from '#cluster/rules/flows/model/flow-steps.js';
+import type { Flow } from '#cluster/rules/flows/model/flow-types.js';
+import { nextFlowState, startFlow } from '#cluster/rules/flows/model/run-flow.js';
 import type {
   FlowAction,
   FlowContext,
@@ -15,10 +15,10 @@ import type {
   FlowState,
   FlowTransition,
   Variables,
-} from '#firmware-config/flows/model/run-types.js';
-import type { Triage } from '#firmware-config/intent/model/triage-types.js';
-import type { Routing } from '#firmware-config/schema/routing.js';
-import type { SpeechSegment } from '#firmware-config/speech/model/speech-segment.js';
+} from '#cluster/rules/flows/model/run-types.js';
+import type { Triage } from '#cluster/rules/triage/model/triage-types.js';
+import type { Routing } from '#cluster/schema/routing.js';
+import type { SpeechSegment } from '#cluster/rules/speech/model/speech-segment.js';
 import { findStep } from './edit-flow.js';
 
 export type TranscriptLine =

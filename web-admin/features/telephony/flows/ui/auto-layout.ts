@@ -1,7 +1,7 @@
 /** Arranges the steps of a flow from left to right. */
 import { Graph, layout, type EdgeLabel, type GraphLabel, type NodeLabel } from '@dagrejs/dagre';
-import { exitsOf } from '#firmware-config/flows/model/flow-steps.ts';
-import type { Flow, FlowStep } from '#firmware-config/flows/model/flow-types.ts';
+import { exitsOf } from '#cluster/rules/flows/model/flow-steps.ts';
+import type { Flow, FlowStep } from '#cluster/rules/flows/model/flow-types.ts';
 import { moveSteps, type Point } from '../model/edit-flow.ts';
 import { planLinks } from '../model/plan-links.ts';
 

@@ -1,8 +1,8 @@
 /** Validates a draft in the browser, with the schema and the rules that call control applies on activation. */
-import type { Flow, Flows, FlowStep } from '#firmware-config/flows/model/flow-types.ts';
-import { validateFlow, type FlowReferences } from '#firmware-config/flows/model/validate-flow.ts';
-import { FlowsConfigSchema } from '#firmware-config/schema/flows.ts';
-import { checkAgainstSchema } from '#firmware-config/validate/check-schema.ts';
+import type { Flow, Flows, FlowStep } from '#cluster/rules/flows/model/flow-types.ts';
+import { validateFlow, type FlowReferences } from '#cluster/rules/flows/model/validate-flow.ts';
+import { FlowsConfigSchema } from '#cluster/schema/flows.ts';
+import { checkAgainstSchema } from '#cluster/schema/check-schema.ts';
 import { partsOf } from '#web-admin/http/model/field-path.ts';
 import { codeText, fixText, type I18n, type Language } from '#web-admin/ui/i18n.tsx';
 import { exitName, variableName } from './flow-texts.ts';

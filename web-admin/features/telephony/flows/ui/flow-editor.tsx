@@ -3,7 +3,7 @@ import { PartitionOutlined, RedoOutlined, UndoOutlined } from '@ant-design/icons
 import { useReactFlow } from '@xyflow/react';
 import { Badge, Button, Select, Tabs } from 'antd';
 import { useEffect, useMemo, useRef, useState, type ReactNode, type RefObject } from 'react';
-import type { Flow } from '#firmware-config/flows/model/flow-types.ts';
+import type { Flow } from '#cluster/rules/flows/model/flow-types.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import type { PromptView } from '../../prompts/api.ts';

@@ -2,8 +2,8 @@
 import { DownOutlined } from '@ant-design/icons';
 import { Button, Dropdown } from 'antd';
 import { useRef, type ReactNode } from 'react';
-import type { Flow, Flows } from '#firmware-config/flows/model/flow-types.ts';
-import { HOSPITAL_FLOW } from '#firmware-config/flows/model/hospital-flow.ts';
+import type { Flow, Flows } from '#cluster/rules/flows/model/flow-types.ts';
+import { HOSPITAL_FLOW } from '#cluster/rules/flows/model/hospital-flow.ts';
 import { saveFile } from '#web-admin/ui/api.ts';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
 import { readFlowsFile } from './find-problems.ts';

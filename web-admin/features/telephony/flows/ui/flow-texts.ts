@@ -1,6 +1,6 @@
 /** Describes steps, exits and variables in the page's language. */
-import { INTENT_EXIT } from '#firmware-config/flows/model/flow-steps.ts';
-import type { FlowStep, SayPart } from '#firmware-config/flows/model/flow-types.ts';
+import { INTENT_EXIT } from '#cluster/rules/flows/model/flow-steps.ts';
+import type { FlowStep, SayPart } from '#cluster/rules/flows/model/flow-types.ts';
 import { codeText, hasCodeText, type Texts } from '#web-admin/ui/i18n.tsx';
 
 /** Returns the step's own name, the translated name of a template step, or its kind and number. */

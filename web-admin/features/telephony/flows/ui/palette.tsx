@@ -1,6 +1,6 @@
 /** The kinds of step, to drag onto the canvas or to add with a click. */
 import type { ReactNode } from 'react';
-import { exitsOf } from '#firmware-config/flows/model/flow-steps.ts';
+import { exitsOf } from '#cluster/rules/flows/model/flow-steps.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { findStep, type Exit } from '../model/edit-flow.ts';
 import { DRAGGED_STEP } from './canvas.tsx';

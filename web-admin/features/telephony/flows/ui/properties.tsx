@@ -2,8 +2,8 @@
 import { CopyOutlined, DeleteOutlined, FlagOutlined } from '@ant-design/icons';
 import { Alert, Form, Input, Select } from 'antd';
 import type { ReactNode } from 'react';
-import { exitsOf } from '#firmware-config/flows/model/flow-steps.ts';
-import type { FlowStep } from '#firmware-config/flows/model/flow-types.ts';
+import { exitsOf } from '#cluster/rules/flows/model/flow-steps.ts';
+import type { FlowStep } from '#cluster/rules/flows/model/flow-types.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';

@@ -1,7 +1,7 @@
 /** Publishes the draft as a version, and shows the version history. */
 import { Alert, App, Button, Drawer, Modal, Tag } from 'antd';
 import type { ReactNode } from 'react';
-import type { Flows } from '#firmware-config/flows/model/flow-types.ts';
+import type { Flows } from '#cluster/rules/flows/model/flow-types.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';

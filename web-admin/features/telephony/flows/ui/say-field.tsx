@@ -2,8 +2,8 @@
 import { ArrowUpOutlined, CaretRightOutlined, DeleteOutlined, PlusOutlined } from '@ant-design/icons';
 import { Select } from 'antd';
 import type { ReactNode } from 'react';
-import { CALL_VARIABLES, variablesSet } from '#firmware-config/flows/model/flow-steps.ts';
-import type { SayPart } from '#firmware-config/flows/model/flow-types.ts';
+import { CALL_VARIABLES, variablesSet } from '#cluster/rules/flows/model/flow-steps.ts';
+import type { SayPart } from '#cluster/rules/flows/model/flow-types.ts';
 import { DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';

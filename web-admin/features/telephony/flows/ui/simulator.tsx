@@ -2,10 +2,10 @@
 import { PhoneOutlined, PoweroffOutlined } from '@ant-design/icons';
 import { Button, Form, Input, Switch } from 'antd';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import type { FlowDestination, Variables } from '#firmware-config/flows/model/run-types.ts';
-import type { Triage } from '#firmware-config/intent/model/triage-types.ts';
-import { triage } from '#firmware-config/intent/model/triage.ts';
-import { valueWords } from '#firmware-config/speech/model/value-words.ts';
+import type { FlowDestination, Variables } from '#cluster/rules/flows/model/run-types.ts';
+import type { Triage } from '#cluster/rules/triage/model/triage-types.ts';
+import { triage } from '#cluster/rules/triage/model/triage.ts';
+import { valueWords } from '#cluster/rules/speech/model/value-words.ts';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';

@@ -2,8 +2,8 @@
 import { LockOutlined } from '@ant-design/icons';
 import { Button, Form, Input, InputNumber, Select } from 'antd';
 import type { ReactNode } from 'react';
-import { HIS_OPERATIONS, RESERVED_KEYS } from '#firmware-config/flows/model/flow-steps.ts';
-import type { FlowStep, StepOf } from '#firmware-config/flows/model/flow-types.ts';
+import { HIS_OPERATIONS, RESERVED_KEYS } from '#cluster/rules/flows/model/flow-steps.ts';
+import type { FlowStep, StepOf } from '#cluster/rules/flows/model/flow-types.ts';
 import { errorText } from '#web-admin/ui/error-text.ts';
 import { codeText, hasCodeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { namedOptions } from '#web-admin/ui/options.ts';

@@ -2,8 +2,8 @@
 import { EnterOutlined, ExclamationCircleFilled, LockOutlined, UserOutlined } from '@ant-design/icons';
 import { Handle, Position, useUpdateNodeInternals, type Node, type NodeProps } from '@xyflow/react';
 import { useEffect, useRef, type ReactNode } from 'react';
-import { exitsOf } from '#firmware-config/flows/model/flow-steps.ts';
-import type { FlowStep } from '#firmware-config/flows/model/flow-types.ts';
+import { exitsOf } from '#cluster/rules/flows/model/flow-steps.ts';
+import type { FlowStep } from '#cluster/rules/flows/model/flow-types.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { findStep } from '../model/edit-flow.ts';

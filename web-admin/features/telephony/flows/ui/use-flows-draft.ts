@@ -1,6 +1,6 @@
 /** The user's draft, with undo and redo. Each change is saved to the store, so any node and browser can continue it. */
 import { useCallback, useEffect, useRef, useState } from 'react';
-import type { Flows } from '#firmware-config/flows/model/flow-types.ts';
+import type { Flows } from '#cluster/rules/flows/model/flow-types.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { findUnsavedInput, keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';

@@ -1,7 +1,7 @@
 /** Plays in the browser what a caller would hear. */
 import { useEffect, useRef } from 'react';
-import type { SpeechLanguage, SpeechSegment } from '#firmware-config/speech/model/speech-segment.ts';
-import { valueWords } from '#firmware-config/speech/model/value-words.ts';
+import type { SpeechLanguage, SpeechSegment } from '#cluster/rules/speech/model/speech-segment.ts';
+import { valueWords } from '#cluster/rules/speech/model/value-words.ts';
 import { callApi, urlOf } from '#web-admin/ui/api.ts';
 import { useEditor } from './editor-context.ts';
 

@@ -1,6 +1,6 @@
 /** Turns blocked audio into the entries that the panel offers to add to the media networks (docs/adr/0092). Pure. */
 import type { BlockedAudio } from '#cluster/contracts/call-control-devices.js';
-import type { MediaAdmission } from '#firmware-config/schema/devices.js';
+import type { MediaAdmission } from '#cluster/schema/devices.js';
 
 /** With this many phones, a private /24 is a voice VLAN. A few stolen passwords admit only their own addresses. */
 const VLAN_PHONES_MIN = 8;

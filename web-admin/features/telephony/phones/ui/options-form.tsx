@@ -1,7 +1,7 @@
 /** The form for the media networks, the external emergency route and the encryption policy. */
 import { Button, Form } from 'antd';
 import { useState, type ReactNode } from 'react';
-import type { DeviceOptions } from '#firmware-config/schema/devices.ts';
+import type { DeviceOptions } from '#cluster/schema/devices.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { CheckboxField, Field, SelectField, SwitchField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';

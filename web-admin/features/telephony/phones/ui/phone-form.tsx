@@ -1,7 +1,7 @@
 /** The form for adding or editing a phone. */
 import { Form } from 'antd';
 import { useState, type ReactNode } from 'react';
-import type { PhoneInput } from '#firmware-config/schema/devices.ts';
+import type { PhoneInput } from '#cluster/schema/devices.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';

@@ -1,10 +1,10 @@
 /** Edits and trials of the keyword rules in a routing draft. Pure. */
-import type { PhraseHit } from '#firmware-config/intent/model/classify.js';
-import { DEFAULT_PHRASES } from '#firmware-config/intent/model/default-phrases.js';
-import type { Readings } from '#firmware-config/intent/model/read-tokens.js';
-import type { Triage } from '#firmware-config/intent/model/triage-types.js';
-import { triage } from '#firmware-config/intent/model/triage.js';
-import type { Routing } from '#firmware-config/schema/routing.js';
+import type { PhraseHit } from '#cluster/rules/triage/model/classify.js';
+import { DEFAULT_PHRASES } from '#cluster/rules/triage/model/default-phrases.js';
+import type { Readings } from '#cluster/rules/triage/model/read-tokens.js';
+import type { Triage } from '#cluster/rules/triage/model/triage-types.js';
+import { triage } from '#cluster/rules/triage/model/triage.js';
+import type { Routing } from '#cluster/schema/routing.js';
 
 export type KeywordRule = Routing['keywords'][number];
 export type RecommendedId = keyof typeof DEFAULT_PHRASES;

@@ -1,7 +1,7 @@
 /** Row-by-row edits of a routing draft in the panel. Pure. */
 import { isObject, type Fields } from '#cluster/base/json.js';
-import { RESERVED_KEYS } from '#firmware-config/flows/model/flow-steps.js';
-import type { Routing } from '#firmware-config/schema/routing.js';
+import { RESERVED_KEYS } from '#cluster/rules/flows/model/flow-steps.js';
+import type { Routing } from '#cluster/schema/routing.js';
 import { partsOf } from '#web-admin/http/model/field-path.js';
 
 export const SECTIONS = ['departments', 'numbers', 'callers', 'dtmf', 'keywords', 'outbound'] as const;

@@ -1,7 +1,7 @@
 /** Form fields for a department, its opening hours and its recording policy. */
 import { Form, Input, Select } from 'antd';
 import type { ReactNode } from 'react';
-import type { Routing } from '#firmware-config/schema/routing.ts';
+import type { Routing } from '#cluster/schema/routing.ts';
 import { Field, SelectField, SwitchField, TextField } from '#web-admin/ui/fields.tsx';
 import { codeOptions, namedOptions } from '#web-admin/ui/options.ts';
 import { readTimes, timesText, type Row, type Times } from '../model/edit-routing.ts';

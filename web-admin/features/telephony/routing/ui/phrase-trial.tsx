@@ -1,9 +1,9 @@
 /** Tries sentences and the saved examples against the draft. It runs in the browser, so no sentence is sent or stored. */
 import { Alert, Card, Input, Tag } from 'antd';
 import { useDeferredValue, useMemo, useState, type ReactNode } from 'react';
-import type { Triage } from '#firmware-config/intent/model/triage-types.ts';
-import type { Readings } from '#firmware-config/intent/model/read-tokens.ts';
-import type { Routing } from '#firmware-config/schema/routing.ts';
+import type { Triage } from '#cluster/rules/triage/model/triage-types.ts';
+import type { Readings } from '#cluster/rules/triage/model/read-tokens.ts';
+import type { Routing } from '#cluster/schema/routing.ts';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
 import {
   checkExamples,

@@ -2,8 +2,8 @@
 import { ArrowUpOutlined, DownOutlined, EditOutlined, PlusOutlined } from '@ant-design/icons';
 import { Button, Card, Dropdown } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { DEFAULT_PHRASES } from '#firmware-config/intent/model/default-phrases.ts';
-import type { Routing } from '#firmware-config/schema/routing.ts';
+import { DEFAULT_PHRASES } from '#cluster/rules/triage/model/default-phrases.ts';
+import type { Routing } from '#cluster/schema/routing.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';

@@ -1,5 +1,5 @@
 /** Reads the active routing from the API's response. Pure. */
-import type { Routing } from '#firmware-config/schema/routing.ts';
+import type { Routing } from '#cluster/schema/routing.ts';
 import type { RoutingResponse } from '../api.ts';
 import { readRouting } from '../model/edit-routing.ts';
 

@@ -1,7 +1,7 @@
 /** Dialog for editing one rule. Changes go into the draft, which the server validates when it is proposed. */
 import { Button, Form, Input, InputNumber, Select } from 'antd';
 import { useEffect, type ReactNode } from 'react';
-import type { Routing } from '#firmware-config/schema/routing.ts';
+import type { Routing } from '#cluster/schema/routing.ts';
 import {
   CheckboxField,
   Field,
@@ -22,7 +22,7 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { DepartmentFields, formFieldOf, readDepartment, toFormValues } from './department-form.tsx';
 import { useFlowNames } from './flow-name.tsx';
 
-/** Mirrors the schema (firmware-config/schema/routing.ts), so that most mistakes are shown while typing. */
+/** Mirrors the schema (cluster/schema/routing.ts), so that most mistakes are shown while typing. */
 const NUMBER = /^(\+\d{3,15}|\+\d{1,14}\*|\d{2,15}|\d{1,14}\*|\+?\*)$/;
 const ID = /^[a-z][a-z0-9-]{0,31}$/;
 

@@ -2,7 +2,7 @@
 import { EditOutlined } from '@ant-design/icons';
 import { Tag } from 'antd';
 import type { ReactNode } from 'react';
-import type { Routing } from '#firmware-config/schema/routing.ts';
+import type { Routing } from '#cluster/schema/routing.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import {

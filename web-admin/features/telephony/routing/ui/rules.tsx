@@ -5,7 +5,7 @@
 import { PlusOutlined } from '@ant-design/icons';
 import { Button, Card, Input, Tabs } from 'antd';
 import { useCallback, useEffect, useState, type ReactNode } from 'react';
-import type { Routing } from '#firmware-config/schema/routing.ts';
+import type { Routing } from '#cluster/schema/routing.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import {

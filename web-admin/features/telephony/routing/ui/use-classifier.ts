@@ -1,6 +1,6 @@
 /** The rules and character readings that call control classifies with, so that the browser can do the same. */
 import { useQuery, type UseQueryResult } from '@tanstack/react-query';
-import type { Readings } from '#firmware-config/intent/model/read-tokens.ts';
+import type { Readings } from '#cluster/rules/triage/model/read-tokens.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import type { KeywordRule } from '../model/edit-phrases.ts';

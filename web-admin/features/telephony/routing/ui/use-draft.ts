@@ -1,6 +1,6 @@
 /** State of the routing draft. */
 import { useCallback, useState } from 'react';
-import type { Routing } from '#firmware-config/schema/routing.ts';
+import type { Routing } from '#cluster/schema/routing.ts';
 import type { FieldProblem } from '../model/edit-routing.ts';
 import { findUnsavedInput, keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';

@@ -1,7 +1,7 @@
 /** The form for adding or editing a trunk. */
 import { Collapse } from 'antd';
 import type { ReactNode } from 'react';
-import type { TrunkInput } from '#firmware-config/schema/devices.ts';
+import type { TrunkInput } from '#cluster/schema/devices.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';

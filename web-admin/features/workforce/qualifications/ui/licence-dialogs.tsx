@@ -7,11 +7,7 @@ import { FILE_FIX } from '#appliance/business/workforce/qualifications/model/hin
 import { VERIFIERS } from '#appliance/business/workforce/qualifications/model/roles.ts';
 import type { LicenceView } from '#appliance/business/workforce/qualifications/schemas.ts';
 import { dayOf } from '#cluster/base/calendar.ts';
-import {
-  LICENCE_SCOPES,
-  OVERRIDE_HOURS_MAX,
-  type LicenceScope,
-} from '#firmware-config/schema/qualifications.ts';
+import { LICENCE_SCOPES, OVERRIDE_HOURS_MAX, type LicenceScope } from '#cluster/schema/qualifications.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, download, urlOf } from '#web-admin/ui/api.ts';
 import { Field, IntegerField, RadioField, TextField } from '#web-admin/ui/fields.tsx';

@@ -6,7 +6,7 @@ import { findAgent } from '#appliance/business/base/model/directory-lookups.ts';
 import { QUALIFICATION_READERS } from '#appliance/business/workforce/qualifications/model/roles.ts';
 import type { Notice, QueueStanding } from '#appliance/business/workforce/qualifications/schemas.ts';
 import { dayOf } from '#cluster/base/calendar.ts';
-import { NOTICE_DAYS } from '#firmware-config/schema/qualifications.ts';
+import { NOTICE_DAYS } from '#cluster/schema/qualifications.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';

@@ -3,7 +3,7 @@ import { useQueryClient, type UseQueryResult } from '@tanstack/react-query';
 import { Tag } from 'antd';
 import type { ReactNode } from 'react';
 import type { LicenceView, Overview } from '#appliance/business/workforce/qualifications/schemas.ts';
-import { NOTICE_DAYS } from '#firmware-config/schema/qualifications.ts';
+import { NOTICE_DAYS } from '#cluster/schema/qualifications.ts';
 import { CheckboxField } from '#web-admin/ui/fields.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';

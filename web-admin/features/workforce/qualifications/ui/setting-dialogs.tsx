@@ -2,7 +2,7 @@
 import { Checkbox } from 'antd';
 import type { ReactNode } from 'react';
 import type { Overview } from '#appliance/business/workforce/qualifications/schemas.ts';
-import { LICENCE_SCOPES } from '#firmware-config/schema/qualifications.ts';
+import { LICENCE_SCOPES } from '#cluster/schema/qualifications.ts';
 import type { Body } from '#web-admin/http/contract.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import {

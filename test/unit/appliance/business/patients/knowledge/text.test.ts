@@ -1,7 +1,7 @@
 /** The text rules of the knowledge base. test/integration/patients/knowledge-base.test.ts runs the queries against SQLite. */
-import { textOfHtml } from '#firmware-config/knowledge/model/article-text.js';
+import { textOfHtml } from '#cluster/rules/knowledge/model/article-text.js';
 import { statesDosage } from '#appliance/business/patients/knowledge/model/articles.js';
-import { excerptOf, matchAllWords, matchSubject } from '#firmware-config/knowledge/model/search-terms.js';
+import { excerptOf, matchAllWords, matchSubject } from '#cluster/rules/knowledge/model/search-terms.js';
 import { sanitise } from '#appliance/business/patients/knowledge/sanitise.js';
 import { assert, spec } from '#test/support/spec.js';
 

@@ -2,7 +2,7 @@ import { assignConversations } from '#appliance/call-control/acd/model/assign-co
 import { type DispatchSettings } from '#appliance/call-control/acd/model/dispatch-settings.js';
 import type { Seat } from '#appliance/call-control/acd/model/seat.js';
 import type { AssignmentRequest } from '#cluster/contracts/call-control-conversations.js';
-import { TELEPHONY_DEFAULTS } from '#firmware-config/schema/telephony-defaults.js';
+import { TELEPHONY_DEFAULTS } from '#cluster/schema/telephony-defaults.js';
 import { assert, spec } from '#test/support/spec.js';
 
 type Waiting = Partial<AssignmentRequest['conversations'][number]>;

@@ -1,5 +1,5 @@
 import { answerLookup, type ItemList } from '#appliance/call-control/ivr/model/self-service-answers.js';
-import type { Variables } from '#firmware-config/flows/model/run-types.js';
+import type { Variables } from '#cluster/rules/flows/model/run-types.js';
 import { assert, spec } from '#test/support/spec.js';
 
 /** @param refs Each is a letter and the item's time, such as `a5`. */

@@ -1,6 +1,6 @@
 import { findFeatureCommand, withoutPin } from '#appliance/call-control/routing/model/feature-codes.js';
 import { afterPin, NO_ATTEMPTS, pinWaitMs } from '#appliance/call-control/agents/model/pin-attempts.js';
-import { TELEPHONY_DEFAULTS } from '#firmware-config/schema/telephony-defaults.js';
+import { TELEPHONY_DEFAULTS } from '#cluster/schema/telephony-defaults.js';
 import { assert, spec } from '#test/support/spec.js';
 
 spec('feature codes', (it) => {

@@ -7,7 +7,7 @@ import {
   type RouteQuery,
 } from '#appliance/call-control/routing/model/plan-route.js';
 import type { RoutingConfig } from '#appliance/call-control/routing/model/routing-types.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { assert, spec } from '#test/support/spec.js';

@@ -1,5 +1,5 @@
 /** Tests the panel's SMS routes against prepared answers of the business process. */
-import { splitSms } from '#firmware-config/sms/model/sms-text.js';
+import { splitSms } from '#cluster/rules/sms/model/sms-text.js';
 import { sendSms } from '#web-admin/features/platform/alerts/send-sms.js';
 import { commandsOver } from '#web-admin/site-state/local-commands.js';
 import { openPanel } from '#test/support/panel/open-panel.js';

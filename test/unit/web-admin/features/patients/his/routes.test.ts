@@ -1,5 +1,5 @@
 /** Tests the panel's routes for HIS interfaces against prepared answers of the business process. */
-import { configErrors } from '#firmware-config/errors.js';
+import { configErrors } from '#cluster/schema/errors.js';
 import { BusinessMonitor } from '#web-admin/features/patients/his/business-monitor.js';
 import { configOf, initialValuesOf } from '#web-admin/features/patients/his/model/form-values.js';
 import { maskMessage } from '#web-admin/features/patients/his/model/mask-message.js';

@@ -5,7 +5,7 @@ import { every } from '#cluster/base/every.js';
 import type { AlertExchange } from '#web-admin/site-state/live-monitor.js';
 import { openLog } from '#cluster/base/log.js';
 import { Store } from '#cluster/store/store.js';
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { AlertService } from '#web-admin/features/platform/alerts/alert-service.js';
 import type { Message } from '#web-admin/features/platform/alerts/compose-message.js';

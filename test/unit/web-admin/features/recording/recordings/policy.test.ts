@@ -1,5 +1,5 @@
 /** The golden decision table of the Cedar policies. Review any change to it carefully. */
-import { ROLES } from '#firmware-config/schema/roles.js';
+import { ROLES } from '#cluster/schema/roles.js';
 import type { AccessRequest } from '#web-admin/features/recording/recordings/model/access-request.js';
 import { loadPolicy, type Question } from '#web-admin/features/recording/recordings/policy.js';
 import { assert, spec } from '#test/support/spec.js';

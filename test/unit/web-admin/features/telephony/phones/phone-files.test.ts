@@ -1,7 +1,7 @@
-import { exampleSite } from '#firmware-config/defaults/example-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { planPhoneServers } from '#firmware-config/derive/phone-servers.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { PhoneInputSchema } from '#firmware-config/schema/devices.js';
+import { PhoneInputSchema } from '#cluster/schema/devices.js';
 import {
   findMac,
   renderPhoneFile,

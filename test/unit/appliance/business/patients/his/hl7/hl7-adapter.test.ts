@@ -4,7 +4,7 @@ import { HisError } from '#appliance/business/patients/his/his-adapter.js';
 import { RealClock } from '#cluster/base/clock.js';
 import type { Slot } from '#cluster/contracts/patient.js';
 import { frame } from '#appliance/business/base/hl7/mllp-frames.js';
-import { DemoHis } from '#ops/lab/his/demo-his.js';
+import { DemoHis } from '#ops/tooling/lab/his/demo-his.js';
 import { findFreePortRange } from '#test/support/free-port.js';
 import {
   createExchange,

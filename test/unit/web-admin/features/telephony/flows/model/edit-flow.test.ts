@@ -1,6 +1,6 @@
-import { DEFAULT_FLOWS } from '#firmware-config/defaults/default-flows.js';
-import type { StepOf } from '#firmware-config/flows/model/flow-types.js';
-import { HOSPITAL_FLOW } from '#firmware-config/flows/model/hospital-flow.js';
+import { DEFAULT_FLOWS } from '#cluster/rules/flows/default-flows.js';
+import type { StepOf } from '#cluster/rules/flows/model/flow-types.js';
+import { HOSPITAL_FLOW } from '#cluster/rules/flows/model/hospital-flow.js';
 import {
   asNewFlow,
   compareFlows,

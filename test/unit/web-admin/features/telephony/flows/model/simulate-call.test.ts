@@ -1,4 +1,4 @@
-import { HOSPITAL_FLOW } from '#firmware-config/flows/model/hospital-flow.js';
+import { HOSPITAL_FLOW } from '#cluster/rules/flows/model/hospital-flow.js';
 import {
   continueCall,
   findQuestion,

@@ -1,0 +1,429 @@
+/**
+ * The interpreter of IVR flows. Pure: call control and the editor's simulator execute its actions and report the results
+ * as events.
+ *
+ * Invariants, which hold even for a flow that has not been validated: the emergency key works in every step; no step
+ * uses personal data before the identity check; and a fault sends the caller to an agent.
+ *
+ * The business process may answer any request with `needsCode`. The interpreter then asks for the SMS code itself and
+ * resumes the step, so a flow can neither omit nor redraw that dialogue. The same holds for the question whether it is
+ * an emergency, which only a denial ends without an escalation.
+ */
+import { URGENCY_KEYS } from '../../triage/model/urgency-answer.js';
+import type { SpeechSegment } from '../../speech/model/speech-segment.js';
+import {
+  exitsOf,
+  INTENT_EXIT,
+  isPatientVariable,
+  needsIdentity,
+  RESERVED_KEYS,
+  sayOf,
+  variablesSet,
+} from './flow-steps.js';
+import type { Flow, FlowStep, SayPart, StepOf } from './flow-types.js';
+import type {
+  FlowAction,
+  FlowContext,
+  FlowDestination,
+  FlowEntry,
+  FlowEvent,
+  FlowState,
+  FlowTransition,
+  Variables,
+} from './run-types.js';
+
+/** The most steps that one call may enter. */
+const STEPS_MAX = 300;
+const END_KEY = '#';
+const PHONE_DIGITS = { min: 7, max: 15 } as const;
+const PROOFS = {
+  birthDate: { prompt: 'ivrEnterBirthDate', digits: 8 },
+  idDigits: { prompt: 'ivrEnterIdDigits', digits: 6 },
+} as const;
+/** The first wait allows for the SMS to arrive and be read. */
+const CODE = { digits: 6, attempts: 3, firstWaitMs: 30_000, digitWaitMs: 10_000 } as const;
+const URGENCY_QUESTION: FlowAction = { kind: 'say', speech: prompts('ivrIsUrgent'), waitMs: 6000 };
+
+type EntryStep = StepOf<'collect' | 'identify'>;
+
+class FlowFault extends Error {}
+
+function prompts(...ids: readonly string[]): SpeechSegment[] {
+  return ids.map((id) => ({ kind: 'prompt', id }));
+}
+
+function toSegment(kind: Exclude<SayPart['kind'], 'prompt'>, value: string): SpeechSegment {
+  if (kind === 'date') return { kind, date: value };
+  if (kind === 'time') return { kind, time: value };
+  if (kind === 'digits') return { kind, digits: value };
+  return kind === 'number' ? { kind, value: Number(value) } : { kind, text: value };
+}
+
+function leave(to: FlowDestination): FlowAction {
+  return { kind: 'leave', to };
+}
+
+function isMet({ operator, value }: StepOf<'condition'>, actual: string): boolean {
+  if (operator === 'equals') return actual === value;
+  if (operator === 'startsWith') return actual.startsWith(value);
+  // Dates and times are not numbers, but their text sorts in the right order.
+  const difference = Number(actual) - Number(value);
+  const order = Number.isNaN(difference) ? Number(actual > value) - Number(actual < value) : difference;
+  return operator === 'lessThan' ? order < 0 : order > 0;
+}
+
+/** Processes one event. Its methods return the next action, or undefined if the previous one continues. */
+class Run {
+  readonly #flow: Flow;
+  readonly #context: FlowContext;
+  readonly #entered: string[] = [];
+  #state: FlowState;
+
+  constructor(flow: Flow, state: FlowState, context: FlowContext) {
+    this.#flow = flow;
+    this.#state = state;
+    this.#context = context;
+  }
+
+  transition(event: FlowEvent | undefined): FlowTransition {
+    try {
+      const action = event === undefined ? this.#enter(this.#flow.start) : this.#handle(event);
+      return { state: this.#state, entered: this.#entered, action };
+    } catch (error) {
+      if (!(error instanceof FlowFault)) throw error;
+      const action = leave({ kind: 'agent' });
+      return { state: this.#state, entered: this.#entered, action, fault: error.message };
+    }
+  }
+
+  #change(changes: Partial<FlowState>): void {
+    this.#state = { ...this.#state, ...changes };
+  }
+
+  #findStep(stepId: string | undefined): FlowStep | undefined {
+    return this.#flow.steps.find(({ id }) => id === stepId);
+  }
+
+  #getStep(stepId: string | undefined): FlowStep {
+    const step = this.#findStep(stepId);
+    if (step === undefined) throw new FlowFault('missingStep');
+    return step;
+  }
+
+  #getVariable(name: string): string {
+    const { variables } = this.#state;
+    const value = Object.hasOwn(variables, name) ? variables[name] : undefined;
+    if (value === undefined) throw new FlowFault('unsetVariable');
+    return value;
+  }
+
+  #speechOf(step: FlowStep): SpeechSegment[] {
+    return sayOf(step).flatMap((part) =>
+      part.kind === 'prompt' ? prompts(part.prompt) : toSegment(part.kind, this.#getVariable(part.variable)),
+    );
+  }
+
+  #visitOf({ id }: FlowStep): string {
+    return `${id}:${String(this.#state.visits[id])}`;
+  }
+
+  #handle(event: FlowEvent): FlowAction | undefined {
+    const step = this.#getStep(this.#state.stepId);
+    if (this.#state.urgency === 'asking') return this.#onUrgency(event);
+    if (event.kind === 'unsure') return this.#askUrgency(step);
+    if (event.kind === 'replied') return undefined;
+    if (this.#state.verification !== undefined) return this.#onVerification(step, event);
+    switch (event.kind) {
+      case 'key':
+        return this.#onKey(step, event.key);
+      case 'finished':
+        return this.#onFinished(step);
+      case 'spoken':
+        return step.kind === 'intent' ? this.#onSpoken(step, event) : undefined;
+      case 'answered':
+        return this.#onAnswer(step, event.exit, event.variables ?? {});
+      case 'resumed':
+        this.#change({ entry: undefined });
+        return this.#perform(step);
+    }
+  }
+
+  /** Asks once in a call, and does not interrupt a message. */
+  #askUrgency(step: FlowStep): FlowAction | undefined {
+    if (this.#state.urgency !== undefined || step.kind === 'voicemail') return undefined;
+    this.#change({ urgency: 'asking', entry: undefined });
+    return URGENCY_QUESTION;
+  }
+
+  #onUrgency(event: FlowEvent): FlowAction | undefined {
+    if (event.kind === 'resumed') return URGENCY_QUESTION;
+    const key = event.kind === 'key' ? event.key : '';
+    const answer = event.kind === 'replied' ? URGENCY_KEYS[event.answer] : key;
+    if (event.kind === 'finished' || answer === URGENCY_KEYS.yes || key === RESERVED_KEYS.emergencyInEntry)
+      return leave({ kind: 'emergency', key });
+    if (key === RESERVED_KEYS.agent) return leave({ kind: 'agent' });
+    if (answer !== URGENCY_KEYS.no) return undefined;
+    this.#change({ urgency: 'denied' });
+    return this.#handle({ kind: 'resumed' });
+  }
+
+  #visit(step: FlowStep): void {
+    const { visits } = this.#state;
+    if (Object.values(visits).reduce((sum, one) => sum + one, 0) >= STEPS_MAX)
+      throw new FlowFault('tooManySteps');
+    if (step.kind !== 'intent' || this.#context.canListen()) this.#entered.push(step.id);
+    const visit = (Object.hasOwn(visits, step.id) ? (visits[step.id] ?? 0) : 0) + 1;
+    this.#change({ stepId: step.id, visits: { ...visits, [step.id]: visit }, failures: 0, entry: undefined });
+  }
+
+  #enter(stepId: string | undefined): FlowAction {
+    const step = this.#getStep(stepId);
+    this.#visit(step);
+    if (step.kind === 'identify') {
+      const kept = Object.entries(this.#state.variables).filter(([name]) => !isPatientVariable(name));
+      this.#change({ isIdentified: false, variables: Object.fromEntries(kept) });
+    }
+    return this.#perform(step);
+  }
+
+  #take(step: FlowStep, exit: string): FlowAction {
+    return this.#enter(step.exits[exit]);
+  }
+
+  #perform(step: FlowStep): FlowAction {
+    const { isIdentified, variables } = this.#state;
+    if (needsIdentity(step) && !isIdentified) throw new FlowFault('identityRequired');
+    switch (step.kind) {
+      case 'menu':
+      case 'collect':
+      case 'identify':
+        return this.#ask(step);
+      case 'intent':
+        return this.#listen(step, [...prompts('ivrKeys'), ...this.#speechOf(step)]);
+      case 'play':
+      case 'hangUp':
+        return { kind: 'say', speech: this.#speechOf(step), waitMs: 0 };
+      case 'hours':
+        return this.#take(step, this.#context.isOpen(step.departmentId) ? 'open' : 'closed');
+      case 'condition':
+        return this.#take(step, isMet(step, this.#getVariable(step.variable)) ? 'yes' : 'no');
+      case 'his':
+      case 'http':
+        return { kind: 'request', request: { kind: 'step', step, visit: this.#visitOf(step), variables } };
+      case 'voicemail':
+        return { kind: 'record', speech: this.#speechOf(step), step };
+      case 'callback':
+        return this.#context.canCallBack() ? leave(step) : this.#take(step, 'unavailable');
+      case 'queue':
+      case 'transfer':
+        return leave(step);
+    }
+  }
+
+  /** @param first Prompts to play before the question. */
+  #ask(step: EntryStep | StepOf<'menu'>, ...first: readonly string[]): FlowAction {
+    const speech = prompts(...first);
+    if (step.kind === 'menu') speech.push(...this.#speechOf(step), ...prompts('ivrKeys'));
+    else if (step.kind === 'collect') speech.push(...this.#speechOf(step), ...prompts('ivrEmergencyStar'));
+    else {
+      const question = this.#state.entry?.number === undefined ? 'ivrEnterPhone' : PROOFS[step.proof].prompt;
+      speech.push(...prompts(question, 'ivrEmergencyStar'));
+    }
+    return { kind: 'say', speech, waitMs: step.timeoutMs };
+  }
+
+  #listen(step: StepOf<'intent'>, speech: readonly SpeechSegment[]): FlowAction {
+    if (!this.#context.canListen()) return this.#take(step, 'fallback');
+    return { kind: 'listen', speech, waitMs: step.timeoutMs };
+  }
+
+  #onSpoken(step: StepOf<'intent'>, { intent }: Extract<FlowEvent, { kind: 'spoken' }>): FlowAction {
+    if (intent === undefined) {
+      const failures = this.#state.failures + 1;
+      if (failures >= step.attempts) return this.#take(step, 'fallback');
+      this.#change({ failures });
+      return this.#listen(step, prompts('ivrSayAgain'));
+    }
+    const { id, action } = intent;
+    if (step.intents.includes(id)) return this.#take(step, INTENT_EXIT + id);
+    if (action.kind === 'callback')
+      return leave({ kind: this.#context.canCallBack() ? 'callback' : 'agent' });
+    // The caller may have been misunderstood, so a closed department does not end the call.
+    return leave(
+      this.#context.isOpen(action.departmentId) ? { ...action, kind: 'queue' } : { kind: 'agent' },
+    );
+  }
+
+  /** Counts a failed attempt and asks again, or gives up. */
+  #retry(step: EntryStep | StepOf<'menu'>, prompt: string, entry?: FlowEntry): FlowAction {
+    const failures = this.#state.failures + 1;
+    if (failures >= step.attempts) return this.#take(step, step.kind === 'identify' ? 'failed' : 'noInput');
+    this.#change({ failures, entry });
+    return this.#ask(step, prompt);
+  }
+
+  #onKey(step: FlowStep, key: string): FlowAction | undefined {
+    if (step.kind === 'collect' || step.kind === 'identify') return this.#onEntryKey(step, key);
+    if (key === RESERVED_KEYS.emergency) return leave({ kind: 'emergency', key });
+    // A request announces no keys, and often follows an entry or a code whose prompt has named this one.
+    if (key === RESERVED_KEYS.emergencyInEntry && (step.kind === 'his' || step.kind === 'http'))
+      return leave({ kind: 'emergency', key });
+    if (key === RESERVED_KEYS.agent) return leave({ kind: 'agent' });
+    if (step.kind === 'play') return this.#typeAhead(step, key);
+    if (step.kind === 'intent')
+      return this.#typeAhead(step, key) ?? (key === END_KEY ? undefined : this.#take(step, 'fallback'));
+    if (step.kind !== 'menu') return undefined;
+    if (step.keys.includes(key)) return this.#take(step, key);
+    // Callers often add # to an entry that was already complete.
+    return key === END_KEY ? undefined : this.#retry(step, 'ivrInvalid');
+  }
+
+  /** Skips the announcements and spoken questions before a menu if the key is one of its options. */
+  #typeAhead(from: StepOf<'play' | 'intent'>, key: string): FlowAction | undefined {
+    const skipped = new Set([from]);
+    let next: FlowStep | undefined;
+    for (const { kind, exits } of skipped) {
+      next = this.#findStep(exits[kind === 'play' ? 'next' : 'fallback']);
+      if (next?.kind === 'play' || next?.kind === 'intent') skipped.add(next);
+    }
+    // The announcement may already have named the emergency key of the entry that follows.
+    const isEntry = next?.kind === 'collect' || next?.kind === 'identify';
+    if (isEntry && key === RESERVED_KEYS.emergencyInEntry) return leave({ kind: 'emergency', key });
+    if (next?.kind !== 'menu' || !next.keys.includes(key)) return undefined;
+    for (const { id } of [...skipped, next].slice(1)) this.#visit(this.#getStep(id));
+    return this.#take(next, key);
+  }
+
+  #onEntryKey(step: EntryStep, key: string): FlowAction | undefined {
+    if (key === RESERVED_KEYS.emergencyInEntry) return leave({ kind: 'emergency', key });
+    const { entry = { digits: '' } } = this.#state;
+    if (entry.isComplete === true) return undefined;
+    if (key === END_KEY) {
+      const isStray = entry.digits === '' && (step.kind === 'collect' || entry.number !== undefined);
+      return isStray ? undefined : this.#onEntered(step, entry);
+    }
+    if (!/^\d$/.test(key)) return undefined;
+    const longer = { ...entry, digits: entry.digits + key };
+    if (longer.digits.length >= this.#lengthOf(step).max) return this.#onEntered(step, longer);
+    this.#change({ entry: longer });
+    return { kind: 'say', speech: [], waitMs: step.timeoutMs };
+  }
+
+  #lengthOf(step: EntryStep): { readonly min: number; readonly max: number } {
+    if (step.kind === 'collect') return { min: step.digitsMin, max: step.digitsMax };
+    const { digits } = PROOFS[step.proof];
+    return this.#state.entry?.number === undefined ? PHONE_DIGITS : { min: digits, max: digits };
+  }
+
+  #onEntered(step: EntryStep, entry: FlowEntry): FlowAction {
+    const { variables } = this.#state;
+    const { number } = entry;
+    // The end key alone selects the number that the caller is calling from.
+    const digits = entry.digits === '' ? this.#getVariable('caller') : entry.digits;
+    if (digits.length < this.#lengthOf(step).min)
+      return this.#retry(step, 'ivrInvalid', { ...entry, digits: '' });
+    if (step.kind === 'collect') {
+      this.#change({ variables: { ...variables, [step.variable]: digits } });
+      return this.#take(step, 'entered');
+    }
+    if (number === undefined) {
+      this.#change({ entry: { digits: '', number: digits } });
+      return this.#ask(step);
+    }
+    this.#change({ entry: { digits: '', isComplete: true } });
+    const visit = `${this.#visitOf(step)}:${String(this.#state.failures)}`;
+    return { kind: 'request', request: { kind: 'identify', visit, number, proof: step.proof, digits } };
+  }
+
+  #onFinished(step: FlowStep): FlowAction | undefined {
+    if (step.kind === 'play') return this.#take(step, 'next');
+    if (step.kind === 'intent') return this.#take(step, 'fallback');
+    if (step.kind === 'hangUp') return leave({ kind: 'hangUp' });
+    if (step.kind === 'menu') return this.#retry(step, 'ivrNoInput');
+    if (step.kind !== 'collect' && step.kind !== 'identify') return undefined;
+    const { entry } = this.#state;
+    return entry === undefined || entry.digits === ''
+      ? this.#retry(step, 'ivrNoInput', entry)
+      : this.#onEntered(step, entry);
+  }
+
+  #askCode(failures: number, ...first: readonly string[]): FlowAction {
+    if (failures >= CODE.attempts) return this.#failVerification();
+    this.#change({ verification: 'asking', failures, entry: undefined });
+    return {
+      kind: 'say',
+      speech: prompts(...first, 'ivrEnterCode', 'ivrEmergencyStar'),
+      waitMs: CODE.firstWaitMs,
+    };
+  }
+
+  #failVerification(): FlowAction {
+    this.#change({ verification: 'failed', entry: undefined });
+    return { kind: 'say', speech: prompts('ivrNotVerified'), waitMs: 0 };
+  }
+
+  #onVerification(step: FlowStep, event: FlowEvent): FlowAction | undefined {
+    const { verification, failures, entry } = this.#state;
+    if (event.kind === 'key') return this.#onCodeKey(step, event.key);
+    if (verification === 'failed') return leave({ kind: 'agent' });
+    if (event.kind === 'finished') return this.#onCodeEntered(step, entry?.digits ?? '');
+    if (event.kind !== 'answered') return this.#askCode(failures);
+    if (event.exit === 'wrong') return this.#askCode(failures + 1, 'ivrInvalid');
+    if (event.exit !== 'verified') return this.#failVerification();
+    this.#change({ verification: undefined, entry: undefined });
+    return step.kind === 'identify' ? this.#onAnswer(step, 'verified', {}) : this.#perform(step);
+  }
+
+  #onCodeKey(step: FlowStep, key: string): FlowAction | undefined {
+    const { verification, entry = { digits: '' } } = this.#state;
+    if (
+      key === RESERVED_KEYS.emergencyInEntry ||
+      (verification === 'failed' && key === RESERVED_KEYS.emergency)
+    )
+      return leave({ kind: 'emergency', key });
+    if (verification === 'failed' || entry.isComplete === true) return undefined;
+    if (key === END_KEY && entry.digits !== '') return this.#onCodeEntered(step, entry.digits);
+    if (!/^\d$/.test(key)) return undefined;
+    const digits = entry.digits + key;
+    if (digits.length === CODE.digits) return this.#onCodeEntered(step, digits);
+    this.#change({ entry: { digits } });
+    return { kind: 'say', speech: [], waitMs: CODE.digitWaitMs };
+  }
+
+  #onCodeEntered(step: FlowStep, code: string): FlowAction {
+    const { failures } = this.#state;
+    if (code === RESERVED_KEYS.agent) return leave({ kind: 'agent' });
+    if (code.length < CODE.digits)
+      return this.#askCode(failures + 1, code === '' ? 'ivrNoInput' : 'ivrInvalid');
+    this.#change({ entry: { digits: '', isComplete: true } });
+    const visit = `${this.#visitOf(step)}:code:${String(failures)}`;
+    return { kind: 'request', request: { kind: 'code', visit, code } };
+  }
+
+  #onAnswer(step: FlowStep, exit: string, received: Variables): FlowAction {
+    if (exit === 'needsCode') return this.#askCode(0);
+    if (exit === 'notVerified') return this.#failVerification();
+    if (step.kind === 'identify' && exit === 'wrong') return this.#retry(step, 'ivrIdentityWrong');
+    if (exit !== exitsOf(step)[0]) return this.#take(step, exit);
+    if (variablesSet(step).some((name) => !Object.hasOwn(received, name)))
+      return this.#take(step, 'unavailable');
+    this.#change({ variables: { ...this.#state.variables, ...received } });
+    if (step.kind === 'identify') this.#change({ isIdentified: true });
+    return this.#take(step, exit);
+  }
+}
+
+/** @param variables The values of `CALL_VARIABLES`. */
+export function startFlow(flow: Flow, variables: Variables, context: FlowContext): FlowTransition {
+  const state = { stepId: flow.start, visits: {}, failures: 0, variables, isIdentified: false };
+  return new Run(flow, state, context).transition(undefined);
+}
+
+export function nextFlowState(
+  flow: Flow,
+  state: FlowState,
+  event: FlowEvent,
+  context: FlowContext,
+): FlowTransition {
+  return new Run(flow, state, context).transition(event);
+}

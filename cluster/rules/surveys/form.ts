@@ -1,0 +1,127 @@
+/** The survey form that patients see. It has no script and loads nothing else, and the same code serves it everywhere. */
+import { QUESTIONS_MAX, type FormQuestion } from '../../schema/survey-types.js';
+import { COMMENT_LENGTH_MAX } from './answers.js';
+
+/** What a survey link shows. `closed` stands for both an expired link and an unknown one. */
+export type SurveyPage =
+  | { readonly state: 'open' | 'incomplete'; readonly questions: readonly FormQuestion[] }
+  | { readonly state: 'thanks' | 'used' | 'closed' | 'unavailable' };
+
+export interface FormRequest {
+  /** The value of the query parameter `lang`, or else of the header Accept-Language. */
+  readonly language: string | undefined;
+  /** The submitted values, which an incomplete form shows again. */
+  readonly values: readonly string[];
+}
+
+export interface FormResponse {
+  readonly status: number;
+  readonly html: string;
+}
+
+const TEXTS = {
+  zh: {
+    title: '服务满意度评价',
+    rating: ['很不满意', '不满意', '一般', '满意', '非常满意'],
+    yesNo: ['否', '是'],
+    optional: '（选填）',
+    comment: '请勿填写姓名或证件号码。',
+    submit: '提交',
+    emergency: '如有急症，请立即拨打 120。',
+    incomplete: '请回答第一题；留言不能超过 500 字。',
+    thanks: '评价已提交，感谢您的反馈。',
+    used: '此问卷已提交，感谢您的反馈。',
+    closed: '链接无效或已过期。',
+    unavailable: '服务暂时不可用，请稍后再试。',
+    other: '<a href="?lang=en" lang="en">English</a>',
+  },
+  en: {
+    title: 'Rate our service',
+    rating: ['Very poor', 'Poor', 'Fair', 'Good', 'Very good'],
+    yesNo: ['No', 'Yes'],
+    optional: ' (optional)',
+    comment: 'Please do not enter names or ID numbers.',
+    submit: 'Submit',
+    emergency: 'In an emergency, call 120 now.',
+    incomplete: 'Please answer the first question. A comment may have 500 characters.',
+    thanks: 'Thank you. Your answers have been submitted.',
+    used: 'This survey has already been submitted. Thank you.',
+    closed: 'This link is not valid, or has expired.',
+    unavailable: 'The survey is not available at the moment. Please try again later.',
+    other: '<a href="?lang=zh" lang="zh-CN">中文</a>',
+  },
+} as const;
+
+type Language = keyof typeof TEXTS;
+
+const STATUSES = {
+  open: 200,
+  thanks: 200,
+  used: 200,
+  incomplete: 400,
+  closed: 404,
+  unavailable: 503,
+} as const;
+
+const STYLE = `
+*{box-sizing:border-box}
+body{margin:0;background:#fff;color:#1c2526;font:15px/1.4 system-ui,sans-serif}
+main{max-width:32rem;margin:auto;padding:12px 16px}
+h1{margin:0 0 10px;font-size:18px}
+fieldset{min-width:0;margin:0 0 12px;padding:0;border:0}
+legend{padding:0 0 6px}
+fieldset div{display:flex;gap:4px}
+label{flex:1;padding:6px 2px;border:1px solid #c5cfcf;border-radius:6px;font-size:12px;text-align:center;cursor:pointer}
+label:has(:checked){border-color:#0b7468;background:#e3f4f1}
+input{display:block;margin:0 auto 2px;accent-color:#0b7468}
+textarea{width:100%;padding:8px;border:1px solid #c5cfcf;border-radius:6px;font:inherit;font-size:16px}
+button{width:100%;padding:10px;border:0;border-radius:6px;background:#0b7468;color:#fff;font:inherit;cursor:pointer}
+footer{display:flex;justify-content:space-between;margin-top:12px;color:#566364;font-size:13px}
+a{color:#0b7468}
+[role=alert]{color:#b42318}`;
+
+function escapeHtml(text: string): string {
+  return text.replaceAll(/[&<>"']/g, (character) => `&#${String(character.charCodeAt(0))};`);
+}
+
+function renderQuestion({ kind, texts }: FormQuestion, at: number, language: Language, given = ''): string {
+  const words = TEXTS[language];
+  const name = `q${String(at)}`;
+  const legend = `<legend id="${name}">${escapeHtml(texts[language])}${at === 0 ? '' : words.optional}</legend>`;
+  if (kind === 'comment') {
+    const attributes = `maxlength="${String(COMMENT_LENGTH_MAX)}" placeholder="${words.comment}"`;
+    return `<fieldset>${legend}<textarea name="${name}" aria-labelledby="${name}" ${attributes}>${escapeHtml(given)}</textarea></fieldset>`;
+  }
+  const choices = words[kind].map((label, index) => {
+    const value = String(kind === 'rating' ? index + 1 : index);
+    const flags = `${at === 0 ? ' required' : ''}${value === given ? ' checked' : ''}`;
+    return `<label><input type="radio" name="${name}" value="${value}"${flags}>${label}</label>`;
+  });
+  return `<fieldset>${legend}<div>${choices.toReversed().join('')}</div></fieldset>`;
+}
+
+function renderContent(page: SurveyPage, language: Language, values: readonly string[]): string {
+  const words = TEXTS[language];
+  if (!('questions' in page)) return `<p role="status">${words[page.state]}</p>`;
+  const problem = page.state === 'incomplete' ? `<p role="alert">${words.incomplete}</p>` : '';
+  const questions = page.questions.map((question, at) => renderQuestion(question, at, language, values[at]));
+  return `${problem}<form method="post">${questions.join('')}<button>${words.submit}</button></form>`;
+}
+
+export function renderSurveyPage(page: SurveyPage, request: FormRequest): FormResponse {
+  const language = request.language?.startsWith('en') === true ? 'en' : 'zh';
+  const words = TEXTS[language];
+  const html = `<!doctype html>
+<html lang="${language === 'zh' ? 'zh-CN' : 'en'}"><meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${words.title}</title><style>${STYLE}</style>
+<main><h1>${words.title}</h1>${renderContent(page, language, request.values)}
+<footer><span>${words.emergency}</span>${words.other}</footer></main></html>`;
+  return { status: STATUSES[page.state], html };
+}
+
+/** Reads a submitted form, whose media type is application/x-www-form-urlencoded. */
+export function readFormValues(body: string): readonly string[] {
+  const fields = new URLSearchParams(body);
+  return Array.from({ length: QUESTIONS_MAX }, (_, at) => fields.get(`q${String(at)}`) ?? '');
+}

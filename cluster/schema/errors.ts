@@ -1,0 +1,39 @@
+/** Error catalogue for firmware-config. */
+import { defineErrors } from '../base/errors.js';
+
+export const configErrors = defineErrors({
+  CONFIG_INVALID: {
+    message: 'the {config} config has {count} problem(s):\n{list}',
+    action: 'Correct the listed fields; each line gives the fix. The config was not applied.',
+    retryable: false,
+  },
+  CONFIG_DISCARDS_CHANGES: {
+    message:
+      'changes made in the panel conflict with telephony.json, and call control would discard them:\n{list}',
+    action:
+      'Keep the listed items in telephony.json, remove the references to them in the panel, and then delete them from the file. Nothing was written.',
+    retryable: false,
+  },
+  CONFIG_CONFLICT: {
+    message: '"{what}" was changed or removed by another user',
+    action: 'Reload it and make your change again.',
+    retryable: false,
+  },
+  DEVICE_NOT_FOUND: {
+    message: 'the {what} "{id}" does not exist',
+    action: 'Choose one from the list; another user may have deleted it.',
+    retryable: false,
+  },
+  CONFIG_BAD_ARGUMENT: {
+    message: 'invalid arguments: {problem}',
+    action:
+      'Start the program with --site <site config> --node <node config>. Call control also needs --telephony and --routing.',
+    retryable: false,
+  },
+  CONFIG_UNREADABLE: {
+    message: 'the {config} config at {path} cannot be read: {problem}',
+    action:
+      'Put a valid JSON file at that path. docs/administrator/manual-installation.md has a sample of each config.',
+    retryable: false,
+  },
+});

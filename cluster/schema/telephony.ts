@@ -1,0 +1,404 @@
+/**
+ * Schema of the telephony config: seats, agents, queues and trunks. Unknown keys are rejected. A field's `description`
+ * is the fix that is shown when its value is invalid. The config holds password and PIN hashes, so read access is
+ * enough to register as any seat.
+ */
+import Type, { type Static, type TProperties } from 'typebox';
+import { DAY_MS, HOUR_MS } from '../base/durations.js';
+import { TELEPHONY_DEFAULTS } from './telephony-defaults.js';
+import { count, id, milliseconds, name, names, path, port, strict, flag, version } from './fields.js';
+
+const digits = (what: string, most: number, example: string) =>
+  Type.String({
+    pattern: `^\\d{1,${String(most)}}$`,
+    description: `Enter ${what} as 1 to ${String(most)} digits, such as ${example}.`,
+  });
+
+const hex = (count: number, what: string) =>
+  Type.String({
+    pattern: `^[0-9a-f]{${String(count)}}$`,
+    description: `Enter ${what} of user:realm:password as ${String(count)} lower-case hex digits.`,
+  });
+
+const number = (example: string) =>
+  Type.String({
+    pattern: '^(\\+\\d{3,15}|\\d{2,15})$',
+    description: `Enter a normalised number such as ${example}.`,
+  });
+
+const userName = Type.String({
+  pattern: '^[A-Za-z0-9._-]{1,64}$',
+  description: 'Enter a user name using letters, digits, ".", "_" and "-".',
+});
+
+/** Allows a leading "+", because a carrier may use the telephone number as the user name. */
+const trunkUser = Type.String({
+  pattern: '^\\+?[A-Za-z0-9._-]{1,64}$',
+  description:
+    'Enter the user name assigned by the carrier, using letters, digits, ".", "_" and "-"; it may start with "+".',
+});
+
+const listOf = (what: string) =>
+  Type.Array(id(`the ${what}`), {
+    default: [],
+    maxItems: 200,
+    description: `List at most 200 ${what} IDs.`,
+  });
+
+const network = Type.String({
+  pattern: '^(25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(25[0-5]|2[0-4]\\d|1?\\d?\\d)){3}(/(8|9|[12]\\d|3[0-2]))?$',
+  description: 'Enter an address, or a network of at most 2^24 addresses such as 203.0.113.0/28.',
+});
+
+const networks = (what: string) =>
+  Type.Optional(
+    Type.Array(network, {
+      minItems: 1,
+      maxItems: 256,
+      description: `List 1 to 256 ${what}, or omit the field.`,
+    }),
+  );
+
+const media = Type.Enum(['rtp', 'srtp'], { default: 'rtp', description: 'Use "rtp" or "srtp".' });
+
+export const SeatSchema = Type.Object(
+  {
+    id: id('the seat'),
+    extension: digits('the extension', 7, '8001'),
+    /** The SIP user with which the phone registers. */
+    user: userName,
+    ha1: Type.Object(
+      { sha256: hex(64, 'the SHA-256 hash'), md5: Type.Optional(hex(32, 'the MD5 hash')) },
+      { ...strict, description: 'Enter {"sha256": ..., "md5": ...}.' },
+    ),
+    /** Only a phone whose password is known here can be provisioned. */
+    password: Type.Optional(
+      Type.String({
+        pattern: '^[A-Za-z0-9._-]{8,64}$',
+        description: 'Enter 8 to 64 letters, digits, ".", "_" and "-", or leave it empty to generate one.',
+      }),
+    ),
+    /** With `srtp`, a provisioned phone also uses TLS. */
+    media,
+    /** Where the phone is, such as "Ward 3 nurses' station". */
+    label: Type.Optional(name),
+    mac: Type.Optional(
+      Type.String({
+        pattern: '^[0-9a-f]{12}$',
+        description: 'Enter the 12 hex digits of the MAC address, such as 805ec0123456.',
+      }),
+    ),
+    vendor: Type.Optional(
+      Type.Enum(['yealink', 'fanvil', 'grandstream', 'poly'], {
+        description: 'Use "yealink", "fanvil", "grandstream" or "poly".',
+      }),
+    ),
+    /** The secret part of the device's own provisioning URL. */
+    provisioningKey: Type.Optional(
+      Type.String({ pattern: '^[0-9a-f]{32}$', description: 'Enter 32 lower-case hex digits.' }),
+    ),
+    departments: listOf('department'),
+    skills: listOf('skill'),
+    takesEmergencies: flag(false),
+    /** If false, the phone can call only internal and emergency numbers. Intended for phones in public areas. */
+    allowExternalCalls: flag(true),
+    /** The only node that offers calls to this seat (continuity rule 16). If absent, call control chooses one. */
+    dispatchNode: Type.Optional(
+      Type.String({
+        pattern: '^[a-z][a-z0-9]{0,7}$',
+        description: 'Enter the ID of a full node at this site.',
+      }),
+    ),
+  },
+  strict,
+);
+
+export const AgentSchema = Type.Object(
+  {
+    id: digits("the agent's login number", 16, '1001'),
+    name: Type.String({
+      minLength: 1,
+      maxLength: 64,
+      description: 'Enter a name of at most 64 characters.',
+    }),
+    pinHash: Type.String({
+      pattern:
+        '^scrypt\\$[1-9]\\d{0,6}\\$[1-9]\\d?\\$[1-9]\\d?\\$[A-Za-z0-9+/]{16,88}={0,2}\\$[A-Za-z0-9+/]{43}=$',
+      description:
+        'Enter scrypt$N$r$p$salt$hash with the salt and the 32-byte hash in base64, never the PIN itself.',
+    }),
+    departments: listOf('department'),
+    skills: listOf('skill'),
+    language: Type.Enum(['zh', 'en'], { default: 'zh', description: 'Use "zh" or "en".' }),
+    /** The panel account that belongs to this agent. */
+    account: Type.Optional(
+      Type.String({
+        // Allows names as the enterprise directory writes them, such as "li.wei@hospital.example".
+        pattern: '^\\S(.{0,126}\\S)?$',
+        description: 'Enter the username of a panel account, or leave it empty.',
+      }),
+    ),
+  },
+  strict,
+);
+
+const featureCode = (defaultCode: string) =>
+  Type.String({
+    pattern: '^[*#]\\d{1,6}$',
+    default: defaultCode,
+    description: 'Enter "*" or "#" followed by 1 to 6 digits, such as *11.',
+  });
+
+const FeatureCodesSchema = Type.Object(
+  {
+    login: featureCode(TELEPHONY_DEFAULTS.featureCodes.login),
+    logout: featureCode(TELEPHONY_DEFAULTS.featureCodes.logout),
+    ready: featureCode(TELEPHONY_DEFAULTS.featureCodes.ready),
+    notReady: featureCode(TELEPHONY_DEFAULTS.featureCodes.notReady),
+    disposition: featureCode(TELEPHONY_DEFAULTS.featureCodes.disposition),
+    record: featureCode(TELEPHONY_DEFAULTS.featureCodes.record),
+    pauseRecording: featureCode(TELEPHONY_DEFAULTS.featureCodes.pauseRecording),
+    emergency: featureCode(TELEPHONY_DEFAULTS.featureCodes.emergency),
+    pickup: featureCode(TELEPHONY_DEFAULTS.featureCodes.pickup),
+  },
+  { ...strict, default: {} },
+);
+
+const codes = <More extends TProperties>(what: string, more: More) =>
+  Type.Array(Type.Object({ code: digits(`the code for ${what}`, 16, '1'), names, ...more }, strict), {
+    default: [],
+    maxItems: 100,
+    description: 'List at most 100 entries, each with a code and names.',
+  });
+
+export const QueueSchema = Type.Object(
+  {
+    departmentId: id('the department'),
+    strategy: Type.Enum(['longestIdle', 'fewestCalls', 'ringAll'], {
+      default: TELEPHONY_DEFAULTS.queue.strategy,
+      description: 'Use "longestIdle", "fewestCalls" or "ringAll".',
+    }),
+    ringMs: milliseconds(3000, 120_000, TELEPHONY_DEFAULTS.queue.ringMs),
+    maxWaitMs: milliseconds(10_000, DAY_MS, TELEPHONY_DEFAULTS.queue.maxWaitMs),
+    /** If absent, a caller who has waited for `maxWaitMs` hears that no agent is available. */
+    overflowTo: Type.Optional(id('the department')),
+    callbackAfterMs: Type.Optional(milliseconds(0, DAY_MS)),
+    announceEveryMs: Type.Optional(milliseconds(10_000, HOUR_MS)),
+  },
+  strict,
+);
+
+const DispatchSchema = Type.Object(
+  {
+    reserve: count(0, 50, TELEPHONY_DEFAULTS.dispatch.reserve),
+    emergencyRingAllAfterMs: milliseconds(1000, 60_000, TELEPHONY_DEFAULTS.dispatch.emergencyRingAllAfterMs),
+    emergencyExternalAfterMs: milliseconds(
+      2000,
+      120_000,
+      TELEPHONY_DEFAULTS.dispatch.emergencyExternalAfterMs,
+    ),
+    ageingMs: milliseconds(1000, HOUR_MS, TELEPHONY_DEFAULTS.dispatch.ageingMs),
+    unansweredMax: count(1, 20, TELEPHONY_DEFAULTS.dispatch.unansweredMax),
+  },
+  { ...strict, default: {} },
+);
+
+export const TrunkSchema = Type.Object(
+  {
+    id: id('the trunk'),
+    kind: Type.Enum(['static', 'registering'], { description: 'Use "static" or "registering".' }),
+    host: Type.String({
+      pattern: '^[A-Za-z0-9]([A-Za-z0-9.-]{0,252}[A-Za-z0-9])?$',
+      description: "Enter the carrier's IP address or host name.",
+    }),
+    port: port(TELEPHONY_DEFAULTS.trunk.port),
+    transport: Type.Enum(['udp', 'tcp', 'tls'], {
+      default: 'udp',
+      description: 'Use "udp", "tcp" or "tls".',
+    }),
+    /** Requests from these addresses are trusted as the carrier's and are not challenged. */
+    allowedSources: Type.Array(network, {
+      minItems: 1,
+      maxItems: 64,
+      description: 'List at least one source address of the carrier.',
+    }),
+    /** The firewall admits the carrier's RTP from these networks. Default: `allowedSources`. */
+    mediaNetworks: networks('networks from which the carrier sends RTP'),
+    user: Type.Optional(trunkUser),
+    password: Type.Optional(
+      Type.String({
+        maxLength: 1024,
+        description: 'Enter the password assigned by the carrier, of at most 1024 characters.',
+      }),
+    ),
+    /** Only in telephony.json. The first version in the store gets the file's content as `password`. */
+    passwordFile: Type.Optional(path()),
+    callsMax: count(1, 10_000),
+    /** 0 disables the probes, for a carrier that ignores OPTIONS and would otherwise count as down. */
+    optionsEverySeconds: count(0, 3600, TELEPHONY_DEFAULTS.trunk.optionsEverySeconds),
+    isEmergencyTrunk: flag(false),
+    /** The trunk leads to the hospital's own PBX, whose phones and the seats call each other by extension. */
+    isPbx: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
+    /** The trunk whose calls this one takes when it is down or full. */
+    backupFor: Type.Optional(id('the trunk')),
+    /** The caller ID shown to called parties. */
+    callerId: number('+861065129000'),
+    numberFormat: Type.Enum(['e164', 'national'], {
+      default: 'e164',
+      description: 'Use "e164" for numbers such as +861088880000, "national" for 01088880000.',
+    }),
+    /** The external emergency number for this trunk, if it differs from emergencyExternal.number. */
+    emergencyExternalNumber: Type.Optional(number('120')),
+    media,
+    /** How this trunk's calls reach the DR site after a promotion (continuity rule 24). */
+    drWay: Type.Enum(['registers', 'overflow', 'manual'], {
+      description: 'Use "registers", "overflow" (the carrier reroutes calls) or "manual".',
+    }),
+  },
+  strict,
+);
+
+/** Without a trunk, the site has no external emergency number, and `number` is never dialled for a waiting caller. */
+const EmergencyExternalSchema = Type.Object(
+  {
+    trunkIds: Type.Array(id('the trunk'), {
+      maxItems: 8,
+      description: 'List the trunks in the order in which they are tried.',
+    }),
+    number: number('120'),
+    /** A person has decided that the site needs no such number. The go-live check asks for a trunk or for this. */
+    isDeclined: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
+  },
+  {
+    ...strict,
+    default: { trunkIds: [], number: '120' },
+    description: 'Specify the external fallback for unanswered emergency calls: {"trunkIds", "number"}.',
+  },
+);
+
+const PinRulesSchema = Type.Object(
+  {
+    free: count(1, 20, TELEPHONY_DEFAULTS.pinRules.free),
+    lockMs: milliseconds(1000, HOUR_MS, TELEPHONY_DEFAULTS.pinRules.lockMs),
+    lockMsMax: milliseconds(1000, DAY_MS, TELEPHONY_DEFAULTS.pinRules.lockMsMax),
+    forgetMs: milliseconds(1000, 7 * DAY_MS, TELEPHONY_DEFAULTS.pinRules.forgetMs),
+  },
+  { ...strict, default: {} },
+);
+
+const PromptsSchema = Type.Object(
+  {
+    /** Announcements are played in this order. */
+    languageOrder: Type.Array(Type.Enum(['zh', 'en'], { description: 'Use "zh" or "en".' }), {
+      minItems: 1,
+      maxItems: 2,
+      uniqueItems: true,
+      default: [...TELEPHONY_DEFAULTS.languageOrder],
+      description: 'List "zh", "en" or both, in announcement order.',
+    }),
+  },
+  { ...strict, default: {} },
+);
+
+export const TelephonyConfigSchema = Type.Object(
+  {
+    version,
+    realm: Type.String({
+      pattern: '^[A-Za-z0-9][A-Za-z0-9 ._-]{0,63}$',
+      description: 'Enter the SIP realm of the phones, such as ward.example; every ha1 depends on it.',
+    }),
+    sharedSecret: Type.String({
+      pattern: '^[0-9a-f]{64}$',
+      description:
+        'Enter a secret of 64 lower-case hex digits, such as the output of "openssl rand -hex 32".',
+    }),
+    digestAlgorithms: Type.Array(Type.Enum(['SHA-256', 'MD5'], { description: 'Use "SHA-256" or "MD5".' }), {
+      minItems: 1,
+      maxItems: 2,
+      uniqueItems: true,
+      default: [...TELEPHONY_DEFAULTS.digestAlgorithms],
+      description: 'List "MD5", "SHA-256" or both, in the order in which they are offered to phones.',
+    }),
+    seats: Type.Array(SeatSchema, {
+      default: [],
+      maxItems: 2000,
+      description: 'List at most 2000 seats.',
+    }),
+    /** The firewall admits the phones' RTP from these networks. Default: the subnets of the primary and DR sites. */
+    phoneNetworks: networks('networks from which phones send RTP'),
+    /** A party whose SDP gives an address in these networks may send RTP from another address or port. */
+    unpinnedNetworks: networks(
+      'networks whose devices send RTP from another address or port than their SDP gives',
+    ),
+    agents: Type.Array(AgentSchema, {
+      default: [],
+      maxItems: 5000,
+      description: 'List at most 5000 agents.',
+    }),
+    featureCodes: FeatureCodesSchema,
+    notReadyReasons: codes('the reason', {}),
+    dispositions: codes('the disposition', {
+      /** The changes after which the appointment desk fills in this disposition. */
+      filledInFor: Type.Optional(
+        Type.Array(
+          Type.Enum(['book', 'move', 'cancel'], { description: 'Use "book", "move" or "cancel".' }),
+          {
+            maxItems: 3,
+            description: 'Use "book", "move" or "cancel".',
+          },
+        ),
+      ),
+    }),
+    queues: Type.Array(QueueSchema, {
+      default: [],
+      maxItems: 200,
+      description: 'List the queues that override the defaults, at most one per department.',
+    }),
+    dispatch: DispatchSchema,
+    trunks: Type.Array(TrunkSchema, {
+      default: [],
+      maxItems: 64,
+      description: 'List at most 64 trunks.',
+    }),
+    emergencyExternal: EmergencyExternalSchema,
+    /** Requires TLS and SRTP. Emergency calls are accepted without them. */
+    requireEncryption: Type.Object(
+      { phones: flag(false), trunks: flag(false) },
+      { ...strict, default: {}, description: 'Enter {"phones": true or false, "trunks": true or false}.' },
+    ),
+    wrapUpMs: milliseconds(0, HOUR_MS, TELEPHONY_DEFAULTS.wrapUpMs),
+    /**
+     * If a seat is free, the caller hears ringback for up to this long before being answered and greeted. 0 answers
+     * immediately.
+     */
+    ringFirstMs: milliseconds(0, 30_000, TELEPHONY_DEFAULTS.ringFirstMs),
+    /** Interval between external test calls on each emergency route. 0 disables them. */
+    testCallsEverySeconds: count(0, 86_400, TELEPHONY_DEFAULTS.testCallsEverySeconds),
+    pinRules: PinRulesSchema,
+    prompts: PromptsSchema,
+    /** The hospital's display name, shown on every page of the panel. */
+    hospital: Type.Optional(names),
+  },
+  strict,
+);
+
+export type Telephony = Static<typeof TelephonyConfigSchema>;
+export type TelephonySeat = Telephony['seats'][number];
+export type TelephonyAgent = Telephony['agents'][number];
+export type TelephonyQueue = Telephony['queues'][number];
+export type TelephonyTrunk = Telephony['trunks'][number];
+
+/** The fields of a seat that describe its work rather than its phone. */
+export type SeatDuties = Pick<TelephonySeat, 'id' | 'departments' | 'skills' | 'takesEmergencies'>;
+
+/** `seen` is the revision that the user edited. Without it, the change applies unconditionally. */
+export type StaffChange = StaffChangeKind & { readonly seen?: string };
+
+type StaffChangeKind =
+  /** If `pinHash` is absent, the agent keeps the previous PIN. */
+  | {
+      readonly kind: 'putAgent';
+      readonly agent: Omit<TelephonyAgent, 'pinHash'> & { pinHash?: string };
+    }
+  | { readonly kind: 'removeAgent'; readonly id: string }
+  | { readonly kind: 'putSeat'; readonly seat: SeatDuties };

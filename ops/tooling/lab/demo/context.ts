@@ -1,0 +1,17 @@
+import type { SealedContext } from '#appliance/business/governance/sharing/index.js';
+import type { QualificationContext } from '#appliance/business/workforce/qualifications/index.js';
+import type { StaffingContext } from '#appliance/business/workforce/staffing/index.js';
+import type { Connector } from '#cluster/outbound/connector.js';
+import type { BackupHost } from '../../../backup/backup-host.js';
+
+/** What the services would get from admin. */
+export interface DemoContext extends SealedContext, StaffingContext, Pick<QualificationContext, 'files'> {
+  readonly host: BackupHost;
+  readonly connector: Connector;
+  /** The lab site's state folder, which every machine can reach. A lone panel in a test has none. */
+  readonly labFolder?: string;
+  /** Returns the origin of the partner API. */
+  readonly findPartnerApi: () => Promise<string>;
+  /** Leaves the store to the site between two large transactions. */
+  readonly pause: () => Promise<void>;
+}

@@ -1,0 +1,453 @@
+/**
+ * Generates traffic for the demonstration hospital, with phones and a carrier that send real audio. A call counts as
+ * answered by its audio, never by signalling. Errors here end calls, not the lab site.
+ */
+import type { Clock } from '#cluster/base/clock.js';
+import type { Rng } from '#cluster/base/rng.js';
+import type { ControlSeat } from '#cluster/contracts/call-control-status.js';
+import { examplePassword, examplePin } from '../example-telephony.js';
+import type { Box } from '../box.js';
+import { getSpace, lanOf } from '../box-plan.js';
+import type { HostPort } from '../../../softphone/sip-wire.js';
+import type { CallReport } from '../../../softphone/ua-call.js';
+import { UaFarm } from '../ua-farm.js';
+import { TOPICS } from './demo-script.js';
+import { BYTES_PER_MS, planDialogue, type DemoSpeech, type Dialogue } from './demo-speech.js';
+import { answerMobiles } from './demo-surge.js';
+import { planEmergency, planOrdinaryCall, type PlannedCall, type TrafficSettings } from './plan-traffic.js';
+import type { SeatLine, TrafficReport } from './traffic-report.js';
+
+interface Caller {
+  readonly plan: PlannedCall;
+  readonly id: string;
+  readonly sinceMs: number;
+  talkingSinceMs: number | undefined;
+  readonly dialogue: Dialogue | undefined;
+  /** The phone's call that has been given the agent's part of the dialogue. */
+  agentLeg?: string;
+  isTransferAsked: boolean;
+  /** How many entries the caller has made in the IVR, and when the next is due. */
+  entriesMade: number;
+  nextEntryMs: number;
+}
+
+interface LongCall {
+  readonly isTalking: () => boolean;
+  readonly hangUp: () => Promise<void>;
+}
+
+export interface Softphones {
+  readonly phones: UaFarm;
+  readonly trunk: UaFarm;
+  /** The user agent in `trunk` that serves the main trunk. */
+  readonly carrier: string;
+}
+
+export interface TrafficOptions {
+  readonly box: Box;
+  readonly settings: TrafficSettings;
+  /** Service addresses by node. */
+  readonly addresses: Readonly<Record<string, string>>;
+  /** Service addresses of the DR site, by node. */
+  readonly drAddresses: Readonly<Record<string, string>>;
+  /** Whether phones on an external LAN may register. */
+  readonly hasGuests: boolean;
+  /** If set, callers and agents hold a short conversation instead of sending test tones. */
+  readonly speech?: DemoSpeech | undefined;
+  readonly clock: Clock;
+  readonly rng: Rng;
+  readonly report: (message: string) => void;
+  /** Receives the carrier's final report of each call, in either direction. */
+  readonly onCallEnded?: (call: CallReport) => void;
+}
+
+const POLL_INTERVAL_MS = 500;
+const SIP_PORT = 5060;
+const CARRIER_HZ = 900;
+/** Phone tones lie above the carrier's tone; prompts and music on hold lie below it. */
+const PHONE_HZ_BASE = 1000;
+const PHONES_FIRST_HOST = 100;
+const CARRIER_HOST = 20;
+/** Prefix of the demonstration hospital's numbers. */
+const HOSPITAL_PREFIX = '+861065129';
+const ANSWER_MS = { min: 1200, max: 3500 };
+/** Answer policy of external numbers, including callers who are called back. */
+const ANSWER = { kind: 'answer', afterMs: ANSWER_MS.min, hangUpAfterMs: 15_000 } as const;
+/** An agent hangs up after hearing nothing for this long. */
+const SILENCE_MS = 15_000;
+const IVR_PAUSE_MS = 5000;
+const WRAP_UP_MS = 5000;
+/** Without simulated callers, the extensions above this one are left free for the user's own phones. */
+const LAST_SIMULATED_EXTENSION = 8004;
+/**
+ * Extensions left free for external phones while simulated calls run. They belong to reception, which is always open.
+ */
+const GUESTS = ['8005', '8006'];
+
+const ORDINARY_TOPICS = TOPICS.filter((topic) => topic !== 'emergency');
+
+/** Returns the newest of the phones' calls that has received audio from a caller's number. */
+export function findAgentLeg(calls: readonly CallReport[], number: string): CallReport | undefined {
+  return calls
+    .filter(
+      ({ caller, progress, audio }) => caller.endsWith(number) && progress === 'up' && audio.received > 0,
+    )
+    .sort((one, other) => (other.times.up ?? 0) - (one.times.up ?? 0))[0];
+}
+
+export class HospitalTraffic {
+  readonly #options: TrafficOptions;
+  #phones: UaFarm | undefined;
+  #trunk: UaFarm | undefined;
+  readonly #callers = new Map<string, Caller>();
+  readonly #wrapUps = new Map<string, number>();
+  /** For each connected call of a phone: its count of received packets, and since when that has been unchanged. */
+  #heard = new Map<string, { readonly received: number; readonly sinceMs: number }>();
+  #seats: readonly SeatLine[] = [];
+  #counts = { ended: 0, gaveUp: 0, failed: 0, transferred: 0 };
+  readonly #waitsMs: number[] = [];
+  readonly #emergencyWaitsMs: number[] = [];
+  #made = 0;
+  readonly #stopping = new AbortController();
+  #isDialling = true;
+  #isFailing = false;
+
+  constructor(options: TrafficOptions) {
+    this.#options = options;
+  }
+
+  /** Starts the phones, the carrier and the call generator, and returns a one-line summary. */
+  async start(): Promise<string> {
+    const { box, clock, addresses } = this.#options;
+    const farm = (id: string): Promise<UaFarm> => UaFarm.start(getSpace(box.plan, id).namespace, clock);
+    [this.#phones, this.#trunk] = await Promise.all([farm('phones'), farm('trunk')]);
+    const seats = (await this.#querySeats()).filter(({ extension }) => this.#isStaffed(extension));
+    for (const seat of seats) await this.#startPhone(seat);
+    // The second carrier serves the backup trunk, also on a site with one node.
+    const carriers = Object.entries(addresses);
+    if (carriers.length === 1) carriers.push(['backup', carriers[0]?.[1] ?? '']);
+    for (const [index, [node, address]] of carriers.entries()) {
+      await this.#trunk.open({
+        agent: `carrier-${node}`,
+        address: `${lanOf(box.site)}.${String(CARRIER_HOST)}`,
+        port: SIP_PORT + index * 10,
+        hz: this.#hasTones ? CARRIER_HZ : 0,
+        // An emergency call from the hospital keeps ringing at the carrier until a seat answers it.
+        policy: { kind: 'return', prefix: HOSPITAL_PREFIX, ...(this.#hasCallers ? {} : { others: ANSWER }) },
+        server: { address, port: SIP_PORT },
+        fallbacks: this.#fallbacksOf(address),
+      });
+    }
+    if (this.#hasCallers) answerMobiles(this.#trunk, clock, this.#stopping.signal);
+    void this.#run();
+    const callers = this.#hasCallers ? `callers on ${Object.keys(addresses).join(' and ')}` : 'no callers';
+    return `hospital: ${String(seats.length)} agents at their phones, ${callers}`;
+  }
+
+  /** Returns the other service address and then the DR site's, as the carrier and the phones are configured. */
+  #fallbacksOf(first: string): readonly HostPort[] {
+    const { addresses, drAddresses } = this.#options;
+    const all = [...Object.values(addresses), ...Object.values(drAddresses)];
+    return all.filter((address) => address !== first).map((address) => ({ address, port: SIP_PORT }));
+  }
+
+  get #hasCallers(): boolean {
+    return this.#options.settings.callsPerMinute > 0;
+  }
+
+  /** An external phone takes no part in a dialogue, so it would hear nothing without the tones. */
+  get #hasTones(): boolean {
+    return this.#options.speech === undefined || this.#options.hasGuests;
+  }
+
+  /** @throws Error before `start`. */
+  getSoftphones(): Softphones {
+    if (this.#phones === undefined || this.#trunk === undefined)
+      throw new Error('the traffic has not started');
+    const [node = ''] = this.#options.settings.nodes;
+    return { phones: this.#phones, trunk: this.#trunk, carrier: `carrier-${node}` };
+  }
+
+  #isStaffed(extension: string): boolean {
+    if (!this.#hasCallers) return Number(extension) <= LAST_SIMULATED_EXTENSION;
+    return !this.#options.hasGuests || !GUESTS.includes(extension);
+  }
+
+  /** Places no more calls. Those in progress continue. */
+  stopDialling(): void {
+    this.#isDialling = false;
+  }
+
+  /** Places one call besides the random ones. Its caller stays on the line until `hangUp`. */
+  async placeLongCall(node: string, dialled: string): Promise<LongCall> {
+    const { settings, rng } = this.#options;
+    const plan = planOrdinaryCall({ ...settings, ivrShare: 0 }, rng, (this.#made += 1));
+    await this.#placeCall({ ...plan, node, dialled, talkMs: Infinity });
+    const find = () => [...this.#callers.values()].find((one) => one.plan.number === plan.number);
+    return {
+      isTalking: () => find()?.talkingSinceMs !== undefined,
+      hangUp: async () => {
+        const caller = find();
+        if (caller !== undefined) await this.#hangUp(caller, 'ended');
+      },
+    };
+  }
+
+  async stop(): Promise<void> {
+    this.#stopping.abort();
+    await Promise.all([this.#phones?.stop(), this.#trunk?.stop()]);
+  }
+
+  report(): TrafficReport {
+    const callers = [...this.#callers.values()];
+    const talking = callers.filter(({ talkingSinceMs }) => talkingSinceMs !== undefined).length;
+    return {
+      ...this.#counts,
+      talking,
+      waiting: callers.length - talking,
+      seats: this.#seats,
+      waitsMs: this.#waitsMs,
+      emergencyWaitsMs: this.#emergencyWaitsMs,
+    };
+  }
+
+  async #startPhone({ extension, dispatchNode = '' }: ControlSeat): Promise<void> {
+    const { box, addresses, rng } = this.#options;
+    const phones = this.#phones;
+    const server = addresses[dispatchNode];
+    if (phones === undefined || server === undefined) return;
+    const index = Number(extension) % 100;
+    await phones.open({
+      agent: extension,
+      user: extension,
+      password: examplePassword(extension),
+      address: `${lanOf(box.site)}.${String(PHONES_FIRST_HOST + index)}`,
+      server: { address: server, port: SIP_PORT },
+      fallbacks: this.#fallbacksOf(server),
+      hz: this.#hasTones ? PHONE_HZ_BASE + index * 100 : 0,
+      isSecure: extension === '8012',
+      policy: { kind: 'answer', afterMs: rng.integer(ANSWER_MS.min, ANSWER_MS.max) },
+    });
+    await phones.register(extension);
+    const agent = `10${extension.slice(2)}`;
+    await this.#dial(extension, `*11*${agent}*${examplePin(agent)}#`);
+  }
+
+  /** Dials a feature code. The appliance announces the result and hangs up. */
+  async #dial(extension: string, code: string): Promise<void> {
+    await this.#phones?.call(extension, code);
+  }
+
+  async #run(): Promise<void> {
+    const { clock, settings, rng } = this.#options;
+    const plans = {
+      ordinary: planOrdinaryCall(settings, rng, (this.#made += 1)),
+      emergency: { ...planEmergency(settings, rng, (this.#made += 1)), afterMs: 10_000 },
+    };
+    let [ordinaryMs, emergencyMs] = [plans.ordinary.afterMs, plans.emergency.afterMs].map(
+      (afterMs) => clock.monotonicMs() + afterMs,
+    ) as [number, number];
+    while (!this.#stopping.signal.aborted) {
+      const nowMs = clock.monotonicMs();
+      const isDialling = this.#hasCallers && this.#isDialling;
+      if (isDialling && nowMs >= ordinaryMs) {
+        await this.#tolerateErrors(() => this.#placeCall(plans.ordinary));
+        plans.ordinary = planOrdinaryCall(settings, rng, (this.#made += 1));
+        ordinaryMs = nowMs + plans.ordinary.afterMs;
+      }
+      if (isDialling && nowMs >= emergencyMs) {
+        await this.#tolerateErrors(() => this.#placeCall(plans.emergency));
+        plans.emergency = planEmergency(settings, rng, (this.#made += 1));
+        emergencyMs = nowMs + plans.emergency.afterMs;
+      }
+      await this.#tolerateErrors(() => this.#poll());
+      await clock.sleep(POLL_INTERVAL_MS);
+    }
+  }
+
+  async #placeCall(plan: PlannedCall): Promise<void> {
+    const id = await this.#trunk?.call(`carrier-${plan.node}`, plan.dialled, plan.number);
+    if (id === undefined) return;
+    const { clock, speech, rng } = this.#options;
+    const sinceMs = clock.monotonicMs();
+    const dialogue =
+      speech && planDialogue(speech, plan.isEmergency ? 'emergency' : rng.pick(ORDINARY_TOPICS));
+    this.#callers.set(id, {
+      plan: dialogue === undefined ? plan : { ...plan, talkMs: dialogue.patient.length / BYTES_PER_MS },
+      dialogue,
+      id,
+      sinceMs,
+      talkingSinceMs: undefined,
+      isTransferAsked: false,
+      entriesMade: 0,
+      nextEntryMs: sinceMs + IVR_PAUSE_MS,
+    });
+  }
+
+  async #poll(): Promise<void> {
+    const ended = (await this.#trunk?.takeEnded()) ?? [];
+    for (const report of ended) this.#options.onCallEnded?.(report);
+    await this.#phones?.command({ do: 'forgetEnded' });
+    const legs = (await this.#phones?.allCalls()) ?? [];
+    for (const report of [...ended, ...((await this.#trunk?.allCalls()) ?? [])]) {
+      const caller = this.#callers.get(report.id);
+      if (caller === undefined) continue;
+      await this.#converse(caller, report, findAgentLeg(legs, caller.plan.number));
+      await this.#advanceCaller(caller, report);
+    }
+    await this.#endSilentCalls(legs);
+    await this.#completeWrapUps();
+  }
+
+  /** Hangs up the phones' calls that have lost their media, such as those of a site that lost power. */
+  async #endSilentCalls(legs: readonly CallReport[]): Promise<void> {
+    const nowMs = this.#options.clock.monotonicMs();
+    const before = this.#heard;
+    this.#heard = new Map();
+    for (const { id, progress, isHeld, audio } of legs) {
+      if (progress !== 'up' || isHeld) continue;
+      const known = before.get(id);
+      const sinceMs = known?.received === audio.received ? known.sinceMs : nowMs;
+      this.#heard.set(id, { received: audio.received, sinceMs });
+      if (nowMs - sinceMs > SILENCE_MS) await this.#phones?.command({ do: 'hangUp', call: id });
+    }
+  }
+
+  /** Notices that an agent has answered, and gives both parties their lines. */
+  async #converse(
+    caller: Caller,
+    { progress, times, audio }: CallReport,
+    leg: CallReport | undefined,
+  ): Promise<void> {
+    const { plan, id, dialogue } = caller;
+    const nowMs = this.#options.clock.monotonicMs();
+    if (caller.talkingSinceMs === undefined) {
+      // Prompts vary in frequency, whereas a phone sends one constant tone.
+      const firstAudio = this.#hasTones
+        ? audio.heard.find(({ hz }, index) => hz > PHONE_HZ_BASE && audio.heard[index + 1]?.hz === hz)
+        : leg?.audio.heard[0];
+      if (firstAudio === undefined) return;
+      const waitMs = firstAudio.atMs - (times.invite ?? firstAudio.atMs);
+      caller.talkingSinceMs = nowMs;
+      this.#waitsMs.push(waitMs);
+      if (plan.isEmergency) this.#emergencyWaitsMs.push(waitMs);
+    }
+    if (dialogue === undefined || progress !== 'up' || leg === undefined || leg.id === caller.agentLeg)
+      return;
+    caller.agentLeg = leg.id;
+    // After a transfer, the colleague continues the dialogue.
+    const spoken = Math.round(nowMs - caller.talkingSinceMs) * BYTES_PER_MS;
+    await this.#trunk?.say(id, dialogue.patient.subarray(spoken));
+    await this.#phones?.say(leg.id, dialogue.agent.subarray(spoken));
+  }
+
+  async #advanceCaller(caller: Caller, { progress, endedBy }: CallReport): Promise<void> {
+    const { plan, id, sinceMs } = caller;
+    const nowMs = this.#options.clock.monotonicMs();
+    if (progress === 'over') {
+      this.#callers.delete(id);
+      // The IVR may end a call on purpose, for example after booking a callback.
+      if (endedBy === 'them') this.#counts[caller.entriesMade === 0 ? 'failed' : 'ended'] += 1;
+      return;
+    }
+    const { talkingSinceMs } = caller;
+    if (talkingSinceMs === undefined) {
+      if (nowMs - sinceMs > plan.abandonAfterMs) await this.#hangUp(caller, 'gaveUp');
+      else if (progress === 'up' && nowMs >= caller.nextEntryMs) await this.#useIvr(caller, nowMs);
+    } else if (nowMs - talkingSinceMs > plan.talkMs) await this.#hangUp(caller, 'ended');
+    else if (plan.isTransferred && !caller.isTransferAsked && nowMs - talkingSinceMs > plan.talkMs / 2)
+      await this.#transfer(caller);
+  }
+
+  async #useIvr(caller: Caller, nowMs: number): Promise<void> {
+    const { ivr } = caller.plan;
+    if (ivr === undefined) return;
+    const keys = ivr.entries[caller.entriesMade];
+    if (keys === undefined) {
+      if (!ivr.waitsForAgent) await this.#hangUp(caller, 'ended');
+      return;
+    }
+    caller.entriesMade += 1;
+    caller.nextEntryMs = nowMs + IVR_PAUSE_MS;
+    // Sending takes seconds, which must not delay the other callers. It fails only if the call has ended.
+    this.#trunk?.command({ do: 'press', call: caller.id, keys }).catch(() => undefined);
+  }
+
+  async #hangUp({ id }: Caller, how: 'ended' | 'gaveUp'): Promise<void> {
+    this.#callers.delete(id);
+    this.#counts[how] += 1;
+    await this.#trunk?.command({ do: 'hangUp', call: id });
+  }
+
+  /** Transfers the call to a ready agent on the same node. */
+  async #transfer(caller: Caller): Promise<void> {
+    caller.isTransferAsked = true;
+    const call = (await this.#phones?.allCalls())?.find(
+      (one) => one.caller === caller.plan.number && one.progress === 'up',
+    );
+    const colleague = this.#seats.find(
+      ({ node, state, extension }) =>
+        node === caller.plan.node && state === 'ready' && Number(extension) > 8004,
+    );
+    if (call === undefined || colleague === undefined) return;
+    await this.#phones?.command({ do: 'refer', call: call.id, to: colleague.extension });
+    this.#counts.transferred += 1;
+  }
+
+  /** Enters a disposition for each agent in wrap-up, which makes the agent ready again. */
+  async #completeWrapUps(): Promise<void> {
+    const nowMs = this.#options.clock.monotonicMs();
+    this.#seats = (await this.#querySeats()).map(({ dispatchNode = '', ...seat }) => ({
+      ...seat,
+      node: dispatchNode,
+    }));
+    for (const { extension, state, node } of this.#seats) {
+      if (!this.#isStaffed(extension)) continue;
+      if (state !== 'wrapUp') this.#wrapUps.delete(extension);
+      else if (!this.#wrapUps.has(extension)) this.#wrapUps.set(extension, nowMs);
+      else if (nowMs - (this.#wrapUps.get(extension) ?? nowMs) > WRAP_UP_MS) {
+        this.#wrapUps.delete(extension);
+        // After a call on the phone's DR line, the agent dials on that line.
+        const drAddress = this.#options.drAddresses[node];
+        const code = drAddress === undefined ? '*15*1#' : `sip:*15*1%23@${drAddress}:${String(SIP_PORT)}`;
+        await this.#dial(extension, code);
+      }
+    }
+  }
+
+  /** Whether a DR node reports that it serves the hospital. This selects the seats to show and routes no call. */
+  async #isDrServing(): Promise<boolean> {
+    const { box, drAddresses } = this.#options;
+    const node = Object.keys(drAddresses).find((id) => box.isOn(id));
+    const status =
+      node === undefined ? undefined : await box.requestCallControl(node, 'drStatus').catch(() => undefined);
+    return status?.isServing === true;
+  }
+
+  /** Queries each serving node for the seats that it dispatches, for which it is authoritative. */
+  async #querySeats(): Promise<readonly ControlSeat[]> {
+    const { box, addresses, drAddresses } = this.#options;
+    const answers = await Promise.all(
+      Object.keys((await this.#isDrServing()) ? drAddresses : addresses).map(async (node) => {
+        if (!box.isOn(node)) return [];
+        const seats = await box.requestCallControl(node, 'seats');
+        return seats.filter(({ dispatchNode }) => dispatchNode === node);
+      }),
+    );
+    return answers.flat();
+  }
+
+  /** Runs `act` and reports only the first of consecutive failures, so that a node outage does not stop the traffic. */
+  async #tolerateErrors(act: () => Promise<void>): Promise<void> {
+    try {
+      await act();
+      this.#isFailing = false;
+    } catch (error) {
+      if (!this.#isFailing && !this.#stopping.signal.aborted)
+        this.#options.report(
+          `hospital: a node does not answer (${error instanceof Error ? error.message : ''})`,
+        );
+      this.#isFailing = true;
+    }
+  }
+}

@@ -1,0 +1,71 @@
+/** Maps each command of this repository to the program that runs after installation and build. Pure. */
+import { SetupProblem } from './problem.mjs';
+
+/**
+ * @typedef {object} CommandPlan
+ * @property {string} name
+ * @property {string} main path of the compiled program, relative to the repository root
+ * @property {readonly string[]} args
+ * @property {boolean} startsBox false for commands to a running lab site, which must also work on a full disk
+ * @property {boolean} isTest whether the test-only packages are needed too
+ * @property {boolean} printsAllSteps whether to print every step, or only those that changed something
+ */
+
+const TEST_RUNNER = 'dist/test/support/run.js';
+const LAB = 'dist/ops/tooling/lab/lab-main.js';
+const PACKAGE = 'dist/ops/tooling/package/package-main.js';
+const BENCH = 'dist/test/bench/bench-main.js';
+
+/**
+ * @param {readonly string[]} args arguments of the test runner
+ * @returns {Omit<CommandPlan, 'name'>}
+ */
+function planTests(args) {
+  return { main: TEST_RUNNER, args, startsBox: true, isTest: true, printsAllSteps: true };
+}
+
+/** @type {Readonly<Record<string, (args: readonly string[]) => Omit<CommandPlan, 'name'>>>} */
+const COMMANDS = {
+  start: (args) => ({
+    main: LAB,
+    args: ['start', ...args],
+    startsBox: true,
+    isTest: false,
+    printsAllSteps: true,
+  }),
+  test: (args) => planTests(args),
+  'test:long': (args) => planTests(['--long', ...args]),
+  'test:faults': (args) => planTests(['--faults', ...args]),
+  'test:interop': (args) => planTests(['--interop', ...args]),
+  lab: (args) => ({ main: LAB, args, startsBox: false, isTest: false, printsAllSteps: false }),
+  'sip-engine': (args) => ({
+    main: 'dist/appliance/sip-engine/main.js',
+    args,
+    startsBox: false,
+    isTest: false,
+    printsAllSteps: false,
+  }),
+  bench: (args) => ({ main: BENCH, args, startsBox: true, isTest: true, printsAllSteps: false }),
+  soak: (args) => ({
+    main: BENCH,
+    args: ['--soak', ...args],
+    startsBox: true,
+    isTest: true,
+    printsAllSteps: false,
+  }),
+  package: (args) => ({ main: PACKAGE, args, startsBox: false, isTest: false, printsAllSteps: true }),
+};
+
+/**
+ * @param {readonly string[]} argv the arguments after the script name
+ * @returns {CommandPlan}
+ * @throws {SetupProblem} for an unknown command
+ */
+export function planCommand(argv) {
+  const [name = '', ...args] = argv;
+  const plan = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
+  if (plan === undefined) {
+    throw new SetupProblem(`There is no command "${name}": use one of ${Object.keys(COMMANDS).join(', ')}.`);
+  }
+  return { name, ...plan(args) };
+}

@@ -1,0 +1,51 @@
+/** The rules' figures on whole sets of sentences. They are floors against regressions, and no rates for real callers. */
+import { scoreTriage, type LabelledSentence } from '#cluster/rules/triage/model/score-triage.js';
+import { TRAINING_SENTENCES } from '#cluster/rules/triage/model/training/index.js';
+import { triage } from '#cluster/rules/triage/model/triage.js';
+import { readSentences } from '#ops/triage/sentence-file.js';
+import { assert, spec } from '#test/support/spec.js';
+import { CALLERS_FILE, HELD_OUT_FILE, SHIPPED_POLICY } from '#test/support/triage/triage-model.js';
+
+/** The rules of release 1.1 missed these too. The model is trained on them. */
+const KNOWN_MISSES = [
+  '午睡起来就只会啊啊地叫',
+  '那支自动注射的笔已经扎了，还是没好转',
+  '月经量大到顺着腿流，眼睛发花',
+  '我想问问遗体怎么捐，今晚就能用上',
+  '不用给我安排复诊了，我用不着了，东西都分给别人了',
+  '我只是想找个人说最后几句话',
+];
+
+function judge(sentences: readonly LabelledSentence[]) {
+  const judged = sentences.map((one) => ({ ...one, verdict: triage(SHIPPED_POLICY, one.text).verdict }));
+  const misses = judged.filter(({ label, verdict }) => label === 'emergency' && verdict === 'routine');
+  return { ...scoreTriage(judged), misses: misses.map(({ text }) => text) };
+}
+
+spec('the accuracy of the triage rules', { deadlineMs: 60_000 }, (it) => {
+  it('finds every emergency of the callers, and leaves their routine questions alone', async () => {
+    const { misses, hardFalseAlarms, plainFalseAlarms, routineUnsure } = judge(
+      await readSentences(CALLERS_FILE),
+    );
+    assert.equal([misses, hardFalseAlarms, plainFalseAlarms], [[], 0, 0]);
+    assert.ok(routineUnsure <= 0.12, `unsure ${routineUnsure}`);
+  });
+
+  it('loses no training emergency that release 1.1 found, and escalates as many at once', () => {
+    const { misses, sureRecall } = judge(TRAINING_SENTENCES.filter(({ label }) => label === 'emergency'));
+    assert.equal(
+      misses.filter((text) => !KNOWN_MISSES.includes(text)),
+      [],
+    );
+    assert.ok(sureRecall >= 301 / 720, `sureRecall ${sureRecall}`);
+  });
+
+  it('meets the targets on the held-out set', async () => {
+    const { recall, sureRecall, hardFalseAlarms, plainFalseAlarms } = judge(
+      await readSentences(HELD_OUT_FILE),
+    );
+    // Release 1.1 escalated 100 of the 140 at once.
+    assert.ok(recall >= 0.97 && sureRecall >= 100 / 140, `recall ${recall}, sureRecall ${sureRecall}`);
+    assert.ok(hardFalseAlarms <= 0.15 && plainFalseAlarms <= 0.02, `${hardFalseAlarms}, ${plainFalseAlarms}`);
+  });
+});
