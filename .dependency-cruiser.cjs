@@ -2,7 +2,7 @@
  * The project's import rules, one rule per entry of the import table. test/integration/tooling/import-rule-examples.test.ts injects each
  * violation in turn and checks that the matching rule reports it.
  *
- *    cluster/base <- firmware-config <- cluster <- appliance | ops <- web-admin        (test sees everything)
+ *    cluster <- firmware-config <- appliance | ops <- web-admin        (test sees everything)
  *
  * Type-only imports count (tsPreCompilationDeps): a module that needs the types of another folder depends on that
  * folder. Only the cycle check is limited to runtime imports.
@@ -19,9 +19,12 @@ const BASE = '^cluster/base/';
 /** Entry points. Their imports are restricted by layer, not by folder. */
 const MAIN = '[/-]main[.]m?ts$';
 const CONTRACTS = '^cluster/contracts/';
-const SCHEMA = '^firmware-config/schema/';
-/** The flow editor validates its draft in the browser. */
-const SCHEMA_CHECK = '^cluster/schema/check-schema[.]ts$';
+const SCHEMA = '^(cluster|firmware-config)/schema/';
+const RULES = '^cluster/rules/';
+/** What never runs on a node. */
+const TOOLING = '^ops/tooling/';
+/** The entry points of the programs that a release contains. */
+const PROGRAMS = readFileSync(`${__dirname}/rolldown.config.mjs`, 'utf8').match(/(?<=: ')[\w/-]+main(?=')/g);
 const CALL_CONTROL = '^appliance/call-control/';
 /** The folders of call control, lowest first. A folder may import only the folders listed before it. */
 const CALL_CONTROL_FOLDERS = [
@@ -62,12 +65,7 @@ const BUSINESS_FOLDERS = ['base', 'telephony', 'patients', 'channels', 'workforc
 const LAYER_FOLDERS = {
   'firmware-config': [
     'schema',
-    'intent',
-    'knowledge',
-    'sms',
-    'speech',
     'derive',
-    'flows',
     'paths',
     'secrets',
     'defaults',
@@ -80,13 +78,14 @@ const LAYER_FOLDERS = {
   ],
   cluster: [
     'base',
+    'schema',
+    'rules',
     'jobs',
     'sm',
     'files',
     'node-link',
     'pdf',
     'pki',
-    'surveys',
     'tabular',
     'contracts',
     'openpgp',
@@ -96,18 +95,15 @@ const LAYER_FOLDERS = {
     'dr',
     'health',
     'outbound',
-    'qualifications',
-    'risk',
     'audit',
     'ownership',
     'site-role',
     'live-state',
   ],
   ops: [
-    'package',
+    'release',
     'prompts',
     'runner',
-    'setup',
     'softphone',
     'speech',
     'triage',
@@ -122,10 +118,12 @@ const LAYER_FOLDERS = {
     'upgrade',
     'cli',
     'host',
-    'lab',
+    'tooling',
   ],
+  'cluster/rules': ['knowledge', 'qualifications', 'risk', 'sms', 'speech', 'surveys', 'triage', 'flows'],
+  'ops/tooling': ['setup', 'prompts', 'package', 'lab'],
 };
-const PURE = '^(appliance|firmware-config|web-admin)/.*/model/';
+const PURE = '^(appliance|cluster|web-admin)/.*/model/';
 const BROWSER = '^web-admin/(ui|features/[^/]+/[^/]+/ui)/';
 /** The modules of cluster/base that need nothing from Node.js. */
 const BROWSER_BASE =
@@ -144,18 +142,17 @@ const SERVICES = `${BUSINESS}(base/(model/|(alarm|context|directory|schemas)[.]t
 const PANEL_IMPORTS = [
   SERVICES,
   '^(web-admin|ops)/',
-  '^firmware-config/(defaults|flows|intent|knowledge|sms|speech)/',
   '^firmware-config/preflight/decide-(number|password)-problems[.]ts$',
   BASE,
   SCHEMA,
-  SCHEMA_CHECK,
+  RULES,
   CONTRACTS,
   `^cluster/.*${PORT}`,
   '^cluster/pki/(credentials|partner-signature|signature)[.]ts$',
   '^cluster/store/(cdr/(call-numbers|rqlite-cdr-upkeep)|clock-guard|identity/account-trust|retry-during-election|store)[.]ts$',
   '^cluster/store/(archive|seals)/',
   '^cluster/jobs/',
-  '^cluster/(archive|files|outbound|pdf|qualifications|tabular)/',
+  '^cluster/(archive|files|outbound|pdf|tabular)/',
   '^cluster/dr/(errors|held-work|preconditions)[.]ts$',
   '^cluster/(store/crypto-profile|store/recording-codecs|store/reencrypt-fields|sm/sm4)[.]ts$',
 ];
@@ -324,28 +321,48 @@ module.exports = {
   forbidden: [
     ...Object.entries(LAYER_FOLDERS).flatMap(layerOrderRules),
     {
-      name: 'no-import-of-lab',
-      comment: 'Product code does not import the lab.',
+      name: 'no-import-of-tooling',
+      comment: 'What runs on a node does not import the lab or the build tools.',
       severity: 'error',
-      from: { path: ROOMS, pathNot: '^ops/tooling/lab/' },
-      to: { path: '^ops/tooling/lab/' },
+      from: { path: ROOMS, pathNot: TOOLING },
+      to: { path: TOOLING },
+    },
+    {
+      name: 'tooling-in-one-place',
+      comment: 'No program of a release imports this file, so it belongs in ops/tooling or test.',
+      severity: 'error',
+      from: { path: ROOMS, pathNot: TOOLING },
+      module: {
+        path: '^(cluster|firmware-config|ops)/',
+        pathNot: [
+          TOOLING,
+          '[.]d[.]ts$',
+          `^(${PROGRAMS.join('|')})[.]ts$`,
+          '^firmware-config/preflight/check-main[.]ts$',
+        ],
+        numberOfDependentsLessThan: 1,
+      },
+    },
+    {
+      name: 'firmware-config-unlisted-folder',
+      comment:
+        'firmware-config holds what configures a machine: add such a folder to LAYER_FOLDERS. Shared rules belong in cluster/rules.',
+      severity: 'error',
+      from: {},
+      to: { path: `^firmware-config/(?!(${LAYER_FOLDERS['firmware-config'].join('|')})/)` },
     },
     roomRule('base-stands-alone', 'cluster/base imports no other project code.', { path: BASE }, [BASE]),
     roomRule(
       'firmware-config-imports',
-      'firmware-config only describes a site, so it imports only cluster/base.',
+      'firmware-config only describes a site, so it imports only the base, schemas and rules of cluster.',
       { path: '^firmware-config/' },
-      ['^firmware-config/', BASE],
+      ['^firmware-config/', BASE, SCHEMA, RULES],
     ),
     roomRule(
       'cluster-imports',
-      'cluster contains no telephony code and imports only the schema and the types of flows, triage and speech from firmware-config.',
-      { path: '^cluster/', pathNot: [BASE, MAIN] },
-      [
-        '^cluster/',
-        SCHEMA,
-        '^firmware-config/(flows/model/flow-types|intent/model/triage-types|speech/model/speech-segment)[.]ts$',
-      ],
+      'cluster is the lowest layer. What it needs of the site or node config is passed in as parameters.',
+      { path: '^cluster/' },
+      ['^cluster/'],
     ),
     roomRule(
       'process-imports',
@@ -523,7 +540,7 @@ module.exports = {
       from: { path: BROWSER },
       to: {
         path: ROOMS,
-        pathNot: [BROWSER, MESSAGES, PURE, BROWSER_BASE, SCHEMA, SCHEMA_CHECK],
+        pathNot: [BROWSER, MESSAGES, PURE, BROWSER_BASE, SCHEMA],
         dependencyTypesNot: TYPES_ONLY,
       },
     },
@@ -540,13 +557,6 @@ module.exports = {
       { path: '^web-admin/.*main[.]ts$|^web-admin/main[.]ts$' },
       ['^(web-admin|ops|cluster|firmware-config)/'],
     ),
-    {
-      name: 'cluster-main-layer',
-      comment: 'An entry point in cluster imports only cluster and lower layers.',
-      severity: 'error',
-      from: { path: '^cluster/.*main[.]ts$' },
-      to: { path: '^(appliance|ops|web-admin|test)/' },
-    },
     {
       name: 'no-import-of-main',
       comment: 'Importing a main.ts runs it. Start it as a process instead.',

@@ -1,5 +1,4 @@
 /** Creates a process's connector, which logs and audits the connections that it refuses. */
-import type { SiteConfig } from '#firmware-config/schema/site.js';
 import type { Clock } from '../base/clock.js';
 import { createIdSource } from '../base/ids.js';
 import type { Log } from '../base/log.js';
@@ -7,10 +6,10 @@ import { systemRng } from '../base/rng.js';
 import { auditStatement } from '../store/identity/plan-panel-statements.js';
 import type { StorePort } from '../store/store-port.js';
 import { Connector, type Refusal } from './connector.js';
-import { policyOf } from './policy.js';
+import { policyOf, type OutboundSite } from './policy.js';
 
 interface Parts {
-  readonly site: SiteConfig;
+  readonly site: OutboundSite;
   readonly nodeId: string;
   readonly store: StorePort;
   readonly clock: Clock;

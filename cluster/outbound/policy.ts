@@ -1,12 +1,22 @@
 /** The outbound address rule: an address entered in the panel never reaches a Wardline host. Pure. */
 import { BlockList, isIP } from 'node:net';
-import type { SiteConfig } from '#firmware-config/schema/site.js';
 
 /** Plain data, so that a child process can be given it. */
 export interface OutboundPolicy {
   readonly siteAddresses: readonly string[];
   /** An exception without a port covers every port. The site config always names one. */
   readonly exceptions: readonly { readonly address: string; readonly port?: number }[];
+}
+
+/** The part of the site config that the rule depends on. */
+export interface OutboundSite {
+  readonly nodes: readonly {
+    readonly address: string;
+    readonly serviceAddress?: string;
+    readonly publicAddress?: string;
+  }[];
+  readonly vaults?: readonly { readonly address?: string }[];
+  readonly outboundExceptions?: OutboundPolicy['exceptions'];
 }
 
 /** Private networks stay open, because the hospital's systems are there. */
@@ -34,7 +44,7 @@ function isWithin(address: string, networks: readonly string[]): boolean {
   return list.check(address.replace(/%.*/, ''), familyOf(address));
 }
 
-export function policyOf({ nodes, vaults = [], outboundExceptions = [] }: SiteConfig): OutboundPolicy {
+export function policyOf({ nodes, vaults = [], outboundExceptions = [] }: OutboundSite): OutboundPolicy {
   const addresses = [
     ...nodes.flatMap((node) => [node.address, node.serviceAddress, node.publicAddress]),
     ...vaults.map(({ address }) => address),

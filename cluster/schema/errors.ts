@@ -1,4 +1,4 @@
-/** Error catalogue for firmware-config. */
+/** Error catalogue of reading, validating and changing the configuration. */
 import { defineErrors } from '../base/errors.js';
 
 export const configErrors = defineErrors({

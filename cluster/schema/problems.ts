@@ -1,6 +1,6 @@
 /** Config validation problems and their fixes. */
 import type { OperatingError } from '../base/errors.js';
-import { configErrors } from '../errors.js';
+import { configErrors } from './errors.js';
 
 export interface Problem {
   /** Path of the field, such as `nodes[1].serviceAddress`. Empty for the whole config. */

@@ -1,12 +1,18 @@
 /** Opens the store for a process. Nothing is read or connected until the first request, so opening never fails. */
 import { readFile } from 'node:fs/promises';
-import type { SiteNode } from '#firmware-config/schema/site.js';
 import type { Clock } from '../base/clock.js';
 import { formatServiceName, readCredentials, type Credentials } from '../pki/credentials.js';
 import { pkiErrors } from '../pki/errors.js';
 import type { StoreEndpoint } from './database-file.js';
 import { FailoverStore } from './failover-store.js';
 import { RqliteClient, type StoreCredentials } from './rqlite-client.js';
+
+/** A node of the site config. */
+interface StoreNode {
+  readonly id: string;
+  readonly address: string;
+  readonly location: 'site' | 'dr' | 'witness';
+}
 
 /** A user name and the paths of its files, as returned by `storeLogin`. */
 export interface StoreLogin extends Credentials {
@@ -16,7 +22,7 @@ export interface StoreLogin extends Credentials {
 
 export interface OpenStoreOptions {
   readonly site: {
-    readonly nodes: readonly Pick<SiteNode, 'id' | 'address' | 'location'>[];
+    readonly nodes: readonly StoreNode[];
     readonly ports: { readonly rqliteHttp: number };
   };
   readonly login: StoreLogin;
@@ -37,7 +43,7 @@ export async function readLogin(login: StoreLogin): Promise<StoreCredentials> {
  * @throws PKI_UNREADABLE
  */
 export async function readStoreEndpoint(
-  { id, address }: Pick<SiteNode, 'id' | 'address'>,
+  { id, address }: Pick<StoreNode, 'id' | 'address'>,
   { site, login }: Omit<OpenStoreOptions, 'clock'>,
 ): Promise<StoreEndpoint> {
   return {
@@ -50,7 +56,7 @@ export async function readStoreEndpoint(
 
 /** Opens the rqlited of one node. */
 export function openStoreNode(
-  { id, address }: Pick<SiteNode, 'id' | 'address'>,
+  { id, address }: Pick<StoreNode, 'id' | 'address'>,
   { site, login, clock }: OpenStoreOptions,
 ): RqliteClient {
   return new RqliteClient({
@@ -70,7 +76,7 @@ export function openStoreNode(
  * @param options.isClosed Whether writes are currently forbidden (cluster/site-role).
  */
 export function openStore(
-  own: Pick<SiteNode, 'id' | 'address' | 'location'>,
+  own: StoreNode,
   options: OpenStoreOptions & { readonly isClosed: () => Promise<boolean> },
 ): FailoverStore {
   const { site, clock, isClosed } = options;

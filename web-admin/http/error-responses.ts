@@ -100,7 +100,7 @@ function validationOf(error: unknown): readonly FastifySchemaValidationError[] |
 function fieldOf({ code, message, action, details }: OperatingError): Fields | undefined {
   // Every bad line of a file is reported. The number of lines is limited instead.
   if (code.endsWith('_BAD_CSV')) return details['problems'] as Fields;
-  // Configuration problems are passed on as firmware-config reported them (problems.ts).
+  // Configuration problems are passed on as they were reported (cluster/schema/problems.ts).
   if (Array.isArray(details['problems'])) return (details['problems'] as Fields).slice(0, FIELDS_MAX);
   const path = FIELD_OF_ERROR[code];
   return path === undefined ? undefined : [{ path, problem: message, fix: action }];

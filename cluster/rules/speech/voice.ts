@@ -1,5 +1,5 @@
 /**
- * Speaks by joining prepared clips: Mandarin syllables, and the English words for dates and numbers. ops/prompts
+ * Speaks by joining prepared clips: Mandarin syllables, and the English words for dates and numbers. ops/tooling/prompts
  * prepares them. Joining only copies bytes and mixes the few milliseconds in which two clips overlap.
  */
 import { readFile } from 'node:fs/promises';

@@ -17,7 +17,7 @@ import { parseStartArguments, START_HELP } from './command/start-arguments.js';
 import { StopRequest } from './command/stop-request.js';
 import { LiveLines } from './traffic/live-lines.js';
 
-const projectRoot = fileURLToPath(new URL('../../..', import.meta.url));
+const projectRoot = fileURLToPath(new URL('../../../..', import.meta.url));
 const clock = new RealClock();
 const stop = new StopRequest();
 

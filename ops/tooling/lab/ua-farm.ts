@@ -34,7 +34,7 @@ export class UaFarm {
    * @param namespace If undefined, the process runs in the current namespace.
    */
   static async start(namespace: string | undefined, clock: Clock): Promise<UaFarm> {
-    const program = fileURLToPath(new URL('../softphone/ua-main.js', import.meta.url));
+    const program = fileURLToPath(new URL('./ua-main.js', import.meta.url));
     const argv = diesWithParent(withHighPriority([process.execPath, ...NODE_FLAGS, program]));
     const [command, ...args] = namespace === undefined ? argv : inNamespace(namespace, argv);
     const child = spawn(command, args, { stdio: ['pipe', 'pipe', 'inherit'], detached: true });

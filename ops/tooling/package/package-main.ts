@@ -43,7 +43,7 @@ try {
   const { values } = parseArgs({
     options: { node: text, 'node-sha256': text, rqlited: text, 'rqlited-sha256': text, sign: text },
   });
-  const project = resolve(import.meta.dirname, '../../..');
+  const project = resolve(import.meta.dirname, '../../../..');
   const { path, labOnlyReasons } = await buildPackage({
     project,
     outputFolder: `${project}/artefacts/package`,

@@ -33,7 +33,7 @@ import { LOCK_PATH, SetupLock } from './setup-lock.mjs';
 import { Signals, Stopped } from './signals.mjs';
 import { findSudoUser, returnFiles, runThroughSudo, stopWithSudoCaller } from './sudo.mjs';
 
-const FOLDER = resolve(dirname(fileURLToPath(import.meta.url)), '../..');
+const FOLDER = resolve(dirname(fileURLToPath(import.meta.url)), '../../..');
 const NPM_CHECK_MS = 500;
 /** Precedes the command when root runs this script as the user who called sudo, to install npm packages and build. */
 const CHECKOUT_ONLY = '--checkout-only';

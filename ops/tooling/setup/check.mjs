@@ -13,7 +13,7 @@ import { LOCK_PATH, SetupLock } from './setup-lock.mjs';
 import { Signals, Stopped } from './signals.mjs';
 import { listChecks, runChecks } from './static-checks.mjs';
 
-const FOLDER = resolve(import.meta.dirname, '../..');
+const FOLDER = resolve(import.meta.dirname, '../../..');
 const LOGS = join(FOLDER, 'artefacts/setup');
 /** npm compiles pkcs11js during its installation. */
 const BUILD_TOOLS = ['build-essential', 'python3'];

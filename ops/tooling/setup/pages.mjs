@@ -16,15 +16,17 @@ const FOLDERS = [
   'web-admin/http/model',
   'web-admin/site-state/model',
   'appliance/business',
-  'firmware-config',
+  'firmware-config/schema',
   'cluster/base',
+  'cluster/schema',
+  'cluster/rules',
   'ops/tooling/lab/demo-page/ui',
 ];
 const FILES = ['package-lock.json', 'vite.config.mjs', 'ops/tooling/lab/traffic/demo-script.ts'];
 /** The Vite arguments of each build. The demo page has its own folder, which is not packaged. */
 const BUILDS = [
   ['--config', 'vite.config.mjs'],
-  ['ops/tooling/lab/demo-page/ui', '--outDir', '../../../../artefacts/demo-page', '--emptyOutDir'],
+  ['ops/tooling/lab/demo-page/ui', '--outDir', '../../../../../artefacts/demo-page', '--emptyOutDir'],
 ];
 /** The default quality of 11 takes 11 s instead of 0.3 s, for files that are 9% smaller. */
 const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 6 } };

@@ -9,7 +9,7 @@ const OUTPUT = 'artefacts/prompts';
 const PROGRAM = 'dist/ops/tooling/prompts/make-prompts-main.js';
 const STAMP = `${OUTPUT}/.made`;
 /** The folders whose files affect the generated prompts. */
-const SOURCES = ['ops/prompts', 'cluster/rules/speech', 'cluster/rules/speech/model'];
+const SOURCES = ['ops/prompts', 'ops/tooling/prompts', 'cluster/rules/speech', 'cluster/rules/speech/model'];
 
 /** @typedef {import('./runner.mjs').Run} Run */
 

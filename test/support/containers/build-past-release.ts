@@ -33,6 +33,7 @@ export async function buildPastRelease(
       clock: options.clock,
       deadlineMs: BUILD_DEADLINE_MS,
     });
+  // This is the builder's path in both past releases.
   const old = (await import(`${folder}/dist/ops/package/build-package.js`)) as {
     buildPackage: typeof buildPackage;
   };

@@ -20,6 +20,7 @@ const INPUTS = [
   'artefacts/prompts',
   'docs/administrator',
   'ops/monitoring',
+  'ops/release',
   'ops/tooling/package',
   'package.json',
   'package-lock.json',

@@ -78,7 +78,7 @@ spec('demo login in production', (it) => {
 
   it('is unknown to all shipped code except the lab, the panel and the vault', () => {
     const users = [...readProjectFiles()]
-      .filter(([path]) => !/^(test|docs|ops\/lab|web-admin)\/|\.md$/.test(path))
+      .filter(([path]) => !/^(test|docs|ops\/tooling\/lab|web-admin)\/|\.md$/.test(path))
       .filter(([, text]) => /demo.?login/i.test(text));
     assert.equal(
       users.map(([path]) => path),

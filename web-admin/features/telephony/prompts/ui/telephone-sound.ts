@@ -5,7 +5,7 @@
 
 const RATE = 8000;
 const SECONDS_MAX = 120;
-/** Target peak level: half of full scale (-6 dB), as ops/prompts uses for the built-in prompts. */
+/** Target peak level: half of full scale (-6 dB), as ops/tooling/prompts uses for the built-in prompts. */
 const PEAK = 0.5;
 const SILENT_PEAK = 0.01;
 const HEAD_BYTES = 44;
