@@ -130,6 +130,8 @@ const BROWSER_BASE =
   '^cluster/base/(bytes-text|calendar|decode-text|durations|formats|json|lists|masks)[.]ts$';
 const MESSAGES = '^web-admin/features/[^/]+/[^/]+/messages([.]en|[.]zh)?[.]ts$';
 const FEATURES = '^web-admin/features/';
+/** The entry points of the panel, and the two files that combine the features. */
+const PANEL_WIRING = '^web-admin/(main|manifests|jobs/panel-worker-main|ui/features)[.]ts$';
 /** The panel's features as `<domain>/<feature>`, lowest first. */
 const FEATURE_FOLDERS = readFileSync(`${__dirname}/web-admin/features/index.ts`, 'utf8').match(
   /[\w-]+\/[\w-]+(?=\/feature\.js)/g,
@@ -519,18 +521,19 @@ module.exports = {
       to: {},
     },
     {
-      name: 'panel-core-imports',
+      name: 'shell-imports-no-feature',
       comment:
-        "Apart from the entry points, the lists and the browser's shell, the panel's core takes only types from features.",
+        "The panel's shell imports no feature, not even its types: add a field to the manifest instead. Only the entry points and the lists do.",
       severity: 'error',
-      from: {
-        path: '^web-admin/',
-        pathNot: [
-          FEATURES,
-          '^web-admin/(main|manifests|jobs/panel-worker-main|ui/(main|features|gate|frame))[.]tsx?$',
-        ],
-      },
-      to: { path: FEATURES, dependencyTypesNot: TYPES_ONLY },
+      from: { path: '^web-admin/', pathNot: [FEATURES, PANEL_WIRING] },
+      to: { path: FEATURES },
+    },
+    {
+      name: 'shell-imports-no-list',
+      comment: 'Importing a list of features imports them all. Take what you need as a parameter.',
+      severity: 'error',
+      from: { path: '^web-admin/', pathNot: '^web-admin/(main|server|http/error-responses|ui/main)[.]tsx?$' },
+      to: { path: PANEL_WIRING },
     },
     {
       name: 'browser-imports',

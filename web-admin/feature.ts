@@ -4,8 +4,8 @@ import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/iden
 import type { Grant } from '#cluster/contracts/key-vault.js';
 import type { ImmutableFiles } from '#ops/backup/target/immutable-files-port.js';
 import type { ApprovalKind, ApprovalRule } from './auth/model/approval-actions.js';
-import type { RiskWarning } from './features/patients/screen-pop/api.js';
-import type { UpgradeCheck } from './features/site/upgrade/checks.js';
+import type { RiskWarning } from '#appliance/business/patients/screen-pop/schemas.js';
+import type { UpgradeCheck } from '#ops/upgrade/upgrade-check-port.js';
 import type { Endpoint } from './http/endpoint.js';
 import type { RouteParts, RouteRegistry } from './http/route-registry.js';
 import type { FeatureMessages } from './ui/messages.js';

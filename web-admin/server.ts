@@ -22,7 +22,7 @@ import { readBeforeClosingIdle } from '#cluster/base/idle-connections.js';
 import { findBrowserId } from './auth/known-browser.js';
 import { findCookie, guardRoutes, SECURITY_SCHEMES } from './http/access.js';
 import { VIEWERS_AND_API_CLIENTS } from './http/endpoint.js';
-import type { SettingsView } from './features/console/settings/api.js';
+import type { SettingsView } from './site-state/settings-view.js';
 import { sendError, sendNotFound } from './http/error-responses.js';
 import { lazySerializer, lazyValidator } from './http/lazy-compilers.js';
 import { Overload } from './http/overload.js';

@@ -14,3 +14,7 @@ export const WORKER_TASKS = {
   describeCoverage: async () => (await loadPlanning()).describeCoverage,
   proposeShifts: async () => (await loadPlanning()).proposeShifts,
 };
+
+declare module '#web-admin/jobs/workers.js' {
+  interface WorkerTasks extends Readonly<typeof WORKER_TASKS> {}
+}

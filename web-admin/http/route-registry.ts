@@ -20,24 +20,21 @@ import { findShapeProblem } from './body-shape.js';
 import type { ApiResponse, Body, ContractKey, Params, Query, Contract } from './contract.js';
 import { ErrorResponse, type Access, type Endpoint, type Priority } from './endpoint.js';
 import { priorityOf, type Overload } from './overload.js';
-import type { SettingsView } from '../features/console/settings/api.js';
+import type { SettingsView } from '../site-state/settings-view.js';
 import type { Identity, Session } from '../auth/identity.js';
 import type { CommandsPort } from '../site-state/commands-port.js';
-import type { AlertService } from '../features/platform/alerts/alert-service.js';
 import type { PeerRequests } from '../site-state/https-peers.js';
 import type { LiveMonitor, PeersPort } from '../site-state/live-monitor.js';
 import type { PanelStatus } from '../site-state/panel-status.js';
 import type { Archives, Vaults } from '../site-state/service-group.js';
 import type { StatusSourcePort } from '../site-state/status-source.js';
-import type { Operations } from '../features/platform/operations/operations.js';
-import type { PromptsPort } from '../features/telephony/prompts/prompt-port.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { Feature, Metric } from '../feature.js';
 import type { UserJob, UserJobs } from '../jobs/user-jobs.js';
 import type { Workers } from '../jobs/workers.js';
 import type { Translations } from '../ui/messages.js';
 
-/** What main.ts provides to the features. */
+/** What main.ts provides to the features. A feature whose own service is among them adds it by declaration merging. */
 export interface PanelDependencies {
   readonly status: StatusSourcePort;
   readonly identity: Identity;
@@ -45,11 +42,9 @@ export interface PanelDependencies {
   readonly live: LiveMonitor;
   readonly commands: CommandsPort;
   readonly peers: PeersPort & PeerRequests;
-  readonly alerts: AlertService;
   readonly records: CdrReadPort;
   /** The files of closed records. `store.history` reads them. */
   readonly recordArchive: Archive;
-  readonly prompts: PromptsPort;
   /** The audio of the custom prompts, which backups include. */
   readonly promptFiles: PromptFiles;
   readonly backupHost: BackupHost;
@@ -65,8 +60,6 @@ export interface PanelDependencies {
   readonly dataKey: DataKeyPort;
   /** For the tables whose rows grant authority. */
   readonly seals: Seals;
-  /** Runs drills, DR promotion and other plans. */
-  readonly operations: Operations;
   /** Returns the store of one node, without failover to another. */
   readonly replicaOf: (nodeId: string) => Store;
   readonly vaults: Vaults;

@@ -8,12 +8,14 @@ import type { Clock, Timer } from '#cluster/base/clock.js';
 import { OperatingError } from '#cluster/base/errors.js';
 import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import type { Rows, SheetWriter } from '#cluster/tabular/sheet.js';
-import type { WORKER_TASKS } from '../features/worker-tasks.js';
 import type { UserJob } from './user-jobs.js';
 import type { FromWorker, ToWorker } from './worker-messages.js';
 
-type TaskName = keyof typeof WORKER_TASKS;
-type Task<Name extends TaskName> = Awaited<ReturnType<(typeof WORKER_TASKS)[Name]>>;
+/** The loader of each task, keyed by name. features/worker-tasks.ts adds them by declaration merging. */
+export interface WorkerTasks {}
+
+type TaskName = keyof WorkerTasks;
+type Task<Name extends TaskName> = Awaited<ReturnType<WorkerTasks[Name]>>;
 type Result<Name extends TaskName> = Awaited<ReturnType<Task<Name>>>;
 
 /** One unused thread is kept for this long. An idle panel has none, and so needs no memory for it. */

@@ -17,7 +17,6 @@ import { jsonTextOf, reuseIfEqual } from './json-text.js';
 import { servingNodesOf } from './model/serving-site.js';
 import { MISSES_MAX } from './poll-timeout.js';
 import { WorkspacePresence } from './workspace-presence.js';
-import type { PromptsPort } from '../features/telephony/prompts/prompt-port.js';
 import { HelpRequests } from './help-requests.js';
 import { supervises } from '#appliance/business/base/model/supervised.js';
 import type { StatusSourcePort } from './status-source.js';
@@ -45,7 +44,7 @@ export interface LiveMonitorOptions {
   readonly peers: PeersPort;
   readonly status: StatusSourcePort;
   readonly cache: IdentityCache;
-  readonly prompts: Pick<PromptsPort, 'awaited'>;
+  readonly prompts: { readonly awaited: readonly string[] };
   readonly machine: Pick<MachineMonitor, 'facts'>;
   /** Returns the last known state of the recorders and vaults. */
   readonly services: () => readonly WatchedService[];

@@ -17,6 +17,21 @@ export interface UiFeature {
   /** Notices above every page. */
   readonly strips?: readonly ComponentType<FrameProps>[];
   readonly approvals?: ApprovalRules;
+  readonly screens?: Partial<Screens>;
+}
+
+/** What fills the window instead of the frame and its pages. Each is provided by one feature. */
+export interface Screens {
+  /** The first screen. It opens a session, and then renders `LoggedInApp`. */
+  readonly gate: ComponentType<ThemeProps>;
+  readonly wall: ComponentType;
+  /** The wizard of `wardline init`. */
+  readonly setup: ComponentType;
+}
+
+export interface ThemeProps {
+  readonly isDark: boolean;
+  readonly setDark: (isDark: boolean) => void;
 }
 
 export interface FrameProps {

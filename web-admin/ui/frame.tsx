@@ -14,11 +14,9 @@ import { useLive, useLivePart } from './live.ts';
 import { PageGuard } from './page-guard.tsx';
 import { hasRole, useSite } from './site-context.ts';
 import { StaleOverlay } from './stale-overlay.tsx';
-import type { Page } from './feature.ts';
+import type { Page, ThemeProps } from './feature.ts';
 import { useTitle } from './use-title.ts';
-import type { GateProps } from './gate.tsx';
-import { useLogOut } from '../features/platform/login/ui/use-log-out.ts';
-import { WallPage } from '../features/console/overview/ui/wall-page.tsx';
+import { useLogOut } from './use-log-out.ts';
 import { getInstalled } from './installed-features.ts';
 import { MenuButton, PageTabs, SideMenu } from './navigation.tsx';
 import { useAllowedPages, useUrgentPage } from './use-pages.ts';
@@ -89,7 +87,7 @@ function Clock(): ReactNode {
   );
 }
 
-function UserControls({ isDark, setDark }: GateProps): ReactNode {
+function UserControls({ isDark, setDark }: ThemeProps): ReactNode {
   const t = useTexts();
   const { account } = useSite();
   const logOut = useLogOut();
@@ -112,7 +110,7 @@ function UserControls({ isDark, setDark }: GateProps): ReactNode {
   );
 }
 
-function Header({ page, ...theme }: GateProps & { readonly page: Page }): ReactNode {
+function Header({ page, ...theme }: ThemeProps & { readonly page: Page }): ReactNode {
   const t = useTexts();
   const node = useLivePart(({ snapshot }) => snapshot?.node);
   return (
@@ -133,10 +131,10 @@ function Header({ page, ...theme }: GateProps & { readonly page: Page }): ReactN
   );
 }
 
-export function Frame({ isDark, setDark }: GateProps): ReactNode {
+export function Frame({ isDark, setDark }: ThemeProps): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const { strips } = getInstalled();
+  const { strips, screens } = getInstalled();
   const [location, navigate] = useLocation();
   const [, name = ''] = location.split('/');
   const isOnWall = isWallBoard(account.roles);
@@ -160,7 +158,7 @@ export function Frame({ isDark, setDark }: GateProps): ReactNode {
       <main className="wall">
         <EmergencyAnnouncer />
         <PageGuard reloadMs={WALL_RELOAD_MS}>
-          <WallPage />
+          <screens.wall />
         </PageGuard>
       </main>
     );

@@ -2,10 +2,16 @@
 import { combineApprovals, type ApprovalRule } from '../auth/model/approval-actions.ts';
 import { createFixTranslator } from '../http/model/fixes-zh.ts';
 import { ENTRIES } from './entries.ts';
-import type { Page, UiFeature } from './feature.ts';
+import type { Page, Screens, UiFeature } from './feature.ts';
 import { combineMessages } from './messages.ts';
 
 const placeOf = ({ entry }: Page): number => ENTRIES.findIndex(({ name }) => name === entry);
+
+function getScreen<Name extends keyof Screens>(features: readonly UiFeature[], name: Name): Screens[Name] {
+  const screen = features.find(({ screens }) => screens?.[name] !== undefined)?.screens?.[name];
+  if (screen === undefined) throw new Error(`no feature provides the ${name} screen`);
+  return screen;
+}
 
 function combine(features: readonly UiFeature[]) {
   return {
@@ -19,6 +25,11 @@ function combine(features: readonly UiFeature[]) {
       .flatMap(({ outcomeCharts = [] }) => outcomeCharts)
       .sort((a, b) => a.position - b.position),
     strips: features.flatMap(({ strips = [] }) => strips),
+    screens: {
+      gate: getScreen(features, 'gate'),
+      wall: getScreen(features, 'wall'),
+      setup: getScreen(features, 'setup'),
+    },
     approvals: combineApprovals(features),
     messages: combineMessages(features),
     fixInChinese: createFixTranslator(features),

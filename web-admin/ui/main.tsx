@@ -3,15 +3,14 @@ import { App as AntApp, ConfigProvider, theme } from 'antd';
 import enUS from 'antd/locale/en_US';
 import zhCN from 'antd/locale/zh_CN';
 import 'antd/dist/antd.css';
-import { lazy, StrictMode, Suspense, useCallback, useMemo, useState, type ReactNode } from 'react';
+import { StrictMode, Suspense, useCallback, useMemo, useState, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { Router } from 'wouter';
 import { useHashLocation } from 'wouter/use-hash-location';
 import { LanguageProvider, type Language } from './i18n.tsx';
 import { nonce } from './style-nonce.ts';
 import * as features from './features.ts';
-import { Gate } from './gate.tsx';
-import { installFeatures } from './installed-features.ts';
+import { getInstalled, installFeatures } from './installed-features.ts';
 import { preloadPages } from './preload-pages.ts';
 import './panel.css';
 import './navigation.css';
@@ -58,9 +57,9 @@ const prefersReducedMotion = window.matchMedia('(prefers-reduced-motion: reduce)
 
 /** Only `wardline init` serves this path, before there is a panel. */
 const isSetup = window.location.pathname === '/setup';
-const SetupWizard = lazy(() => import('../features/console/setup/ui/setup-wizard.tsx'));
 
 function Root(): ReactNode {
+  const { screens } = getInstalled();
   const [language, setLanguage] = useState<Language>(() => readPreference('language', ['zh', 'en'], 'zh'));
   const [isDark, setDark] = useState(() => readPreference('theme', ['dark', 'light'], 'dark') === 'dark');
   const changeLanguage = useCallback((next: Language) => {
@@ -103,10 +102,10 @@ function Root(): ReactNode {
           <Router hook={useHashLocation}>
             {isSetup ? (
               <Suspense>
-                <SetupWizard />
+                <screens.setup />
               </Suspense>
             ) : (
-              <Gate isDark={isDark} setDark={changeTheme} />
+              <screens.gate isDark={isDark} setDark={changeTheme} />
             )}
           </Router>
         </LanguageProvider>

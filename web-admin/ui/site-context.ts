@@ -1,7 +1,7 @@
 /** Context shared by all pages: the logged-in account, the time zone and display names for IDs. */
 import { createContext, useContext } from 'react';
-import type { AccountView, SessionView } from '../features/platform/login/api.ts';
-import type { SettingsView } from '../features/console/settings/api.ts';
+import type { AccountView, SessionView } from '../auth/session-view.ts';
+import type { SettingsView } from '../site-state/settings-view.ts';
 import type { Directory } from '#appliance/business/base/directory.ts';
 import type { Language } from './i18n.tsx';
 

@@ -13,7 +13,7 @@ import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import { Keyring } from '#ops/backup/keyring.js';
 import { readLeftovers } from '#ops/membership/stored-leftovers.js';
-import type { AccountView } from '#web-admin/features/platform/login/api.js';
+import type { AccountView } from '#web-admin/auth/session-view.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
 import { post, totpCodeOf } from '#test/support/panel/visit.js';
 import { nextFlowState, startFlow } from '#cluster/rules/flows/model/run-flow.js';

@@ -25,7 +25,7 @@ import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { openTicketPanel, type User } from '#test/support/tickets/ticket-site.js';
-import type { RiskWarning } from '#web-admin/features/patients/screen-pop/api.js';
+import type { RiskWarning } from '#appliance/business/patients/screen-pop/schemas.js';
 
 const DEADLINE_MS = 20_000;
 const DAY_MS = 86_400_000;

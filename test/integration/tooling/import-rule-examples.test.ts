@@ -151,6 +151,7 @@ const TREE: Readonly<Record<string, readonly string[]>> = {
     'web-admin/ui/api.ts',
   ],
   'web-admin/ui/api.ts': [],
+  'web-admin/manifests.ts': ['web-admin/features/patients/tickets/routes.ts'],
   'ops/drill/plan-drill.ts': ['firmware-config/render/keepalived.ts', 'cluster/audit/append-entry.ts'],
   'cluster/jobs/scheduler.ts': ['node-cron'],
   'appliance/business/features.ts': [],
@@ -288,10 +289,18 @@ const VIOLATIONS: readonly Violation[] = [
     to: 'web-admin/features/telephony/calls/api.ts',
   },
   {
-    rule: 'panel-core-imports',
+    rule: 'shell-imports-no-feature',
     from: 'web-admin/server.ts',
     to: 'web-admin/features/telephony/calls/api.ts',
+    how: 'type',
   },
+  {
+    rule: 'shell-imports-no-feature',
+    from: 'web-admin/ui/frame.ts',
+    to: 'web-admin/features/telephony/calls/ui/calls-page.ts',
+    how: 'dynamic',
+  },
+  { rule: 'shell-imports-no-list', from: 'web-admin/http/access.ts', to: 'web-admin/manifests.ts' },
   {
     rule: 'web-admin-imports',
     from: 'web-admin/server.ts',

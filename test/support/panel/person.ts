@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Box } from '#ops/tooling/lab/box.js';
 import { totpCode, totpStepOf } from './totp-code.js';
-import type { AccountView, SessionView } from '#web-admin/features/platform/login/api.js';
+import type { AccountView, SessionView } from '#web-admin/auth/session-view.js';
 import type { OpenedPanel } from './open-panel.js';
 
 const TICK_MS = 100;

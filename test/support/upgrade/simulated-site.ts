@@ -20,7 +20,7 @@ import { packagePath, readActiveVersion } from '#ops/upgrade/upgrade-files.js';
 import { UpgradeJob } from '#ops/upgrade/upgrade-job.js';
 import { UpgradeService } from '#ops/upgrade/upgrade-service.js';
 import type { DrillSite } from '#web-admin/features/site/drills/drill-site.js';
-import type { UpgradeCheck } from '#web-admin/features/site/upgrade/checks.js';
+import type { UpgradeCheck } from '#ops/upgrade/upgrade-check-port.js';
 import { readReadiness, type UpgradeServices } from '#web-admin/features/site/upgrade/readiness.js';
 import { upgradePlan } from '#web-admin/features/site/upgrade/upgrade-plan.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';

@@ -1,6 +1,7 @@
 /** The views of a call's notes and earlier contacts. */
 import Type, { type Static } from 'typebox';
 import { nullable, type Frozen } from '../../base/schemas.js';
+import { RISK_LISTS } from '#cluster/schema/risk.js';
 
 export const NoteView = Type.Object({
   noteId: Type.String(),
@@ -36,3 +37,11 @@ export const ContactView = Type.Object({
   notes: Type.Array(NoteView),
 });
 export type ContactView = Frozen<Static<typeof ContactView>>;
+
+/** What the fraud and risk rules know about a calling number. */
+export const RiskWarning = Type.Object({
+  list: nullable(Type.Enum([...RISK_LISTS])),
+  note: Type.String(),
+  rules: Type.Array(Type.Object({ zh: Type.String(), en: Type.String() })),
+});
+export type RiskWarning = Frozen<Static<typeof RiskWarning>>;

@@ -3,7 +3,7 @@ import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { ROLES } from '#cluster/schema/roles.js';
 import { DEMO_ROLES } from '#appliance/business/base/model/roles.js';
-import type { SessionView } from '#web-admin/features/platform/login/api.js';
+import type { SessionView } from '#web-admin/auth/session-view.js';
 import { FakeIdentityStore } from '#test/support/panel/fake-identity-store.js';
 import { FIRST_CODE, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { post, type PanelResponse } from '#test/support/panel/visit.js';

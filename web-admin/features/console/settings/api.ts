@@ -5,17 +5,7 @@ import { SettingsSchema, type Settings } from '#cluster/schema/settings.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { CONFIG_BYTES_MAX, VIEWERS, type Endpoint } from '#web-admin/http/endpoint.js';
 import { insteadOf, version, versionsOf, VersionView } from '../../platform/config-versions/api.js';
-
-export const SettingsView = Type.Object({
-  siteId: Type.String(),
-  layout: Type.String(),
-  zone: Type.String({ description: "IANA name of the hospital's time zone." }),
-  node: Type.String(),
-  version: Type.String(),
-  ports: Type.Record(Type.String(), Type.Integer()),
-  advertIntervalMs: Type.Number(),
-});
-export type SettingsView = Static<typeof SettingsView>;
+import { SettingsView } from '#web-admin/site-state/settings-view.js';
 
 const SettingsResponse = versionsOf(SettingsSchema);
 export type SettingsResponse = Static<typeof SettingsResponse>;

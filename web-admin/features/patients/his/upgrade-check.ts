@@ -2,7 +2,7 @@
 import type { Clock } from '#cluster/base/clock.js';
 import type { InterfaceTest } from '#cluster/contracts/business.js';
 import type { Findings } from '#ops/runner/plan.js';
-import type { UpgradeCheck } from '../../site/upgrade/checks.js';
+import type { UpgradeCheck } from '#ops/upgrade/upgrade-check-port.js';
 import { askEveryNode, type BusinessNodes } from './business-nodes.js';
 import { interfaceErrors } from './errors.js';
 

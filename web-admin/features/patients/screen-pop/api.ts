@@ -2,18 +2,15 @@
 import Type, { type Static } from 'typebox';
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
 import { flag, frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
-import { ContactView, NoteDraft, NoteView } from '#appliance/business/patients/screen-pop/schemas.js';
+import {
+  ContactView,
+  NoteDraft,
+  NoteView,
+  RiskWarning,
+} from '#appliance/business/patients/screen-pop/schemas.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
-import { RISK_LISTS } from '#cluster/schema/risk.js';
 import { callParams, contactParams } from '../../telephony/calls/api.js';
 import { ACCESS_STATES, PURPOSES } from './model/record-grants.js';
-
-export const RiskWarning = Type.Object({
-  list: nullable(Type.Enum([...RISK_LISTS])),
-  note: Type.String(),
-  rules: Type.Array(Type.Object({ zh: Type.String(), en: Type.String() })),
-});
-export type RiskWarning = Frozen<Static<typeof RiskWarning>>;
 
 const reference = text(64, 'Enter a reference from the patient card.');
 const patientParams = Type.Object({ ...callParams.properties, patientRef: reference }, strict);

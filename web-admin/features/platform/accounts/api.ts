@@ -4,7 +4,8 @@ import { flag, nullable, strict, text } from '#appliance/business/base/schemas.j
 import { ROLES } from '#cluster/schema/roles.js';
 import { APPROVAL_READERS } from '#web-admin/auth/model/approval-actions.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
-import { accountName, AccountView, newPassword } from '../login/api.js';
+import { accountName, newPassword } from '../login/api.js';
+import { AccountView } from '#web-admin/auth/session-view.js';
 import { CONFIRMER_ROLES } from '#appliance/business/base/model/roles.js';
 
 const accountFields = {

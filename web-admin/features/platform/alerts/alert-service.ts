@@ -308,3 +308,9 @@ export class AlertService {
       : send(settings, message, clock.wallMs());
   }
 }
+
+declare module '#web-admin/http/route-registry.js' {
+  interface PanelDependencies {
+    readonly alerts: AlertService;
+  }
+}

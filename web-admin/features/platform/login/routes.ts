@@ -5,7 +5,7 @@ import { requestErrors } from '#cluster/base/request-errors.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { findBrowserId, rememberAccount } from '#web-admin/auth/known-browser.js';
 import { clearCookies, findCookie, setCookie } from '#web-admin/http/access.js';
-import type { AccountView, SessionView } from './api.js';
+import type { AccountView, SessionView } from '#web-admin/auth/session-view.js';
 import { panelErrors } from '#web-admin/errors.js';
 import { RESET_NOTICE_MS, type StartedFlow, type Identity, type Session } from '#web-admin/auth/identity.js';
 import type { RelyingParty } from '#web-admin/auth/passkeys.js';

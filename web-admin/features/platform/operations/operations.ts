@@ -185,3 +185,10 @@ export class Operations {
     }
   }
 }
+
+declare module '#web-admin/http/route-registry.js' {
+  interface PanelDependencies {
+    /** Runs drills, DR promotion and other plans. */
+    readonly operations: Operations;
+  }
+}

@@ -7,7 +7,7 @@ import type { Findings, Plan, Step, StepContext } from '#ops/runner/plan.js';
 import { retryFor } from '../drills/drill-site.js';
 import { checkCalls } from '../drills/health-check.js';
 import { DRAIN_MS } from '../machines/node-drain.js';
-import type { UpgradeCheck } from './checks.js';
+import type { UpgradeCheck } from '#ops/upgrade/upgrade-check-port.js';
 import { MachineUpgrade, PHASE_MS, RECOVERY_MS } from './machine-upgrade.js';
 import { assertMayUpgrade, describeAll, readReadiness, type UpgradeServices } from './readiness.js';
 

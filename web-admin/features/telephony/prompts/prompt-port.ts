@@ -37,3 +37,9 @@ export interface PromptsPort {
   /** Prompts, such as `zh-CN/greeting`, whose recording this node has not fetched yet. */
   readonly awaited: readonly string[];
 }
+
+declare module '#web-admin/http/route-registry.js' {
+  interface PanelDependencies {
+    readonly prompts: PromptsPort;
+  }
+}

@@ -16,7 +16,7 @@ import { useLive, useLivePart } from '#web-admin/ui/live.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { StaleOverlay } from '#web-admin/ui/stale-overlay.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import { useLogOut } from '../../../platform/login/ui/use-log-out.ts';
+import { useLogOut } from '#web-admin/ui/use-log-out.ts';
 import type { TodayView } from '../../../telephony/queue-metrics/api.ts';
 import { TodayHistory } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
 import { currentOf, useToday } from '../../../telephony/queue-metrics/ui/use-today.ts';

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
-import type { RiskWarning } from '../../../patients/screen-pop/api.ts';
+import type { RiskWarning } from '#appliance/business/patients/screen-pop/schemas.ts';
 
 export function CallerWarning({
   warning: { list, note, rules },

@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import type { AccountView } from '../../../platform/login/api.ts';
+import type { AccountView } from '#web-admin/auth/session-view.ts';
 import type { LiveTranscriptView } from '../api.ts';
 import { useHasSpeech } from '#web-admin/ui/use-has-speech.ts';
 

@@ -8,7 +8,7 @@ import { Page } from '#web-admin/ui/layout.tsx';
 import { namedOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
-import type { AccountView } from '../../login/api.ts';
+import type { AccountView } from '#web-admin/auth/session-view.ts';
 import { isApiClient } from '#appliance/business/base/model/roles.ts';
 import { findForbiddenCombination, ROLES, type Role } from '#cluster/schema/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';

@@ -10,7 +10,7 @@ import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
-import type { AccountView } from '../../login/api.ts';
+import type { AccountView } from '#web-admin/auth/session-view.ts';
 import type { WaitingAccount } from '../api.ts';
 
 const TOPICS = ['rule', 'setUp', 'lostPhone', 'clinic', 'disaster'] as const;

@@ -2,7 +2,7 @@
 import { Button, Typography } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
-import type { SessionView } from '../api.ts';
+import type { SessionView } from '#web-admin/auth/session-view.ts';
 import { DEMO_ROLES, type DemoRole } from '#appliance/business/base/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';

@@ -4,14 +4,14 @@ import { useEffect, useState, type ReactNode } from 'react';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { SubmitButton } from '#web-admin/ui/buttons.tsx';
 import { PasswordField, TextField } from '#web-admin/ui/fields.tsx';
-import type { SessionView } from '../api.ts';
+import type { SessionView } from '#web-admin/auth/session-view.ts';
 import { callApi, toApiError, type ApiError } from '#web-admin/ui/api.ts';
 import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { LanguageButton } from '#web-admin/ui/language-button.tsx';
 import { ErrorNotice } from '#web-admin/ui/notice.tsx';
 import { authenticateWithPasskey } from '#web-admin/ui/passkeys.ts';
 import { useTitle } from '#web-admin/ui/use-title.ts';
-import type { GateProps } from '#web-admin/ui/gate.tsx';
+import type { ThemeProps } from '#web-admin/ui/feature.ts';
 import { DemoLogin } from './demo-login.tsx';
 import { PasswordForm } from './password-form.tsx';
 
@@ -410,7 +410,7 @@ export function UnconfirmedPage({ session, setSession }: StepProps): ReactNode {
   );
 }
 
-export function LoginPage(props: StepProps & GateProps): ReactNode {
+export function LoginPage(props: StepProps & ThemeProps): ReactNode {
   const t = useTexts();
   const { session, setSession } = props;
   const [wantsForm, setWantsForm] = useState(false);

@@ -1,28 +1,25 @@
-/** Shows the login page until there is a session, and the application afterwards. */
+/** The application for an open session: renews the session, starts the live stream and provides the site context. */
 import { useQuery } from '@tanstack/react-query';
 import { Spin } from 'antd';
-import { useCallback, useEffect, useMemo, useState, type ReactNode } from 'react';
-import type { SessionView } from '../features/platform/login/api.ts';
+import { useCallback, useEffect, useMemo, type ReactNode } from 'react';
+import type { SessionView } from '../auth/session-view.ts';
 import { isWallBoard } from '#appliance/business/base/model/roles.ts';
-import { callApi, toApiError, type ApiError } from './api.ts';
+import { callApi, toApiError } from './api.ts';
 import { reopenLive, startLive, stopLive, useLivePart } from './live.ts';
 import { ErrorNotice } from './notice.tsx';
-import { QueryProvider, useQueryError } from './queries.tsx';
+import { useQueryError } from './queries.tsx';
 import { Site } from './site-context.ts';
 import { Frame } from './frame.tsx';
-import { noteNewLogin } from './own-phone.ts';
-import { GivenPasswordPage, LoginPage, UnconfirmedPage } from '../features/platform/login/ui/login-page.tsx';
-import { openSession } from '../features/platform/login/ui/demo-login.tsx';
-import { showLogin } from '../features/platform/login/ui/use-log-out.ts';
+import type { ThemeProps } from './feature.ts';
+import { showLogin } from './use-log-out.ts';
 
-export interface GateProps {
-  readonly isDark: boolean;
-  readonly setDark: (isDark: boolean) => void;
+interface LoggedInAppProps extends ThemeProps {
+  readonly session: SessionView;
+  readonly setSession: (session: SessionView) => void;
 }
 
 const RETRY_MS = 2000;
 const RENEW_INTERVAL_MS = 60_000;
-const CONFIRMATION_INTERVAL_MS = 5000;
 /** The stream announces changes. This makes up for a failed read. */
 const DIRECTORY_INTERVAL_MS = 60_000;
 
@@ -48,12 +45,7 @@ function useRenewal(isWall: boolean, over: () => void): void {
   }, [isWall, over]);
 }
 
-function AuthenticatedApp({
-  session,
-  setSession,
-  isDark,
-  setDark,
-}: GateProps & AuthenticatedAppProps): ReactNode {
+export function LoggedInApp({ session, setSession, isDark, setDark }: LoggedInAppProps): ReactNode {
   const query = useQuery({
     queryKey: ['site'],
     queryFn: () => Promise.all([callApi('GET /api/settings'), callApi('GET /api/directory')]),
@@ -104,59 +96,5 @@ function AuthenticatedApp({
     <Site value={site}>
       <Frame isDark={isDark} setDark={setDark} />
     </Site>
-  );
-}
-
-interface AuthenticatedAppProps {
-  readonly session: SessionView;
-  readonly setSession: (session: SessionView) => void;
-}
-
-export function Gate({ isDark, setDark }: GateProps): ReactNode {
-  const [session, setSession] = useState<SessionView>();
-  const [error, setError] = useState<ApiError>();
-  const [round, setRound] = useState(0);
-  useEffect(() => {
-    let timer: number | undefined;
-    openSession().then(
-      (found) => {
-        setError(undefined);
-        setSession(found);
-      },
-      (problem: unknown) => {
-        setError(toApiError(problem));
-        // The node may be failing. Retry, because the host name will soon resolve to another.
-        timer = window.setTimeout(() => {
-          setRound((before) => before + 1);
-        }, RETRY_MS);
-      },
-    );
-    return () => {
-      window.clearTimeout(timer);
-    };
-  }, [round]);
-  const isUnconfirmed = ['confirmation', 'patientData'].includes(session?.account?.awaits ?? '');
-  useEffect(() => {
-    if (!isUnconfirmed) return undefined;
-    const timer = window.setInterval(() => setRound((before) => before + 1), CONFIRMATION_INTERVAL_MS);
-    return () => {
-      window.clearInterval(timer);
-    };
-  }, [isUnconfirmed]);
-  const isLoggingIn = session !== undefined && session.state !== 'open';
-  useEffect(() => {
-    if (isLoggingIn) noteNewLogin();
-  }, [isLoggingIn]);
-  if (session === undefined) return error === undefined ? <Spin fullscreen /> : <ErrorNotice error={error} />;
-  if (session.state !== 'open')
-    return <LoginPage session={session} setSession={setSession} isDark={isDark} setDark={setDark} />;
-  if (session.account?.isPasswordGiven === true)
-    return <GivenPasswordPage session={session} setSession={setSession} />;
-  if (session.account?.roles.length === 0)
-    return <UnconfirmedPage session={session} setSession={setSession} />;
-  return (
-    <QueryProvider>
-      <AuthenticatedApp session={session} setSession={setSession} isDark={isDark} setDark={setDark} />
-    </QueryProvider>
   );
 }

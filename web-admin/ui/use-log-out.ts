@@ -1,11 +1,11 @@
 /** Logout, shared by all pages. */
 import { App } from 'antd';
-import { useLeavePhone } from '#web-admin/ui/own-phone.ts';
-import type { SessionView } from '../api.ts';
-import { callApi, toApiError } from '#web-admin/ui/api.ts';
-import { keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
-import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { useLeavePhone } from './own-phone.ts';
+import type { SessionView } from '../auth/session-view.ts';
+import { callApi, toApiError } from './api.ts';
+import { keepUnsavedInput } from './unsaved-input.ts';
+import { useTexts } from './i18n.tsx';
+import { hasRole, useSite } from './site-context.ts';
 
 /**
  * Shows the login page after a session ends. It fetches the session state, which lists the login options such as single
