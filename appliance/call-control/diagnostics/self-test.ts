@@ -7,7 +7,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
 import type { RtpengineMedia } from '../media/rtpengine-media.js';
-import type { TonePartyPort } from './test-calls.js';
+import type { TonePartyPort } from '../ports/tone-party-port.js';
 
 export interface SelfTestOptions {
   readonly node: string;
@@ -84,11 +84,14 @@ export class SelfTest {
       parties.push(one);
       const other = await openParty(OTHER_HZ);
       parties.push(other);
-      const [leg, otherLeg] = ['one', 'other'].map((legTag) => ({ mediaCallId, legTag }));
-      if (leg === undefined || otherLeg === undefined) return 'the self-test call has no legs';
+      const silent = new Set(parties);
+      one.onHeard(OTHER_HZ, () => silent.delete(one));
+      other.onHeard(ONE_HZ, () => silent.delete(other));
+      const leg = { mediaCallId, legTag: 'one' };
+      const otherLeg = { mediaCallId, legTag: 'other' };
       other.sendToneTo(await media.offerInside(leg, one.sdp, otherLeg.legTag));
       one.sendToneTo(await media.joinTo(leg, one.sdp, otherLeg, other.sdp, undefined));
-      const areHeard = await this.#until(() => one.hears(OTHER_HZ) && other.hears(ONE_HZ));
+      const areHeard = await this.#until(() => silent.size === 0);
       return areHeard ? undefined : 'a test call through the media relay has no audio';
     } catch (error) {
       return `the media relay cannot set up a call: ${error instanceof Error ? error.message : String(error)}`;

@@ -6,6 +6,7 @@ import { createSocket, type Socket } from 'node:dgram';
 import type { Clock, Timer } from '#cluster/base/clock.js';
 import type { Rng } from '#cluster/base/rng.js';
 import { findTone, SAMPLES, toneFrame } from '#cluster/base/tone.js';
+import type { TonePartyPort } from '../ports/tone-party-port.js';
 
 const HEADER_BYTES = 12;
 const PCMA = 8;
@@ -13,17 +14,18 @@ const FRAME_MS = 20;
 /** Number of frames, at fifty per second, in which a tone must be detected. */
 const HEARD_MIN = 10;
 
-export class ToneParty {
+export class ToneParty implements TonePartyPort {
   readonly #socket: Socket;
   readonly #clock: Clock;
   readonly #packet: Buffer;
-  readonly #heard = new Map<number, number>();
+  /** The number of frames with each tone, by frequency. */
+  readonly #frames = new Map<number, number>();
+  readonly #listeners = new Map<number, () => void>();
   #sequence: number;
   #timestamp: number;
   #timer: Timer | undefined;
   #relayAddress: string | undefined;
 
-  /** This endpoint's SDP, used as both offer and answer. */
   readonly sdp: string;
 
   private constructor(socket: Socket, address: string, hz: number, clock: Clock, rng: Rng) {
@@ -78,7 +80,6 @@ export class ToneParty {
     return party;
   }
 
-  /** Sends the tone to the address in this SDP until the endpoint is closed. */
   sendToneTo(sdp: string): void {
     const address = this.#relayAddress ?? /^c=IN IP4 (\S+)/m.exec(sdp)?.[1];
     const port = Number(/^m=audio (\d+) /m.exec(sdp)?.[1] ?? 0);
@@ -94,9 +95,8 @@ export class ToneParty {
     send();
   }
 
-  /** Whether the tone was detected for long enough to rule out noise. */
-  hears(hz: number): boolean {
-    return (this.#heard.get(hz) ?? 0) >= HEARD_MIN;
+  onHeard(hz: number, listener: () => void): void {
+    this.#listeners.set(hz, listener);
   }
 
   close(): void {
@@ -106,6 +106,8 @@ export class ToneParty {
 
   #hear(packet: Buffer): void {
     const hz = findTone(packet.subarray(HEADER_BYTES), 'PCMA');
-    if (hz > 0) this.#heard.set(hz, (this.#heard.get(hz) ?? 0) + 1);
+    const frames = (this.#frames.get(hz) ?? 0) + 1;
+    this.#frames.set(hz, frames);
+    if (frames === HEARD_MIN) this.#listeners.get(hz)?.();
   }
 }

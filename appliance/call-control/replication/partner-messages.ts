@@ -7,7 +7,7 @@ import type { GivenLeg, LegMessage } from '../transfers/attended-transfer.js';
 import type { PickupRequest, RingingCall } from '../transfers/call-pickup.js';
 import type { SeatCommand } from '../routing/model/feature-codes.js';
 import type { ReplacedDialog } from '../ports/signalling-port.js';
-import type { TestResult, TestNotice, TestReturn } from '../diagnostics/test-calls.js';
+import type { TestMessage } from '../diagnostics/model/test-protocol.js';
 import type { LinesInUse } from '../trunks/trunk-capacity.js';
 import type { QueueMessage } from '../acd/model/queue-messages.js';
 import type { SeatMessage } from '../agents/model/seat-messages.js';
@@ -53,14 +53,7 @@ export type PartnerMessage =
   | { readonly kind: 'lines'; readonly lines: LinesInUse }
   /** The caller with this number has been served or queued by the sender, so the receiver must not call back. */
   | { readonly kind: 'callbackOver'; readonly number: string }
-  /** A test call from the sender may return through the receiver. */
-  | ({ readonly kind: 'testNotice' } & TestNotice)
-  /** The test call has returned. */
-  | ({ readonly kind: 'testReturn' } & TestReturn)
-  /**
-   * The latest result for a number and trunk, from either node, so that consecutive failures are counted across both.
-   */
-  | ({ readonly kind: 'testResult' } & TestResult);
+  | TestMessage;
 
 /** Messages about rtpengine replicas. */
 export type ReplicaMessage = Extract<

@@ -128,7 +128,7 @@ export function listeningPortOf(via: string): number {
   return port === undefined ? (/^tls$/i.test(protocol ?? '') ? 5061 : 5060) : Number(port);
 }
 
-/** The display name of a test call (diagnostics/test-calls.ts). */
+/** The display name of a test call (diagnostics/test-dialler.ts). */
 const MARKED_NAME = /^"?test call ([\da-f]{32})\b/i;
 
 /**

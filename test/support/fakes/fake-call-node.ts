@@ -3,7 +3,7 @@
  * the test makes it. Two instances can be connected as partners.
  */
 import { basename } from 'node:path';
-import type { TonePartyPort } from '#appliance/call-control/diagnostics/test-calls.js';
+import type { TonePartyPort } from '#appliance/call-control/ports/tone-party-port.js';
 import { composeCallControl, type CallControlParts } from '#appliance/call-control/compose.js';
 import type { MediaPort } from '#appliance/call-control/ports/media-port.js';
 import type {

@@ -13,6 +13,7 @@ import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { makeTestCallKey } from '#firmware-config/secrets/telephony-secrets.js';
 import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
+import { FakeTones } from '#test/support/fakes/fake-tones.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const MAIN = '01065129000';
@@ -551,8 +552,7 @@ spec('an emergency that is rejected', (it) => {
 spec('a test call', (it) => {
   it('is not placed while a partner without a link holds an address', async () => {
     const { clock, a } = await openPair();
-    const party = { sdp: 'tone', sendToneTo: () => undefined, hears: () => false, close: () => undefined };
-    a.openToneParty = () => Promise.resolve(party);
+    a.openToneParty = () => new FakeTones().open();
     const outcome = async (): Promise<string | undefined> => {
       const running = a.control.tests.run('+861065129120', 'main');
       await clock.advance(10_000);

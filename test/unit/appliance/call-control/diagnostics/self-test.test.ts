@@ -1,7 +1,7 @@
 import { SelfTest } from '#appliance/call-control/diagnostics/self-test.js';
-import type { TonePartyPort } from '#appliance/call-control/diagnostics/test-calls.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
+import { FakeTones } from '#test/support/fakes/fake-tones.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const STARTED = 'call control has just started';
@@ -11,14 +11,14 @@ class Bench {
   /** The results published to live state, in order. */
   readonly reported: unknown[] = [];
   readonly logged: string[] = [];
-  readonly open = new Set<TonePartyPort>();
+  readonly tones = new FakeTones();
   isEngineConnected = true;
   hasReplicas = true;
   isRelayThere = true;
-  isHeard = true;
   readonly test: SelfTest;
 
   constructor() {
+    this.tones.setAudible(true);
     this.test = new SelfTest({
       node: 'a',
       clock: this.clock,
@@ -31,16 +31,7 @@ class Bench {
         joinTo: () => Promise.resolve('answer'),
         close: () => Promise.resolve({}),
       },
-      openParty: () => {
-        const party: TonePartyPort = {
-          sdp: 'tone',
-          sendToneTo: () => undefined,
-          hears: () => this.isHeard,
-          close: () => this.open.delete(party),
-        };
-        this.open.add(party);
-        return Promise.resolve(party);
-      },
+      openParty: () => this.tones.open(),
       newMediaCallId: () => 'm',
       liveRecords: {
         put: (_kind, _id, record) => {
@@ -83,28 +74,28 @@ spec('self-test', (it) => {
     void bench.test.start();
     await bench.clock.advance(59_000);
     assert.equal(bench.reported, [STARTED, null]);
-    bench.isHeard = false;
+    bench.tones.setAudible(false);
     await bench.clock.advance(10_000);
     assert.match(String(bench.reported.at(-1)), /has no audio/);
     assert.match(bench.logged.join(), /has no audio/);
-    bench.isHeard = true;
+    bench.tones.setAudible(true);
     await bench.clock.advance(10_000);
     assert.is(bench.reported.at(-1), null);
-    assert.is(bench.open.size, 0);
+    assert.is(bench.tones.openCount, 0);
   });
 
   it('reports each fault and retries until it passes', async () => {
     const bench = new Bench();
     bench.isEngineConnected = false;
     bench.isRelayThere = false;
-    bench.isHeard = false;
+    bench.tones.setAudible(false);
     void bench.test.start();
     await bench.clock.advance(3500);
     bench.isEngineConnected = true;
     await bench.clock.advance(3000);
     bench.isRelayThere = true;
     await bench.clock.advance(6000);
-    bench.isHeard = true;
+    bench.tones.setAudible(true);
     await bench.clock.advance(6000);
     assert.equal(bench.reported, [
       STARTED,
@@ -113,12 +104,12 @@ spec('self-test', (it) => {
       'a test call through the media relay has no audio',
       null,
     ]);
-    assert.is(bench.open.size, 0);
+    assert.is(bench.tones.openCount, 0);
   });
 
   it('publishes nothing after it is stopped', async () => {
     const bench = new Bench();
-    bench.isHeard = false;
+    bench.tones.setAudible(false);
     void bench.test.start();
     bench.test.stop();
     await bench.clock.advance(10_000);

@@ -1,6 +1,6 @@
 import type { IncomingCall, OutgoingCall } from '#appliance/call-control/ports/signalling-port.js';
 import { readInviteHeaders } from '#appliance/call-control/signalling/sip-values.js';
-import { TestCalls, type TonePartyPort } from '#appliance/call-control/diagnostics/test-calls.js';
+import { TestCalls } from '#appliance/call-control/diagnostics/test-calls.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { seededRng } from '#cluster/base/rng.js';
@@ -8,6 +8,7 @@ import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { FakeLegClaims } from '#test/support/fakes/fake-leg-claims.js';
+import { FakeTones } from '#test/support/fakes/fake-tones.js';
 import { assert, spec } from '#test/support/spec.js';
 import type { Peer } from '#appliance/call-control/routing/model/peer.js';
 
@@ -22,7 +23,7 @@ class Bench {
   readonly clock = new FakeClock();
   readonly recorded: string[] = [];
   hasParty = true;
-  isHeard = false;
+  readonly tones = new FakeTones();
   /** Whether the caller hangs up while the test's media is being closed. */
   hangsUpBeforeAnswer = false;
   rules = routing;
@@ -34,12 +35,6 @@ class Bench {
 
   constructor(sharedSecret = telephony.sharedSecret) {
     const format = (text: string): void => void this.recorded.push(text);
-    const party: TonePartyPort = {
-      sdp: 'tone',
-      sendToneTo: () => undefined,
-      hears: () => this.isHeard,
-      close: () => undefined,
-    };
     this.tests = new TestCalls({
       telephony: { ...telephony, sharedSecret },
       rng: seededRng('test calls'),
@@ -73,7 +68,7 @@ class Bench {
           format('end');
         },
       },
-      openParty: () => (this.hasParty ? Promise.resolve(party) : Promise.reject(new Error('no port'))),
+      openParty: () => (this.hasParty ? this.tones.open() : Promise.reject(new Error('no port'))),
       localAddress: () => undefined,
       credentialsOf: () => undefined,
       nextCallId: () => 'n',
@@ -135,14 +130,14 @@ spec('a test call with its signed mark', (it) => {
   for (const kept of ['From', 'P-Asserted-Identity', 'User-to-User'])
     it(`is recognised by ${kept} without a notice or our caller ID, and is ended`, async () => {
       const bench = openUnwarned();
-      bench.isHeard = true;
+      bench.tones.setAudible(true);
       assert.ok(bench.comesBack('', await dialElsewhere(kept)));
       assert.is(await bench.take(10_000), 'returned, 200, heard, end');
     });
 
   it('is recognised without an SDP offer', async () => {
     const bench = openUnwarned();
-    bench.isHeard = true;
+    bench.tones.setAudible(true);
     assert.ok(bench.comesBack('', { ...(await dialElsewhere()), sdp: '' }));
     assert.is(await bench.take(10_000), 'returned, 200 with offer, heard, end');
   });
@@ -182,7 +177,7 @@ spec('a test call with its signed mark', (it) => {
 spec('a test call whose mark the carrier has removed', (it) => {
   it('is answered once and reported to the dialling node', async () => {
     const bench = new Bench();
-    bench.isHeard = true;
+    bench.tones.setAudible(true);
     assert.ok(bench.comesBack());
     assert.is(await bench.take(100), 'returned, 200, heard');
     assert.not.ok(bench.comesBack());
@@ -205,7 +200,7 @@ spec('a test call whose mark the carrier has removed', (it) => {
 
   it('is served as a real emergency when the caller stays on the line, even if our tone is heard', async () => {
     const bench = new Bench();
-    bench.isHeard = true;
+    bench.tones.setAudible(true);
     assert.ok(bench.comesBack());
     assert.is(await bench.take(4500), 'returned, 200, heard, stranger, answered');
   });
@@ -245,7 +240,7 @@ spec('a test call whose mark is removed and whose caller ID is replaced', (it) =
 
   /** Acts as a carrier that returns the pending call, connects its audio and passes on the hang-up. */
   async function connect(bench: Bench, changes: Partial<IncomingCall> = {}): Promise<void> {
-    bench.isHeard = true;
+    bench.tones.setAudible(true);
     assert.ok(bench.comesBack(REPLACED, changes));
     bench.legs.onLeg({ kind: 'answered', legId: 'n-0', sdp: 'answer' });
     await bench.take(200);
@@ -303,7 +298,7 @@ spec('a test call whose mark is removed and whose caller ID is replaced', (it) =
     const bench = new Bench();
     await dial(bench);
     await callAndHangUp(bench);
-    bench.isHeard = true;
+    bench.tones.setAudible(true);
     assert.ok(bench.comesBack());
     bench.legs.onLeg({ kind: 'answered', legId: 'n-0', sdp: 'answer' });
     assert.match(await bench.take(500), 'missed 13800138000');
@@ -323,7 +318,7 @@ spec('a test call whose mark is removed and whose caller ID is replaced', (it) =
     bench.tests.onResult({ status: { ...failed, returnsAs: REPLACED } });
     const { running } = await dial(bench);
     await callAndHangUp(bench);
-    bench.isHeard = true;
+    bench.tones.setAudible(true);
     assert.ok(bench.comesBack(REPLACED));
     bench.legs.onLeg({ kind: 'answered', legId: 'n-0', sdp: 'answer' });
     assert.match(await bench.take(500), 'missed 13800138000');
