@@ -412,7 +412,7 @@ module.exports = {
       'adapter-imports',
       'The SIP and media adapters import only their own folder, ports, the SDP rules and cluster/base.',
       { path: `${CALL_CONTROL}(signalling|media)/` },
-      [`${CALL_CONTROL}($1|ports)/`, `${CALL_CONTROL}media/sdp-dialog`, BASE, `^cluster/.*${PORT}`],
+      [`${CALL_CONTROL}($1|ports)/`, `${CALL_CONTROL}media/sdp/dialog`, BASE, `^cluster/.*${PORT}`],
     ),
     {
       name: 'model-imports',

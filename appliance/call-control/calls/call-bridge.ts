@@ -1,6 +1,8 @@
 /** Connects the parties of one call: answers the caller, rings targets, relays early media and bridges the legs. */
 import { isOperatingError } from '#cluster/base/errors.js';
-import { isHold, profileOf, withOfferedEvents, withOneCodec } from '../media/sdp.js';
+import { withOfferedEvents, withOneCodec } from '../media/sdp/codecs.js';
+import { isHold } from '../media/sdp/direction.js';
+import { profileOf } from '../media/sdp/srtp.js';
 import type { MediaProfile } from '../ports/media-port.js';
 import type { EarlyMedia } from '../ports/signalling-port.js';
 import type { CallContext } from './call-context.js';

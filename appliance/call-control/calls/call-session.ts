@@ -12,7 +12,7 @@ import type { CallEffect, CallEvent, CallState, CallTransition, EndReason, Leg }
 import type { Audio, MediaLeg, MediaPort, MediaProfile, MediaStatistics } from '../ports/media-port.js';
 import { isUrgent } from './model/shown-number.js';
 import { nextCallState } from './model/next-call-state.js';
-import { withAgreedCodec } from '../media/sdp.js';
+import { withAgreedCodec } from '../media/sdp/codecs.js';
 import type { OutgoingCall, SignallingPort } from '../ports/signalling-port.js';
 import { CallBridge } from './call-bridge.js';
 import type { CallContext } from './call-context.js';

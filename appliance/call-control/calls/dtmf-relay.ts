@@ -4,7 +4,8 @@
  * not keep across a transfer or a restore (docs/developer/media-relay.md, "DTMF").
  */
 import { isOperatingError } from '#cluster/base/errors.js';
-import { codecOf, hasOneEventType, needsConversion, offerOwnEventType } from '../media/sdp.js';
+import { codecOf, hasOneEventType, offerOwnEventType } from '../media/sdp/codecs.js';
+import { needsConversion } from '../media/sdp/conversion.js';
 import type { CallContext } from './call-context.js';
 import type { CallSessionOptions } from './call-session.js';
 import type { MediaRecovery } from './media-recovery.js';

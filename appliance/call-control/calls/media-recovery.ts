@@ -4,19 +4,12 @@
  */
 import { isOperatingError } from '#cluster/base/errors.js';
 import { mediaErrors } from '../media/errors.js';
-import {
-  answerSameMedia,
-  codecOf,
-  isAtOtherPort,
-  isHold,
-  isSameKey,
-  isSrtpPassthrough,
-  needsConversion,
-  offerOwnEventType,
-  profileOf,
-  withOfferedEvents,
-  withoutEvents,
-} from '../media/sdp.js';
+import { answerSameMedia } from '../media/sdp/answers.js';
+import { codecOf, offerOwnEventType, withOfferedEvents, withoutEvents } from '../media/sdp/codecs.js';
+import { needsConversion } from '../media/sdp/conversion.js';
+import { isHold } from '../media/sdp/direction.js';
+import { isAtOtherPort } from '../media/sdp/endpoint.js';
+import { isSameKey, isSrtpPassthrough, profileOf } from '../media/sdp/srtp.js';
 import type { JoinedLeg, MediaLeg } from '../ports/media-port.js';
 import type { CallContext } from './call-context.js';
 import type { CallSessionOptions } from './call-session.js';

@@ -5,7 +5,7 @@
 import type { CallAttributes, CdrPort, OpenedCall } from '#cluster/store/cdr/cdr-port.js';
 import { findTalkEndWallMs } from '../calls/model/call-survey.js';
 import type { CallState, CallStep, EndReason, Leg, Party } from '../calls/model/call-types.js';
-import { profileOf } from '../media/sdp.js';
+import { profileOf } from '../media/sdp/srtp.js';
 import type { MediaStatistics } from '../ports/media-port.js';
 import type { NotedTrigger, TriggerDecision } from '../routing/model/decide-trigger.js';
 import type { CallbackUpdate, CallObserver } from './call-observer.js';

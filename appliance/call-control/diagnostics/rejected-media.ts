@@ -8,7 +8,7 @@ import type { MediaFlow } from '#cluster/contracts/call-control.js';
 import type { ControlRejectedMedia } from '#cluster/contracts/call-control-status.js';
 import type { CallState, Leg } from '../calls/model/call-types.js';
 import type { RtpengineMedia } from '../media/rtpengine-media.js';
-import { findEndpoint } from '../media/sdp.js';
+import { findEndpoint } from '../media/sdp/endpoint.js';
 import type { SignallingPort } from '../ports/signalling-port.js';
 
 export interface RejectedMediaOptions {

@@ -7,7 +7,7 @@ import type { Log } from '#cluster/base/log.js';
 import type { LegClaims, LegOwner } from '../calls/leg-router.js';
 import type { MediaLeg, MediaPort, MediaProfile } from '../ports/media-port.js';
 import type { LegEvent, SignallingPort } from '../ports/signalling-port.js';
-import { placeholderOfferAt } from '../media/sdp.js';
+import { placeholderOfferAt } from '../media/sdp/placeholders.js';
 
 export interface DelayedOffersOptions {
   readonly legs: LegClaims;

@@ -1,6 +1,6 @@
 /** Enforces the policy that requires TLS and SRTP. */
 import type { Telephony } from '#cluster/schema/telephony.js';
-import { profileOf } from '../media/sdp.js';
+import { profileOf } from '../media/sdp/srtp.js';
 import type { IncomingCall } from '../ports/signalling-port.js';
 import type { Peer } from '../routing/model/peer.js';
 

@@ -25,30 +25,23 @@ import { openDtmfListener, type DtmfEvent, type DtmfListener } from './dtmf-list
 import type { NgAnswer } from './ng-connection.js';
 import { NgPool, type Rank } from './ng-pool.js';
 import { isVersion12, readSource, readStatistics } from './read-statistics.js';
-import { planConversionOffers } from './conversion-offers.js';
+import { completeAnswer } from './sdp/answers.js';
+import {
+  BUILT_IN_CODECS,
+  codecOf,
+  withAgreedCodec,
+  withOneCodec,
+  withoutEvents,
+  type CodecName,
+} from './sdp/codecs.js';
+import { needsConversion, planConversionOffers, withTypesOf } from './sdp/conversion.js';
+import { forRelay, withSendRecv } from './sdp/direction.js';
+import { endpointOf, findEndpoint, withDiscardPort } from './sdp/endpoint.js';
+import { PLACEHOLDER_OFFER, placeholderAnswer, receiverAnswer } from './sdp/placeholders.js';
+import { profileOf } from './sdp/srtp.js';
 import { RtpengineTaps } from './rtpengine-taps.js';
 import { ToneListener } from './tone-listener.js';
 import { readSessions, type RelaySessions } from './model/relay-sessions.js';
-import {
-  placeholderAnswer,
-  BUILT_IN_CODECS,
-  forRelay,
-  needsConversion,
-  withAgreedCodec,
-  withoutEvents,
-  withTypesOf,
-  type CodecName,
-  codecOf,
-  completeAnswer,
-  endpointOf,
-  receiverAnswer,
-  withSendRecv,
-  findEndpoint,
-  withDiscardPort,
-  PLACEHOLDER_OFFER,
-  profileOf,
-  withOneCodec,
-} from './sdp.js';
 
 export interface RtpengineMediaOptions {
   readonly url: string;

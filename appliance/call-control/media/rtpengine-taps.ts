@@ -5,7 +5,10 @@ import { mediaErrors } from './errors.js';
 import type { NgAnswer } from './ng-connection.js';
 import type { Command, NgPool } from './ng-pool.js';
 import { readSubscribers } from './read-statistics.js';
-import { codecOf, endpointOf, receiverAnswer, withAgreedCodec, withSendRecv } from './sdp.js';
+import { codecOf, withAgreedCodec } from './sdp/codecs.js';
+import { withSendRecv } from './sdp/direction.js';
+import { endpointOf } from './sdp/endpoint.js';
+import { receiverAnswer } from './sdp/placeholders.js';
 import type { ToneListener } from './tone-listener.js';
 
 export interface RtpengineTapsOptions {

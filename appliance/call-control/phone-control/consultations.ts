@@ -11,7 +11,7 @@ import type { CallSession } from '../calls/call-session.js';
 import type { LegRouter } from '../calls/leg-router.js';
 import { needsWrapUp } from '../calls/model/call-draft.js';
 import type { CallState, Leg } from '../calls/model/call-types.js';
-import { profileOf } from '../media/sdp.js';
+import { profileOf } from '../media/sdp/srtp.js';
 import type { MediaPort } from '../ports/media-port.js';
 import type { SignallingPort } from '../ports/signalling-port.js';
 import { openPlannedCall, routeAnswered, type ApplyPlan, type PlannedCall } from './planned-call.js';

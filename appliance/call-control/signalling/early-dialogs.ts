@@ -1,5 +1,5 @@
 /** Tracks offer and answer in the early dialogs of an outgoing INVITE, of which a forking carrier creates several. */
-import { answerEarlyOffer, withOrigin } from '../media/sdp-dialog.js';
+import { answerEarlyOffer, withOrigin } from '../media/sdp/dialog.js';
 import { header, SDP_CONTENT_TYPE } from './sip-message.js';
 import { sdpIn } from './sip-values.js';
 import type { SrfMessage, SrfRequest, SrfResponse } from './srf-types.js';

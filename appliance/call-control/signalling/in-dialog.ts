@@ -2,7 +2,7 @@
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
-import { asLaterOffer } from '../media/sdp-dialog.js';
+import { asLaterOffer } from '../media/sdp/dialog.js';
 import type { Identity, Referral } from '../ports/signalling-port.js';
 import { storePayload, whileConnected } from './adopted-dialog.js';
 import { answerOnce } from './answer-challenge.js';

@@ -1,7 +1,7 @@
 /** The legs of this process, keyed by leg ID, and the delivery of their events to call control. */
 import type { Timer } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
-import { withOrigin } from '../media/sdp-dialog.js';
+import { withOrigin } from '../media/sdp/dialog.js';
 import type { LegEvent, SignallingListener } from '../ports/signalling-port.js';
 import type { OutgoingLeg } from './outgoing-leg.js';
 import type { Headers, SrfDialog, SrfRequest, SrfResponse } from './srf-types.js';

@@ -1,5 +1,5 @@
 /** Connects the parts to the events of calls and of the SIP adapter. */
-import { withSendRecv } from '../media/sdp.js';
+import { withSendRecv } from '../media/sdp/direction.js';
 import type { SignallingListener } from '../ports/signalling-port.js';
 import type { CallControlOptions, Parts } from './parts.js';
 

@@ -1,5 +1,5 @@
 /** Attacks a real rtpengine from a host that the firewall would admit (docs/adr/0053). */
-import { findEndpoint } from '#appliance/call-control/media/sdp.js';
+import { findEndpoint } from '#appliance/call-control/media/sdp/endpoint.js';
 import { PATIENT, queuePositionOf } from '#test/support/media-lab/call-walk.js';
 import type { Line, Telephone } from '#test/support/media-lab/line.js';
 import { ADDRESS } from '#test/support/media-lab/local-rtpengine.js';

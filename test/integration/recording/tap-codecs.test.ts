@@ -1,10 +1,8 @@
 /** A media tap delivers PCMA whatever codec the parties use, also after DTMF and an rtpengine restart. */
-import {
-  receiverAnswer,
-  endpointOf,
-  withAgreedCodec,
-  withSendRecv,
-} from '#appliance/call-control/media/sdp.js';
+import { withAgreedCodec } from '#appliance/call-control/media/sdp/codecs.js';
+import { withSendRecv } from '#appliance/call-control/media/sdp/direction.js';
+import { endpointOf } from '#appliance/call-control/media/sdp/endpoint.js';
+import { receiverAnswer } from '#appliance/call-control/media/sdp/placeholders.js';
 import { PATIENT } from '#test/support/media-lab/call-walk.js';
 import { MediaLab } from '#test/support/media-lab/media-lab.js';
 import { TapReceiver } from '#test/support/media-lab/tap-receiver.js';

@@ -1,5 +1,5 @@
 /** Lets the test parties, which have only G.711, use other codecs. A codec is given as `9 G722/8000`. */
-import { withAgreedCodec } from '#appliance/call-control/media/sdp.js';
+import { withAgreedCodec } from '#appliance/call-control/media/sdp/codecs.js';
 import type { SipLab } from './sip-lab.js';
 
 export function withCodec(sdp: string, codec: string): string {

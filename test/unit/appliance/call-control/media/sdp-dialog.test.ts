@@ -1,5 +1,5 @@
-import { answerEarlyOffer, asLaterOffer, withOrigin } from '#appliance/call-control/media/sdp-dialog.js';
-import { offerOwnEventType } from '#appliance/call-control/media/sdp.js';
+import { offerOwnEventType } from '#appliance/call-control/media/sdp/codecs.js';
+import { answerEarlyOffer, asLaterOffer, withOrigin } from '#appliance/call-control/media/sdp/dialog.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const sdp = (origin: string, ...lines: string[]): string =>

@@ -1,15 +1,8 @@
-import {
-  placeholderAnswer,
-  answerSameMedia,
-  withSendRecv,
-  codecOf,
-  completeAnswer,
-  isHold,
-  isSameKey,
-  profileOf,
-  withAgreedCodec,
-  withOneCodec,
-} from '#appliance/call-control/media/sdp.js';
+import { answerSameMedia, completeAnswer } from '#appliance/call-control/media/sdp/answers.js';
+import { codecOf, withAgreedCodec, withOneCodec } from '#appliance/call-control/media/sdp/codecs.js';
+import { isHold, withSendRecv } from '#appliance/call-control/media/sdp/direction.js';
+import { placeholderAnswer } from '#appliance/call-control/media/sdp/placeholders.js';
+import { isSameKey, profileOf } from '#appliance/call-control/media/sdp/srtp.js';
 import { parseDtmfEvent } from '#appliance/call-control/media/dtmf-listener.js';
 import { readStatistics } from '#appliance/call-control/media/read-statistics.js';
 import { isOperatingError } from '#cluster/base/errors.js';

@@ -1,19 +1,16 @@
-/** The offer/answer rules that relate an SDP to the earlier ones of its dialog (RFC 3264 8, RFC 3311). Pure. */
-import { completeAnswer, withAgreedCodec } from './sdp.js';
+/** The offer/answer rules that relate an SDP to the earlier ones of its dialog (RFC 3264 8, RFC 3311). */
+import { completeAnswer } from './answers.js';
+import { withAgreedCodec } from './codecs.js';
 import {
-  codecsOf,
-  findAudio,
+  audioOf,
   formatOfLine,
   isDynamic,
   isTelephoneEvent,
-  keysOf,
-  parse,
-  rejected,
-  suiteOf,
-  withCrypto,
-  write,
-  type Section,
-} from './sdp-text.js';
+  readSdp,
+  writeSdp,
+  type Stream,
+} from './description.js';
+import { agreeOnSuite } from './srtp.js';
 
 const ORIGIN = /^o=.*$/m;
 
@@ -39,31 +36,30 @@ export function withOrigin(sdp: string, previous: string | undefined): string {
  * @param hasNewTypes Keeps the offer's payload types.
  */
 export function asLaterOffer(offer: string, previous: string, hasNewTypes = false): string {
-  const [now, before] = [parse(offer), parse(previous)];
-  const [audio, past] = [findAudio(now), findAudio(before)];
-  if (audio === undefined || past === undefined || offer === previous) return offer;
-  const fitted = hasNewTypes ? audio : renumber(audio, past);
-  const media = before.media.map((one) => (one === past ? fitted : rejected(one)));
-  return write(now.session, ...media);
+  const now = readSdp(offer);
+  const before = readSdp(previous);
+  if (now.audio === undefined || before.audio === undefined || offer === previous) return offer;
+  const audio = hasNewTypes ? now.audio : renumber(now.audio, before.audio);
+  const streams = before.streams.map((stream) => (stream === before.audio ? audio : stream.rejected()));
+  return writeSdp(now.session, streams);
 }
 
 /** Gives each codec the payload type that it had before, and drops a new codec whose type had another meaning. */
-function renumber(audio: Section, past: Section): Section {
-  const known = codecsOf(past);
+function renumber(audio: Stream, before: Stream): Stream {
   const moves = new Map<string, string>();
-  for (const [format, codec] of codecsOf(audio)) {
-    const isKept = !isDynamic(format) || known.get(format) === codec;
-    const earlier = isKept ? format : [...known].find(([, one]) => one === codec)?.[0];
-    const target = earlier ?? (known.has(format) ? undefined : format);
+  for (const type of audio.payloadTypes) {
+    const { format, codec } = type;
+    const earlier = !isDynamic(format) || before.has(type) ? format : before.findFormat(codec);
+    const target = earlier ?? (before.findCodec(format) === undefined ? format : undefined);
     if (target !== undefined && ![...moves.values()].includes(target)) moves.set(format, target);
   }
   const lines = audio.lines.flatMap((line) => {
     const format = formatOfLine(line);
-    const target = moves.get(format ?? '');
     if (format === undefined) return line;
+    const target = moves.get(format);
     return target === undefined ? [] : line.replace(`:${format} `, `:${target} `);
   });
-  return { ...audio, formats: [...moves.values()], lines };
+  return audio.with({ formats: [...moves.values()], lines });
 }
 
 export interface EarlyAnswer {
@@ -80,34 +76,23 @@ export interface EarlyAnswer {
  * @returns undefined if there is no common codec, profile or cipher suite.
  */
 export function answerEarlyOffer(invited: string, offer: string): EarlyAnswer | undefined {
-  const [own, agreed] = [parse(invited), parse(withAgreedCodec(offer, invited))];
-  const [ours, theirs] = [findAudio(own), findAudio(agreed)];
+  const { session: ourSession, audio: ours } = readSdp(invited);
+  const { session: theirSession, audio: theirs } = readSdp(withAgreedCodec(offer, invited));
   if (ours === undefined || theirs?.protocol !== ours.protocol) return undefined;
-  const [codec = ''] = codecsOf(theirs).values();
-  const crypto = ours.protocol.includes('SAVP') ? findCommonSuite(ours, theirs) : { local: '', remote: '' };
-  const isCommon = !isTelephoneEvent(codec) && [...codecsOf(ours).values()].includes(codec);
-  if (!isCommon || crypto === undefined) return undefined;
-  const offered = codecsOf(findAudio(parse(offer)));
+  const [first = { format: '', codec: '' }] = theirs.payloadTypes;
+  if (isTelephoneEvent(first) || ours.findFormat(first.codec) === undefined) return undefined;
+
+  // `theirs` may have gained our payload type for telephone events, which an answer must not add.
+  const offered = new Set(audioOf(offer).formats);
   const formats = theirs.formats.filter((format) => offered.has(format));
   const lines = [
     ...ours.lines.filter((line) => formatOfLine(line) === undefined),
     ...theirs.lines.filter((line) => formats.includes(formatOfLine(line) ?? '')),
   ];
-  const answer = withCrypto({ ...ours, formats, lines }, crypto.local);
+  const agreed = agreeOnSuite(ours.with({ formats, lines }), theirs);
+  if (agreed === undefined) return undefined;
   return {
-    localSdp: completeAnswer(write(own.session, answer), offer),
-    remoteSdp: write(agreed.session, withCrypto(theirs, crypto.remote)),
+    localSdp: completeAnswer(writeSdp(ourSession, [agreed.ours]), offer),
+    remoteSdp: writeSdp(theirSession, [agreed.theirs]),
   };
-}
-
-/** Returns each side's crypto line for the first common suite, under the tag that the other side gave that suite. */
-function findCommonSuite(
-  ours: Section,
-  theirs: Section,
-): { readonly local: string; readonly remote: string } | undefined {
-  for (const [theirTag, theirKey] of keysOf(theirs))
-    for (const [ourTag, ourKey] of keysOf(ours))
-      if (suiteOf(ourKey) === suiteOf(theirKey))
-        return { local: `a=crypto:${theirTag} ${ourKey}`, remote: `a=crypto:${ourTag} ${theirKey}` };
-  return undefined;
 }

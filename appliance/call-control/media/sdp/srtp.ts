@@ -1,0 +1,118 @@
+/** Reads and compares the SRTP keys in crypto lines (SDES, RFC 4568). */
+import { audioOf, type Stream } from './description.js';
+
+interface Key {
+  /** The number by which an answer refers to the offer's line. */
+  readonly tag: string;
+  /** Such as `AES_CM_128_HMAC_SHA1_80`. */
+  readonly suite: string;
+  /** The suite and the key, such as `AES_CM_128_HMAC_SHA1_80 inline:...`. */
+  readonly text: string;
+}
+
+const isCryptoLine = (line: string): boolean => line.startsWith('a=crypto:');
+/** These suites authenticate but do not encrypt (RFC 3711 4.2.4). */
+const isNullCipher = (line: string): boolean => /^a=crypto:\d+ +NULL_/.test(line);
+
+function toKey(tag: string, text: string): Key {
+  return { tag, suite: text.split(' ', 1)[0] ?? '', text };
+}
+
+function keysOf({ lines }: Stream): readonly Key[] {
+  const byTag = new Map<string, Key>();
+  for (const line of lines) {
+    const [, tag, text = ''] = /^a=crypto:(\d+) +(\S+ +\S+)/.exec(line) ?? [];
+    if (tag !== undefined) byTag.set(tag, toKey(tag, text));
+  }
+  return [...byTag.values()];
+}
+
+/** Returns the keys without lifetime and padding, which each side formats differently. */
+function bareKeysOf(sdp: string): readonly Key[] {
+  return keysOf(audioOf(sdp)).map(({ tag, text }) =>
+    toKey(tag, text.replace(/\|.*$/, '').replace(/=+$/, '')),
+  );
+}
+
+/** Returns the first of their keys whose suite we have too, with our key for that suite. */
+function findCommonSuite(
+  theirs: readonly Key[],
+  ours: readonly Key[],
+): { readonly theirKey: Key; readonly ourKey: Key } | undefined {
+  for (const theirKey of theirs) {
+    const ourKey = ours.find(({ suite }) => suite === theirKey.suite);
+    if (ourKey !== undefined) return { theirKey, ourKey };
+  }
+  return undefined;
+}
+
+function withOnlyKey(stream: Stream, tag: string, { text }: Key): Stream {
+  return stream.with({ lines: [...withoutKeys(stream).lines, `a=crypto:${tag} ${text}`] });
+}
+
+function withoutKeys(stream: Stream): Stream {
+  return stream.with({ lines: stream.lines.filter((line) => !isCryptoLine(line)) });
+}
+
+/** Returns the RTP profile that a party's SDP uses. */
+export function profileOf(sdp: string): 'rtp' | 'srtp' {
+  return audioOf(sdp).isSecure ? 'srtp' : 'rtp';
+}
+
+/**
+ * Drops the NULL ciphers, so a phone that offers one gets another of its suites, or none. Also drops keys that are
+ * offered with plain RTP (RFC 8643); otherwise rtpengine would start encrypting at the next change and the phone would not.
+ */
+export function withUsableKeys(stream: Stream): Stream {
+  if (!stream.isSecure) return withoutKeys(stream);
+  return stream.with({ lines: stream.lines.filter((line) => !isNullCipher(line)) });
+}
+
+/**
+ * Whether a party was given the other party's own SRTP key. rtpengine then forwards the encrypted packets unchanged and
+ * keeps no counters.
+ * @param localSdp The SDP last sent to the party.
+ * @param other The other party's offer or answer.
+ */
+export function isSrtpPassthrough(localSdp: string, other: string): boolean {
+  const otherKeys = new Set(bareKeysOf(other).map(({ text }) => text));
+  return bareKeysOf(localSdp).some(({ text }) => otherKeys.has(text));
+}
+
+/**
+ * Whether a party that received `localSdp` can still decrypt media described by `now`. Only the suite in use is compared.
+ * @param theirs The party's own last SDP, which also contains that suite.
+ */
+export function isSameKey(theirs: string, localSdp: string, now: string): boolean {
+  const sent = findCommonSuite(bareKeysOf(theirs), bareKeysOf(localSdp))?.ourKey;
+  return sent === undefined || bareKeysOf(now).find(({ suite }) => suite === sent.suite)?.text === sent.text;
+}
+
+/**
+ * Answers a new offer with the key that we already use, under the tag that the offer now gives its suite.
+ * @param before The party's previous offer or answer.
+ * @returns undefined if the offer no longer has the party's current key.
+ */
+export function answerWithSameKey(ours: Stream, before: Stream, offered: Stream): Stream | undefined {
+  if (!offered.isSecure) return withoutKeys(ours);
+  const inUse = findCommonSuite(keysOf(before), keysOf(ours));
+  if (inUse === undefined) return undefined;
+  const repeated = keysOf(offered).find(({ text }) => text === inUse.theirKey.text);
+  return repeated && withOnlyKey(ours, repeated.tag, inUse.ourKey);
+}
+
+/**
+ * Makes each of two offers an answer to the other: it keeps its key for the first common suite, under the tag that the
+ * other side gave that suite.
+ * @returns undefined if the streams use SRTP and have no common suite.
+ */
+export function agreeOnSuite(
+  ours: Stream,
+  theirs: Stream,
+): { readonly ours: Stream; readonly theirs: Stream } | undefined {
+  if (!ours.isSecure) return { ours: withoutKeys(ours), theirs: withoutKeys(theirs) };
+  const common = findCommonSuite(keysOf(theirs), keysOf(ours));
+  if (common === undefined) return undefined;
+  const { ourKey, theirKey } = common;
+  return { ours: withOnlyKey(ours, theirKey.tag, ourKey), theirs: withOnlyKey(theirs, ourKey.tag, theirKey) };
+}
