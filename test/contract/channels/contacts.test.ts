@@ -73,6 +73,7 @@ spec('contacts', { deadlineMs: 60_000 }, (it, before) => {
     assert.is(idsOf(await search(manager, { department: 'pharmacy', agent: '1001' })), 'stranger');
     assert.is(idsOf(await search(manager, { agent: '1002' })), '');
     assert.is(idsOf(await search(manager, { emergency: true })), '');
+    assert.is(idsOf(await search(manager, { emergency: false })), 'chat call sms office stranger');
     const { contacts } = await search(manager);
     for (const [at, { openedWallMs: beforeMs, contactId: beforeId }] of contacts.entries())
       assert.equal(
