@@ -16,7 +16,7 @@ import { array, integer, object, oneOf, optional, string, text, type Schema } fr
 export const SPEECH_PRIORITIES = ['waiting', 'caller', 'agent'] as const;
 export type SpeechPriority = (typeof SPEECH_PRIORITIES)[number];
 
-/** `agent` is a party on a seat. `caller` is any other party, whoever placed the call. */
+/** `agent` is a party on a seat. `caller` is any other party, even one whom the agent has dialled. */
 export type Speaker = 'caller' | 'agent';
 
 /** A party has begun to speak. An utterance with the same ID follows, unless the speech process fails. */

@@ -249,7 +249,7 @@ async function play(one: Case, rng: Rng, disguise?: (network: FakeNetwork) => Fa
     const nowMs = clock.monotonicMs();
     if (nowMs >= failsAtMs && sites.isOn(entry)) {
       await sites.kill(entry);
-      // The new node starts to watch the phones anew, but the supervisor's clock continues.
+      // The new node starts its own watch of the phones, but the supervisor's clock continues.
       if (callState.endsWith('phone dies')) findByMs = nowMs + PHONE_DIED;
     }
     if (scene.call?.queuePosition?.trigger !== undefined) foundMs ??= nowMs;

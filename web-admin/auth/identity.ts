@@ -227,7 +227,7 @@ export class Identity {
   }
 
   /**
-   * Returns true if the session was revoked or its account is disabled, unknown or enrolled anew, regardless of the token's expiry.
+   * Returns true if the session was revoked or its account is disabled, unknown or re-enrolled, regardless of the token's expiry.
    */
   isEnded({ accountId, sessionId, validSinceWallMs, enrolmentId }: SessionClaims): boolean {
     const { cache } = this.options;

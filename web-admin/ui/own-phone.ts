@@ -7,7 +7,7 @@ import { useSite } from './site-context.ts';
 const SEAT_KEY = 'wardline.seat';
 const NEW_LOGIN_KEY = 'wardline.isNewLogin';
 
-/** Returns the seat last used at this computer. It belongs to the desk, whoever logs in. */
+/** Returns the seat last used at this computer. It belongs to the desk, not to the account. */
 export function findDeskSeatId(): string | undefined {
   return window.localStorage.getItem(SEAT_KEY) ?? undefined;
 }

@@ -6,7 +6,6 @@
 import type { Clock } from '#cluster/base/clock.js';
 import { every } from '#cluster/base/every.js';
 import type { Log } from '#cluster/base/log.js';
-import type { LoginRecord } from '../ports/site-recovery-port.js';
 import { dispatchNodeOfSeat } from '#firmware-config/derive/dispatch-settings.js';
 import type { Telephony, TelephonyAgent, TelephonySeat } from '#cluster/schema/telephony.js';
 import { AgentCommands, type CommandOutcome } from './agent-commands.js';
@@ -18,7 +17,7 @@ import {
   type AgentEvent,
   type AgentState,
 } from './model/agent-state.js';
-import { findEndedState, loginOf, stateOfLogin, withLoginRevision } from './model/login.js';
+import { findEndedState, loginOf, withLoginRevision } from './model/login.js';
 import type { FeatureCommand } from '../routing/model/feature-codes.js';
 import type { RegisterAnswer, RegisterRequest } from '../ports/signalling-port.js';
 import { shiftTimestamps } from '../calls/model/clock-offset.js';
@@ -29,6 +28,7 @@ import type { SeatMessage } from './model/seat-messages.js';
 import { newSeatEntry, type SeatEntry } from './seat-entry.js';
 import type { SeatListener } from './seat-listener.js';
 import { isReachable, SeatRegistrar } from './seat-registrar.js';
+import { StoredLogins } from './stored-logins.js';
 
 export type { CommandOutcome };
 
@@ -72,6 +72,7 @@ export class SeatRegistry {
   #agents: ReadonlyMap<string, TelephonyAgent>;
   readonly pins: PinLocks;
   readonly registrar: SeatRegistrar;
+  readonly logins: StoredLogins;
   readonly #commands: AgentCommands;
   /** Seats with changes that have not been reported to the ACD yet. */
   readonly #unreported = new Set<SeatEntry>();
@@ -100,14 +101,15 @@ export class SeatRegistry {
         listener.onPublish({ kind: 'pinAttempts', id, attempts });
       },
     });
+    const persist = this.#persist.bind(this);
+    const notifyAcd = this.#notifyAcd.bind(this);
+    const apply = this.#apply.bind(this);
+    const leaveOtherSeats = this.#leaveOtherSeats.bind(this);
+    const findAgent = (agentId: string): TelephonyAgent | undefined => this.#agents.get(agentId);
     this.registrar = new SeatRegistrar({
       entries: () => this.#seats.values(),
-      persist: (entry) => {
-        this.#persist(entry);
-      },
-      notifyAcd: (entry) => {
-        this.#notifyAcd(entry);
-      },
+      persist,
+      notifyAcd,
       listener,
       clock,
       log,
@@ -115,14 +117,23 @@ export class SeatRegistry {
     this.#commands = new AgentCommands({
       telephony,
       pins: this.pins,
-      findAgent: (agentId) => this.#agents.get(agentId),
-      apply: (entry, event) => {
-        this.#apply(entry, event);
-      },
-      leaveOtherSeats: (entry, agentId) => {
-        this.#leaveOtherSeats(entry, agentId);
-      },
+      findAgent,
+      apply,
+      leaveOtherSeats,
       listener,
+      log,
+    });
+    this.logins = new StoredLogins({
+      entries: this.#seats,
+      isOurs: this.#isOurs.bind(this),
+      isBusy: this.isBusy.bind(this),
+      findAgent,
+      apply,
+      leaveOtherSeats,
+      persist,
+      notifyAcd,
+      listener,
+      clock,
       log,
     });
   }
@@ -224,57 +235,6 @@ export class SeatRegistry {
     )
       entry.state = state;
     // Persist the seat in this node's own live state, because the partner's is not read again (rule 11).
-    this.#persist(entry);
-    this.#notifyAcd(entry);
-  }
-
-  /**
-   * Applies a login from the store, unless the seat has a newer one.
-   * @returns `later` while the seat is in a call or dispatched by the partner, or its phone is not registered.
-   */
-  restoreLogin(login: LoginRecord): 'loggedIn' | 'done' | 'later' {
-    const { clock, listener, log } = this.#options;
-    const { seatId, agentId, revision } = login;
-    const entry = this.#seats.get(seatId);
-    if (entry === undefined || revision <= loginOf(entry.state).revision) return 'done';
-    if (!this.#isOurs(entry)) return 'later';
-    if (this.isBusy(seatId) || entry.state.name === 'wrapUp') {
-      // On a busy site the next caller would ring the seat before it is seen to be free.
-      if (agentId === null) this.#apply(entry, { kind: 'logout' });
-      return 'later';
-    }
-    const hasMoved = [...this.#seats.values()].some(
-      ({ state }) => state.agentId === agentId && loginOf(state).revision > revision,
-    );
-    if (agentId !== null && (hasMoved || !this.#agents.has(agentId))) {
-      const logout = { seatId, agentId: null, notReadyReason: null, revision: revision + 1 };
-      listener.onLogin(logout);
-      return this.restoreLogin(logout);
-    }
-    if (agentId !== null && !isReachable(entry, clock.wallMs())) return 'later';
-    entry.state = stateOfLogin(login, clock.wallMs());
-    if (agentId !== null) this.#leaveOtherSeats(entry, agentId);
-    this.#persist(entry);
-    this.#notifyAcd(entry);
-    log.info({ seat: seatId, state: entry.state.name }, 'seat restored from the store');
-    return agentId === null ? 'done' : 'loggedIn';
-  }
-
-  /** On promotion, writes the logins made on standby to the store. A logout made on standby ends no other login. */
-  publishLogins(): void {
-    for (const entry of this.#seats.values())
-      if (entry.state.name === 'loggedOut') this.#forgetLogin(entry);
-      else if (this.#isOurs(entry)) this.#options.listener.onLogin(loginOf(entry.state));
-  }
-
-  /** After failback, logs the agents out here without changing the store. */
-  forgetLogins(): void {
-    for (const entry of this.#seats.values()) this.#forgetLogin(entry);
-  }
-
-  #forgetLogin(entry: SeatEntry): void {
-    if (!this.#isOurs(entry)) return;
-    entry.state = openSeat(entry.seat.id, this.#options.clock.wallMs());
     this.#persist(entry);
     this.#notifyAcd(entry);
   }

@@ -45,10 +45,7 @@ export interface SiteRecoveryOptions {
   /** Whether no partner kept the calls during that power cut; undefined while that is unknown. */
   readonly wasSiteOff: (outage: Outage) => Promise<boolean | undefined>;
   readonly control: {
-    readonly seats: Pick<
-      SeatRegistry,
-      'areAllOurs' | 'forgetLogins' | 'isHolder' | 'list' | 'nodes' | 'publishLogins' | 'restoreLogin'
-    >;
+    readonly seats: Pick<SeatRegistry, 'areAllOurs' | 'isHolder' | 'list' | 'logins' | 'nodes'>;
     readonly calls: Pick<CallRegistry, 'sessions'>;
     readonly partner: { readonly isUp: boolean };
     readonly queue: Pick<AcdBridge, 'waiting'>;
@@ -204,7 +201,7 @@ export class SiteRecovery {
     );
     this.#isFinishing = !this.#isInService;
     if (!this.#isInService) return;
-    control.seats.publishLogins();
+    control.seats.logins.publish();
     for (const login of this.#options.listWarmLogins()) this.#logins.set(login.seatId, login);
   }
 
@@ -225,12 +222,12 @@ export class SiteRecovery {
     if (!this.#isFinishing || calls.sessions.size > 0 || queue.waiting.length > 0) return;
     if (seats.list().some(({ state }) => state === 'talking' || state === 'wrapUp')) return;
     this.#isFinishing = false;
-    seats.forgetLogins();
+    seats.logins.forgetAll();
   }
 
   #restoreLogins(): void {
     for (const login of this.#logins.values()) {
-      const outcome = this.#options.control.seats.restoreLogin(login);
+      const outcome = this.#options.control.seats.logins.restore(login);
       if (outcome !== 'later') this.#logins.delete(login.seatId);
       if (outcome === 'loggedIn') this.#restoredLogins += 1;
     }

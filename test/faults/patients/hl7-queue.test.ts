@@ -77,7 +77,7 @@ async function open(t: TestContext) {
     restart: (node: number) => void (children[node] = start(node)),
     untilFeedMoves: () => {
       const { length } = acknowledged;
-      return Promise.race([feeding, waitFor('the feed goes on', () => acknowledged.length > length, SLOW)]);
+      return Promise.race([feeding, waitFor('the feed continues', () => acknowledged.length > length, SLOW)]);
     },
     endFeed: () => {
       state.isFeeding = false;

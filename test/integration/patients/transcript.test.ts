@@ -123,7 +123,7 @@ spec('the transcript of a call in the lab', { deadlineMs: 90_000 }, (it, before)
     );
   });
 
-  it('goes on after a takeover, and escalates with one key', async () => {
+  it('continues after a takeover, and escalates with one key', async () => {
     const emergencyPhone = await site.logInAgent('8002', 'b');
     // The partner copies a stored line within about 2 s.
     await clock.sleep(3000);

@@ -88,7 +88,7 @@ export class EmergencySites {
       revision: this.clock.wallMs(),
     };
     const site: readonly NodeId[] = id === 'd' ? ['d'] : ['a', 'b'];
-    if (!site.some((one) => this.holderOf(one)?.control.seats.restoreLogin(login) === 'loggedIn'))
+    if (!site.some((one) => this.holderOf(one)?.control.seats.logins.restore(login) === 'loggedIn'))
       throw new Error(`no node dispatches ${extension} at ${id}`);
     await this.clock.advance(10);
   }

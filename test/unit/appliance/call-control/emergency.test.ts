@@ -287,7 +287,7 @@ spec("an agent's phone that falls silent", (it) => {
 });
 
 spec("an emergency caller's own phone", (it) => {
-  it('is never probed or ended, even if it falls silent and registers anew', async () => {
+  it('is never probed or ended, even if it falls silent and registers again', async () => {
     const { sites, a, clock, caller, call } = await connect('8001', EMERGENCY, '8009');
     sites.dead.add('8009');
     a.register('8009', 'restarted');

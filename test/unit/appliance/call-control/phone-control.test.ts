@@ -124,7 +124,7 @@ spec('phone control', (it) => {
     assert.equal([seat().state, seat().callId], ['wrapUp', callId]);
   });
 
-  it('goes on ringing the colleague if the agent hangs up first', async () => {
+  it('keeps ringing the colleague if the agent hangs up first', async () => {
     const { end, answer, call, callId, agentLeg } = await openConsulting();
     await end(agentLeg);
     await answer(`${callId}-2`);
