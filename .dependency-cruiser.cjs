@@ -151,7 +151,7 @@ const PANEL_IMPORTS = [
   CONTRACTS,
   `^cluster/.*${PORT}`,
   '^cluster/pki/(credentials|partner-signature|signature)[.]ts$',
-  '^cluster/store/(cdr/(call-numbers|rqlite-cdr-upkeep)|clock-guard|identity/account-trust|retry-during-election|store)[.]ts$',
+  '^cluster/store/(cdr/(call-numbers|rqlite-cdr-upkeep)|clock-guard|config/proven-settings|identity/account-trust|retry-during-election|store)[.]ts$',
   '^cluster/store/(archive|seals)/',
   '^cluster/jobs/',
   '^cluster/(archive|files|outbound|pdf|tabular)/',

@@ -1,7 +1,8 @@
 /** Joins the manifests of the features into the methods, jobs and status of the business process. */
+import { DONE } from '#cluster/base/contract.js';
 import { every } from '#cluster/base/every.js';
 import type { RpcMethods } from '#cluster/base/local-rpc.js';
-import { STATUS_CONTRACT, type BusinessStatus } from '#cluster/contracts/business.js';
+import { PROCESS_CONTRACT, type BusinessStatus } from '#cluster/contracts/business.js';
 import type { Changes } from '#cluster/jobs/job.js';
 import { Scheduler } from '#cluster/jobs/scheduler.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from './base/feature.js';
@@ -45,9 +46,15 @@ export function composeBusiness(
     return result;
   };
   const takeRefusals = () => ({ refusals: context.dataKey.takeRefusals() });
+  const reloadSettings = async () => {
+    // A feature that fails here is left to its job.
+    await Promise.allSettled(features.map(async (feature) => feature.reloadSettings?.()));
+    return DONE;
+  };
+  const ownMethods = serve(PROCESS_CONTRACT, { status, takeRefusals, reloadSettings });
   return {
     callMethods: methodsOf(features, 'calls'),
-    panelMethods: { ...methodsOf(features, 'panel'), ...serve(STATUS_CONTRACT, { status, takeRefusals }) },
+    panelMethods: { ...methodsOf(features, 'panel'), ...ownMethods },
     publicMethods: methodsOf(features, 'public'),
     start: () => {
       every(CONNECTION_INTERVAL_MS, { clock, signal: stopping.signal }, () => {

@@ -5,7 +5,6 @@ import type { SendCheck } from './base/send-check.js';
 import { AttendanceFeature } from './channels/attendance/feature.js';
 import { ChatFeature } from './channels/chat/feature.js';
 import { PatientAccess } from './patients/access/feature.js';
-import type { DocumentKey } from './patients/consents/consent-documents.js';
 import { ConsentsFeature } from './patients/consents/feature.js';
 import type { ChangeSignal } from './channels/conversations/change-signal.js';
 import { Conversations } from './channels/conversations/feature.js';
@@ -20,6 +19,7 @@ import { PatientMessages } from './channels/sms/patient-messages.js';
 import { SmsFeature } from './channels/sms/feature.js';
 import { SurgeFeature } from './channels/surge/feature.js';
 import { SurveysFeature } from './channels/surveys/feature.js';
+import { readSignedPdf, type DocumentKey } from './patients/consents/read-documents.js';
 import { TicketsFeature } from './patients/tickets/feature.js';
 import { TriageFeature } from './patients/triage/feature.js';
 import { TriageModelFeature, type TriageModelOptions } from './telephony/triage-model/feature.js';
@@ -34,8 +34,7 @@ export function createFeatures(context: FeatureContext, options: FeatureOptions)
   const triageModel = new TriageModelFeature(context, options.triage);
   const check: SendCheck = (entries) => followUp.check(entries, campaigns.check);
   const sms = new SmsFeature(context, check);
-  const readConsentPdf = async (key: DocumentKey): Promise<string> =>
-    (await consents.documents.read(key)).pdf;
+  const readConsentPdf = async (key: DocumentKey): Promise<string> => (await readSignedPdf(context, key)).pdf;
   const isPatientsNumber = (number: string, asksHis: boolean): Promise<boolean> =>
     patients.isPatientsNumber(number, asksHis);
   const codes = new OneTimeCodes(context, sms, isPatientsNumber);
@@ -44,7 +43,7 @@ export function createFeatures(context: FeatureContext, options: FeatureOptions)
     readConsentPdf,
   });
   const patients = new PatientAccess(context, his.parts, sms.sendReportLink.bind(sms));
-  const consents: ConsentsFeature = new ConsentsFeature(context, {
+  const consents = new ConsentsFeature(context, {
     sms,
     his: patients,
     codes: new OneTimeCodes(context, sms, isPatientsNumber),

@@ -24,6 +24,7 @@ import { dataKeyFile, storeLogin } from '#firmware-config/paths/store-files.js';
 import { triageSettingFile } from '#firmware-config/paths/triage-files.js';
 import { withArchiveFolder } from '#cluster/archive/archive-reader.js';
 import { JobRunner } from '#cluster/jobs/job.js';
+import { ProvenSettings } from '#cluster/store/config/proven-settings.js';
 import { dataPath } from '#firmware-config/paths/data-folders.js';
 import { openChangeSignal } from './channels/conversations/change-signal.js';
 import { composeBusiness } from './compose.js';
@@ -56,15 +57,17 @@ async function main(): Promise<void> {
   const changes = new ChangeFeed(store).start(clock);
   dataKey.follow(store, changes, { clock, log });
   void new JobRunner({ clock, log }, dataKey.archiveKeysJob(store)).follow(changes);
+  const featureStore = new Store(
+    withArchiveFolder(store, dataPath(node.paths, 'archive'), clock),
+    clock,
+    STORE_DEADLINE_MS,
+  );
   const context = {
     nodeId: own.id,
     timeZone: site.timeZone,
-    store: new Store(
-      withArchiveFolder(store, dataPath(node.paths, 'archive'), clock),
-      clock,
-      STORE_DEADLINE_MS,
-    ),
+    store: featureStore,
     dataKey,
+    settingsVersions: new ProvenSettings(featureStore.configVersions, dataKey),
     isServing,
     connector: openConnector({ site, nodeId: own.id, store, clock, log }),
     clock,

@@ -362,20 +362,19 @@ export const HIS_CONTRACT = {
 
 export type HisContract = typeof HIS_CONTRACT;
 
-export const STATUS_CONTRACT = {
+export const PROCESS_CONTRACT = {
   /** Answers from memory. */
   status: method({}).returns<BusinessStatus>(),
   /** Returns the stored values that the process has refused since the last call. */
   takeRefusals: method({}).returns<{
     readonly refusals: readonly { readonly table: string; readonly id: string }[];
   }>(),
+  /** Applies the settings that a service has just saved, without waiting for the change feed. */
+  reloadSettings: method({}).returns<Done>(),
 };
 
 /** A feature's contract file adds its methods with `declare module`, as a fastify plugin adds its decorators. */
-export interface PanelMethods extends HisContract {
-  readonly status: (typeof STATUS_CONTRACT)['status'];
-  readonly takeRefusals: (typeof STATUS_CONTRACT)['takeRefusals'];
-}
+export interface PanelMethods extends HisContract, Readonly<typeof PROCESS_CONTRACT> {}
 
 /** The panel checks roles and writes the audit entries. Any method but `status` may throw the errors of the store. */
 export type BusinessContract = Readonly<PanelMethods>;

@@ -6,7 +6,6 @@ import {
   RECIPIENT_RESULTS,
   RECIPIENT_STATES,
   type CampaignChannel,
-  type CampaignState,
   type ContactBar,
   type RecipientResult,
   type RecipientState,
@@ -76,45 +75,6 @@ export interface CancelledSession {
 /** Only the kind `clinic` has a session. It is created by `cancelClinic`, and cannot be edited. */
 export type CampaignSettings = ObjectOf<typeof SETTINGS> & { readonly session?: CancelledSession };
 
-/** Counts the patients whom the selection for a broadcast has examined. */
-export interface Selection {
-  readonly matched: number;
-  /** These match, and have no usable number. */
-  readonly withoutNumber: number;
-  /** The region of these is unknown, so they do not match. */
-  readonly withoutRegion: number;
-}
-
-export interface Campaign {
-  readonly id: string;
-  readonly state: CampaignState;
-  readonly settings: CampaignSettings;
-  readonly selection: Selection | null;
-  readonly createdBy: string;
-  readonly approvedBy: string | null;
-  readonly createdWallMs: number;
-  readonly changedWallMs: number;
-  readonly startedWallMs: number | null;
-}
-
-export interface CampaignProgress extends Campaign {
-  readonly isQuiet: boolean;
-  readonly counts: readonly {
-    readonly channel: CampaignChannel;
-    readonly state: RecipientState;
-    readonly result: RecipientResult | null;
-    readonly count: number;
-  }[];
-}
-
-export interface CampaignDetail extends CampaignProgress {
-  /** The messages with sample values. Null if the channel is not used, or if SMS or the template is not available. */
-  readonly smsPreview: string | null;
-  readonly callPreview: string | null;
-  /** The numbers of a draft that are on the do-not-contact list. */
-  readonly doNotContact: number;
-}
-
 export interface RecipientEntry {
   /** Increases in the order in which recipients are added. */
   readonly position: number;
@@ -157,9 +117,6 @@ const agent = { agent: text(200), departments: optional(array(text(64))) };
 
 /** A method that takes an ID throws CAMPAIGN_NOT_FOUND. */
 export const CAMPAIGNS_CONTRACT = {
-  /** Lists up to 200 campaigns: first those that have not ended, and then the newest. */
-  campaigns: method({}).returns<{ readonly campaigns: readonly CampaignProgress[] }>(),
-  campaign: method({ id }).returns<CampaignDetail>(),
   /**
    * Creates a draft. A broadcast is `preparing` until its recipients have been selected.
    * @param rows The lines of a list. `cells` is in the order of `LIST_COLUMNS`.

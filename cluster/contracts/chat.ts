@@ -1,4 +1,4 @@
-/** The web chat's methods of the business process (docs/developer/chat.md). */
+/** The methods that the business process serves to the public listener (docs/developer/chat.md). */
 import type { ChatSettings } from '../schema/chat.js';
 import type { ConsentPageContract } from './consents.js';
 import { method, type Done } from '../base/contract.js';
@@ -9,7 +9,7 @@ import type {
   MessageBody,
 } from './conversations.js';
 import type { FOLLOW_UP_PAGE_CONTRACT } from './follow-up.js';
-import { anyValue, boolean, integer, oneOf, optional, text, type Schema } from '../base/params.js';
+import { boolean, integer, oneOf, optional, text, type Schema } from '../base/params.js';
 import type { SURVEY_PAGE_CONTRACT } from './surveys.js';
 
 export interface WidgetConfig extends Pick<ChatSettings, 'isEnabled' | 'title' | 'colour'> {
@@ -102,21 +102,3 @@ export type PublicContract = typeof CHAT_WIDGET_CONTRACT &
   ConsentPageContract &
   typeof SURVEY_PAGE_CONTRACT &
   typeof FOLLOW_UP_PAGE_CONTRACT;
-
-/** The panel's methods. */
-export const CHAT_CONTRACT = {
-  /** `version` is 0 until the settings are saved for the first time. */
-  chatSettings: method({}).returns<{ readonly version: number; readonly settings: ChatSettings }>(),
-  /**
-   * @param settings Must match `ChatSettingsSchema`.
-   * @throws CONFIG_INVALID, CHAT_SETTINGS_CHANGED
-   */
-  putChatSettings: method({ settings: anyValue, version: integer(0), by: text(200) }).returns<Done>(),
-  chatCounts: method({}).returns<{ readonly openChats: number; readonly publicArticles: number }>(),
-};
-
-export type ChatContract = typeof CHAT_CONTRACT;
-
-declare module './business.js' {
-  interface PanelMethods extends ChatContract {}
-}

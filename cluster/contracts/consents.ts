@@ -1,8 +1,6 @@
 /** The methods of the business process for consent forms (docs/developer/consents.md). */
 import {
   CONSENT_KINDS,
-  CONSENT_STATES,
-  DOCUMENT_KINDS,
   type ConsentEventKind,
   type ConsentKind,
   type ConsentState,
@@ -12,7 +10,7 @@ import {
 } from '../schema/consent-types.js';
 import type { ConsentSettings, ConsentText } from '../schema/consents.js';
 import { method } from '../base/contract.js';
-import { anyValue, integer, object, oneOf, optional, string, text } from '../base/params.js';
+import { integer, object, oneOf, optional, string, text } from '../base/params.js';
 import type { Patient } from './patient.js';
 
 export interface Staff {
@@ -77,17 +75,6 @@ export interface Consent extends ConsentSummary {
   readonly events: readonly ConsentEvent[];
 }
 
-export interface ConsentDocument {
-  readonly kind: DocumentKind;
-  /** The time of the time stamp. Null while the document is pending. */
-  readonly signedWallMs: number | null;
-  readonly sha256: string | null;
-  /** Why the last attempt to sign failed. */
-  readonly problem: string | null;
-  /** The state of its write in the HIS outbox; `notQueued` until an interface is used for consents. */
-  readonly emr: string;
-}
-
 /** The names are the common names of the certificates, and are empty if they were not reached. */
 export interface PdfVerification {
   readonly result: (typeof VERIFICATION_RESULTS)[number];
@@ -111,31 +98,12 @@ export interface SignedPdf {
   readonly roots: string;
 }
 
-export interface ConsentSettingsView {
-  readonly version: number;
-  /** Without the secrets. Null until they are saved for the first time. */
-  readonly settings: ConsentSettings | null;
-  /** The secrets that are stored. */
-  readonly secretNames: readonly string[];
-}
-
 const id = text(64);
 const staff = object({ accountId: text(200), name: text(200) });
 const bilingual = object({ zh: text(), en: text() });
 
 /** For the panel, which checks roles and second factors. Methods that write may throw CONSENT_NOT_SERVING. */
 export const CONSENTS_CONTRACT = {
-  consentSettings: method({}).returns<ConsentSettingsView>(),
-  /**
-   * An omitted secret is kept, unless its destination has changed.
-   * @param settings Must match `ConsentSettingsSchema`.
-   * @throws CONFIG_INVALID, CONSENT_SETTINGS_CHANGED
-   */
-  putConsentSettings: method({
-    settings: anyValue,
-    version: integer(0),
-    by: text(200),
-  }).returns<ConsentSettingsView>(),
   /** Signs, time-stamps and verifies a test page. @throws CONSENT_NOT_SET_UP, CONSENT_BUSY */
   testConsentSigning: method({}).returns<{ readonly problem: string | null }>(),
 
@@ -158,22 +126,6 @@ export const CONSENTS_CONTRACT = {
     sender: staff,
     clinician: staff,
   }).returns<ConsentSummary>(),
-  /**
-   * Lists up to 100 forms, newest first.
-   * @param accountId Selects the forms that this account has sent or is to countersign.
-   * @param patientRef Includes the records that were merged into this one.
-   */
-  consents: method({
-    accountId: optional(text(200)),
-    patientRef: optional(id),
-    state: optional(oneOf(...CONSENT_STATES)),
-    beforeWallMs: optional(integer(0)),
-  }).returns<{ readonly consents: readonly ConsentSummary[] }>(),
-  /** @throws CONSENT_NOT_FOUND */
-  consent: method({ id }).returns<{
-    readonly consent: Consent;
-    readonly documents: readonly ConsentDocument[];
-  }>(),
   /** @throws CONSENT_NOT_FOUND, CONSENT_WRONG_STATE; for `resent`, also like `sendConsent`. */
   changeConsent: method({
     id,
@@ -182,8 +134,6 @@ export const CONSENTS_CONTRACT = {
     factor: optional(text(20)),
     reason: optional(text(1000)),
   }).returns<ConsentSummary>(),
-  /** @throws CONSENT_NOT_FOUND unless the document has been signed and time-stamped. */
-  consentPdf: method({ id, kind: oneOf(...DOCUMENT_KINDS) }).returns<SignedPdf>(),
   /**
    * @param pdf In base64.
    * @returns `issued` if the file is identical to one of this site's documents.

@@ -1,20 +1,7 @@
 /** The SMS methods of the business process (docs/administrator/sms.md). */
-import type { SmsSettings } from '../schema/sms.js';
-import { SMS_PURPOSES, SMS_STATES, type SmsPurpose, type SmsState } from '../schema/sms-states.js';
+import { SMS_PURPOSES } from '../schema/sms-states.js';
 import { method, type Done } from '../base/contract.js';
-import { anyValue, array, boolean, integer, object, oneOf, optional, string, text } from '../base/params.js';
-
-export interface SmsEntry {
-  readonly id: string;
-  readonly number: string;
-  /** Null for a received message. */
-  readonly purpose: SmsPurpose | null;
-  readonly state: SmsState;
-  readonly createdWallMs: number;
-  readonly expiresWallMs: number;
-  readonly attempts: number;
-  readonly problem: string | null;
-}
+import { array, boolean, integer, object, oneOf, optional, string, text } from '../base/params.js';
 
 export interface CallbackUse {
   readonly source: string;
@@ -33,21 +20,6 @@ export interface SmsStatus {
   readonly lastCallback?: CallbackUse;
   /** The SMPP messages that this node has rejected as malformed since it started. */
   readonly unreadable?: number;
-}
-
-export interface SmsSettingsView {
-  /** 0 until the settings are saved for the first time. */
-  readonly version: number;
-  /** Without the gateway's secret and the report portal's key. */
-  readonly settings: SmsSettings;
-  readonly hasSecret: boolean;
-  readonly hasPortalKey?: boolean;
-  readonly callback: {
-    /** The newest token of an HTTP gateway. Release 1.1 showed its token to every operator, so that one is `exposed`. */
-    readonly token: 'none' | 'exposed' | 'secret';
-    /** The replaced tokens that are still accepted. */
-    readonly earlierTokens: number;
-  };
 }
 
 /** Makes an SMS or an automated call count towards the patient's contact limit. */
@@ -72,18 +44,6 @@ const content = {
 const contact = object({ key: text(200), patientRef: optional(id) });
 
 export const SMS_CONTRACT = {
-  smsSettings: method({}).returns<SmsSettingsView>(),
-  /**
-   * An omitted secret is kept, unless the gateway's address has changed.
-   * @param settings Must match `SmsSettingsSchema`.
-   * @throws CONFIG_INVALID, SMS_SETTINGS_CHANGED
-   */
-  putSmsSettings: method({ settings: anyValue, version: integer(0), by: text(200) }).returns<Done>(),
-  /** Validates as `putSmsSettings` does, and describes the change if a second person must approve it. */
-  checkSmsSettings: method({ settings: anyValue, version: integer(0) }).returns<{
-    readonly newDestination: string | null;
-  }>(),
-
   /**
    * Stores up to 500 messages for sending. A key that was used before has no further effect. `about` is stored with a
    * message, so that its sender can tell what a reply refers to.
@@ -108,38 +68,6 @@ export const SMS_CONTRACT = {
     readonly state: 'sent' | 'failed' | 'unknown';
     readonly problem: string | null;
   }>(),
-  /** Cancels those of the messages that are still waiting. */
-  cancelSms: method({ ids: array(id) }).returns<Done>(),
-
-  /** Lists up to 200 messages, newest first. */
-  smsMessages: method({
-    state: optional(oneOf(...SMS_STATES)),
-    number: optional(number),
-    beforeWallMs: optional(integer(0)),
-  }).returns<{ readonly entries: readonly SmsEntry[] }>(),
-  /** Counts the messages since a time, by state. */
-  smsCounts: method({ sinceWallMs: integer(0) }).returns<Partial<Record<SmsState, number>>>(),
-  /** @throws SMS_NOT_FOUND */
-  smsText: method({ id }).returns<{ readonly text: string }>(),
-
-  /** Lists up to 200 numbers that have opted out, most recent first. `by` is null for the patient's own reply. */
-  smsOptOuts: method({ number: optional(number) }).returns<{
-    readonly entries: readonly {
-      readonly number: string;
-      readonly by: string | null;
-      readonly wallMs: number;
-    }[];
-  }>(),
-  /** @throws SMS_INVALID */
-  setSmsOptOut: method({ number, isOptedOut: boolean, by: text(200) }).returns<Done>(),
-
-  /**
-   * Makes a callback token, which no method returns again. The earlier ones stay valid.
-   * @throws SMS_NO_CALLBACK_SOURCES
-   */
-  addSmsCallbackToken: method({ by: text(200) }).returns<{ readonly token: string }>(),
-  /** Ends every callback token but the newest. */
-  retireSmsCallbackTokens: method({ by: text(200) }).returns<Done>(),
   /**
    * Stores a reply (`from` and `text`) or a receipt (`id` and `status`) from an HTTP gateway.
    * @param source The address from which the request came.

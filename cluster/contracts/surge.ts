@@ -1,9 +1,7 @@
 /** Surge handling (docs/administrator/surge.md). The business process decides, and call control applies the measures. */
-import type { SmsState } from '../schema/sms-states.js';
 import type { SurgePlan } from '../schema/surge.js';
 import { method, type Done } from '../base/contract.js';
-import type { OutboundState } from './dialer.js';
-import { anyValue, array, integer, object, text } from '../base/params.js';
+import { array, integer, object, text } from '../base/params.js';
 
 export interface QueueLoad {
   readonly waiting: number;
@@ -30,49 +28,12 @@ export interface SurgeLoad {
   readonly trunkPercent: number;
 }
 
-/** One run of the plan, with the load at its start. */
-export interface Surge extends SurgeLoad {
-  readonly id: string;
-  readonly cause: 'wait' | 'trunks' | 'manual';
-  readonly startedWallMs: number;
-  /** It does not end by itself before this time. */
-  readonly untilWallMs: number;
-  readonly endedWallMs: number | null;
-  /** The names of users. Null if the plan started or ended by itself. */
-  readonly startedBy: string | null;
-  readonly endedBy: string | null;
-}
-
-export interface ReserveAgentStatus {
-  readonly name: string;
-  /** Null if none was queued. */
-  readonly sms: SmsState | null;
-  readonly call: OutboundState | null;
-  /** What the agent answered in the call. */
-  readonly isComing: boolean | null;
-}
-
-export interface SurgeStatus {
-  /** Null while this node's call control does not report. */
-  readonly load: SurgeLoad | null;
-  /** The last 20, newest first. Only the first can be running. */
-  readonly surges: readonly Surge[];
-  /** How the plan's reserve agents were notified of the newest surge. */
-  readonly agents: readonly ReserveAgentStatus[];
-}
-
 const by = text(200);
 
 /** For the panel, as part of `BusinessContract`. */
 export const SURGE_CONTRACT = {
-  /** `version` is 0 until the plan is saved for the first time. */
-  surgePlan: method({}).returns<{ readonly version: number; readonly plan: SurgePlan }>(),
-  /**
-   * @param plan Must match `SurgePlanSchema`.
-   * @throws CONFIG_INVALID, SURGE_PLAN_CHANGED
-   */
-  putSurgePlan: method({ plan: anyValue, version: integer(0), by }).returns<Done>(),
-  surgeStatus: method({}).returns<SurgeStatus>(),
+  /** `load` is null while this node's call control does not report. */
+  surgeLoad: method({}).returns<{ readonly load: SurgeLoad | null }>(),
   /**
    * Starts the plan for at least this time. If it is running, it is extended.
    * @throws SURGE_NOT_SERVING

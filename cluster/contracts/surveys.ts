@@ -1,7 +1,6 @@
 /** The survey methods of the business process (docs/developer/surveys.md). */
-import type { SurveySettings } from '../schema/surveys.js';
 import { method } from '../base/contract.js';
-import { anyValue, integer, oneOf, string, text } from '../base/params.js';
+import { oneOf, string, text } from '../base/params.js';
 
 export interface KeypadSurvey {
   readonly questionnaireId: string;
@@ -25,36 +24,13 @@ export const CALL_SURVEY_CONTRACT = {
 
 export type CallSurveyContract = typeof CALL_SURVEY_CONTRACT;
 
-export interface SurveySettingsView {
-  /** 0 until the settings are saved for the first time. */
-  readonly version: number;
-  /** Without the access key. */
-  readonly settings: SurveySettings;
-  readonly hasKey: boolean;
-}
-
-export interface SurveyLinkStatus {
-  /** The site's links that have not been handed to the SMS queue yet. */
-  readonly waiting: number;
-  /** This node's last successful request to the outside service, since its process started. */
-  readonly contactedWallMs: number | null;
-  readonly problem: string | null;
-}
-
 /** For the panel. */
 export const SURVEY_CONTRACT = {
-  surveySettings: method({}).returns<SurveySettingsView>(),
-  /**
-   * An omitted access key is kept, unless the address has changed.
-   * @param settings Must match `SurveySettingsSchema`.
-   * @throws CONFIG_INVALID, SURVEY_SETTINGS_CHANGED
-   */
-  putSurveySettings: method({
-    settings: anyValue,
-    version: integer(0),
-    by: text(200),
-  }).returns<SurveySettingsView>(),
-  surveyLinkStatus: method({}).returns<SurveyLinkStatus>(),
+  /** Returns this node's last successful request to the outside service since its process started, and its problem. */
+  surveyServiceStatus: method({}).returns<{
+    readonly contactedWallMs: number | null;
+    readonly problem: string | null;
+  }>(),
   /** Sends the outside service a request without invitations. */
   testSurveyService: method({}).returns<{ readonly problem: string | null }>(),
 };

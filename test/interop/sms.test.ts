@@ -6,6 +6,7 @@ import { createServer, type IncomingMessage } from 'node:http';
 import { createRequire } from 'node:module';
 import type { AddressInfo } from 'node:net';
 import { text as readText } from 'node:stream/consumers';
+import { addCallbackToken } from '#appliance/business/channels/sms/index.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { LONG_TEXT, SmsScene } from '#test/support/business/sms-scene.js';
 import { findFreePort } from '#test/support/free-port.js';
@@ -168,7 +169,7 @@ spec('SMS with third-party software', { deadlineMs: 90_000 }, (it, before) => {
       url: 'http://unused/{number}/{text}',
       callbackSources: [HOST],
     });
-    const { token } = await scene.a.panel('addSmsCallbackToken', { by: 'test' });
+    const token = await addCallbackToken(scene.a.admin, 'test');
     const origin = await serve(t, ({ url = '' }) =>
       scene.b.panel('smsCallback', {
         token: '',

@@ -124,9 +124,8 @@ class FaultRun {
     const broadcast = await LabBroadcast.prepare(this.#site.box, this.#his, RECIPIENTS[this.#day.length]);
     await this.#his.connectSms(SMS_PER_SECOND);
     // One demo account sends the notices of the whole run.
-    const business = this.#access.business('a');
-    const { settings, version } = await business('smsSettings');
-    await business('putSmsSettings', {
+    const { settings, version } = await this.#access.runService('a', 'readSmsSettings');
+    await this.#access.runService('a', 'saveSmsSettings', {
       settings: { ...settings, recipientsPerUser: 100_000 },
       version,
       by: 'soak',

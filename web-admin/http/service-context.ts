@@ -1,5 +1,6 @@
 /** Gives the services in appliance/business what they need from the panel. */
 import type { ServiceContext } from '#appliance/business/base/context.js';
+import { ProvenSettings } from '#cluster/store/config/proven-settings.js';
 import type { PanelDependencies } from './route-registry.js';
 
 export function serviceContextOf(deps: PanelDependencies, timeZone: string): ServiceContext {
@@ -7,6 +8,7 @@ export function serviceContextOf(deps: PanelDependencies, timeZone: string): Ser
   return {
     store,
     dataKey,
+    settingsVersions: new ProvenSettings(store.configVersions, dataKey),
     timeZone,
     clock,
     log,

@@ -7,6 +7,7 @@ import type { Client } from '#cluster/base/contract.js';
 import type { Log } from '#cluster/base/log.js';
 import type { AuditEntry } from '#cluster/contracts/audit.js';
 import type { OpenBusinessContract } from '#cluster/contracts/patient-access.js';
+import type { ProvenSettings } from '#cluster/store/config/proven-settings.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { Store } from '#cluster/store/store.js';
@@ -16,6 +17,8 @@ import type { Directory } from './directory.js';
 export interface DataContext {
   readonly store: Store;
   readonly dataKey: DataKeyPort;
+  /** The settings of features. A process has one, which remembers their latest versions and so exposes a replay. */
+  readonly settingsVersions: ProvenSettings;
   /** The hospital's IANA time zone. */
   readonly timeZone: string;
   readonly clock: Clock;
@@ -34,7 +37,7 @@ export interface ServiceContext extends DataContext {
   readonly accounts: Accounts;
   /** Returns the current departments, seats and agents. */
   readonly directory: () => Directory;
-  /** Calls the business process, which has the connections to the HIS and the gateways. For patients, use `admit`. */
+  /** Calls the business process, for what only it can do (cluster/contracts/panel-methods.ts). For patients, use `admit`. */
   readonly business: Client<OpenBusinessContract>;
   /**
    * For what a route cannot see, such as a refusal. A job of the business process adds `auditStatement` to its
@@ -50,3 +53,6 @@ export interface ServiceContext extends DataContext {
   /** Returns an ID that is unique in the site. */
   readonly nextId: () => string;
 }
+
+/** For a service that also needs the business process, if only to announce a change. */
+export type BusinessClientContext = DataContext & Pick<ServiceContext, 'business'>;

@@ -28,6 +28,8 @@ export interface Feature {
   readonly alarms?: BusinessStatus['alarms'];
   /** Its fields of the process's status. */
   readonly statusFields?: Partial<BusinessStatus>;
+  /** Reads its settings from the leader and applies them, because a user has just saved those of some feature. */
+  reloadSettings?(): Promise<void>;
   /** Starts to probe, reopen or close its connections to other systems. Every node calls it every five seconds. */
   checkConnections?(): void;
   /** Finishes what must not be interrupted, and stops the job runners that the feature has created. */

@@ -25,3 +25,10 @@ export class NumberPlanSource {
     this.#sha256 = active.sha256;
   }
 }
+
+/** Reads the number plan for one request. Undefined until call control has stored its routing config. */
+export async function readNumberPlan(store: Store): Promise<NumberPlan | undefined> {
+  const source = new NumberPlanSource(store);
+  await source.load();
+  return source.current;
+}

@@ -1,8 +1,30 @@
 import type { Job } from '#cluster/jobs/job.js';
 import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import type { SettingsVersions } from '#cluster/store/config/proven-settings.js';
+import type { BusinessClientContext, DataContext } from './context.js';
 
-/** A feature's settings, which are versioned in the store. */
+export interface SettingsEdit<Settings> {
+  readonly settings: Settings;
+  /** The version that the user has edited. If it is no longer active, nothing is saved. */
+  readonly version: number;
+  /** The user's name. */
+  readonly by: string;
+}
+
+/**
+ * Has this node's business process apply saved settings at once, so that the user's next request meets them. The other
+ * nodes follow within five seconds, and so does this one if the request fails.
+ */
+export async function announceSettings({ business, log }: BusinessClientContext): Promise<void> {
+  await business('reloadSettings').catch((error: unknown) => {
+    log.warn({ err: error }, 'the business process has not confirmed the new settings');
+  });
+}
+
+/**
+ * A feature's settings, which are versioned in the store. The feature keeps one and runs its `job`. A service creates one
+ * for each request.
+ */
 export abstract class StoredSettings<Active> {
   readonly #versions: SettingsVersions;
   readonly #kind: string;
@@ -12,8 +34,8 @@ export abstract class StoredSettings<Active> {
   active: Active;
 
   /** @param initial Applies until the settings are saved for the first time. */
-  protected constructor(versions: SettingsVersions, kind: string, initial: Active) {
-    this.#versions = versions;
+  protected constructor({ settingsVersions }: DataContext, kind: string, initial: Active) {
+    this.#versions = settingsVersions;
     this.#kind = kind;
     this.#initial = initial;
     this.active = initial;
@@ -38,9 +60,13 @@ export abstract class StoredSettings<Active> {
     this.#take(await this.#versions.findActiveAtLeader(this.#kind));
   }
 
+  async readReplica(): Promise<void> {
+    this.#take(await this.#versions.findActive(this.#kind));
+  }
+
   /** Reads from the leader or, if that fails, from the replica. */
   refresh(): Promise<void> {
-    return this.readAtLeader().catch(() => this.load());
+    return this.readAtLeader().catch(() => this.readReplica());
   }
 
   protected abstract parse(stored: StoredConfig): Active;

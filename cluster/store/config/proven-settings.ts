@@ -5,9 +5,10 @@
 import { sha256Of } from '../../base/sha256.js';
 import type { ConfigVersion } from '../../contracts/call-control-config.js';
 import { clusterErrors } from '../../errors.js';
+import type { Job } from '../../jobs/job.js';
 import { unlessUnknownKey, type DataKeyPort } from '../data-key-port.js';
 import { PROOF_FIELD } from '../proofs.js';
-import type { Store } from '../store.js';
+import { LISTED, type Store } from '../store.js';
 import type { ConfigVersionsPort, StoredConfig } from './config-versions-port.js';
 import type { ConfigText, RqliteConfigVersions } from './rqlite-config-versions.js';
 
@@ -130,6 +131,12 @@ export class ProvenSettings implements SettingsVersions {
     return this.#versions.replace(kind, rewrite, changedBy);
   }
 
+  /** Remembers the replica's version if it is valid and the latest so far. Refuses nothing. */
+  async observe(kind: string): Promise<void> {
+    const stored = await this.#versions.readActive(kind, 'none');
+    unlessUnknownKey(() => this.#take(kind, stored, undefined));
+  }
+
   /** Takes the leader's version, and returns the one that applies. */
   #confirm(kind: string, stored: (StoredConfig & ConfigText) | undefined, known: ProvenText | undefined) {
     if (!this.#take(kind, stored, known)) {
@@ -157,4 +164,18 @@ export class ProvenSettings implements SettingsVersions {
       this.#latest.set(kind, { ...stored, ...proven });
     return proven.sequence >= (known?.sequence ?? 0);
   }
+}
+
+/**
+ * Returns the job of a process that reads settings only when a user asks. It could otherwise miss a change at another
+ * node, take a replay of the version before for the latest, and give that a new proof with the user's edit.
+ */
+export function observeSettingsJob(store: Store, dataKey: DataKeyPort, versions: ProvenSettings): Job {
+  const sql = `SELECT kind FROM config_versions WHERE is_active = 1 AND kind NOT IN ${LISTED}`;
+  const run = async (): Promise<void> => {
+    if (!dataKey.isLoaded) return;
+    for (const { kind } of await store.readReplica<{ kind: string }>([sql, JSON.stringify(CALL_KINDS)]))
+      await versions.observe(kind);
+  };
+  return { name: 'observe-settings', topics: ['config_versions'], run };
 }

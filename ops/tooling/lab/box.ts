@@ -48,6 +48,7 @@ import { Staging } from './staging.js';
 import { stateFolderOf } from './state-folder.js';
 import type { Impairment } from './wan/impairment.js';
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
+import type { NodeServices, ServiceArgs } from './demo/node-services.js';
 
 export interface SiteSecrets {
   readonly ca: DerivedCertificate;
@@ -370,6 +371,18 @@ export class Box {
     ...args: ArgsOf<BusinessContract[Name]>
   ): Promise<ResultOf<BusinessContract[Name]>> {
     return this.#getOn(nodeId).requestBusiness(method, ...args);
+  }
+
+  /**
+   * Runs a business service on a node, as its panel would.
+   * @throws The service's operational error, or LAB_NODE_OFF.
+   */
+  runService<Name extends keyof NodeServices>(
+    nodeId: string,
+    name: Name,
+    ...args: ServiceArgs<Name>
+  ): ReturnType<NodeServices[Name]> {
+    return this.#getOn(nodeId).runService(name, args) as ReturnType<NodeServices[Name]>;
   }
 
   /** Returns the status that a node's node service reports. */

@@ -1,5 +1,5 @@
 /** Measures `smsPerSecond` in the first half of a broadcast, kills a node, and counts `duplicateMessages` at the end. */
-import type { CampaignProgress } from '#cluster/contracts/campaigns.js';
+import type { CampaignProgress } from '#appliance/business/channels/campaigns/schemas.js';
 import type { Box } from '#ops/tooling/lab/box.js';
 import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import { clock } from '#test/support/box/test-box.js';

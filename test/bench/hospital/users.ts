@@ -41,9 +41,9 @@ async function addAccounts(box: Box): Promise<UsersOptions['agents']> {
 }
 
 async function enableChat(box: Box): Promise<void> {
-  const { settings, version } = await box.requestBusiness('a', 'chatSettings');
+  const { settings, version } = await box.runService('a', 'readChatSettings');
   const trustedProxies = [sourceAddressOf(box.plan, 'his')];
-  await box.requestBusiness('a', 'putChatSettings', {
+  await box.runService('a', 'saveChatSettings', {
     settings: { ...settings, isEnabled: true, publicUrl: 'https://chat.hospital.example', trustedProxies },
     version,
     by: 'bench',

@@ -4,6 +4,7 @@
  */
 import { CAMPAIGNS_CONTRACT } from '#cluster/contracts/campaigns.js';
 import { encodeText } from '#appliance/business/base/hl7/charset.js';
+import { setOptOut } from '#appliance/business/channels/sms/index.js';
 import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
@@ -40,7 +41,8 @@ async function inspect(name: string, ready: string): Promise<void> {
 
 spec('campaigns in the panel', { deadlineMs: 200_000 }, (it, before) => {
   before({ deadlineMs: 90_000 }, async (t) => {
-    scene = await CampaignScene.open(t, (await startRqlited(t)).client);
+    const { client: database } = await startRqlited(t);
+    scene = await CampaignScene.open(t, database);
     scene.skipTo(10);
     await scene.feed(
       ...Array.from({ length: 480 }, (_, index) => {
@@ -53,10 +55,11 @@ spec('campaigns in the panel', { deadlineMs: 200_000 }, (it, before) => {
       displayName: '李娜',
       width: 1366,
       height: 768,
+      database,
     });
     t.defer(() => pages.close());
     pages.page.setDefaultTimeout(30_000);
-    for (const method of [...Object.keys(CAMPAIGNS_CONTRACT), 'smsSettings', 'smsOptOuts'])
+    for (const method of Object.keys(CAMPAIGNS_CONTRACT))
       pages.panel.answers.set(method, scene.site.a.business.panelMethods[method]);
     await pages.goTo('reminders');
     await pages.setLanguage('en');
@@ -102,7 +105,7 @@ spec('campaigns in the panel', { deadlineMs: 200_000 }, (it, before) => {
     await see('王珅您好');
     await inspect('call-list', '+86139****0001');
     const optOut = (isOptedOut: boolean) =>
-      scene.site.a.panel('setSmsOptOut', { number: '13911110001', isOptedOut, by: 'test' });
+      setOptOut(scene.site.a.admin, { number: '13911110001', isOptedOut, by: 'test' });
     await optOut(true);
     await pages.setLanguage('en');
     await pages.show({});

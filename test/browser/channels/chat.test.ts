@@ -1,6 +1,7 @@
 /** The chat widget and its settings page in a browser, against real listeners and business processes. */
 import { join } from 'node:path';
 import { chromium, type Browser, type Locator, type Page } from 'playwright-core';
+import { readChatSettings } from '#appliance/business/channels/chat/index.js';
 import { planAddMessage } from '#appliance/business/channels/conversations/index.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
@@ -207,12 +208,13 @@ spec('web chat in a browser', { deadlineMs: DEADLINE_MS }, (it, before) => {
       displayName: '李娜',
       width: 1366,
       height: 768,
+      database: store,
     });
     t.defer(() => pages.close());
     const { page, panel } = pages;
     const { node, listener } = scene.b;
     await listener.refresh();
-    for (const name of ['status', 'smsSettings', 'chatSettings', 'chatCounts', 'putChatSettings'])
+    for (const name of ['status', 'reloadSettings'])
       panel.answers.set(name, () => node.business.panelMethods[name]?.(panel.commands.at(-1)?.params ?? {}));
     const heartbeat = setInterval(() => void listener.refresh(), 5000);
     t.defer(() => clearInterval(heartbeat));
@@ -226,7 +228,7 @@ spec('web chat in a browser', { deadlineMs: DEADLINE_MS }, (it, before) => {
     await page.getByLabel('Reverse proxies').fill('10.20.0.8');
     await page.getByRole('button', { name: 'Save' }).click();
     await page.getByText('Saved.').waitFor();
-    assert.equal((await node.panel('chatSettings')).settings.allowedOrigins, [
+    assert.equal((await readChatSettings(node.admin)).settings.allowedOrigins, [
       'https://www.hospital.example',
     ]);
     await page.getByText('A: listener running').waitFor();

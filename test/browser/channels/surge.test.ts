@@ -1,11 +1,19 @@
 /** The surge plan's page and its banner on the wall board, in a browser against an in-memory panel. */
-import type { Surge, SurgeStatus } from '#cluster/contracts/surge.js';
+import { outboundIdOf } from '#appliance/business/channels/dialer/outbound-calls.js';
+import { smsIdOf } from '#appliance/business/channels/sms/sms-rows.js';
+import { readSurgePlan } from '#appliance/business/channels/surge/index.js';
+import { keyOf } from '#appliance/business/channels/surge/model/notices.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import type { SurgePlan } from '#cluster/schema/surge.js';
+import { serviceContextOf } from '#web-admin/http/service-context.js';
 import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
 import { findClipped } from '#test/support/browser/find-clipped.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { resetStore } from '#test/support/business/business-node.js';
+import { storeSettings } from '#test/support/panel/store-settings.js';
 import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 const HOUR_MS = 3_600_000;
 const PLAN: SurgePlan = {
@@ -25,34 +33,29 @@ const PLAN: SurgePlan = {
   announcement: 'surge',
 };
 
-function surgeOf(hoursAgo: number, more: Partial<Surge>): Surge {
-  const startedWallMs = Date.now() - hoursAgo * HOUR_MS;
-  return {
-    id: String(hoursAgo),
-    cause: 'wait',
-    waitSeconds: 245,
-    trunkPercent: 91,
-    startedWallMs,
-    untilWallMs: startedWallMs,
-    endedWallMs: startedWallMs + 1.4 * HOUR_MS,
-    startedBy: null,
-    endedBy: null,
-    ...more,
-  };
+function planSurge(hoursAgo: number, cause: string, by: string | null, isRunning = false): Statement {
+  const startedWallMs = Math.floor(Date.now() - hoursAgo * HOUR_MS);
+  const endedWallMs = isRunning ? null : startedWallMs + HOUR_MS;
+  const sql = `INSERT INTO surges (id, cause, wait_seconds, trunk_percent, started_wall_ms, until_wall_ms, ended_wall_ms,
+    started_by, ended_by) VALUES (?1, ?2, 245, 91, ?3, ?3, ?4, ?5, ?5)`;
+  return [sql, String(hoursAgo), cause, startedWallMs, endedWallMs, by];
 }
 
-const STATUS: SurgeStatus = {
-  load: { waitSeconds: 204, trunkPercent: 72 },
-  surges: [
-    surgeOf(0.3, { endedWallMs: null }),
-    surgeOf(25.1, { cause: 'trunks' }),
-    surgeOf(70.7, { cause: 'manual', startedBy: '李娜', endedBy: '李娜' }),
+const NOTICE = keyOf('0.3', PLAN.agents[0]!);
+const ROWS: readonly Statement[] = [
+  planSurge(70.7, 'manual', '李娜'),
+  planSurge(25.1, 'trunks', null),
+  planSurge(0.3, 'wait', null, true),
+  [
+    "INSERT INTO sms_messages (id, number_hash, state, created_wall_ms, sealed) VALUES (?, '', 'delivered', 0, '')",
+    smsIdOf(NOTICE),
   ],
-  agents: [
-    { name: '周敏', sms: 'delivered', call: 'answered', isComing: true },
-    { name: '吴强', sms: null, call: 'noAnswer', isComing: null },
+  [
+    `INSERT INTO outbound_calls (id, purpose, priority, state, pressed_key, created_wall_ms, expires_wall_ms, sealed)
+      VALUES (?, 'surge', 0, 'answered', '1', 0, 0, '')`,
+    outboundIdOf(NOTICE),
   ],
-};
+];
 const BACKUP = {
   id: 'backup',
   kind: 'static',
@@ -72,12 +75,15 @@ spec('the surge plan in the panel', { deadlineMs: 120_000 }, (it, before) => {
     pages.panel.commands.filter(({ method }) => method === name).map(({ params }) => params);
 
   before({ deadlineMs: 120_000 }, async (t) => {
-    pages = await PagesBrowser.open({ roles: ['dutyManager'], width: 1366, height: 768 });
+    const { client: database } = await startRqlited(t);
+    await resetStore(database);
+    await database.execute(ROWS, 10_000);
+    pages = await PagesBrowser.open({ roles: ['dutyManager'], width: 1366, height: 768, database });
     t.defer(() => pages.close());
     pages.page.setDefaultTimeout(30_000);
     const { answers, live } = pages.panel;
-    answers.set('surgePlan', { version: 3, plan: PLAN });
-    answers.set('surgeStatus', STATUS);
+    await storeSettings(pages.panel, 'surge', PLAN);
+    answers.set('surgeLoad', { load: { waitSeconds: 204, trunkPercent: 72 } });
     answers.set('directory', { ...EXAMPLE_DIRECTORY, trunks: [BACKUP] });
     await live.refreshDirectory();
     await pages.goTo('surge');
@@ -109,9 +115,8 @@ spec('the surge plan in the panel', { deadlineMs: 120_000 }, (it, before) => {
     await number.fill('13700000002');
     await page.getByRole('button', { name: 'Save' }).click();
     await page.getByText('The surge plan is saved.').waitFor();
-    const [saved] = sent('putSurgePlan');
-    assert.is(saved?.['version'], 3);
-    assert.equal(saved?.['plan'], JSON.parse(JSON.stringify({ ...PLAN, callbackAfterSeconds: undefined })));
+    const { callbackAfterSeconds, ...plan } = PLAN;
+    assert.equal(await readSurgePlan(serviceContextOf(pages.panel.parts, 'UTC')), { version: 2, plan });
   });
 
   it('shows a banner on the wall board', async () => {

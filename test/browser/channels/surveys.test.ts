@@ -6,6 +6,8 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
+import { readSmsSettings } from '#appliance/business/channels/sms/index.js';
+import { readSurveySettings } from '#appliance/business/channels/surveys/index.js';
 import { createAdapter } from '#appliance/business/patients/his/adapters.js';
 import { HospitalFolder } from '#appliance/survey-service/hospital-folder.js';
 import { createSurveyServer } from '#appliance/survey-service/survey-server.js';
@@ -24,6 +26,7 @@ import { parseExampleCalls } from '#test/support/example-calls.js';
 import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { approvePending } from '#test/support/panel/approve-pending.js';
+import { storeSettings } from '#test/support/panel/store-settings.js';
 import { assert, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -71,10 +74,12 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
     t.defer(() => pages.close());
     pages.page.setDefaultTimeout(60_000);
     const { answers, commands, live } = pages.panel;
-    for (const name of ['surveySettings', 'putSurveySettings', 'surveyLinkStatus'])
+    for (const name of ['reloadSettings', 'surveyServiceStatus'])
       answers.set(name, () => node.business.panelMethods[name]!(commands.at(-1)!.params));
-    const sms = await node.panel('smsSettings');
-    answers.set('smsSettings', { ...sms, settings: { ...sms.settings, isEnabled: true } });
+    await storeSettings(pages.panel, 'sms', {
+      settings: { ...(await readSmsSettings(node.admin)).settings, isEnabled: true },
+      callbackToken: '',
+    });
     const { telephony } = parseExampleCalls(parseSite(exampleSite()), true);
     const agents = telephony.agents.map((one) => ({ ...EXAMPLE_DIRECTORY.agents[0], ...one }));
     answers.set('directory', { ...EXAMPLE_DIRECTORY, departments: exampleRouting.departments, agents });
@@ -105,7 +110,7 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
     await save();
     await approvePending(pages.panel);
     await save();
-    const { settings, hasKey } = await node.panel('surveySettings');
+    const { settings, hasKey } = await readSurveySettings(node.admin);
     const kinds = settings.questionnaires[0]!.questions.map(({ kind }) => kind);
     assert.equal(kinds, ['rating', 'yesNo', 'rating', 'comment']);
     assert.equal(settings.rules[1], {

@@ -50,7 +50,7 @@ spec('the map of clinics in the panel', { deadlineMs: 120_000 }, (it, before) =>
     t.defer(() => pages.close());
     const { answers, live } = pages.panel;
     for (const [name, method] of Object.entries(scene.site.a.business.panelMethods))
-      if (/campaign|^smsSettings/i.test(name)) answers.set(name, method);
+      if (/campaign/i.test(name)) answers.set(name, method);
     answers.set('directory', { ...(answers.get('directory') as object), departments: DEPARTMENTS });
     await live.refreshDirectory();
     await pages.goTo('overview');

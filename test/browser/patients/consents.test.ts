@@ -6,6 +6,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { unzipSync } from 'fflate';
 import type { Locator, Page } from 'playwright-core';
+import { listConsents, readConsentSettings } from '#appliance/business/patients/consents/index.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
 import { findViolations, type Violation } from '#test/support/browser/find-violations.js';
@@ -111,7 +112,7 @@ spec('electronic signatures in a browser', { deadlineMs: 120_000 }, (it, before)
     await choose('Load a version or a sample', 'remote consultation');
     await button('Save as a new version').click();
     await button('Authorisation of a remote consultation').waitFor();
-    assert.is((await scene.b.node.panel('consentSettings')).settings?.provider, 'pkcs11');
+    assert.is((await readConsentSettings(scene.b.node.admin)).settings?.provider, 'pkcs11');
   });
 
   it('sends the form from the workspace during a call', async () => {
@@ -137,7 +138,7 @@ spec('electronic signatures in a browser', { deadlineMs: 120_000 }, (it, before)
     await fill('Details', '示范省人民医院心内科');
     await look(page, 'workspace');
     link = await catchSms(scene.readTexts, SIGNING_LINK, () => button('Send by SMS').click());
-    assert.is((await scene.b.node.panel('consents')).consents[0]?.callId, CALL_ID);
+    assert.is((await listConsents(scene.b.node.admin))[0]?.callId, CALL_ID);
   });
 
   it('is signed by hand on a phone', async (t) => {

@@ -2,7 +2,10 @@
 import { restrict } from '#cluster/store/identity/account-trust.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { resetStore } from '#test/support/business/business-node.js';
+import { storeSettings } from '#test/support/panel/store-settings.js';
 import { assert, spec } from '#test/support/spec.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 const GATEWAY = {
   kind: 'http',
@@ -22,32 +25,22 @@ spec('what one person may not do alone', { deadlineMs: 120_000 }, (it, before) =
   let pages: PagesBrowser;
 
   before({ deadlineMs: 120_000 }, async (t) => {
-    pages = await PagesBrowser.open({ roles: ['operations'], width: 1366, height: 1100 });
+    const { client: database } = await startRqlited(t);
+    await resetStore(database);
+    pages = await PagesBrowser.open({ roles: ['operations'], width: 1366, height: 1100, database });
     t.defer(() => pages.close());
     pages.page.setDefaultTimeout(60_000);
   });
 
   it('leads an operator from the to-do to a new callback token, which is shown once', async () => {
     const { page, panel } = pages;
-    const view = {
-      version: 1,
-      settings: SETTINGS,
-      hasSecret: false,
-      callback: { token: 'exposed', earlierTokens: 0 },
-    };
+    await storeSettings(panel, 'sms', { settings: SETTINGS, callbackToken: 'from-release-1.1' });
     const lastCallback = { source: '10.20.0.5', wallMs: panel.clock.wallMs(), hasEarlierToken: true };
     const sms = { health: 'up', problem: null, waiting: 0, oldestWallMs: null, lastCallback };
     const outbound = [{ id: 'services', number: '1*', trunkIds: ['main'] }];
     panel.answers
       .set('routing', { version: 1, refused: null, config: { ...exampleRouting, outbound } })
-      .set('status', { ...(panel.answers.get('status') as object), sms })
-      .set('smsSettings', view)
-      .set('smsMessages', { entries: [] })
-      .set('smsCounts', {})
-      .set('addSmsCallbackToken', () => {
-        view.callback = { token: 'secret', earlierTokens: 1 };
-        return { token: 'n3wt0ken' };
-      });
+      .set('status', { ...(panel.answers.get('status') as object), sms });
     await pages.goTo('overview');
     await pages.setLanguage('en');
     await pages.show({});
@@ -57,11 +50,13 @@ spec('what one person may not do alone', { deadlineMs: 120_000 }, (it, before) =
     await page.getByRole('tab', { name: 'Settings' }).last().click();
     await page.getByRole('button', { name: 'Replace the callback token' }).click();
     await page.getByRole('button', { name: 'OK', exact: true }).click();
-    await page.getByRole('dialog').getByText('/api/sms/callback?token=n3wt0ken').waitFor();
+    const shown = await page.getByRole('dialog').getByText('/api/sms/callback?token=').innerText();
+    const [token = ''] = /[0-9a-f]{48}/.exec(shown) ?? [];
+    assert.ok(token);
     await page.getByRole('dialog').getByRole('button', { name: 'OK', exact: true }).click();
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     await page.getByRole('button', { name: 'Retire the earlier tokens' }).waitFor();
-    assert.not.match(await page.content(), 'n3wt0ken');
+    assert.not.match(await page.content(), token);
   });
 
   it('tells a restricted agent what waits, and asks for nothing that would be refused', async () => {

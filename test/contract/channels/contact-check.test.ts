@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { Timestamps } from '#appliance/business/base/hl7/timestamp.js';
+import { listMessages, setOptOut } from '#appliance/business/channels/sms/index.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { SmsPurpose } from '#cluster/schema/sms-states.js';
 import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';
@@ -30,9 +31,7 @@ function queue(scene: CampaignScene, purpose: SmsPurpose, ...indexes: number[]) 
 function readOutcomes(scene: CampaignScene): Promise<readonly string[]> {
   const probe = async () => {
     await scene.tick();
-    const entries = (await scene.site.a.panel('smsMessages')).entries.filter(
-      ({ purpose }) => purpose !== null,
-    );
+    const entries = (await listMessages(scene.site.a.admin)).filter(({ purpose }) => purpose !== null);
     if (entries.some(({ state }) => ['waiting', 'sending', 'sent'].includes(state))) return notYet(entries);
     return entries
       .map((one) => [one.number.at(-1), one.purpose, one.problem ?? one.state].join(' '))
@@ -137,7 +136,7 @@ spec('the check before a contact', { deadlineMs: 40_000 }, (it, before) => {
     const take = async () => (await a.panel('takeCallTask', { id: list, agent: 'li' })).task!;
     const task = { id: (await take()).id, agent: 'li' };
     await die(scene, 'P1');
-    await a.panel('setSmsOptOut', { number: numberOf(2), isOptedOut: true, by: 'test' });
+    await setOptOut(a.admin, { number: numberOf(2), isOptedOut: true, by: 'test' });
     await scene.book(3, startWallMs, 'cancelled');
 
     const claimed = await scene.dialer('claimOutboundCalls', { lines: 9, bulkLines: 9 });
@@ -171,7 +170,7 @@ spec('the check before a contact', { deadlineMs: 40_000 }, (it, before) => {
     await queue(scene, 'code', 2);
     await waitFor('the notice waits again', async () => {
       await scene.tick();
-      const { entries } = await scene.site.a.panel('smsMessages', { state: 'waiting' });
+      const entries = await listMessages(scene.site.a.admin, { state: 'waiting' });
       return receivedBy(scene).length > 0 && entries[0]?.problem === 'the recipient could not be checked';
     });
     assert.equal(receivedBy(scene), [numberOf(2)]);

@@ -1,4 +1,5 @@
 /** Follow-up plans under corrections, from HL7 messages to the invitations, on two business processes and a real store. */
+import { setOptOut } from '#appliance/business/channels/sms/index.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { seededRng, type Rng } from '#cluster/base/rng.js';
 import type { StorePort } from '#cluster/store/store-port.js';
@@ -177,8 +178,8 @@ spec('follow-up under corrections', { deadlineMs: 60_000 }, (it, before) => {
     const { nodes } = scene;
     const send = (index: number, adt: Adt) => nodes.deliverHl7(write(nodes, index, adt));
     const correct = (index: number) => send(index, ['A08', {}, [], { 13: numberOf(500 + index) }]);
-    await nodes.site.a.panel('setSmsOptOut', { number: numberOf(2), isOptedOut: true, by: 'test' });
-    await nodes.site.a.panel('setSmsOptOut', { number: numberOf(4), isOptedOut: true, by: 'test' });
+    await setOptOut(nodes.site.a.admin, { number: numberOf(2), isOptedOut: true, by: 'test' });
+    await setOptOut(nodes.site.a.admin, { number: numberOf(4), isOptedOut: true, by: 'test' });
     for (const index of [1, 2, 4]) await send(index, ['A03', {}, HEART]);
     nodes.skip(DAY_MS);
     await settle(scene);
@@ -187,7 +188,7 @@ spec('follow-up under corrections', { deadlineMs: 60_000 }, (it, before) => {
     const waiting = "SELECT 1 FROM sms_messages WHERE state = 'waiting'";
     await scene.until('an invitation waits', async () => (await store.query([waiting], 'weak', 5000))[0]);
     for (const index of [1, 2, 3]) await correct(index);
-    await nodes.site.a.panel('setSmsOptOut', { number: numberOf(4), isOptedOut: false, by: 'test' });
+    await setOptOut(nodes.site.a.admin, { number: numberOf(4), isOptedOut: false, by: 'test' });
     await nodes.centre.setSmsMode({ mode: 'up' });
     await settle(scene);
     assert.equal(

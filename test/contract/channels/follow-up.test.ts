@@ -1,5 +1,6 @@
 /** Follow-up plans from the HL7 feed to the record in the HIS, on two business processes, a panel and a real store. */
 import type { OutcomeWeek, PlanView } from '#appliance/business/channels/follow-up/schemas.js';
+import { getMessageText, listMessages } from '#appliance/business/channels/sms/index.js';
 import { dayOf } from '#cluster/base/calendar.js';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import type { FollowUpTask } from '#cluster/contracts/follow-up.js';
@@ -319,9 +320,8 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
     const wife = { ...LI, number: WANG.number };
     for (const person of [WANG, wife]) await scene.sendAdt('A03', person);
     const [token, wifeToken] = [await scene.untilToken(WANG), await scene.untilToken(wife)];
-    const { entries } = await scene.nodes.site.a.panel('smsMessages');
-    for (const { id } of entries)
-      assert.match((await scene.nodes.site.a.panel('smsText', { id })).text, '/f/*** ');
+    const entries = await listMessages(scene.nodes.site.a.admin);
+    for (const { id } of entries) assert.match(await getMessageText(scene.nodes.site.a.admin, id), '/f/*** ');
     const [own, hers] = [scene.browse(token), scene.browse(wifeToken)];
     await own({ birth: WANG.birth });
     assert.match(await own({ value: '3' }), 'gained weight');

@@ -1,5 +1,8 @@
 /** One person tries to send SMS abroad or to many patients, and to forge a reply, with the real routes and business process. */
 import { createHash, randomUUID } from 'node:crypto';
+import { readSmsSettings } from '#appliance/business/channels/sms/index.js';
+import { readSurgePlan } from '#appliance/business/channels/surge/index.js';
+import { readSurveySettings } from '#appliance/business/channels/surveys/index.js';
 import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
 import { Store } from '#cluster/store/store.js';
 import type { StorePort } from '#cluster/store/store-port.js';
@@ -42,7 +45,7 @@ async function open(t: TestContext) {
   };
   const operator = await userOf('dutyManager');
   const save = async (changes: object): Promise<string> => {
-    const { settings, version } = await scene.a.panel('smsSettings');
+    const { settings, version } = await readSmsSettings(scene.a.admin);
     return operator('sms/settings', { ...settings, ...changes, version });
   };
   const withSecondPerson = async (send: () => Promise<string>): Promise<void> => {
@@ -84,7 +87,7 @@ const notice = (number: string, values: object = { text: '请复诊' }, template
 /** Stores the settings as release 1.1 did. @returns The callback token, which every operator could read. */
 async function saveAsRelease11({ a }: SmsScene, url: string): Promise<string> {
   const callbackToken = createHash('sha1').update(url).digest('hex');
-  const { templates } = (await a.panel('smsSettings')).settings;
+  const { templates } = (await readSmsSettings(a.admin)).settings;
   const gateway = { kind: 'http', url: `${url}&dlr=${callbackToken}` };
   const settings = { isEnabled: true, gateway, perSecond: 500, perNumberPerDay: 10, templates };
   await encryptedConfigVersions(new Store(store, a.clock).configVersions, dataKey).change(
@@ -92,7 +95,7 @@ async function saveAsRelease11({ a }: SmsScene, url: string): Promise<string> {
     async () => JSON.stringify({ settings, callbackToken }),
     'test',
   );
-  await a.panel('smsSettings');
+  await a.panel('reloadSettings');
   return callbackToken;
 }
 
@@ -197,7 +200,7 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
 
   it('need a second person for any wording or link that many patients get', async (t) => {
     const { scene, panel, operator, save, withSecondPerson } = await open(t);
-    const { templates } = (await scene.a.panel('smsSettings')).settings;
+    const { templates } = (await readSmsSettings(scene.a.admin)).settings;
     const reworded = templates.map((one) => ({ ...one, text: `${one.text} evil.example` }));
     await withSecondPerson(() => save({ templates: reworded }));
     assert.match(panel.identity.options.cache.approvals[0]!.summary, 'evil.example');
@@ -205,7 +208,7 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
     assert.match(await save({ templates: reworded.slice(1) }), 'done');
 
     const publicUrl = 'https://evil.example';
-    const survey = await scene.a.panel('surveySettings');
+    const survey = await readSurveySettings(scene.a.admin);
     const links = { ...survey.settings.links, url: publicUrl };
     await withSecondPerson(() => operator('surveys/settings', { ...survey.settings, links, version: 0 }));
     await withSecondPerson(() => operator('consents/settings', { ...BASE_SETTINGS, version: 0 }));
@@ -213,7 +216,7 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
     assert.match(await operator('follow-up/settings', { publicUrl, fromHour: 8, toHour: 20 }), 'done');
 
     const savePlan = async (changes: object): Promise<string> => {
-      const { plan, version } = await scene.a.panel('surgePlan');
+      const { plan, version } = await readSurgePlan(scene.a.admin);
       return operator('surge/plan', { ...plan, ...changes, version });
     };
     await withSecondPerson(() => savePlan({ agents: [{ name: '王芳', number: HOME, way: 'sms' }] }));
@@ -244,14 +247,14 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
   it("keep the callbacks of release 1.1 arriving until an operator retires that release's token", async (t) => {
     const { scene, url, operator, save, withSecondPerson, makeToken, reply, listSent } = await open(t);
     const old = await saveAsRelease11(scene, url);
-    const readState = async () => (await scene.a.panel('smsSettings')).callback;
+    const readState = async () => (await readSmsSettings(scene.a.admin)).callback;
     assert.not.match(await operator('sms/settings'), old);
     assert.match(await save({ perSecond: 400 }), 'done');
     assert.equal(
       [await reply(old, GATEWAY), await readState()],
       [200, { token: 'exposed', earlierTokens: 0 }],
     );
-    const { gateway } = (await scene.a.panel('smsSettings')).settings;
+    const { gateway } = (await readSmsSettings(scene.a.admin)).settings;
     await withSecondPerson(() => save({ gateway: { ...gateway, callbackSources: ['10.20.0.0/24'] } }));
     // The first new token is lost before the gateway has it.
     const [lost, token] = [await makeToken(), await makeToken()];

@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { addCallbackToken, listMessages, readSmsSettings } from '#appliance/business/channels/sms/index.js';
 import smpp, { type Pdu, type Session } from 'smpp';
 import { applyMigrations, MIGRATIONS } from '#cluster/store/migrations.js';
 import type { StorePort } from '#cluster/store/store-port.js';
@@ -48,7 +49,7 @@ async function open(t: TestContext) {
           ?.send(new smpp.PDU('deliver_sm', { esm_class: 4, short_message: text, ...fields }), resolve),
       ),
     listFailed: async () =>
-      (await scene.a.panel('smsMessages', { state: 'failed' })).entries.map(({ number }) => number.slice(3)),
+      (await listMessages(scene.a.admin, { state: 'failed' })).map(({ number }) => number.slice(3)),
   };
 }
 
@@ -133,7 +134,7 @@ spec('SMS receipts', { deadlineMs: 40_000 }, (it, before) => {
     await send(FIRST, 'FF');
     await receipt('id:255 stat:DELIVRD');
     await scene.until({ delivered: 1 });
-    const { gateway } = (await scene.a.panel('smsSettings')).settings;
+    const { gateway } = (await readSmsSettings(scene.a.admin)).settings;
     await scene.configure({ gateway: { ...gateway, account: 'other', secret: 's' } });
     await send(SECOND, '10');
     await send(THIRD, '16');
@@ -168,7 +169,7 @@ spec('SMS receipts', { deadlineMs: 40_000 }, (it, before) => {
     await once(server.listen(0, HOST), 'listening');
     const url = `http://${HOST}:${(server.address() as AddressInfo).port}/{id}?to={number}&text={text}`;
     const scene = await SmsScene.open(t, store, { kind: 'http', url, callbackSources: [HOST] });
-    const { token } = await scene.b.panel('addSmsCallbackToken', { by: 'test' });
+    const token = await addCallbackToken(scene.b.admin, 'test');
     await scene.tick();
     await scene.queue([FIRST]);
     await scene.a.panel('sendSmsNow', {

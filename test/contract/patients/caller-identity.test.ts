@@ -1,5 +1,11 @@
 /** The two levels of caller identity, on a real store with two nodes and an SMS centre. */
 import { randomUUID } from 'node:crypto';
+import {
+  listMessages,
+  readSmsSettings,
+  saveSmsSettings,
+  setOptOut,
+} from '#appliance/business/channels/sms/index.js';
 import { SELF_SERVICE_CONTRACT, type SelfServiceContract } from '#cluster/contracts/business.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { DemoSmsCentre } from '#ops/tooling/lab/sms/demo-sms-centre.js';
@@ -39,16 +45,16 @@ async function openSite(t: TestContext, smsChanges: object = {}) {
     host: '127.0.0.1',
     port: await centre.listen('127.0.0.1', 0),
     ...DEMO_SMS_LOGIN,
-  };
+  } as const;
   const reportPortal = { url: 'https://reports.example/{token}', key: 'ab'.repeat(32) };
   const settings = {
-    ...(await a.panel('smsSettings')).settings,
+    ...(await readSmsSettings(a.admin)).settings,
     isEnabled: true,
     gateway,
     reportPortal,
     ...smsChanges,
   };
-  await a.panel('putSmsSettings', { settings, version: 0, by: 'test' });
+  await saveSmsSettings(a.admin, { settings, version: 0, by: 'test' });
   for (const config of [
     { ...INTERFACE, uses: [...INTERFACE.uses, 'reports'] },
     { kind: 'http', id: 'web', name: 'Web', url: 'https://web.example', requests: [{ id: 'bill' }] },
@@ -194,7 +200,7 @@ spec('caller identity', { deadlineMs: 30_000 }, (it, before) => {
 
   it('notifies each change once, despite an opt-out and the daily limit', async (t) => {
     const { scene, ask, askForCode, untilSms } = await openSite(t, { perNumberPerDay: 1 });
-    await scene.a.panel('setSmsOptOut', { number: NUMBER, isOptedOut: true, by: 'test' });
+    await setOptOut(scene.a.admin, { number: NUMBER, isOptedOut: true, by: 'test' });
     await ask('enterCode', 'call', { code: await askForCode('call') });
     for (const [method, text] of [
       ['confirmAppointment', /已确认/],
@@ -204,7 +210,7 @@ spec('caller identity', { deadlineMs: 30_000 }, (it, before) => {
       for (let repeats = 0; repeats < 2; repeats += 1) await ask(method, 'call', { requestKey: method });
       await untilSms(text);
     }
-    assert.is((await scene.a.panel('smsMessages')).entries.length, 4);
+    assert.is((await listMessages(scene.a.admin)).length, 4);
   });
 
   for (const [cause, changes] of Object.entries({

@@ -16,6 +16,7 @@ import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import type { RiskRule } from '#cluster/schema/risk.js';
 import type { SurveySettings } from '#cluster/schema/surveys.js';
 import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
+import { withSettings } from '#test/support/business/data-context.js';
 import { connector } from '#test/support/loopback-connector.js';
 import { planCall } from '#test/support/panel/contact-records.js';
 import { callOf, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';
@@ -209,7 +210,7 @@ spec('numbers with the same last digits', { deadlineMs: 60_000 }, (it, before) =
       nodeId: 'a',
       isServing: () => true,
     };
-    const responses = new SurveyResponses(context, () => settings);
+    const responses = new SurveyResponses(withSettings(context), () => settings);
     const contact = {
       contactId: 'new',
       channel: 'call',

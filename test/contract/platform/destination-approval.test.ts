@@ -1,5 +1,9 @@
 /** One operator tries to redirect patient data and one-time codes, with the real routes and business process. */
+import { readSmsSettings } from '#appliance/business/channels/sms/index.js';
+import { readSurveySettings, saveSurveySettings } from '#appliance/business/channels/surveys/index.js';
+import { readConsentSettings, saveConsentSettings } from '#appliance/business/patients/consents/index.js';
 import { createAdapter } from '#appliance/business/patients/his/adapters.js';
+import type { ConsentSettings } from '#cluster/schema/consents.js';
 import { createClusterCa } from '#firmware-config/secrets/cluster-ca.js';
 import type { ErrorBody } from '#web-admin/http/endpoint.js';
 import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
@@ -44,7 +48,7 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
     });
 
   async function saveSms(changes: object): Promise<string> {
-    const { settings, version } = await node.panel('smsSettings');
+    const { settings, version } = await readSmsSettings(node.admin);
     return post('/api/sms/settings', { ...settings, ...changes, version });
   }
 
@@ -54,7 +58,7 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
     first: object,
     ...variants: readonly object[]
   ): Promise<void> {
-    const read = () => Promise.all([node.panel('interfaces'), node.panel('smsSettings')]);
+    const read = () => Promise.all([node.panel('interfaces'), readSmsSettings(node.admin)]);
     const stored = await read();
     assert.is(await save(first), WAITS);
     await approvePending(panel);
@@ -175,12 +179,12 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
       to: ['a@b.cn'],
     });
     const survey = async (more: object) => {
-      const { settings, version } = await node.panel('surveySettings');
+      const { settings, version } = await readSurveySettings(node.admin);
       const links = { ...settings.links, isOutside: true, url, ...more };
-      await node.panel('putSurveySettings', { settings: { ...settings, links }, version, by: 'test' });
+      await saveSurveySettings(node.admin, { settings: { ...settings, links }, version, by: 'test' });
     };
     const signing = async (more: object) => {
-      const { version } = await node.panel('consentSettings');
+      const { version } = await readConsentSettings(node.admin);
       const settings = {
         provider: 'remote',
         serviceUrl: url,
@@ -188,8 +192,8 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
         timeStampUrl: url,
         trustedRoots: caCertificate,
         ...more,
-      };
-      await node.panel('putConsentSettings', { settings, version, by: 'test' });
+      } as ConsentSettings;
+      await saveConsentSettings(node.admin, { settings, version, by: 'test' });
     };
     const registry = async (more: object) => {
       assert.is(await post('/api/qualifications/registry', { url, ...more }, 'PUT'), 'done');

@@ -7,10 +7,10 @@ import { ContactStore } from '#appliance/business/channels/follow-up/contact-sto
 import { SmsInbox } from '#appliance/business/channels/sms/sms-inbox.js';
 import { SmsOutbox } from '#appliance/business/channels/sms/sms-outbox.js';
 import { SurveyLinks } from '#appliance/business/channels/surveys/survey-links.js';
-import { ConsentDocuments } from '#appliance/business/patients/consents/consent-documents.js';
 import { ConsentLinks } from '#appliance/business/patients/consents/consent-links.js';
-import { ConsentStore } from '#appliance/business/patients/consents/consent-store.js';
 import { CallerIdentity } from '#appliance/business/patients/access/caller-identity.js';
+import { readSignedPdf } from '#appliance/business/patients/consents/index.js';
+import { readConsent } from '#appliance/business/patients/consents/read-consents.js';
 import { createAdapter } from '#appliance/business/patients/his/adapters.js';
 import { OutboxStore } from '#appliance/business/patients/his/outbox/outbox-store.js';
 import { readPatientRecord } from '#appliance/business/patients/his/patients/index-rows.js';
@@ -169,12 +169,11 @@ const ENCRYPTED: Readonly<Record<string, Probe>> = {
       kind: 'signed',
       sealed: encrypt('consent_documents.sealed', deflateSync('{}').toString('base64')),
     }),
-    isUsed: () =>
-      isFound(new ConsentDocuments(context, {} as never).read({ id: 'x', kind: 'signed' as never })),
+    isUsed: () => isFound(readSignedPdf(context, { id: 'x', kind: 'signed' as never })),
   },
   consents: {
     row: (encrypt) => ({ sealed: encrypt('consents.sealed', MESSAGE) }),
-    isUsed: () => isFound(new ConsentStore(context).get('x')),
+    isUsed: () => isFound(readConsent(context, 'x')),
   },
   his_outbox: {
     row: (encrypt) => ({ state: 'waiting', sealed: encrypt('his_outbox.sealed', '{}') }),

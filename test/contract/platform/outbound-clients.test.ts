@@ -7,7 +7,7 @@ import { SmppGateway } from '#appliance/business/channels/sms/gateways/smpp-gate
 import { exchange } from '#appliance/business/channels/surveys/outside-service.js';
 import type { ActiveSurveySettings } from '#appliance/business/channels/surveys/survey-settings.js';
 import { downloadPack } from '#appliance/business/governance/risk/packs.js';
-import type { SigningConfig } from '#appliance/business/patients/consents/signer/jobs.js';
+import type { SigningConfig } from '#appliance/business/patients/consents/consent-settings.js';
 import { remoteKey } from '#appliance/business/patients/consents/signer/remote-key.js';
 import { runSigner } from '#appliance/business/patients/consents/signer/run-signer.js';
 import { fetchTimeStamp } from '#appliance/business/patients/consents/signer/time-stamp.js';

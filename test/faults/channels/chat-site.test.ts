@@ -39,7 +39,7 @@ spec('web chat on a lab site', { deadlineMs: 150_000 }, (it, before) => {
     await box.start();
     await waitFor(
       'the store is ready',
-      () => box.requestBusiness('a', 'chatSettings').catch(() => undefined),
+      () => box.runService('a', 'readChatSettings').catch(() => undefined),
       SLOW,
     );
     client = new ChatClient(await chat.start());
@@ -76,7 +76,7 @@ spec('web chat on a lab site', { deadlineMs: 150_000 }, (it, before) => {
   });
 
   it('continues at the promoted DR site', async () => {
-    const status = async () => (await box.requestBusiness('d', 'chatCounts')).openChats === 1;
+    const status = async () => (await box.runService('d', 'readChatCounts')).openChats === 1;
     await waitFor('the DR site has the chat', status, SLOW);
     await box.kill('b');
     await waitFor(

@@ -51,13 +51,13 @@ spec('consent forms in the lab', { deadlineMs: 150_000 }, (it, before) => {
     id = (await search({ state: 'signed' }))[0]!.id;
     await panel.post(`consents/${id}/countersign`, {});
     await untilFiled(1);
-    ({ pdf } = await box.requestBusiness('a', 'consentPdf', { id, kind: 'consent' }));
+    ({ pdf } = await box.runService('a', 'readSignedPdf', { id, kind: 'consent' }));
     await waitFor('every node has the signed form', () => isEverythingInSync(box), SLOW);
   });
 
   it('has the PDF at the partner and at the promoted DR site, which signs the withdrawal', async () => {
     const readAt = async (node: string): Promise<string> =>
-      (await box.requestBusiness(node, 'consentPdf', { id, kind: 'consent' })).pdf;
+      (await box.runService(node, 'readSignedPdf', { id, kind: 'consent' })).pdf;
     await box.kill('a');
     assert.ok((await readAt('b')) === pdf);
     await box.kill('b');
@@ -81,7 +81,7 @@ spec('consent forms in the lab', { deadlineMs: 150_000 }, (it, before) => {
     assert.ok((await readAt('d')) === pdf);
     await waitFor(
       'the withdrawal is signed',
-      () => box.requestBusiness('d', 'consentPdf', { id, kind: 'withdrawal' }),
+      () => box.runService('d', 'readSignedPdf', { id, kind: 'withdrawal' }),
       SLOW,
     );
   });

@@ -17,6 +17,8 @@ import { KEY_VAULT_CONTRACT } from '#cluster/contracts/key-vault.js';
 import { MllpConnection } from '#appliance/business/base/hl7/mllp-client.js';
 import { frame } from '#appliance/business/base/hl7/mllp-frames.js';
 import { encodeParts } from '#appliance/business/base/smpp/smpp-text.js';
+import { listMessages } from '#appliance/business/channels/sms/index.js';
+import { saveConsentSettings } from '#appliance/business/patients/consents/index.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { createAnswerKeys, hashToken } from '#cluster/rules/surveys/answers.js';
 import { DEFAULT_SURVEY_SETTINGS } from '#cluster/rules/surveys/default-surveys.js';
@@ -236,7 +238,7 @@ spec('fuzzing of the listeners', { deadlineMs: 120_000 }, (it, before) => {
         (await getSocket()).write(
           pduOf('deliver_sm', { source_addr: '8613900139000', short_message: 'valid' }),
         );
-        return (await scene.b.panel('smsMessages', { number: '13900139000' })).entries.length > 0;
+        return (await listMessages(scene.b.admin, { number: '13900139000' })).length > 0;
       },
       { intervalMs: 500, deadlineMs: 30_000 },
     );
@@ -336,8 +338,8 @@ spec('fuzzing of the listeners', { deadlineMs: 120_000 }, (it, before) => {
       hospital,
       publicUrl: 'https://sign.hospital.example',
       validHours: 24,
-    };
-    await a.node.panel('putConsentSettings', { settings, version: 0, by: 'test' });
+    } as const;
+    await saveConsentSettings(a.node.admin, { settings, version: 0, by: 'test' });
     const { cards } = await a.node.panel('patientCards', { number: NUMBER, refresh: true });
     const template = { ...example, id: 'example', version: 1 };
     const request = {

@@ -52,7 +52,7 @@ spec('sending across a promotion and a failback', { deadlineMs: 280_000 }, (it) 
     };
     const untilStates = (node: string, wanted: object) =>
       eventually(`node ${node} has ${JSON.stringify(wanted)}`, async () => {
-        const counts = await box.requestBusiness(node, 'smsCounts', { sinceWallMs: 0 });
+        const counts = await box.runService(node, 'countMessages', 0);
         assert.equal(counts, wanted, JSON.stringify(counts));
       });
     const received = async () => (await his.ask('smsReceived')).map(({ to }) => to).toSorted();
@@ -86,7 +86,7 @@ spec('sending across a promotion and a failback', { deadlineMs: 280_000 }, (it) 
     // Only the primary site knows what follows.
     for (const node of SITE_NODES) await box.partition(node, 'd');
     await eventually('the opt-out is stored', () =>
-      box.requestBusiness('a', 'setSmsOptOut', { number: OPTED_OUT, isOptedOut: true, by: 'test' }),
+      box.runService('a', 'setOptOut', { number: OPTED_OUT, isOptedOut: true, by: 'test' }),
     );
     await his.ask('setSmsMode', { mode: 'up' });
     await untilStates('a', { delivered: 2, optedOut: 1 });

@@ -1,4 +1,6 @@
 /** Reminders and broadcasts on a real store, with two business processes that both work on every campaign. */
+import { readCampaigns } from '#appliance/business/channels/campaigns/index.js';
+import { countMessages, listOptOuts, setOptOut } from '#appliance/business/channels/sms/index.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { BEFORE_RESTORE } from '#cluster/store/catalogue.js';
 import type { StorePort } from '#cluster/store/store-port.js';
@@ -81,7 +83,7 @@ spec('campaigns', { deadlineMs: 90_000 }, (it, before) => {
     });
     scene.skip(2 * HOUR_MS);
     await scene.until(id, { 'cancelled appointmentChanged': 2 });
-    assert.equal(await scene.site.a.panel('smsCounts', { sinceWallMs: 0 }), { cancelled: 1 });
+    assert.equal(await countMessages(scene.site.a.admin, 0), { cancelled: 1 });
   });
 
   it('follow up on visits, but not on missed ones or those of other departments', async (t) => {
@@ -179,14 +181,14 @@ spec('campaigns', { deadlineMs: 90_000 }, (it, before) => {
       (error.details['problems'] as { path: string }[]).map(({ path }) => path),
       ['3:number', '3:time', '3:date', '4:name', '4:appointmentId', '4:number', '4:date', '5:number'],
     );
-    assert.equal(await scene.site.a.panel('campaigns'), { campaigns: [] });
+    assert.equal(await readCampaigns(scene.site.a.admin), []);
     await assertRejects(scene.create({ smsText: '{ward}' }), hasCode('CAMPAIGN_INVALID'));
   });
 
   it('give each patient of a list to one agent, and show an answer that the HIS cannot take', async (t) => {
     const scene = await CampaignScene.open(t, store);
     const { a, b } = scene.site;
-    await a.panel('setSmsOptOut', { number: '01065123456', isOptedOut: true, by: 'test' });
+    await setOptOut(a.admin, { number: '01065123456', isOptedOut: true, by: 'test' });
     const settings = { ...NOTICE, channels: ['agent'], asksAnswer: true, departmentId: 'reception' } as const;
     const id = await scene.start(settings, ['01065123456', ...numbers(4)]);
     assert.equal((await a.panel('callLists', { agent: 'x', departments: ['pharmacy'] })).lists, []);
@@ -211,13 +213,13 @@ spec('campaigns', { deadlineMs: 90_000 }, (it, before) => {
       'unknown noOutcome': 1,
     };
     await scene.until(id, { ...ended, waiting: 1 });
-    assert.is((await a.panel('smsOptOuts')).entries.length, 2);
+    assert.is((await listOptOuts(a.admin)).length, 2);
     scene.skip(24 * HOUR_MS);
     await scene.until(id, { ...ended, 'failed expired': 1 }, 'finished');
     scene.skip(181 * 24 * HOUR_MS);
     await waitFor('the campaign is deleted', async () => {
       await scene.tick();
-      return (await a.panel('campaigns')).campaigns.length === 0;
+      return (await readCampaigns(a.admin)).length === 0;
     });
   });
 
@@ -258,10 +260,7 @@ spec('campaigns', { deadlineMs: 90_000 }, (it, before) => {
       ),
     );
     await scene.centre.smsReply({ from: '13911110005', text: 'TD' });
-    await waitFor(
-      'the reply is stored',
-      async () => (await scene.site.a.panel('smsOptOuts')).entries.length === 1,
-    );
+    await waitFor('the reply is stored', async () => (await listOptOuts(scene.site.a.admin)).length === 1);
     const settings = { ...NOTICE, kind: 'broadcast', regions: ['1101'], ageMin: 60 } as const;
     const id = await scene.create(settings);
     const { selection, doNotContact, smsPreview } = await scene.read(id);

@@ -1,5 +1,6 @@
 /** Clinic cancellations, with two nodes on a real store. The test plays the patients, call control and an agent. */
 import { noticeOutcomeOf } from '#appliance/business/channels/campaigns/model/notice-outcome.js';
+import { readSmsSettings, saveSmsSettings, setOptOut } from '#appliance/business/channels/sms/index.js';
 import type { HisEvent } from '#appliance/business/patients/his/his-adapter.js';
 import { dayOf } from '#cluster/base/calendar.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
@@ -74,7 +75,7 @@ spec('a clinic cancellation', { deadlineMs: 120_000 }, (it, before) => {
       visit(71, { startWallMs: nineWallMs + 5 * HOUR_MS }),
       visit(72, { department: { code: 'CARD', name: '心内科' } }),
     );
-    await a.panel('setSmsOptOut', { number: numberOf(2), isOptedOut: true, by: 'test' });
+    await setOptOut(a.admin, { number: numberOf(2), isOptedOut: true, by: 'test' });
     his.slots = [2, 6, 24].map((hours) => ({
       id: `S${hours}`,
       startWallMs: nineWallMs + hours * HOUR_MS,
@@ -239,8 +240,8 @@ spec('a clinic cancellation', { deadlineMs: 120_000 }, (it, before) => {
     const { scene, visit, patient, options } = await open(t);
     const { a } = scene.site;
     await scene.feed(patient(0), visit(0));
-    const { settings, version } = await a.panel('smsSettings');
-    await a.panel('putSmsSettings', { settings: { ...settings, isEnabled: false }, version, by: 'test' });
+    const { settings, version } = await readSmsSettings(a.admin);
+    await saveSmsSettings(a.admin, { settings: { ...settings, isEnabled: false }, version, by: 'test' });
     await scene.tick();
     scene.site.his.mode = 'down';
     const { id } = await a.panel('cancelClinic', options);

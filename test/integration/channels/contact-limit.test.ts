@@ -4,12 +4,14 @@ import {
   readContactLimit,
   saveContactLimit,
 } from '#appliance/business/channels/contact-limit/contact-limit.js';
+import { listMessages, readSmsSettings, saveSmsSettings } from '#appliance/business/channels/sms/index.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { openLog } from '#cluster/base/log.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import { resetStore } from '#test/support/business/business-node.js';
 import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';
+import { withSettings } from '#test/support/business/data-context.js';
 import { FollowUpScene } from '#test/support/business/follow-up-scene.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -25,7 +27,13 @@ async function open(t: TestContext, perDay: number, perWeek = 20) {
   const scene = await CampaignScene.open(t, store);
   const { clock } = scene.site.a;
   const log = openLog({ name: 'test', level: 'silent' });
-  const context = { store: new Store(store, clock), dataKey, timeZone: 'Asia/Shanghai', clock, log };
+  const context = withSettings({
+    store: new Store(store, clock),
+    dataKey,
+    timeZone: 'Asia/Shanghai',
+    clock,
+    log,
+  });
   if (perDay > 0) await saveContactLimit(context, { perDay, perWeek }, 'test');
   return { scene, context };
 }
@@ -38,7 +46,7 @@ function queueSurvey(node: CampaignScene['site']['a'], key: string) {
 function readOutcomes(scene: CampaignScene): Promise<readonly string[]> {
   const probe = async () => {
     await scene.tick();
-    const { entries } = await scene.site.a.panel('smsMessages');
+    const entries = await listMessages(scene.site.a.admin);
     if (entries.some(({ state }) => ['waiting', 'sending', 'sent'].includes(state))) return notYet(entries);
     return entries.map(({ problem, state }) => problem ?? state).toSorted();
   };
@@ -149,8 +157,8 @@ spec('the contact limit', { deadlineMs: 40_000 }, (it, before) => {
   it('starts from a lower SMS limit of an upgraded site, and refuses a week below a day', async (t) => {
     const { scene, context } = await open(t, 0);
     assert.equal(await readContactLimit(context), { perDay: 5, perWeek: 20 });
-    const { settings, version } = await scene.site.a.panel('smsSettings');
-    await scene.site.a.panel('putSmsSettings', {
+    const { settings, version } = await readSmsSettings(scene.site.a.admin);
+    await saveSmsSettings(scene.site.a.admin, {
       settings: { ...settings, perNumberPerDay: 2 },
       version,
       by: 'test',

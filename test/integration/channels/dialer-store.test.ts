@@ -1,6 +1,9 @@
 /** Automated calls, the surge plan and the report link, with two nodes' business processes on one real store. */
 import { jwtDecrypt } from 'jose';
 import { DialerFeature } from '#appliance/business/channels/dialer/feature.js';
+import { readOutboundResults } from '#appliance/business/channels/dialer/outbound-calls.js';
+import { readSmsSettings, saveSmsSettings } from '#appliance/business/channels/sms/index.js';
+import { readSurgePlan, readSurgeStatus, saveSurgePlan } from '#appliance/business/channels/surge/index.js';
 import { createClient, type Client } from '#cluster/base/contract.js';
 import { openLog } from '#cluster/base/log.js';
 import type { DialerContract } from '#cluster/contracts/dialer.js';
@@ -11,6 +14,7 @@ import type { SurgePlan } from '#cluster/schema/surge.js';
 import { DemoSmsCentre } from '#ops/tooling/lab/sms/demo-sms-centre.js';
 import { DEMO_SMS_LOGIN } from '#ops/tooling/lab/sms/sms-centre-contract.js';
 import type { BusinessNode } from '#test/support/business/business-node.js';
+import { withSettings } from '#test/support/business/data-context.js';
 import { HisScene, PATIENT } from '#test/support/business/his-scene.js';
 import { connector } from '#test/support/loopback-connector.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
@@ -36,7 +40,9 @@ function callControlOf({ business }: BusinessNode): Client<DialerContract & Load
 function openDialer({ clock }: BusinessNode): DialerFeature {
   const log = openLog({ name: 'test', level: 'silent' });
   const context = { nodeId: 'c', timeZone: 'UTC', dataKey, connector, clock, log, isServing: () => true };
-  return new DialerFeature({ ...context, store: new Store(store, clock) }, () => Promise.resolve(new Map()));
+  return new DialerFeature(withSettings({ ...context, store: new Store(store, clock) }), () =>
+    Promise.resolve(new Map()),
+  );
 }
 
 function requestOf(keys: readonly string[], purpose: 'broadcast' | 'surge' = 'broadcast', text = '停诊通知') {
@@ -61,9 +67,9 @@ async function enableSms(t: TestContext, scene: HisScene, more: object = {}): Pr
     host: '127.0.0.1',
     port: await centre.listen('127.0.0.1', 0),
     ...DEMO_SMS_LOGIN,
-  };
-  const { settings, version } = await scene.a.panel('smsSettings');
-  await scene.a.panel('putSmsSettings', {
+  } as const;
+  const { settings, version } = await readSmsSettings(scene.a.admin);
+  await saveSmsSettings(scene.a.admin, {
     settings: { ...settings, isEnabled: true, gateway, ...more },
     version,
     by: 'test',
@@ -73,8 +79,8 @@ async function enableSms(t: TestContext, scene: HisScene, more: object = {}): Pr
 }
 
 async function savePlan(scene: HisScene, change: Partial<SurgePlan>): Promise<void> {
-  const { plan, version } = await scene.a.panel('surgePlan');
-  await scene.a.panel('putSurgePlan', { plan: { ...plan, ...change }, version, by: 'test' });
+  const { plan, version } = await readSurgePlan(scene.a.admin);
+  await saveSurgePlan(scene.a.admin, { plan: { ...plan, ...change }, version, by: 'test' });
   await tick(scene);
 }
 
@@ -129,7 +135,7 @@ spec('the queue of automated calls', { deadlineMs: 60_000 }, (it, before) => {
     await dialer.queue(request);
     await tick(scene, 6 * MINUTE_MS);
     assert.equal(await drain(scene.b), []);
-    const states = await dialer.readResults(ids);
+    const states = await readOutboundResults(scene.b.admin, ids);
     assert.equal(
       [ofA, ofB].map((calls) => [...new Set(calls.map(({ id }) => states.get(id)?.state))]),
       [['unknown'], ['answered']],
@@ -167,7 +173,7 @@ spec('the queue of automated calls', { deadlineMs: 60_000 }, (it, before) => {
     }
     await dialer.cancel(bulk.slice(1));
     await tick(scene, 11 * MINUTE_MS);
-    const states = await dialer.readResults(bulk);
+    const states = await readOutboundResults(scene.b.admin, bulk);
     assert.equal(
       bulk.map((id) => states.get(id)?.state),
       ['expired', 'cancelled'],
@@ -203,7 +209,7 @@ spec('the queue of automated calls', { deadlineMs: 60_000 }, (it, before) => {
       'the all-clear has arrived',
       async () => (await tick(scene), centre.smsReceived().length > 1),
     );
-    const { surges, agents } = await scene.b.panel('surgeStatus');
+    const { surges, agents } = await readSurgeStatus(scene.b.admin);
     assert.equal(
       surges.map(({ cause, waitSeconds, endedBy }) => [cause, waitSeconds, endedBy]),
       [['wait', 400, null]],
@@ -218,10 +224,8 @@ spec('the queue of automated calls', { deadlineMs: 60_000 }, (it, before) => {
       /agents\[0\]\.number/,
     );
     await savePlan(scene, { isAutomatic: true, startAfterSeconds: 10, endAfterSeconds: 10, agents: AGENTS });
-    await assertRejects(
-      () => scene.b.panel('putSurgePlan', { plan: { agents: [] }, version: 0, by: 'late' }),
-      /another user/,
-    );
+    const { plan } = await readSurgePlan(scene.b.admin);
+    await assertRejects(() => saveSurgePlan(scene.b.admin, { plan, version: 0, by: 'late' }), /another user/);
     await scene.b.panel('startSurge', { minutes: 1, by: 'Li' });
     assert.ok(await offer(scene, 20, 0, 0));
     assert.is((await callControlOf(scene.a)('claimOutboundCalls', ALL)).calls.length, 2);
@@ -231,7 +235,7 @@ spec('the queue of automated calls', { deadlineMs: 60_000 }, (it, before) => {
     assert.not.ok(await offer(scene, 30, 0, 0, 90));
     await tick(scene, 30 * MINUTE_MS);
     assert.ok(await offer(scene, 10, 0, 0, 90));
-    const { surges } = await scene.a.panel('surgeStatus');
+    const { surges } = await readSurgeStatus(scene.a.admin);
     assert.equal(
       surges.map(({ cause }) => cause),
       ['trunks', 'trunks', 'manual'],
@@ -263,11 +267,11 @@ spec('the queue of automated calls', { deadlineMs: 60_000 }, (it, before) => {
       () => jwtDecrypt(token, key, { currentDate: new Date(Date.now() + 31 * MINUTE_MS) }),
       /exp/,
     );
-    const { settings, version } = await scene.a.panel('smsSettings');
+    const { settings, version } = await readSmsSettings(scene.a.admin);
     assert.equal(settings.reportPortal, { url: PORTAL.url });
     const moved = { ...settings, reportPortal: { url: 'https://other.example/{token}' } };
     await assertRejects(
-      () => scene.a.panel('putSmsSettings', { settings: moved, version, by: 'test' }),
+      () => saveSmsSettings(scene.a.admin, { settings: moved, version, by: 'test' }),
       /reportPortal\.key/,
     );
   });

@@ -1,6 +1,12 @@
 /** SMS on a real store, with two nodes and an SMS centre that fails in every way. */
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo } from 'node:net';
+import {
+  countMessages,
+  getMessageText,
+  listMessages,
+  readSmsSettings,
+} from '#appliance/business/channels/sms/index.js';
 import smpp from 'smpp';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { SmsSettings } from '#cluster/schema/sms.js';
@@ -46,7 +52,7 @@ spec('SMS', { deadlineMs: 60_000 }, (it, before) => {
     await scene.until({ delivered: 1, failed: 1, received: 1 });
     assert.equal(centre.smsReceived().find(({ to }) => to === NUMBER)?.text, LONG_TEXT);
     assert.equal(await scene.readReplies(), [`+86${NUMBER} ${LONG_TEXT}`]);
-    assert.is((await scene.b.panel('smsMessages', { number: '13900000404' })).entries[0]?.problem, 'UNDELIV');
+    assert.is((await listMessages(scene.b.admin, { number: '13900000404' }))[0]?.problem, 'UNDELIV');
     for (const table of [
       'sms_messages',
       'sms_submissions',
@@ -95,8 +101,8 @@ spec('SMS', { deadlineMs: 60_000 }, (it, before) => {
     await scene.queue([NUMBER]);
     await scene.queue([NUMBER], '验证码 123456', 'code');
     await scene.until({ optedOut: 2, received: 1, delivered: 1 });
-    const [code] = (await scene.a.panel('smsMessages', { state: 'delivered' })).entries;
-    assert.is((await scene.a.panel('smsText', { id: code!.id })).text, '验证码 ******');
+    const [code] = await listMessages(scene.a.admin, { state: 'delivered' });
+    assert.is(await getMessageText(scene.a.admin, code!.id), '验证码 ******');
     await centre.smsReply({ from: NUMBER, text: 'DY' });
     await scene.until({ optedOut: 2, received: 2, delivered: 1 });
     await scene.queue([NUMBER]);
@@ -152,7 +158,7 @@ spec('SMS', { deadlineMs: 60_000 }, (it, before) => {
     await waitFor('sending has begun', () => centre.smsReceived().length > 60, { intervalMs: 1 });
     scene.a.storeState = 'lost';
     await scene.a.business.stop();
-    const readCounts = () => scene.b.tick().then(() => scene.b.panel('smsCounts', { sinceWallMs: 0 }));
+    const readCounts = () => scene.b.tick().then(() => countMessages(scene.b.admin, 0));
     const slow = { deadlineMs: 30_000, intervalMs: 200 };
     await waitFor('node B has sent the rest', async () => ((await readCounts()).delivered ?? 0) >= 450, slow);
     scene.skip(3 * MINUTE_MS);
@@ -218,7 +224,7 @@ spec('SMS', { deadlineMs: 60_000 }, (it, before) => {
     await assertRejects(scene.configure({ gateway: moved }), /gateway.secret/);
     await scene.configure({ gateway: { ...moved, secret: 'x' } });
     assert.match((await test()) ?? '', 'the response is not SMPP');
-    assert.is((await scene.a.panel('smsSettings')).settings.gateway.secret, undefined);
+    assert.is((await readSmsSettings(scene.a.admin)).settings.gateway.secret, undefined);
   });
 
   it("gets the receipts that the lab's SMS centre has sent to a node without power", async (t) => {

@@ -6,6 +6,12 @@ import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { text as readText } from 'node:stream/consumers';
+import { readChatSettings, saveChatSettings } from '#appliance/business/channels/chat/index.js';
+import {
+  countUnsentLinks,
+  readSurveySettings,
+  saveSurveySettings,
+} from '#appliance/business/channels/surveys/index.js';
 import { HospitalFolder } from '#appliance/survey-service/hospital-folder.js';
 import type { ChatView } from '#cluster/contracts/chat.js';
 import { sendHttp } from '#cluster/outbound/http.js';
@@ -85,10 +91,10 @@ async function open(t: TestContext, links: Partial<SurveySettings['links']> = {}
     DEADLINE_MS,
   );
   const configure = async (change: Partial<SurveySettings>, linkChange: typeof links = {}): Promise<void> => {
-    const { settings, version } = await scene.a.panel('surveySettings');
+    const { settings, version } = await readSurveySettings(scene.a.admin);
     const changed = { ...settings, ...change, links: { ...settings.links, ...linkChange } };
-    await scene.a.panel('putSurveySettings', { settings: changed, version, by: 'test' });
-    await scene.b.panel('surveySettings');
+    await saveSurveySettings(scene.a.admin, { settings: changed, version, by: 'test' });
+    await scene.b.panel('reloadSettings');
   };
   await configure(
     { rules: [{ channel: 'sms', questionnaireId: 'standard', percent: 100 }] },
@@ -242,10 +248,11 @@ spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
     await scene.tick();
     const status = await waitFor('the failure is reported', async () => {
       await scene.tick();
-      const found = await scene.a.panel('surveyLinkStatus');
+      const found = await scene.a.panel('surveyServiceStatus');
       return found.problem === null ? notYet(found) : found;
     });
-    assert.match(`${String(status.waiting)} ${status.problem!}`, /^1 .*HTTP 502/);
+    assert.match(status.problem!, 'HTTP 502');
+    assert.is(await countUnsentLinks(scene.a.admin), 1);
     assert.equal([...new Set(pathsOf(bodies))].toSorted(), OUTBOUND_FIELDS.toSorted());
     assert.equal(await query('SELECT id FROM sms_messages'), []);
     scene.skip(4 * 24 * HOUR_MS);
@@ -398,8 +405,8 @@ spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
   it('offers one rating form after a chat with an agent, but none after an emergency', async (t) => {
     const { scene, visit, until, configure } = await open(t);
     await configure({ rules: [{ channel: 'chat', questionnaireId: 'standard', percent: 100 }] });
-    const { settings, version } = await scene.a.panel('chatSettings');
-    await scene.a.panel('putChatSettings', {
+    const { settings, version } = await readChatSettings(scene.a.admin);
+    await saveChatSettings(scene.a.admin, {
       settings: { ...settings, isEnabled: true, publicUrl: 'https://chat.example.org' },
       version,
       by: 'test',
@@ -430,7 +437,7 @@ spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
   it('names the field of invalid settings, and keeps the key only for its address', async (t) => {
     const outside = { isOutside: true, url: 'https://a.example.org/h', key: 'k'.repeat(20) };
     const { scene, configure } = await open(t, outside);
-    assert.not.match(JSON.stringify(await scene.b.panel('surveySettings')), /kkkk|privateKey/);
+    assert.not.match(JSON.stringify(await readSurveySettings(scene.b.admin)), /kkkk|privateKey/);
     await configure({ lowScoreMax: 3 });
     await assertRejects(configure({}, { url: 'https://b.example.org/h' }), /links\.key/);
     await assertRejects(configure({}, { ...outside, url: 'http://a.example.org/h' }), /links\.url/);
@@ -438,10 +445,7 @@ spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
       configure({ rules: [{ channel: 'chat', questionnaireId: 'x', percent: 1 }] }),
       /rules\[0\]\.questionnaireId/,
     );
-    const { settings } = await scene.a.panel('surveySettings');
-    await assertRejects(
-      scene.b.panel('putSurveySettings', { settings, version: 1, by: 't' }),
-      /another user/,
-    );
+    const { settings } = await readSurveySettings(scene.a.admin);
+    await assertRejects(saveSurveySettings(scene.b.admin, { settings, version: 1, by: 't' }), /another user/);
   });
 });

@@ -1,8 +1,12 @@
 /** Consent forms through the panel's API and the public listener, with SoftHSM2 and with OpenSSL as the time-stamp service. */
+import { getMessageText, listMessages } from '#appliance/business/channels/sms/index.js';
+import {
+  listConsents,
+  readConsentSettings,
+  readSignedPdf,
+} from '#appliance/business/patients/consents/index.js';
 import { withArchiveFolder } from '#cluster/archive/archive-reader.js';
 import { FakeClock } from '#cluster/base/clock.js';
-import type { ParamsOf } from '#cluster/base/contract.js';
-import type { ConsentsContract } from '#cluster/contracts/consents.js';
 import { salvageRecords } from '#cluster/dr/salvage.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { Restorer } from '#ops/backup/restorer.js';
@@ -10,6 +14,8 @@ import { ChatClient } from '#ops/tooling/lab/chat/chat-client.js';
 import { webAuthnPasskeys } from '#web-admin/auth/passkeys.js';
 import type { ConsentRow, ConsentStatus } from '#web-admin/features/patients/consents/api.js';
 import { SAMPLE_TEMPLATES } from '#appliance/business/patients/consents/model/sample-templates.js';
+import { readConsent } from '#appliance/business/patients/consents/read-consents.js';
+import { listDocuments } from '#appliance/business/patients/consents/read-documents.js';
 import type { ErrorBody } from '#web-admin/http/endpoint.js';
 import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
 import { catchSms, ConsentPatient, SIGNING_LINK } from '#test/support/business/consent-patient.js';
@@ -59,10 +65,10 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
     details: '<b>胃镜</b>',
   });
 
-  async function open(t: TestContext, ofBusiness = store): Promise<void> {
-    scene = await openConsentScene(t, ofBusiness);
+  async function open(t: TestContext, database = store): Promise<void> {
+    scene = await openConsentScene(t, database);
     panel = await openPanel({
-      database: store,
+      database,
       passkeys: webAuthnPasskeys,
       clock: new FakeClock({ wallMs: Date.now() }),
     });
@@ -116,8 +122,8 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
       assert.match(html, 'ends in 8000');
       assert.ok(!/王珅|胃镜|Informed/.test(html));
     }
-    const { entries } = await scene.a.node.panel('smsMessages', {});
-    assert.match((await scene.a.node.panel('smsText', { id: entries[0]!.id })).text, /\/c\/\*{3}$/);
+    const entries = await listMessages(scene.a.node.admin);
+    assert.match(await getMessageText(scene.a.node.admin, entries[0]!.id), /\/c\/\*{3}$/);
     const first = await patient.requestCode();
     const guesses = Array.from({ length: 5 }, (_, at) =>
       patient.read({ do: 'verify', code: `x${String(at)}` }),
@@ -130,7 +136,7 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
     await late.identify();
     scene.skip(25 * HOUR_MS);
     assert.match(await late.read(signing), 'has expired');
-    assert.is((await statusOf(id)).state, 'expired');
+    assert.is((await readConsent(scene.a.node.admin, id)).state, 'expired');
 
     await api('officer', 'consent-templates', {
       ...TEMPLATE,
@@ -256,7 +262,7 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
       /test-rsa[^]*Total document signed[^]*Signature is Valid/,
     );
     assert.ok(!peers.check('pdftotext a.pdf -', {}).includes('DEMO'));
-    assert.is((await scene.b.node.panel('consent', { id })).consent.state, 'complete');
+    assert.is((await readConsent(scene.b.node.admin, id)).state, 'complete');
   });
 
   it('keeps a withdrawal through a restore and a failback, and revives no link', async (t) => {
@@ -283,9 +289,9 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
     await restore(store, copy);
     const restored = new BusinessNode(t, copy, () => Promise.resolve({}));
     const key = { id, kind: 'consent' } as const;
-    const signed = await scene.a.node.panel('consentPdf', key);
-    assert.equal(await restored.panel('consentPdf', key), signed);
-    assert.is((await restored.panel('consent', { id: unanswered.id })).consent.state, 'sent');
+    const signed = await readSignedPdf(scene.a.node.admin, key);
+    assert.equal(await readSignedPdf(restored.admin, key), signed);
+    assert.is((await readConsent(restored.admin, unanswered.id)).state, 'sent');
     assert.equal(await copy.query(['SELECT * FROM consent_links'], 'weak', 5000), []);
 
     await receipt.identify();
@@ -299,11 +305,11 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
       ['valid', 'test-ecdsa', 'withdrawn'],
     );
     await salvageRecords({ outdated: store, current: copy }, 0);
-    const merged = await restored.panel('consent', { id });
-    assert.equal(
-      [merged.consent.state, merged.documents.map(({ kind }) => kind)],
-      ['withdrawn', ['consent', 'withdrawal']],
-    );
+    const [merged, documents] = [
+      await readConsent(restored.admin, id),
+      await listDocuments(restored.admin, id),
+    ];
+    assert.equal([merged.state, documents.map(({ kind }) => kind)], ['withdrawn', ['consent', 'withdrawal']]);
     const rows = await Promise.all(
       ['consents', 'consent_documents'].map((table) => store.query([`SELECT * FROM ${table}`], 'weak', 5000)),
     );
@@ -317,20 +323,21 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
     const receipt = await patient.sign();
     await countersign(id);
     await scene.until('it is filed', async () => (await statusOf(id)).documents[0]?.emr === 'done');
-    const { panel: ask } = scene.a.node;
-    const { patientRef } = (await ask('consent', { id })).consent;
+    const { admin } = scene.a.node;
+    const { patientRef } = await readConsent(admin, id);
     const archiveAfter = async (days: number, table: string): Promise<number> => {
       await nodes.passDays(days);
       await nodes.settle();
       return (await store.query([`SELECT 1 FROM ${table}`], 'weak', 5000)).length;
     };
-    const list = async (filter: ParamsOf<ConsentsContract['consents']> = {}) =>
-      (await ask('consents', filter)).consents.map((one) => `${one.id} ${one.state}`);
+    const list = async (filter?: Parameters<typeof listConsents>[1]) =>
+      (await listConsents(admin, filter)).map((one) => `${one.id} ${one.state}`);
     const readAll = async () => [
-      await ask('consent', { id }),
-      await ask('consentPdf', { id, kind: 'consent' }),
+      await readConsent(admin, id),
+      await listDocuments(admin, id),
+      await readSignedPdf(admin, { id, kind: 'consent' }),
       await list(),
-      await list({ patientRef }),
+      await list({ patientRefs: [patientRef] }),
       await list({ state: 'complete' }),
       await list({ accountId: account().accountId, state: 'complete' }),
     ];
@@ -358,7 +365,7 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
     await open(t);
     const good = peers.settingsFor('ecdsa');
     const save = async (settings: object) => {
-      const { version } = await scene.a.node.panel('consentSettings');
+      const { version } = await readConsentSettings(scene.a.node.admin);
       return api<object>('officer', 'consents/settings', { ...settings, version });
     };
     const pathsOf = async (settings: object) => (await save(settings)).error?.fields?.map(({ path }) => path);

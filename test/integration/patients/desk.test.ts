@@ -1,4 +1,5 @@
 /** The appointment desk, from the panel's routes to the demo HIS, which carries out a repeated request twice. */
+import { getMessageText, listMessages } from '#appliance/business/channels/sms/index.js';
 import type { DeskView, Visit } from '#appliance/business/patients/desk/schemas.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
@@ -40,8 +41,8 @@ spec('appointment desk', { deadlineMs: 60_000 }, (it, before) => {
       return { ...served, patient: await served.agent.patient() };
     };
     const readSms = async (): Promise<readonly string[]> => {
-      const { entries } = await nodes.b.panel('smsMessages', {});
-      return Promise.all(entries.map(async ({ id }) => (await nodes.b.panel('smsText', { id })).text));
+      const entries = await listMessages(nodes.b.admin);
+      return Promise.all(entries.map(async ({ id }) => await getMessageText(nodes.b.admin, id)));
     };
     return { ...demo, nodes, serve, readSms };
   }

@@ -1,4 +1,5 @@
 /** Two real stores diverge and are merged, as after a promotion. */
+import { setOptOut } from '#appliance/business/channels/sms/index.js';
 import {
   HELD_KINDS,
   HOLD_UNFINISHED,
@@ -139,7 +140,7 @@ spec('merging an outdated replica', { deadlineMs: 60_000 }, (it, before) => {
     await scene.endCalls((await scene.claimCalls()).slice(0, 5), 'hungUp', 'busy', 'busy', 'busy', 'busy');
     await scene.until(id, { 'failed hungUp': 1, 'waiting busy': 4, queued: 1 });
     await scene.feed({ kind: 'patient', patient: { id: 'P2', isDeceased: true } });
-    await scene.site.a.panel('setSmsOptOut', { number: '13911110003', isOptedOut: true, by: 'test' });
+    await setOptOut(scene.site.a.admin, { number: '13911110003', isOptedOut: true, by: 'test' });
 
     await failOver();
     await scene.until(id, { 'unknown held': 6 });

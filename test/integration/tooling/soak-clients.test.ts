@@ -1,4 +1,5 @@
 /** The clients and collectors of the fault soak, against business processes and a panel on a real store. */
+import { listMessages, listOptOuts } from '#appliance/business/channels/sms/index.js';
 import { FakeClock, RealClock } from '#cluster/base/clock.js';
 import { implement } from '#cluster/base/contract.js';
 import { HL7_PORTS } from '#cluster/schema/hl7-ports.js';
@@ -48,8 +49,7 @@ async function openSite(t: TestContext): Promise<{ site: SiteAccess; scene: SmsS
 
   const panel = await openPanel({ database: store, clock: new FakeClock({ wallMs: Date.now() }) });
   t.defer(() => panel.server.close());
-  for (const name of ['queueSms', 'setSmsOptOut'])
-    panel.answers.set(name, scene.a.business.panelMethods[name]);
+  panel.answers.set('queueSms', scene.a.business.panelMethods['queueSms']);
   await panel.live.refreshDirectory();
   const headers = panel.headers(await panel.logIn(['dutyManager', 'complianceOfficer']));
   const invalid = (): Error => new Error('invalid parameter');
@@ -69,6 +69,8 @@ async function openSite(t: TestContext): Promise<{ site: SiteAccess; scene: SmsS
       return answer.json<T>();
     },
     business: () => scene.a.panel,
+    runService: ((_node: string, name: 'listMessages' | 'listOptOuts', filter: object) =>
+      ({ listMessages, listOptOuts })[name](scene.a.admin, filter)) as SiteAccess['runService'],
     query: async (sql) => (await store.query([sql], 'weak', DEADLINE_MS)).map((row) => Object.values(row)),
     execute: (statement) => store.execute([statement], DEADLINE_MS),
   };

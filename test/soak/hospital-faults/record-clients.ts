@@ -162,8 +162,7 @@ function ticketClient(site: SiteAccess): PlantingClient {
 }
 
 function optOutClient(site: SiteAccess): PlantingClient {
-  const list = async (filter: { number?: string }) =>
-    (await site.business(READER)('smsOptOuts', filter)).entries;
+  const list = (filter: { number?: string }) => site.runService(READER, 'listOptOuts', filter);
   const findWallMs = async (number: string) => (await list({ number }))[0]!.wallMs;
   return {
     kind: 'optOut',
@@ -232,7 +231,7 @@ function holdClient(site: SiteAccess): PlantingClient {
 function smsClient(site: SiteAccess): PlantingClient {
   const queue = (node: string, number: string, key: string) =>
     site.panel(node, 'dutyManager', 'sms/messages', { key, number, values: { text: '请按时复诊' } });
-  const list = async (number: string) => (await site.business(READER)('smsMessages', { number })).entries;
+  const list = (number: string) => site.runService(READER, 'listMessages', { number });
   return {
     kind: 'sms',
     canRetry: true,

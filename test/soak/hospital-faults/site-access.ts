@@ -20,6 +20,8 @@ export interface SiteAccess {
   panel<T>(node: string, role: DemoRole, path: string, body?: object): Promise<T>;
   /** The methods that the panel calls, for the pages that need a call in progress. */
   business(node: string): Client<BusinessContract>;
+  /** For a service's result before a route masks it. */
+  readonly runService: Box['runService'];
   query(sql: string): Promise<Rows>;
   execute(statement: Statement): Promise<void>;
 }
@@ -53,6 +55,7 @@ export function accessLabSite(box: Box, his: LabHis): SiteAccess {
       createClient<BusinessContract>(async (method, params) =>
         box.requestBusiness(node, method as never, params as never),
       ),
+    runService: box.runService.bind(box),
     query: (sql) => queryStore(box, sql, 'a'),
     async execute(statement) {
       const response = await requestStore(box, 'a', { path: 'db/execute', body: [statement], user: 'admin' });

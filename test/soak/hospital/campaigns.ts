@@ -1,5 +1,5 @@
 /** An SMS broadcast that lasts all day, and a few automated calls at the start of each event. */
-import type { CampaignProgress } from '#cluster/contracts/campaigns.js';
+import type { CampaignProgress } from '#appliance/business/channels/campaigns/schemas.js';
 import type { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import { countStates, LabBroadcast } from '#test/support/business/lab-broadcast.js';
 import { notYet, waitFor } from '#test/support/wait.js';
@@ -112,7 +112,7 @@ export class Campaigns implements Traffic {
 
   #read(id: string): Promise<CampaignProgress> {
     return this.#day.askAnyNode('the campaign is read', (node) =>
-      this.#day.box.requestBusiness(node, 'campaign', { id }),
+      this.#day.box.runService(node, 'readCampaign', id),
     );
   }
 }

@@ -19,7 +19,7 @@ story('the chat bot answers from the knowledge base, then hands the patient to a
   const agent = await site.panel('agent');
   await eventually(
     'the bot has the demo articles',
-    async () => (await site.box.requestBusiness('a', 'chatCounts')).publicArticles > 0,
+    async () => (await site.box.runService('a', 'readChatCounts')).publicArticles > 0,
   );
   const patient = new ChatClient(site.hospital.url);
   const untilPatientReads = (from: string, words: string): Promise<unknown> =>

@@ -1,4 +1,5 @@
 /** Runs the features of the business process in the test's own process, on a real store. */
+import type { BusinessClientContext } from '#appliance/business/base/context.js';
 import type { Feature } from '#appliance/business/base/feature.js';
 import type { ChangeSignal } from '#appliance/business/channels/conversations/change-signal.js';
 import { composeBusiness, type Business } from '#appliance/business/compose.js';
@@ -22,6 +23,7 @@ import { Store } from '#cluster/store/store.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { sealConfig } from '#firmware-config/load/sealed-config.js';
+import { withSettings } from './data-context.js';
 import { connector } from '../loopback-connector.js';
 import type { TestContext } from '../spec.js';
 import { dataKey } from '../store/test-data-key.js';
@@ -128,6 +130,8 @@ export class BusinessNode {
   readonly clock = new ShiftedClock();
   readonly call: Client<SelfServiceContract>;
   readonly panel: Client<BusinessContract>;
+  /** What this node's panel would give a service. */
+  readonly admin: BusinessClientContext;
   readonly business: Business;
   readonly features: readonly Feature[];
   readonly changes: ChangeFeed;
@@ -162,7 +166,7 @@ export class BusinessNode {
           ? store.query(statement, level, deadlineMs)
           : fail(),
     };
-    const context = {
+    const context = withSettings({
       nodeId: 'a',
       timeZone: 'Asia/Shanghai',
       store: new Store(faulty, this.clock),
@@ -171,7 +175,7 @@ export class BusinessNode {
       connector,
       clock: this.clock,
       log: openLog({ name: 'business', level: 'silent' }),
-    };
+    });
     this.features = createFeatures(context, {
       his: { ...(typeof his === 'function' ? { createAdapter: his } : his), breakerOpenMs: 300 },
       ...(signal && { signal }),
@@ -180,6 +184,7 @@ export class BusinessNode {
     this.business = composeBusiness(context, this.features, this.changes);
     this.call = clientOf(this.business.callMethods);
     this.panel = clientOf(this.business.panelMethods);
+    this.admin = withSettings({ ...context, business: this.panel });
     t.defer(() => this.business.stop());
   }
 

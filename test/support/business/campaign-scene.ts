@@ -2,9 +2,12 @@
 import { frame, FrameReader } from '#appliance/business/base/hl7/mllp-frames.js';
 import { Timestamps } from '#appliance/business/base/hl7/timestamp.js';
 import { CampaignsFeature } from '#appliance/business/channels/campaigns/feature.js';
+import { readCampaign } from '#appliance/business/channels/campaigns/index.js';
+import type { CampaignDetail } from '#appliance/business/channels/campaigns/schemas.js';
+import { readSmsSettings, saveSmsSettings } from '#appliance/business/channels/sms/index.js';
 import { receiveFrame } from '#appliance/business/patients/his/hl7/receiver.js';
 import type { HisEvent } from '#appliance/business/patients/his/his-adapter.js';
-import type { CampaignDetail, CampaignSettings } from '#cluster/contracts/campaigns.js';
+import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import { createClient, type Client } from '#cluster/base/contract.js';
 import type { DialerContract, OutboundCall } from '#cluster/contracts/dialer.js';
 import type { Appointment, Patient } from '#cluster/contracts/patient.js';
@@ -43,10 +46,15 @@ export class CampaignScene {
     await store.execute([['DELETE FROM outbound_calls']], 10_000);
     t.defer(() => scene.centre.close());
     const { a } = scene.site;
-    const gateway = { kind: 'smpp', host: HOST, port: await scene.centre.listen(HOST, 0), ...DEMO_SMS_LOGIN };
-    const { settings, version } = await a.panel('smsSettings');
+    const gateway = {
+      kind: 'smpp',
+      host: HOST,
+      port: await scene.centre.listen(HOST, 0),
+      ...DEMO_SMS_LOGIN,
+    } as const;
+    const { settings, version } = await readSmsSettings(a.admin);
     const enabled = { ...settings, isEnabled: true, gateway, signature: '示范医院', perSecond: 500 };
-    await a.panel('putSmsSettings', { settings: enabled, version, by: 'test' });
+    await saveSmsSettings(a.admin, { settings: enabled, version, by: 'test' });
     await scene.tick();
     return scene;
   }
@@ -153,7 +161,7 @@ export class CampaignScene {
   }
 
   read(id: string): Promise<CampaignDetail> {
-    return this.site.b.panel('campaign', { id });
+    return readCampaign(this.site.b.admin, id);
   }
 
   /** Ticks until the counts are exactly these. A key is a state, followed by the result if there is one. */

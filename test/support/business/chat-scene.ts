@@ -5,7 +5,9 @@ import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { readChatSettings, saveChatSettings } from '#appliance/business/channels/chat/index.js';
 import { openChangeSignal } from '#appliance/business/channels/conversations/change-signal.js';
+import { readSmsSettings, saveSmsSettings } from '#appliance/business/channels/sms/index.js';
 import { PublicListener } from '#appliance/public/public-listener.js';
 import { RealClock, type Clock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
@@ -102,16 +104,16 @@ export async function openChatScene(
   const [a, b] = [await openNode('127.0.0.2', '127.0.0.3'), await openNode('127.0.0.3', '127.0.0.2')];
 
   await a.node.panel('putInterface', { config: INTERFACE, by: 'test' });
-  const sms = await a.node.panel('smsSettings');
-  const gateway = { kind: 'smpp', host: HOST, port: smsPort, ...DEMO_SMS_LOGIN };
-  await a.node.panel('putSmsSettings', {
+  const sms = await readSmsSettings(a.node.admin);
+  const gateway = { kind: 'smpp', host: HOST, port: smsPort, ...DEMO_SMS_LOGIN } as const;
+  await saveSmsSettings(a.node.admin, {
     settings: { ...sms.settings, isEnabled: true, gateway },
     version: 0,
     by: 'test',
   });
   const configure = async (change: Partial<ChatSettings>): Promise<void> => {
-    const { settings, version } = await a.node.panel('chatSettings');
-    await a.node.panel('putChatSettings', { settings: { ...settings, ...change }, version, by: 'test' });
+    const { settings, version } = await readChatSettings(a.node.admin);
+    await saveChatSettings(a.node.admin, { settings: { ...settings, ...change }, version, by: 'test' });
     for (const { node, listener } of [a, b]) await node.tick().then(() => listener.refresh());
   };
   await configure({ isEnabled: true, publicUrl: 'https://chat.hospital.example', trustedProxies: [HOST] });

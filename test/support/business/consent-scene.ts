@@ -1,4 +1,5 @@
 /** Two business processes with their public listeners, an in-memory panel at node A, and real signing peers. */
+import { readConsentSettings, saveConsentSettings } from '#appliance/business/patients/consents/index.js';
 import type { FakeClock } from '#cluster/base/clock.js';
 import { CONSENTS_CONTRACT } from '#cluster/contracts/consents.js';
 import type { RpcParams } from '#cluster/base/local-rpc.js';
@@ -30,7 +31,7 @@ export async function nextTotp({ clock }: { readonly clock: FakeClock }): Promis
 
 export async function openConsentScene(t: TestContext, store: StorePort): Promise<ConsentScene> {
   const scene = await openChatScene(t, store);
-  const { panel: ask, business } = scene.a.node;
+  const { panel: ask, admin, business } = scene.a.node;
   const nodes = [scene.a.node, scene.b.node];
   await ask('putInterface', { config: { ...INTERFACE, uses: [...INTERFACE.uses, 'consents'] }, by: 'test' });
   await ask('patientCards', { number: NUMBER, refresh: true });
@@ -38,11 +39,11 @@ export async function openConsentScene(t: TestContext, store: StorePort): Promis
     ...scene,
     readTexts: async () => scene.centre.smsReceived().map(({ text }) => text),
     setUp: async (settings) => {
-      const { version } = await ask('consentSettings');
-      await ask('putConsentSettings', { settings, version, by: 'test' });
+      const { version } = await readConsentSettings(admin);
+      await saveConsentSettings(admin, { settings, version, by: 'test' });
     },
     connect: ({ answers }) => {
-      for (const name of [...Object.keys(CONSENTS_CONTRACT), 'patientCards', 'patientCard', 'smsSettings'])
+      for (const name of [...Object.keys(CONSENTS_CONTRACT), 'patientCards', 'patientCard', 'reloadSettings'])
         answers.set(name, (params: RpcParams) => business.panelMethods[name]!(params));
     },
     until: async (what, probe) => {

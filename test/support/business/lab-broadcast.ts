@@ -1,5 +1,5 @@
 /** Sends an SMS broadcast at a lab site, and compares Wardline's report with what the SMS centre has received. */
-import type { CampaignProgress } from '#cluster/contracts/campaigns.js';
+import type { CampaignProgress } from '#appliance/business/channels/campaigns/schemas.js';
 import type { Box } from '#ops/tooling/lab/box.js';
 import type { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import { requestStore } from '../box/test-box.js';
@@ -72,9 +72,7 @@ export class LabBroadcast {
     deadlineMs = 200_000,
   ): Promise<CampaignProgress> {
     const probe = async () => {
-      const campaign = await this.#box
-        .requestBusiness('b', 'campaign', { id: this.id })
-        .catch(() => undefined);
+      const campaign = await this.#box.runService('b', 'readCampaign', this.id).catch(() => undefined);
       return campaign !== undefined && isMet(campaign) ? campaign : notYet(campaign && countStates(campaign));
     };
     return waitFor(what, probe, { deadlineMs, intervalMs: 500 });

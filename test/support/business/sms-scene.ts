@@ -1,5 +1,12 @@
 /** Two nodes' business processes on one real store, for tests of SMS. */
 import { randomUUID } from 'node:crypto';
+import {
+  countMessages,
+  getMessageText,
+  listMessages,
+  readSmsSettings,
+  saveSmsSettings,
+} from '#appliance/business/channels/sms/index.js';
 import { createAdapter } from '#appliance/business/patients/his/adapters.js';
 import type { SmsPurpose, SmsState } from '#cluster/schema/sms-states.js';
 import type { StorePort } from '#cluster/store/store-port.js';
@@ -34,8 +41,8 @@ export class SmsScene {
   }
 
   async configure(change: Partial<SmsSettings>): Promise<void> {
-    const { settings, version } = await this.a.panel('smsSettings');
-    await this.a.panel('putSmsSettings', { settings: { ...settings, ...change }, version, by: 'test' });
+    const { settings, version } = await readSmsSettings(this.a.admin);
+    await saveSmsSettings(this.a.admin, { settings: { ...settings, ...change }, version, by: 'test' });
     await this.tick();
   }
 
@@ -66,16 +73,16 @@ export class SmsScene {
     const textOf = (counts: object): string => Object.entries(counts).toSorted().join(' ');
     const probe = async () => {
       await this.tick();
-      const counts = await this.b.panel('smsCounts', { sinceWallMs: 0 });
+      const counts = await countMessages(this.b.admin, 0);
       return textOf(counts) === textOf(wanted) || notYet(counts);
     };
     await waitFor(`the messages are ${textOf(wanted)}`, probe, { deadlineMs: 30_000, intervalMs: 100 });
   }
 
   async readReplies(): Promise<readonly string[]> {
-    const { entries } = await this.b.panel('smsMessages', { state: 'received' });
+    const entries = await listMessages(this.b.admin, { state: 'received' });
     return Promise.all(
-      entries.map(async ({ id, number }) => `${number} ${(await this.b.panel('smsText', { id })).text}`),
+      entries.map(async ({ id, number }) => `${number} ${await getMessageText(this.b.admin, id)}`),
     );
   }
 }

@@ -12,13 +12,14 @@ import { ChangeFeed } from '#cluster/store/changes.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import { RqliteClient } from '#cluster/store/rqlite-client.js';
 import { Store } from '#cluster/store/store.js';
+import { withSettings } from '../business/data-context.js';
 import { connector } from '../loopback-connector.js';
 import { inboundOn, TIME_ZONE } from './hl7-peer.js';
 
 const [nodeId = '', storePort, hl7Port, keyFile = ''] = process.argv.slice(2);
 const clock = new RealClock();
 const client = new RqliteClient({ host: '127.0.0.1', port: Number(storePort), access: 'plain', clock });
-const context = {
+const context = withSettings({
   nodeId,
   timeZone: TIME_ZONE,
   store: new Store(client, clock, 2000),
@@ -27,7 +28,7 @@ const context = {
   connector,
   clock,
   log: openLog({ name: 'business', node: nodeId, level: 'warn' }),
-};
+});
 const his = new HisFeature(
   context,
   {

@@ -30,6 +30,7 @@ import type { OpenedPanel } from './open-panel.js';
 import { prepareScreenPop, seatOf } from './screen-pop-site.js';
 import { TriageFeature } from '#appliance/business/patients/triage/feature.js';
 import type { ModelAccess } from '#cluster/rules/triage/triage-client.js';
+import { withSettings } from '../business/data-context.js';
 import { readings } from '../readings.js';
 
 /** Call control refuses to call this number back. */
@@ -56,7 +57,7 @@ export async function openInboxScene(t: TestContext, store: StorePort, panel: Op
     await waitFor('the node is bound', async () => (await node.panel('status')).sms?.health === 'up');
 
   const { answers, clock, live } = panel;
-  const context = {
+  const context = withSettings({
     nodeId: 'a',
     timeZone: 'Asia/Shanghai',
     store: new Store(store, nodes.a.clock),
@@ -65,7 +66,7 @@ export async function openInboxScene(t: TestContext, store: StorePort, panel: Op
     connector,
     clock,
     log: openLog({ name: 'business', level: 'silent' }),
-  };
+  });
   const conversations = new Conversations(context);
   const model: { askModel: ModelAccess['askModel'] } = { askModel: () => Promise.resolve(null) };
   const inbox = new InboxFeature(context, conversations, {

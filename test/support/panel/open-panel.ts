@@ -219,20 +219,6 @@ export const IDLE_PANEL = {
 /** The fields of a seat that most tests do not care about. */
 export const SEAT_DEFAULTS = { stateSinceWallMs: 1, isLeaving: false, hasCallToNote: false } as const;
 
-const NO_SMS = {
-  version: 0,
-  settings: {
-    isEnabled: false,
-    gateway: { kind: 'smpp' },
-    perSecond: 1,
-    perNumberPerDay: 1,
-    freeTextRecipientsPerKey: 1,
-    templates: [],
-  },
-  hasSecret: false,
-  callback: { token: 'none', earlierTokens: 0 },
-};
-
 function auditOf(setup: PanelSetup, store: FakeIdentityStore): AuditPort {
   return setup.audit ?? createFakeAudit(store);
 }
@@ -405,9 +391,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   const answers = new Map<string, unknown>(Object.entries(EMPTY_CONTROL));
   answers.set('rotationStatus', describeRotation(undefined));
   for (const node of ['', 'a ', 'b ', 'd ']) answers.set(`${node}blockedAudio`, []);
-  answers.set('campaigns', { campaigns: [] });
   answers.set('routing', { config: exampleRouting, version: 1, refused: null });
-  answers.set('smsSettings', NO_SMS);
   answers.set('membership', { isManaged: false, hosts: [], needsServiceAddress: [], invitations: [] });
   const [commands, peers] = [makeCommands(asked, answers, setup), makePeers(asked, answers, setup)];
   const prompts = setup.prompts ?? NO_PROMPTS;

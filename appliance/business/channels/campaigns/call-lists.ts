@@ -7,6 +7,7 @@ import type { CallerScope } from '../../base/model/roles.js';
 import { businessErrors } from '../../errors.js';
 import { readClinicMap } from '../../patients/access/clinic-map.js';
 import { mayServe } from '../../patients/access/model/clinic-scope.js';
+import { setOptOut } from '../sms/opt-outs.js';
 import { writeAnswer } from './appointment-reminders.js';
 import { isQuiet, screen } from './campaign-dispatcher.js';
 import { withTextsFor, writeText } from './campaign-messages.js';
@@ -90,7 +91,7 @@ export async function finishTask(
   parts: CampaignParts,
   request: Params<'finishCallTask'>,
 ): Promise<ResultOf<CampaignsContract['finishCallTask']>> {
-  const { campaigns, recipients, sms, nowWallMs } = parts;
+  const { campaigns, recipients, nowWallMs } = parts;
   const { result, agent, callId = null } = request;
   const recipient = await getReserved(parts, request);
   const { settings } = await campaigns.get(recipient.campaignId);
@@ -109,7 +110,7 @@ export async function finishTask(
   if ((result === 'confirmed' || result === 'declined') && settings.asksAnswer !== true)
     throw businessErrors.BUSINESS_BAD_PARAM({ field: 'result', expected: 'a result other than an answer' });
   if (result === 'doNotContact' && callId !== null)
-    await sms.panel.setSmsOptOut({ number: recipient.content.number, isOptedOut: true, by: agent });
+    await setOptOut(parts, { number: recipient.content.number, isOptedOut: true, by: agent });
   const isAgentsWord = callId === null && result !== undefined && SPOKEN_RESULTS.includes(result);
   const decided = decide();
   if (isAgentsWord) await openPatientTicket(parts, 'agentsWord', decided, request.supervisor);

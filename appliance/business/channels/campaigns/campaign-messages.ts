@@ -8,7 +8,7 @@ import type { SpeechSegment, ValueSegment } from '#cluster/rules/speech/model/sp
 import { valueWords } from '#cluster/rules/speech/model/value-words.js';
 import type { Timestamps } from '../../base/hl7/timestamp.js';
 import { present } from '../../patients/his/records.js';
-import { SPEECH_CHARACTERS_MAX } from '../dialer/feature.js';
+import { SPEECH_CHARACTERS_MAX } from '../dialer/outbound-calls.js';
 import { draftSms, type SmsDraft } from '../sms/model/sms-draft.js';
 import { variablesOf } from './campaign-rules.js';
 import type { Content } from './recipient-store.js';
@@ -25,6 +25,7 @@ const OPT_OUT_HINT = /(?:退订请?回复?TD?|拒收请回复R)?$/;
 const LINK = /:\/\/|www\.|[a-z\d]\.(?:[a-z]{2,}\/|(?:com|cn|net|org|top|cc|xyz|vip)\b)/i;
 /** Longer than a list of rooms such as `1201-1203`, unless it has no separator. */
 const PHONE_NUMBER = /\d{7,}|\d(?:[ -]?\d){9,}/g;
+const SAMPLE_NUMBER = '+8613800138000';
 const SAMPLE = {
   name: '张三',
   date: '2027-03-15',
@@ -112,6 +113,10 @@ function smsTemplateOf({ smsText = '', asksAnswer = false }: CampaignSettings): 
 export function planSms(settings: CampaignSettings, number: string, values: Values): SmsDraft {
   const text = writeText(smsTemplateOf(settings), values);
   return draftSms(number, { ...written(values), text }, settings.templateId);
+}
+
+export function sampleSms(settings: CampaignSettings): SmsDraft {
+  return planSms(settings, SAMPLE_NUMBER, sampleValues(settings));
 }
 
 export function callTemplateOf({ callText = '', asksAnswer = false }: CampaignSettings): string {

@@ -1,13 +1,7 @@
 /** The table of campaigns, and the counts of their recipients. */
 import { nowOf } from '#cluster/base/clock.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
-import type {
-  Campaign,
-  CampaignProgress,
-  CampaignSettings,
-  CancelledSession,
-  Selection,
-} from '#cluster/contracts/campaigns.js';
+import type { CampaignSettings, CancelledSession } from '#cluster/contracts/campaigns.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import { isProven, prove, type ProvenRow } from '#cluster/store/proofs.js';
@@ -16,6 +10,7 @@ import type { DataContext } from '../../base/context.js';
 import { businessErrors } from '../../errors.js';
 import { validMsOf } from './campaign-rules.js';
 import { followsHis } from './model/settings.js';
+import type { Campaign, CampaignProgress, Selection } from './schemas.js';
 
 export interface StoredCampaign extends Campaign {
   /** `afterRef` is the last patient that the selection has examined. */

@@ -5,8 +5,6 @@ import { isOperatingError } from '#cluster/base/errors.js';
 import { batchesOf } from '#cluster/base/lists.js';
 import {
   CAMPAIGNS_CONTRACT,
-  type CampaignDetail,
-  type CampaignProgress,
   type CampaignsContract,
   type CampaignSettings,
 } from '#cluster/contracts/campaigns.js';
@@ -21,11 +19,11 @@ import { businessErrors } from '../../errors.js';
 import type { PlanReply } from '../inbox/replies-port.js';
 import { AppointmentReminders } from './appointment-reminders.js';
 import { dialTask, finishTask, listCallLists, takeTask } from './call-lists.js';
-import { dispatch, isQuiet, settleNews } from './campaign-dispatcher.js';
-import { callTemplateOf, findSpeech, planSms, sampleValues, writeText } from './campaign-messages.js';
+import { dispatch, settleNews } from './campaign-dispatcher.js';
+import { findSpeech, sampleSms, sampleValues } from './campaign-messages.js';
 import type { CampaignParts, CampaignServices } from './campaign-parts.js';
 import { checkSettings, CLINIC_FIX, findPatientNumber, invalid } from './campaign-rules.js';
-import { CampaignStore, type StoredCampaign } from './campaign-store.js';
+import { CampaignStore } from './campaign-store.js';
 import { ClinicCancellations } from './clinic/clinic-cancellations.js';
 import { checkOutbox } from './contact-check.js';
 import { keepHouse } from './housekeeping.js';
@@ -43,7 +41,6 @@ const ROUND_PAUSE_MS = 1000;
 /** Another node continues a selection that has made no progress for this long. */
 const SELECTION_STALLED_MS = 15_000;
 const IMPORT_BATCH = 1000;
-const SAMPLE_NUMBER = '+8613800138000';
 const SURVEY = `SELECT EXISTS (SELECT 1 FROM campaigns) AS is_used,
   EXISTS (SELECT 1 FROM campaigns WHERE state IN ('preparing', 'running', 'paused'))
     OR EXISTS (SELECT 1 FROM campaign_recipients WHERE news IS NOT NULL) AS is_active`;
@@ -118,14 +115,8 @@ export class CampaignsFeature implements Feature {
   }
 
   get panel(): Handlers<CampaignsContract> {
-    const { campaigns, recipients, getNumberPlan } = this.#parts;
+    const { recipients, getNumberPlan } = this.#parts;
     return {
-      campaigns: async () => {
-        const recent = await campaigns.listRecent();
-        const countsOf = await campaigns.readCounts(recent.map(({ id }) => id));
-        return { campaigns: recent.map((campaign) => this.#progressOf(campaign, countsOf)) };
-      },
-      campaign: ({ id }) => this.#describe(id),
       createCampaign: async (request) => ({ id: await this.#create(request) }),
       editCampaign: (request) => this.#edit(request).then(() => DONE),
       controlCampaign: (request) => this.#control(request).then(() => DONE),
@@ -193,35 +184,10 @@ export class CampaignsFeature implements Feature {
       else if (campaign.settings.kind === 'clinic') await this.#clinics.enrol(campaign);
   }
 
-  #progressOf(
-    campaign: StoredCampaign,
-    countsOf: (id: string) => CampaignProgress['counts'],
-  ): CampaignProgress {
-    return {
-      ...campaign,
-      isQuiet: isQuiet(this.#parts, campaign.settings),
-      counts: countsOf(campaign.id),
-    };
-  }
-
-  async #describe(id: string): Promise<CampaignDetail> {
-    const { campaigns, recipients } = this.#parts;
-    const campaign = await campaigns.get(id);
-    const { settings, state } = campaign;
-    const { channels } = settings;
-    const spoken = channels.includes('call') ? callTemplateOf(settings) : settings.callText;
-    return {
-      ...this.#progressOf(campaign, await campaigns.readCounts([id])),
-      smsPreview: channels.includes('sms') ? await this.#previewSms(settings).catch(() => null) : null,
-      callPreview: channels.some((one) => one !== 'sms') ? writeText(spoken, sampleValues(settings)) : null,
-      doNotContact: state === 'draft' ? await recipients.countDoNotContact(id) : 0,
-    };
-  }
-
   /** @throws SMS_DISABLED, CAMPAIGN_INVALID */
-  async #previewSms(settings: CampaignSettings): Promise<string> {
+  async #checkSms(settings: CampaignSettings): Promise<void> {
     try {
-      return await this.#parts.sms.preview(planSms(settings, SAMPLE_NUMBER, sampleValues(settings)));
+      await this.#parts.sms.preview(sampleSms(settings));
     } catch (error) {
       if (!isOperatingError(error, 'SMS_INVALID')) throw error;
       const { field } = error.details;
@@ -237,7 +203,7 @@ export class CampaignsFeature implements Feature {
   /** @throws SMS_DISABLED, CAMPAIGN_INVALID */
   async #check(settings: CampaignSettings): Promise<void> {
     checkSettings(settings);
-    if (settings.channels.includes('sms')) await this.#previewSms(settings);
+    if (settings.channels.includes('sms')) await this.#checkSms(settings);
     if (settings.channels.includes('call') && findSpeech(settings, sampleValues(settings)) === undefined)
       throw invalid('callText', 'Shorten the text, which is too long to be spoken with its values.');
   }

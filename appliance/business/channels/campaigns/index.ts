@@ -1,4 +1,5 @@
 /** The campaign service, as admin uses it. */
+export { readCampaign, readCampaigns } from './read-campaigns.js';
 export {
   controlCampaign,
   createCampaign,

@@ -11,9 +11,9 @@ import { LISTED } from '#cluster/store/store.js';
 import type { CampaignChannel, RecipientResult, RecipientState } from '#cluster/schema/campaign-states.js';
 import type { SmsState } from '#cluster/schema/sms-states.js';
 import { isMobileNumber } from '#cluster/rules/sms/model/sms-text.js';
-import type { FeatureContext } from '../../base/feature.js';
+import type { DataContext } from '../../base/context.js';
 import { WITHDRAWN } from '../../base/send-check.js';
-import type { AppointmentLink } from '../../patients/access/outreach-index.js';
+import type { AppointmentLink } from '../../patients/access/schemas.js';
 import type { Values } from './campaign-messages.js';
 
 /** The encrypted part of a recipient. Pass it through `findCurrent` before telling a patient anything. */
@@ -144,9 +144,9 @@ function findObstacle(number: string, channel: CampaignChannel): RecipientResult
 const idOf = ({ key }: Contact, channel: string | undefined): string => `${key}.${channel ?? ''}`;
 
 export class RecipientStore {
-  readonly #context: FeatureContext;
+  readonly #context: DataContext;
 
-  constructor(context: FeatureContext) {
+  constructor(context: DataContext) {
     this.#context = context;
   }
 

@@ -6,13 +6,7 @@ import { decodeText } from '#cluster/base/decode-text.js';
 import { sum } from '#cluster/base/lists.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
-import type {
-  CampaignDetail,
-  CampaignProgress,
-  CampaignsContract,
-  CampaignSettings,
-  RecipientEntry,
-} from '#cluster/contracts/campaigns.js';
+import type { CampaignsContract, CampaignSettings, RecipientEntry } from '#cluster/contracts/campaigns.js';
 import { readCsv } from '#cluster/tabular/read-csv.js';
 import { openSheet, timeCell, type Column, type Pages, type SheetWriter } from '#cluster/tabular/sheet.js';
 import { LIST_COLUMNS } from '#cluster/schema/campaign-states.js';
@@ -32,6 +26,8 @@ import { needsSecondPerson, type Reach } from '../../patients/access/model/reach
 import type { ClinicMap } from '../../patients/access/schemas.js';
 import { applyEdit, followsHis, outreachOf } from './model/settings.js';
 import { hasFreeText } from './model/wording.js';
+import { readCampaign, readCampaigns } from './read-campaigns.js';
+import type { CampaignDetail, CampaignProgress } from './schemas.js';
 
 const LIST_ROWS_MAX = 10_000;
 const REPORT_ROWS = { page: 2000, max: 100_000 };
@@ -63,7 +59,7 @@ function isVisible(actor: Actor, { settings: { departmentId } }: CampaignProgres
 }
 
 export async function listCampaigns(context: ServiceContext, actor: Actor) {
-  const [{ campaigns }, map] = await Promise.all([context.business('campaigns'), readClinicMap(context)]);
+  const [campaigns, map] = await Promise.all([readCampaigns(context), readClinicMap(context)]);
   return campaigns
     .filter((one) => isVisible(actor, one))
     .map((one) => ({
@@ -74,11 +70,11 @@ export async function listCampaigns(context: ServiceContext, actor: Actor) {
 
 /** @throws PANEL_NOT_FOUND for another department's campaign. */
 export async function getCampaign(
-  { business }: ServiceContext,
+  context: ServiceContext,
   actor: Actor,
   id: string,
 ): Promise<CampaignDetail> {
-  const campaign = await business('campaign', { id });
+  const campaign = await readCampaign(context, id);
   if (!isVisible(actor, campaign)) throw requestErrors.PANEL_NOT_FOUND({ what: 'campaign', id });
   return campaign;
 }

@@ -2,11 +2,10 @@
 import { isIPv4 } from 'node:net';
 import { CONVERSATION_DAYS_DEFAULT } from '#cluster/store/tables/conversations.js';
 import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
-import { ProvenSettings } from '#cluster/store/config/proven-settings.js';
 import type { ChatSettings } from '#cluster/schema/chat.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
-import type { DataContext } from '../../base/context.js';
-import { StoredSettings } from '../../base/stored-settings.js';
+import type { BusinessClientContext, DataContext } from '../../base/context.js';
+import { announceSettings, StoredSettings, type SettingsEdit } from '../../base/stored-settings.js';
 import { businessErrors } from '../../errors.js';
 
 interface ActiveSettings {
@@ -59,8 +58,8 @@ function normalise(settings: ChatSettings): ChatSettings {
 }
 
 export class ChatSettingsStore extends StoredSettings<ActiveSettings> {
-  constructor({ store, dataKey }: DataContext) {
-    super(new ProvenSettings(store.configVersions, dataKey), KIND, { version: 0, settings: INITIAL });
+  constructor(context: DataContext) {
+    super(context, KIND, { version: 0, settings: INITIAL });
   }
 
   /** @throws CONFIG_INVALID, CHAT_SETTINGS_CHANGED */
@@ -78,4 +77,20 @@ export class ChatSettingsStore extends StoredSettings<ActiveSettings> {
   protected parse({ version, json }: StoredConfig): ActiveSettings {
     return { version, settings: JSON.parse(json) as ChatSettings };
   }
+}
+
+/** `version` is 0 until the settings are saved for the first time. */
+export async function readChatSettings(context: DataContext): Promise<ActiveSettings> {
+  const stored = new ChatSettingsStore(context);
+  await stored.readAtLeader();
+  return stored.active;
+}
+
+/** @throws CONFIG_INVALID, CHAT_SETTINGS_CHANGED */
+export async function saveChatSettings(
+  context: BusinessClientContext,
+  { settings, version, by }: SettingsEdit<ChatSettings>,
+): Promise<void> {
+  await new ChatSettingsStore(context).put(settings, version, by);
+  await announceSettings(context);
 }

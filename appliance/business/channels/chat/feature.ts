@@ -1,24 +1,19 @@
 /** Web chat: the public listener's methods, the settings, and the upkeep of conversations (docs/developer/chat.md). */
 import { nowOf } from '#cluster/base/clock.js';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
-import {
-  CHAT_CONTRACT,
-  CHAT_WIDGET_CONTRACT,
-  type ChatContract,
-  type ChatStatus,
-} from '#cluster/contracts/chat.js';
+import { CHAT_WIDGET_CONTRACT, type ChatStatus } from '#cluster/contracts/chat.js';
 import { DONE, type Handlers } from '#cluster/base/contract.js';
 import { LISTED } from '#cluster/store/store.js';
 import { planEndConversation } from '../conversations/conversation-rows.js';
 import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import type { ChatSettings } from '#cluster/schema/chat.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import { businessErrors } from '../../errors.js';
 import type { SelfService } from '../../patients/access/self-service.js';
 import type { OneTimeCodes } from '../sms/one-time-codes.js';
 import { Bot } from './bot.js';
 import { ChatSettingsStore } from './chat-settings.js';
+import { countOpenChats } from './count-chats.js';
 import { conversationIdOf, PatientChats, type PatientChatsParts } from './patient-chats.js';
 import { PublicArticles } from './public-articles.js';
 
@@ -37,7 +32,6 @@ export class ChatFeature implements Feature {
   readonly #context: FeatureContext;
   readonly #parts: Parts;
   readonly #settings: ChatSettingsStore;
-  readonly #articles: PublicArticles;
   readonly #bot: Bot;
   readonly #chats: PatientChats;
   #listenerMs: number;
@@ -47,17 +41,13 @@ export class ChatFeature implements Feature {
     this.#context = context;
     this.#parts = parts;
     this.#settings = new ChatSettingsStore(context);
-    this.#articles = new PublicArticles(context);
-    this.#bot = new Bot(context, { ...parts, articles: this.#articles });
+    this.#bot = new Bot(context, { ...parts, articles: new PublicArticles(context) });
     this.#chats = new PatientChats(context, { ...parts, settings: this.#settings, bot: this.#bot });
     this.#listenerMs = context.clock.monotonicMs();
   }
 
   get rpc(): FeatureRpc {
-    return {
-      panel: serve(CHAT_CONTRACT, this.panel),
-      public: serve(CHAT_WIDGET_CONTRACT, this.publicMethods),
-    };
+    return { public: serve(CHAT_WIDGET_CONTRACT, this.publicMethods) };
   }
 
   get jobs(): readonly Job[] {
@@ -81,22 +71,6 @@ export class ChatFeature implements Feature {
   get alarms(): BusinessStatus['alarms'] {
     const isMissed = this.#settings.active.settings.isEnabled && !this.statusFields.chat.isListening;
     return isMissed ? [{ code: 'publicListenerDown', detail: '' }] : [];
-  }
-
-  get panel(): Handlers<ChatContract> {
-    const store = this.#settings;
-    return {
-      chatSettings: async () => {
-        await store.readAtLeader();
-        return store.active;
-      },
-      putChatSettings: ({ settings, version, by }) =>
-        store.put(settings as ChatSettings, version, by).then(() => DONE),
-      chatCounts: async () => ({
-        openChats: await this.#chats.countOpen(),
-        publicArticles: await this.#articles.count(),
-      }),
-    };
   }
 
   get publicMethods(): Handlers<typeof CHAT_WIDGET_CONTRACT> {
@@ -129,6 +103,10 @@ export class ChatFeature implements Feature {
     };
   }
 
+  reloadSettings(): Promise<void> {
+    return this.#settings.readAtLeader();
+  }
+
   /** While chats are open, stores which browsers are still there, and ends the chats that were left with the bot. */
   async #notePresence(): Promise<number> {
     const nowWallMs = nowOf(this.#context.clock);
@@ -142,7 +120,7 @@ export class ChatFeature implements Feature {
       ]);
     seen.clear();
     if (statements.length > 0) await this.#parts.conversations.write(statements);
-    return (await this.#chats.countOpen()) > 0 ? AGAIN : IDLE;
+    return (await countOpenChats(this.#context)) > 0 ? AGAIN : IDLE;
   }
 
   /** @throws CHAT_UNAVAILABLE */

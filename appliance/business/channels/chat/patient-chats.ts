@@ -21,6 +21,7 @@ import { businessErrors } from '../../errors.js';
 import type { OneTimeCodes } from '../sms/one-time-codes.js';
 import { IDLE, maskProof, type Bot, type BotState } from './bot.js';
 import type { ChatSettingsStore } from './chat-settings.js';
+import { countOpenChats } from './count-chats.js';
 
 /** The queue's side of a chat. Each method is safe to repeat. */
 export interface ChatQueue {
@@ -74,8 +75,6 @@ const NO_CHAT: ChatView = { state: 'new', revision: 0, callback: null, kept: 0, 
 const PROGRESS = `SELECT ${CONVERSATION_COLUMNS}, bot, COUNT(m.id) AS message_count, SUM(m.id = ?) AS is_stored,
   SUM(m.id = ?) AS is_answered FROM conversations LEFT JOIN conversation_messages m ON conversation_id = conversations.id
   WHERE conversations.id = ? GROUP BY conversations.id`;
-const OPEN_CHATS = `SELECT COUNT(*) AS count FROM conversations
-  WHERE state IN ('bot', 'queued', 'active') AND channel = 'chat'`;
 
 export function conversationIdOf(token: string): string {
   return sha256Of(`chat ${token}`).slice(0, 32);
@@ -93,11 +92,6 @@ export class PatientChats {
     this.#context = context;
     this.#parts = parts;
     this.#shedder = new LoadShedder(context.clock, LANES);
-  }
-
-  async countOpen(): Promise<number> {
-    const [row] = await this.#context.store.readReplica([OPEN_CHATS]);
-    return Number(row?.['count']);
   }
 
   /** Handles one message of a conversation at a time, so that parallel requests gain no guesses at a code. */
@@ -207,7 +201,7 @@ export class PatientChats {
     if (progress?.conversation.state === 'ended') return 'ended';
     if (progress !== undefined) return progress.messageCount >= MESSAGES_MAX ? 'tooLong' : undefined;
     if (!isEnabled) return 'disabled';
-    return request.mayOpen && (await this.countOpen()) < openChatsMax
+    return request.mayOpen && (await countOpenChats(this.#context)) < openChatsMax
       ? undefined
       : this.#findRefusalWhenFull(request);
   }

@@ -3,7 +3,7 @@ import { dayOf } from '#cluster/base/calendar.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { textOfHtml } from '#cluster/rules/knowledge/model/article-text.js';
 import { matchSubject } from '#cluster/rules/knowledge/model/search-terms.js';
-import type { FeatureContext } from '../../base/feature.js';
+import type { DataContext } from '../../base/context.js';
 
 export interface PublicArticle {
   readonly id: string;
@@ -35,9 +35,9 @@ function plainTextOf(html: string): string {
 }
 
 export class PublicArticles {
-  readonly #context: FeatureContext;
+  readonly #context: DataContext;
 
-  constructor(context: FeatureContext) {
+  constructor(context: DataContext) {
     this.#context = context;
   }
 

@@ -5,7 +5,6 @@
  */
 import { nowOf } from '#cluster/base/clock.js';
 import type { Handlers, ParamsOf, ResultOf } from '#cluster/base/contract.js';
-import { sha256Of } from '#cluster/base/sha256.js';
 import {
   DIALER_CONTRACT,
   OUTBOUND_PURPOSES,
@@ -13,7 +12,6 @@ import {
   type OutboundCall,
   type OutboundContent,
   type OutboundPurpose,
-  type OutboundState,
 } from '#cluster/contracts/dialer.js';
 import type { CountedContact } from '#cluster/contracts/sms.js';
 import { claimDue, planExpiry, type AtMostOnce } from '#cluster/store/claim.js';
@@ -25,6 +23,7 @@ import { valueWords } from '#cluster/rules/speech/model/value-words.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import type { SendCheck } from '../../base/send-check.js';
 import { businessErrors } from '../../errors.js';
+import { outboundIdOf, SPEECH_CHARACTERS_MAX } from './outbound-calls.js';
 
 interface Counted {
   readonly contact?: CountedContact | undefined;
@@ -38,20 +37,10 @@ export interface OutboundRequest {
   readonly calls: readonly (OutboundContent & Counted & { readonly key: string })[];
 }
 
-export interface OutboundResult {
-  readonly state: OutboundState;
-  readonly pressedKey: string | null;
-  /** The ID of the CDR. */
-  readonly callId: string | null;
-  /** Why the call failed. Contains no patient data. */
-  readonly problem: string | null;
-}
-
 type ClaimMethod = DialerContract['claimOutboundCalls'];
 
 const SEALED = 'outbound_calls.sealed';
 const QUEUED_AT_ONCE_MAX = 500;
-export const SPEECH_CHARACTERS_MAX = 300;
 /** Longer than the ringing and two readings of the longest message. */
 const CLAIM_MS = 300_000;
 
@@ -69,11 +58,6 @@ const BACKLOG = `SELECT MIN(iif(state = 'waiting', priority, NULL)) AS priority,
     MIN(iif(state = 'waiting', expires_wall_ms, ${WORK.expiry})) AS expiry
   FROM outbound_calls WHERE state IN ('waiting', 'calling')`;
 const SURGE_PRIORITY = OUTBOUND_PURPOSES.indexOf('surge');
-
-/** Returns the ID of the call with this idempotency key. */
-export function outboundIdOf(key: string): string {
-  return sha256Of(key).slice(0, 32);
-}
 
 /** @throws BUSINESS_BAD_PARAM */
 function checkRequest({ calls }: OutboundRequest): void {
@@ -156,14 +140,6 @@ export class DialerFeature implements Feature {
   cancel(ids: readonly string[]): Promise<void> {
     const sql = `UPDATE outbound_calls SET state = 'cancelled' WHERE id IN ${LISTED} AND +state = 'waiting'`;
     return this.#context.store.write([[sql, JSON.stringify(ids)]]);
-  }
-
-  /** @returns The results of the calls that exist, keyed by ID. */
-  async readResults(ids: readonly string[]): Promise<ReadonlyMap<string, OutboundResult>> {
-    const sql = `SELECT id, state, pressed_key AS pressedKey, call_id AS callId, problem FROM outbound_calls WHERE id IN ${LISTED}`;
-    const { store } = this.#context;
-    const rows = await store.readLatest<OutboundResult & { id: string }>([sql, JSON.stringify(ids)]);
-    return new Map(rows.map(({ id, ...result }) => [id, result]));
   }
 
   async #readBacklog(): Promise<number> {

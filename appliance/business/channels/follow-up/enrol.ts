@@ -4,7 +4,7 @@ import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import { readClinicMap } from '../../patients/access/clinic-map.js';
 import { RecipientStore } from '../campaigns/recipient-store.js';
-import { SEALED } from '../sms/sms-outbox.js';
+import { SEALED } from '../sms/sms-rows.js';
 import { planEnd, retryIfChanged } from './contact-store.js';
 import type { FollowedPatient } from './followed-patients.js';
 import { isFinal } from './model/codes.js';

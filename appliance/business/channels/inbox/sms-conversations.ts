@@ -19,7 +19,7 @@ import type { Conversations } from '../conversations/feature.js';
 import { draftSms } from '../sms/model/sms-draft.js';
 import { findOptOut } from '../sms/opt-out-replies.js';
 import { hideConsentLinks } from '../sms/sms-history.js';
-import { SEALED } from '../sms/sms-outbox.js';
+import { SEALED } from '../sms/sms-rows.js';
 import { planQueue, type QueueContext } from './plan-queue.js';
 import {
   ADVICE_VALID_MS,

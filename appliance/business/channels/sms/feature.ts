@@ -3,16 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { createSerialQueue } from '#cluster/base/serial-queue.js';
-import {
-  fillVariables,
-  isMobileNumber,
-  listVariables,
-  RECIPIENTS_PER_USER,
-  SMS_PARTS_MAX,
-  splitSms,
-  withSignature,
-} from '#cluster/rules/sms/model/sms-text.js';
-import { normaliseNumber } from '#cluster/base/telephone-number.js';
+import { isMobileNumber, RECIPIENTS_PER_USER } from '#cluster/rules/sms/model/sms-text.js';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
 import { DONE, type Handlers, type ParamsOf, type ResultOf } from '#cluster/base/contract.js';
 import { SMS_CONTRACT, type SmsContract, type SmsStatus } from '#cluster/contracts/sms.js';
@@ -24,16 +15,16 @@ import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../..
 import { NumberPlanSource } from '../../base/number-plan-source.js';
 import type { SendCheck } from '../../base/send-check.js';
 import { businessErrors } from '../../errors.js';
+import { composeText, findNumber, getMobileNumber, invalid } from './compose-sms.js';
 import { findCallbackStatus } from './gateways/http-gateway.js';
-import type { SmsContent } from './gateways/sms-gateway.js';
 import { isFreeText } from './model/free-text.js';
-import { draftSms, type SmsDraft } from './model/sms-draft.js';
+import { draftSms, type SmsContent, type SmsDraft } from './model/sms-draft.js';
 import { makeReportLink } from './report-link.js';
 import { SmsCallbacks } from './sms-callbacks.js';
-import { countMessages, getText, listMessages, listOptOuts } from './sms-history.js';
-import { idOf, smsIdOf, SmsInbox } from './sms-inbox.js';
+import { SmsInbox } from './sms-inbox.js';
 import { SmsOutbox, type Backlog, type OutgoingSms } from './sms-outbox.js';
 import { applyReceipts, hasDueReceipts, readNextReceiptWallMs } from './sms-receipts.js';
+import { idOf, smsIdOf } from './sms-rows.js';
 import { isReachable, SmsSender, type Link } from './sms-sender.js';
 import { SmsSettingsStore, TEXT_TEMPLATE } from './sms-settings.js';
 
@@ -42,14 +33,6 @@ const DOWN_ALARM_MS = 60_000;
 const REPORT_LINK_MINUTES = 30;
 /** Lets the receipts of a broadcast share a commit. */
 const RECEIPT_PAUSE_MS = 100;
-
-function invalid(field: string, fix: string): Error {
-  return businessErrors.SMS_INVALID({
-    field,
-    fix,
-    problems: [{ path: field, problem: 'is missing or invalid', fix }],
-  });
-}
 
 export class SmsFeature implements Feature {
   readonly #context: FeatureContext;
@@ -147,44 +130,12 @@ export class SmsFeature implements Feature {
   }
 
   get panel(): Handlers<SmsContract> {
-    const [settings, context] = [this.#settings, this.#context];
     return {
-      smsSettings: async () => {
-        await settings.refresh();
-        return settings.view;
-      },
-      checkSmsSettings: async ({ settings: input, version }) => ({
-        newDestination: await settings.findNewDestination(input as SmsSettings, version),
-      }),
-      putSmsSettings: async ({ settings: input, version, by }) => {
-        await this.#numberPlan.load();
-        await settings.put(input as SmsSettings, version, by, this.#numberPlan.current?.countryCode);
-        void this.#connector.run();
-        return DONE;
-      },
       queueSms: async (request) => ({
         // One at a time, so that an author's parallel requests cannot pass the limit together.
         ids: await (request.author ? this.#inTurn(() => this.queue(request)) : this.queue(request)),
       }),
       sendSmsNow: (request) => this.#sendNow(request),
-      cancelSms: ({ ids }) => this.#outbox.cancel(ids).then(() => DONE),
-      smsMessages: async ({ number, ...filter }) => ({
-        entries: await listMessages(
-          context,
-          number === undefined ? filter : { ...filter, number: this.#getNumber(number) },
-        ),
-      }),
-      smsCounts: ({ sinceWallMs }) => countMessages(context, sinceWallMs),
-      smsText: async ({ id }) => ({ text: await getText(context, id) }),
-      smsOptOuts: async ({ number }) => ({
-        entries: await listOptOuts(context, number && (await this.#getAnyNumber(number))),
-      }),
-      setSmsOptOut: async ({ number, isOptedOut, by }) => {
-        await this.#inbox.setOptOut(await this.#getAnyNumber(number), isOptedOut, by);
-        return DONE;
-      },
-      addSmsCallbackToken: async ({ by }) => ({ token: await settings.addToken(by) }),
-      retireSmsCallbackTokens: ({ by }) => settings.retireEarlierTokens(by).then(() => DONE),
       smsCallback: (callback) => this.#storeCallback(callback).then(() => DONE),
     };
   }
@@ -279,6 +230,11 @@ export class SmsFeature implements Feature {
     return row?.['state'] === 'limited' ? 'refused' : 'done';
   }
 
+  async reloadSettings(): Promise<void> {
+    await Promise.all([this.#settings.readAtLeader(), this.#numberPlan.load()]);
+    void this.#connector.run();
+  }
+
   checkConnections(): void {
     if (this.status.health !== 'down') this.#lastWorkedMs = this.#context.clock.monotonicMs();
     // A gateway that is being replaced first finishes its batch, which can take a minute.
@@ -323,51 +279,14 @@ export class SmsFeature implements Feature {
     return link;
   }
 
-  /** Gateways write the country code without a plus. */
   #findNumber(written: string): string | undefined {
-    const plan = this.#numberPlan.current;
-    if (plan === undefined) return undefined;
-    const hasCode = written.startsWith(plan.countryCode) && written.length >= plan.countryCode.length + 10;
-    const number = normaliseNumber(hasCode ? `+${written}` : written.trim(), plan);
-    return number?.startsWith('+') === true ? number : undefined;
+    return findNumber(this.#numberPlan.current, written);
   }
 
   /** @throws SMS_INVALID */
-  #getNumber(written: string): string {
-    const number = this.#findNumber(written);
-    if (number === undefined || !isMobileNumber(number))
-      throw invalid('number', 'Enter a whole mobile number.');
-    return number;
-  }
-
-  /** The opt-outs also apply to the calls of campaigns, so they include landlines. @throws SMS_INVALID */
-  async #getAnyNumber(written: string): Promise<string> {
-    await this.#numberPlan.load();
-    const number = this.#findNumber(written);
-    if (number === undefined || /^\+86(?!1[3-9]\d{9}$|10\d{8}$|[2-9]\d{9,10}$)/.test(number))
-      throw invalid('number', 'Enter a whole mobile or landline number.');
-    return number;
-  }
-
-  /** @throws SMS_INVALID */
-  #compose(
-    { number, templateId = TEXT_TEMPLATE.id, values: given }: SmsDraft,
-    settings: SmsSettings,
-  ): SmsContent {
-    const templates: SmsSettings['templates'] = [...settings.templates, TEXT_TEMPLATE];
-    const template = templates.find(({ id }) => id === templateId);
-    if (template === undefined) throw invalid('templateId', 'Choose an existing template.');
-    const values = Object.fromEntries(
-      listVariables(template.text).map((name) => {
-        const value = given.find((one) => one.name === name)?.value ?? '';
-        if (value === '') throw invalid(`values.${name}`, 'Give a value for each variable of the template.');
-        return [name, value];
-      }),
-    );
-    const text = withSignature(fillVariables(template.text, values), settings.signature);
-    if (splitSms(text).length > SMS_PARTS_MAX)
-      throw invalid('values', 'Shorten the message to 670 characters.');
-    return { number: this.#getNumber(number), text, providerId: template.providerId, values };
+  #compose(draft: SmsDraft, settings: SmsSettings): SmsContent {
+    const content = composeText(draft, settings);
+    return { number: getMobileNumber(this.#numberPlan.current, draft.number), ...content };
   }
 
   /**

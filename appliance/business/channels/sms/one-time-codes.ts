@@ -8,7 +8,7 @@ import { NumberPlanSource } from '../../base/number-plan-source.js';
 import { CODE_VALID_MS, type CodeRequest, type CodesPort } from '../../base/sms-port.js';
 import type { SmsFeature } from './feature.js';
 import { draftSms } from './model/sms-draft.js';
-import { smsIdOf } from './sms-inbox.js';
+import { smsIdOf } from './sms-rows.js';
 
 type IsPatientsNumber = (number: string, asksHis: boolean) => Promise<boolean>;
 

@@ -6,7 +6,7 @@ import type { BusinessStatus } from '#cluster/contracts/business.js';
 import type { CallbackUse } from '#cluster/contracts/sms.js';
 import { createSourceList } from '../../base/source-list.js';
 import { businessErrors } from '../../errors.js';
-import { idOf } from './sms-inbox.js';
+import { idOf } from './sms-rows.js';
 import { listTokens, type ActiveSettings } from './sms-settings.js';
 
 export class SmsCallbacks {

@@ -1,24 +1,33 @@
-/** Reads the message history and the opt-out list. */
-import type { ParamsOf, ResultOf } from '#cluster/base/contract.js';
-import type { SmsContract, SmsEntry } from '#cluster/contracts/sms.js';
+/** The messages, as staff list, read and cancel them. */
 import { LISTED } from '#cluster/store/store.js';
 import { openGenuine } from '#cluster/store/data-key-port.js';
+import type { SmsState } from '#cluster/schema/sms-states.js';
 import type { DataContext } from '../../base/context.js';
+import { readNumberPlan } from '../../base/number-plan-source.js';
 import { businessErrors } from '../../errors.js';
-import type { SmsContent } from './gateways/sms-gateway.js';
-import { SEALED } from './sms-outbox.js';
+import { getMobileNumber } from './compose-sms.js';
+import type { SmsEntry } from './schemas.js';
+import { LIST_MAX, matchNumber, openContent } from './sms-rows.js';
 
-const LIST_MAX = 200;
+interface MessageFilter {
+  readonly state?: SmsState;
+  readonly number?: string;
+  readonly beforeWallMs?: number;
+}
 
 /** Anyone who has a consent link or a follow-up link can lock it, or use up the number's codes. */
 export const hideConsentLinks = (text: string): string => text.replaceAll(/\/([cf])\/[\w-]{22}/g, '/$1/***');
 
-/** @param filter Its number must be normalised. */
+/**
+ * Lists up to 200 messages, newest first.
+ * @throws SMS_INVALID
+ */
 export async function listMessages(
   context: DataContext,
-  filter: ParamsOf<SmsContract['smsMessages']>,
+  filter: MessageFilter = {},
 ): Promise<readonly SmsEntry[]> {
-  const { state = null, number, beforeWallMs = Number.MAX_SAFE_INTEGER } = filter;
+  const { state = null, beforeWallMs = Number.MAX_SAFE_INTEGER } = filter;
+  const number = filter.number && getMobileNumber(await readNumberPlan(context.store), filter.number);
   const [ofNumber, ...hashes] = matchNumber(context, number);
   const sql = `SELECT id, purpose, state, created_wall_ms AS createdWallMs, expires_wall_ms AS expiresWallMs, attempts,
         problem, sealed FROM sms_messages WHERE ${ofNumber} AND state = COALESCE(?, state) AND created_wall_ms < ?
@@ -26,46 +35,30 @@ export async function listMessages(
   const rows = await context.store.readLatest([sql, ...hashes, state, beforeWallMs, LIST_MAX]);
   return openGenuine(
     rows,
-    ({ sealed, ...entry }) => ({ ...entry, number: open(context, sealed).number }) as SmsEntry,
+    ({ sealed, ...entry }) => ({ ...entry, number: openContent(context, sealed).number }) as SmsEntry,
   );
 }
 
+/** Counts the messages since a time, by state. */
 export async function countMessages(
   context: DataContext,
   sinceWallMs: number,
-): Promise<ResultOf<SmsContract['smsCounts']>> {
+): Promise<Partial<Record<SmsState, number>>> {
   const sql = 'SELECT state, COUNT(*) AS count FROM sms_messages WHERE created_wall_ms >= ? GROUP BY +state';
   const rows = await context.store.readReplica([sql, sinceWallMs]);
   return Object.fromEntries(rows.map(({ state, count }) => [String(state), Number(count)]));
 }
 
 /** A one-time code is a credential, so it is never shown. @throws SMS_NOT_FOUND */
-export async function getText(context: DataContext, id: string): Promise<string> {
+export async function getMessageText(context: DataContext, id: string): Promise<string> {
   const [row] = await context.store.readLatest(['SELECT purpose, sealed FROM sms_messages WHERE id = ?', id]);
   if (row === undefined) throw businessErrors.SMS_NOT_FOUND();
-  const { text } = open(context, row['sealed']);
+  const { text } = openContent(context, row['sealed']);
   return row['purpose'] === 'code' ? text.replaceAll(/[A-Za-z\d]/g, '*') : hideConsentLinks(text);
 }
 
-export async function listOptOuts(
-  context: DataContext,
-  number: string | undefined,
-): Promise<ResultOf<SmsContract['smsOptOuts']>['entries']> {
-  const [ofNumber, ...hashes] = matchNumber(context, number);
-  const sql = `SELECT * FROM sms_opt_outs WHERE ${ofNumber} AND is_opted_out ORDER BY wall_ms DESC LIMIT ?`;
-  return (await context.store.readLatest([sql, ...hashes, LIST_MAX])).map((row) => ({
-    number: open(context, row['sealed']).number,
-    by: row['changed_by'] as string | null,
-    wallMs: Number(row['wall_ms']),
-  }));
-}
-
-/** Returns a condition and its parameters. */
-function matchNumber(context: DataContext, number: string | undefined): readonly [string, ...string[]] {
-  if (number === undefined) return ['TRUE'];
-  return [`number_hash IN ${LISTED}`, JSON.stringify(context.dataKey.hashes(number))];
-}
-
-function open(context: DataContext, sealed: unknown): SmsContent {
-  return JSON.parse(context.dataKey.decrypt(SEALED, String(sealed))) as SmsContent;
+/** Cancels those of the messages that are still waiting. */
+export function cancelMessages({ store }: DataContext, ids: readonly string[]): Promise<void> {
+  const sql = `UPDATE sms_messages SET state = 'cancelled' WHERE id IN ${LISTED} AND +state = 'waiting'`;
+  return store.write([[sql, JSON.stringify(ids)]]);
 }

@@ -1,17 +1,16 @@
-/** Stores replies, receipts and opt-outs. */
+/** Stores replies, with the opt-outs that they ask for, and receipts. */
 import { randomUUID } from 'node:crypto';
 import { nowOf } from '#cluster/base/clock.js';
 import { createSerialQueue } from '#cluster/base/serial-queue.js';
-import { sha256Of } from '#cluster/base/sha256.js';
 import { IDLE } from '#cluster/jobs/job.js';
-import { LISTED } from '#cluster/store/store.js';
 import { isMobileNumber } from '#cluster/rules/sms/model/sms-text.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { shorten, type InboundSink, type InboundSms } from './gateways/sms-gateway.js';
 import { findOptOut } from './opt-out-replies.js';
-import { OPTIONAL_PRIORITY, SEALED } from './sms-outbox.js';
+import { planOptOut } from './opt-outs.js';
 import { planReceipts, type Receipt } from './sms-receipts.js';
+import { idOf, SEALED } from './sms-rows.js';
 
 type Reply = Pick<InboundSms, 'from' | 'text'>;
 
@@ -28,14 +27,6 @@ const GAP = '…';
 
 const ADD = `INSERT INTO sms_messages (id, number_hash, state, created_wall_ms, sealed) VALUES (?, ?, 'received', ?, ?)
   ON CONFLICT (id) DO NOTHING`;
-const OPT_OUT = `INSERT OR REPLACE INTO sms_opt_outs (number_hash, is_opted_out, changed_by, wall_ms, sealed)
-  VALUES (?, ?, ?, ?, ?)`;
-const DROP_WAITING = `UPDATE sms_messages SET state = 'optedOut'
-  WHERE number_hash IN ${LISTED} AND +state = 'waiting' AND priority >= ?`;
-
-export const idOf = (key: string): string => sha256Of(key).slice(0, 32);
-/** Returns the ID of the outgoing message with this idempotency key. */
-export const smsIdOf = (key: string): string => idOf(`out ${key}`);
 
 export class SmsInbox implements InboundSink {
   onReceived: (() => void) | undefined;
@@ -92,11 +83,6 @@ export class SmsInbox implements InboundSink {
     return Number(oldest?.['wall_ms'] ?? IDLE) + PARTS_WAIT_MS;
   }
 
-  /** @param by Null for the patient's own reply. */
-  setOptOut(number: string, isOptedOut: boolean, by: string | null): Promise<void> {
-    return this.#write(this.#planOptOut(number, isOptedOut, by));
-  }
-
   /** Both nodes may join the same parts, so the ID is derived from them. */
   async #join(reference: string, partsMin: number): Promise<void> {
     const rows = await this.#context.store.read(['SELECT * FROM sms_parts WHERE reference = ?', reference]);
@@ -124,28 +110,8 @@ export class SmsInbox implements InboundSink {
     const isOptedOut = findOptOut(text)?.isOptedOut;
     return [
       [ADD, id, dataKey.hashes(number)[0] ?? '', nowOf(this.#context.clock), sealed],
-      ...(isOptedOut === undefined ? [] : this.#planOptOut(number, isOptedOut, null)),
+      ...(isOptedOut === undefined ? [] : planOptOut(this.#context, number, isOptedOut, null)),
     ];
-  }
-
-  #planOptOut(number: string, isOptedOut: boolean, by: string | null): readonly Statement[] {
-    const { dataKey } = this.#context;
-    const hashes = dataKey.hashes(number);
-    const sealed = dataKey.encrypt(SEALED, JSON.stringify({ number }));
-    const change: Statement = [
-      OPT_OUT,
-      hashes[0] ?? '',
-      Number(isOptedOut),
-      by,
-      nowOf(this.#context.clock),
-      sealed,
-    ];
-    // An entry under another data key must not outlive its replacement.
-    const changes = [
-      change,
-      ...hashes.slice(1).map((hash): Statement => ['DELETE FROM sms_opt_outs WHERE number_hash = ?', hash]),
-    ];
-    return isOptedOut ? [...changes, [DROP_WAITING, JSON.stringify(hashes), OPTIONAL_PRIORITY]] : changes;
   }
 
   #write(statements: readonly Statement[]): Promise<void> {

@@ -7,14 +7,15 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import type { CountedContact } from '#cluster/contracts/sms.js';
 import { claimDue, planExpiry, type AtMostOnce } from '#cluster/store/claim.js';
 import { IDLE } from '#cluster/jobs/job.js';
-import { LISTED } from '#cluster/store/store.js';
 import { SMS_PURPOSES, type SmsPurpose } from '#cluster/schema/sms-states.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { openGenuine } from '#cluster/store/data-key-port.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { SendBar } from '../../base/send-check.js';
-import type { SmsContent, SubmitResult } from './gateways/sms-gateway.js';
+import type { SubmitResult } from './gateways/sms-gateway.js';
 import { normaliseId } from './match-receipt.js';
+import type { SmsContent } from './model/sms-draft.js';
+import { OPTIONAL_PRIORITY, SEALED } from './sms-rows.js';
 
 export interface OutgoingSms {
   readonly id: string;
@@ -44,9 +45,6 @@ export interface Backlog {
   readonly dueWallMs: number;
 }
 
-export const SEALED = 'sms_messages.sealed';
-/** Messages of this priority and later ones are not sent to a number that has opted out. */
-export const OPTIONAL_PRIORITY = SMS_PURPOSES.indexOf('notice');
 /** The daily limit of a number guards these against abuse. Outreach has the patient's contact limit instead. */
 const LIMITED: readonly SmsPurpose[] = ['code', 'notice'];
 const CLAIM_MS = 120_000;
@@ -183,11 +181,6 @@ export class SmsOutbox {
 
   end({ token }: Claim, results: ReadonlyMap<string, SendResult>): Promise<void> {
     return this.#context.store.write(this.#planEnd(token, results));
-  }
-
-  cancel(ids: readonly string[]): Promise<void> {
-    const sql = `UPDATE sms_messages SET state = 'cancelled' WHERE id IN ${LISTED} AND +state = 'waiting'`;
-    return this.#context.store.write([[sql, JSON.stringify(ids)]]);
   }
 
   expire(): Promise<void> {

@@ -2,15 +2,14 @@
 import { randomBytes } from 'node:crypto';
 import { isCertificate } from '#cluster/base/ca-file.js';
 import { listVariables, RECIPIENTS_PER_USER } from '#cluster/rules/sms/model/sms-text.js';
-import type { SmsSettingsView } from '#cluster/contracts/sms.js';
 import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
-import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
 import type { SmsGatewaySettings, SmsSettings } from '#cluster/schema/sms.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
-import type { FeatureContext } from '../../base/feature.js';
+import type { DataContext } from '../../base/context.js';
 import { describeNewDestination, type Receiver } from '../../base/new-destination.js';
 import { StoredSettings } from '../../base/stored-settings.js';
 import { businessErrors } from '../../errors.js';
+import type { SmsSettingsView } from './schemas.js';
 
 const KIND = 'sms';
 
@@ -172,11 +171,11 @@ function findPortalProblems({ reportPortal = {}, templates }: SmsSettings): read
 }
 
 export class SmsSettingsStore extends StoredSettings<ActiveSettings> {
-  readonly #dataKey: FeatureContext['dataKey'];
+  readonly #dataKey: DataContext['dataKey'];
 
-  constructor({ store, dataKey }: FeatureContext) {
-    super(encryptedConfigVersions(store.configVersions, dataKey), KIND, INITIAL);
-    this.#dataKey = dataKey;
+  constructor(context: DataContext) {
+    super(context, KIND, INITIAL);
+    this.#dataKey = context.dataKey;
   }
 
   get view(): SmsSettingsView {

@@ -10,29 +10,22 @@ import {
   LOAD_CONTRACT,
   SURGE_CONTRACT,
   type LoadContract,
-  type Surge,
   type SurgeContract,
-  type SurgeStatus,
 } from '#cluster/contracts/surge.js';
 import { JobRunner, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import type { SurgePlan } from '#cluster/schema/surge.js';
 import { serve, type Feature, type FeatureRpc } from '../../base/feature.js';
 import { businessErrors } from '../../errors.js';
 import { decideSurge, followLoad, type LoadTrend } from './model/decide-surge.js';
-import { describeAgents, dismissAgents, summonAgents, type SurgeContext } from './reserve-agents.js';
+import { dismissAgents, summonAgents, type SurgeContext } from './reserve-agents.js';
+import type { Surge } from './schemas.js';
 import { SurgePlanStore } from './surge-plan-store.js';
-
-type SurgeRow = Surge & { readonly notified: 'none' | 'start' | 'end' };
+import { NEWEST, type SurgeRow } from './surge-status.js';
 
 /** Call control reports every 5 s. */
 const REPORT_VALID_MS = 20_000;
 const DECISION_PAUSE_MS = 2000;
-const LISTED_MAX = 20;
 
-const NEWEST = `SELECT id, cause, wait_seconds AS waitSeconds, trunk_percent AS trunkPercent, started_wall_ms AS startedWallMs,
-  until_wall_ms AS untilWallMs, ended_wall_ms AS endedWallMs, started_by AS startedBy, ended_by AS endedBy, notified
-  FROM surges ORDER BY started_wall_ms DESC LIMIT ?`;
 /** The last condition refuses an automatic start that was decided before the newest run was known. */
 const START = `INSERT INTO surges (id, cause, wait_seconds, trunk_percent, started_wall_ms, until_wall_ms, started_by)
   SELECT ?, ?, ?, ?, MAX(?, COALESCE((SELECT MAX(started_wall_ms) + 1 FROM surges), 0)), ?, ?
@@ -86,21 +79,8 @@ export class SurgeFeature implements Feature {
   }
 
   get panel(): Handlers<SurgeContract> {
-    const plans = this.#plans;
     return {
-      surgePlan: async () => {
-        await plans.refresh();
-        return plans.active;
-      },
-      putSurgePlan: async ({ plan, version, by }) => {
-        await plans.put(plan as SurgePlan, version, by);
-        // An agent who was added during a surge is notified too.
-        await this.#context.store.write([
-          ["UPDATE surges SET notified = 'none' WHERE ended_wall_ms IS NULL"],
-        ]);
-        return DONE;
-      },
-      surgeStatus: () => this.#readStatus(),
+      surgeLoad: () => ({ load: this.#recentTrend?.load ?? null }),
       startSurge: async ({ minutes, by }) => {
         const untilWallMs = nowOf(this.#context.clock) + minutes * 60_000;
         await this.#change([this.#planStart('manual', untilWallMs, by), [EXTEND, untilWallMs]]);
@@ -108,6 +88,10 @@ export class SurgeFeature implements Feature {
       },
       endSurge: ({ by }) => this.#change([[END, nowOf(this.#context.clock), by]]).then(() => DONE),
     };
+  }
+
+  reloadSettings(): Promise<void> {
+    return this.#plans.readAtLeader();
   }
 
   stop(): Promise<void> {
@@ -175,17 +159,5 @@ export class SurgeFeature implements Feature {
     if (notice === 'start') await summonAgents(this.#context, id, plan);
     else if (row.notified === 'start') await dismissAgents(this.#context, id, plan);
     await store.write([["UPDATE surges SET notified = ? WHERE id = ? AND notified <> 'end'", notice, id]]);
-  }
-
-  async #readStatus(): Promise<SurgeStatus> {
-    const rows = await this.#context.store.readLatest<SurgeRow>([NEWEST, LISTED_MAX]);
-    const surges = rows.map(({ notified, ...surge }) => surge);
-    const [newest] = surges;
-    return {
-      load: this.#recentTrend?.load ?? null,
-      surges,
-      agents:
-        newest === undefined ? [] : await describeAgents(this.#context, newest.id, this.#plans.active.plan),
-    };
   }
 }

@@ -1,26 +1,23 @@
 /** Notifies the reserve agents. Each message and call has a key, so both nodes may notify them, and repeatedly. */
 import { isOperatingError } from '#cluster/base/errors.js';
-import type { ReserveAgentStatus } from '#cluster/contracts/surge.js';
-import { LISTED } from '#cluster/store/store.js';
-import type { SmsState } from '#cluster/schema/sms-states.js';
 import type { ReserveAgent, SurgePlan } from '#cluster/schema/surge.js';
 import type { FeatureContext } from '../../base/feature.js';
-import { outboundIdOf, type DialerFeature } from '../dialer/feature.js';
+import type { DialerFeature } from '../dialer/feature.js';
+import { outboundIdOf } from '../dialer/outbound-calls.js';
 import type { SmsFeature } from '../sms/feature.js';
 import { draftSms } from '../sms/model/sms-draft.js';
-import { smsIdOf } from '../sms/sms-inbox.js';
+import { cancelMessages } from '../sms/sms-history.js';
+import { smsIdOf } from '../sms/sms-rows.js';
+import { keyOf, KEYS } from './model/notices.js';
 
 export interface SurgeContext extends FeatureContext {
-  readonly sms: Pick<SmsFeature, 'panel' | 'queue' | 'status'>;
-  readonly dialer: Pick<DialerFeature, 'cancel' | 'queue' | 'readResults'>;
+  readonly sms: Pick<SmsFeature, 'queue' | 'status'>;
+  readonly dialer: Pick<DialerFeature, 'cancel' | 'queue'>;
 }
 
 const VALID_MS = 30 * 60_000;
-const KEYS = { coming: '1', notComing: '2' };
 const QUESTION = '可以到岗请按一，不能到岗请按二。';
 const END_MESSAGE = '医院服务中心来电高峰已结束，尚未到岗的同事无需前来，谢谢。';
-
-const keyOf = (surgeId: string, { number }: ReserveAgent): string => `surge ${surgeId} ${number}`;
 
 /** An agent who should get an SMS is called if SMS is disabled or its gateway is down. */
 export async function summonAgents(
@@ -45,37 +42,12 @@ export async function dismissAgents(
   surgeId: string,
   { agents }: SurgePlan,
 ): Promise<void> {
-  const { sms, dialer } = context;
   if (agents.length === 0) return;
   const keys = agents.map((agent) => keyOf(surgeId, agent));
-  await dialer.cancel(keys.map(outboundIdOf));
-  await sms.panel.cancelSms({ ids: keys.map(smsIdOf) });
+  await context.dialer.cancel(keys.map(outboundIdOf));
+  await cancelMessages(context, keys.map(smsIdOf));
   const texted = agents.filter(({ way }) => way !== 'call');
   await sendTexts(context, `${surgeId} end`, texted, END_MESSAGE);
-}
-
-export async function describeAgents(
-  context: SurgeContext,
-  surgeId: string,
-  { agents }: SurgePlan,
-): Promise<readonly ReserveAgentStatus[]> {
-  const keys = agents.map((agent) => keyOf(surgeId, agent));
-  const sql = `SELECT id, state FROM sms_messages WHERE id IN ${LISTED}`;
-  const [calls, messages] = await Promise.all([
-    context.dialer.readResults(keys.map(outboundIdOf)),
-    context.store.readLatest([sql, JSON.stringify(keys.map(smsIdOf))]),
-  ]);
-  const smsStates = new Map(messages.map(({ id, state }) => [String(id), state as SmsState]));
-  return agents.map((agent) => {
-    const key = keyOf(surgeId, agent);
-    const { state = null, pressedKey = null } = calls.get(outboundIdOf(key)) ?? {};
-    return {
-      name: agent.name,
-      sms: smsStates.get(smsIdOf(key)) ?? null,
-      call: state,
-      isComing: pressedKey === null ? null : pressedKey === KEYS.coming,
-    };
-  });
 }
 
 /** @returns false if the messages were refused. */

@@ -1,13 +1,12 @@
 /** Keeps the surge plan, which is versioned and encrypted in the store, and follows changes to it. */
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
 import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
-import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
 import type { SurgePlan } from '#cluster/schema/surge.js';
 import { isMobileNumber } from '#cluster/rules/sms/model/sms-text.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
-import type { FeatureContext } from '../../base/feature.js';
+import type { BusinessClientContext, DataContext } from '../../base/context.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
-import { StoredSettings } from '../../base/stored-settings.js';
+import { announceSettings, StoredSettings } from '../../base/stored-settings.js';
 import { businessErrors } from '../../errors.js';
 
 interface ActivePlan {
@@ -34,9 +33,9 @@ const INITIAL: SurgePlan = {
 export class SurgePlanStore extends StoredSettings<ActivePlan> {
   readonly #numberPlan: NumberPlanSource;
 
-  constructor({ store, dataKey }: FeatureContext) {
-    super(encryptedConfigVersions(store.configVersions, dataKey), KIND, { version: 0, plan: INITIAL });
-    this.#numberPlan = new NumberPlanSource(store);
+  constructor(context: DataContext) {
+    super(context, KIND, { version: 0, plan: INITIAL });
+    this.#numberPlan = new NumberPlanSource(context.store);
   }
 
   /** @throws CONFIG_INVALID, SURGE_PLAN_CHANGED */
@@ -78,4 +77,22 @@ export class SurgePlanStore extends StoredSettings<ActivePlan> {
   protected parse({ version, json }: StoredConfig): ActivePlan {
     return { version, plan: JSON.parse(json) as SurgePlan };
   }
+}
+
+/** `version` is 0 until the plan is saved for the first time. */
+export async function readSurgePlan(context: DataContext): Promise<ActivePlan> {
+  const stored = new SurgePlanStore(context);
+  await stored.refresh();
+  return stored.active;
+}
+
+/** @throws CONFIG_INVALID, SURGE_PLAN_CHANGED */
+export async function saveSurgePlan(
+  context: BusinessClientContext,
+  { plan, version, by }: ActivePlan & { readonly by: string },
+): Promise<void> {
+  await new SurgePlanStore(context).put(plan, version, by);
+  await announceSettings(context);
+  // An agent who was added during a surge is notified too.
+  await context.store.write([["UPDATE surges SET notified = 'none' WHERE ended_wall_ms IS NULL"]]);
 }

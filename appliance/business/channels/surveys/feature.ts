@@ -14,13 +14,12 @@ import {
 } from '#cluster/contracts/surveys.js';
 import { AGAIN, IDLE, JobRunner, type Job } from '#cluster/jobs/job.js';
 import { readFormValues, renderSurveyPage, type FormResponse } from '#cluster/rules/surveys/form.js';
-import type { SurveySettings } from '#cluster/schema/surveys.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import type { SmsPort } from '../../base/sms-port.js';
 import { CallSurveys } from './call-surveys.js';
 import { LinkCourier } from './link-courier.js';
 import { exchange } from './outside-service.js';
-import { SurveyLinks } from './survey-links.js';
+import { countUnsentLinks, SurveyLinks } from './survey-links.js';
 import { SurveyResponses, type Contact } from './survey-responses.js';
 import { SurveySettingsStore } from './survey-settings.js';
 
@@ -100,12 +99,9 @@ export class SurveysFeature implements Feature {
   get panel(): Handlers<SurveyContract> {
     const store = this.#settings;
     return {
-      surveySettings: () => store.refresh().then(() => store.view),
-      putSurveySettings: ({ settings, version, by }) =>
-        store.put(settings as SurveySettings, version, by).then(() => store.view),
-      surveyLinkStatus: async () => {
+      surveyServiceStatus: () => {
         const { contactedWallMs, problem } = this.#courier;
-        return { waiting: await this.#links.countUnsent(), contactedWallMs, problem };
+        return { contactedWallMs, problem };
       },
       testSurveyService: async () => {
         await store.refresh();
@@ -160,6 +156,10 @@ export class SurveysFeature implements Feature {
     return renderSurveyPage(page, { language: acceptLanguage, values: values ?? [] });
   }
 
+  reloadSettings(): Promise<void> {
+    return this.#settings.readAtLeader();
+  }
+
   stop(): Promise<void> {
     return this.#delivery.stop();
   }
@@ -179,6 +179,8 @@ export class SurveysFeature implements Feature {
     }
     await this.#responses.openTickets();
     // Links wait for the hours of sending or for the gateway, and an outside service must be asked for its answers.
-    return (await this.#links.countUnsent()) > 0 || (await this.#links.hasOutsideLinks()) ? AGAIN : IDLE;
+    return (await countUnsentLinks(this.#context)) > 0 || (await this.#links.hasOutsideLinks())
+      ? AGAIN
+      : IDLE;
   }
 }

@@ -1,2 +1,4 @@
-/** The survey results, as admin reads them. */
+/** Surveys, as admin uses them. */
 export { findResponse, listResponses, readResults } from './read-results.js';
+export { countUnsentLinks } from './survey-links.js';
+export { readSurveySettings, saveSurveySettings } from './survey-settings.js';

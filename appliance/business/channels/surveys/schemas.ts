@@ -1,7 +1,8 @@
-/** The filter and the views of survey results. */
+/** The filter and the views of survey results, and the view of the settings. */
 import Type, { type Static } from 'typebox';
 import { id } from '#cluster/schema/fields.js';
 import { SURVEY_CHANNELS } from '#cluster/schema/survey-types.js';
+import type { SurveySettings } from '#cluster/schema/surveys.js';
 import { nullable, strict, type Frozen } from '../../base/schemas.js';
 
 const wallMs = Type.Integer({ minimum: 0 });
@@ -53,3 +54,11 @@ export const SurveyResponse = Type.Object({
   ticketId: nullable(Type.String()),
 });
 export type SurveyResponse = Static<typeof SurveyResponse>;
+
+export interface SurveySettingsView {
+  /** 0 until the settings are saved for the first time. */
+  readonly version: number;
+  /** Without the access key. */
+  readonly settings: SurveySettings;
+  readonly hasKey: boolean;
+}

@@ -8,6 +8,7 @@ import { findValidAnswers, hashToken, TOKEN_PATTERN } from '#cluster/rules/surve
 import type { SurveyPage } from '#cluster/rules/surveys/form.js';
 import type { FormQuestion } from '#cluster/schema/survey-types.js';
 import type { Question, Questionnaire } from '#cluster/schema/surveys.js';
+import type { DataContext } from '../../base/context.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { BATCH, type Contact, type SurveyResponses } from './survey-responses.js';
 
@@ -100,12 +101,6 @@ export class SurveyLinks {
     return this.#linksOf(await this.#context.store.readReplica([sql, nowOf(this.#context.clock)]));
   }
 
-  async countUnsent(): Promise<number> {
-    const sql = `SELECT COUNT(*) AS count FROM survey_links WHERE ${IS_UNSENT}`;
-    const [row] = await this.#context.store.readReplica([sql, nowOf(this.#context.clock)]);
-    return Number(row?.['count']);
-  }
-
   markSent(links: readonly Link[], isOutside: boolean): Promise<void> {
     const sql = `UPDATE survey_links SET state = 'sent', is_outside = ? WHERE contact_id IN ${LISTED}`;
     const ids = JSON.stringify(links.map(({ contactId }) => contactId));
@@ -127,4 +122,11 @@ export class SurveyLinks {
       isAnswered: typeof row['answered_wall_ms'] === 'number',
     }));
   }
+}
+
+/** Counts the site's links that have not been handed to the SMS queue yet. */
+export async function countUnsentLinks({ store, clock }: DataContext): Promise<number> {
+  const sql = `SELECT COUNT(*) AS count FROM survey_links WHERE ${IS_UNSENT}`;
+  const [row] = await store.readReplica([sql, nowOf(clock)]);
+  return Number(row?.['count']);
 }

@@ -1,16 +1,15 @@
 /** Keeps the survey settings, which are versioned and encrypted in the store, and follows changes to them. */
 import { isCertificate } from '#cluster/base/ca-file.js';
-import type { SurveySettingsView } from '#cluster/contracts/surveys.js';
 import { trustsNewCa } from '#cluster/outbound/new-ca.js';
 import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
-import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
 import { createAnswerKeys, type AnswerKeys } from '#cluster/rules/surveys/answers.js';
 import { DEFAULT_SURVEY_SETTINGS } from '#cluster/rules/surveys/default-surveys.js';
 import type { SurveySettings } from '#cluster/schema/surveys.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
-import type { FeatureContext } from '../../base/feature.js';
-import { StoredSettings } from '../../base/stored-settings.js';
+import type { BusinessClientContext, DataContext } from '../../base/context.js';
+import { announceSettings, StoredSettings, type SettingsEdit } from '../../base/stored-settings.js';
 import { businessErrors } from '../../errors.js';
+import type { SurveySettingsView } from './schemas.js';
 
 const KIND = 'surveys';
 
@@ -105,8 +104,8 @@ function* findLinkProblems({ links, rules }: SurveySettings): Generator<Problem>
 }
 
 export class SurveySettingsStore extends StoredSettings<ActiveSurveySettings> {
-  constructor({ store, dataKey }: FeatureContext) {
-    super(encryptedConfigVersions(store.configVersions, dataKey), KIND, {
+  constructor(context: DataContext) {
+    super(context, KIND, {
       version: 0,
       settings: DEFAULT_SURVEY_SETTINGS,
     });
@@ -140,4 +139,24 @@ export class SurveySettingsStore extends StoredSettings<ActiveSurveySettings> {
   protected parse({ version, json }: StoredConfig): ActiveSurveySettings {
     return { ...(JSON.parse(json) as ActiveSurveySettings), version };
   }
+}
+
+export async function readSurveySettings(context: DataContext): Promise<SurveySettingsView> {
+  const stored = new SurveySettingsStore(context);
+  await stored.refresh();
+  return stored.view;
+}
+
+/**
+ * An omitted access key is kept, unless the address has changed.
+ * @throws CONFIG_INVALID, SURVEY_SETTINGS_CHANGED
+ */
+export async function saveSurveySettings(
+  context: BusinessClientContext,
+  { settings, version, by }: SettingsEdit<SurveySettings>,
+): Promise<SurveySettingsView> {
+  const stored = new SurveySettingsStore(context);
+  await stored.put(settings, version, by);
+  await announceSettings(context);
+  return stored.view;
 }

@@ -44,16 +44,8 @@ export class PatientAccess implements Feature {
   }
 
   /**
-   * Returns the patient to whom a consent form is addressed. The panel has admitted its sender.
-   * @throws HIS_NOT_FOUND
-   */
-  async getAddressee(patientRef: string) {
-    const { ref, mergedRefs, patient } = await this.#his.cards.getPatient(patientRef);
-    return { ref, mergedRefs, patient };
-  }
-
-  /**
-   * Like `getAddressee`, for sending: the numbers include every acknowledged change.
+   * Returns the patient to whom a consent form is addressed. The panel has admitted its sender. The numbers include
+   * every acknowledged change.
    * @throws HIS_NOT_FOUND, HIS_INDEX_BEHIND
    */
   async getCurrentAddressee(patientRef: string) {

@@ -13,13 +13,7 @@ import { scanAppointments, type ScannedAppointment } from '../his/patients/scan-
 import { readClinicMap } from './clinic-map.js';
 import { isLimited, reaches, type Clinic, type Outreach } from './model/clinic-scope.js';
 import { recordUse } from './record-use.js';
-
-/** Identifies the appointment that a reminder announces. */
-export interface AppointmentLink {
-  readonly patientId: string;
-  readonly id: string;
-  readonly startWallMs: number;
-}
+import type { AppointmentLink } from './schemas.js';
 
 export type { IndexedPatient };
 

@@ -43,3 +43,10 @@ export const ClinicMapView = frozen(
   }),
 );
 export type ClinicMapView = Static<typeof ClinicMapView>;
+
+/** Identifies the appointment that a reminder announces. */
+export interface AppointmentLink {
+  readonly patientId: string;
+  readonly id: string;
+  readonly startWallMs: number;
+}

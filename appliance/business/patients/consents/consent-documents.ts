@@ -3,50 +3,33 @@
  * that fails is due again later. A PDF is stored only when it has a valid time stamp.
  */
 import { createHash } from 'node:crypto';
-import { deflateSync, inflateSync } from 'node:zlib';
+import { deflateSync } from 'node:zlib';
 import type { BusinessStatus } from '#cluster/contracts/business.js';
-import type { ConsentDocument, SignedPdf } from '#cluster/contracts/consents.js';
-import { addArchived } from '#cluster/store/archive/history.js';
+import type { SignedPdf } from '#cluster/contracts/consents.js';
 import { claimDue } from '#cluster/store/claim.js';
 import { AGAIN, IDLE, JobRunner } from '#cluster/jobs/job.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
-import { LISTED } from '#cluster/store/store.js';
-import type { DocumentKind } from '#cluster/schema/consent-types.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { PatientAccess } from '../access/feature.js';
 import type { ActiveConfig, ConsentSettingsStore } from './consent-settings.js';
-import { planComplete, type ConsentStore } from './consent-store.js';
-import { consentErrors } from './errors.js';
+import { planComplete } from './consent-store.js';
+import { readConsent } from './read-consents.js';
+import { FIELD, keyOf, readSignedPdf, THIS_ONE, type DocumentKey } from './read-documents.js';
 import type { Failure, SignJob } from './signer/jobs.js';
 import { runSigner } from './signer/run-signer.js';
 
-export interface DocumentKey {
-  readonly id: string;
-  readonly kind: DocumentKind;
-}
-
-type DocumentRow = Omit<ConsentDocument, 'emr'> & { readonly writeId: string | null };
-
 interface Parts {
-  readonly consents: ConsentStore;
   readonly settings: ConsentSettingsStore;
   readonly his: Pick<PatientAccess, 'takesConsents' | 'writeConsent'>;
 }
 
-const FIELD = 'consent_documents.sealed';
 const SIGN_MS = 70_000;
 const LEASE_MS = SIGN_MS + 20_000;
 const RETRY_MS = { first: 10_000, max: 300_000 };
 const ALARM_AFTER_MS = 10 * 60_000;
 const BATCH = 20;
-const THIS_ONE = 'consent_id = ? AND kind = ?';
 const OPEN = 'FROM consent_documents INDEXED BY consent_documents_open WHERE write_id IS NULL';
 const PENDING = `${OPEN} AND signed_wall_ms IS NULL`;
 
-const keyOf = (row: Row): DocumentKey => ({
-  id: String(row['consent_id']),
-  kind: row['kind'] as DocumentKind,
-});
 export const sha256Of = (base64: string): string =>
   createHash('sha256').update(base64, 'base64').digest('hex');
 
@@ -99,52 +82,6 @@ export class ConsentDocuments {
     return this.#worker.stop();
   }
 
-  async list(id: string): Promise<readonly ConsentDocument[]> {
-    const { store } = this.#context;
-    const statement: Statement = [
-      `SELECT kind, signed_wall_ms AS signedWallMs, sha256, problem, write_id AS writeId
-        FROM consent_documents WHERE consent_id = ?`,
-      id,
-    ];
-    const rows = await addArchived(store.port, await store.readLatest<DocumentRow>(statement), statement, {
-      series: 'documents',
-      lookups: [id],
-      idOf: ({ kind }) => kind,
-    });
-    const writes = await store.readLatest<Record<'id' | 'state', string>>([
-      `SELECT id, state FROM his_outbox WHERE id IN ${LISTED}`,
-      JSON.stringify(rows.map(({ writeId }) => writeId)),
-    ]);
-    const emrOf = (writeId: string | null): string =>
-      writeId === null ? 'notQueued' : (writes.find((write) => write.id === writeId)?.state ?? 'finished');
-    return rows
-      .map(({ writeId, ...document }) => ({ ...document, emr: emrOf(writeId) }))
-      .toSorted((a, b) => a.kind.localeCompare(b.kind));
-  }
-
-  /** @throws CONSENT_NOT_FOUND */
-  async read({ id, kind }: DocumentKey): Promise<SignedPdf> {
-    const { dataKey } = this.#context;
-    const row = await this.#findRow([`SELECT sealed FROM consent_documents WHERE ${THIS_ONE}`, id, kind], id);
-    if (typeof row?.['sealed'] !== 'string') throw consentErrors.CONSENT_NOT_FOUND();
-    const compressed = Buffer.from(dataKey.decrypt(FIELD, row['sealed']), 'base64');
-    return JSON.parse(inflateSync(compressed).toString()) as SignedPdf;
-  }
-
-  async findByHash(sha256: string): Promise<DocumentKey | undefined> {
-    const sql = 'SELECT consent_id, kind FROM consent_documents WHERE sha256 = ?';
-    const row = await this.#findRow([sql, sha256], sha256);
-    return row && keyOf(row);
-  }
-
-  /** @param lookup The form's ID or the document's hash, by which the archive finds its file. */
-  async #findRow(statement: Statement, lookup: string): Promise<Row | undefined> {
-    const { store } = this.#context;
-    const query = { series: 'documents', lookups: [lookup], idOf: () => '' } as const;
-    const [row] = await addArchived(store.port, await store.readLatest(statement), statement, query);
-    return row;
-  }
-
   /** Never rejects. */
   async sign(
     config: ActiveConfig,
@@ -176,7 +113,7 @@ export class ConsentDocuments {
 
   async #attempt({ id, kind }: DocumentKey, readClaim: string, attempts: number): Promise<void> {
     const { store, dataKey, log } = this.#context;
-    const { consents, settings } = this.#parts;
+    const { settings } = this.#parts;
     const update = (columns: string): string =>
       `UPDATE consent_documents SET ${columns} WHERE ${THIS_ONE} AND claim = ? AND signed_wall_ms IS NULL`;
     const work = {
@@ -190,7 +127,7 @@ export class ConsentDocuments {
       set: ['attempts = attempts + 1'],
     });
     if (rows.length === 0) return;
-    const document = { kind, consent: await consents.get(id) };
+    const document = { kind, consent: await readConsent(this.#context, id) };
     const result = await this.sign(await settings.get(), { document, isRetry: attempts > 0 }, SIGN_MS);
     if ('problem' in result) {
       const { problem } = result;
@@ -210,13 +147,16 @@ export class ConsentDocuments {
   /** The write's ID is derived from the document, so this needs no claim. */
   async #writeToHis(): Promise<void> {
     const { store } = this.#context;
-    const { consents, his } = this.#parts;
+    const { his } = this.#parts;
     if (!his.takesConsents) return;
     const sql = `SELECT consent_id, kind ${OPEN} AND signed_wall_ms IS NOT NULL ORDER BY signed_wall_ms LIMIT ?`;
     for (const row of await store.read([sql, BATCH])) {
       if (!this.#mayWork) return;
       const { id, kind } = keyOf(row);
-      const [consent, { verification }] = await Promise.all([consents.get(id), this.read({ id, kind })]);
+      const [consent, { verification }] = await Promise.all([
+        readConsent(this.#context, id),
+        readSignedPdf(this.#context, { id, kind }),
+      ]);
       const { titles, signature, patientRef, callId, clinician } = consent;
       const isDemo = consent.isDemo || verification.isDemo;
       const title = `${isDemo ? '[DEMO] ' : ''}${kind === 'withdrawal' ? '撤回 Withdrawal: ' : ''}${titles[signature?.language ?? 'zh']}`;

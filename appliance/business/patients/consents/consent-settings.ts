@@ -1,17 +1,20 @@
 /** Keeps the signing settings, which are versioned and encrypted in the store, and follows changes to them. */
-import type { ConsentSettingsView } from '#cluster/contracts/consents.js';
+import { isCertificate, trustedCasOf } from '#cluster/base/ca-file.js';
 import { NEW_CA_FIX, trustsNewCa } from '#cluster/outbound/new-ca.js';
 import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
-import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
 import { SIGNING_SECRETS } from '#cluster/schema/consent-types.js';
 import type { ConsentSettings } from '#cluster/schema/consents.js';
-import { createDemoSigningCa } from '#firmware-config/secrets/demo-signing-ca.js';
+import { createDemoSigningCa, type DemoSigningCa } from '#firmware-config/secrets/demo-signing-ca.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
-import type { FeatureContext } from '../../base/feature.js';
-import { StoredSettings } from '../../base/stored-settings.js';
+import type { BusinessClientContext, DataContext } from '../../base/context.js';
+import { announceSettings, StoredSettings, type SettingsEdit } from '../../base/stored-settings.js';
 import { consentErrors } from './errors.js';
-import type { SigningConfig } from './signer/jobs.js';
-import { parseCertificates } from './signer/signing-key.js';
+import type { ConsentSettingsView } from './schemas.js';
+
+export interface SigningConfig {
+  readonly settings: ConsentSettings;
+  readonly demoCa: DemoSigningCa;
+}
 
 type Field = keyof ConsentSettings;
 export type ActiveConfig = SigningConfig & { readonly version: number };
@@ -32,11 +35,8 @@ const DESTINATIONS: Readonly<Record<(typeof SIGNING_SECRETS)[number], readonly F
 };
 
 function isReadable(pem: string): boolean {
-  try {
-    return parseCertificates(pem).length > 0;
-  } catch {
-    return false;
-  }
+  const certificates = trustedCasOf(pem);
+  return certificates.length > 0 && certificates.every(isCertificate);
 }
 
 function* findProblems(settings: ConsentSettings): Generator<Problem> {
@@ -65,8 +65,8 @@ function* findProblems(settings: ConsentSettings): Generator<Problem> {
 }
 
 export class ConsentSettingsStore extends StoredSettings<ActiveConfig | undefined> {
-  constructor({ store, dataKey }: FeatureContext) {
-    super(encryptedConfigVersions(store.configVersions, dataKey), KIND, undefined);
+  constructor(context: DataContext) {
+    super(context, KIND, undefined);
   }
 
   get view(): ConsentSettingsView {
@@ -107,4 +107,24 @@ export class ConsentSettingsStore extends StoredSettings<ActiveConfig | undefine
   protected parse({ version, json }: StoredConfig): ActiveConfig {
     return { ...(JSON.parse(json) as SigningConfig), version };
   }
+}
+
+export async function readConsentSettings(context: DataContext): Promise<ConsentSettingsView> {
+  const stored = new ConsentSettingsStore(context);
+  await stored.refresh();
+  return stored.view;
+}
+
+/**
+ * An omitted secret is kept, unless its destination has changed.
+ * @throws CONFIG_INVALID, CONSENT_SETTINGS_CHANGED
+ */
+export async function saveConsentSettings(
+  context: BusinessClientContext,
+  { settings, version, by }: SettingsEdit<ConsentSettings>,
+): Promise<ConsentSettingsView> {
+  const stored = new ConsentSettingsStore(context);
+  await stored.put(settings, version, by);
+  await announceSettings(context);
+  return stored.view;
 }

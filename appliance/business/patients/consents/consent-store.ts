@@ -1,29 +1,18 @@
 /**
- * The table of consent forms, and its archive. Every change is conditional on the version that was read, so any node may
+ * Adds and changes consent forms. Every change is conditional on the version that was read, so any node may
  * make it. A change brings an archived form back into the store.
  */
 import { randomUUID } from 'node:crypto';
-import { DAY_MS } from '#cluster/base/durations.js';
 import type { Consent, ConsentEvent, ConsentSummary } from '#cluster/contracts/consents.js';
-import { addArchived } from '#cluster/store/archive/history.js';
-import { WORKING_DAYS } from '#cluster/store/archive/series.js';
 import { auditStatement } from '#cluster/store/identity/plan-panel-statements.js';
 import type { Row, SqlValue, Statement } from '#cluster/store/store-port.js';
-import { LISTED } from '#cluster/store/store.js';
 import { STATES_BEFORE, type ConsentState } from '#cluster/schema/consent-types.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { consentErrors } from './errors.js';
+import { findArchived, openConsent, SELECT_ONE } from './read-consents.js';
 
 export type Change = Omit<ConsentEvent, 'kind' | 'wallMs'> & { readonly kind: keyof typeof STATES_BEFORE };
 
-export interface ConsentFilter {
-  readonly accountId?: string | undefined;
-  readonly patientRefs?: readonly string[] | undefined;
-  readonly state?: ConsentState | undefined;
-  readonly beforeWallMs?: number | undefined;
-}
-
-const LIST_MAX = 100;
 const ATTEMPTS = 3;
 
 const STAGES: Readonly<Record<ConsentState, number>> = {
@@ -50,8 +39,6 @@ const PATIENT_ACTIONS: Readonly<Partial<Record<Change['kind'], string>>> = {
   withdrawn: 'consentWithdrawnByPatient',
 };
 
-const SUMMARY_COLUMNS = 'id, created_wall_ms, state, expires_wall_ms, summary';
-const SELECT_ONE = 'SELECT * FROM consents WHERE id = ?';
 const IS_APPLIED = 'EXISTS (SELECT 1 FROM consents WHERE id = ? AND change_id = ?)';
 
 /** Completes a form whose PDF has been stored earlier in the same transaction, unless it has been withdrawn. */
@@ -60,11 +47,6 @@ export function planComplete(id: string, nowWallMs: number): Statement {
     WHERE id = ? AND state = 'pending' AND EXISTS (SELECT 1 FROM consent_documents
       WHERE consent_id = consents.id AND kind = 'consent' AND signed_wall_ms IS NOT NULL)`;
   return [sql, STAGES.complete, nowWallMs, id];
-}
-
-function isLater(row: Row, other: Row): boolean {
-  const differenceIn = (column: string): number => Number(row[column]) - Number(other[column]);
-  return (differenceIn('stage') || differenceIn('changed_wall_ms')) > 0;
 }
 
 /** Puts an archived row into the store, unless that has the same version or a later one. */
@@ -128,55 +110,6 @@ export class ConsentStore {
     ];
   }
 
-  /** @throws CONSENT_NOT_FOUND, ARCHIVE_UNAVAILABLE */
-  async get(id: string): Promise<Consent> {
-    const [stored] = await this.#context.store.readLatest([SELECT_ONE, id]);
-    return this.#open((await this.#findArchived(id, stored)) ?? stored);
-  }
-
-  async list({
-    accountId,
-    patientRefs,
-    state,
-    beforeWallMs,
-  }: ConsentFilter): Promise<readonly ConsentSummary[]> {
-    const { store, dataKey } = this.#context;
-    const isUnanswered = state === 'sent' || state === 'expired';
-    const candidates: readonly (readonly [string, SqlValue | undefined])[] = [
-      ['? IN (sender, clinician)', accountId],
-      ['patient_ref IN (SELECT value FROM json_each(?))', patientRefs && JSON.stringify(patientRefs)],
-      ['state = ?', isUnanswered ? 'sent' : state],
-      [`expires_wall_ms ${state === 'sent' ? '>' : '<='} ?`, isUnanswered ? this.#nowWallMs : undefined],
-      ['created_wall_ms < ?', beforeWallMs ?? Number.MAX_SAFE_INTEGER],
-    ];
-    const conditions = candidates.filter(([, value]) => value !== undefined);
-    const select = (excludedIds: readonly unknown[]): Statement => [
-      `SELECT ${SUMMARY_COLUMNS} FROM consents WHERE ${conditions.map(([sql]) => sql).join(' AND ')}
-        AND id NOT IN ${LISTED} ORDER BY created_wall_ms DESC LIMIT ?`,
-      ...conditions.map(([, value]) => value ?? null),
-      JSON.stringify(excludedIds),
-      LIST_MAX,
-    ];
-    const stored = await store.readLatest(select([]));
-    // Until its day has been written again, the archive has the earlier version of a form that was withdrawn later.
-    const withdrawn = await store.readLatest([
-      "SELECT id FROM consents WHERE state = 'withdrawn' AND kind <> 'dataSharing'",
-    ]);
-    // No file has an unfinished form, so that state rules them all out.
-    const lookup = isUnanswered || state === 'signed' || state === 'pending' ? state : (accountId ?? state);
-    const rows = await addArchived(store.port, stored, select(withdrawn.map(({ id }) => id)), {
-      series: 'consents',
-      toWallMs: beforeWallMs,
-      lookups: patientRefs ?? (lookup === undefined ? undefined : [lookup]),
-      idOf: ({ id }) => String(id),
-      newest: { limit: LIST_MAX, timeOf: (row) => Number(row['created_wall_ms']) },
-    });
-    return rows.map((row) => ({
-      ...(JSON.parse(dataKey.decrypt('consents.summary', String(row['summary']))) as ConsentSummary),
-      ...this.#currentOf(row),
-    }));
-  }
-
   /**
    * Records an event, together with the document and the audit entry that it causes.
    * @throws CONSENT_NOT_FOUND, CONSENT_WRONG_STATE
@@ -190,9 +123,9 @@ export class ConsentStore {
     const event: ConsentEvent = { ...change, wallMs: this.#nowWallMs };
     for (let attempt = 0; ; attempt += 1) {
       const [current] = await store.read([SELECT_ONE, id]);
-      const archived = await this.#findArchived(id, current);
+      const archived = await findArchived(this.#context, id, current);
       const row = archived ?? current;
-      const consent = this.#open(row);
+      const consent = openConsent(this.#context, row);
       const { state, events } = consent;
       if (events.some((one) => JSON.stringify(one) === JSON.stringify(event))) return consent;
       if (!STATES_BEFORE[change.kind].includes(state) || attempt === ATTEMPTS)
@@ -204,16 +137,6 @@ export class ConsentStore {
         ...this.#planChange(next, change, String(row?.['change_id'])),
       ]);
     }
-  }
-
-  /** Returns the archive's row if it is later than the store's, which a failback may have brought back. */
-  async #findArchived(id: string, stored: Row | undefined): Promise<Row | undefined> {
-    if (Number(stored?.['created_wall_ms']) > this.#nowWallMs - WORKING_DAYS * DAY_MS) return undefined;
-    const query = { series: 'consents', lookups: [id], idOf: () => id } as const;
-    const [archived] = await addArchived<Row>(this.#context.store.port, [], [SELECT_ONE, id], query);
-    return archived !== undefined && (stored === undefined || isLater(archived, stored))
-      ? archived
-      : undefined;
   }
 
   #planChange(next: Consent, { kind, staff }: Change, readChangeId: string): readonly Statement[] {
@@ -257,17 +180,6 @@ export class ConsentStore {
       }),
       [`DELETE FROM audit_inbox WHERE entry_id = ? AND NOT ${IS_APPLIED}`, changeId, id, changeId],
     ];
-  }
-
-  #open(row: Row | undefined): Consent {
-    if (row === undefined) throw consentErrors.CONSENT_NOT_FOUND();
-    const sealed = this.#context.dataKey.decrypt('consents.sealed', String(row['sealed']));
-    return { ...(JSON.parse(sealed) as Consent), ...this.#currentOf(row) };
-  }
-
-  #currentOf(row: Row): Pick<Consent, 'state' | 'expiresWallMs'> {
-    const [state, expiresWallMs] = [row['state'] as ConsentState, Number(row['expires_wall_ms'])];
-    return { state: state === 'sent' && expiresWallMs <= this.#nowWallMs ? 'expired' : state, expiresWallMs };
   }
 
   get #nowWallMs(): number {

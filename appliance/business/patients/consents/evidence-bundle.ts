@@ -1,9 +1,11 @@
 /** Builds the evidence bundle of a form: a ZIP file that can be checked with standard tools and without Wardline. */
 import type { AuditPort } from '#cluster/audit/audit-port.js';
 import { nowOf } from '#cluster/base/clock.js';
-import type { Consent, ConsentDocument } from '#cluster/contracts/consents.js';
+import type { Consent } from '#cluster/contracts/consents.js';
 import { ofCall } from '#cluster/store/archive/history.js';
-import type { ServiceContext } from '../../base/context.js';
+import type { DataContext } from '../../base/context.js';
+import { readSignedPdf } from './read-documents.js';
+import type { ConsentDocument } from './schemas.js';
 
 const AUDIT_ENTRIES_MAX = 500;
 const RECORDING_PARTS = `SELECT part_id AS partId, started_wall_ms AS startedWallMs, duration_ms AS durationMs,
@@ -29,17 +31,18 @@ and ask the CA whether a certificate had been revoked. After the time-stamp cert
 const DEMO_NOTICE = '演示文件，不具有法律效力 DEMO: NO LEGAL FORCE\n\n';
 
 export async function buildEvidence(
-  { business, store, clock }: ServiceContext,
+  context: DataContext,
   { siteId, audit }: { readonly siteId: string; readonly audit: Pick<AuditPort, 'search'> },
   consent: Consent,
   documents: readonly ConsentDocument[],
 ): Promise<Buffer> {
+  const { store, clock } = context;
   const { id, callId } = consent;
   const files: Record<string, Buffer> = {};
   const reports = [];
   for (const document of documents) {
     const { kind, signedWallMs } = document;
-    const signed = signedWallMs === null ? undefined : await business('consentPdf', { id, kind });
+    const signed = signedWallMs === null ? undefined : await readSignedPdf(context, { id, kind });
     reports.push({ ...document, verification: signed?.verification });
     if (signed === undefined) continue;
     files[`${kind}/document.pdf`] = Buffer.from(signed.pdf, 'base64');

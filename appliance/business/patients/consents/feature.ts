@@ -11,7 +11,6 @@ import {
 } from '#cluster/contracts/consents.js';
 import type { Handlers, ParamsOf, ResultOf } from '#cluster/base/contract.js';
 import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
-import type { ConsentSettings } from '#cluster/schema/consents.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import type { CodesPort, SmsPort } from '../../base/sms-port.js';
 import type { PatientAccess } from '../access/feature.js';
@@ -21,6 +20,8 @@ import { ConsentSettingsStore } from './consent-settings.js';
 import { ConsentStore, summaryOf } from './consent-store.js';
 import { consentErrors } from './errors.js';
 import { PatientVisits } from './patient-visits.js';
+import { readConsent } from './read-consents.js';
+import { findByHash, readSignedPdf } from './read-documents.js';
 import { runSigner } from './signer/run-signer.js';
 
 interface Parts {
@@ -34,13 +35,13 @@ const CHECK_MS = 9000;
 const CHECKS_MAX = 2;
 
 export class ConsentsFeature implements Feature {
-  readonly documents: ConsentDocuments;
   readonly publicMethods: Handlers<ConsentPageContract>;
   readonly #context: FeatureContext;
   readonly #his: PatientAccess;
   readonly #codes: CodesPort;
   readonly #settings: ConsentSettingsStore;
   readonly #consents: ConsentStore;
+  readonly #documents: ConsentDocuments;
   readonly #links: ConsentLinks;
   #checks = 0;
 
@@ -52,12 +53,12 @@ export class ConsentsFeature implements Feature {
     this.#consents = consents;
     this.#codes = codes;
     this.#links = new ConsentLinks(context, sms, this.#codes);
-    this.documents = new ConsentDocuments(context, { consents, settings, his });
+    this.#documents = new ConsentDocuments(context, { settings, his });
     const visits = new PatientVisits(context, {
       consents,
       settings,
       links: this.#links,
-      documents: this.documents,
+      documents: this.#documents,
     });
     this.publicMethods = { consentPage: (request) => visits.serve(request) };
   }
@@ -77,43 +78,36 @@ export class ConsentsFeature implements Feature {
         run: async () => {
           if (!this.#context.dataKey.isLoaded) return AGAIN;
           await this.#settings.load();
-          return this.#settings.active === undefined ? IDLE : this.documents.findWork();
+          return this.#settings.active === undefined ? IDLE : this.#documents.findWork();
         },
       },
     ];
   }
 
   get alarms(): BusinessStatus['alarms'] {
-    return this.documents.alarms;
+    return this.#documents.alarms;
   }
 
   get panel(): Handlers<ConsentsContract> {
-    const [settings, consents, documents] = [this.#settings, this.#consents, this.documents];
+    const [settings, documents] = [this.#settings, this.#documents];
     return {
-      consentSettings: () => settings.refresh().then(() => settings.view),
-      putConsentSettings: ({ settings: input, version, by }) =>
-        settings.put(input as ConsentSettings, version, by).then(() => settings.view),
       testConsentSigning: async () => {
         const config = await settings.refresh().then(() => settings.get());
         const result = await this.#limitChecks(() => documents.sign(config, { isRetry: true }, CHECK_MS));
         return { problem: 'problem' in result ? result.problem : null };
       },
       sendConsent: (request) => this.#send(request).then(summaryOf),
-      consents: async ({ patientRef, ...filter }) => {
-        const card = patientRef === undefined ? undefined : await this.#his.getAddressee(patientRef);
-        return {
-          consents: await consents.list({ ...filter, patientRefs: card && [card.ref, ...card.mergedRefs] }),
-        };
-      },
-      consent: async ({ id }) => ({ consent: await consents.get(id), documents: await documents.list(id) }),
       changeConsent: (request) => this.#change(request).then(summaryOf),
-      consentPdf: (key) => documents.read(key),
       verifyConsentPdf: ({ pdf }) => this.#limitChecks(() => this.#verify(pdf)),
     };
   }
 
+  reloadSettings(): Promise<void> {
+    return this.#settings.readAtLeader();
+  }
+
   stop(): Promise<void> {
-    return this.documents.stop();
+    return this.#documents.stop();
   }
 
   async #send(request: ParamsOf<ConsentsContract['sendConsent']>): Promise<Consent> {
@@ -154,10 +148,10 @@ export class ConsentsFeature implements Feature {
     this.#requireServing();
     if (change.kind !== 'resent') {
       const changed = await this.#consents.change(id, change);
-      this.documents.wake();
+      this.#documents.wake();
       return changed;
     }
-    const [{ settings }, known] = await Promise.all([this.#settings.get(), this.#consents.get(id)]);
+    const [{ settings }, known] = await Promise.all([this.#settings.get(), readConsent(this.#context, id)]);
     // The number may have been corrected in the HIS.
     const { patient } = await this.#his.getCurrentAddressee(known.patientRef);
     const phone = await this.#chooseNumber(patient, known.phone);
@@ -187,15 +181,15 @@ export class ConsentsFeature implements Feature {
   async #verify(pdf: string): Promise<ResultOf<ConsentsContract['verifyConsentPdf']>> {
     await this.#settings.load();
     const { settings, demoCa } = this.#settings.active ?? {};
-    const key = await this.documents.findByHash(sha256Of(pdf));
+    const key = await findByHash(this.#context, sha256Of(pdf));
     // The settings may no longer list the CA that has signed an old document.
-    const earlier = key && (await this.documents.read(key));
+    const earlier = key && (await readSignedPdf(this.#context, key));
     const roots = [settings?.trustedRoots, demoCa?.root, earlier?.roots].join('\n');
     const verification = await runSigner({ job: 'verify', pdf, roots }, this.#context.clock, CHECK_MS);
     if ('problem' in verification)
       throw consentErrors.CONSENT_CHECK_FAILED({ problem: verification.problem });
     if (key === undefined) return { verification, issued: null };
-    const { state, isDemo } = await this.#consents.get(key.id);
+    const { state, isDemo } = await readConsent(this.#context, key.id);
     return {
       verification: { ...verification, isDemo: verification.isDemo || isDemo },
       issued: { ...key, state },

@@ -15,6 +15,8 @@ import {
   renderPatientPage,
   type PatientPage,
 } from './patient-page.js';
+import { readConsent } from './read-consents.js';
+import { listDocuments, readSignedPdf } from './read-documents.js';
 
 type Request = ParamsOf<ConsentPageContract['consentPage']>;
 
@@ -90,7 +92,7 @@ export class PatientVisits {
     language: Visit['language'],
   ): Promise<PatientPage | { readonly pdf: string }> {
     const { token, body, address, userAgent } = request;
-    const { links, consents } = this.#parts;
+    const { links } = this.#parts;
     if (!this.#context.isServing()) return { step: 'end', message: 'unavailable' };
     const form = new URLSearchParams(body);
     let session = form.get('session') ?? '';
@@ -100,7 +102,7 @@ export class PatientVisits {
       link = await links.find(token, session);
     }
     if (link === undefined) return { step: 'end', message: 'closed' };
-    const consent = await consents.get(link.consentId);
+    const consent = await readConsent(this.#context, link.consentId);
     if (consent.state === 'cancelled') return { step: 'end', message: 'closed' };
     if (link.purpose === 'sign' && consent.state !== 'sent') return { step: 'end', message: 'used' };
     if (link.isLocked) return { step: 'end', message: 'locked' };
@@ -167,14 +169,16 @@ export class PatientVisits {
   }: Visit): Promise<PatientPage | { readonly pdf: string }> {
     const { consents, documents } = this.#parts;
     const kind = DOCUMENT_KINDS.find((one) => one === form.get('download'));
-    if (kind !== undefined) return { pdf: (await documents.read({ id: known.id, kind })).pdf };
+    if (kind !== undefined) return { pdf: (await readSignedPdf(this.#context, { id: known.id, kind })).pdf };
     let consent = known;
     if (form.get('do') === 'withdraw' && known.state !== 'withdrawn') {
       const reason = lineOf(form.get('reason'), REASON_LENGTH_MAX);
       consent = await consents.change(known.id, { kind: 'withdrawn', browser, reason });
       documents.wake();
     }
-    const signed = (await documents.list(known.id)).filter(({ signedWallMs }) => signedWallMs !== null);
+    const signed = (await listDocuments(this.#context, known.id)).filter(
+      ({ signedWallMs }) => signedWallMs !== null,
+    );
     return { step: 'receipt', consent, session, downloads: signed.map((one) => one.kind) };
   }
 }

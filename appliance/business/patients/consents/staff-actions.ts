@@ -1,11 +1,12 @@
-/** What staff do with a form. The business process keeps the forms, and relies on these checks. */
-import type { ResultOf } from '#cluster/base/contract.js';
-import type { ConsentsContract, ConsentSummary, Staff } from '#cluster/contracts/consents.js';
+/** What staff do with a form. The business process sends and changes the forms, and relies on these checks. */
+import type { Consent, ConsentSummary, Staff } from '#cluster/contracts/consents.js';
 import type { ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import { consentErrors } from './errors.js';
 import { CONSENT_OFFICERS } from './model/roles.js';
-import type { ConsentDraft } from './schemas.js';
+import { readConsent } from './read-consents.js';
+import { listDocuments } from './read-documents.js';
+import type { ConsentDocument, ConsentDraft } from './schemas.js';
 import { listTemplates } from './templates.js';
 
 export const staffOf = ({ accountId, displayName }: Actor): Staff => ({
@@ -46,18 +47,18 @@ export const isOfficer = ({ roles }: Actor): boolean => CONSENT_OFFICERS.some((r
 
 /** @throws CONSENT_NOT_YOURS, CONSENT_NOT_FOUND */
 export async function getConsent(
-  { business, audit }: ServiceContext,
+  context: ServiceContext,
   actor: Actor,
   id: string,
   right: 'follow' | 'read' | 'countersign',
-): Promise<ResultOf<ConsentsContract['consent']>> {
-  const found = await business('consent', { id });
-  const { clinician, sender } = found.consent;
+): Promise<{ readonly consent: Consent; readonly documents: readonly ConsentDocument[] }> {
+  const consent = await readConsent(context, id);
+  const { clinician, sender } = consent;
   const isAllowed =
     actor.accountId === clinician.accountId ||
     (right !== 'countersign' && isOfficer(actor)) ||
     (right === 'follow' && actor.accountId === sender.accountId);
-  if (isAllowed) return found;
-  audit(actor.accountId, 'consentDenied', id, 'refused', {});
+  if (isAllowed) return { consent, documents: await listDocuments(context, id) };
+  context.audit(actor.accountId, 'consentDenied', id, 'refused', {});
   throw consentErrors.CONSENT_NOT_YOURS();
 }

@@ -5,9 +5,9 @@ import type { Box } from '../box.js';
 /** @param publicUrl The address at which the host reaches the public listener. */
 export async function enableDemoConsents(box: Box, publicUrl: string): Promise<void> {
   const nodeId = box.site.nodes[0]?.id ?? '';
-  const { version } = await box.requestBusiness(nodeId, 'consentSettings');
+  const { version } = await box.runService(nodeId, 'readConsentSettings');
   if (version > 0) return;
   const hospital = { zh: '示范医院', en: 'Demo Hospital' };
   const settings: ConsentSettings = { hospital, publicUrl, validHours: 24, provider: 'demo' };
-  await box.requestBusiness(nodeId, 'putConsentSettings', { settings, version, by: 'lab' });
+  await box.runService(nodeId, 'saveConsentSettings', { settings, version, by: 'lab' });
 }

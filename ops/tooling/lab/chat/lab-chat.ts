@@ -67,9 +67,9 @@ export class LabChat {
     const publicUrl = `http://${host}:${String((this.#server.address() as AddressInfo).port)}`;
     const nodeId = site.nodes[0]?.id ?? '';
     const enable = async (): Promise<void> => {
-      const { settings, version } = await this.#box.requestBusiness(nodeId, 'chatSettings');
+      const { settings, version } = await this.#box.runService(nodeId, 'readChatSettings');
       const trustedProxies = [sourceAddressOf(plan, 'hub')];
-      await this.#box.requestBusiness(nodeId, 'putChatSettings', {
+      await this.#box.runService(nodeId, 'saveChatSettings', {
         settings: { ...settings, isEnabled: true, publicUrl, trustedProxies },
         version,
         by: 'lab',

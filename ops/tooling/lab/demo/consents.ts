@@ -1,7 +1,7 @@
 /** Gives the demo hospital the sample templates, and sends each of them to the patient of the sample website. */
 import { admit } from '#appliance/business/patients/access/index.js';
 import type { DataContext } from '#appliance/business/base/context.js';
-import { listTemplates, saveTemplate } from '#appliance/business/patients/consents/index.js';
+import { listConsents, listTemplates, saveTemplate } from '#appliance/business/patients/consents/index.js';
 import { demoPatient } from '../his/demo-patients.js';
 import { SAMPLE_TEMPLATES } from '#appliance/business/patients/consents/model/sample-templates.js';
 import type { DemoContext } from './context.js';
@@ -25,7 +25,7 @@ export async function addDemoConsents(context: DemoContext): Promise<void> {
   const patientRef = (await index('patientCards', { number, refresh: true })).cards[0]?.ref;
   if (patientRef === undefined) throw new Error('the demo HIS has not sent its patients');
   const clinician = { accountId: 'demo-clinician', name: accounts.nameOf('demo-clinician') };
-  const { consents } = await business('consents', { patientRef });
+  const consents = await listConsents(context, { patientRefs: [patientRef] });
   for (const template of await listTemplates(context)) {
     const details = DETAILS[template.id];
     if (details === undefined || consents.some(({ titles }) => titles.en === template.titles.en)) continue;

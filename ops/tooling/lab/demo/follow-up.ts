@@ -1,4 +1,5 @@
 /** Two approved follow-up plans, which enrol the patients whom the demo HIS reports at its start, and 60 days of outcomes. */
+import { readChatSettings } from '#appliance/business/channels/chat/index.js';
 import { approvePlan, saveFollowUpSettings, savePlan } from '#appliance/business/channels/follow-up/index.js';
 import { EXAMPLE_PLANS } from '#appliance/business/channels/follow-up/model/examples.js';
 import { progressOf, type Answer } from '#appliance/business/channels/follow-up/model/questionnaire.js';
@@ -119,12 +120,12 @@ async function addHistory(context: DemoContext): Promise<void> {
 }
 
 export async function addDemoFollowUp(context: DemoContext): Promise<void> {
-  const { store, business } = context;
+  const { store } = context;
   if (
     (await store.readLatest(["SELECT 1 FROM follow_up_enrolments WHERE id = 'demo-follow-up-0'"])).length > 0
   )
     return;
-  const { publicUrl } = (await business('chatSettings')).settings;
+  const { publicUrl } = (await readChatSettings(context)).settings;
   await saveFollowUpSettings(context, { ...(publicUrl && { publicUrl }), fromHour: 0, toHour: 24 }, 'demo');
   const allClinics = context.directory().departments.flatMap(({ id }) => (id === 'appointments' ? id : []));
   if ((await readClinicMap(context)).version === 0)

@@ -13,6 +13,7 @@ import { HashedFolder } from '#cluster/files/hashed-files.js';
 import { openConnector } from '#cluster/outbound/open-connector.js';
 import { readCredentials } from '#cluster/pki/credentials.js';
 import { isIsolated } from '#cluster/site-role/site-role-monitor.js';
+import { ProvenSettings } from '#cluster/store/config/proven-settings.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import { auditStatement } from '#cluster/store/identity/plan-panel-statements.js';
 import { openStore } from '#cluster/store/open-store.js';
@@ -86,6 +87,7 @@ export async function openDemoContext(stateFolder: string, root: string): Promis
     timeZone: site.timeZone,
     store,
     dataKey,
+    settingsVersions: new ProvenSettings(store.configVersions, dataKey),
     clock,
     log,
     nextId,

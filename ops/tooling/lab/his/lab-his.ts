@@ -93,11 +93,11 @@ export class LabHis {
   async connectSms(perSecond = 20): Promise<void> {
     const { site, plan } = this.#box;
     const nodeId = site.nodes[0]?.id ?? '';
-    const host = getSpace(plan, 'his').addresses[0]?.split('/')[0];
-    const { settings, version } = await this.#box.requestBusiness(nodeId, 'smsSettings');
-    const gateway = { kind: 'smpp', host, port: DEMO_SMS_PORT, ...DEMO_SMS_LOGIN };
+    const host = getSpace(plan, 'his').addresses[0]?.split('/')[0] ?? '';
+    const { settings, version } = await this.#box.runService(nodeId, 'readSmsSettings');
+    const gateway = { kind: 'smpp', host, port: DEMO_SMS_PORT, ...DEMO_SMS_LOGIN } as const;
     const reportPortal = { url: 'https://reports.hospital.example/open?t={token}', key: 'de'.repeat(32) };
-    await this.#box.requestBusiness(nodeId, 'putSmsSettings', {
+    await this.#box.runService(nodeId, 'saveSmsSettings', {
       settings: { ...settings, isEnabled: true, gateway, signature: '示范医院', perSecond, reportPortal },
       version,
       by: 'lab',

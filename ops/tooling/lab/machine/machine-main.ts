@@ -18,6 +18,7 @@ import { planServices } from '#firmware-config/services/plan-services.js';
 import type { ServiceSpec } from '#firmware-config/services/service-spec.js';
 import type { ServiceAction } from '../../../host/service-manager-port.js';
 import { enableDemoLogin, skipKeyCeremony } from '../demo-login.js';
+import type { NodeServices, RunService } from '../demo/node-services.js';
 import { run } from '../shell.js';
 import { fillDisk, freeDisk } from './fill-disk.js';
 import { findAddresses, findOpenFilesHardMax } from './inspect.js';
@@ -165,6 +166,9 @@ async function apply(): Promise<void> {
   });
 }
 
+/** Loaded on first use, because most machines never run a service. */
+let runService: RunService | undefined;
+
 const server = await serveRpc(layout.socket, {
   status: async () => ({
     services: supervisor.status(),
@@ -193,6 +197,10 @@ const server = await serveRpc(layout.socket, {
   askNode: ({ method, params }) => callService('node', method, params),
   askCalls: ({ method, params }) => callService('calls', method, params),
   askBusiness: ({ method, params }) => callService('business', method, params),
+  runService: async ({ name, args }) => {
+    runService ??= (await import('../demo/node-services.js')).openNodeServices(configs);
+    return runService(name as keyof NodeServices, args as unknown[]);
+  },
   askEngine: ({ method, params }) => callService('sip-engine', method, params),
 });
 

@@ -47,6 +47,7 @@ export interface MachineStatus {
 const DISK_SIZE = '8G';
 const RPC_DEADLINE_MS = 2000;
 const NODE_DEADLINE_MS = 8000;
+const SERVICE_DEADLINE_MS = 30_000;
 /** The components are queried in parallel, with half a second each. */
 const INSPECTION_DEADLINE_MS = 1500;
 const DISK_DEADLINE_MS = 15_000;
@@ -184,6 +185,11 @@ export class Machine {
   readonly requestBusiness = createClient<BusinessContract>((method, params) =>
     this.request('askBusiness', { method, params }, NODE_DEADLINE_MS),
   );
+
+  /** Runs a business service in the machine. The first request also loads the services. */
+  runService(name: string, args: readonly unknown[]): Promise<unknown> {
+    return this.request('runService', { name, args }, SERVICE_DEADLINE_MS);
+  }
 
   /**
    * Stops every process of the machine.

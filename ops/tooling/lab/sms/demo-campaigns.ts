@@ -47,7 +47,7 @@ const PREPARE_ATTEMPTS = 30;
 /** Call it once the demo HIS has fed its patients. The last campaign stays a draft. */
 export async function createDemoCampaigns(box: Box, clock: Clock): Promise<void> {
   const node = box.site.nodes[0]?.id ?? '';
-  if ((await box.requestBusiness(node, 'campaigns')).campaigns.length > 0) return;
+  if ((await box.runService(node, 'readCampaigns')).length > 0) return;
   const rows = [10, 11, 12, 13, 14, 15].map(demoPatient).map(({ index, phones, family, given }) => ({
     line: index,
     cells: [phones[0] ?? '', family + given],
@@ -60,7 +60,7 @@ export async function createDemoCampaigns(box: Box, clock: Clock): Promise<void>
     });
     if (settings === CAMPAIGNS.at(-1)) return;
     for (let attempt = 0; attempt < PREPARE_ATTEMPTS; attempt += 1) {
-      if ((await box.requestBusiness(node, 'campaign', { id })).state === 'draft') break;
+      if ((await box.runService(node, 'readCampaign', id)).state === 'draft') break;
       await clock.sleep(1000);
     }
     const approval = settings.kind === 'broadcast' && { approvedBy: 'demo.compliance' };

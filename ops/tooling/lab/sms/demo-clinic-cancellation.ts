@@ -12,7 +12,7 @@ const SEND_ATTEMPTS = 30;
 /** Call it once the demo HIS has fed its patients. */
 export async function cancelDemoClinic(box: Box, his: LabHis, clock: Clock): Promise<void> {
   const node = box.site.nodes[0]?.id ?? '';
-  const { campaigns } = await box.requestBusiness(node, 'campaigns');
+  const campaigns = await box.runService(node, 'readCampaigns');
   if (campaigns.some(({ settings }) => settings.kind === 'clinic')) return;
   const day = addDays(dayOf(clock.wallMs(), box.site.timeZone), DAYS_AHEAD);
   const [chosen] = (await box.requestBusiness(node, 'clinicSessions', { day })).sessions;

@@ -5,7 +5,7 @@ import type { Box } from '../box.js';
 /** @param url The address at which the host reaches the public listener. */
 export async function enableDemoSurveys(box: Box, url: string): Promise<void> {
   const nodeId = box.site.nodes[0]?.id ?? '';
-  const { settings, version } = await box.requestBusiness(nodeId, 'surveySettings');
+  const { settings, version } = await box.runService(nodeId, 'readSurveySettings');
   if (version > 0) return;
   const demo: SurveySettings = {
     ...settings,
@@ -17,5 +17,5 @@ export async function enableDemoSurveys(box: Box, url: string): Promise<void> {
     repeatAfterDays: 0,
     links: { ...settings.links, url, fromHour: 0, toHour: 24 },
   };
-  await box.requestBusiness(nodeId, 'putSurveySettings', { settings: demo, version, by: 'lab' });
+  await box.runService(nodeId, 'saveSurveySettings', { settings: demo, version, by: 'lab' });
 }

@@ -1,10 +1,11 @@
 /** Gives the demo a surge plan, and callees who answer automated calls. */
 import { setMaxListeners } from 'node:events';
 import type { Clock } from '#cluster/base/clock.js';
+import type { ReserveAgent } from '#cluster/schema/surge.js';
 import type { UaFarm } from '../ua-farm.js';
 import type { Box } from '../box.js';
 
-const AGENTS = [
+const AGENTS: ReserveAgent[] = [
   { name: '周敏', number: '13700000001', way: 'both' },
   { name: '吴强', number: '13700000002', way: 'call' },
   { name: '郑丽', number: '13700000003', way: 'sms' },
@@ -16,8 +17,8 @@ const HANG_UP_AFTER_MS = 40_000;
 
 export async function saveDemoSurgePlan(box: Box): Promise<void> {
   const nodeId = box.site.nodes[0]?.id ?? '';
-  const { plan, version } = await box.requestBusiness(nodeId, 'surgePlan');
-  await box.requestBusiness(nodeId, 'putSurgePlan', {
+  const { plan, version } = await box.runService(nodeId, 'readSurgePlan');
+  await box.runService(nodeId, 'saveSurgePlan', {
     plan: { ...plan, isAutomatic: true, agents: AGENTS, trunkIds: ['backup'] },
     version,
     by: 'lab',

@@ -9,6 +9,7 @@ import {
   listCampaigns,
   listRecipients,
   needsApprovalToStart,
+  readCampaign,
   startBroadcast,
   type WithApproval,
 } from '#appliance/business/channels/campaigns/index.js';
@@ -158,8 +159,8 @@ function addCallListRoutes(routes: RouteRegistry, parts: RouteParts): void {
   });
 }
 
-export async function isDraftBroadcast({ commands }: RouteParts, id: string): Promise<boolean> {
-  const { state, settings } = await commands.ask('business', 'campaign', { id });
+export async function isDraftBroadcast({ context }: RouteParts, id: string): Promise<boolean> {
+  const { state, settings } = await readCampaign(context, id);
   return state === 'draft' && settings.kind === 'broadcast';
 }
 

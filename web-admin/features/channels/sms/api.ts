@@ -1,4 +1,4 @@
-/** API contract for SMS. The business process does the work. */
+/** API contract for SMS. */
 import Type from 'typebox';
 import { editedSettings, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { SMS_PURPOSES, SMS_STATES } from '#cluster/schema/sms-states.js';

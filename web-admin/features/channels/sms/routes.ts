@@ -7,6 +7,19 @@ import { isOperatingError } from '#cluster/base/errors.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
 import { isApiClient, OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import {
+  addCallbackToken,
+  cancelMessages,
+  countMessages,
+  findNewSmsDestination,
+  getMessageText,
+  listMessages,
+  listOptOuts,
+  readSmsSettings,
+  retireCallbackTokens,
+  saveSmsSettings,
+  setOptOut,
+} from '#appliance/business/channels/sms/index.js';
 import { panelErrors } from '#web-admin/errors.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
@@ -34,15 +47,16 @@ function auditRefusal(
 }
 
 function addCallbackRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { business, audit, clock } = parts.context;
+  const { context } = parts;
+  const { business, audit, clock } = context;
   routes.add('POST /api/sms/callback-token', async ({ session: { account } }) => {
-    const made = await business('addSmsCallbackToken', { by: account.name });
+    const token = await addCallbackToken(context, account.name);
     audit(account.accountId, 'smsTokenMade', '', 'done', {});
-    return made;
+    return { token };
   });
 
   routes.add('DELETE /api/sms/callback-token/earlier', async ({ session: { account } }) => {
-    await business('retireSmsCallbackTokens', { by: account.name });
+    await retireCallbackTokens(context, account.name);
     audit(account.accountId, 'smsTokensRetired', '', 'done', {});
     return { done: true };
   });
@@ -71,10 +85,11 @@ function addCallbackRoutes(routes: RouteRegistry, parts: RouteParts): void {
 }
 
 function addSettingsRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { business, audit, clock } = parts.context;
+  const { context } = parts;
+  const { business, audit, clock } = context;
 
   routes.add('GET /api/sms/settings', async ({ session: { account } }) => {
-    const view = await business('smsSettings');
+    const view = await readSmsSettings(context);
     if (OPERATOR_ROLES.some((role) => account.roles.includes(role))) return view;
     // A gateway's URL may contain a key.
     return {
@@ -87,11 +102,9 @@ function addSettingsRoutes(routes: RouteRegistry, parts: RouteParts): void {
     const { kind, host, url = '' } = settings.gateway;
     if (settings.isEnabled)
       await checkDestinations(parts, account, { 'gateway.host': settings.gateway, 'gateway.url': url });
-    const { newDestination: subject } = await business('checkSmsSettings', {
-      settings,
-      version,
-    });
-    const save = () => business('putSmsSettings', { settings, version, by: account.name });
+    const edit = { settings, version, by: account.name };
+    const subject = await findNewSmsDestination(context, edit);
+    const save = () => saveSmsSettings(context, edit);
     await (subject === null
       ? save()
       : withApproval(parts.identity, account, { kind: 'smsDestination', subject }, save));
@@ -107,7 +120,7 @@ function addSettingsRoutes(routes: RouteRegistry, parts: RouteParts): void {
     const sinceWallMs = Math.floor(clock.wallMs()) - DAY_MINUTES * MINUTE_MS;
     const [nodes, counts] = await Promise.all([
       askEveryNode(parts, async (ask) => (await ask('status')).sms ?? null),
-      business('smsCounts', { sinceWallMs }),
+      countMessages(context, sinceWallMs),
     ]);
     return { nodes, counts };
   });
@@ -129,7 +142,8 @@ function addSettingsRoutes(routes: RouteRegistry, parts: RouteParts): void {
 }
 
 function addMessageRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { business, audit } = parts.context;
+  const { context } = parts;
+  const { business, audit } = context;
 
   routes.add('POST /api/sms/messages', async ({ body, session: { account } }) => {
     const { key, validMinutes = DAY_MINUTES, number, values, templateId } = body;
@@ -147,28 +161,28 @@ function addMessageRoutes(routes: RouteRegistry, parts: RouteParts): void {
 
   routes.add('POST /api/sms/messages/search', async ({ body, session: { account } }) => {
     auditNumberSearch(parts, account, body.number);
-    return masked((await business('smsMessages', body)).entries, account);
+    return masked(await listMessages(context, body), account);
   });
 
   routes.add('GET /api/sms/messages/:id', async ({ params, session: { account } }) => {
-    const content = await business('smsText', params);
+    const text = await getMessageText(context, params.id);
     audit(account.accountId, 'smsRead', params.id, 'done', {});
-    return content;
+    return { text };
   });
 
   routes.add('DELETE /api/sms/messages/:id', async ({ params, session: { account } }) => {
-    await business('cancelSms', { ids: [params.id] });
+    await cancelMessages(context, [params.id]);
     audit(account.accountId, 'smsCancelled', params.id, 'done', {});
     return { done: true };
   });
 
   routes.add('POST /api/sms/opt-outs/search', async ({ body, session: { account } }) => {
     auditNumberSearch(parts, account, body.number);
-    return masked((await business('smsOptOuts', body)).entries, account);
+    return masked(await listOptOuts(context, body), account);
   });
 
   routes.add('POST /api/sms/opt-outs', async ({ body, session: { account } }) => {
-    await business('setSmsOptOut', { ...body, by: account.name });
+    await setOptOut(context, { ...body, by: account.name });
     audit(
       account.accountId,
       body.isOptedOut ? 'smsOptedOut' : 'smsOptedIn',

@@ -1,10 +1,10 @@
-/** API contract for surge handling. The business process does the work. */
+/** API contract for surge handling. */
 import Type from 'typebox';
 import { editedSettings, nullable, strict } from '#appliance/business/base/schemas.js';
-import type { SurgeStatus } from '#cluster/contracts/surge.js';
 import { count } from '#cluster/schema/fields.js';
 import { SurgePlanSchema } from '#cluster/schema/surge.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import type { SurgeStatus } from '#appliance/business/channels/surge/schemas.js';
 import { CONFIG_BYTES_MAX, Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { SURGE_MANAGERS } from './model/roles.js';
 

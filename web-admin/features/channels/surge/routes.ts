@@ -2,6 +2,7 @@
 import { maskNumber } from '#cluster/base/masks.js';
 import type { SurgePlan } from '#cluster/schema/surge.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { readSurgePlan, readSurgeStatus, saveSurgePlan } from '#appliance/business/channels/surge/index.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { withWordingApproval } from '#web-admin/http/approve-wording.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
@@ -16,11 +17,12 @@ function describeNewMessage({ dataKey }: RouteParts, saved: SurgePlan, next: Sur
 }
 
 export function addSurgeRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { business, audit, directory } = parts.context;
-  routes.add('GET /api/surge', () => business('surgeStatus'));
+  const { context } = parts;
+  const { business, audit, directory } = context;
+  routes.add('GET /api/surge', () => readSurgeStatus(context));
 
   routes.add('GET /api/surge/plan', async ({ session: { account } }) => {
-    const { version, plan } = await business('surgePlan');
+    const { version, plan } = await readSurgePlan(context);
     if (OPERATOR_ROLES.some((role) => account.roles.includes(role))) return { version, plan };
     const agents = plan.agents.map((agent) => ({ ...agent, number: maskNumber(agent.number) }));
     return { version, plan: { ...plan, agents } };
@@ -32,9 +34,9 @@ export function addSurgeRoutes(routes: RouteRegistry, parts: RouteParts): void {
       const [problem, fix] = ['a trunk is not a backup', 'Choose among the backup trunks.'];
       throw badField('trunkIds', problem, fix);
     }
-    const next = describeNewMessage(parts, (await business('surgePlan')).plan, plan);
+    const next = describeNewMessage(parts, (await readSurgePlan(context)).plan, plan);
     await withWordingApproval(parts, account, { saved: undefined, next }, () =>
-      business('putSurgePlan', { plan, version, by: account.name }),
+      saveSurgePlan(context, { plan, version, by: account.name }),
     );
     audit(account.accountId, 'surgePlanSaved', String(version + 1), 'done', {
       state: plan.isAutomatic ? 'enabled' : 'disabled',

@@ -1,5 +1,6 @@
 /** Reads the facts that the checks judge. They come from this node, so no store leader is needed. */
 import { readSharingFacts } from '#appliance/business/governance/sharing/index.js';
+import { readConsentSettings } from '#appliance/business/patients/consents/index.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { describeSetting, findSetting } from '../crypto-profile/setting.js';
 import { findYears } from '../../recording/retention/periods.js';
@@ -47,8 +48,7 @@ export async function readFacts(parts: RouteParts): Promise<SiteFacts> {
     drill,
     sharing: await readSharingFacts(sharingContextOf(parts)).catch(unread),
     isClockSynchronised: machine?.isClockSynchronised ?? undefined,
-    signingProvider: await parts.commands
-      .ask('business', 'consentSettings')
+    signingProvider: await readConsentSettings(parts.context)
       .then(({ settings }) => settings?.provider ?? null)
       .catch(unread),
   };

@@ -4,6 +4,7 @@ import {
   buildEvidence,
   consentErrors,
   getConsent,
+  readSignedPdf,
   staffOf,
 } from '#appliance/business/patients/consents/index.js';
 import { maskName } from '#cluster/base/masks.js';
@@ -55,7 +56,7 @@ export async function changeConsent(
 }
 
 export function addFormRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { context, commands, identity, audit, settings } = parts;
+  const { context, identity, audit, settings } = parts;
 
   routes.add('GET /api/consents/:id', async ({ params, session }) => {
     const { consent, documents } = await getConsent(context, session.account, params.id, 'follow');
@@ -123,7 +124,7 @@ export function addFormRoutes(routes: RouteRegistry, parts: RouteParts): void {
 
   routes.add('GET /api/consents/:id/documents/:kind', async ({ params, session, reply }) => {
     const { id, patientRef } = (await getConsent(context, session.account, params.id, 'read')).consent;
-    const { pdf } = await commands.ask('business', 'consentPdf', params);
+    const { pdf } = await readSignedPdf(context, params);
     identity.audit(session.account.accountId, 'consentDownloaded', id, 'done', { patient: patientRef });
     return sendFile(reply, 'application/pdf', `${params.kind}-${id}.pdf`, Buffer.from(pdf, 'base64'));
   });

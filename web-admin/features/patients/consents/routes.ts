@@ -3,8 +3,11 @@ import {
   consentErrors,
   isOfficer,
   listClinicians,
+  listConsents,
   listTemplates,
   listVersions,
+  readConsentSettings,
+  saveConsentSettings,
   saveTemplate,
   sendConsent,
   staffOf,
@@ -20,18 +23,19 @@ import { callPatientsOf, getAnsweredCall } from '../screen-pop/call-access.js';
 import { addFormRoutes, changeConsent, rowOf } from './form-routes.js';
 
 const comparable = (name: string): string => name.replaceAll(/\s/g, '').toLowerCase();
+const refsOf = ({ ref, mergedRefs }: PatientCard): readonly string[] => [ref, ...mergedRefs];
 
 function addSetUpRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { commands, identity } = parts;
-  routes.add('GET /api/consents/settings', () => commands.ask('business', 'consentSettings'));
+  routes.add('GET /api/consents/settings', () => readConsentSettings(parts.context));
   routes.add(
     'POST /api/consents/settings',
     async ({ body: { version, ...settings }, session: { account } }) => {
       const { serviceUrl, timeStampUrl } = settings;
       await checkDestinations(parts, account, { serviceUrl, timeStampUrl });
-      const saved = (await commands.ask('business', 'consentSettings')).settings?.publicUrl;
+      const saved = (await readConsentSettings(parts.context)).settings?.publicUrl;
       const view = await withWordingApproval(parts, account, { saved, next: settings.publicUrl }, () =>
-        commands.ask('business', 'putConsentSettings', { settings, version, by: account.name }),
+        saveConsentSettings(parts.context, { settings, version, by: account.name }),
       );
       identity.audit(account.accountId, 'signingSettingsSaved', String(view.version), 'done', {
         signingProvider: settings.provider,
@@ -64,7 +68,7 @@ function addSetUpRoutes(routes: RouteRegistry, parts: RouteParts): void {
 
 /** An agent has these rights for the patient of a call, even if another user sent the form. */
 function addWorkspaceRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { commands, identity } = parts;
+  const { identity } = parts;
   const patients = callPatientsOf(parts);
   const callers = new CallerIdentity(parts.context, patients);
   const serve = async (
@@ -73,7 +77,7 @@ function addWorkspaceRoutes(routes: RouteRegistry, parts: RouteParts): void {
   ) => patients.get(await getAnsweredCall(parts, account, callId), patientRef);
   const list = async (served: ServedPatient) => {
     const ownOnly = !(await patients.showsAllCare(served)) && { accountId: served.call.account.accountId };
-    return (await commands.ask('business', 'consents', { patientRef: served.card.ref, ...ownOnly })).consents;
+    return listConsents(parts.context, { patientRefs: refsOf(served.card), ...ownOnly });
   };
   routes.add('GET /api/calls/:callId/patients/:patientRef/consents', async ({ params, session }) => {
     const served = await serve(session, params);
@@ -119,9 +123,9 @@ export function addConsentRoutes(routes: RouteRegistry, parts: RouteParts): void
     async ({ body: { patientId, ...filter }, session: { account } }) => {
       const card = patientId === undefined ? undefined : await findPatient(account, patientId);
       if (patientId !== undefined && card === undefined) return [];
-      const { consents } = await commands.ask('business', 'consents', {
+      const consents = await listConsents(parts.context, {
         ...filter,
-        ...(card && { patientRef: card.ref }),
+        ...(card && { patientRefs: refsOf(card) }),
         ...(!isOfficer(account) && { accountId: account.accountId }),
       });
       if (card !== undefined && consents.length > 0)

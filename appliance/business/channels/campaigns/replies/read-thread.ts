@@ -2,7 +2,8 @@
 import { DAY_MS } from '#cluster/base/durations.js';
 import { foldKeyword } from '#cluster/base/written-text.js';
 import { LISTED } from '#cluster/store/store.js';
-import { SEALED, type OutgoingSms } from '../../sms/sms-outbox.js';
+import type { OutgoingSms } from '../../sms/sms-outbox.js';
+import { SEALED } from '../../sms/sms-rows.js';
 import type { CampaignParts } from '../campaign-parts.js';
 import { findCurrent } from '../current-recipient.js';
 import type { Recipient } from '../recipient-store.js';

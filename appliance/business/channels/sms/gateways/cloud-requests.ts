@@ -4,7 +4,8 @@ import { utcDayOf } from '#cluster/base/calendar.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { HttpRequest } from '#cluster/outbound/http.js';
 import type { SmsGatewaySettings } from '#cluster/schema/sms.js';
-import { gatewayNumber, type SmsContent } from './sms-gateway.js';
+import type { SmsContent } from '../model/sms-draft.js';
+import { gatewayNumber } from './sms-gateway.js';
 
 export type PlannedRequest = Omit<HttpRequest, 'signal'>;
 

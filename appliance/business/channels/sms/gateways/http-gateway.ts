@@ -5,13 +5,13 @@ import type { Connector } from '#cluster/outbound/connector.js';
 import { failureOf, findJson, HttpError, sendHttp } from '#cluster/outbound/http.js';
 import { fillVariables } from '#cluster/rules/sms/model/sms-text.js';
 import type { SmsSettings } from '#cluster/schema/sms.js';
+import type { SmsContent } from '../model/sms-draft.js';
 import { planAliyun, planTencent, type PlannedRequest } from './cloud-requests.js';
 import {
   DELIVERED,
   findFinalStatus,
   gatewayNumber,
   safeCode,
-  type SmsContent,
   type SmsGateway,
   type SubmitResult,
 } from './sms-gateway.js';

@@ -7,6 +7,7 @@ import type { Connector } from '#cluster/outbound/connector.js';
 import { encodeParts, findPart, receiptTextOf, textOf } from '../../../base/smpp/smpp-text.js';
 import type { SmsGatewaySettings } from '#cluster/schema/sms.js';
 import { splitSms } from '#cluster/rules/sms/model/sms-text.js';
+import type { SmsContent } from '../model/sms-draft.js';
 import { SmppSession } from './smpp-session.js';
 import {
   DELIVERED,
@@ -14,7 +15,6 @@ import {
   gatewayNumber,
   shorten,
   type InboundSink,
-  type SmsContent,
   type SmsGateway,
   type SubmitResult,
 } from './sms-gateway.js';

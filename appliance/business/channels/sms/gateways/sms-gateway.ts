@@ -1,15 +1,5 @@
 /** The interface of the SMS gateway adapters. */
-
-/** What is sent. Providers that send only approved templates use `providerId` and `values` instead of the text. */
-export interface SmsContent {
-  /** In E.164 form. */
-  readonly number: string;
-  /** With the signature. */
-  readonly text: string;
-  readonly providerId?: string | undefined;
-  /** In the order in which the template uses them. */
-  readonly values?: Readonly<Record<string, string>>;
-}
+import type { SmsContent } from '../model/sms-draft.js';
 
 /** A problem is stored in clear, so it holds codes and addresses, never a response's free text. */
 export type SubmitResult =

@@ -1,6 +1,7 @@
 /** Decides when the surge plan starts and ends. */
-import type { QueueLoad, Surge, SurgeLoad } from '#cluster/contracts/surge.js';
+import type { QueueLoad, SurgeLoad } from '#cluster/contracts/surge.js';
 import type { SurgePlan } from '#cluster/schema/surge.js';
+import type { Surge } from '../schemas.js';
 
 export interface LoadTrend {
   readonly load: SurgeLoad;

@@ -3,13 +3,7 @@ import type { Consent, PdfVerification, SignedPdf } from '#cluster/contracts/con
 import type { Refusal } from '#cluster/outbound/connector.js';
 import type { OutboundPolicy } from '#cluster/outbound/policy.js';
 import type { DocumentKind } from '#cluster/schema/consent-types.js';
-import type { ConsentSettings } from '#cluster/schema/consents.js';
-import type { DemoSigningCa } from '#firmware-config/secrets/demo-signing-ca.js';
-
-export interface SigningConfig {
-  readonly settings: ConsentSettings;
-  readonly demoCa: DemoSigningCa;
-}
+import type { SigningConfig } from '../consent-settings.js';
 
 export interface SignJob {
   readonly job: 'sign';

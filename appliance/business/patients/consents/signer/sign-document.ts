@@ -3,8 +3,9 @@ import { Attribute, SignedAndUnsignedAttributes, type ContentInfo } from 'pkijs'
 import type { SignedPdf } from '#cluster/contracts/consents.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import type { ConsentSettings } from '#cluster/schema/consents.js';
+import type { SigningConfig } from '../consent-settings.js';
 import { OID, signCms, toContentInfo, toDer } from './cms.js';
-import type { SigningConfig, SignJob } from './jobs.js';
+import type { SignJob } from './jobs.js';
 import { layOutDocument } from './lay-out-document.js';
 import { endWithSignature } from './pdf-signature.js';
 import { remoteKey } from './remote-key.js';

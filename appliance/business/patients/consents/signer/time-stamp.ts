@@ -12,8 +12,8 @@ import {
 } from 'pkijs';
 import type { Connector } from '#cluster/outbound/connector.js';
 import { basicAuthorization, sendHttp } from '#cluster/outbound/http.js';
+import type { SigningConfig } from '../consent-settings.js';
 import { OID, sha256Of, signCms, toContentInfo, toDer } from './cms.js';
-import type { SigningConfig } from './jobs.js';
 import { softwareKey } from './signing-key.js';
 
 const TIMEOUT_MS = 8000;

@@ -2,9 +2,8 @@
 import { randomBytes } from 'node:crypto';
 import type { InterfaceList } from '#cluster/contracts/business.js';
 import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
-import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
 import type { InterfaceConfig } from '#cluster/schema/interfaces.js';
-import type { FeatureContext } from '../../../base/feature.js';
+import type { DataContext } from '../../../base/context.js';
 import { describeNewDestination, listChangedFields, showUrl } from '../../../base/new-destination.js';
 import { StoredSettings } from '../../../base/stored-settings.js';
 import { businessErrors } from '../../../errors.js';
@@ -65,11 +64,11 @@ function sendersOf(config: InterfaceConfig | undefined): readonly string[] {
 }
 
 export class InterfaceConfigs extends StoredSettings<ActiveInterfaces | undefined> {
-  readonly #dataKey: FeatureContext['dataKey'];
+  readonly #dataKey: DataContext['dataKey'];
 
-  constructor({ store, dataKey }: Pick<FeatureContext, 'store' | 'dataKey'>) {
-    super(encryptedConfigVersions(store.configVersions, dataKey), KIND, undefined);
-    this.#dataKey = dataKey;
+  constructor(context: DataContext) {
+    super(context, KIND, undefined);
+    this.#dataKey = context.dataKey;
   }
 
   list(): InterfaceList {

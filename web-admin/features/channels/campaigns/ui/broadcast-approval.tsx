@@ -1,7 +1,7 @@
 /** Requests a second person's approval of a broadcast, and shows that request next to the preview. */
 import { Button } from 'antd';
 import { useState, type ReactNode } from 'react';
-import type { CampaignProgress } from '#cluster/contracts/campaigns.ts';
+import type { CampaignProgress } from '#appliance/business/channels/campaigns/schemas.ts';
 import { ApprovalRequest } from '#web-admin/ui/approval-request.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { PAGE_SIZE } from '#web-admin/ui/long-list.tsx';

@@ -1,8 +1,8 @@
 /** One campaign: its preview, its controls, its results and its recipients. */
 import { Button, Card, Flex, Space, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import type { CampaignDetail as Detail } from '#appliance/business/channels/campaigns/schemas.ts';
 import { PATIENTS_ALONE_MAX } from '#appliance/business/patients/access/model/reach.ts';
-import type { CampaignDetail as Detail } from '#cluster/contracts/campaigns.ts';
 import { RECIPIENT_STATES, type CampaignChannel } from '#cluster/schema/campaign-states.ts';
 import { splitSms } from '#cluster/rules/sms/model/sms-text.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';

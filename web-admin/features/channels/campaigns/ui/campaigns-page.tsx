@@ -2,7 +2,7 @@
 import { Tabs, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
-import type { CampaignProgress } from '#cluster/contracts/campaigns.ts';
+import type { CampaignProgress } from '#appliance/business/channels/campaigns/schemas.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';

@@ -1,7 +1,7 @@
 /** The state and the progress of a campaign. */
 import { Progress, Tag } from 'antd';
 import type { ReactNode } from 'react';
-import type { CampaignProgress } from '#cluster/contracts/campaigns.ts';
+import type { CampaignProgress } from '#appliance/business/channels/campaigns/schemas.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { numberText } from '#cluster/base/formats.ts';
 

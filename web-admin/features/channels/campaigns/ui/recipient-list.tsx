@@ -1,7 +1,8 @@
 /** Lists the recipients of a campaign. Each query is audited, so the list is not refreshed automatically. */
 import { Badge, Button, Input, Select, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
-import type { CampaignProgress, RecipientEntry } from '#cluster/contracts/campaigns.ts';
+import type { CampaignProgress } from '#appliance/business/channels/campaigns/schemas.ts';
+import type { RecipientEntry } from '#cluster/contracts/campaigns.ts';
 import {
   RECIPIENT_STATES,
   type RecipientResult,

@@ -7,7 +7,8 @@ import {
   noticeOutcomeOf,
   type NoticeOutcome,
 } from '#appliance/business/channels/campaigns/model/notice-outcome.ts';
-import type { CampaignProgress, RecipientEntry } from '#cluster/contracts/campaigns.ts';
+import type { CampaignProgress } from '#appliance/business/channels/campaigns/schemas.ts';
+import type { RecipientEntry } from '#cluster/contracts/campaigns.ts';
 import type { CampaignChannel } from '#cluster/schema/campaign-states.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, download } from '#web-admin/ui/api.ts';

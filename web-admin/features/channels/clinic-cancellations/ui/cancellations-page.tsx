@@ -1,7 +1,7 @@
 /** Lists the clinic cancellations, and shows one of them. */
 import { useState, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
-import type { CampaignProgress } from '#cluster/contracts/campaigns.ts';
+import type { CampaignProgress } from '#appliance/business/channels/campaigns/schemas.ts';
 import { PageHead } from '#web-admin/ui/layout.tsx';
 import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';

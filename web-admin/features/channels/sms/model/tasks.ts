@@ -1,5 +1,5 @@
 /** What an operator has left to do in the SMS settings, mostly after an upgrade from release 1.1. Pure. */
-import type { SmsSettingsView } from '#cluster/contracts/sms.js';
+import type { SmsSettingsView } from '#appliance/business/channels/sms/schemas.js';
 
 export type SmsTask = 'nameSources' | 'replaceToken' | 'retireTokens' | 'limitKeys';
 

@@ -1,7 +1,7 @@
 /** The token with which an HTTP gateway reports replies and receipts. */
 import { App, Space, Typography } from 'antd';
 import type { ReactNode } from 'react';
-import type { SmsSettingsView } from '#cluster/contracts/sms.ts';
+import type { SmsSettingsView } from '#appliance/business/channels/sms/schemas.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';

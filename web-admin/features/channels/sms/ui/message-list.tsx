@@ -2,7 +2,7 @@
 import { Badge, Input, Select, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { seesFullNumbers } from '#appliance/business/base/model/actor.ts';
-import type { SmsEntry } from '#cluster/contracts/sms.ts';
+import type { SmsEntry } from '#appliance/business/channels/sms/schemas.ts';
 import { SMS_STATES, type SmsState } from '#cluster/schema/sms-states.ts';
 import type { SmsSettings } from '#cluster/schema/sms.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';

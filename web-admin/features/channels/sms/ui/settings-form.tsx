@@ -2,7 +2,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { App, Button, Form, Input, InputNumber, Row, Select, Space, Switch } from 'antd';
 import { useState, type ReactNode } from 'react';
-import type { SmsSettingsView } from '#cluster/contracts/sms.ts';
+import type { SmsSettingsView } from '#appliance/business/channels/sms/schemas.ts';
 import type { SmsGatewaySettings, SmsSettings } from '#cluster/schema/sms.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';

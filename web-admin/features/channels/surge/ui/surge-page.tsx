@@ -2,9 +2,9 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { Alert, Button, Card, Flex, Statistic, Tabs, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
-import type { ReserveAgentStatus, Surge, SurgeStatus } from '#cluster/contracts/surge.ts';
 import type { SurgePlan } from '#cluster/schema/surge.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
+import type { ReserveAgentStatus, Surge, SurgeStatus } from '#appliance/business/channels/surge/schemas.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { durationText, timeText } from '#web-admin/ui/clock.ts';
 import { IntegerField } from '#web-admin/ui/fields.tsx';

@@ -2,9 +2,9 @@
 import { useQueryClient } from '@tanstack/react-query';
 import type { FormInstance } from 'antd';
 import type { ReactNode } from 'react';
-import type { SurveySettingsView } from '#cluster/contracts/surveys.ts';
 import type { SurveySettings } from '#cluster/schema/surveys.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
+import type { SurveySettingsView } from '#appliance/business/channels/surveys/schemas.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { PageForm, withoutBlanks } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';

@@ -1,0 +1,45 @@
+/** Reads campaigns with their progress, whoever they belong to. The results name no patient. */
+import { nowOf } from '#cluster/base/clock.js';
+import type { DataContext } from '../../base/context.js';
+import { Timestamps } from '../../base/hl7/timestamp.js';
+import { previewSms } from '../sms/staff-settings.js';
+import { callTemplateOf, sampleSms, sampleValues, writeText } from './campaign-messages.js';
+import { untilQuietMs } from './campaign-rules.js';
+import { CampaignStore } from './campaign-store.js';
+import { RecipientStore } from './recipient-store.js';
+import type { Campaign, CampaignDetail, CampaignProgress } from './schemas.js';
+
+/** @returns A function that adds its progress to one of the campaigns. */
+async function readProgress(context: DataContext, ids: readonly string[]) {
+  const countsOf = await new CampaignStore(context).readCounts(ids);
+  const timestamps = new Timestamps(context.timeZone);
+  return (campaign: Campaign): CampaignProgress => ({
+    ...campaign,
+    isQuiet: untilQuietMs(campaign.settings, nowOf(context.clock), timestamps) === 0,
+    counts: countsOf(campaign.id),
+  });
+}
+
+/** Lists up to 200 campaigns: first those that have not ended, and then the newest. */
+export async function readCampaigns(context: DataContext): Promise<readonly CampaignProgress[]> {
+  const recent = await new CampaignStore(context).listRecent();
+  const ids = recent.map(({ id }) => id);
+  return recent.map(await readProgress(context, ids));
+}
+
+/** @throws CAMPAIGN_NOT_FOUND */
+export async function readCampaign(context: DataContext, id: string): Promise<CampaignDetail> {
+  const campaign = await new CampaignStore(context).get(id);
+  const { settings, state } = campaign;
+  const { channels } = settings;
+  const withProgress = await readProgress(context, [id]);
+  const spoken = channels.includes('call') ? callTemplateOf(settings) : settings.callText;
+  return {
+    ...withProgress(campaign),
+    smsPreview: channels.includes('sms')
+      ? await previewSms(context, sampleSms(settings)).catch(() => null)
+      : null,
+    callPreview: channels.some((one) => one !== 'sms') ? writeText(spoken, sampleValues(settings)) : null,
+    doNotContact: state === 'draft' ? await new RecipientStore(context).countDoNotContact(id) : 0,
+  };
+}

@@ -1,0 +1,67 @@
+/** Turns a draft into the number and the text of a message. Pure. */
+import { normaliseNumber, type NumberPlan } from '#cluster/base/telephone-number.js';
+import type { SmsSettings } from '#cluster/schema/sms.js';
+import {
+  fillVariables,
+  isMobileNumber,
+  listVariables,
+  SMS_PARTS_MAX,
+  splitSms,
+  withSignature,
+} from '#cluster/rules/sms/model/sms-text.js';
+import { businessErrors } from '../../errors.js';
+import type { SmsContent, SmsDraft } from './model/sms-draft.js';
+import { TEXT_TEMPLATE } from './sms-settings.js';
+
+export function invalid(field: string, fix: string): Error {
+  return businessErrors.SMS_INVALID({
+    field,
+    fix,
+    problems: [{ path: field, problem: 'is missing or invalid', fix }],
+  });
+}
+
+/** Returns the number in E.164 form. Gateways write the country code without a plus. */
+export function findNumber(plan: NumberPlan | undefined, written: string): string | undefined {
+  if (plan === undefined) return undefined;
+  const hasCode = written.startsWith(plan.countryCode) && written.length >= plan.countryCode.length + 10;
+  const number = normaliseNumber(hasCode ? `+${written}` : written.trim(), plan);
+  return number?.startsWith('+') === true ? number : undefined;
+}
+
+/** @throws SMS_INVALID */
+export function getMobileNumber(plan: NumberPlan | undefined, written: string): string {
+  const number = findNumber(plan, written);
+  if (number === undefined || !isMobileNumber(number))
+    throw invalid('number', 'Enter a whole mobile number.');
+  return number;
+}
+
+/** @throws SMS_INVALID unless it is a whole mobile or landline number. */
+export function getAnyNumber(plan: NumberPlan | undefined, written: string): string {
+  const number = findNumber(plan, written);
+  if (number === undefined || /^\+86(?!1[3-9]\d{9}$|10\d{8}$|[2-9]\d{9,10}$)/.test(number))
+    throw invalid('number', 'Enter a whole mobile or landline number.');
+  return number;
+}
+
+/** @throws SMS_INVALID */
+export function composeText(
+  { templateId = TEXT_TEMPLATE.id, values: given }: SmsDraft,
+  settings: SmsSettings,
+): Omit<SmsContent, 'number'> {
+  const templates: SmsSettings['templates'] = [...settings.templates, TEXT_TEMPLATE];
+  const template = templates.find(({ id }) => id === templateId);
+  if (template === undefined) throw invalid('templateId', 'Choose an existing template.');
+  const values = Object.fromEntries(
+    listVariables(template.text).map((name) => {
+      const value = given.find((one) => one.name === name)?.value ?? '';
+      if (value === '') throw invalid(`values.${name}`, 'Give a value for each variable of the template.');
+      return [name, value];
+    }),
+  );
+  const text = withSignature(fillVariables(template.text, values), settings.signature);
+  if (splitSms(text).length > SMS_PARTS_MAX)
+    throw invalid('values', 'Shorten the message to 670 characters.');
+  return { text, providerId: template.providerId, values };
+}

@@ -1,0 +1,10 @@
+/** SMS, as admin uses it. Sending and receiving run only in the business process, which has the gateway. */
+export { listOptOuts, setOptOut } from './opt-outs.js';
+export { cancelMessages, countMessages, getMessageText, listMessages } from './sms-history.js';
+export {
+  addCallbackToken,
+  findNewSmsDestination,
+  readSmsSettings,
+  retireCallbackTokens,
+  saveSmsSettings,
+} from './staff-settings.js';

@@ -1,0 +1,37 @@
+/** The views of SMS messages, opt-outs and settings. Nothing is masked. */
+import type { SmsPurpose, SmsState } from '#cluster/schema/sms-states.js';
+import type { SmsSettings } from '#cluster/schema/sms.js';
+
+export interface SmsEntry {
+  readonly id: string;
+  readonly number: string;
+  /** Null for a received message. */
+  readonly purpose: SmsPurpose | null;
+  readonly state: SmsState;
+  readonly createdWallMs: number;
+  readonly expiresWallMs: number;
+  readonly attempts: number;
+  readonly problem: string | null;
+}
+
+export interface OptOut {
+  readonly number: string;
+  /** Null for the patient's own reply. */
+  readonly by: string | null;
+  readonly wallMs: number;
+}
+
+export interface SmsSettingsView {
+  /** 0 until the settings are saved for the first time. */
+  readonly version: number;
+  /** Without the gateway's secret and the report portal's key. */
+  readonly settings: SmsSettings;
+  readonly hasSecret: boolean;
+  readonly hasPortalKey?: boolean;
+  readonly callback: {
+    /** The newest token of an HTTP gateway. Release 1.1 showed its token to every operator, so that one is `exposed`. */
+    readonly token: 'none' | 'exposed' | 'secret';
+    /** The replaced tokens that are still accepted. */
+    readonly earlierTokens: number;
+  };
+}

@@ -1,0 +1,7 @@
+import type { DataContext } from '#appliance/business/base/context.js';
+import { ProvenSettings } from '#cluster/store/config/proven-settings.js';
+
+/** Completes the context of a process that has just started, and so remembers no settings. */
+export function withSettings<Context extends Pick<DataContext, 'store' | 'dataKey'>>(context: Context) {
+  return { ...context, settingsVersions: new ProvenSettings(context.store.configVersions, context.dataKey) };
+}
