@@ -1,5 +1,6 @@
 /** Separates the methods of the business process that reach patients from those that any feature may call. */
 import type { BusinessContract } from './business.js';
+import type { ListedMethod } from './panel-methods.js';
 
 /**
  * These read the patient index, select from it, change it, or write to the HIS. In the panel, only the patient-access
@@ -28,4 +29,7 @@ export type PatientMethod =
   | 'cancelClinic'
   | 'acknowledgeNotice';
 
-export type OpenBusinessContract = Omit<BusinessContract, PatientMethod>;
+export type OpenBusinessContract = Pick<
+  BusinessContract,
+  Exclude<ListedMethod, PatientMethod> & keyof BusinessContract
+>;
