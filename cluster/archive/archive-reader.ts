@@ -19,7 +19,8 @@ export interface ReaderOptions {
 
 /** A write blocks all others. */
 const RECALL_ROWS = 500;
-const TRIGGERS = "SELECT name, sql FROM sqlite_master WHERE type = 'trigger' AND tbl_name = ?";
+const TRIGGERS =
+  "SELECT name /* string */, sql /* string */ FROM sqlite_master WHERE type = 'trigger' AND tbl_name = ?";
 const PAUSE = `INSERT INTO archive_pauses (series, until_wall_ms) VALUES (?, ?)
   ON CONFLICT DO UPDATE SET until_wall_ms = excluded.until_wall_ms`;
 
@@ -53,8 +54,9 @@ export class ArchiveReader implements ArchivePort {
     const tables = await readShapes(store, scope.series);
     const rows: string[] = [];
     for (const table of tables) {
-      const sql = `SELECT json_group_array(${rowTextOf(table)}) AS list FROM ${table.name} WHERE ${table.key} BETWEEN ? AND ?`;
-      const [row] = await store.scan<{ list: string }>([sql, scope.fromWallMs, scope.toWallMs]);
+      const sql =
+        `SELECT json_group_array(${rowTextOf(table)}) AS list /* string */ FROM ${table.name} WHERE ${table.key} BETWEEN ? AND ?` as const;
+      const [row] = await store.scan([sql, scope.fromWallMs, scope.toWallMs]);
       rows.push(row?.list ?? '[]');
     }
     const paths: string[] = [];
@@ -88,7 +90,7 @@ export class ArchiveReader implements ArchivePort {
   /** The rows are not new, so no trigger may fire. SQLite cannot disable one, so the transaction recreates them. */
   async #insert(table: TableShape, rows: readonly string[]): Promise<void> {
     const { store } = this.#options;
-    const triggers = await store.read<{ name: string; sql: string }>([TRIGGERS, table.name]);
+    const triggers = await store.read([TRIGGERS, table.name]);
     for (let at = 0; at < rows.length; at += RECALL_ROWS)
       await store.write([
         ...triggers.map(({ name }): Statement => [`DROP TRIGGER "${name}"`]),

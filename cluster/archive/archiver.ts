@@ -18,8 +18,8 @@ import type { ArchiveManifest } from '../store/archive/archive-port.js';
 import { SERIES, SERIES_NAMES, WORKING_DAYS, type SeriesName } from '../store/archive/series.js';
 import { findExpiryWallMs } from '../store/clock-guard.js';
 import type { DataKey } from '../store/data-key.js';
-import type { Row } from '../store/store-port.js';
 import { LISTED, type Store } from '../store/store.js';
+import type { TableRow } from '../store/table-rows.js';
 import { findFileHash, unavailable } from './archive-folder.js';
 import type { ArchivePeers } from './copies-port.js';
 import type { FileWorker } from './file-worker.js';
@@ -39,7 +39,7 @@ export interface ArchiverOptions {
   /** The site's CDR retention period. */
   readonly keepYears: number;
   /** Returns the sealed rows of `legal_holds`, which no mere writer of the store can remove. */
-  readonly readHolds: () => Promise<readonly Row[]>;
+  readonly readHolds: () => Promise<readonly TableRow<'legal_holds'>[]>;
   /** Whether the records of a series may move now. A damaged audit log must be repaired first. */
   readonly mayMove: (series: SeriesName) => Promise<boolean>;
   readonly getCredentials: () => Promise<Credentials>;
@@ -69,7 +69,7 @@ const OLDEST_KEYS = `SELECT json_array(${SERIES_NAMES.flatMap(tablesOf)
   .filter(hasOwnKey)
   .map(({ name, key }) => `(SELECT MIN(${key}) FROM ${name})`)
   .join(', ')}) AS keys, (SELECT COUNT(*) FROM archive_pauses WHERE until_wall_ms > ?1) AS pauses,
-  EXISTS (SELECT 1 FROM report_periods WHERE changes > rolled_up AND start_wall_ms < ?1 - ${String(WORKING_DAYS * DAY_MS)}) AS isBehind`;
+  EXISTS (SELECT 1 FROM report_periods WHERE changes > rolled_up AND start_wall_ms < ?1 - ${String(WORKING_DAYS * DAY_MS)}) AS isBehind` as const;
 
 const isOfDay = (series: SeriesName, day: number) => (file: ArchiveManifest) =>
   file.series === series && file.day === day;
@@ -176,21 +176,21 @@ export class Archiver implements Job {
     if (file.expirable === 0 || Math.max(file.toWallMs, (file.day + 1) * DAY_MS) >= beforeWallMs) return;
     if ((await store.read([MAY_LACK_HOLDS, nowWallMs])).length > 0) return;
     const holds = await this.#readActiveHolds();
-    const coversFile = (hold: Row): boolean =>
-      hold['call_id'] === null &&
-      Number(hold['from_wall_ms']) <= file.toWallMs + CALL_MS_MAX &&
-      Number(hold['to_wall_ms']) >= file.fromWallMs;
+    const coversFile = (hold: TableRow<'legal_holds'>): boolean =>
+      hold.call_id === null &&
+      Number(hold.from_wall_ms) <= file.toWallMs + CALL_MS_MAX &&
+      Number(hold.to_wall_ms) >= file.fromWallMs;
     if (holds.some(coversFile)) return;
-    const heldCallIds = holds.map((hold) => hold['call_id']).filter((id) => typeof id === 'string');
-    const expiry = { beforeWallMs, heldCallIds, holdIds: holds.map((hold) => String(hold['hold_id'])) };
+    const heldCallIds = holds.map((hold) => hold.call_id).filter((id) => typeof id === 'string');
+    const expiry = { beforeWallMs, heldCallIds, holdIds: holds.map((hold) => hold.hold_id) };
     if ((await worker.run('countExpired', await copies.open(file), file.series, expiry)) > 0)
       await this.#write(records, file.day, expiry);
   }
 
   /** A hold counts if either the store or the panel's ledger has it. */
-  async #readActiveHolds(): Promise<readonly Row[]> {
+  async #readActiveHolds(): Promise<readonly TableRow<'legal_holds'>[]> {
     const { store, readHolds } = this.#options;
-    const sealed = (await readHolds()).filter((hold) => hold['released_wall_ms'] === null);
+    const sealed = (await readHolds()).filter((hold) => hold.released_wall_ms === null);
     const all = [...sealed, ...(await store.read([ACTIVE_HOLDS]))];
     return [...new Map(all.map((hold) => [JSON.stringify(hold, Object.keys(hold).sort()), hold])).values()];
   }
@@ -204,8 +204,7 @@ export class Archiver implements Job {
     const mayLackHolds = (await store.read([MAY_LACK_HOLDS, nowOf(clock)])).length > 0;
     const holds = await this.#readActiveHolds();
     const isValid = ({ holdIds }: ArchiveFile): boolean =>
-      holdIds === undefined ||
-      (!mayLackHolds && holds.every((hold) => holdIds.includes(String(hold['hold_id']))));
+      holdIds === undefined || (!mayLackHolds && holds.every((hold) => holdIds.includes(hold.hold_id)));
     return { valid: drafts.filter(isValid), outdated: drafts.filter((draft) => !isValid(draft)) };
   }
 

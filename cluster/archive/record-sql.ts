@@ -38,12 +38,12 @@ export function readShapes(store: Store, series: SeriesName): Promise<readonly T
   return Promise.all(
     tablesOf(series).map(async (table) => {
       const [columns, schema] = await Promise.all([
-        store.readReplica<{ name: string; type: string; pk: number }>([
-          'SELECT name, type, pk FROM pragma_table_info(?) ORDER BY cid',
+        store.readReplica([
+          'SELECT name /* string */, type /* string */, pk /* number */ FROM pragma_table_info(?) ORDER BY cid',
           table.name,
         ]),
-        store.readReplica<{ sql: string }>([
-          `SELECT sql FROM sqlite_master WHERE tbl_name = ? AND type IN ('table', 'index') AND sql IS NOT NULL
+        store.readReplica([
+          `SELECT sql /* string */ FROM sqlite_master WHERE tbl_name = ? AND type IN ('table', 'index') AND sql IS NOT NULL
             ORDER BY type DESC, name`,
           table.name,
         ]),

@@ -161,7 +161,7 @@ export class Register {
   /** Returns the CAs of `planKeepCa`, except any that was written without the data key. */
   async readKeptCas(dataKey: Pick<DataKeyPort, 'decrypt'>): Promise<readonly string[]> {
     const sql = "SELECT sealed FROM archive_keys WHERE key_id GLOB 'ca *'";
-    return (await this.#store.readReplica<{ sealed: string }>([sql])).flatMap(({ sealed }) => {
+    return (await this.#store.readReplica([sql])).flatMap(({ sealed }) => {
       try {
         return sealed === '' ? [] : dataKey.decrypt('archive_keys.sealed', sealed);
       } catch {
@@ -172,7 +172,7 @@ export class Register {
 
   /** The result has not been verified. */
   async findSigned(sha256: string): Promise<SignedManifest | undefined> {
-    const [row] = await this.#store.readLatest<Record<keyof SignedManifest, string>>([
+    const [row] = await this.#store.readLatest([
       'SELECT manifest, signature FROM archive_files WHERE sha256 = ?',
       sha256,
     ]);

@@ -35,14 +35,9 @@ export class StoreRecords {
         ({ name, key }) => `SELECT * FROM (SELECT DISTINCT ${key} AS record FROM ${name}
           WHERE ${key} ${comparison} ?1 AND ${key} < ?2 ORDER BY ${key} LIMIT ?3)`,
       );
-      const sql = `SELECT record, ${isOpen('item.record')} AS isOpen
-        FROM (${selects.join(' UNION ')} ORDER BY record LIMIT ?3) item ORDER BY record`;
-      const rows = await this.#store.scan<{ record: RecordKey; isOpen: number }>([
-        sql,
-        from,
-        before,
-        recordsPerBatch,
-      ]);
+      const sql = `SELECT record /* string | number */, ${isOpen('item.record')} AS isOpen /* number */
+        FROM (${selects.join(' UNION ')} ORDER BY record LIMIT ?3) item ORDER BY record` as const;
+      const rows = await this.#store.scan([sql, from, before, recordsPerBatch]);
       const closed = rows.filter((row) => row.isOpen === 0).map(({ record }) => record);
       if (closed.length > 0) yield closed;
       const last = rows[recordsPerBatch - 1];
@@ -53,7 +48,8 @@ export class StoreRecords {
 
   /** Reads the local replica. A stale record is harmless, because only `release` decides what leaves the store. */
   read(keys: readonly RecordKey[]): Promise<readonly StoredRecord[]> {
-    const sql = `SELECT item.value AS record, ${contentOf(this.tables, 'item.value', 'store')} AS content FROM json_each(?) item`;
+    const sql =
+      `SELECT item.value AS record /* string | number */, ${contentOf(this.tables, 'item.value', 'store')} AS content /* string */ FROM json_each(?) item` as const;
     return this.#store.scan([sql, JSON.stringify(keys)]);
   }
 
@@ -77,8 +73,8 @@ export class StoreRecords {
         JSON.stringify(keys),
       ],
     ]);
-    const records = await this.#store.read<StoredRecord>([
-      'SELECT record, content FROM archive_batch WHERE batch_id = ?',
+    const records = await this.#store.read([
+      'SELECT record /* string | number */, content FROM archive_batch WHERE batch_id = ?',
       batchId,
     ]);
     const included = await findIncluded(records);

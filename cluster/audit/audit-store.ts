@@ -8,6 +8,7 @@ import { findInvalidParam } from '../base/params.js';
 import type { AuditEntry, SignedHead, StoredEntry } from '../contracts/audit.js';
 import type { ArchiveManifest } from '../store/archive/archive-port.js';
 import { addArchived, readHistory } from '../store/archive/history.js';
+import { queryRows } from '../store/result-rows.js';
 import type { ReadLevel, Row, SqlValue, Statement, StorePort } from '../store/store-port.js';
 import type { AuditFilter } from './audit-port.js';
 import { signedHeadSchema } from './verify-proof.js';
@@ -148,7 +149,7 @@ export class AuditStore {
     end: number,
   ): Promise<{ readonly page: readonly StoredEntry[]; readonly next: number | undefined }> {
     const sql = `SELECT ${COLUMNS} FROM audit_entries WHERE log_id = ? AND idx > ? AND idx < ? ORDER BY idx LIMIT ?`;
-    const stored = await this.#query([sql, logId, after, end, PAGE_SIZE]);
+    const stored = await queryRows(this.#store, [sql, logId, after, end, PAGE_SIZE], 'none', DEADLINE_MS);
     const firstOf = ({ tallies }: ArchiveManifest): number => tallies[`first ${logId}`] ?? Infinity;
     const hasLater = (file: ArchiveManifest): boolean =>
       firstOf(file) < end && (file.tallies[`last ${logId}`] ?? -Infinity) > after;
@@ -162,7 +163,7 @@ export class AuditStore {
     const last = Math.min(
       end - 1,
       Math.max(after + 1, archivedFrom) + PAGE_SIZE - 1,
-      Number(stored[PAGE_SIZE - 1]?.['idx'] ?? Infinity),
+      stored[PAGE_SIZE - 1]?.idx ?? Infinity,
     );
     const rows = await addArchived(this.#store, stored, [sql, logId, after, last + 1, PAGE_SIZE], {
       series: 'audit',
@@ -190,8 +191,9 @@ export class AuditStore {
       ['(wall_ms, log_id, idx) < (?, ?, ?)', before?.wallMs, before?.logId, before?.index],
     ];
     const given = conditions.filter((one): one is Statement => one[1] !== undefined);
-    const sql = `SELECT ${COLUMNS}, wall_ms FROM audit_entries WHERE ${given.map(([text]) => text).join(' AND ')}
-      ORDER BY wall_ms DESC, log_id DESC, idx DESC LIMIT ?`;
+    const sql =
+      `SELECT ${COLUMNS}, wall_ms FROM audit_entries WHERE ${given.map(([text]) => text).join(' AND ')}
+      ORDER BY wall_ms DESC, log_id DESC, idx DESC LIMIT ?` as const;
     const lookup = filter.patient ?? filter.candidate ?? filter.subject ?? filter.actor ?? filter.action;
     const rows = await readHistory(
       this.#store,
@@ -202,7 +204,7 @@ export class AuditStore {
         toWallMs: Math.min(filter.toWallMs ?? Infinity, before?.wallMs ?? Infinity),
         lookups: filter.subjects ?? (lookup === undefined ? undefined : [lookup]),
         idOf: placeOf,
-        newest: { limit: filter.limit, timeOf: (row) => Number(row['wall_ms']) },
+        newest: { limit: filter.limit, timeOf: (row) => Number(row.wall_ms) },
       },
       DEADLINE_MS,
     );

@@ -3,6 +3,7 @@ import { rename, writeFile } from 'node:fs/promises';
 import type { Clock } from '../base/clock.js';
 import { describeErrorChain } from '../base/errors.js';
 import type { DrPhase, DrStatus, LossWindow, PeerStatus } from '../contracts/node-service.js';
+import { queryRows } from '../store/result-rows.js';
 import type { RqliteClient } from '../store/rqlite-client.js';
 import type { EpochFile } from './epoch-file.js';
 import type { EpochKeeper } from './epoch-keeper.js';
@@ -90,20 +91,19 @@ export class DrControl {
       readOtherSite(),
       keeper.isLaunched(),
       store.raftStatus(STORE_TIMEOUT_MS).catch(describeErrorChain),
-      store
-        .query(
-          [
-            `SELECT (SELECT MAX(opened_wall_ms) FROM calls) AS newest,
+      queryRows(
+        store,
+        [
+          `SELECT (SELECT MAX(opened_wall_ms) FROM calls) AS newest,
                (SELECT page_count * page_size FROM pragma_page_count, pragma_page_size) AS bytes`,
-          ],
-          'none',
-          STORE_TIMEOUT_MS,
-        )
-        .catch(() => []),
+        ],
+        'none',
+        STORE_TIMEOUT_MS,
+      ).catch(() => []),
       readFreeBytes(),
     ]);
-    const newest = rows[0]?.['newest'];
-    this.#storeBytes = Number(rows[0]?.['bytes'] ?? this.#storeBytes);
+    const newest = rows[0]?.newest;
+    this.#storeBytes = Number(rows[0]?.bytes ?? this.#storeBytes);
     const loss = measureLoss();
     return {
       nodeId,

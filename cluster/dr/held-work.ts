@@ -81,9 +81,9 @@ export function planHeldDecision(
 }
 
 /** Lists the nodes whose records from before a promotion are still missing. Recordings do not expire meanwhile. */
-export const UNMERGED_NODES: Statement = [
+export const UNMERGED_NODES = [
   "SELECT DISTINCT node_id AS nodeId FROM site_merges WHERE state = 'pending' ORDER BY node_id",
-];
+] as const;
 
 export function planEndMerge(nodeId: string, state: 'merged' | 'lost'): Statement {
   return ["UPDATE site_merges SET state = ? WHERE node_id = ? AND state <> 'merged'", state, nodeId];

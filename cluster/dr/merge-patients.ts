@@ -1,5 +1,6 @@
 /** The parts of merging or restoring the patient index that need no data key. */
 import { findDifferentTrait, planClearCard } from '../store/patient-traits.js';
+import { queryRows, type ResultRow, type ResultRows } from '../store/result-rows.js';
 import type { Row, SqlValue, Statement, StorePort } from '../store/store-port.js';
 
 const PAGE_ROWS = 500;
@@ -18,7 +19,7 @@ const DROP_CARD = [
   'DELETE FROM his_patients WHERE ref = ?',
 ];
 
-type Removal = Row & { readonly ref: string; readonly person: string | null; readonly wallMs: number };
+type Removal = ResultRow<typeof REMOVALS>;
 
 /** Hands the other version of a row to the business process, which can decrypt and join the two. */
 export function planConflict(table: string, row: Row, known: Row | undefined): readonly Statement[] {
@@ -45,12 +46,8 @@ function planRemoval({ ref, person, wallMs }: Removal, known: Removal | undefine
 
 /** Removes from `target` the cards that `ledger` has replaced since a time, and the items that it has dropped. */
 export async function dropRemoved(ledger: StorePort, target: StorePort, sinceWallMs: number): Promise<void> {
-  const read = async (store: StorePort, ...[condition, ...values]: Statement) =>
-    (await store.query(
-      [`${REMOVALS} WHERE ${condition}`, ...values],
-      'weak',
-      DEADLINE_MS,
-    )) as readonly Removal[];
+  const read = (store: StorePort, ...[condition, ...values]: Statement) =>
+    queryRows(store, [`${REMOVALS} WHERE ${condition}`, ...values], 'weak', DEADLINE_MS);
   for (let after: string | undefined = ''; after !== undefined;) {
     const page: readonly Removal[] = await read(
       ledger,
@@ -78,11 +75,12 @@ export async function dropOtherPeople(
   sinceWallMs: number,
 ): Promise<void> {
   const traits = "SELECT ref, json_object('traits', fields -> 'traits') AS fields FROM his_patients WHERE";
-  const read = (store: StorePort, ...statement: Statement) => store.query(statement, 'weak', DEADLINE_MS);
+  const read = <Sql extends string>(store: StorePort, ...statement: Statement<Sql>) =>
+    queryRows(store, statement, 'weak', DEADLINE_MS);
   for (let after: string | undefined = ''; after !== undefined;) {
     const changed = `${traits} changed_wall_ms >= ? AND ref > ? ORDER BY ref LIMIT ?`;
-    const page: readonly Row[] = await read(source, changed, sinceWallMs, after, PAGE_ROWS);
-    const fields = new Map(page.map((row) => [String(row['ref']), row['fields']]));
+    const page: ResultRows<typeof changed> = await read(source, changed, sinceWallMs, after, PAGE_ROWS);
+    const fields = new Map(page.map((row) => [row.ref, row.fields]));
     const refs = [...fields.keys()];
     const known = await read(
       target,
@@ -90,8 +88,8 @@ export async function dropOtherPeople(
       JSON.stringify(refs),
     );
     for (const one of known) {
-      const ref = String(one['ref']);
-      if (findDifferentTrait(fields.get(ref), one['fields']) === undefined) continue;
+      const ref = one.ref;
+      if (findDifferentTrait(fields.get(ref), one.fields) === undefined) continue;
       const rows = await read(source, 'SELECT * FROM his_patients WHERE ref = ?', ref);
       await target.execute(
         rows.flatMap((row) => planConflict('his_patients', row, undefined)),
@@ -111,8 +109,8 @@ export async function dropOtherPeople(
  * oldest merge of a cycle is undone.
  */
 export async function flattenMerges(store: StorePort): Promise<void> {
-  const rows = await store.query([CHAINED_MERGES], 'weak', DEADLINE_MS);
-  const merges = rows.map((row) => [String(row['ref']), String(row['merged_into'])] as const);
+  const rows = await queryRows(store, [CHAINED_MERGES], 'weak', DEADLINE_MS);
+  const merges = rows.map((row) => [row.ref, String(row.merged_into)] as const);
   const kept = new Map<string, string>();
   const rootOf = (ref: string): string => {
     const next = kept.get(ref);

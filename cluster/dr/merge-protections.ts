@@ -1,4 +1,5 @@
 /** Keeps a merge or a restore from bringing back the index of an erased recording. */
+import { queryRows } from '../store/result-rows.js';
 import type { Statement, StorePort } from '../store/store-port.js';
 
 const PAGE_ROWS = 1000;
@@ -21,8 +22,8 @@ export async function dropErased(
   const sql =
     'SELECT call_id FROM expired_recordings WHERE erased_wall_ms >= ? AND call_id > ? ORDER BY call_id LIMIT ?';
   for (let after: string | undefined = ''; after !== undefined;) {
-    const statement: Statement = [sql, sinceWallMs, after, PAGE_ROWS];
-    const callIds = (await ledger.query(statement, 'weak', DEADLINE_MS)).map((row) => String(row['call_id']));
+    const statement: Statement<typeof sql> = [sql, sinceWallMs, after, PAGE_ROWS];
+    const callIds = (await queryRows(ledger, statement, 'weak', DEADLINE_MS)).map((row) => row.call_id);
     if (callIds.length > 0)
       await target.execute(
         DROP_ERASED.map((drop) => [drop, JSON.stringify(callIds)]),

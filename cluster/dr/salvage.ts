@@ -6,6 +6,7 @@
 import type { SalvageReport, UnmergedRows } from '../contracts/node-service.js';
 import { findMergeRule, findTable } from '../store/catalogue.js';
 import { isLater, isUnmerged, valuesOf } from '../store/compare-rows.js';
+import { queryRows } from '../store/result-rows.js';
 import type { Row, Statement, StorePort } from '../store/store-port.js';
 import { ALWAYS, type MergeRule } from '../store/table-rules.js';
 import { HOLD_UNFINISHED } from './held-work.js';
@@ -37,17 +38,18 @@ const marksOf = (columns: readonly string[]): string => `(${columns.map(() => '?
 
 /** Leaves out full-text indexes and their shadow tables, which triggers derive from the other tables. */
 export async function readTables(store: StorePort): Promise<readonly Table[]> {
-  const sql = `SELECT t.name AS tab, c.name, c.pk FROM sqlite_master t, pragma_table_info(t.name) c
+  const sql = `SELECT t.name AS tab /* string */, c.name /* string */, c.pk
+    FROM sqlite_master t, pragma_table_info(t.name) c
     WHERE t.name IN (SELECT name FROM pragma_table_list WHERE type = 'table') AND t.name NOT LIKE 'sqlite_%'
     ORDER BY c.pk`;
-  const rows = await store.query([sql], 'weak', DEADLINE_MS);
-  const found = new Set(rows.map((row) => String(row['tab'])));
+  const rows = await queryRows(store, [sql], 'weak', DEADLINE_MS);
+  const found = new Set(rows.map((row) => row.tab));
   const orderOf = (name: string): number => findMergeRule(name)?.order ?? Number.MAX_SAFE_INTEGER;
   const names = [...found].toSorted((a, b) => orderOf(a) - orderOf(b));
   return names.map((name) => {
-    const own = rows.filter((row) => row['tab'] === name);
-    const columns = own.map((row) => String(row['name']));
-    const key = own.filter((row) => row['pk'] !== 0).map((row) => String(row['name']));
+    const own = rows.filter((row) => row.tab === name);
+    const columns = own.map((row) => row.name);
+    const key = own.filter((row) => row.pk !== 0).map((row) => row.name);
     return { name, columns, key: findMergeRule(name)?.key ?? (key.length > 0 ? key : columns) };
   });
 }

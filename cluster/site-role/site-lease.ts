@@ -10,10 +10,17 @@ import type { Log } from '../base/log.js';
 import type { DrPhase, EpochState, PeerStatus } from '../contracts/node-service.js';
 import type { DrRole } from './decide-site-role.js';
 import { drRoleOf } from './dr-query.js';
+import { queryRows } from '../store/result-rows.js';
 import type { Statement, StorePort } from '../store/store-port.js';
 import type { EpochFile } from '../dr/epoch-file.js';
 import { drErrors } from '../dr/errors.js';
 import { automaticPromotionPrefix } from '../dr/preconditions.js';
+
+declare module '../store/table-rows.js' {
+  interface ColumnValues {
+    'site_lease.phase': DrPhase;
+  }
+}
 
 export interface SiteLeaseOptions {
   readonly nodeId: string;
@@ -167,15 +174,18 @@ export class SiteLease {
   }
 
   async #read(): Promise<Lease> {
-    const [row] = await this.#options.store
-      .query(['SELECT * FROM site_lease'], 'weak', STORE_TIMEOUT_MS)
-      .catch(noQuorum);
+    const [row] = await queryRows(
+      this.#options.store,
+      ['SELECT * FROM site_lease'],
+      'weak',
+      STORE_TIMEOUT_MS,
+    ).catch(noQuorum);
     if (row === undefined) return noQuorum(new Error('the table site_lease is empty'));
     return {
-      renewals: Number(row['renewals']),
-      phase: row['phase'] as DrPhase,
-      promotionId: String(row['promotion_id']),
-      isDrill: row['is_drill'] === 1,
+      renewals: row.renewals,
+      phase: row.phase,
+      promotionId: row.promotion_id,
+      isDrill: row.is_drill === 1,
     };
   }
 

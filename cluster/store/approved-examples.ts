@@ -1,6 +1,7 @@
 import type { TriageExample } from '../rules/triage/model/triage-types.js';
 import type { Job } from '../jobs/job.js';
 import type { DataKeyPort } from './data-key-port.js';
+import { queryRows } from './result-rows.js';
 import type { StorePort } from './store-port.js';
 import { LATEST_TRIAGE_VERSION } from './tables/triage.js';
 
@@ -21,14 +22,15 @@ export class ApprovedExamples {
   }
 
   async #load(): Promise<void> {
-    const [row] = await this.#store.query(
+    const [row] = await queryRows(
+      this.#store,
       [`SELECT id, examples ${LATEST_TRIAGE_VERSION}`],
       'none',
       DEADLINE_MS,
     );
-    if (row?.['id'] === this.#id) return;
-    const json = row ? this.#dataKey.decrypt('triage_versions.examples', String(row['examples'])) : '[]';
+    if (row?.id === this.#id) return;
+    const json = row ? this.#dataKey.decrypt('triage_versions.examples', row.examples) : '[]';
     this.current = JSON.parse(json) as readonly TriageExample[];
-    this.#id = row?.['id'];
+    this.#id = row?.id;
   }
 }

@@ -3,12 +3,13 @@
  * leader, and must record the outcome with `WHERE claim = ?`.
  */
 import { randomUUID } from 'node:crypto';
+import type { ResultRows } from './result-rows.js';
 import type { Row, Statement } from './store-port.js';
 
 /** Work that must never happen twice, such as an SMS. The table has the columns `claim`, `state` and `problem`. */
-export interface AtMostOnce {
+export interface AtMostOnce<Table extends string = string> {
   readonly onExpiry: 'markUnknown';
-  readonly table: string;
+  readonly table: Table;
   /** A claim moves a row from `waiting` to this state, and its expiry moves it on to `unknown`. */
   readonly claimedState: string;
   /** SQL for the wall time at which a row's claim expires. */
@@ -18,9 +19,9 @@ export interface AtMostOnce {
 }
 
 /** Work that is safe to repeat. The table has the columns `claim` and `due_wall_ms`. */
-interface AtLeastOnce {
+interface AtLeastOnce<Table extends string> {
   readonly onExpiry: 'retry';
-  readonly table: string;
+  readonly table: Table;
   /** A claim postpones the row's due time to this one. */
   readonly untilWallMs: number;
   /** SQL that excludes the finished rows, if the table keeps them. It should match an index. */
@@ -45,12 +46,12 @@ interface ClaimStore {
  * Claims the selected rows that are free.
  * @throws The errors of the store. Rows may then have been claimed, and their claim expires.
  */
-export async function claimDue(
+export async function claimDue<Table extends string>(
   store: ClaimStore,
-  work: AtMostOnce | AtLeastOnce,
+  work: AtMostOnce<Table> | AtLeastOnce<Table>,
   nowWallMs: number,
   { selections, orderBy = 'rowid', set }: ClaimRequest,
-): Promise<{ readonly claim: string; readonly rows: readonly Row[] }> {
+): Promise<{ readonly claim: string; readonly rows: ResultRows<`SELECT * FROM ${Table}`> }> {
   const { table } = work;
   const claim = randomUUID();
   const [isFree, taken] =
@@ -73,7 +74,8 @@ export async function claimDue(
       claim,
     ]),
   );
-  return { claim, rows: await store.read([`SELECT * ${held} ORDER BY ${orderBy}`, claim]) };
+  const rows = await store.read([`SELECT * ${held} ORDER BY ${orderBy}`, claim]);
+  return { claim, rows: rows as ResultRows<`SELECT * FROM ${Table}`> };
 }
 
 /** Gives up the claims that have expired. The work may have been done, so it never waits again. */

@@ -23,10 +23,10 @@ const isPlausible = (nowWallMs: number, lastWallMs: number): boolean =>
  */
 export async function findExpiryWallMs(store: Store, clock: Clock): Promise<number | undefined> {
   const nowWallMs = nowOf(clock);
-  let [last] = await store.readReplica<{ wallMs: number }>([SELECT]);
+  let [last] = await store.readReplica([SELECT]);
   if (last === undefined) {
     await store.write([['INSERT OR IGNORE INTO clock_guard (id, wall_ms) VALUES (1, ?)', nowWallMs]]);
-    [last] = await store.read<{ wallMs: number }>([SELECT]);
+    [last] = await store.read([SELECT]);
   }
   if (last === undefined || !isPlausible(nowWallMs, last.wallMs)) return undefined;
   if (nowWallMs - last.wallMs >= NOTE_INTERVAL_MS)
@@ -40,7 +40,7 @@ export async function findExpiryWallMs(store: Store, clock: Clock): Promise<numb
  * @throws STORE_...
  */
 export async function findTimeBeforeJump(store: Store, clock: Clock): Promise<number | undefined> {
-  const [last] = await store.readReplica<{ wallMs: number }>([SELECT]);
+  const [last] = await store.readReplica([SELECT]);
   return last === undefined || isPlausible(clock.wallMs(), last.wallMs) ? undefined : last.wallMs;
 }
 

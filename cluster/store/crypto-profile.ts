@@ -1,6 +1,7 @@
 /** The site's cryptography profile. It decides only what is written: each stored object names its own algorithm. */
 import { CRYPTO_PROFILES, type CryptoProfile } from '../contracts/crypto-profiles.js';
 import type { Job } from '../jobs/job.js';
+import { queryRows } from './result-rows.js';
 import type { Statement, StorePort } from './store-port.js';
 
 export const RESTART_REENCRYPTION: Statement = [
@@ -18,8 +19,8 @@ export function profileJob(
     name: 'crypto-profile',
     topics: ['crypto_profile'],
     run: async () => {
-      const [row] = await store.query(['SELECT profile FROM crypto_profile'], 'none', DEADLINE_MS);
-      const profile = CRYPTO_PROFILES.find((name) => name === row?.['profile']);
+      const [row] = await queryRows(store, ['SELECT profile FROM crypto_profile'], 'none', DEADLINE_MS);
+      const profile = CRYPTO_PROFILES.find((name) => name === row?.profile);
       if (profile !== undefined) await useProfile(profile);
     },
   };

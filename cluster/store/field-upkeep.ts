@@ -7,7 +7,8 @@ import type { Log } from '../base/log.js';
 import type { Job } from '../jobs/job.js';
 import { encryptCallNumbers, PARTY, partyHashes, showParty } from './cdr/call-numbers.js';
 import type { DataKey } from './data-key.js';
-import type { Row, Statement, StorePort } from './store-port.js';
+import { queryRows, type ResultRow } from './result-rows.js';
+import type { Statement, StorePort } from './store-port.js';
 import { IN_CLEAR } from './tables/calls.js';
 
 export interface FieldUpkeepOptions {
@@ -24,60 +25,57 @@ const DEADLINE_MS = 5000;
 const BATCH = 200;
 const BUSY_PAUSE_MS = 500;
 
-const KEYS_IN_USE = `SELECT DISTINCT substr(value, 5, 8) AS id FROM (
+const KEYS_IN_USE = `SELECT DISTINCT substr(value, 5, 8) AS id /* string */ FROM (
   SELECT iif(number_hashes IS NULL, '', caller) AS value FROM calls ORDER BY opened_wall_ms DESC LIMIT 1000)
   WHERE value GLOB 'enc:*'`;
 
-function partyHashOf({ direction, party }: Row, dataKey: DataKey): string | null {
-  return partyHashes(dataKey, showParty(dataKey, String(direction), String(party)))[0] ?? null;
+function partyHashOf(
+  { direction, party }: Readonly<Record<'direction' | 'party', string>>,
+  dataKey: DataKey,
+): string | null {
+  return partyHashes(dataKey, showParty(dataKey, direction, party))[0] ?? null;
 }
 
-interface Conversion {
-  readonly find: string;
-  readonly plan: (row: Row, dataKey: DataKey) => Statement;
+/** Reads a batch of rows, and returns the statements that convert them. */
+type Conversion = (store: StorePort, dataKey: DataKey) => Promise<readonly Statement[]>;
+
+function conversion<Sql extends string>(rule: {
+  readonly find: Sql;
+  readonly plan: (row: ResultRow<Sql>, dataKey: DataKey) => Statement;
+}): Conversion {
+  return async (store, dataKey) =>
+    (await queryRows(store, [rule.find, BATCH], 'weak', DEADLINE_MS)).map((row) => rule.plan(row, dataKey));
 }
 
 const CONVERSIONS: readonly Conversion[] = [
-  {
-    find: `SELECT call_id, revision, caller, dialled, direction, ${PARTY} AS party FROM calls WHERE ${IN_CLEAR.calls}`,
+  conversion({
+    find: `SELECT call_id, revision, caller, dialled, direction, ${PARTY} AS party /* string */ FROM calls WHERE ${IN_CLEAR.calls} LIMIT ?`,
     plan: (row, dataKey) => {
-      const { caller, dialled, number_hashes } = encryptCallNumbers(
-        dataKey,
-        String(row['caller']),
-        String(row['dialled']),
-      );
+      const { caller, dialled, number_hashes } = encryptCallNumbers(dataKey, row.caller, row.dialled);
       const sql =
         'UPDATE calls SET caller = ?, dialled = ?, number_hashes = ?, party_hash = ? WHERE call_id = ? AND revision = ?';
-      return [
-        sql,
-        caller,
-        dialled,
-        number_hashes,
-        partyHashOf(row, dataKey),
-        String(row['call_id']),
-        Number(row['revision']),
-      ];
+      return [sql, caller, dialled, number_hashes, partyHashOf(row, dataKey), row.call_id, row.revision];
     },
-  },
-  {
-    find: `SELECT call_id, node, step_no, json_extract(detail, '$.number') AS number FROM call_steps WHERE ${IN_CLEAR.steps}`,
+  }),
+  conversion({
+    find: `SELECT call_id, node, step_no, json_extract(detail, '$.number') AS number /* string */ FROM call_steps WHERE ${IN_CLEAR.steps} LIMIT ?`,
     plan: (row, dataKey) => [
       "UPDATE call_steps SET detail = json_set(detail, '$.number', ?) WHERE call_id = ? AND node = ? AND step_no = ?",
-      dataKey.encrypt('call_steps.number', String(row['number'])),
-      String(row['call_id']),
-      String(row['node']),
-      Number(row['step_no']),
+      dataKey.encrypt('call_steps.number', row.number),
+      row.call_id,
+      row.node,
+      row.step_no,
     ],
-  },
-  {
-    find: `SELECT entry_id, number FROM queue_entries WHERE ${IN_CLEAR.callbacks}`,
+  }),
+  conversion({
+    find: `SELECT entry_id, number FROM queue_entries WHERE ${IN_CLEAR.callbacks} LIMIT ?`,
     plan: (row, dataKey) => [
       'UPDATE queue_entries SET number = ? WHERE entry_id = ? AND number = ?',
-      dataKey.encrypt('queue_entries.number', String(row['number'])),
-      String(row['entry_id']),
-      String(row['number']),
+      dataKey.encrypt('queue_entries.number', row.number),
+      row.entry_id,
+      row.number,
     ],
-  },
+  }),
 ];
 
 export class FieldUpkeep implements Job {
@@ -108,14 +106,11 @@ export class FieldUpkeep implements Job {
   async turn(): Promise<boolean> {
     const { store, dataKey, isOurs, log } = this.#options;
     if (!dataKey.isLoaded) return false;
-    const inUse = await store.query([KEYS_IN_USE], 'none', DEADLINE_MS);
-    this.#unknownKeyIds = inUse.map((row) => String(row['id'])).filter((id) => !dataKey.ids.includes(id));
+    const inUse = await queryRows(store, [KEYS_IN_USE], 'none', DEADLINE_MS);
+    this.#unknownKeyIds = inUse.map((row) => row.id).filter((id) => !dataKey.ids.includes(id));
     if (this.#unknownKeyIds.length > 0 || !isOurs()) return false;
     const statements: Statement[] = [];
-    for (const { find, plan } of CONVERSIONS) {
-      const rows = await store.query([`${find} LIMIT ?`, BATCH], 'weak', DEADLINE_MS);
-      statements.push(...rows.map((row) => plan(row, dataKey)));
-    }
+    for (const plan of CONVERSIONS) statements.push(...(await plan(store, dataKey)));
     if (statements.length === 0) return false;
     await store.execute(statements, DEADLINE_MS);
     const hasMore = statements.length >= BATCH;

@@ -7,7 +7,9 @@
  * whatever older releases use, because nodes are upgraded one at a time.
  */
 import { isOperatingError } from '../base/errors.js';
+import { queryRows } from './result-rows.js';
 import type { Statement, StorePort } from './store-port.js';
+import type { Migrations } from './table-rules.js';
 import { FEATURE_TABLES } from './tables/index.js';
 
 export interface Migration {
@@ -15,13 +17,14 @@ export interface Migration {
   readonly statements: readonly string[];
 }
 
-const VERSIONS = new Set(FEATURE_TABLES.flatMap(({ migrations }) => Object.keys(migrations).map(Number)));
+const BY_FEATURE = FEATURE_TABLES.map(({ migrations }): Migrations => migrations);
+const VERSIONS = new Set(BY_FEATURE.flatMap((migrations) => Object.keys(migrations).map(Number)));
 
 export const MIGRATIONS: readonly Migration[] = [...VERSIONS]
   .toSorted((a, b) => a - b)
   .map((version) => ({
     version,
-    statements: FEATURE_TABLES.flatMap(({ migrations }) => migrations[version] ?? []),
+    statements: BY_FEATURE.flatMap((migrations) => migrations[version] ?? []),
   }));
 
 const SCHEMA_VERSION =
@@ -48,12 +51,13 @@ function isAlreadyApplied(error: unknown): boolean {
  */
 async function readVersion(store: StorePort, deadlineMs: number): Promise<number> {
   try {
-    const [row] = await store.query(
+    const [row] = await queryRows(
+      store,
       ['SELECT MAX(version) AS version FROM schema_version'],
       'weak',
       deadlineMs,
     );
-    return Number(row?.['version'] ?? 0);
+    return Number(row?.version ?? 0);
   } catch (error) {
     if (isOperatingError(error, 'STORE_NO_TABLES')) return 0;
     throw error;

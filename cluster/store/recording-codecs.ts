@@ -2,19 +2,23 @@
 import type { RECORDING_CODECS } from '../base/recording-policy.js';
 import type { RetentionClass } from '../contracts/recorder.js';
 import type { Job } from '../jobs/job.js';
-import type { Row, Statement, StorePort } from './store-port.js';
+import { queryRows } from './result-rows.js';
+import type { Statement, StorePort } from './store-port.js';
+import type { TableRow } from './table-rows.js';
 
 export type RecordingCodec = (typeof RECORDING_CODECS)[number];
 export type RecordingCodecs = Readonly<Record<RetentionClass, RecordingCodec>>;
 
-export const SELECT_CODECS: Statement = ['SELECT retention_class, codec FROM recording_codecs'];
+export const SELECT_CODECS = ['SELECT retention_class, codec FROM recording_codecs'] as const;
 
 const DEADLINE_MS = 5000;
 
 /** A missing row or an unknown codec counts as G.711, which every release can read. */
-export function codecsOf(rows: readonly Row[]): RecordingCodecs {
+export function codecsOf(
+  rows: readonly Pick<TableRow<'recording_codecs'>, 'retention_class' | 'codec'>[],
+): RecordingCodecs {
   const codecOf = (name: RetentionClass): RecordingCodec =>
-    rows.some((row) => row['retention_class'] === name && row['codec'] === 'opus') ? 'opus' : 'g711';
+    rows.some((row) => row.retention_class === name && row.codec === 'opus') ? 'opus' : 'g711';
   return {
     emergency: codecOf('emergency'),
     outpatient: codecOf('outpatient'),
@@ -38,7 +42,7 @@ export function codecsJob(store: StorePort, useCodecs: (codecs: RecordingCodecs)
     name: 'recording-codecs',
     topics: ['recording_codecs'],
     run: async () => {
-      useCodecs(codecsOf(await store.query(SELECT_CODECS, 'none', DEADLINE_MS)));
+      useCodecs(codecsOf(await queryRows(store, SELECT_CODECS, 'none', DEADLINE_MS)));
     },
   };
 }

@@ -1,9 +1,14 @@
 /** How the risk rules find a telephone number without storing it in clear. */
 import { matchesNumber, type NumberPlan } from '../base/telephone-number.js';
 import { INTERNATIONAL, type RiskList } from '../schema/risk.js';
-import { numberKeys } from '../store/cdr/call-numbers.js';
-import type { DataKeyPort } from '../store/data-key-port.js';
-import type { Statement } from '../store/store-port.js';
+import { numberKeys } from './cdr/call-numbers.js';
+import type { DataKeyPort } from './data-key-port.js';
+
+declare module './table-rows.js' {
+  interface ColumnValues {
+    'risk_numbers.list': RiskList;
+  }
+}
 
 /** With the country code. A shorter prefix could block a whole carrier or city by mistake. */
 export const PREFIX_DIGITS_MIN = 7;
@@ -15,17 +20,12 @@ export function matchingKeys(dataKey: DataKeyPort, number: string): readonly str
   return patterns.flatMap((pattern) => numberKeys(dataKey, pattern));
 }
 
-export interface ListEntry {
-  readonly key: string;
-  readonly list: RiskList;
-  readonly sealed: string;
-}
-
-/** Returns the query for the unexpired `ListEntry` rows with these keys, in the order of the keys. */
-export function selectEntries(keys: readonly string[], nowWallMs: number): Statement {
-  const sql = `SELECT number_key AS key, list, sealed FROM json_each(?1) wanted JOIN risk_numbers ON number_key = wanted.value
+/** Returns the query for the unexpired entries with these keys, in the order of the keys. */
+export function selectEntries(keys: readonly string[], nowWallMs: number) {
+  const sql = `SELECT number_key AS key, list /* risk_numbers.list */, sealed
+    FROM json_each(?1) wanted JOIN risk_numbers ON number_key = wanted.value
     WHERE list IS NOT NULL AND COALESCE(expires_wall_ms > ?2, true) ORDER BY wanted.key`;
-  return [sql, JSON.stringify(keys), nowWallMs];
+  return [sql, JSON.stringify(keys), nowWallMs] as const;
 }
 
 /** Selects the events whose action applies at the time `?1`. */

@@ -3,7 +3,7 @@ import type { ArchivePort } from './archive/archive-port.js';
 
 export type SqlValue = string | number | boolean | null;
 /** SQL with `?` for each parameter. */
-export type Statement = readonly [sql: string, ...parameters: readonly SqlValue[]];
+export type Statement<Sql extends string = string> = readonly [sql: Sql, ...parameters: readonly SqlValue[]];
 /** A row keyed by column name. Integers above 2^53 lose precision, so store IDs as text. */
 export type Row = Readonly<Record<string, unknown>>;
 /**

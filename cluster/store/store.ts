@@ -4,8 +4,9 @@ import type { Scope } from './archive/archive-port.js';
 import { readHistory, type HistoryQuery } from './archive/history.js';
 import { RqliteConfigVersions } from './config/rqlite-config-versions.js';
 import { SCAN_DEADLINE_MS } from './query-batcher.js';
+import { queryRows, type ResultRow, type ResultRows } from './result-rows.js';
 import { retryDuringElection } from './retry-during-election.js';
-import type { ReadLevel, Row, Statement, StorePort } from './store-port.js';
+import type { ReadLevel, Statement, StorePort } from './store-port.js';
 
 const DEADLINE_MS = 5000;
 /** How long a read waits for the leader if the replica can answer instead. */
@@ -14,10 +15,7 @@ const LEADER_DEADLINE_MS = 2000;
 /** Matches the values of a JSON array that is passed as one parameter: `WHERE id IN ${LISTED}`. */
 export const LISTED = '(SELECT value FROM json_each(?))';
 
-/**
- * Each method throws the errors of `StorePort`. The type parameter of a read describes the statement's columns, and is
- * not checked.
- */
+/** Each method throws the errors of `StorePort`. The type of a read's rows follows from its SQL (result-rows.ts). */
 export class Store {
   /** For code that sets its own deadlines, such as backup and re-encryption. */
   readonly port: StorePort;
@@ -56,38 +54,44 @@ export class Store {
   }
 
   /** Reads from the leader, and waits for one during an election. Use it to read the result of a write. */
-  read<T = Row>(statement: Statement): Promise<readonly T[]> {
-    return retryDuringElection(this.#clock, () => this.readOnce<T>(statement));
+  read<Sql extends string>(statement: Statement<Sql>): Promise<ResultRows<Sql>> {
+    return retryDuringElection(this.#clock, () => this.readOnce(statement));
   }
 
   /** Reads without a retry, by default from the leader. */
-  readOnce<T = Row>(statement: Statement, level: ReadLevel = 'weak'): Promise<readonly T[]> {
-    return this.#query(statement, level, this.#deadlineMs);
+  readOnce<Sql extends string>(
+    statement: Statement<Sql>,
+    level: ReadLevel = 'weak',
+  ): Promise<ResultRows<Sql>> {
+    return queryRows(this.port, statement, level, this.#deadlineMs);
   }
 
   /** Reads from this node's replica, which needs no leader and may lack the latest writes. */
-  readReplica<T = Row>(statement: Statement): Promise<readonly T[]> {
-    return this.#query(statement, 'none', this.#deadlineMs);
+  readReplica<Sql extends string>(statement: Statement<Sql>): Promise<ResultRows<Sql>> {
+    return queryRows(this.port, statement, 'none', this.#deadlineMs);
   }
 
   /** Reads from the leader, so that users see their own changes, or from the replica if that fails. */
-  readLatest<T = Row>(statement: Statement): Promise<readonly T[]> {
+  readLatest<Sql extends string>(statement: Statement<Sql>): Promise<ResultRows<Sql>> {
     // The second attempt goes to another node, if the local replica is down.
-    if (this.#toleratesLag) return this.readReplica<T>(statement).catch(() => this.readReplica<T>(statement));
+    if (this.#toleratesLag) return this.readReplica(statement).catch(() => this.readReplica(statement));
     const deadlineMs = Math.min(this.#deadlineMs, LEADER_DEADLINE_MS);
-    return this.#query<T>(statement, 'weak', deadlineMs).catch(() => this.readReplica<T>(statement));
+    return queryRows(this.port, statement, 'weak', deadlineMs).catch(() => this.readReplica(statement));
   }
 
   /** Reads from the replica, with enough time for a report or search over many rows. No other read waits for it. */
-  scan<T = Row>(statement: Statement): Promise<readonly T[]> {
-    return this.#query(statement, 'none', Math.max(this.#deadlineMs, SCAN_DEADLINE_MS));
+  scan<Sql extends string>(statement: Statement<Sql>): Promise<ResultRows<Sql>> {
+    return queryRows(this.port, statement, 'none', Math.max(this.#deadlineMs, SCAN_DEADLINE_MS));
   }
 
   /**
    * Like `scan`, and also reads the archived records (archive/history.ts). A query for one key is like `readReplica`.
    * @throws ARCHIVE_UNAVAILABLE
    */
-  history<T = Row>(statement: Statement, query: HistoryQuery<T>): Promise<readonly T[]> {
+  history<Sql extends string>(
+    statement: Statement<Sql>,
+    query: HistoryQuery<ResultRow<Sql>>,
+  ): Promise<ResultRows<Sql>> {
     const isScan = query.keys?.length !== 1;
     return readHistory(
       this.port,
@@ -101,17 +105,13 @@ export class Store {
    * Like `history`, for a statement that adds up or joins the rows of a few days.
    * @throws ARCHIVE_UNAVAILABLE
    */
-  async mergedHistory<T = Row>(
-    statement: Statement,
+  async mergedHistory<Sql extends string>(
+    statement: Statement<Sql>,
     scope: Scope & Record<'fromWallMs' | 'toWallMs', number>,
-  ): Promise<readonly T[]> {
+  ): Promise<ResultRows<Sql>> {
     const { archive } = this.port;
-    const rows = await this.scan<T>(statement);
+    const rows = await this.scan(statement);
     if (archive === undefined || (await archive.list(scope)).length === 0) return rows;
-    return archive.queryMerged(scope, statement) as Promise<readonly T[]>;
-  }
-
-  #query<T>(statement: Statement, level: ReadLevel, deadlineMs: number): Promise<readonly T[]> {
-    return this.port.query(statement, level, deadlineMs) as Promise<readonly T[]>;
+    return archive.queryMerged(scope, statement) as Promise<ResultRows<Sql>>;
   }
 }

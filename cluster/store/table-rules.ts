@@ -1,6 +1,7 @@
 /** What a file in tables/ declares about each of its tables (docs/adr/0075-table-catalogue.md). */
 import type { ManualText } from '../base/manual-text.js';
 import type { ArchiveRule } from './archive/series.js';
+import type { Before } from './sql-text.js';
 import type { Row, Statement } from './store-port.js';
 
 export interface TableRules<Field extends string = string> {
@@ -165,9 +166,8 @@ export interface HashRule<Field> {
 }
 
 /** SQL statements by the number of their migration (migrations.ts). */
-type Migrations = Readonly<Record<number, readonly string[]>>;
+export type Migrations = Readonly<Record<number, readonly string[]>>;
 
-type Before<Text, End extends string> = Text extends `${infer Start}${End}${string}` ? Start : Text;
 type TableName<Sql> = Before<Before<Sql extends `IF NOT EXISTS ${infer Rest}` ? Rest : Sql, ' '>, '('>;
 
 /** The names of the tables that a list of statements creates. */
@@ -179,9 +179,6 @@ type Created<List extends readonly string[]> = {
 export function defineTables<
   const M extends Migrations,
   const T extends Record<string, TableRules> & Record<Created<M[keyof M & number]>, TableRules>,
->(feature: {
-  readonly migrations: M;
-  readonly tables: T;
-}): { readonly migrations: Migrations; readonly tables: T } {
+>(feature: { readonly migrations: M; readonly tables: T }): { readonly migrations: M; readonly tables: T } {
   return feature;
 }

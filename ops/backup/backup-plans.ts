@@ -6,6 +6,7 @@ import type { ControlConfig } from '#cluster/contracts/call-control-config.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import { queryRows } from '#cluster/store/result-rows.js';
 import { retryDuringElection } from '#cluster/store/retry-during-election.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { Findings, Params, Plan, Step, StepContext } from '../runner/plan.js';
@@ -54,14 +55,14 @@ async function checkStore(
   signal: AbortSignal,
 ): Promise<number> {
   const marker = `${host.nodeId} ${String(clock.wallMs())}`;
-  const sql = `SELECT page_count * page_size AS bytes FROM pragma_page_count, pragma_page_size, backup_settings
+  const sql = `SELECT page_count * page_size AS bytes /* number */ FROM pragma_page_count, pragma_page_size, backup_settings
     WHERE name = ? AND value = ?`;
   const name = `marker ${host.nodeId}`;
   try {
     await retryDuringElection(clock, () => store.execute([[SET, name, marker]], STORE_TIMEOUT_MS));
     for (const endMs = clock.monotonicMs() + CATCH_UP_MS; clock.monotonicMs() < endMs;) {
-      const [row] = await replica.query([sql, name, marker], 'none', STORE_TIMEOUT_MS);
-      if (row !== undefined) return Number(row['bytes']);
+      const [row] = await queryRows(replica, [sql, name, marker], 'none', STORE_TIMEOUT_MS);
+      if (row !== undefined) return row.bytes;
       await clock.sleep(POLL_INTERVAL_MS, signal);
     }
     throw new Error('a write did not reach its replica');
@@ -212,9 +213,9 @@ async function checkConfiguration(
     const endMs = clock.monotonicMs() + CATCH_UP_MS;
     for (;;) {
       const sql = 'SELECT version FROM config_versions WHERE kind = ? AND is_active';
-      const [row] = await store.query([sql, kind], 'weak', STORE_TIMEOUT_MS);
+      const [row] = await queryRows(store, [sql, kind], 'weak', STORE_TIMEOUT_MS);
       const { version, refused } = await readConfig(kind);
-      if (row === undefined || version === row['version']) break;
+      if (row === undefined || version === row.version) break;
       if (clock.monotonicMs() > endMs)
         throw backupErrors.BACKUP_CONFIG_REFUSED({ kind, problem: refused?.problem ?? 'it has not read it' });
       await clock.sleep(POLL_INTERVAL_MS, signal);
@@ -224,7 +225,7 @@ async function checkConfiguration(
 
 async function readCreationTime(store: BackupServices['store']): Promise<unknown> {
   const sql = 'SELECT applied_wall_ms FROM schema_version WHERE version = 1';
-  return (await store.query([sql], 'weak', STORE_TIMEOUT_MS))[0]?.['applied_wall_ms'];
+  return (await queryRows(store, [sql], 'weak', STORE_TIMEOUT_MS))[0]?.applied_wall_ms;
 }
 
 /** Takes the parameter `backupId` or `uploadId`. */

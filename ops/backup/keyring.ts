@@ -8,7 +8,8 @@ import type { BackupKey } from '#cluster/openpgp/backup.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import { adoptBackupKeys } from '#cluster/store/seals/adoption.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
-import type { ReadLevel, Row } from '#cluster/store/store-port.js';
+import type { ReadLevel } from '#cluster/store/store-port.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import type { BackupHost } from './backup-host.js';
 import type { KitFiles } from './contract.js';
 import { backupErrors } from './errors.js';
@@ -49,11 +50,11 @@ export class Keyring {
   /** Reads the local replica, and needs no data key. */
   async findOwnState(): Promise<OwnKeyState | undefined> {
     const [newest, ...former] = (await this.#read('none'))
-      .filter((row) => row['is_own'] === 1)
+      .filter((row) => row.is_own === 1)
       .map((row) => ({
-        keyId: String(row['key_id']),
-        createdWallMs: Number(row['created_wall_ms']),
-        kitWallMs: row['kit_wall_ms'] as number | null,
+        keyId: row.key_id,
+        createdWallMs: row.created_wall_ms,
+        kitWallMs: row.kit_wall_ms,
       }));
     return newest && { ...newest, formerKeyIds: former.map(({ keyId }) => keyId) };
   }
@@ -66,7 +67,7 @@ export class Keyring {
     const { dataKey } = this.#options.seals.options;
     return (await this.#read('weak')).flatMap((row) => {
       try {
-        return [JSON.parse(dataKey.decrypt('backup_keys.sealed', String(row['sealed']))) as KnownKey];
+        return [JSON.parse(dataKey.decrypt('backup_keys.sealed', row.sealed)) as KnownKey];
       } catch (error) {
         if (isOperatingError(error, 'DATA_KEY_WRONG')) return [];
         throw error;
@@ -142,14 +143,12 @@ export class Keyring {
   }
 
   /** Returns the rows, newest first. */
-  async #read(level: ReadLevel): Promise<readonly Row[]> {
+  async #read(level: ReadLevel): Promise<readonly TableRow<'backup_keys'>[]> {
     const { seals } = this.#options;
     // Otherwise the site's key of release 1.1 could be missed, and a second one created.
     if (level !== 'none') await adoptBackupKeys(seals);
     return (await seals.read('backup_keys', level, TIMEOUT_MS)).toSorted(
-      (a, b) =>
-        Number(b['created_wall_ms']) - Number(a['created_wall_ms']) ||
-        String(a['key_id']).localeCompare(String(b['key_id'])),
+      (a, b) => b.created_wall_ms - a.created_wall_ms || a.key_id.localeCompare(b.key_id),
     );
   }
 
@@ -162,7 +161,7 @@ export class Keyring {
       sealed: dataKey.encrypt('backup_keys.sealed', JSON.stringify(key)),
       is_own: Number(key.isOwn),
       // The newest key encrypts, even if an older one was created under a wrong clock.
-      created_wall_ms: Math.max(Math.floor(clock.wallMs()), Number(newest?.['created_wall_ms'] ?? 0) + 1),
+      created_wall_ms: Math.max(Math.floor(clock.wallMs()), (newest?.created_wall_ms ?? 0) + 1),
       kit_wall_ms: null,
     });
   }

@@ -36,6 +36,7 @@ import type { TableRules } from '#cluster/store/table-rules.js';
 import type { Findings } from '../runner/plan.js';
 import { dropArchived } from './drop-archived.js';
 import { decideRestored } from '#cluster/store/identity/account-trust.js';
+import { queryRows } from '#cluster/store/result-rows.js';
 
 export interface RestorerOptions {
   /** The temporary copy, which is changed. */
@@ -137,7 +138,7 @@ export class Restorer {
       await seals.update(
         'accounts',
         row,
-        (known) => (Number(known?.['revision'] ?? 0) < account.revision ? row : known),
+        (known) => ((known?.revision ?? 0) < account.revision ? row : known),
         { after },
       );
     }
@@ -156,7 +157,8 @@ export class Restorer {
    */
   async restoreConfiguration(withHistory: boolean, by: string): Promise<Findings> {
     const { backup, clock } = this.#options;
-    const ids = await backup.query(
+    const ids = await queryRows(
+      backup,
       [
         'SELECT kind, version FROM config_versions WHERE is_active OR ? ORDER BY version',
         Number(withHistory),
@@ -166,7 +168,7 @@ export class Restorer {
     );
     const activations: Statement[] = [];
     const kinds: string[] = [];
-    for (const { kind, version } of ids as readonly { kind: string; version: number }[]) {
+    for (const { kind, version } of ids) {
       const select = 'SELECT * FROM config_versions WHERE kind = ? AND version = ?';
       const [saved = {}] = await backup.query([select, kind, version], 'weak', DEADLINE_MS);
       // The column sha256 only identifies a version. It stays as it is, so that a second restore adds nothing.
@@ -211,12 +213,13 @@ export class Restorer {
     if (activations.length > 0) await this.#store.execute(activations, DEADLINE_MS);
     await this.#dropUnfinished();
     const restoredRows = await this.#copyTables('settings');
-    const active = await this.#store.query(
+    const active = await queryRows(
+      this.#store,
       ['SELECT kind FROM config_versions WHERE is_active'],
       'weak',
       DEADLINE_MS,
     );
-    const others = active.map((row) => String(row['kind'])).filter((kind) => !kinds.includes(kind));
+    const others = active.map((row) => row.kind).filter((kind) => !kinds.includes(kind));
     return this.#withProblems({
       restoredConfigs: kinds.toSorted().join(', '),
       restoredRows,
@@ -236,11 +239,12 @@ export class Restorer {
     await dropOtherPeople(backup, this.#store, 0);
     // A callback that was waiting at the time of the backup must not ring the patient days later.
     const open = "queue_entries WHERE state IN ('waiting', 'calling')";
-    const waiting = await backup.query([`SELECT entry_id FROM ${open}`], 'weak', DEADLINE_MS);
-    const [known] = await this.#store.query(
+    const waiting = await queryRows(backup, [`SELECT entry_id FROM ${open}`], 'weak', DEADLINE_MS);
+    const [known] = await queryRows(
+      this.#store,
       [
         'SELECT COUNT(*) AS count FROM queue_entries WHERE entry_id IN (SELECT value FROM json_each(?))',
-        JSON.stringify(waiting.map((row) => row['entry_id'])),
+        JSON.stringify(waiting.map((row) => row.entry_id)),
       ],
       'weak',
       DEADLINE_MS,
@@ -248,7 +252,7 @@ export class Restorer {
     const close = `UPDATE queue_entries SET state = 'givenUp', revision = 0, generation = 0, changed_wall_ms = ?
       WHERE entry_id IN (SELECT entry_id FROM ${open})`;
     await backup.execute([[close, createdWallMs]], DEADLINE_MS);
-    const closedCallbacks = waiting.length - Number(known?.['count']);
+    const closedCallbacks = waiting.length - Number(known?.count);
     const restoredRows = await this.#copyTables('records');
     await flattenMerges(this.#store);
     // The restored values may be in the other cryptography profile.
@@ -280,12 +284,12 @@ export class Restorer {
     );
     if (json === undefined) return undefined;
     const active = await new Store(this.#store, clock).configVersions.readActive(kind, 'weak');
-    const sealed = (await seals.read('active_settings', 'latest')).find((one) => one['kind'] === kind);
+    const sealed = (await seals.read('active_settings', 'latest')).find((one) => one.kind === kind);
     const present = active && unlessUnknownKey(() => findProvenText(dataKey, kind, active));
     const sequence = Math.max(
       Math.floor(clock.wallMs()),
       (present?.sequence ?? 0) + 1,
-      Number(sealed?.['sequence'] ?? 0) + 1,
+      (sealed?.sequence ?? 0) + 1,
     );
     return proveSettings(dataKey, kind, { json, sequence });
   }
@@ -295,9 +299,9 @@ export class Restorer {
   }
 
   async #countLater(table: string, column: string): Promise<number> {
-    const sql = `SELECT COUNT(*) AS count FROM ${table} WHERE ${column} > ?`;
-    const [row] = await this.#store.query([sql, this.#options.createdWallMs], 'weak', DEADLINE_MS);
-    return Number(row?.['count']);
+    const sql = `SELECT COUNT(*) AS count FROM ${table} WHERE ${column} > ?` as const;
+    const [row] = await queryRows(this.#store, [sql, this.#options.createdWallMs], 'weak', DEADLINE_MS);
+    return Number(row?.count);
   }
 
   #dropUnfinished(): Promise<void> {

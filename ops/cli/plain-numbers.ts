@@ -1,7 +1,8 @@
 /** Lets an SQL query read and compare the numbers of the latest calls as if they were not encrypted. Pure. */
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { ResultRows } from '#cluster/store/result-rows.js';
+import type { Statement } from '#cluster/store/store-port.js';
 
 export const LATEST_NUMBERS =
   'SELECT call_id, caller, dialled FROM calls ORDER BY opened_wall_ms DESC LIMIT 20000';
@@ -11,11 +12,15 @@ export const LATEST_NUMBERS =
  * the level `strong`, which would write the numbers to the Raft log.
  * @param rows The result of `LATEST_NUMBERS`.
  */
-export function withPlainNumbers(sql: string, rows: readonly Row[], dataKey: DataKeyPort): Statement {
+export function withPlainNumbers(
+  sql: string,
+  rows: ResultRows<typeof LATEST_NUMBERS>,
+  dataKey: DataKeyPort,
+): Statement {
   const numbers = rows.map((row) => [
-    row['call_id'],
-    showNumber(dataKey, 'calls.caller', String(row['caller'])),
-    showNumber(dataKey, 'calls.dialled', String(row['dialled'])),
+    row.call_id,
+    showNumber(dataKey, 'calls.caller', row.caller),
+    showNumber(dataKey, 'calls.dialled', row.dialled),
   ]);
   // If two columns have the same name, the first keeps it.
   const calls = `SELECT value ->> 1 AS caller, value ->> 2 AS dialled, stored.*

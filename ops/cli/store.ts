@@ -7,6 +7,7 @@ import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import { readConfigs } from '#firmware-config/load/read-config.js';
 import { dataKeyFile, storeLogin } from '#firmware-config/paths/store-files.js';
 import { DataKey } from '#cluster/store/data-key.js';
+import { queryRows } from '#cluster/store/result-rows.js';
 import { repairSnapshot } from '../membership/repair-snapshot.js';
 import { LATEST_NUMBERS, withPlainNumbers } from './plain-numbers.js';
 
@@ -36,7 +37,11 @@ async function query(sql: string, { config, level, decrypt }: QueryOptions): Pro
   const store = openStoreNode(own, { site, login: storeLogin(node, 'operator'), clock: new RealClock() });
   const queryDecrypted = async (): Promise<readonly Row[]> => {
     const dataKey = await DataKey.read(dataKeyFile(node, 'admin'));
-    const statement = withPlainNumbers(sql, await store.query([LATEST_NUMBERS], level, DEADLINE_MS), dataKey);
+    const statement = withPlainNumbers(
+      sql,
+      await queryRows(store, [LATEST_NUMBERS], level, DEADLINE_MS),
+      dataKey,
+    );
     return store.query(statement, level === 'none' ? 'none' : 'weak', DEADLINE_MS);
   };
   const rows = await (decrypt === true ? queryDecrypted() : store.query([sql], level, DEADLINE_MS));

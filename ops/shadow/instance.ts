@@ -12,6 +12,7 @@ import { readCredentials } from '#cluster/pki/credentials.js';
 import { mtlsClient } from '#cluster/pki/mtls-rpc.js';
 import { bootDatabase } from '#cluster/store/database-file.js';
 import { openStoreNode, readStoreEndpoint } from '#cluster/store/open-store.js';
+import { queryRows } from '#cluster/store/result-rows.js';
 import type { RqliteClient } from '#cluster/store/rqlite-client.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { Configs } from '#firmware-config/load/read-config.js';
@@ -219,11 +220,11 @@ export class Instance {
 
   async #readConfig(kind: 'routing' | 'settings'): Promise<unknown> {
     // Caller rules are encrypted, and no drill call matches one.
-    const sql = `SELECT json_replace(json, '$.config.callers', json('[]')) AS json FROM config_versions
+    const sql = `SELECT json_replace(json, '$.config.callers', json('[]')) AS json /* string */ FROM config_versions
       WHERE kind = ? AND is_active = 1`;
-    const [row] = await this.#store.query([sql, kind], 'weak', REQUEST_TIMEOUT_MS);
+    const [row] = await queryRows(this.#store, [sql, kind], 'weak', REQUEST_TIMEOUT_MS);
     if (row === undefined) throw shadowErrors.SHADOW_RESTORE_FAILED({ problem: `it has no ${kind} config` });
-    return openSealed(kind, JSON.parse(String(row['json']))).config;
+    return openSealed(kind, JSON.parse(row.json)).config;
   }
 
   async #start(): Promise<Findings> {

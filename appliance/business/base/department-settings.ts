@@ -22,10 +22,7 @@ export class DepartmentSetting<T> {
     const sql = 'SELECT department, revision, json FROM department_settings WHERE name = ?';
     const rows = await this.#store.readLatest([sql, this.#name]);
     return new Map(
-      rows.map((row) => [
-        String(row['department']),
-        { revision: Number(row['revision']), value: JSON.parse(String(row['json'])) as T },
-      ]),
+      rows.map((row) => [row.department, { revision: row.revision, value: JSON.parse(row.json) as T }]),
     );
   }
 

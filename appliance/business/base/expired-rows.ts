@@ -39,7 +39,7 @@ function planIsDue(rule: ExpiryRule): string {
 
 /** The conditions are part of the deleting statement, so a hold that is placed during a run applies at once. */
 async function planIsFree(store: Store, { name }: Table, rule: ExpiryRule): Promise<string> {
-  const rows = await store.readReplica<{ name: string }>(['SELECT name FROM pragma_table_info(?)', name]);
+  const rows = await store.readReplica(['SELECT name /* string */ FROM pragma_table_info(?)', name]);
   const columns = rows.map((row) => row.name);
   const holds = CALL_COLUMNS.filter((column) => columns.includes(column)).map(
     (column) => `hold.call_id = ${name}.${column}`,

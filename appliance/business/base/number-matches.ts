@@ -11,8 +11,10 @@ export async function findIdsOfNumber(
   typed: string,
 ): Promise<readonly string[]> {
   const number = normalisePhone(directory(), typed);
-  const rows = await store.readLatest<Record<'id' | 'phone', string>>([
-    `SELECT ${table === 'tickets' ? 'ticket_id' : 'id'} AS id, phone FROM ${table} WHERE phone_hash IN ${LISTED}`,
+  const rows = await store.readLatest([
+    table === 'tickets'
+      ? `SELECT ticket_id AS id, phone FROM tickets WHERE phone_hash IN ${LISTED}`
+      : `SELECT id, phone /* string */ FROM conversations WHERE phone_hash IN ${LISTED}`,
     JSON.stringify(partyHashes(dataKey, number)),
   ]);
   return rows

@@ -1,46 +1,41 @@
 /** Reads logins and cut-off calls from the leader, because a lagging replica could cause a duplicate callback. */
-import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
 import { RqliteCallbacks, type RqliteCallbacksOptions } from './rqlite-callbacks.js';
 import type { CutOffCall, LoginRecord, SiteRecoveryPort } from '../ports/site-recovery-port.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
+import { queryRows, type ResultRow, type ResultRows } from '#cluster/store/result-rows.js';
 
 const OF_NODES = 'node IN (SELECT value FROM json_each(?))';
 const CUT_OFF = `SELECT call_id, direction, caller, department, priority, is_emergency, opened_wall_ms,
   call_id IN (SELECT call_id FROM queue_entries WHERE reason IN ('lost', 'abandoned')) AS has_callback FROM calls`;
 /** A revision is the wall-clock time of the write (outbox-cdrs.ts). */
-const LAST_WRITE = `SELECT MAX(revision) AS wall_ms FROM
+const LAST_WRITE = `SELECT MAX(revision) AS wall_ms /* number | null */ FROM
   (SELECT revision FROM calls WHERE ${OF_NODES} ORDER BY opened_wall_ms DESC LIMIT 1000)`;
 /** Call control accepts a new staff config only from a leader, so the replica may know of a removal that it does not. */
 const LOGINS_OF_STAFF = `WITH staff AS (SELECT json FROM config_versions WHERE kind = 'staff' AND is_active = 1)
   SELECT seat_id, not_ready_reason, revision, iif(NOT EXISTS (SELECT 1 FROM staff)
-    OR agent_id IN (SELECT value ->> 'id' FROM staff, json_each(staff.json, '$.config.agents')), agent_id, NULL) AS agent_id
+    OR agent_id IN (SELECT value ->> 'id' FROM staff, json_each(staff.json, '$.config.agents')), agent_id, NULL) AS agent_id /* string | null */
   FROM seat_logins`;
 
-function textOrNull(value: unknown): string | null {
-  return typeof value === 'string' ? value : null;
-}
-
-function loginOf(row: Row): LoginRecord {
+function loginOf(row: ResultRow<typeof LOGINS_OF_STAFF>): LoginRecord {
   return {
-    seatId: String(row['seat_id']),
-    agentId: textOrNull(row['agent_id']),
-    notReadyReason: textOrNull(row['not_ready_reason']),
-    revision: Number(row['revision']),
+    seatId: row.seat_id,
+    agentId: row.agent_id,
+    notReadyReason: row.not_ready_reason,
+    revision: row.revision,
   };
 }
 
-function cutOffCallOf(row: Row, dataKey: DataKeyPort): CutOffCall {
+function cutOffCallOf(row: ResultRow<typeof CUT_OFF>, dataKey: DataKeyPort): CutOffCall {
   return {
-    callId: String(row['call_id']),
+    callId: row.call_id,
     callbackNumber:
-      row['direction'] === 'inbound' && !row['has_callback']
-        ? dataKey.decrypt('calls.caller', String(row['caller']))
-        : '',
-    department: textOrNull(row['department']),
-    priority: Number(row['priority']),
-    isEmergency: row['is_emergency'] === 1,
-    openedWallMs: Number(row['opened_wall_ms']),
+      row.direction === 'inbound' && !row.has_callback ? dataKey.decrypt('calls.caller', row.caller) : '',
+    department: row.department,
+    priority: row.priority,
+    isEmergency: row.is_emergency === 1,
+    openedWallMs: row.opened_wall_ms,
   };
 }
 
@@ -57,7 +52,7 @@ export class RqliteSiteRecovery implements SiteRecoveryPort {
 
   async findReplicatedLogins(): Promise<readonly LoginRecord[]> {
     const { store, deadlineMs } = this.#options;
-    return (await store.query([LOGINS_OF_STAFF], 'none', deadlineMs)).map(loginOf);
+    return (await queryRows(store, [LOGINS_OF_STAFF], 'none', deadlineMs)).map(loginOf);
   }
 
   async findCallbacksOf(homeNodeIds: readonly string[]): Promise<readonly CallbackRecord[]> {
@@ -75,7 +70,7 @@ export class RqliteSiteRecovery implements SiteRecoveryPort {
 
   async findLastWriteWallMs(nodeIds: readonly string[]): Promise<number> {
     const [row] = await this.#query([LAST_WRITE, JSON.stringify(nodeIds)]);
-    return Number(row?.['wall_ms'] ?? 0);
+    return row?.wall_ms ?? 0;
   }
 
   async findOrphans(
@@ -90,7 +85,7 @@ export class RqliteSiteRecovery implements SiteRecoveryPort {
     );
   }
 
-  #query(statement: Statement): Promise<readonly Row[]> {
-    return this.#options.store.query(statement, 'weak', this.#options.deadlineMs);
+  #query<Sql extends string>(statement: Statement<Sql>): Promise<ResultRows<Sql>> {
+    return queryRows(this.#options.store, statement, 'weak', this.#options.deadlineMs);
   }
 }

@@ -8,6 +8,7 @@ import type { Log } from '#cluster/base/log.js';
 import { JobRunner, type Changes } from '#cluster/jobs/job.js';
 import { NO_QUALIFICATIONS, type Qualifications } from '#cluster/rules/qualifications/eligibility.js';
 import { readQualifications } from '#cluster/store/read-qualifications.js';
+import { queryRows } from '#cluster/store/result-rows.js';
 import type { SignedFile } from './signed-file.js';
 import type { ReadLevel, StorePort } from '#cluster/store/store-port.js';
 
@@ -94,7 +95,10 @@ export class QualificationFollower {
   /** A replica that has just started may be days old, so only the leader can replace the facts with older ones. */
   async #read(known: Qualifications): Promise<Qualifications> {
     const readAt = (level: ReadLevel): Promise<Qualifications> =>
-      readQualifications((statement) => this.#options.store.query(statement, level, QUERY_TIMEOUT_MS), known);
+      readQualifications(
+        (statement) => queryRows(this.#options.store, statement, level, QUERY_TIMEOUT_MS),
+        known,
+      );
     const local = await readAt('none');
     return local === known || local.changedWallMs > known.changedWallMs ? local : readAt('weak');
   }

@@ -4,6 +4,7 @@
  */
 import { IS_IN_FORCE, matchingKeys } from '#cluster/store/risk-numbers.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
+import { queryRows } from '#cluster/store/result-rows.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { RISK_ACTIONS, type RiskAction, type RiskList } from '#cluster/schema/risk.js';
 
@@ -24,8 +25,9 @@ const RESTRICTIONS = `SELECT revision, (SELECT json_group_array(json_array(
     FROM risk_events WHERE ${IS_IN_FORCE} AND json_extract(rule, '$.action') <> 'warn') AS json
   FROM risk_revision`;
 /** The watch list only concerns the agent's screen. */
-const ENTRIES = `SELECT json_group_array(json_array(number_key, list, expires_wall_ms)) AS json, MAX(number_key) AS last
-  FROM (SELECT * FROM risk_numbers WHERE number_key > ? AND +list IN ('block', 'allow') ORDER BY number_key LIMIT ${String(PAGE_ROWS)})`;
+const ENTRIES =
+  `SELECT json_group_array(json_array(number_key, list, expires_wall_ms)) AS json, MAX(number_key) AS last /* string | null */
+  FROM (SELECT * FROM risk_numbers WHERE number_key > ? AND +list IN ('block', 'allow') ORDER BY number_key LIMIT ${String(PAGE_ROWS)})` as const;
 
 export class RiskLists {
   readonly #store: Pick<StorePort, 'query'>;
@@ -65,13 +67,13 @@ export class RiskLists {
    * @throws The store's error. What was read before then stays in use until it expires.
    */
   async refresh(nowWallMs: number): Promise<void> {
-    const [row = {}] = await this.#store.query([RESTRICTIONS, Math.floor(nowWallMs)], 'none', DEADLINE_MS);
+    const [row] = await queryRows(this.#store, [RESTRICTIONS, Math.floor(nowWallMs)], 'none', DEADLINE_MS);
     const restrictions = new Map<string, readonly Restriction[]>();
-    for (const one of JSON.parse(String(row['json'])) as readonly Restriction[])
+    for (const one of JSON.parse(String(row?.json)) as readonly Restriction[])
       restrictions.set(one[0], [...(restrictions.get(one[0]) ?? []), one]);
     // The allow list must be current before a restriction applies.
-    if (row['revision'] !== this.#revision) this.#entries = await this.#readEntries();
-    this.#revision = row['revision'];
+    if (row?.revision !== this.#revision) this.#entries = await this.#readEntries();
+    this.#revision = row?.revision;
     this.#restrictions = restrictions;
   }
 
@@ -82,9 +84,9 @@ export class RiskLists {
   async #readEntries(): Promise<ReadonlyMap<string, Entry>> {
     const entries = new Map<string, Entry>();
     for (let after: unknown = ''; typeof after === 'string';) {
-      const [page = {}] = await this.#store.query([ENTRIES, after], 'none', DEADLINE_MS);
-      for (const entry of JSON.parse(String(page['json'])) as readonly Entry[]) entries.set(entry[0], entry);
-      after = page['last'];
+      const [page] = await queryRows(this.#store, [ENTRIES, after], 'none', DEADLINE_MS);
+      for (const entry of JSON.parse(String(page?.json)) as readonly Entry[]) entries.set(entry[0], entry);
+      after = page?.last;
     }
     return entries;
   }

@@ -1,4 +1,5 @@
 /** Runs one statement on the store and on the archive's files, as if the records had never left the store. */
+import { queryRows, type ResultRow, type ResultRows } from '../result-rows.js';
 import type { Row, Statement, StorePort } from '../store-port.js';
 import type { ArchiveManifest, ArchivePort, Scope } from './archive-port.js';
 import type { RecordKey } from './series.js';
@@ -20,14 +21,14 @@ export interface HistoryQuery<T> extends Scope {
  * @param statement It may use only the tables of the series, and must not combine rows of different records.
  * @throws ARCHIVE_UNAVAILABLE, STORE_...
  */
-export async function readHistory<T = Row>(
+export async function readHistory<Sql extends string>(
   store: StorePort,
-  statement: Statement,
-  query: HistoryQuery<T>,
+  statement: Statement<Sql>,
+  query: HistoryQuery<ResultRow<Sql>>,
   deadlineMs: number,
-): Promise<readonly T[]> {
+): Promise<ResultRows<Sql>> {
   // The store comes first: a row that has left it by then is in a file that the register already lists.
-  const stored = (await store.query(statement, 'none', deadlineMs)) as readonly T[];
+  const stored = await queryRows(store, statement, 'none', deadlineMs);
   return addArchived(store, stored, statement, query);
 }
 
@@ -43,23 +44,23 @@ async function narrowed(
 }
 
 /** Like `readHistory`, for rows that have just been read from the store in another way. */
-export async function addArchived<T>(
+export async function addArchived<Sql extends string>(
   { archive }: StorePort,
-  stored: readonly T[],
-  statement: Statement,
-  query: HistoryQuery<T>,
-): Promise<readonly T[]> {
+  stored: NoInfer<ResultRows<Sql>>,
+  statement: Statement<Sql>,
+  query: HistoryQuery<ResultRow<Sql>>,
+): Promise<ResultRows<Sql>> {
   const { idOf, newest } = query;
   const files = (await archive?.list(query)) ?? [];
   if (archive === undefined || files.length === 0) return stored;
-  let rows = stored;
+  let rows: ResultRows<Sql> = stored;
   for (const file of files) {
     const last = newest && rows[newest.limit - 1];
     if (newest !== undefined && last !== undefined && newest.timeOf(last) > file.toWallMs) break;
     const archived = (await archive.query(
       file,
       (await narrowed(archive, file, query)) ?? statement,
-    )) as readonly T[];
+    )) as ResultRows<Sql>;
     if (archived.length === 0) continue;
     const ids = new Set(archived.map(idOf));
     rows = [...archived, ...rows.filter((row) => !ids.has(idOf(row)))];

@@ -11,10 +11,12 @@ import {
   type RecordedTrigger,
   type TriggerFilter,
 } from './cdr-read-port.js';
-import type { Row, SqlValue, Statement, StorePort } from '../store-port.js';
+import type { SqlValue, Statement, StorePort } from '../store-port.js';
 import type { DataKeyPort } from '../data-key-port.js';
 import { SCAN_DEADLINE_MS } from '../query-batcher.js';
 import { ofCall, readHistory, type HistoryQuery } from '../archive/history.js';
+import type { ResultRow, ResultRows } from '../result-rows.js';
+import type { TableRow } from '../table-rows.js';
 import { endingIn, endingLookups, partyHashes, showNumber } from './call-numbers.js';
 
 export interface RqliteCdrsOptions {
@@ -35,7 +37,9 @@ function checkLimit(limit: number): void {
 const ESTIMATED_ENDS = ['processDied', 'siteLost', 'notRecorded'];
 
 const CALLS = `SELECT *, (SELECT json_extract(detail, '$.number') FROM call_steps
-  WHERE call_id = calls.call_id AND kind = 'diverted') AS diverted_from FROM calls`;
+  WHERE call_id = calls.call_id AND kind = 'diverted') AS diverted_from /* string | null */ FROM calls`;
+const TRIGGERS = `SELECT trigger_log.*, calls.dialled, calls.caller, calls.opened_wall_ms
+  FROM trigger_log JOIN calls USING (call_id)`;
 
 type Condition = readonly [sql: string, ...parameters: readonly SqlValue[]];
 
@@ -86,7 +90,10 @@ function handledBy({ agents, seats }: CallHandlers): Condition {
  * Builds the query for a call search. Pure.
  * @throws RangeError if the limit is out of range.
  */
-export function planFindCalls(filter: CallFilter, dataKey: DataKeyPort): Statement {
+export function planFindCalls(
+  filter: CallFilter,
+  dataKey: DataKeyPort,
+): Statement<`${typeof CALLS} WHERE ${string}`> {
   const { limit } = filter;
   checkLimit(limit);
   const conditions = conditionsOf(filter, dataKey);
@@ -100,14 +107,17 @@ export function planFindCalls(filter: CallFilter, dataKey: DataKeyPort): Stateme
  * Builds the query for a trigger search. Pure.
  * @throws RangeError if the limit is out of range.
  */
-export function planFindTriggers({ fromWallMs, toWallMs, before, limit }: TriggerFilter): Statement {
+export function planFindTriggers({
+  fromWallMs,
+  toWallMs,
+  before,
+  limit,
+}: TriggerFilter): Statement<`${typeof TRIGGERS} WHERE ${string}`> {
   checkLimit(limit);
-  const columns = 'trigger_log.*, calls.dialled, calls.caller, calls.opened_wall_ms';
   const where = `calls.${IS_CALL[0]} AND wall_ms BETWEEN ? AND ?`;
   const isBefore = before === undefined ? '' : ' AND (wall_ms, trigger_id) < (?, ?)';
   return [
-    `SELECT ${columns} FROM trigger_log JOIN calls USING (call_id) WHERE ${where}${isBefore} ` +
-      'ORDER BY wall_ms DESC, trigger_id DESC LIMIT ?',
+    `${TRIGGERS} WHERE ${where}${isBefore} ORDER BY wall_ms DESC, trigger_id DESC LIMIT ?`,
     fromWallMs,
     toWallMs,
     ...(before === undefined ? [] : [before.wallMs, before.triggerId]),
@@ -115,69 +125,70 @@ export function planFindTriggers({ fromWallMs, toWallMs, before, limit }: Trigge
   ];
 }
 
-const text = (value: unknown): string => (typeof value === 'string' ? value : '');
-const textOrNull = (value: unknown): string | null => (typeof value === 'string' ? value : null);
-const numberOrNull = (value: unknown): number | null => (typeof value === 'number' ? value : null);
+type CallRow = ResultRow<typeof CALLS>;
 
-function numbersOf(row: Row, dataKey: DataKeyPort): Pick<Cdr, 'caller' | 'dialled'> {
+function numbersOf(
+  row: Pick<CallRow, 'caller' | 'dialled'>,
+  dataKey: DataKeyPort,
+): Pick<Cdr, 'caller' | 'dialled'> {
   return {
-    caller: showNumber(dataKey, 'calls.caller', text(row['caller'])),
-    dialled: showNumber(dataKey, 'calls.dialled', text(row['dialled'])),
+    caller: showNumber(dataKey, 'calls.caller', row.caller),
+    dialled: showNumber(dataKey, 'calls.dialled', row.dialled),
   };
 }
 
-function callOf(row: Row, dataKey: DataKeyPort): Cdr {
-  const divertedFrom = textOrNull(row['diverted_from']);
+function callOf(row: CallRow, dataKey: DataKeyPort): Cdr {
+  const divertedFrom = row.diverted_from;
   return {
-    callId: text(row['call_id']),
-    node: text(row['node']),
-    generation: Number(row['generation']),
-    direction: text(row['direction']),
+    callId: row.call_id,
+    node: row.node,
+    generation: row.generation,
+    direction: row.direction,
     ...numbersOf(row, dataKey),
-    department: textOrNull(row['department']),
-    priority: Number(row['priority']),
-    isEmergency: row['is_emergency'] === 1,
-    openedWallMs: Number(row['opened_wall_ms']),
-    answeredWallMs: numberOrNull(row['answered_wall_ms']),
-    endedWallMs: numberOrNull(row['ended_wall_ms']),
-    isEndEstimated: ESTIMATED_ENDS.includes(text(row['end_reason'])),
+    department: row.department,
+    priority: row.priority,
+    isEmergency: row.is_emergency === 1,
+    openedWallMs: row.opened_wall_ms,
+    answeredWallMs: row.answered_wall_ms,
+    endedWallMs: row.ended_wall_ms,
+    isEndEstimated: ESTIMATED_ENDS.includes(row.end_reason ?? ''),
     divertedFrom: divertedFrom === null ? null : showNumber(dataKey, 'call_steps.number', divertedFrom),
-    waitedMs: numberOrNull(row['waited_ms']),
-    talkedMs: numberOrNull(row['talked_ms']),
-    seat: textOrNull(row['seat']),
-    agent: textOrNull(row['agent']),
-    endReason: textOrNull(row['end_reason']),
-    mos: numberOrNull(row['mos']),
-    recording: row['recording'] === null ? null : row['recording'] === 1,
-    disposition: textOrNull(row['disposition']),
+    waitedMs: row.waited_ms,
+    talkedMs: row.talked_ms,
+    seat: row.seat,
+    agent: row.agent,
+    endReason: row.end_reason,
+    mos: row.mos,
+    recording: row.recording === null ? null : row.recording === 1,
+    disposition: row.disposition,
   };
 }
 
-function stepOf(row: Row, dataKey: DataKeyPort): RecordedStep {
-  const detail = JSON.parse(text(row['detail'])) as RecordedStep['detail'];
+function stepOf(row: TableRow<'call_steps'>, dataKey: DataKeyPort): RecordedStep {
+  const detail = JSON.parse(row.detail) as RecordedStep['detail'];
   const { number } = detail;
   return {
-    kind: text(row['kind']),
-    node: text(row['node']),
-    wallMs: Number(row['wall_ms']),
+    kind: row.kind,
+    node: row.node,
+    wallMs: row.wall_ms,
     detail:
       number === undefined ? detail : { ...detail, number: showNumber(dataKey, 'call_steps.number', number) },
   };
 }
 
-function triggerOf(row: Row): RecordedTrigger {
+function triggerOf(row: TableRow<'trigger_log'>): RecordedTrigger {
   return {
-    triggerId: text(row['trigger_id']),
-    callId: text(row['call_id']),
-    wallMs: Number(row['wall_ms']),
-    node: text(row['node']),
-    input: text(row['input']),
-    word: text(row['word']),
-    source: text(row['source']),
-    confidence: Number(row['confidence']),
-    reason: text(row['reason']),
-    outcome: text(row['outcome']),
-    undoneWallMs: numberOrNull(row['undone_wall_ms']),
+    triggerId: row.trigger_id,
+    callId: row.call_id,
+    wallMs: row.wall_ms,
+    node: row.node,
+    input: row.input,
+    word: row.word,
+    source: row.source,
+    confidence: row.confidence,
+    reason: row.reason,
+    outcome: row.outcome,
+    undoneWallMs: row.undone_wall_ms,
   };
 }
 
@@ -209,8 +220,8 @@ export class RqliteCdrs implements CdrReadPort {
         number === undefined || callIds !== undefined
           ? undefined
           : (keys) => planFindCalls({ ...filter, callIds: keys.map(String) }, dataKey),
-      idOf: (row) => text(row['call_id']),
-      newest: { limit, timeOf: (row) => Number(row['opened_wall_ms']) },
+      idOf: (row) => row.call_id,
+      newest: { limit, timeOf: (row) => row.opened_wall_ms },
     });
     return rows.map((row) => callOf(row, dataKey));
   }
@@ -236,25 +247,32 @@ export class RqliteCdrs implements CdrReadPort {
       series: 'calls',
       fromWallMs,
       toWallMs: Math.min(toWallMs, before?.wallMs ?? toWallMs),
-      idOf: (row) => text(row['trigger_id']),
-      newest: { limit, timeOf: (row) => Number(row['wall_ms']) },
+      idOf: (row) => row.trigger_id,
+      newest: { limit, timeOf: (row) => row.wall_ms },
     });
     return rows.map((row) => ({
       ...triggerOf(row),
       ...numbersOf(row, this.#options.dataKey),
-      openedWallMs: Number(row['opened_wall_ms']),
+      openedWallMs: row.opened_wall_ms,
     }));
   }
 
   /** A search may read every row of its period, so it must not share a request with other reads. */
-  #scan(statement: Statement, query: HistoryQuery<Row>): Promise<readonly Row[]> {
+  #scan<Sql extends string>(
+    statement: Statement<Sql>,
+    query: HistoryQuery<ResultRow<Sql>>,
+  ): Promise<ResultRows<Sql>> {
     const { store, deadlineMs } = this.#options;
     return readHistory(store, statement, query, Math.max(deadlineMs, SCAN_DEADLINE_MS));
   }
 
-  #readOfCall(sql: string, callId: string, key: readonly string[]): Promise<readonly Row[]> {
+  #readOfCall<Sql extends string>(
+    sql: Sql,
+    callId: string,
+    key: readonly (keyof ResultRow<Sql>)[],
+  ): Promise<ResultRows<Sql>> {
     const { store, deadlineMs } = this.#options;
-    const idOf = (row: Row): string => JSON.stringify(key.map((column) => row[column]));
+    const idOf = (row: ResultRow<Sql>): string => JSON.stringify(key.map((column) => row[column]));
     return readHistory(store, [sql, callId], ofCall(callId, idOf), deadlineMs);
   }
 }

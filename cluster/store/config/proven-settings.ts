@@ -80,7 +80,7 @@ export async function findSettings(
   const sql = 'SELECT * FROM config_versions WHERE kind = ? AND is_active = 1';
   const [row] = await store.readLatest([sql, kind]);
   if (row === undefined) return undefined;
-  const proven = findProvenText(dataKey, kind, { json: String(row['json']), proof: String(row['proof']) });
+  const proven = findProvenText(dataKey, kind, { json: row.json, proof: String(row.proof) });
   if (proven === undefined) throw refuse(dataKey, kind);
   return proven.json;
 }
@@ -174,7 +174,7 @@ export function observeSettingsJob(store: Store, dataKey: DataKeyPort, versions:
   const sql = `SELECT kind FROM config_versions WHERE is_active = 1 AND kind NOT IN ${LISTED}`;
   const run = async (): Promise<void> => {
     if (!dataKey.isLoaded) return;
-    for (const { kind } of await store.readReplica<{ kind: string }>([sql, JSON.stringify(CALL_KINDS)]))
+    for (const { kind } of await store.readReplica([sql, JSON.stringify(CALL_KINDS)]))
       await versions.observe(kind);
   };
   return { name: 'observe-settings', topics: ['config_versions'], run };

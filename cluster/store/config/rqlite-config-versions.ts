@@ -4,8 +4,10 @@ import { isOperatingError } from '../../base/errors.js';
 import { sha256Of } from '../../base/sha256.js';
 import type { ConfigVersion } from '../../contracts/call-control-config.js';
 import { clusterErrors } from '../../errors.js';
+import { queryRows, type ResultRow, type ResultRows } from '../result-rows.js';
 import { retryDuringElection } from '../retry-during-election.js';
-import type { ReadLevel, Row, Statement, StorePort } from '../store-port.js';
+import type { ReadLevel, Statement, StorePort } from '../store-port.js';
+import type { TableRow } from '../table-rows.js';
 import type { ConfigVersionsPort, StoredConfig } from './config-versions-port.js';
 
 export interface RqliteConfigVersionsOptions {
@@ -59,28 +61,33 @@ const BY_VERSION = 'SELECT * FROM config_versions WHERE kind = ? AND version = ?
 const CHANGE_TRIES = 5;
 const CHANGES_KEPT = 50;
 
-function versionOf(row: Row): ConfigVersion {
+type VersionRow = TableRow<'config_versions'>;
+
+function versionOf(row: Omit<VersionRow, 'json' | 'proof'>): ConfigVersion {
   const { kind, version, sha256, created_by, created_wall_ms } = row;
   const { is_active, activated_by, activated_wall_ms, rolled_back_wall_ms } = row;
   return {
-    kind: String(kind),
-    version: Number(version),
-    sha256: String(sha256),
-    createdBy: String(created_by),
-    createdWallMs: Number(created_wall_ms),
+    kind: kind,
+    version: version,
+    sha256: sha256,
+    createdBy: created_by,
+    createdWallMs: created_wall_ms,
     isActive: is_active === 1,
-    activatedBy: typeof activated_by === 'string' ? activated_by : null,
-    activatedWallMs: typeof activated_wall_ms === 'number' ? activated_wall_ms : null,
+    activatedBy: activated_by,
+    activatedWallMs: activated_wall_ms,
     isRolledBack: typeof rolled_back_wall_ms === 'number',
   };
 }
 
-function configOf(row: Row): StoredConfig & ConfigText {
+function configOf(row: VersionRow): StoredConfig & ConfigText {
   const { json, proof } = row;
-  return { ...versionOf(row), json: String(json), ...(typeof proof === 'string' && { proof }) };
+  return { ...versionOf(row), json: json, ...(typeof proof === 'string' && { proof }) };
 }
 
-function isSameActivation(known: ConfigVersion, { version, sha256, activated_wall_ms }: Row): boolean {
+function isSameActivation(
+  known: ConfigVersion,
+  { version, sha256, activated_wall_ms }: ResultRow<typeof ACTIVATION>,
+): boolean {
   return known.version === version && known.sha256 === sha256 && known.activatedWallMs === activated_wall_ms;
 }
 
@@ -170,11 +177,11 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
   async rollBack(kind: string, activatedBy: string, insteadOf?: number): Promise<ConfigVersion> {
     await this.#assertNoUpgrade();
     const [active] = await this.#queryLeader([ACTIVE, kind]);
-    const left = Number(active?.['version'] ?? 0);
+    const left = active?.version ?? 0;
     if (insteadOf !== undefined && insteadOf !== left) return versionOf(await this.#getRow(kind, insteadOf));
     const [row] = await this.#queryLeader([PREVIOUS, kind]);
     if (row === undefined) throw noSuchConfig(kind, 'previously active');
-    const version = Number(row['version']);
+    const version = row.version;
     // Use one transaction, or a concurrent rollback could return to the version that is being left.
     await this.#execute([
       ...this.#planCompareAndSwap(kind, left, version, activatedBy),
@@ -236,14 +243,14 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
     ];
   }
 
-  async #getRow(kind: string, version: number): Promise<Row> {
+  async #getRow(kind: string, version: number): Promise<VersionRow> {
     const [row] = await this.#queryLeader([BY_VERSION, kind, version]);
     if (row === undefined) throw noSuchConfig(kind, String(version));
     return row;
   }
 
   /** Reads from the leader so that a user sees a change just made. Falls back to the local replica. */
-  async #queryFresh(statement: Statement): Promise<readonly Row[]> {
+  async #queryFresh<Sql extends string>(statement: Statement<Sql>): Promise<ResultRows<Sql>> {
     try {
       return await this.#query(statement, 'weak');
     } catch (error) {
@@ -258,12 +265,12 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
   }
 
   /** Reads from the leader, retrying during an election. Used just before and after a write. */
-  #queryLeader(statement: Statement): Promise<readonly Row[]> {
+  #queryLeader<Sql extends string>(statement: Statement<Sql>): Promise<ResultRows<Sql>> {
     return retryDuringElection(this.#options.clock, () => this.#query(statement, 'weak'));
   }
 
-  #query(statement: Statement, level: ReadLevel): Promise<readonly Row[]> {
-    return this.#options.store.query(statement, level, this.#options.deadlineMs);
+  #query<Sql extends string>(statement: Statement<Sql>, level: ReadLevel): Promise<ResultRows<Sql>> {
+    return queryRows(this.#options.store, statement, level, this.#options.deadlineMs);
   }
 
   wallMs(): number {

@@ -1,11 +1,12 @@
 /** The rows of `accounts`, and how two versions of one are merged. Pure. */
 import type { Row, Statement } from '../store-port.js';
+import type { TableRow } from '../table-rows.js';
 import { isRestricted, trustOf } from './account-trust.js';
 import type { AccountRecord } from './identity-port.js';
 
 export const accountOf = (row: Row): AccountRecord => JSON.parse(String(row['json'])) as AccountRecord;
 
-export function accountRowOf(account: AccountRecord): Row {
+export function accountRowOf(account: AccountRecord): TableRow<'accounts'> {
   const { accountId, name, revision } = account;
   return { account_id: accountId, name, revision, json: JSON.stringify(account) };
 }

@@ -2,7 +2,8 @@
 import type { Signature } from '../../pki/signature.js';
 import { isSameRow } from '../seals/row-version.js';
 import type { Seals } from '../seals/seals.js';
-import type { Row, Statement } from '../store-port.js';
+import type { Statement } from '../store-port.js';
+import type { TableRow } from '../table-rows.js';
 import { accountOf, accountRowOf } from './account-rows.js';
 import type {
   AccountRecord,
@@ -24,13 +25,13 @@ const OF_ACCOUNTS: Statement = [
   'SELECT * FROM session_revocations WHERE subject IN (SELECT account_id FROM accounts)',
 ];
 
-const approvalOf = (row: Row): ApprovalRecord => JSON.parse(String(row['json'])) as ApprovalRecord;
+const approvalOf = (row: TableRow<'approvals'>): ApprovalRecord => JSON.parse(row.json) as ApprovalRecord;
 
-function nodeOf({ node_id, token_key, certificate, signature }: Row): PanelNodeRecord {
+function nodeOf({ node_id, token_key, certificate, signature }: TableRow<'panel_nodes'>): PanelNodeRecord {
   return {
-    nodeId: String(node_id),
-    tokenKey: String(token_key),
-    certificate: String(certificate),
+    nodeId: node_id,
+    tokenKey: token_key,
+    certificate: certificate,
     ...(typeof signature === 'string' ? { signature: JSON.parse(signature) as Signature } : {}),
   };
 }
@@ -50,12 +51,12 @@ export class RqliteIdentity implements IdentityPort {
       seals.readWithHistory('session_revocations', OF_ACCOUNTS),
       seals.read('approvals', 'none'),
     ]);
-    const accountIds = new Set(accounts.map((row) => row['account_id']));
+    const accountIds = new Set(accounts.map((row) => row.account_id));
     return {
       accounts: accounts.map(accountOf),
       nodes: await selectTrusted(nodes.map(nodeOf)),
       revocations: revocations
-        .map((row) => ({ subject: String(row['subject']), beforeWallMs: Number(row['before_wall_ms']) }))
+        .map((row) => ({ subject: row.subject, beforeWallMs: row.before_wall_ms }))
         .filter(({ subject, beforeWallMs }) => beforeWallMs >= revokedWallMs || accountIds.has(subject)),
       approvals: approvals.map(approvalOf),
     };
@@ -63,7 +64,7 @@ export class RqliteIdentity implements IdentityPort {
 
   async findAccount(accountId: string): Promise<AccountRecord | undefined> {
     const row = (await this.#options.seals.read('accounts', 'weak')).find(
-      (one) => one['account_id'] === accountId,
+      (one) => one.account_id === accountId,
     );
     return row && accountOf(row);
   }
@@ -74,7 +75,7 @@ export class RqliteIdentity implements IdentityPort {
 
   add(account: AccountRecord): Promise<boolean> {
     const { name } = account;
-    return this.#add(account, (other) => other['name'] === name, [
+    return this.#add(account, (other) => other.name === name, [
       'NOT EXISTS (SELECT 1 FROM accounts WHERE name = ?)',
       name,
     ]);
@@ -84,7 +85,7 @@ export class RqliteIdentity implements IdentityPort {
     const row = accountRowOf(account);
     // The identity cache can hold a revision from before sealing that the store lacks, and that account must be revocable.
     const stored = await this.#options.seals.update('accounts', row, (known) =>
-      Number(known?.['revision'] ?? 0) < account.revision ? row : known,
+      (known?.revision ?? 0) < account.revision ? row : known,
     );
     return isSameRow(row, stored ?? null);
   }
@@ -106,7 +107,7 @@ export class RqliteIdentity implements IdentityPort {
   /** @param condition Repeats `conflicts` in the transaction, for an account that another panel adds meanwhile. */
   async #add(
     account: AccountRecord,
-    conflicts: (other: Row) => boolean,
+    conflicts: (other: TableRow<'accounts'>) => boolean,
     condition: Statement,
   ): Promise<boolean> {
     const { seals } = this.#options;

@@ -4,6 +4,7 @@
  */
 import { unlessUnknownKey, type DataKeyPort } from '../data-key-port.js';
 import { adoptRows, PROOF_RULES } from '../proofs.js';
+import { queryRows } from '../result-rows.js';
 import type { Row } from '../store-port.js';
 import { adoptSettings, checkDevices } from './check-settings.js';
 import type { Seals } from './seals.js';
@@ -29,7 +30,7 @@ function isEncrypted(dataKey: DataKeyPort, { sealed }: Row): boolean {
 export async function adoptBackupKeys(seals: Seals): Promise<void> {
   if (!seals.isAdopting) return;
   const { store, dataKey } = seals.options;
-  for (const row of await store.query(['SELECT * FROM backup_keys'], 'weak', DEADLINE_MS))
+  for (const row of await queryRows(store, ['SELECT * FROM backup_keys'], 'weak', DEADLINE_MS))
     if (isEncrypted(dataKey, row)) await seals.put('backup_keys', row);
 }
 

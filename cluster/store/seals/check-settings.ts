@@ -53,10 +53,10 @@ async function readStates(seals: Seals, level: ReadLevel): Promise<readonly Kind
   const active = await store.query([select, JSON.stringify(CALL_KINDS)], level, DEADLINE_MS);
   return [...new Set([...sealed, ...active].map(({ kind }) => String(kind)))].flatMap((kind): KindState[] => {
     const [row, stored] = [sealed, active].map((rows) => rows.find((one) => one['kind'] === kind));
-    const json = row && unlessUnknownKey(() => dataKey.findDecrypted(FIELD, String(row['sealed'])));
+    const json = row && unlessUnknownKey(() => dataKey.findDecrypted(FIELD, String(row.sealed)));
     if (row !== undefined && json === undefined) return [];
     const proven = stored && unlessUnknownKey(() => findProvenText(dataKey, kind, textOf(stored)));
-    const latest = json === undefined ? undefined : { json, sequence: Number(row?.['sequence']) };
+    const latest = json === undefined ? undefined : { json, sequence: Number(row?.sequence) };
     return [{ kind, stored, proven, latest }];
   });
 }
@@ -125,7 +125,7 @@ export async function checkSettings(
       if (sequence === latest?.sequence && (sealed?.version.epoch ?? 0) >= ledger.state.epoch) continue;
       const row = { kind, sequence, sealed: dataKey.encrypt(FIELD, json) };
       await seals.update('active_settings', row, (known) =>
-        Number(known?.['sequence'] ?? 0) > sequence ? known : row,
+        (known?.sequence ?? 0) > sequence ? known : row,
       );
     }
   }

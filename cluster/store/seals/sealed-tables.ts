@@ -1,9 +1,13 @@
 /** The tables whose rows grant authority: those that declare a `seal` in the catalogue. Pure. */
 import { TABLES, type DeclaredTable } from '../catalogue.js';
 import type { Row } from '../store-port.js';
+import type { TableRow } from '../table-rows.js';
 import type { SealRule } from '../table-rules.js';
 
 export type SealedTable = Extract<DeclaredTable, { readonly seal: object }>['name'];
+/** Code that handles every sealed table alike gets untyped rows. */
+export type SealedRow<Table extends SealedTable> = SealedTable extends Table ? Row : TableRow<Table>;
+
 export const SEAL_RULES = Object.fromEntries(
   TABLES.flatMap(({ name, seal }) => (seal === undefined ? [] : [[name, seal]])),
 ) as Readonly<Record<SealedTable, SealRule>>;

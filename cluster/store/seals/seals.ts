@@ -14,7 +14,14 @@ import type { Ledger } from './ledger.js';
 import { countChange, isSameRow, mergeRows, type Counters, type RowVersion } from './row-version.js';
 import type { SealKey } from './seal-key.js';
 import { OF_ROW, planSeal, planWrite } from './seal-statements.js';
-import { isHistory, isSealedTable, rowIdOf, SEAL_RULES, type SealedTable } from './sealed-tables.js';
+import {
+  isHistory,
+  isSealedTable,
+  rowIdOf,
+  SEAL_RULES,
+  type SealedRow,
+  type SealedTable,
+} from './sealed-tables.js';
 
 export interface SealsOptions {
   readonly node: string;
@@ -82,28 +89,28 @@ export class Seals {
    * Returns all valid rows of a table that are not history.
    * @param level `latest` asks the leader, and the local replica if there is none.
    */
-  async read(
-    table: SealedTable,
+  async read<Table extends SealedTable>(
+    table: Table,
     level: ReadLevel | 'latest',
     deadlineMs = DEADLINE_MS,
-  ): Promise<readonly Row[]> {
+  ): Promise<readonly SealedRow<Table>[]> {
     const { ledger } = this.options;
     if (level === 'latest') return this.read(table, 'weak', deadlineMs).catch(() => this.read(table, 'none'));
     await this.readSeals(this.#lastSeq, level, deadlineMs).catch(ifDropped);
     return [...ledger.entries(table).values()]
       .map(({ version }) => version.row)
-      .filter((row) => row !== null);
+      .filter((row) => row !== null) as SealedRow<Table>[];
   }
 
   /** Like `read`, but adds the history among the plain rows that `select` returns. History is only for display. */
-  async readWithHistory(
-    table: SealedTable,
+  async readWithHistory<Table extends SealedTable>(
+    table: Table,
     select: Statement,
     deadlineMs = DEADLINE_MS,
-  ): Promise<readonly Row[]> {
+  ): Promise<readonly SealedRow<Table>[]> {
     const { store, clock } = this.options;
     const [valid, plain] = await Promise.all([
-      this.read(table, 'none', deadlineMs),
+      this.read<SealedTable>(table, 'none', deadlineMs),
       store.query(select, 'none', deadlineMs).catch(ifDropped),
     ]);
     const ids = new Set(valid.map((row) => rowIdOf(table, row)));
@@ -112,23 +119,31 @@ export class Seals {
       ...plain
         .filter((row) => !ids.has(rowIdOf(table, row)) && isHistory(table, row, clock.wallMs()))
         .filter((row) => isHarmlessHistory(table, row, clock.wallMs())),
-    ];
+    ] as SealedRow<Table>[];
   }
 
   /** Adds or replaces a row, which must have all columns. */
-  async put(table: SealedTable, row: Row): Promise<void> {
+  async put<Table extends SealedTable>(table: Table, row: SealedRow<Table>): Promise<void> {
     await this.update(table, row, () => row);
   }
 
   /** Adds a row unless it exists, and returns the row in force. */
-  add(table: SealedTable, row: Row, options?: UpdateOptions): Promise<Row | undefined> {
+  add<Table extends SealedTable>(
+    table: Table,
+    row: SealedRow<Table>,
+    options?: UpdateOptions,
+  ): Promise<SealedRow<Table> | undefined> {
     return this.update(table, row, (known) => known ?? row, options);
   }
 
   /** Changes columns of an existing row, if the first of them is still null. */
-  async setOnce(table: SealedTable, key: Row, columns: Row): Promise<void> {
+  async setOnce<Table extends SealedTable>(
+    table: Table,
+    key: Partial<SealedRow<Table>>,
+    columns: Partial<SealedRow<Table>>,
+  ): Promise<void> {
     const [first = ''] = Object.keys(columns);
-    await this.update(table, key, (known) => (known?.[first] === null ? { ...known, ...columns } : known));
+    await this.#update(table, key, (known) => (known?.[first] === null ? { ...known, ...columns } : known));
   }
 
   /**
@@ -136,7 +151,17 @@ export class Seals {
    * @param change Gets the valid row and returns the next; undefined means none. It runs again after a concurrent change.
    * @returns The row in force afterwards.
    */
-  async update(
+  update<Table extends SealedTable>(
+    table: Table,
+    key: Partial<SealedRow<Table>>,
+    change: (known: SealedRow<Table> | undefined) => SealedRow<Table> | undefined,
+    options?: UpdateOptions,
+  ): Promise<SealedRow<Table> | undefined> {
+    type Known = SealedRow<Table> | undefined;
+    return this.#update(table, key, (known) => change(known as Known), options) as Promise<Known>;
+  }
+
+  async #update(
     table: SealedTable,
     key: Row,
     change: (known: Row | undefined) => Row | undefined,

@@ -1,7 +1,7 @@
 /** The copies of the nodes' audit logs (cluster/audit). They are signed, so they must never be re-encrypted. */
 import { ALWAYS, defineTables } from '../table-rules.js';
 
-const PANEL_AUDIT = `CREATE TABLE panel_audit (
+const ENTRY_COLUMNS = `(
   entry_id TEXT NOT NULL PRIMARY KEY,
   node TEXT NOT NULL,
   wall_ms INTEGER NOT NULL,
@@ -14,7 +14,10 @@ const PANEL_AUDIT = `CREATE TABLE panel_audit (
 
 export const AUDIT_TABLES = defineTables({
   migrations: {
-    2: [PANEL_AUDIT, 'CREATE INDEX panel_audit_time ON panel_audit (wall_ms)'],
+    2: [
+      `CREATE TABLE panel_audit ${ENTRY_COLUMNS}`,
+      'CREATE INDEX panel_audit_time ON panel_audit (wall_ms)',
+    ],
     7: [
       // The searched columns are derived from the signed text, so that they cannot differ from it.
       `CREATE TABLE audit_entries (
@@ -44,7 +47,7 @@ export const AUDIT_TABLES = defineTables({
 ) STRICT`,
       'CREATE INDEX audit_heads_size ON audit_heads (log_id, size)',
       // Entries that wait for a panel to add them to its log.
-      PANEL_AUDIT.replace('panel_audit', 'audit_inbox'),
+      `CREATE TABLE audit_inbox ${ENTRY_COLUMNS}`,
       'CREATE INDEX audit_inbox_time ON audit_inbox (wall_ms, entry_id)',
       'INSERT INTO audit_inbox SELECT * FROM panel_audit',
       'DELETE FROM panel_audit',

@@ -128,13 +128,15 @@ export const HIS_TABLES = defineTables({
     41: [
       // `claimed_ref` is the patient whose details were entered. It becomes `patient_ref` once the check has a `level`.
       // `code_request` is the key of the request that used the code.
-      ...[
-        'level TEXT',
-        'claimed_ref TEXT',
-        'code_wall_ms INTEGER',
-        'code_guesses INTEGER NOT NULL DEFAULT 0',
-        'code_request TEXT',
-      ].map((column) => `ALTER TABLE his_identity_checks ADD COLUMN ${column}`),
+      ...(
+        [
+          'level TEXT',
+          'claimed_ref TEXT',
+          'code_wall_ms INTEGER',
+          'code_guesses INTEGER NOT NULL DEFAULT 0',
+          'code_request TEXT',
+        ] as const
+      ).map((column) => `ALTER TABLE his_identity_checks ADD COLUMN ${column}` as const),
     ],
     // The changes of a polled feed before `wall_ms` are in the index.
     52: ['CREATE TABLE his_cursors (feed TEXT NOT NULL PRIMARY KEY, wall_ms INTEGER NOT NULL)'],

@@ -29,16 +29,18 @@ export const SEALS_TABLES = defineTables({
     ],
     51: [
       'CREATE TABLE active_settings (kind TEXT NOT NULL PRIMARY KEY, sequence INTEGER NOT NULL, sealed TEXT NOT NULL)',
-      ...[
-        'campaigns',
-        'config_versions',
-        'consent_links',
-        'desk_identity_checks',
-        'follow_up_contacts',
-        'follow_up_versions',
-        'his_identity_checks',
-        'report_schedules',
-      ].map((table) => `ALTER TABLE ${table} ADD COLUMN proof TEXT`),
+      ...(
+        [
+          'campaigns',
+          'config_versions',
+          'consent_links',
+          'desk_identity_checks',
+          'follow_up_contacts',
+          'follow_up_versions',
+          'his_identity_checks',
+          'report_schedules',
+        ] as const
+      ).map((table) => `ALTER TABLE ${table} ADD COLUMN proof TEXT` as const),
     ],
   },
   tables: {

@@ -95,10 +95,7 @@ async function* restoreDay(source: Source, day: string): AsyncGenerator<Outcome>
   const { services, target, keys } = source;
   const callIds = (await target.list(day)).folders.toSorted().toReversed();
   const listed = JSON.stringify(callIds);
-  const stored = await services.tables.read<{ callId: string }>([
-    `${SELECT_ERASED} UNION ${SELECT_LOCKED}`,
-    listed,
-  ]);
+  const stored = await services.tables.read([`${SELECT_ERASED} UNION ${SELECT_LOCKED}`, listed]);
   const erased = await addArchived(services.tables.port, stored, [SELECT_ERASED, listed], {
     series: 'calls',
     keys: callIds,

@@ -88,8 +88,8 @@ export class RecordingSync {
   /** Counts what waits, according to the nearest recorder. It does not need the target. */
   async describe(): Promise<Coverage> {
     const { tables, recorders } = this.#services;
-    const [retries] = await tables.readLatest<{ count: number; sinceWallMs: number | null }>([
-      "SELECT COUNT(*) AS count, MIN(since_wall_ms) AS sinceWallMs FROM backup_retries WHERE state = 'copy'",
+    const [retries] = await tables.readLatest([
+      "SELECT COUNT(*) AS count, MIN(since_wall_ms) AS sinceWallMs /* number | null */ FROM backup_retries WHERE state = 'copy'",
     ]);
     const { count = 0, sinceWallMs = null } = retries ?? {};
     const cursors = await this.#readCursors();
@@ -173,7 +173,7 @@ export class RecordingSync {
   /** Asks the recorders again even about a removal, because any writer of the store can add a row. */
   async #retry(target: Target): Promise<boolean> {
     const { tables, recorders, clock } = this.#services;
-    const due = await tables.readReplica<{ callId: string }>([
+    const due = await tables.readReplica([
       'SELECT call_id AS callId FROM backup_retries WHERE due_wall_ms <= ? ORDER BY due_wall_ms LIMIT ?',
       nowOf(clock),
       RETRIES_PER_RUN,

@@ -115,7 +115,7 @@ export async function findSetting(
   level: 'none' | 'latest' = 'none',
 ): Promise<TargetSetting | undefined> {
   const [row] = await seals.read('backup_target', level);
-  return row && (JSON.parse(dataKey.decrypt('backup_target.sealed', String(row['sealed']))) as TargetSetting);
+  return row && (JSON.parse(dataKey.decrypt('backup_target.sealed', row.sealed)) as TargetSetting);
 }
 
 /**

@@ -93,10 +93,7 @@ export async function findProgress<Name extends keyof Progress>(
   store: Store,
   name: Name,
 ): Promise<Progress[Name] | undefined> {
-  const [row] = await store.readReplica<{ value: string }>([
-    'SELECT value FROM backup_progress WHERE name = ?',
-    name,
-  ]);
+  const [row] = await store.readReplica(['SELECT value FROM backup_progress WHERE name = ?', name]);
   return row && (JSON.parse(row.value) as Progress[Name]);
 }
 

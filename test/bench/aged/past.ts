@@ -81,8 +81,8 @@ export class Past {
     await copyFile(path, `${folder}/store.sqlite`);
     const calls = await writeTemplateDay(file, DataKey.parse(dataKey), callsPerDay);
     const store = new Store(file, new RealClock());
-    const triggers = await store.read<Trigger>([
-      "SELECT name, sql FROM sqlite_master WHERE type = 'trigger'",
+    const triggers = await store.read([
+      "SELECT name /* string */, sql /* string */ FROM sqlite_master WHERE type = 'trigger'",
     ]);
     const shapes = { calls: await readShapes(store, 'calls'), activity: await readShapes(store, 'activity') };
     file.database.close();

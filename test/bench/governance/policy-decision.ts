@@ -2,6 +2,7 @@
 import { generateKeyPairSync, sign } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import { RealClock } from '#cluster/base/clock.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import {
   agreementOf,
   draftDocument,
@@ -28,10 +29,10 @@ export async function measurePolicyDecision({ add }: BenchContext): Promise<void
       agreement_id: id,
       partner_id: id,
       certificate: credentials.cert,
-      signing_key: publicKey.export({ type: 'spki', format: 'pem' }),
+      signing_key: publicKey.export({ type: 'spki', format: 'pem' }).toString(),
       removed_wall_ms: null,
       revoked_wall_ms: null,
-    };
+    } as TableRow<'sharing_agreements'> & TableRow<'sharing_partners'>;
     const document = await draftDocument(parts, { agreementId: id, title: id }, partnerOf(row), {
       data: DATA_KINDS,
       purposes: ['TREAT'],

@@ -11,6 +11,7 @@ import { DataKey } from '#cluster/store/data-key.js';
 import { FieldUpkeep } from '#cluster/store/field-upkeep.js';
 import type { RqliteIdentity } from '#cluster/store/identity/rqlite-identity.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
+import { queryRows } from '#cluster/store/result-rows.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
 import { LATEST_NUMBERS, withPlainNumbers } from '#ops/cli/plain-numbers.js';
 import { FIRST_CODE, openPanel } from '#test/support/panel/open-panel.js';
@@ -158,7 +159,7 @@ spec('field encryption', { deadlineMs: 30_000 }, (it, before) => {
   });
 
   it('lets root compare numbers in SQL', async () => {
-    const rows = await rqlited.client.query([LATEST_NUMBERS], 'none', deadlineMs);
+    const rows = await queryRows(rqlited.client, [LATEST_NUMBERS], 'none', deadlineMs);
     const statement = withPlainNumbers(
       "SELECT call_id, caller FROM calls WHERE caller LIKE '651%';",
       rows,

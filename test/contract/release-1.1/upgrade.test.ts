@@ -18,6 +18,7 @@ import type { ApiResponse } from '#web-admin/http/contract.js';
 import { post, totpCodeOf } from '#test/support/panel/visit.js';
 import { nextFlowState, startFlow } from '#cluster/rules/flows/model/run-flow.js';
 import { triage } from '#cluster/rules/triage/model/triage.js';
+import { queryRows } from '#cluster/store/result-rows.js';
 import { readings } from '#test/support/readings.js';
 import { assert, spec } from '#test/support/spec.js';
 import { ArchiveNodes } from '#test/support/store/archive-nodes.js';
@@ -164,7 +165,7 @@ spec('the store of a 1.1 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
   it('keeps recording in G.711, whereas a new site records in Opus', async () => {
     await applyMigrations(newStore, MIGRATION);
     const read = async (one: StorePort): Promise<string> =>
-      Object.values(codecsOf(await one.query(SELECT_CODECS, 'weak', DEADLINE_MS))).join();
+      Object.values(codecsOf(await queryRows(one, SELECT_CODECS, 'weak', DEADLINE_MS))).join();
     assert.equal([await read(store), await read(newStore)], ['g711,g711,g711', 'opus,opus,opus']);
   });
 

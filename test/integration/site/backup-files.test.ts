@@ -14,7 +14,7 @@ import type { Statement } from '#cluster/store/store-port.js';
 import { removeForgeries } from '#cluster/store/seals/seal-upkeep.js';
 import { compareStore, isIntact } from '#cluster/store/seals/compare-store.js';
 import { findSettings, ProvenSettings } from '#cluster/store/config/proven-settings.js';
-import { isProven, type ProvenRow } from '#cluster/store/proofs.js';
+import { isProven } from '#cluster/store/proofs.js';
 import { Store } from '#cluster/store/store.js';
 import { backupCheckPlan, backupPlan, restorePlan, type BackupServices } from '#ops/backup/backup-plans.js';
 import { writeBackupFile } from '#ops/backup/backup-file.js';
@@ -323,7 +323,7 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
       await store.write([['DELETE FROM campaigns'], ['DELETE FROM config_versions']]);
       await new ProvenSettings(store.configVersions, dataKey).change('sms', () => '"present"', 'li');
       const { restoreConfiguration } = await runPlan(restorePlan(site), { backupId: id });
-      const campaigns = await store.read<ProvenRow<'campaigns'>>(['SELECT * FROM campaigns']);
+      const campaigns = await store.read(['SELECT * FROM campaigns']);
       return [
         await findSettings(store, dataKey, 'sms'),
         await findSettings(store, dataKey, 'surge'),

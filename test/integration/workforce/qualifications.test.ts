@@ -15,6 +15,7 @@ import { salvageRecords } from '#cluster/dr/salvage.js';
 import { clusterErrors } from '#cluster/errors.js';
 import { listBarredQueues } from '#cluster/rules/qualifications/eligibility.js';
 import { readQualifications } from '#cluster/store/read-qualifications.js';
+import { queryRows } from '#cluster/store/result-rows.js';
 import { SignedFile } from '#appliance/call-control/config/signed-file.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { sampleCertificate } from '#ops/tooling/lab/demo/qualifications.js';
@@ -420,7 +421,7 @@ spec('licences and training', { deadlineMs: 120_000 }, (it, before) => {
     );
     // The same store stands for a promoted DR site that lacks the licence until the failback.
     await salvageRecords({ outdated: store, current: empty }, START_WALL_MS);
-    const merged = await readQualifications((statement) => empty.query(statement, 'weak', DEADLINE_MS));
+    const merged = await readQualifications((statement) => queryRows(empty, statement, 'weak', DEADLINE_MS));
     assert.is(merged.agents['1010']?.licences[0]?.state, 'verified');
   });
 

@@ -1,6 +1,7 @@
 /** Patients who chat or send an SMS. The demo's simulated agents answer them. */
 import { readMessage } from '#appliance/business/channels/conversations/conversation-rows.js';
 import { DataKey } from '#cluster/store/data-key.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import { ChatClient } from '#ops/tooling/lab/chat/chat-client.js';
 import type { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import { notYet, waitFor } from '#test/support/wait.js';
@@ -53,7 +54,7 @@ export class Conversations implements Traffic {
     const messages = (await day.query(MESSAGES)).map(([id, sender, sealed]) => ({
       id: String(id),
       sender,
-      text: readMessage(dataKey, { sealed: String(sealed) }).text,
+      text: readMessage(dataKey, { sealed } as TableRow<'conversation_messages'>).text,
     }));
     await day.keep('messages', messages);
     const conversations = (await day.query('SELECT id FROM conversations')).map(([id]) =>

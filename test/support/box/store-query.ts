@@ -23,7 +23,11 @@ const WRITE_TIMEOUT_MS = 15_000;
 export async function queryStore(box: Box, sql: string, node: SiteNodeId): Promise<Rows> {
   if (!/\b(caller|dialled)\b/.test(sql)) return send(box, [sql], node, 'strong');
   const stored = await send(box, [LATEST_NUMBERS], node, 'strong');
-  const rows = stored.map(([call_id, caller, dialled]) => ({ call_id, caller, dialled }));
+  const rows = stored.map(([call_id, caller, dialled]) => ({
+    call_id: String(call_id),
+    caller: String(caller),
+    dialled: String(dialled),
+  }));
   // The key may have been rotated, or a test may have removed the node's copy.
   const ofNode = await findFileText(`${await box.rootOf(node)}/etc/wardline/pki/admin-data-key`);
   return send(box, withPlainNumbers(sql, rows, DataKey.parse(box.dataKey + (ofNode ?? ''))), node, 'weak');

@@ -8,7 +8,12 @@ import { applyMigrations } from '#cluster/store/migrations.js';
 import { RqliteClient } from '#cluster/store/rqlite-client.js';
 import { retryDuringElection } from '#cluster/store/retry-during-election.js';
 import { SealKey } from '#cluster/store/seals/seal-key.js';
-import { SEAL_RULES, SEALED_TABLES, type SealedTable } from '#cluster/store/seals/sealed-tables.js';
+import {
+  SEAL_RULES,
+  SEALED_TABLES,
+  type SealedRow,
+  type SealedTable,
+} from '#cluster/store/seals/sealed-tables.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
 import type { Row, SqlValue, Statement, StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
@@ -109,11 +114,11 @@ export function exampleAccount(name: string, fields: Partial<AccountRecord> = {}
 /** Returns a function that makes up a row for any sealed table from its schema. Optional columns are null in revision 1. */
 export async function readRowMaker(
   store: StorePort,
-): Promise<(table: SealedTable, id: string, revision?: number) => Row> {
+): Promise<<Table extends SealedTable>(table: Table, id: string, revision?: number) => SealedRow<Table>> {
   const sql =
     "SELECT t.name AS tab, c.* FROM sqlite_master t, pragma_table_info(t.name) c WHERE t.type = 'table'";
   const columns = await store.query([sql], 'weak', DEADLINE_MS);
-  return (table, id, revision = 1) => {
+  const rowOf = (table: SealedTable, id: string, revision = 1): Row => {
     if (table === 'accounts') return accountRowOf(exampleAccount(id, { revision }));
     const valueOf = ({ name, type, notnull }: Row): SqlValue => {
       if (SEAL_RULES[table].key.includes(String(name))) return id;
@@ -126,6 +131,7 @@ export async function readRowMaker(
       columns.filter(({ tab }) => tab === table).map((column) => [String(column['name']), valueOf(column)]),
     );
   };
+  return (table, ...rest) => rowOf(table, ...rest) as SealedRow<typeof table>;
 }
 
 export interface SealedPanel {

@@ -15,10 +15,10 @@ export async function readAttendance(
   { store }: Pick<DataContext, 'store'>,
   days: Days,
 ): Promise<readonly Attendance[]> {
-  const rows = await store.readReplica<Attendance>([
+  const rows = await store.readReplica([
     `SELECT day, is_reminded AS isReminded, appointments, no_shows AS noShows FROM attendance_days
       WHERE day BETWEEN ? AND ? ORDER BY day, is_reminded`,
     ...days,
   ]);
-  return rows.map((row) => ({ ...row, isReminded: Number(row.isReminded) === 1 }));
+  return rows.map((row) => ({ ...row, isReminded: row.isReminded === 1 }));
 }

@@ -15,11 +15,11 @@ const RECOUNTED_DAYS = 7;
 const FIRST_COUNT_DAYS = 90;
 const PATIENTS_AT_ONCE = 1000;
 /** A reminder expires at the time of its appointment. */
-const REMINDED = `SELECT patient_ref || ' ' || expires_wall_ms AS visit FROM campaign_recipients
+const REMINDED = `SELECT patient_ref || ' ' || expires_wall_ms AS visit /* string */ FROM campaign_recipients
   WHERE patient_ref IN ${LISTED} AND expires_wall_ms BETWEEN ? AND ? AND (+state IN ('sent', 'delivered') OR result = 'noReceipt')
     AND (SELECT kind FROM campaigns WHERE id = campaign_id) IN ('appointment', 'list')`;
-const PROGRESS = `SELECT (SELECT MAX(day) FROM attendance_days) AS counted,
-  (SELECT MIN(day) FROM his_items INDEXED BY his_items_appointments WHERE kind = 'appointment' AND day >= ?) AS firstUtcDay`;
+const PROGRESS = `SELECT (SELECT MAX(day) FROM attendance_days) AS counted /* string | null */,
+  (SELECT MIN(day) FROM his_items INDEXED BY his_items_appointments WHERE kind = 'appointment' AND day >= ?) AS firstUtcDay /* number | null */`;
 
 /** Many systems never report that a visit took place, so an appointment that is still booked counts as kept. */
 async function countDay(context: DataContext, day: string): Promise<void> {
@@ -37,8 +37,7 @@ async function countDay(context: DataContext, day: string): Promise<void> {
   const reminded = new Set<string>();
   for (const batch of batchesOf(due, PATIENTS_AT_ONCE)) {
     const refs = JSON.stringify(batch.map(({ patientRef }) => patientRef));
-    for (const { visit } of await store.scan<{ visit: string }>([REMINDED, refs, from, to]))
-      reminded.add(visit);
+    for (const { visit } of await store.scan([REMINDED, refs, from, to])) reminded.add(visit);
   }
   const counts = [false, true].map((isReminded) => {
     const group = due.filter(
@@ -54,10 +53,10 @@ async function countDay(context: DataContext, day: string): Promise<void> {
 export async function countAttendance(context: DataContext): Promise<void> {
   const { store, timeZone, clock } = context;
   const today = dayOf(clock.wallMs(), timeZone);
-  const [{ counted, firstUtcDay } = { counted: null, firstUtcDay: null }] = await store.readReplica<{
-    counted: string | null;
-    firstUtcDay: number | null;
-  }>([PROGRESS, Math.floor(clock.wallMs() / DAY_MS) - FIRST_COUNT_DAYS]);
+  const [{ counted, firstUtcDay } = { counted: null, firstUtcDay: null }] = await store.readReplica([
+    PROGRESS,
+    Math.floor(clock.wallMs() / DAY_MS) - FIRST_COUNT_DAYS,
+  ]);
   if (firstUtcDay === null) return;
   const firstDay = dayOf(firstUtcDay * DAY_MS, timeZone);
   const recountedDay = addDays(counted ?? firstDay, 1 - RECOUNTED_DAYS);

@@ -43,7 +43,7 @@ export async function listCallLists(
       return {
         id,
         name: settings.name,
-        due: Number(row?.['due']),
+        due: Number(row?.due),
         isQuiet: isQuiet(parts, settings),
       };
     }),

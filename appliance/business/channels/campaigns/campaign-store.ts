@@ -4,13 +4,21 @@ import { requestErrors } from '#cluster/base/request-errors.js';
 import type { CampaignSettings, CancelledSession } from '#cluster/contracts/campaigns.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
-import { isProven, prove, type ProvenRow } from '#cluster/store/proofs.js';
+import { isProven, prove } from '#cluster/store/proofs.js';
 import type { CampaignState } from '#cluster/schema/campaign-states.js';
 import type { DataContext } from '../../base/context.js';
 import { businessErrors } from '../../errors.js';
 import { validMsOf } from './campaign-rules.js';
 import { followsHis } from './model/settings.js';
 import type { Campaign, CampaignProgress, Selection } from './schemas.js';
+
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'campaigns.state': CampaignState;
+    'campaign_counts.channel': CampaignProgress['counts'][number]['channel'];
+    'campaign_counts.state': CampaignProgress['counts'][number]['state'];
+  }
+}
 
 export interface StoredCampaign extends Campaign {
   /** `afterRef` is the last patient that the selection has examined. */
@@ -23,9 +31,6 @@ export interface StoredSession extends CancelledSession {
   readonly campaignId: string;
 }
 
-type CampaignRow = Omit<StoredCampaign, 'settings' | 'selection'> &
-  Record<'settings' | 'selection' | 'proof', string>;
-
 const TRANSITIONS = {
   start: { from: ['draft'], to: 'running' },
   pause: { from: ['running'], to: 'paused' },
@@ -33,15 +38,15 @@ const TRANSITIONS = {
   stop: { from: ['preparing', 'draft', 'running', 'paused'], to: 'stopped' },
 } as const;
 
-const SELECT = `SELECT id, state, settings, selection, created_by AS createdBy, approved_by AS approvedBy,
+const SELECT = `SELECT id, state, settings, selection /* string */, created_by AS createdBy, approved_by AS approvedBy,
   created_wall_ms AS createdWallMs, changed_wall_ms AS changedWallMs, started_wall_ms AS startedWallMs,
-  ends_wall_ms AS endsWallMs, proof FROM campaigns`;
+  ends_wall_ms AS endsWallMs, proof /* string */ FROM campaigns`;
 const IS_AS_READ = 'changed_wall_ms = COALESCE(?, changed_wall_ms)';
 const CONTROL = `UPDATE campaigns SET state = ?, changed_wall_ms = ? WHERE id = ? AND state IN ${LISTED} AND ${IS_AS_READ}`;
 const START = `UPDATE campaigns SET started_wall_ms = ?, ends_wall_ms = ?, approved_by = ? WHERE id = ? AND state = 'draft' AND ${IS_AS_READ}`;
 
 /** Stopping a clinic cancellation withdraws it. `?1` is a time before the end of the session. */
-const CANCELLED_SESSIONS = `SELECT json_set(settings ->> 'session', '$.campaignId', id) AS session, id, settings, proof
+const CANCELLED_SESSIONS = `SELECT json_set(settings ->> 'session', '$.campaignId', id) AS session /* string */, id, settings, proof
   FROM campaigns WHERE kind = 'clinic' AND state <> 'stopped' AND settings ->> '$.session.toWallMs' > ?1`;
 
 export class CampaignStore {
@@ -68,13 +73,10 @@ export class CampaignStore {
 
   /** @returns A function that gives the counts of one of the campaigns. */
   async readCounts(ids: readonly string[]): Promise<(id: string) => CampaignProgress['counts']> {
-    const sql = `SELECT campaign_id, channel, state, NULLIF(result, '') AS result, count FROM campaign_counts
+    const sql = `SELECT campaign_id, channel, state, NULLIF(result, '') AS result /* campaign_recipients.result | null */, count FROM campaign_counts
       WHERE campaign_id IN ${LISTED} AND count > 0`;
     const rows = await this.#context.store.readLatest([sql, JSON.stringify(ids)]);
-    return (id) =>
-      rows.flatMap(({ campaign_id: owner, ...count }) =>
-        owner === id ? [count as CampaignProgress['counts'][number]] : [],
-      );
+    return (id) => rows.flatMap(({ campaign_id: owner, ...count }) => (owner === id ? [count] : []));
   }
 
   /** Adds a campaign in the state `preparing`. */
@@ -90,10 +92,7 @@ export class CampaignStore {
   /** Returns the cancelled sessions that end after a time. It asks the leader, because a reminder may be about to go out. */
   async listCancelledSessions(afterWallMs: number): Promise<readonly StoredSession[]> {
     const { store, dataKey } = this.#context;
-    const rows = await store.read<ProvenRow<'campaigns'> & { session: string }>([
-      CANCELLED_SESSIONS,
-      afterWallMs,
-    ]);
+    const rows = await store.read([CANCELLED_SESSIONS, afterWallMs]);
     return rows
       .filter((row) => isProven(dataKey, 'campaigns', row))
       .map(({ session }) => JSON.parse(session) as StoredSession);
@@ -185,7 +184,7 @@ export class CampaignStore {
   }
 
   async #list(...[clauses, ...values]: Statement): Promise<readonly StoredCampaign[]> {
-    const rows = await this.#context.store.readLatest<CampaignRow>([`${SELECT} ${clauses}`, ...values]);
+    const rows = await this.#context.store.readLatest([`${SELECT} ${clauses}`, ...values]);
     return rows
       .filter((row) => isProven(this.#context.dataKey, 'campaigns', row))
       .map(({ proof, ...row }) => ({

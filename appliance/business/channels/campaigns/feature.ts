@@ -147,7 +147,7 @@ export class CampaignsFeature implements Feature {
   /** An active campaign is checked after each pause, because it depends on the time, the HIS and both outboxes. */
   async #findWork(): Promise<number> {
     const [row] = await this.#parts.store.readReplica([SURVEY]);
-    const hasWork = row?.['is_active'] === 1 || (row?.['is_used'] === 1 && (await keepHouse(this.#parts)));
+    const hasWork = row?.is_active === 1 || (row?.is_used === 1 && (await keepHouse(this.#parts)));
     if (hasWork) this.#wake();
     return hasWork ? AGAIN : IDLE;
   }

@@ -83,7 +83,7 @@ export async function keepHouse({ store, nowWallMs }: CampaignParts): Promise<bo
   const rules = listRules(nowWallMs());
   const tests = rules.map(([table, condition]) => `EXISTS (SELECT 1 FROM ${table} WHERE ${condition})`);
   const [row] = await store.readReplica([`SELECT '' || ${tests.join(' || ')} AS flags`]);
-  const flags = String(row?.['flags']);
+  const flags = String(row?.flags);
   const due = rules.filter((_, index) => flags[index] === '1');
   if (due.length > 0) await store.write(due.map(planRule));
   return due.length > 0;

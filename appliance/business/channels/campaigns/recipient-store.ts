@@ -6,7 +6,7 @@ import { nowOf } from '#cluster/base/clock.js';
 import type { CampaignsContract, RecipientEntry } from '#cluster/contracts/campaigns.js';
 import type { ParamsOf } from '#cluster/base/contract.js';
 import type { OutboundState } from '#cluster/contracts/dialer.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { CampaignChannel, RecipientResult, RecipientState } from '#cluster/schema/campaign-states.js';
 import type { SmsState } from '#cluster/schema/sms-states.js';
@@ -15,6 +15,15 @@ import type { DataContext } from '../../base/context.js';
 import { WITHDRAWN } from '../../base/send-check.js';
 import type { AppointmentLink } from '../../patients/access/schemas.js';
 import type { Values } from './campaign-messages.js';
+
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'campaign_recipients.channel': CampaignChannel;
+    'campaign_recipients.state': RecipientState;
+    'campaign_recipients.result': RecipientResult;
+    'campaign_recipients.news': NonNullable<Recipient['news']>;
+  }
+}
 
 /** The encrypted part of a recipient. Pass it through `findCurrent` before telling a patient anything. */
 export interface Content {
@@ -156,7 +165,7 @@ export class RecipientStore {
       `${SELECT} WHERE ${HAS_CAMPAIGN} AND ${condition}`,
       ...values,
     ]);
-    return rows.map(({ sealed, ...row }) => ({ ...row, content: this.#open(sealed) }) as Recipient);
+    return rows.map(({ sealed, ...row }) => ({ ...row, content: this.#open(sealed) }));
   }
 
   /** Returns the recipients that are due, as many as fit into a window of queued ones. */
@@ -260,16 +269,15 @@ export class RecipientStore {
     const hashes = numbers.map((number) => dataKey.hashes(number));
     const sql = `SELECT * FROM sms_opt_outs WHERE number_hash IN ${LISTED} ORDER BY wall_ms DESC`;
     const rows = await store.read([sql, JSON.stringify(hashes.flat())]);
-    const latest = (index: number): Row | undefined =>
-      rows.find((row) => hashes[index]?.includes(String(row['number_hash'])));
-    return new Set(numbers.filter((_, index) => latest(index)?.['is_opted_out'] === 1));
+    const latest = (index: number) => rows.find((row) => hashes[index]?.includes(row.number_hash));
+    return new Set(numbers.filter((_, index) => latest(index)?.is_opted_out === 1));
   }
 
   async countDoNotContact(campaignId: string): Promise<number> {
     const sql = `SELECT COUNT(DISTINCT number_hash) AS count FROM campaign_recipients
       WHERE campaign_id = ? AND number_hash IN (SELECT number_hash FROM sms_opt_outs WHERE is_opted_out)`;
     const [row] = await this.#context.store.readLatest([sql, campaignId]);
-    return Number(row?.['count']);
+    return Number(row?.count);
   }
 
   /** @param filter Its number must be in E.164 form. */
@@ -288,7 +296,7 @@ export class RecipientStore {
     const hashes = number === undefined ? null : JSON.stringify(dataKey.hashes(number));
     const sql = `SELECT rowid AS position, channel, state, result, problem, attempts, agent, due_wall_ms AS dueWallMs,
         changed_wall_ms AS changedWallMs, sealed,
-        iif(write_id = '', 'done', (SELECT o.state FROM his_outbox o WHERE o.id = write_id)) AS writeState
+        iif(write_id = '', 'done', (SELECT o.state FROM his_outbox o WHERE o.id = write_id)) AS writeState /* his_outbox.state | null */
       FROM campaign_recipients WHERE campaign_id = ? AND rowid < ? AND state = COALESCE(?, state)
         AND result IS COALESCE(?, result) AND (? IS NULL OR number_hash IN ${LISTED}) ORDER BY rowid DESC LIMIT ?`;
     const rows = await store.readLatest([sql, id, beforePosition, state, result, hashes, hashes, limit]);
@@ -300,7 +308,7 @@ export class RecipientStore {
         number: content.number,
         name: content.values.name ?? '',
         appointmentWallMs,
-      } as RecipientEntry;
+      };
     });
   }
 

@@ -7,7 +7,7 @@ const OPEN_CHATS = `SELECT COUNT(*) AS count FROM conversations
 
 export async function countOpenChats({ store }: DataContext): Promise<number> {
   const [row] = await store.readReplica([OPEN_CHATS]);
-  return Number(row?.['count']);
+  return Number(row?.count);
 }
 
 export async function readChatCounts(context: DataContext) {

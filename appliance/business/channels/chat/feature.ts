@@ -131,7 +131,7 @@ export class ChatFeature implements Feature {
   }
 
   async #findUnchanged(sinceWallMs: number): Promise<readonly string[]> {
-    return (await this.#context.store.readReplica([UNCHANGED, sinceWallMs])).map((row) => String(row['id']));
+    return (await this.#context.store.readReplica([UNCHANGED, sinceWallMs])).map((row) => row.id);
   }
 
   async #planIdle(nowWallMs: number): Promise<readonly Statement[]> {

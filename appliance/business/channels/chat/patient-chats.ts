@@ -13,7 +13,7 @@ import {
   sealPhone,
   type ConversationRow,
 } from '../conversations/conversation-rows.js';
-import type { Row, SqlValue, Statement } from '#cluster/store/store-port.js';
+import type { SqlValue, Statement } from '#cluster/store/store-port.js';
 import type { Verdict } from '#cluster/rules/triage/model/triage-types.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { Conversations } from '../conversations/feature.js';
@@ -72,8 +72,8 @@ const LANES = {
 } as const;
 const NO_CHAT: ChatView = { state: 'new', revision: 0, callback: null, kept: 0, messages: [] };
 
-const PROGRESS = `SELECT ${CONVERSATION_COLUMNS}, bot, COUNT(m.id) AS message_count, SUM(m.id = ?) AS is_stored,
-  SUM(m.id = ?) AS is_answered FROM conversations LEFT JOIN conversation_messages m ON conversation_id = conversations.id
+const PROGRESS = `SELECT ${CONVERSATION_COLUMNS}, bot, COUNT(m.id) AS message_count, SUM(m.id = ?) AS is_stored /* number | null */,
+  SUM(m.id = ?) AS is_answered /* number | null */ FROM conversations LEFT JOIN conversation_messages m ON conversation_id = conversations.id
   WHERE conversations.id = ? GROUP BY conversations.id`;
 
 export function conversationIdOf(token: string): string {
@@ -252,22 +252,17 @@ export class PatientChats {
 
   async #readProgress(id: string, request: Send): Promise<Progress | undefined> {
     const { store, dataKey } = this.#context;
-    const [row] = await store.read<Row & ConversationRow>([
-      PROGRESS,
-      `p-${request.id}`,
-      `b-${request.id}`,
-      id,
-    ]);
+    const [row] = await store.read([PROGRESS, `p-${request.id}`, `b-${request.id}`, id]);
     if (row === undefined) return undefined;
-    const sealedBot = row['bot'] as string | null;
+    const sealedBot = row.bot;
     return {
       conversation: readConversation<ConversationRow>(dataKey, row),
       sealedBot,
       botState:
         sealedBot === null ? IDLE : (JSON.parse(dataKey.decrypt('conversations.bot', sealedBot)) as BotState),
-      messageCount: Number(row['message_count']),
-      isStored: row['is_stored'] === 1,
-      isAnswered: row['is_answered'] === 1,
+      messageCount: row.message_count,
+      isStored: row.is_stored === 1,
+      isAnswered: row.is_answered === 1,
     };
   }
 }

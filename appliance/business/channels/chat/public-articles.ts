@@ -18,6 +18,7 @@ const IS_PUBLIC = "is_public AND state = 'published' AND COALESCE(expires_on, '9
 const SEARCH = `SELECT article_id AS id, title, html FROM
   (SELECT rowid AS found, rank AS score FROM article_search WHERE article_search MATCH ?)
   CROSS JOIN article_versions ON version_id = found WHERE ${IS_PUBLIC} ORDER BY score LIMIT ?`;
+const ONE = `SELECT article_id AS id, title, html FROM article_versions WHERE article_id = ? AND ${IS_PUBLIC}`;
 const STOP_WORDS =
   /\b(?:an|and|are|at|can|do|does|for|get|have|how|in|is|it|me|my|of|on|or|the|to|what|when|where|with|you|your)\b/gi;
 
@@ -49,18 +50,17 @@ export class PublicArticles {
   }
 
   find(id: string): Promise<readonly PublicArticle[]> {
-    const sql = `SELECT article_id AS id, title, html FROM article_versions WHERE article_id = ? AND ${IS_PUBLIC}`;
-    return this.#read([sql, id, this.#today()]);
+    return this.#read([ONE, id, this.#today()]);
   }
 
   async count(): Promise<number> {
     const sql = `SELECT COUNT(*) AS count FROM article_versions WHERE ${IS_PUBLIC}`;
     const [row] = await this.#context.store.readReplica([sql, this.#today()]);
-    return Number(row?.['count']);
+    return Number(row?.count);
   }
 
-  async #read(statement: Statement): Promise<readonly PublicArticle[]> {
-    const rows = await this.#context.store.readReplica<Record<'id' | 'title' | 'html', string>>(statement);
+  async #read(statement: Statement<typeof SEARCH | typeof ONE>): Promise<readonly PublicArticle[]> {
+    const rows = await this.#context.store.readReplica(statement);
     return rows.map(({ html, ...article }) => ({ ...article, text: plainTextOf(html) }));
   }
 

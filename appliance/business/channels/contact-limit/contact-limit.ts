@@ -104,8 +104,8 @@ export async function admitContacts(
       JSON.stringify(round),
     ]),
   );
-  const held = await store.read<{ key: string; freeWallMs: number }>([
-    `SELECT given.value ->> 'key' AS key, ${free} AS freeWallMs FROM json_each(?2) given
+  const held = await store.read([
+    `SELECT given.value ->> 'key' AS key /* string */, ${free} AS freeWallMs /* number */ FROM json_each(?2) given
       WHERE NOT EXISTS (SELECT 1 FROM counted_contacts own WHERE own.id = given.value ->> 'key' AND own.wall_ms >= ?1)`,
     nowWallMs,
     JSON.stringify(rounds.flat(), ['key', 'patientRef', 'hashes']),

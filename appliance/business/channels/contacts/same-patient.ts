@@ -18,18 +18,18 @@ export async function findIdsOfSamePatient(
   contactId: string,
 ): Promise<readonly string[]> {
   const patients = await Promise.all([
-    store.history<{ ref: string | null }>([PATIENT_OF_CALL, contactId], ofCall(contactId)),
-    store.readReplica<{ ref: string | null }>([PATIENT_OF_CONVERSATION, contactId]),
+    store.history([PATIENT_OF_CALL, contactId], ofCall(contactId)),
+    store.readReplica([PATIENT_OF_CONVERSATION, contactId]),
   ]);
   const refs = patients.flat().flatMap(({ ref }) => ref ?? []);
   const linked = await Promise.all([
-    store.history<{ id: string; wallMs: number }>([CALLS_OF_PATIENT, JSON.stringify(refs), LINKED_MAX], {
+    store.history([CALLS_OF_PATIENT, JSON.stringify(refs), LINKED_MAX], {
       series: 'calls',
       lookups: refs,
       idOf: (row) => row.id,
       newest: { limit: LINKED_MAX, timeOf: (row) => row.wallMs },
     }),
-    store.readReplica<{ id: string }>([CONVERSATIONS_OF_PATIENT, JSON.stringify(refs), LINKED_MAX]),
+    store.readReplica([CONVERSATIONS_OF_PATIENT, JSON.stringify(refs), LINKED_MAX]),
   ]);
   return [...new Set(linked.flat().map((row) => row.id))];
 }

@@ -8,7 +8,22 @@ import type {
 } from '#cluster/contracts/conversations.js';
 import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
-import type { Row, SqlValue, Statement } from '#cluster/store/store-port.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
+import type { SqlValue, Statement } from '#cluster/store/store-port.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
+
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'conversations.channel': Conversation['channel'];
+    'conversations.state': ConversationState;
+    'conversations.language': Conversation['language'];
+    'conversations.callback': NonNullable<Conversation['callback']>;
+    'conversations.suspicion': NonNullable<Conversation['suspicion']>;
+    'conversations.ended_by': NonNullable<Conversation['endedBy']>;
+    'conversation_messages.sender': ConversationMessage['sender'];
+    'conversation_messages.notice': ConversationNotice;
+  }
+}
 
 export type NewConversation = Pick<Conversation, 'id' | 'channel' | 'state' | 'language' | 'createdWallMs'> &
   Partial<Pick<Conversation, 'phone' | 'patientRef'>>;
@@ -21,7 +36,7 @@ export type NewMessage = MessageBody &
 export type Condition = Statement;
 
 /** A row of `CONVERSATION_COLUMNS`. `skills` is JSON, and `phone` is encrypted. */
-export type ConversationRow = Omit<Conversation, 'skills'> & { readonly skills: string };
+export type ConversationRow = ResultRow<`SELECT ${typeof CONVERSATION_COLUMNS} FROM conversations`>;
 
 export const CONVERSATION_COLUMNS = `conversations.id AS id, revision, channel, state, language, department, priority, skills,
   agent, disposition, callback, suspicion, ended_by AS endedBy, patient_ref AS patientRef, phone, created_wall_ms AS createdWallMs,
@@ -99,22 +114,25 @@ export function planEndConversation(
 }
 
 /** Selects a conversation's messages for `readMessage`, oldest first. */
-export function selectMessages(conversationId: string): Statement {
+export function selectMessages(conversationId: string) {
   return [
     'SELECT * FROM conversation_messages WHERE conversation_id = ? ORDER BY position, wall_ms',
     conversationId,
-  ];
+  ] as const;
 }
 
-export function readMessage(dataKey: DataKeyPort, row: Row): ConversationMessage {
-  const body = dataKey.decrypt('conversation_messages.sealed', String(row['sealed']));
+export function readMessage(
+  dataKey: DataKeyPort,
+  row: TableRow<'conversation_messages'>,
+): ConversationMessage {
+  const body = dataKey.decrypt('conversation_messages.sealed', row.sealed);
   return {
     ...(JSON.parse(body) as MessageBody),
-    id: String(row['id']),
-    sender: row['sender'] as ConversationMessage['sender'],
-    author: row['author'] as string | null,
-    notice: row['notice'] as ConversationMessage['notice'],
-    wallMs: Number(row['wall_ms']),
+    id: row.id,
+    sender: row.sender,
+    author: row.author,
+    notice: row.notice,
+    wallMs: row.wall_ms,
   };
 }
 

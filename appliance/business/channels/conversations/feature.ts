@@ -6,13 +6,7 @@ import {
   type ConversationMessage,
   type ConversationsContract,
 } from '#cluster/contracts/conversations.js';
-import {
-  CONVERSATION_COLUMNS,
-  readConversation,
-  readMessage,
-  selectMessages,
-  type ConversationRow,
-} from './conversation-rows.js';
+import { CONVERSATION_COLUMNS, readConversation, readMessage, selectMessages } from './conversation-rows.js';
 import { JobRunner, type Job } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
@@ -28,7 +22,7 @@ const CHANGED = `${SELECT}
 
 const MESSAGES_FROM = `WITH numbered AS (
     SELECT id, ROW_NUMBER() OVER (ORDER BY position, wall_ms) AS number FROM conversation_messages WHERE conversation_id = ?1)
-  SELECT * FROM numbered JOIN conversation_messages USING (id)
+  SELECT conversation_messages.*, number /* number */ FROM numbered JOIN conversation_messages USING (id)
   WHERE conversation_id = ?1 AND number >= COALESCE((SELECT number FROM numbered WHERE id = ?2), 0) ORDER BY number`;
 
 export class Conversations implements Feature {
@@ -85,7 +79,7 @@ export class Conversations implements Feature {
 
   async find(id: string): Promise<Conversation | undefined> {
     const { store, dataKey } = this.#context;
-    const [row] = await store.read<ConversationRow>([`${SELECT} WHERE id = ?`, id]);
+    const [row] = await store.read([`${SELECT} WHERE id = ?`, id]);
     return row && readConversation(dataKey, row);
   }
 
@@ -104,7 +98,7 @@ export class Conversations implements Feature {
   ): Promise<{ readonly skipped: number; readonly messages: readonly ConversationMessage[] }> {
     const { store, dataKey } = this.#context;
     const rows = await store.read([MESSAGES_FROM, id, lastId]);
-    const skipped = rows[0]?.['id'] === lastId ? Number(rows[0]['number']) : 0;
+    const skipped = rows[0]?.id === lastId ? rows[0].number : 0;
     return { skipped, messages: rows.slice(skipped > 0 ? 1 : 0).map((row) => readMessage(dataKey, row)) };
   }
 
@@ -136,7 +130,7 @@ export class Conversations implements Feature {
     const { store, dataKey, isServing } = this.#context;
     if (!isServing()) return;
     const known = this.#revision;
-    const rows = await store.read<ConversationRow>([CHANGED, known ?? Number.MAX_SAFE_INTEGER - 1]);
+    const rows = await store.read([CHANGED, known ?? Number.MAX_SAFE_INTEGER - 1]);
     this.#revision = rows.at(-1)?.revision ?? 0;
     if (rows.length === 0 || this.#revision === known) return;
     const changed = rows.map((row) => readConversation(dataKey, row));

@@ -46,7 +46,7 @@ const CLAIM_MS = 300_000;
 
 const ADD = `INSERT INTO outbound_calls (id, purpose, priority, state, created_wall_ms, expires_wall_ms, sealed)
   VALUES (?, ?, ?, 'waiting', ?, ?, ?) ON CONFLICT (id) DO NOTHING`;
-const WORK: AtMostOnce = {
+const WORK: AtMostOnce<'outbound_calls'> = {
   table: 'outbound_calls',
   onExpiry: 'markUnknown',
   claimedState: 'calling',
@@ -54,9 +54,9 @@ const WORK: AtMostOnce = {
 };
 const END = `UPDATE outbound_calls SET state = ?, pressed_key = ?, call_id = ?, problem = ?
   WHERE id = ? AND claim = ? AND state IN ('calling', 'unknown')`;
-const BACKLOG = `SELECT MIN(iif(state = 'waiting', priority, NULL)) AS priority,
-    MIN(iif(state = 'waiting', expires_wall_ms, ${WORK.expiry})) AS expiry
-  FROM outbound_calls WHERE state IN ('waiting', 'calling')`;
+const BACKLOG = `SELECT MIN(iif(state = 'waiting', priority, NULL)) AS priority /* number | null */,
+    MIN(iif(state = 'waiting', expires_wall_ms, ${WORK.expiry})) AS expiry /* number | null */
+  FROM outbound_calls WHERE state IN ('waiting', 'calling')` as const;
 const SURGE_PRIORITY = OUTBOUND_PURPOSES.indexOf('surge');
 
 /** @throws BUSINESS_BAD_PARAM */
@@ -144,16 +144,16 @@ export class DialerFeature implements Feature {
 
   async #readBacklog(): Promise<number> {
     const { store } = this.#context;
-    const [row = {}] = await store.readReplica([BACKLOG]);
-    const [expiryWallMs, now] = [Number(row['expiry'] ?? IDLE), nowOf(this.#context.clock)];
-    this.#waitingPriority = Number(row['priority'] ?? Infinity);
+    const [row] = await store.readReplica([BACKLOG]);
+    const [expiryWallMs, now] = [row?.expiry ?? IDLE, nowOf(this.#context.clock)];
+    this.#waitingPriority = row?.priority ?? Infinity;
     if (expiryWallMs <= now)
       await store.write([
         ["UPDATE outbound_calls SET state = 'expired' WHERE state = 'waiting' AND expires_wall_ms <= ?", now],
         planExpiry(WORK, now),
       ]);
     // A claim that finds too few calls resets `#waitingPriority`, even if calls of another priority are waiting.
-    return row['priority'] === null ? expiryWallMs : AGAIN;
+    return row?.priority === null ? expiryWallMs : AGAIN;
   }
 
   async #claim({ lines, bulkLines }: ParamsOf<ClaimMethod>): Promise<ResultOf<ClaimMethod>> {
@@ -172,8 +172,8 @@ export class DialerFeature implements Feature {
       set: ['claimed_wall_ms = ?', now],
     });
     const calls = openGenuine(rows, ({ id, purpose, sealed }) => ({
-      ...(JSON.parse(dataKey.decrypt(SEALED, String(sealed))) as OutboundContent & Counted),
-      id: String(id),
+      ...(JSON.parse(dataKey.decrypt(SEALED, sealed)) as OutboundContent & Counted),
+      id: id,
       claim,
       purpose: purpose as OutboundPurpose,
     }));

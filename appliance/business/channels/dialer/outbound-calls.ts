@@ -4,6 +4,12 @@ import type { OutboundState } from '#cluster/contracts/dialer.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { DataContext } from '../../base/context.js';
 
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'outbound_calls.state': OutboundResult['state'];
+  }
+}
+
 interface OutboundResult {
   readonly state: OutboundState;
   readonly pressedKey: string | null;
@@ -26,6 +32,6 @@ export async function readOutboundResults(
   ids: readonly string[],
 ): Promise<ReadonlyMap<string, OutboundResult>> {
   const sql = `SELECT id, state, pressed_key AS pressedKey, call_id AS callId, problem FROM outbound_calls WHERE id IN ${LISTED}`;
-  const rows = await store.readLatest<OutboundResult & { id: string }>([sql, JSON.stringify(ids)]);
+  const rows = await store.readLatest([sql, JSON.stringify(ids)]);
   return new Map(rows.map(({ id, ...result }) => [id, result]));
 }

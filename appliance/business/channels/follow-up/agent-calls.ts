@@ -128,7 +128,7 @@ export function agentHandlers(parts: FollowUpParts): Omit<Handlers<FollowUpContr
       const contact = await findReserved(parts, request);
       const [row] = await store.readLatest([COUNT_DUE, nowOf(clock), scopeOf(request)]);
       const task = contact === undefined ? null : await describe(parts, contact, request);
-      return { due: Number(row?.['due']), isQuiet: await isQuiet(parts), task };
+      return { due: Number(row?.due), isQuiet: await isQuiet(parts), task };
     },
     takeFollowUpCall: async (request) => {
       await his.outreach.indexMessages();

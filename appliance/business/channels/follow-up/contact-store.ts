@@ -5,7 +5,7 @@
 import { nowOf } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import { isProven, prove, type ProvenRow } from '#cluster/store/proofs.js';
+import { isProven, prove } from '#cluster/store/proofs.js';
 import type { DataContext } from '../../base/context.js';
 import {
   isFinal,
@@ -16,6 +16,15 @@ import {
 } from './model/codes.js';
 import type { Answer } from './model/questionnaire.js';
 import type { Plan } from './schemas.js';
+
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'follow_up_contacts.state': ContactState;
+    'follow_up_contacts.channel': FollowUpChannel;
+    'follow_up_contacts.problem': ContactProblem;
+    'follow_up_enrolments.end_reason': EndReason;
+  }
+}
 
 export interface Contact {
   readonly id: string;
@@ -59,12 +68,6 @@ export interface Contact {
   readonly plan: Plan;
 }
 
-type ContactRow = Omit<Contact, 'answers' | 'plan'> & {
-  readonly sealed: string | null;
-  readonly versionId: string;
-  readonly proof: string | null;
-};
-
 const SEALED = 'follow_up_contacts.sealed';
 const ATTEMPTS_MAX = 8;
 /** Keyed by the property of `Contact`. */
@@ -91,7 +94,10 @@ const COLUMNS = Object.entries(CHANGEABLE) as [keyof typeof CHANGEABLE, string][
 
 /** CROSS JOIN makes SQLite start from the index of the contacts. */
 const SELECT = `SELECT c.id, enrolment_id AS enrolmentId, revision, c.day, opens_wall_ms AS opensWallMs,
-    expires_wall_ms AS expiresWallMs, sealed, ${COLUMNS.map(([name, column]) => `${column} AS ${name}`).join(', ')},
+    expires_wall_ms AS expiresWallMs, sealed, state, step, channel, problem, delivery_id AS deliveryId,
+    token_hash AS tokenHash, failures, session_hash AS sessionHash, session_until_wall_ms AS sessionUntilWallMs, agent,
+    agent_attempts AS agentAttempts, agent_failures AS agentFailures, agent_due_wall_ms AS agentDueWallMs,
+    answered_wall_ms AS answeredWallMs, ticket_id AS ticketId, write_id AS writeId, due_wall_ms AS dueWallMs,
     patient_ref AS patientRef, created_wall_ms AS enrolledWallMs, end_reason AS endReason, e.plan_id AS planId,
     version_id AS versionId, version, c.proof
   FROM follow_up_contacts c CROSS JOIN follow_up_enrolments e ON e.id = enrolment_id
@@ -150,7 +156,7 @@ export class ContactStore {
   async list(...[condition, ...values]: Statement): Promise<readonly Contact[]> {
     const { store, dataKey } = this.#context;
     const contacts: Contact[] = [];
-    const rows = await store.read<ContactRow>([`${SELECT} WHERE ${condition}`, ...values]);
+    const rows = await store.read([`${SELECT} WHERE ${condition}`, ...values]);
     for (const { sealed, versionId, proof, ...row } of rows) {
       const givesAccess = row.tokenHash !== null || row.sessionHash !== null;
       if (givesAccess && !isProven(dataKey, 'follow_up_contacts', { ...accessOf(row), proof })) continue;
@@ -200,9 +206,9 @@ export class ContactStore {
     let plan = this.#plans.get(versionId);
     if (plan === undefined) {
       const sql = 'SELECT * FROM follow_up_versions WHERE id = ?';
-      const [row] = await this.#context.store.read<ProvenRow<'follow_up_versions'>>([sql, versionId]);
+      const [row] = await this.#context.store.read([sql, versionId]);
       if (row === undefined || !isProven(this.#context.dataKey, 'follow_up_versions', row)) return undefined;
-      plan = JSON.parse(String(row.content)) as Plan;
+      plan = JSON.parse(row.content) as Plan;
       this.#plans.set(versionId, plan);
     }
     return plan;

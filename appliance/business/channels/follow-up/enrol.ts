@@ -1,5 +1,6 @@
 /** Starts and ends the enrolments of the patients whose data has changed. */
 import { nowOf } from '#cluster/base/clock.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import { readClinicMap } from '../../patients/access/clinic-map.js';
@@ -14,18 +15,14 @@ import type { FollowUpParts } from './parts.js';
 import type { FollowUpSettings, Plan } from './schemas.js';
 import { readFollowUpSettings } from './settings.js';
 
-interface Check {
-  readonly kind: 'patient' | 'number';
-  readonly key: string;
-  readonly wallMs: number;
-  /** The opt-out of a number. */
-  readonly sealed: string | null;
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'follow_up_checks.kind': 'patient' | 'number';
+  }
 }
 
-type Invitation = Readonly<
-  Record<'id' | 'patientRef' | 'deliveryId', string> & Record<'sms' | 'call', string | null>
->;
-type Stored<T> = Omit<T, 'plan'> & { readonly content: string };
+/** `sealed` is the opt-out of a number. */
+type Check = ResultRow<typeof CHECKS>;
 
 const withPlan = <T extends { readonly content: string }>({ content, ...row }: T) => ({
   ...row,
@@ -35,23 +32,23 @@ const withPlan = <T extends { readonly content: string }>({ content, ...row }: T
 /** Kept small because a write blocks all others. */
 const BATCH = 50;
 const CHECKS = `SELECT kind, key, c.wall_ms AS wallMs, o.sealed FROM follow_up_checks c
-  LEFT JOIN sms_opt_outs o ON o.number_hash = c.key ORDER BY kind, key, c.wall_ms LIMIT ${String(BATCH)}`;
+  LEFT JOIN sms_opt_outs o ON o.number_hash = c.key ORDER BY kind, key, c.wall_ms LIMIT ${String(BATCH)}` as const;
 const OF_CHECKS = '(kind, key, wall_ms) IN (SELECT value ->> 0, value ->> 1, value ->> 2 FROM json_each(?1))';
 /** Violates NOT NULL if the other node has handled one of the checks, perhaps with newer data. */
 const ASSERT_PENDING = `INSERT INTO follow_up_checks SELECT NULL, NULL, NULL
   WHERE (SELECT COUNT(*) FROM follow_up_checks WHERE ${OF_CHECKS}) < json_array_length(?1)`;
-const ENROLLING = `SELECT p.id AS planId, version_id AS versionId, content, enrols_since_wall_ms AS sinceWallMs
+const ENROLLING = `SELECT p.id AS planId, version_id AS versionId /* string */, content, enrols_since_wall_ms AS sinceWallMs /* number */
   FROM follow_up_plans p JOIN follow_up_versions v ON v.id = version_id WHERE enrols_since_wall_ms IS NOT NULL`;
 /** Violates NOT NULL if a version has begun to enrol meanwhile. Its catch-up relies on the checks that were pending. */
 const ASSERT_VERSIONS = `INSERT INTO follow_up_checks SELECT NULL, NULL, NULL FROM (${ENROLLING})
   WHERE versionId NOT IN ${LISTED}`;
 const ENROLMENTS = `SELECT e.id, e.plan_id AS planId, content, day, end_reason AS endReason,
     ends_wall_ms AS endsWallMs,
-    (SELECT TOTAL(step + 100 * answer_count) FROM follow_up_contacts WHERE enrolment_id = e.id) AS progress
+    (SELECT TOTAL(step + 100 * answer_count) FROM follow_up_contacts WHERE enrolment_id = e.id) AS progress /* number */
   FROM follow_up_enrolments e CROSS JOIN follow_up_versions v ON v.id = version_id
   WHERE patient_ref IN ${LISTED} ORDER BY created_wall_ms, e.id`;
 /** The unanswered invitations of some patients, by SMS or by automated call. */
-const INVITATIONS = `SELECT c.id, e.patient_ref AS patientRef, delivery_id AS deliveryId, m.sealed AS sms, o.sealed AS call
+const INVITATIONS = `SELECT c.id, e.patient_ref AS patientRef, delivery_id AS deliveryId /* string */, m.sealed AS sms, o.sealed AS call
   FROM follow_up_enrolments e CROSS JOIN follow_up_contacts c ON c.enrolment_id = e.id
   LEFT JOIN sms_messages m ON m.id = delivery_id LEFT JOIN outbound_calls o ON o.id = delivery_id
   WHERE e.patient_ref IN ${LISTED} AND c.state = 'open' AND answer_count = 0 AND IFNULL(m.id, o.id) IS NOT NULL`;
@@ -123,7 +120,7 @@ async function planReinvitations(
       [ref, ...mergedRefs].map((one) => [one, number] as const),
     ),
   );
-  const invitations = await store.read<Invitation>([INVITATIONS, JSON.stringify([...numbers.keys()])]);
+  const invitations = await store.read([INVITATIONS, JSON.stringify([...numbers.keys()])]);
   return invitations.flatMap(({ id, patientRef, deliveryId, sms, call }): Statement[] => {
     const content =
       sms === null ? dataKey.decrypt('outbound_calls.sealed', call ?? '') : dataKey.decrypt(SEALED, sms);
@@ -135,11 +132,11 @@ async function planReinvitations(
 /** @returns Whether more checks may be waiting. */
 async function handleBatch(parts: FollowUpParts): Promise<boolean> {
   const { store, his, patients, clock, timeZone } = parts;
-  const checks = await store.read<Check>([CHECKS]);
+  const checks = await store.read([CHECKS]);
   if (checks.length === 0 || !(await patients.load())) return false;
   await his.outreach.catchUp();
   const [rows, settings, changed, clinicMap] = await Promise.all([
-    store.read<Stored<EnrollingPlan>>([ENROLLING]),
+    store.read([ENROLLING]),
     readFollowUpSettings(parts),
     listPatients(parts, checks),
     readClinicMap(parts),
@@ -150,7 +147,7 @@ async function handleBatch(parts: FollowUpParts): Promise<boolean> {
     const { ref, mergedRefs, patient, number } = followed;
     const [encounters, enrolments] = await Promise.all([
       patients.listEncounters(followed),
-      store.read<Stored<Enrolment>>([ENROLMENTS, JSON.stringify([ref, ...mergedRefs])]),
+      store.read([ENROLMENTS, JSON.stringify([ref, ...mergedRefs])]),
     ]);
     const facts = {
       isDeceased: patient.isDeceased === true,

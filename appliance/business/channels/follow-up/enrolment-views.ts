@@ -4,42 +4,26 @@ import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { sum } from '#cluster/base/lists.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import { admit, findRefs } from '../../patients/access/index.js';
 import { ContactStore, planEnd } from './contact-store.js';
-import type { EndReason } from './model/codes.js';
 import { progressOf } from './model/questionnaire.js';
 import { findManaged, manages } from './model/roles.js';
 import type { ContactView, EnrolmentFilter, EnrolmentSummary, OutcomeWeek } from './schemas.js';
 
-type SummaryRow = Pick<EnrolmentSummary, 'id' | 'planName' | 'version' | 'day'> & {
-  readonly patientRef: string;
-  readonly endReason: EndReason | null;
-  readonly contacts: string;
-};
-
-type DayRow = Pick<OutcomeWeek, 'patients' | 'reached' | 'questionnaires' | 'completed'> & {
-  readonly day: string;
-};
-
-interface TicketRow {
-  readonly createdWallMs: number;
-  readonly dueWallMs: number;
-  readonly respondedWallMs: number | null;
-}
-
 const LISTED_MAX = 200;
 const IN_SCOPE = '(?1 IS NULL OR +department IN (SELECT value FROM json_each(?1)))';
-const SUMMARIES = `SELECT e.id, patient_ref AS patientRef, content ->> 'name' AS planName, version, day, end_reason AS endReason,
+const SUMMARIES = `SELECT e.id, patient_ref AS patientRef, content ->> 'name' AS planName /* string */, version, day, end_reason AS endReason,
     (SELECT json_group_array(json_object('day', c.day, 'state', state, 'hasTicket', json(iif(ticket_id IS NULL, 'false', 'true'))))
-      FROM follow_up_contacts c WHERE enrolment_id = e.id) AS contacts
+      FROM follow_up_contacts c WHERE enrolment_id = e.id) AS contacts /* string */
   FROM follow_up_enrolments e CROSS JOIN follow_up_versions v ON v.id = version_id`;
 /** A patient who has refused contact counts as not reached. One whose plan ended before its first day does not count. */
-const ENROLMENT_DAYS = `SELECT day, COUNT(*) AS patients, SUM(answers > 0) AS reached, SUM(closed) AS questionnaires,
-    SUM(completed) AS completed
+const ENROLMENT_DAYS = `SELECT day /* string */, COUNT(*) AS patients, SUM(answers > 0) AS reached /* number */, SUM(closed) AS questionnaires /* number */,
+    SUM(completed) AS completed /* number */
   FROM (SELECT e.day, TOTAL(answer_count) AS answers, TOTAL(state IN ('answered', 'partial', 'missed')) AS closed,
       TOTAL(state = 'answered') AS completed
     FROM follow_up_enrolments e LEFT JOIN follow_up_contacts ON enrolment_id = e.id
@@ -71,7 +55,7 @@ export async function listEnrolments(
   filter: EnrolmentFilter,
 ): Promise<EnrolmentSummary[]> {
   const [condition, ...values] = await conditionOf(context, actor, filter);
-  const rows = await context.store.readLatest<SummaryRow>([
+  const rows = await context.store.readLatest([
     `${SUMMARIES} WHERE ${IN_SCOPE} AND ${condition} ORDER BY day DESC LIMIT ${String(LISTED_MAX)}`,
     scopeOf(actor),
     ...values,
@@ -96,7 +80,7 @@ export async function listEnrolments(
 /** @returns The patient's ref. @throws PANEL_NOT_FOUND, also for an enrolment of another department. */
 async function getPatientRef({ store }: DataContext, actor: Actor, id: string): Promise<string> {
   const sql = 'SELECT patient_ref AS ref, department FROM follow_up_enrolments WHERE id = ?';
-  const [row] = await store.readLatest<{ ref: string; department: string }>([sql, id]);
+  const [row] = await store.readLatest([sql, id]);
   if (row === undefined || !manages(actor, row.department))
     throw requestErrors.PANEL_NOT_FOUND({ what: 'enrolment', id });
   return row.ref;
@@ -111,7 +95,7 @@ export async function viewEnrolment(
 ): Promise<{ readonly patientRef: string; readonly contacts: ContactView[] }> {
   const patientRef = await getPatientRef(context, actor, id);
   const stored = await new ContactStore(context).list('enrolment_id = ? ORDER BY c.day', id);
-  const writes = await context.store.readLatest<{ id: string; state: string }>([
+  const writes = await context.store.readLatest([
     `SELECT id, state FROM his_outbox WHERE id IN ${LISTED}`,
     JSON.stringify(stored.map(({ writeId }) => writeId)),
   ]);
@@ -147,12 +131,12 @@ export async function readOutcomes(context: DataContext, days: Days): Promise<Ou
     throw badField('to', 'is not valid', 'Choose a period of at most two years.');
   const { from, to } = periodOf(days, timeZone);
   const [dayRows, ticketRows] = await Promise.all([
-    store.scan<DayRow>([ENROLMENT_DAYS, ...days]),
-    store.scan<TicketRow>([TICKETS, from, to]),
+    store.scan([ENROLMENT_DAYS, ...days]),
+    store.scan([TICKETS, from, to]),
   ]);
   const tickets = ticketRows.map((row) => ({ ...row, week: mondayOf(dayOf(row.createdWallMs, timeZone)) }));
   return [...new Set(listDays(days).map(mondayOf))].map((week) => {
-    const total = (name: Exclude<keyof DayRow, 'day'>): number =>
+    const total = (name: Exclude<keyof ResultRow<typeof ENROLMENT_DAYS>, 'day'>): number =>
       sum(dayRows.filter(({ day }) => mondayOf(day) === week).map((row) => row[name]));
     const opened = tickets.filter((one) => one.week === week);
     const times = opened

@@ -81,7 +81,7 @@ export class FollowUpFeature implements Feature {
   async #run(): Promise<number> {
     const parts = this.#parts;
     const [row] = await parts.store.readReplica([NEXT_DUE]);
-    const dueWallMs = Number(row?.['due'] ?? IDLE);
+    const dueWallMs = Number(row?.due ?? IDLE);
     if (dueWallMs > parts.clock.wallMs()) return dueWallMs;
     if (!(await parts.patients.load())) return IDLE;
     await updateEnrolments(parts);

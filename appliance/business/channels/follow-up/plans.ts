@@ -4,6 +4,7 @@ import { nowOf } from '#cluster/base/clock.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { prove } from '#cluster/store/proofs.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { ServiceContext } from '../../base/context.js';
 import { DEPARTMENT_FIX, type Actor } from '../../base/model/actor.js';
 import { checkKnownDepartment } from '../../base/model/directory-lookups.js';
@@ -14,22 +15,11 @@ import { findPlanProblem } from './model/questionnaire.js';
 import { manages } from './model/roles.js';
 import type { EditedPlan, Plan, PlanView } from './schemas.js';
 
-interface PlanRow {
-  readonly id: string;
-  readonly revision: number;
-  readonly draft: string;
-  /** A JSON array of the accounts that have saved the draft since the last approval. */
-  readonly authors: string;
-  readonly versionId: string | null;
-  readonly isEnrolling: number;
-  readonly content: string | null;
-  readonly version: number | null;
-  readonly approvedBy: string;
-  readonly approvedWallMs: number;
-}
+/** `authors` is a JSON array of the accounts that have saved the draft since the last approval. */
+type PlanRow = ResultRow<typeof PLANS>;
 
-const PLANS = `SELECT p.id, revision, draft, authors, version_id AS versionId, enrols_since_wall_ms IS NOT NULL AS isEnrolling,
-    content, version, approved_by AS approvedBy, wall_ms AS approvedWallMs
+const PLANS = `SELECT p.id, revision, draft, authors, version_id AS versionId, enrols_since_wall_ms IS NOT NULL AS isEnrolling /* number */,
+    content, version, approved_by AS approvedBy /* string */, wall_ms AS approvedWallMs /* number */
   FROM follow_up_plans p LEFT JOIN follow_up_versions v ON v.id = p.version_id`;
 const PATIENTS = `SELECT plan_id AS planId, COUNT(*) AS count FROM follow_up_enrolments INDEXED BY follow_up_enrolments_end
   WHERE ends_wall_ms > ? AND end_reason IS NULL GROUP BY plan_id`;
@@ -63,7 +53,7 @@ const outreachOf = ({ department, hisDepartments }: Plan): Outreach => ({
 const ownerOf = ({ content, draft }: PlanRow): string => parsePlan(content ?? draft).department;
 
 async function findRow({ store }: ServiceContext, id: string): Promise<PlanRow | undefined> {
-  return (await store.read<PlanRow>([`${PLANS} WHERE p.id = ?`, id]))[0];
+  return (await store.read([`${PLANS} WHERE p.id = ?`, id]))[0];
 }
 
 /** @throws PANEL_NOT_FOUND, also for a plan of another department. */
@@ -78,8 +68,8 @@ async function getRow(context: ServiceContext, actor: Actor, id: string): Promis
 export async function listPlans(context: ServiceContext, actor: Actor): Promise<PlanView[]> {
   const { store, clock, accounts } = context;
   const [rows, counts, map] = await Promise.all([
-    store.readLatest<PlanRow>([`${PLANS} ORDER BY p.rowid`]),
-    store.readReplica<{ planId: string; count: number }>([PATIENTS, nowOf(clock)]),
+    store.readLatest([`${PLANS} ORDER BY p.rowid`]),
+    store.readReplica([PATIENTS, nowOf(clock)]),
     readClinicMap(context),
   ]);
   const saved = rows

@@ -11,7 +11,6 @@ import {
   readMessage,
   UNANSWERED_WALL_MS,
   type Condition,
-  type ConversationRow,
 } from '../conversations/conversation-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { planConversationTicket } from './conversation-tickets.js';
@@ -21,19 +20,17 @@ export interface TrackedConversation extends Conversation {
   readonly unansweredWallMs: number | null;
 }
 
-type TrackedRow = ConversationRow & Pick<TrackedConversation, 'unansweredWallMs'>;
-
 /** An agent keeps an ended conversation this long, to choose a disposition or create a ticket. */
 export const WRAP_UP_MS = 600_000;
 const SELECT = `SELECT ${CONVERSATION_COLUMNS},
-  iif(state = 'active', ${UNANSWERED_WALL_MS}, NULL) AS unansweredWallMs FROM conversations`;
+  iif(state = 'active', ${UNANSWERED_WALL_MS}, NULL) AS unansweredWallMs /* number | null */ FROM conversations`;
 
 export async function listConversations(
   { store, dataKey }: DataContext,
   [condition, ...values]: Condition,
   read: 'readLatest' | 'readReplica' | 'scan' = 'readLatest',
 ): Promise<readonly TrackedConversation[]> {
-  const rows = await store[read]<TrackedRow>([`${SELECT} WHERE ${condition}`, ...values]);
+  const rows = await store[read]([`${SELECT} WHERE ${condition}`, ...values]);
   return rows.map((row) => readConversation(dataKey, row));
 }
 

@@ -64,7 +64,7 @@ export async function planUnopenedTicket(
   { id, text }: { readonly id: string; readonly text: string },
 ): Promise<readonly Statement[]> {
   const createdWallMs = nowOf(context.clock);
-  const [open] = await context.store.readLatest<{ ticket_id: string }>([
+  const [open] = await context.store.readLatest([
     "SELECT ticket_id FROM tickets WHERE ticket_id GLOB 'unopened-*' AND +status = 'open' AND +created_wall_ms > ?",
     createdWallMs - UNOPENED_PERIOD_MS,
   ]);

@@ -10,15 +10,12 @@ import {
   planEndConversation,
   readConversation,
   UNANSWERED_WALL_MS,
-  type ConversationRow,
 } from '../conversations/conversation-rows.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { Conversations } from '../conversations/feature.js';
 import { planConversationTicket } from './conversation-tickets.js';
-
-type OldRow = ConversationRow & Record<'isOwed' | 'isTold', number>;
 
 /** The silence after which a conversation ends, by who wrote last. */
 const SILENCE_MS = {
@@ -31,11 +28,11 @@ const BUSY_NOTICE_MS = 3 * MINUTE_MS;
 /** Kept small because a write blocks all others. The rest follows in the next run. */
 const BATCH = 50;
 
-const OLD = `SELECT ${CONVERSATION_COLUMNS}, state = 'queued' OR ${UNANSWERED_WALL_MS} IS NOT NULL AS isOwed,
-    EXISTS (SELECT 1 FROM conversation_messages m WHERE m.conversation_id = conversations.id AND m.id = 'busy') AS isTold
+const OLD = `SELECT ${CONVERSATION_COLUMNS}, state = 'queued' OR ${UNANSWERED_WALL_MS} IS NOT NULL AS isOwed /* number */,
+    EXISTS (SELECT 1 FROM conversation_messages m WHERE m.conversation_id = conversations.id AND m.id = 'busy') AS isTold /* number */
   FROM conversations WHERE state IN ('queued', 'active') AND queued_wall_ms < ?`;
-const NEXT_OLD = `SELECT MIN(queued_wall_ms) + ${String(BUSY_NOTICE_MS)} AS due
-  FROM conversations WHERE state IN ('queued', 'active') AND queued_wall_ms >= ?`;
+const NEXT_OLD = `SELECT MIN(queued_wall_ms) + ${String(BUSY_NOTICE_MS)} AS due /* number | null */
+  FROM conversations WHERE state IN ('queued', 'active') AND queued_wall_ms >= ?` as const;
 
 function timeoutWallMsOf(conversation: Conversation, isOwed: boolean): number {
   const { channel, changedWallMs, seenWallMs, emergencyWallMs } = conversation;
@@ -56,8 +53,8 @@ export async function endSilentConversations(
   const nowWallMs = nowOf(clock);
   const statements: Statement[] = [];
   const [next] = await store.readReplica([NEXT_OLD, nowWallMs - BUSY_NOTICE_MS]);
-  let dueWallMs = Number(next?.['due'] ?? IDLE);
-  for (const row of await store.readReplica<OldRow>([OLD, nowWallMs - BUSY_NOTICE_MS])) {
+  let dueWallMs = next?.due ?? IDLE;
+  for (const row of await store.readReplica([OLD, nowWallMs - BUSY_NOTICE_MS])) {
     if (statements.length >= BATCH) break;
     const conversation = readConversation(dataKey, row);
     const { id, channel, revision, answeredWallMs } = conversation;

@@ -31,7 +31,7 @@ const ROUTING_MAX_AGE_MS = 5000;
 /** The shortest national number with its area code. */
 const NATIONAL_DIGITS_MIN = 9;
 const IS_OFFERED = "callback = 'offered' AND state <> 'ended'";
-const ASKED = `SELECT id, answer_due_wall_ms AS dueWallMs FROM conversations
+const ASKED = `SELECT id, answer_due_wall_ms AS dueWallMs /* number */ FROM conversations
   WHERE state IN ('bot', 'queued', 'active') AND suspicion = 'asked' AND emergency_wall_ms IS NULL ORDER BY dueWallMs`;
 
 export class InboxFeature implements Feature {
@@ -205,7 +205,7 @@ export class InboxFeature implements Feature {
   async #escalateUnanswered(): Promise<number> {
     const { store, dataKey, clock } = this.#context;
     if (!dataKey.isLoaded) return AGAIN;
-    for (const { id, dueWallMs } of await store.readReplica<{ id: string; dueWallMs: number }>([ASKED])) {
+    for (const { id, dueWallMs } of await store.readReplica([ASKED])) {
       if (dueWallMs > clock.wallMs()) return dueWallMs;
       // The replica may not have the answer yet.
       const conversation = await this.#conversations.find(id);

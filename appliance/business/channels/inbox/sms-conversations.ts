@@ -8,9 +8,10 @@ import type { ConversationLanguage } from '#cluster/contracts/conversations.js';
 import { LISTED } from '#cluster/store/store.js';
 import { planAddMessage, planOpenConversation } from '../conversations/conversation-rows.js';
 import { partyHashes, showNumber } from '#cluster/store/cdr/call-numbers.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { Verdict } from '#cluster/rules/triage/model/triage-types.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { isSameNumber } from '../../base/model/directory-lookups.js';
 import type { SmsPort } from '../../base/sms-port.js';
@@ -45,12 +46,6 @@ interface ReceivedSms {
   readonly wallMs: number;
 }
 
-type OpenRow = Urgency & {
-  readonly id: string;
-  readonly phone: string;
-  readonly language: ConversationLanguage;
-};
-
 const UNOPENED: Urgency = { state: 'bot', suspicion: null, emergencyWallMs: null };
 const BATCH = 50;
 const EMERGENCY_ADVICE: Readonly<Record<ConversationLanguage, string>> = {
@@ -64,8 +59,8 @@ const CALLBACK_REQUEST = /^\s*[1１][\s\p{P}]*$/u;
 
 const UNMARKED = `SELECT id, created_wall_ms, sealed FROM sms_messages
   WHERE state = 'received' AND priority = 0 AND created_wall_ms > ? AND claim IS NULL
-  ORDER BY created_wall_ms, id LIMIT ${String(BATCH)}`;
-const OPEN = `SELECT id, phone, state, language, suspicion, emergency_wall_ms AS emergencyWallMs FROM conversations
+  ORDER BY created_wall_ms, id LIMIT ${String(BATCH)}` as const;
+const OPEN = `SELECT id, phone /* string */, state, language, suspicion, emergency_wall_ms AS emergencyWallMs FROM conversations
   WHERE phone_hash IN ${LISTED} AND channel = 'sms' AND +state <> 'ended'`;
 /** Codes and links are left out, because they give access to the patient's data. */
 const LAST_SENT = `SELECT id, created_wall_ms, sealed FROM sms_messages
@@ -122,10 +117,10 @@ export class SmsConversations {
     return rows.length === BATCH;
   }
 
-  #read(row: Row): ReceivedSms {
-    const sealed = this.#context.dataKey.decrypt(SEALED, String(row['sealed']));
+  #read(row: ResultRow<typeof UNMARKED>): ReceivedSms {
+    const sealed = this.#context.dataKey.decrypt(SEALED, row.sealed);
     const { number, text } = JSON.parse(sealed) as Pick<ReceivedSms, 'number' | 'text'>;
-    return { id: String(row['id']), number, text, wallMs: Number(row['created_wall_ms']) };
+    return { id: row.id, number, text, wallMs: row.created_wall_ms };
   }
 
   /** @param opened The conversations that this batch opens, by number. */
@@ -140,7 +135,7 @@ export class SmsConversations {
     const isOptOut = verdict !== 'emergency' && findOptOut(text)?.saysMore === false;
     // A sender without a whole number is a carrier's service, which cannot be answered.
     if (isOptOut || hashes.length === 0) return [[MARK, sms.id]];
-    const row = (await store.read<OpenRow>([OPEN, JSON.stringify(hashes)])).find(({ phone }) =>
+    const row = (await store.read([OPEN, JSON.stringify(hashes)])).find(({ phone }) =>
       isSameNumber(queue.routing, number, showNumber(dataKey, 'conversations.phone', phone)),
     );
     const openId = opened.get(number) ?? row?.id;

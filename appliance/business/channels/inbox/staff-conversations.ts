@@ -4,8 +4,9 @@ import { maskNumber } from '#cluster/base/masks.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
 import type { Revised } from '../../base/department-settings.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import type { ServiceContext } from '../../base/context.js';
 import { numberFor, type Actor } from '../../base/model/actor.js';
 import { findAgent } from '../../base/model/directory-lookups.js';
@@ -182,10 +183,10 @@ export async function readMessages(
 async function viewMessages(
   { store, dataKey }: ServiceContext,
   { id, channel }: Pick<Conversation, 'id' | 'channel'>,
-  rows: readonly Row[],
+  rows: readonly TableRow<'conversation_messages'>[],
 ): Promise<readonly MessageView[]> {
   const deliveries = channel === 'sms' ? await store.readLatest([DELIVERIES, id]) : [];
-  const states = new Map(deliveries.map((row) => [row['id'], String(row['state'])]));
+  const states = new Map(deliveries.map((row) => [row.id, row.state]));
   return rows
     .map((row) => readMessage(dataKey, row))
     .map(({ id: messageId, sender, author, notice, text, wallMs }) => ({

@@ -227,7 +227,7 @@ export class SmsFeature implements Feature {
     // The purpose `code` also hides the link in the panel.
     const [id = ''] = await this.queue({ purpose: 'code', validMs: validMs / 2, messages: [message] });
     const [row] = await store.read(['SELECT state FROM sms_messages WHERE id = ?', id]);
-    return row?.['state'] === 'limited' ? 'refused' : 'done';
+    return row?.state === 'limited' ? 'refused' : 'done';
   }
 
   async reloadSettings(): Promise<void> {

@@ -83,7 +83,7 @@ export class OneTimeCodes implements CodesPort {
       'SELECT state FROM sms_messages WHERE id = ?',
       smsIdOf(key),
     ]);
-    return String(row?.['state']);
+    return String(row?.state);
   }
 
   async #send(request: CodeRequest): Promise<void> {
@@ -109,7 +109,7 @@ export class OneTimeCodes implements CodesPort {
     const [hash = ''] = dataKey.hashes(phone);
     const since = [HOUR_MS, DAY_MS].map((ms) => nowOf(clock) - ms);
     const [row] = await store.read([IS_LIMITED, hash, ...since, numberPerHour, numberPerDay, sitePerHour]);
-    if (row?.['is_limited'] !== 0) {
+    if (row?.is_limited !== 0) {
       log.info('a one-time code was not sent, because a limit has been reached');
       return false;
     }

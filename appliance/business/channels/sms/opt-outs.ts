@@ -23,11 +23,12 @@ export async function listOptOuts(
 ): Promise<readonly OptOut[]> {
   const number = filter.number && getAnyNumber(await readNumberPlan(context.store), filter.number);
   const [ofNumber, ...hashes] = matchNumber(context, number);
-  const sql = `SELECT * FROM sms_opt_outs WHERE ${ofNumber} AND is_opted_out ORDER BY wall_ms DESC LIMIT ?`;
+  const sql =
+    `SELECT * FROM sms_opt_outs WHERE ${ofNumber} AND is_opted_out ORDER BY wall_ms DESC LIMIT ?` as const;
   return (await context.store.readLatest([sql, ...hashes, LIST_MAX])).map((row) => ({
-    number: openContent(context, row['sealed']).number,
-    by: row['changed_by'] as string | null,
-    wallMs: Number(row['wall_ms']),
+    number: openContent(context, row.sealed).number,
+    by: row.changed_by,
+    wallMs: row.wall_ms,
   }));
 }
 

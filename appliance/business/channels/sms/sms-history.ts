@@ -29,9 +29,10 @@ export async function listMessages(
   const { state = null, beforeWallMs = Number.MAX_SAFE_INTEGER } = filter;
   const number = filter.number && getMobileNumber(await readNumberPlan(context.store), filter.number);
   const [ofNumber, ...hashes] = matchNumber(context, number);
-  const sql = `SELECT id, purpose, state, created_wall_ms AS createdWallMs, expires_wall_ms AS expiresWallMs, attempts,
+  const sql =
+    `SELECT id, purpose, state, created_wall_ms AS createdWallMs, expires_wall_ms AS expiresWallMs, attempts,
         problem, sealed FROM sms_messages WHERE ${ofNumber} AND state = COALESCE(?, state) AND created_wall_ms < ?
-      ORDER BY created_wall_ms DESC LIMIT ?`;
+      ORDER BY created_wall_ms DESC LIMIT ?` as const;
   const rows = await context.store.readLatest([sql, ...hashes, state, beforeWallMs, LIST_MAX]);
   return openGenuine(
     rows,
@@ -46,15 +47,15 @@ export async function countMessages(
 ): Promise<Partial<Record<SmsState, number>>> {
   const sql = 'SELECT state, COUNT(*) AS count FROM sms_messages WHERE created_wall_ms >= ? GROUP BY +state';
   const rows = await context.store.readReplica([sql, sinceWallMs]);
-  return Object.fromEntries(rows.map(({ state, count }) => [String(state), Number(count)]));
+  return Object.fromEntries(rows.map(({ state, count }) => [state, count]));
 }
 
 /** A one-time code is a credential, so it is never shown. @throws SMS_NOT_FOUND */
 export async function getMessageText(context: DataContext, id: string): Promise<string> {
   const [row] = await context.store.readLatest(['SELECT purpose, sealed FROM sms_messages WHERE id = ?', id]);
   if (row === undefined) throw businessErrors.SMS_NOT_FOUND();
-  const { text } = openContent(context, row['sealed']);
-  return row['purpose'] === 'code' ? text.replaceAll(/[A-Za-z\d]/g, '*') : hideConsentLinks(text);
+  const { text } = openContent(context, row.sealed);
+  return row.purpose === 'code' ? text.replaceAll(/[A-Za-z\d]/g, '*') : hideConsentLinks(text);
 }
 
 /** Cancels those of the messages that are still waiting. */

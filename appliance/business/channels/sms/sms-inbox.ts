@@ -78,9 +78,9 @@ export class SmsInbox implements InboundSink {
     const { store } = this.#context;
     const sql = 'SELECT DISTINCT reference FROM sms_parts WHERE wall_ms < ? LIMIT 100';
     for (const row of await store.readReplica([sql, nowOf(this.#context.clock) - PARTS_WAIT_MS]))
-      await this.#join(String(row['reference']), 1);
+      await this.#join(row.reference, 1);
     const [oldest] = await store.readReplica(['SELECT MIN(wall_ms) AS wall_ms FROM sms_parts']);
-    return Number(oldest?.['wall_ms'] ?? IDLE) + PARTS_WAIT_MS;
+    return Number(oldest?.wall_ms ?? IDLE) + PARTS_WAIT_MS;
   }
 
   /** Both nodes may join the same parts, so the ID is derived from them. */
@@ -90,13 +90,13 @@ export class SmsInbox implements InboundSink {
     const parts = new Map(
       rows.map(({ position, sealed }) => [
         position,
-        JSON.parse(this.#context.dataKey.decrypt(SEALED, String(sealed))) as Reply,
+        JSON.parse(this.#context.dataKey.decrypt(SEALED, sealed)) as Reply,
       ]),
     );
     const count = Number(reference.split(' ').at(-1));
     const text = Array.from({ length: count }, (_, index) => parts.get(index + 1)?.text ?? GAP).join('');
     const [{ from } = { from: '' }] = parts.values();
-    const id = idOf(`in ${reference} ${String(Math.min(...rows.map((row) => Number(row['wall_ms']))))}`);
+    const id = idOf(`in ${reference} ${String(Math.min(...rows.map((row) => row.wall_ms)))}`);
     return this.#write([
       ...this.#planReply(id, { from, text: shorten(text) }),
       ['DELETE FROM sms_parts WHERE reference = ?', reference],

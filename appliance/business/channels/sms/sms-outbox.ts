@@ -63,7 +63,7 @@ const ADD = `INSERT INTO sms_messages (id, number_hash, purpose, priority, creat
   ON CONFLICT (id) DO NOTHING`;
 /** The limit counts the claims of all nodes in the last second. */
 const RATE_LIMIT = 'MIN(?, ? - (SELECT COUNT(*) FROM sms_messages WHERE claimed_wall_ms BETWEEN ? AND ?))';
-const WORK: AtMostOnce = {
+const WORK: AtMostOnce<'sms_messages'> = {
   table: 'sms_messages',
   onExpiry: 'markUnknown',
   claimedState: 'sending',
@@ -82,10 +82,10 @@ const END = `UPDATE sms_messages SET problem = given.value ->> 'problem', parts 
 const LINK = `INSERT OR IGNORE INTO sms_submissions (message_id, gateway_id, wall_ms)
   SELECT m.id, given.value ->> 'gatewayId', m.claimed_wall_ms
   FROM json_each(?) given CROSS JOIN sms_messages m ON m.id = given.value ->> 'id'`;
-const BACKLOG = `SELECT COUNT(*) AS waiting, MIN(created_wall_ms) AS oldest,
-    MIN(iif(state = 'waiting', due_wall_ms, NULL)) AS due,
-    MIN(iif(state = 'waiting', expires_wall_ms, ${WORK.expiry})) AS expiry
-  FROM sms_messages WHERE state IN ('waiting', 'sending')`;
+const BACKLOG = `SELECT COUNT(*) AS waiting, MIN(created_wall_ms) AS oldest /* number | null */,
+    MIN(iif(state = 'waiting', due_wall_ms, NULL)) AS due /* number | null */,
+    MIN(iif(state = 'waiting', expires_wall_ms, ${WORK.expiry})) AS expiry /* number | null */
+  FROM sms_messages WHERE state IN ('waiting', 'sending')` as const;
 const OTHER_RECIPIENTS = `SELECT COUNT(DISTINCT number_hash) AS count FROM sms_messages
   WHERE author_id = ?1 AND NOT ${OF_NUMBER} AND created_wall_ms > ?3`;
 /** Has no row unless the number has written since `?1`. */
@@ -125,14 +125,14 @@ export class SmsOutbox {
     const { store, dataKey, clock } = this.#context;
     const hashes = JSON.stringify(dataKey.hashes(number));
     const [row] = await store.read([OTHER_RECIPIENTS, authorId, hashes, nowOf(clock) - DAY_MS]);
-    return Number(row?.['count']);
+    return Number(row?.count);
   }
 
   /** Counts the answers to a number's last message, with those being sent. Undefined if it has not written for 24 hours. */
   async countAnswers(number: string): Promise<number | undefined> {
     const { store, dataKey, clock } = this.#context;
     const [row] = await store.read([ANSWERS, nowOf(clock) - DAY_MS, JSON.stringify(dataKey.hashes(number))]);
-    return row && Number(row['count']);
+    return row && Number(row.count);
   }
 
   /** Records a message that was sent without the queue. It is never retried. */
@@ -171,10 +171,10 @@ export class SmsOutbox {
       set: ['claimed_wall_ms = ?, attempts = attempts + 1', now],
     });
     const messages = openGenuine(rows, ({ id, priority, sealed }) => ({
-      id: String(id),
-      isOptional: Number(priority) >= OPTIONAL_PRIORITY,
-      isReply: SMS_PURPOSES[Number(priority)] === 'reply',
-      content: JSON.parse(dataKey.decrypt(SEALED, String(sealed))) as OutgoingSms['content'],
+      id: id,
+      isOptional: priority >= OPTIONAL_PRIORITY,
+      isReply: SMS_PURPOSES[priority] === 'reply',
+      content: JSON.parse(dataKey.decrypt(SEALED, sealed)) as OutgoingSms['content'],
     }));
     return { token, messages };
   }
@@ -193,11 +193,11 @@ export class SmsOutbox {
 
   async readBacklog(): Promise<Backlog> {
     const now = nowOf(this.#context.clock);
-    const [row = {}] = await this.#context.store.readReplica([BACKLOG]);
-    const [due, expiry] = [Number(row['due'] ?? IDLE), Number(row['expiry'] ?? IDLE)];
+    const [row] = await this.#context.store.readReplica([BACKLOG]);
+    const [due, expiry] = [row?.due ?? IDLE, row?.expiry ?? IDLE];
     return {
-      waiting: Number(row['waiting']),
-      oldestWallMs: row['oldest'] as number | null,
+      waiting: row?.waiting ?? 0,
+      oldestWallMs: row?.oldest ?? null,
       hasDue: due <= now,
       hasExpired: expiry <= now,
       dueWallMs: Math.min(due, expiry),

@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import { nowOf } from '#cluster/base/clock.js';
 import { IDLE } from '#cluster/jobs/job.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { DELIVERED } from './gateways/sms-gateway.js';
@@ -62,28 +62,26 @@ export async function hasDueReceipts({ store, clock }: FeatureContext): Promise<
 }
 
 export async function readNextReceiptWallMs({ store }: FeatureContext): Promise<number> {
-  const [row] = await store.readReplica(['SELECT MIN(due_wall_ms) AS due FROM sms_unmatched_receipts']);
-  return Number(row?.['due'] ?? IDLE);
+  const [row] = await store.readReplica([
+    'SELECT MIN(due_wall_ms) AS due /* number | null */ FROM sms_unmatched_receipts',
+  ]);
+  return row?.due ?? IDLE;
 }
 
 export async function applyReceipts({ store, clock, isServing }: FeatureContext): Promise<void> {
   const now = nowOf(clock);
   for (let count = BATCH; count === BATCH && isServing();) {
     const receipts = (await store.read([DUE, now, BATCH])).map((row) => ({
-      id: String(row['id']),
-      gatewayId: String(row['gateway_id']),
-      numberHashes: JSON.parse(String(row['number_hashes'])) as string[],
-      wallMs: Number(row['wall_ms']),
+      id: row.id,
+      gatewayId: row.gateway_id,
+      numberHashes: JSON.parse(row.number_hashes) as string[],
+      wallMs: row.wall_ms,
     }));
     count = receipts.length;
     if (count === 0) return;
     const ids = receipts.flatMap(({ gatewayId }) => [...listReadings(gatewayId).values()]);
-    const submissions = await store.read<Row & Submission>([
-      SUBMISSIONS,
-      now - STRAY_RECEIPT_MS,
-      JSON.stringify(ids),
-    ]);
-    const usual = (submissions[0]?.['usual'] ?? undefined) as Spelling | 'unproven' | undefined;
+    const submissions = await store.read([SUBMISSIONS, now - STRAY_RECEIPT_MS, JSON.stringify(ids)]);
+    const usual = (submissions[0]?.usual ?? undefined) as Spelling | 'unproven' | undefined;
     const matches = new Map<Submission, object>();
     for (const receipt of receipts) {
       const { submission, spelling } = matchReceipt(receipt, submissions, usual) ?? {};

@@ -20,7 +20,7 @@ import { decideSurge, followLoad, type LoadTrend } from './model/decide-surge.js
 import { dismissAgents, summonAgents, type SurgeContext } from './reserve-agents.js';
 import type { Surge } from './schemas.js';
 import { SurgePlanStore } from './surge-plan-store.js';
-import { NEWEST, type SurgeRow } from './surge-status.js';
+import { NEWEST } from './surge-status.js';
 
 /** Call control reports every 5 s. */
 const REPORT_VALID_MS = 20_000;
@@ -102,7 +102,7 @@ export class SurgeFeature implements Feature {
     const { store, isServing, log } = this.#context;
     if (!isServing()) return;
     await this.#plans.load();
-    const [row] = await store.readReplica<SurgeRow>([NEWEST, 1]);
+    const [row] = await store.readReplica([NEWEST, 1]);
     this.#latest = row;
     const [trend, now] = [this.#recentTrend, nowOf(this.#context.clock)];
     const decision = trend && decideSurge(this.#plans.active.plan, this.#latest, trend, now);
@@ -143,14 +143,14 @@ export class SurgeFeature implements Feature {
     const { store, isServing } = this.#context;
     if (!isServing()) throw businessErrors.SURGE_NOT_SERVING();
     await store.write(statements);
-    const [row] = await store.read<SurgeRow>([NEWEST, 1]);
+    const [row] = await store.read([NEWEST, 1]);
     this.#latest = row;
   }
 
   /** Reads from the leader, because an outdated replica could summon the agents to a surge that is over. */
   async #notify(): Promise<void> {
     const { store } = this.#context;
-    const [row] = await store.read<SurgeRow>([NEWEST, 1]);
+    const [row] = await store.read([NEWEST, 1]);
     this.#latest = row;
     const notice = this.#dueNotice;
     if (row === undefined || row.notified === notice) return;

@@ -9,7 +9,12 @@ import { keyOf, KEYS } from './model/notices.js';
 import type { ReserveAgentStatus, Surge, SurgeStatus } from './schemas.js';
 import { SurgePlanStore } from './surge-plan-store.js';
 
-export type SurgeRow = Surge & { readonly notified: 'none' | 'start' | 'end' };
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'surges.cause': Surge['cause'];
+    'surges.notified': 'none' | 'start' | 'end';
+  }
+}
 
 const LISTED_MAX = 20;
 
@@ -19,7 +24,7 @@ export const NEWEST = `SELECT id, cause, wait_seconds AS waitSeconds, trunk_perc
 
 export async function readSurgeStatus(context: BusinessClientContext): Promise<SurgeStatus> {
   const [rows, { load }] = await Promise.all([
-    context.store.readLatest<SurgeRow>([NEWEST, LISTED_MAX]),
+    context.store.readLatest([NEWEST, LISTED_MAX]),
     context.business('surgeLoad'),
   ]);
   const surges = rows.map(({ notified, ...surge }) => surge);

@@ -3,6 +3,7 @@ import { nowOf } from '#cluster/base/clock.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { SurveyChannel } from '#cluster/schema/survey-types.js';
 import type { SurveySettings } from '#cluster/schema/surveys.js';
@@ -11,26 +12,27 @@ import { NumberPlanSource } from '../../base/number-plan-source.js';
 import type { SurveyLinks } from './survey-links.js';
 import { BATCH, findSampled, type Contact, type SurveyResponses } from './survey-responses.js';
 
-type CallRow = Omit<Contact, 'channel' | 'phone'> & { readonly caller: string };
-type KeypadRow = CallRow & { readonly wallMs: number; readonly detail: string };
+type CallRow = ResultRow<typeof SERVED_CALLS>;
+type KeypadRow = ResultRow<typeof KEYPAD_SURVEYS>;
 
 /** A link is created only for a call that has ended within this time. */
 const RECENT_MS = 30 * MINUTE_MS;
 const CALL_MS_MAX = 120 * MINUTE_MS;
 
 const PATIENT = `COALESCE((SELECT patient_ref FROM call_patients WHERE call_id = calls.call_id),
-  (SELECT patient_ref FROM his_identity_checks WHERE call_id = calls.call_id AND patient_ref IS NOT NULL)) AS patientRef`;
+  (SELECT patient_ref FROM his_identity_checks WHERE call_id = calls.call_id AND patient_ref IS NOT NULL)) AS patientRef /* string | null */`;
 const IS_NEW = 'NOT EXISTS (SELECT 1 FROM survey_responses WHERE contact_id = calls.call_id)';
 
-const KEYPAD_SURVEYS = `SELECT calls.call_id AS contactId, caller, agent, survey.wall_ms AS wallMs, survey.detail, ${PATIENT},
-    json_extract(survey.detail, '$.department') AS department
+const KEYPAD_SURVEYS =
+  `SELECT calls.call_id AS contactId, caller, agent, survey.wall_ms AS wallMs, survey.detail, ${PATIENT},
+    json_extract(survey.detail, '$.department') AS department /* string */
   FROM call_steps survey INDEXED BY call_steps_survey JOIN calls ON calls.call_id = survey.call_id
   WHERE survey.kind = 'surveyExit' AND survey.wall_ms > ? AND calls.revision > 0 AND ${IS_NEW}
     AND json_extract(survey.detail, '$.exit') NOT IN ('emergency', 'fault')
-  LIMIT ${String(BATCH)}`;
+  LIMIT ${String(BATCH)}` as const;
 
 /** An emergency phrase during the conversation also excludes a call, unless it was marked as a false alarm. */
-const SERVED_CALLS = `SELECT call_id AS contactId, caller, agent, department, ${PATIENT} FROM calls
+const SERVED_CALLS = `SELECT call_id AS contactId, caller, agent, department /* string */, ${PATIENT} FROM calls
   WHERE opened_wall_ms > ? AND ended_wall_ms > ? AND direction = 'inbound' AND end_reason = 'completed'
     AND is_emergency = 0 AND agent IS NOT NULL AND department IS NOT NULL AND ${IS_NEW}
     AND NOT EXISTS (SELECT 1 FROM call_steps WHERE call_id = calls.call_id AND kind IN ('surveyStarted', 'surveyExit'))
@@ -54,7 +56,7 @@ export class CallSurveys {
   /** Stores the keypad surveys that have ended within the given time. */
   async storeKeypadSurveys(withinMs: number): Promise<void> {
     const { store, clock } = this.#context;
-    const rows = await store.readReplica<KeypadRow>([KEYPAD_SURVEYS, nowOf(clock) - withinMs]);
+    const rows = await store.readReplica([KEYPAD_SURVEYS, nowOf(clock) - withinMs]);
     if (rows.length > 0) await store.write(rows.flatMap((row) => this.#planKeypadSurvey(row)));
   }
 
@@ -62,7 +64,7 @@ export class CallSurveys {
     if (!settings.rules.some(({ channel, percent }) => channel === 'sms' && percent > 0)) return;
     const { store, clock } = this.#context;
     const sinceWallMs = nowOf(clock) - RECENT_MS;
-    const rows = await store.readReplica<CallRow>([SERVED_CALLS, sinceWallMs - CALL_MS_MAX, sinceWallMs]);
+    const rows = await store.readReplica([SERVED_CALLS, sinceWallMs - CALL_MS_MAX, sinceWallMs]);
     this.#skipped = new Set(rows.map(({ contactId }) => contactId).filter((id) => this.#skipped.has(id)));
     const sampled = rows.filter(
       (row) => !this.#skipped.has(row.contactId) && findSampled(settings, { ...row, channel: 'sms' }),

@@ -1,4 +1,5 @@
 /** Reads survey results from the local replica. A survey belongs to the period in which it was offered. */
+import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { surveyTicketId } from '#cluster/schema/survey-types.js';
 import { callerScopeOf, isInScope } from '../../base/model/roles.js';
@@ -7,19 +8,18 @@ import { scopeParameterOf, type Actor } from '../../base/model/actor.js';
 import type { SurveyFilter, SurveyResponse, SurveyResults, Tally } from './schemas.js';
 import { openPersonal } from './survey-responses.js';
 
-type TallyRow = Omit<Tally, 'scores'> & { readonly scores: string };
-type ResponseRow = Omit<SurveyResponse, 'comment' | 'ticketId'> & Record<'sealed' | 'ticket', string | null>;
+type ResponseRow = ResultRow<typeof ANSWERED>;
 
 const SCORES = ['1', '2', '3', '4', '5'].map((score) => `SUM(score IS ${score})`).join(', ');
 const MATCHES = `offered_wall_ms BETWEEN ?1 AND ?2 AND (?3 IS NULL OR department = ?3) AND (?4 IS NULL OR channel = ?4)
   AND (?5 IS NULL OR agent = ?5) AND (?6 IS NULL OR department IN (SELECT value FROM json_each(?6)))`;
-const QUESTIONS = `SELECT questionnaire_id AS questionnaireId, answer.key AS questionId, COUNT(*) AS answers,
-  AVG(answer.value) AS average FROM survey_responses, json_each(survey_responses.answers) answer WHERE ${MATCHES} GROUP BY 1, 2`;
-const ANSWERED = `SELECT contact_id AS contactId, channel, department, agent, answered_wall_ms AS answeredWallMs, score,
+const QUESTIONS = `SELECT questionnaire_id AS questionnaireId, answer.key AS questionId /* string */, COUNT(*) AS answers,
+  AVG(answer.value) AS average /* number */ FROM survey_responses, json_each(survey_responses.answers) answer WHERE ${MATCHES} GROUP BY 1, 2`;
+const ANSWERED = `SELECT contact_id AS contactId, channel, department, agent, answered_wall_ms AS answeredWallMs /* number */, score /* number */,
   sealed, ticket FROM survey_responses WHERE score IS NOT NULL`;
 const RESPONSES = `${ANSWERED} AND ${MATCHES} ORDER BY offered_wall_ms DESC LIMIT 200`;
 
-function matching(sql: string, actor: Actor, filter: SurveyFilter): Statement {
+function matching<Sql extends string>(sql: Sql, actor: Actor, filter: SurveyFilter): Statement<Sql> {
   const { from, to, department = null, channel = null, agent = null } = filter;
   return [sql, from, to, department, channel, agent, scopeParameterOf(actor)];
 }
@@ -30,9 +30,10 @@ export async function readResults(
   filter: SurveyFilter,
 ): Promise<SurveyResults> {
   const tally = async (key: string): Promise<readonly Tally[]> => {
-    const sql = `SELECT CAST(${key} AS TEXT) AS key, COUNT(*) AS offered, json_array(${SCORES}) AS scores
-      FROM survey_responses WHERE ${MATCHES} GROUP BY ${key}`;
-    const rows = await store.scan<TallyRow>(matching(sql, actor, filter));
+    const sql =
+      `SELECT CAST(${key} AS TEXT) AS key /* string */, COUNT(*) AS offered, json_array(${SCORES}) AS scores /* string */
+      FROM survey_responses WHERE ${MATCHES} GROUP BY ${key}` as const;
+    const rows = await store.scan(matching(sql, actor, filter));
     return rows.map((row) => ({ ...row, scores: JSON.parse(row.scores) as number[] }));
   };
   const [days, departments, agents, channels, questions] = await Promise.all([
@@ -40,7 +41,7 @@ export async function readResults(
     tally('department'),
     tally("COALESCE(agent, '')"),
     tally('channel'),
-    store.scan<SurveyResults['questions'][number]>(matching(QUESTIONS, actor, filter)),
+    store.scan(matching(QUESTIONS, actor, filter)),
   ]);
   return { days, departments, agents, channels, questions };
 }
@@ -51,7 +52,7 @@ export async function listResponses(
   actor: Actor,
   filter: SurveyFilter,
 ): Promise<readonly SurveyResponse[]> {
-  const rows = await store.scan<ResponseRow>(matching(RESPONSES, actor, filter));
+  const rows = await store.scan(matching(RESPONSES, actor, filter));
   return rows.map((row) => responseOf(dataKey, row));
 }
 
@@ -72,7 +73,7 @@ export async function findResponse(
   actor: Actor,
   contactId: string,
 ): Promise<SurveyResponse | undefined> {
-  const [row] = await store.readReplica<ResponseRow>([`${ANSWERED} AND contact_id = ?`, contactId]);
+  const [row] = await store.readReplica([`${ANSWERED} AND contact_id = ?`, contactId]);
   return row !== undefined && isInScope(callerScopeOf(actor), row.department)
     ? responseOf(dataKey, row)
     : undefined;

@@ -2,7 +2,8 @@
 import { randomBytes } from 'node:crypto';
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import { findValidAnswers, hashToken, TOKEN_PATTERN } from '#cluster/rules/surveys/answers.js';
 import type { SurveyPage } from '#cluster/rules/surveys/form.js';
@@ -97,7 +98,7 @@ export class SurveyLinks {
   }
 
   async listUnsent(): Promise<readonly Link[]> {
-    const sql = `${LINKS} WHERE ${IS_UNSENT} ORDER BY expires_wall_ms LIMIT ${String(BATCH)}`;
+    const sql = `${LINKS} WHERE ${IS_UNSENT} ORDER BY expires_wall_ms LIMIT ${String(BATCH)}` as const;
     return this.#linksOf(await this.#context.store.readReplica([sql, nowOf(this.#context.clock)]));
   }
 
@@ -113,13 +114,13 @@ export class SurveyLinks {
     return (await this.#context.store.readReplica([sql])).length > 0;
   }
 
-  #linksOf(rows: readonly Row[]): readonly Link[] {
+  #linksOf(rows: readonly ResultRow<typeof LINKS>[]): readonly Link[] {
     return rows.map((row) => ({
-      ...(JSON.parse(this.#context.dataKey.decrypt(FIELD, String(row['sealed']))) as Sealed),
-      contactId: String(row['contact_id']),
-      patientRef: row['patient_ref'] as string | null,
-      expiresWallMs: Number(row['expires_wall_ms']),
-      isAnswered: typeof row['answered_wall_ms'] === 'number',
+      ...(JSON.parse(this.#context.dataKey.decrypt(FIELD, row.sealed)) as Sealed),
+      contactId: row.contact_id,
+      patientRef: row.patient_ref,
+      expiresWallMs: row.expires_wall_ms,
+      isAnswered: typeof row.answered_wall_ms === 'number',
     }));
   }
 }
@@ -128,5 +129,5 @@ export class SurveyLinks {
 export async function countUnsentLinks({ store, clock }: DataContext): Promise<number> {
   const sql = `SELECT COUNT(*) AS count FROM survey_links WHERE ${IS_UNSENT}`;
   const [row] = await store.readReplica([sql, nowOf(clock)]);
-  return Number(row?.['count']);
+  return Number(row?.count);
 }

@@ -7,6 +7,7 @@ import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { planOpenTicket, type NewTicket } from '../../patients/tickets/open-ticket.js';
 import { loadSla } from '../../patients/tickets/sla.js';
@@ -15,6 +16,12 @@ import type { Question, Questionnaire, SurveySettings } from '#cluster/schema/su
 import type { FeatureContext } from '../../base/feature.js';
 import { isSameNumber } from '../../base/model/directory-lookups.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
+
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'survey_responses.channel': Contact['channel'];
+  }
+}
 
 export interface Contact {
   readonly contactId: string;
@@ -38,17 +45,12 @@ interface Personal {
   readonly comment?: string;
 }
 
-interface LowScore extends Omit<Contact, 'agent' | 'phone'> {
-  readonly questionnaireId: string;
-  readonly score: number;
-  readonly answers: string;
-  readonly sealed: string | null;
-}
+type LowScore = ResultRow<typeof LOW_SCORES>;
 
 /** Kept small because a write blocks all others. The rest follows in the next run. */
 export const BATCH = 50;
 const FIELD = 'survey_responses.sealed';
-const LOW_SCORES = `SELECT contact_id AS contactId, channel, department, patient_ref AS patientRef, score, answers, sealed,
+const LOW_SCORES = `SELECT contact_id AS contactId, channel, department, patient_ref AS patientRef, score /* number */, answers /* string */, sealed,
   questionnaire_id AS questionnaireId FROM survey_responses WHERE ticket = 'due' LIMIT ?`;
 
 export function openPersonal(dataKey: DataKeyPort, sealed: string | null): Personal {
@@ -101,8 +103,8 @@ export class SurveyResponses {
     const hashes = partyHashes(dataKey, contact.phone);
     if (questionnaire === undefined || hashes.length === 0 || settings.repeatAfterDays === 0)
       return questionnaire;
-    const recent = await store.readReplica<{ sealed: string }>([
-      `SELECT sealed FROM survey_responses WHERE phone_hash IN (${hashes.map(() => '?').join(', ')})
+    const recent = await store.readReplica([
+      `SELECT sealed /* string */ FROM survey_responses WHERE phone_hash IN (${hashes.map(() => '?').join(', ')})
         AND offered_wall_ms > ? AND contact_id <> ?`,
       ...hashes,
       nowOf(clock) - settings.repeatAfterDays * DAY_MS,
@@ -161,7 +163,7 @@ export class SurveyResponses {
   /** Opens a ticket for each low score. */
   async openTickets(): Promise<void> {
     const { store, dataKey } = this.#context;
-    const rows = await store.readReplica<LowScore>([LOW_SCORES, BATCH]);
+    const rows = await store.readReplica([LOW_SCORES, BATCH]);
     if (rows.length === 0) return;
     const findDueTimes = await loadSla(this.#context);
     await store.write(

@@ -30,7 +30,7 @@ async function planSubjectSearches(
 ): Promise<readonly Partial<AuditFilter>[]> {
   const { store, dataKey } = context;
   const idsOf = async (statement: Statement): Promise<readonly string[]> =>
-    (await store.scan(statement)).map((row) => String(row['id']));
+    (await store.scan(statement)).map(({ id }) => String(id));
   const contactIds = await findContactIds(context, card);
   const [refs, contacts] = [refsOf(card), JSON.stringify(contactIds)];
   const { numberPlan } = context.directory();

@@ -24,10 +24,10 @@ const BUILT_IN: AppliedPack = {
 /** Returns the active pack, followed by those in shadow mode. */
 export async function readAppliedPacks(store: Store): Promise<readonly [AppliedPack, ...AppliedPack[]]> {
   const packs = (await store.readReplica([APPLIED])).map((row) => ({
-    packId: String(row['pack_id']),
-    pack: JSON.parse(String(row['pack'])) as RulePack,
-    isShadow: row['state'] === 'shadow',
-    sinceWallMs: Number(row['since']),
+    packId: row.pack_id,
+    pack: JSON.parse(row.pack) as RulePack,
+    isShadow: row.state === 'shadow',
+    sinceWallMs: Number(row.since),
   }));
   return [packs.find(({ isShadow }) => !isShadow) ?? BUILT_IN, ...packs.filter(({ isShadow }) => isShadow)];
 }

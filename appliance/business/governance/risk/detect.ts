@@ -9,7 +9,7 @@ import type { Store } from '#cluster/store/store.js';
 import { DETECTORS, type Detector, type RiskRule } from '#cluster/schema/risk.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
-import { isDestination, matchingKeys, selectEntries, type ListEntry } from '#cluster/store/risk-numbers.js';
+import { isDestination, matchingKeys, selectEntries } from '#cluster/store/risk-numbers.js';
 
 interface DetectionSource {
   readonly store: Store;
@@ -131,12 +131,13 @@ async function readObservations(
   const { fromWallMs, nowWallMs, quietUntil } = period;
   const quiet = [...quietUntil].flatMap(([subject, untilWallMs]) => (untilWallMs > nowWallMs ? subject : []));
   const sql = `WITH seen (subject, item, weight, wallMs, number) AS (${OBSERVATIONS[rule.detector]})
-    SELECT * FROM seen WHERE subject IN (SELECT subject FROM seen WHERE subject NOT IN (SELECT value FROM json_each(?4))
+    SELECT subject /* string */, item /* string */, weight /* number */, wallMs /* number */, number /* string | null */
+    FROM seen WHERE subject IN (SELECT subject FROM seen WHERE subject NOT IN (SELECT value FROM json_each(?4))
       GROUP BY subject HAVING SUM(weight) >= ?3 AND MAX(wallMs) >= ?2)
-    ORDER BY wallMs DESC, item LIMIT ${String(OBSERVATIONS_MAX)}`;
+    ORDER BY wallMs DESC, item LIMIT ${String(OBSERVATIONS_MAX)}` as const;
   const startWallMs = fromWallMs - rule.windowMinutes * MINUTE_MS;
   const values = [startWallMs, fromWallMs, rule.threshold, JSON.stringify(quiet)];
-  return (await source.store.readReplica<Observation>([sql, ...values])).toReversed();
+  return (await source.store.readReplica([sql, ...values])).toReversed();
 }
 
 /** Counts each whole number on its own, because several may share a subject. Leaves out allowed callers. */
@@ -159,7 +160,7 @@ async function findCallerHits(
   );
   if (callers.length === 0) return [];
   const wanted = [...new Set(callers.flatMap(({ keys }) => keys))];
-  const entries = await store.readReplica<ListEntry>(selectEntries(wanted, period.nowWallMs));
+  const entries = await store.readReplica(selectEntries(wanted, period.nowWallMs));
   const allowed = new Set(entries.flatMap(({ key, list }) => (list === 'allow' ? key : [])));
   return callers.flatMap(({ hit, keys }) => (keys.some((key) => allowed.has(key)) ? [] : hit));
 }

@@ -9,8 +9,9 @@ import type { ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import { ACTIVE_PACK_ID } from './applied-packs.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
-import type { Row } from '#cluster/store/store-port.js';
 import { DETECTORS, type Detector, type RiskRule, type SubjectKind } from '#cluster/schema/risk.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import { IS_LISTED, PAGE_ROWS, saveEntries, showTo } from './numbers.js';
 import type { EventFilter, RiskOverview, RiskEvent } from './schemas.js';
 
@@ -27,17 +28,20 @@ const GROUPS = {
 } as const satisfies Record<SubjectKind, string>;
 const IS_RESTRICTION = `${IS_IN_FORCE} AND rule ->> 'action' <> 'warn'`;
 const FILTERS = { all: '?1', restrictions: IS_RESTRICTION, shadow: '?1 AND is_shadow' } as const;
-const TREND = `SELECT MIN(wall_ms) AS wall_ms, rule ->> 'detector' AS detector, COUNT(*) AS count FROM risk_events
-  WHERE wall_ms > ? AND NOT is_shadow GROUP BY wall_ms / ${String(BUCKET_MS)}, detector`;
+const TREND =
+  `SELECT MIN(wall_ms) AS wall_ms /* number */, rule ->> 'detector' AS detector /* string */, COUNT(*) AS count FROM risk_events
+  WHERE wall_ms > ? AND NOT is_shadow GROUP BY wall_ms / ${String(BUCKET_MS)}, detector` as const;
 const countListed = (list: string): string =>
   `(SELECT COUNT(*) FROM risk_numbers WHERE list = '${list}' AND ${IS_LISTED})`;
-const COUNTS = `SELECT (SELECT COUNT(*) FROM risk_events WHERE ${IS_RESTRICTION}) AS restrictions,
-  ${countListed('block')} AS block, ${countListed('watch')} AS watch, ${countListed('allow')} AS allow`;
+const COUNTS =
+  `SELECT (SELECT COUNT(*) FROM risk_events WHERE ${IS_RESTRICTION}) AS restrictions /* number */,
+  ${countListed('block')} AS block /* number */, ${countListed('watch')} AS watch /* number */, ${countListed('allow')} AS allow /* number */` as const;
 /** An event about a caller is routine, unless it has opened a case. */
-const ALARMS = `SELECT (SELECT COUNT(*) FROM risk_events WHERE wall_ms > ?1 - ${String(HOUR_MS)} AND ${IS_IN_FORCE}
-    AND (has_case OR number IS NULL)) AS riskDetected,
-  (SELECT json ->> 'error' FROM risk_settings WHERE name = 'feedCheck') AS riskFeedFailed,
-  (SELECT pack ->> 'expiresOn' FROM risk_packs WHERE pack_id = ${ACTIVE_PACK_ID} AND pack ->> 'expiresOn' < ?2) AS riskPackExpired`;
+const ALARMS =
+  `SELECT (SELECT COUNT(*) FROM risk_events WHERE wall_ms > ?1 - ${String(HOUR_MS)} AND ${IS_IN_FORCE}
+    AND (has_case OR number IS NULL)) AS riskDetected /* number */,
+  (SELECT json ->> 'error' FROM risk_settings WHERE name = 'feedCheck') AS riskFeedFailed /* string | null */,
+  (SELECT pack ->> 'expiresOn' FROM risk_packs WHERE pack_id = ${ACTIVE_PACK_ID} AND pack ->> 'expiresOn' < ?2) AS riskPackExpired /* string | null */` as const;
 
 export async function readOverview(context: ServiceContext): Promise<RiskOverview> {
   const zone = context.timeZone;
@@ -53,15 +57,15 @@ export async function readOverview(context: ServiceContext): Promise<RiskOvervie
     context.store.readLatest([COUNTS, nowWallMs]),
   ]);
   for (const row of trend) {
-    const date = dayOf(Number(row['wall_ms']), zone);
+    const date = dayOf(row.wall_ms, zone);
     const day = days.find((one) => one.date === date);
-    if (day !== undefined) day[GROUPS[DETECTORS[row['detector'] as Detector]]] += Number(row['count']);
+    if (day !== undefined) day[GROUPS[DETECTORS[row.detector as Detector]]] += row.count;
   }
-  const { restrictions, ...listed } = counts as Record<'restrictions' | 'block' | 'watch' | 'allow', number>;
+  const { restrictions, ...listed } = counts as ResultRow<typeof COUNTS>;
   return { days, restrictions, listed };
 }
 
-function findNumber({ dataKey }: ServiceContext, { number }: Row): string | undefined {
+function findNumber({ dataKey }: ServiceContext, { number }: TableRow<'risk_events'>): string | undefined {
   return typeof number === 'string' ? showNumber(dataKey, 'risk_events.number', number) : undefined;
 }
 
@@ -71,19 +75,20 @@ export async function listEvents(
   { only, untilWallMs = Number.MAX_SAFE_INTEGER }: EventFilter,
 ): Promise<readonly RiskEvent[]> {
   const { accounts } = context;
-  const sql = `SELECT * FROM risk_events WHERE ${FILTERS[only ?? 'all']} AND wall_ms <= ?2 ORDER BY wall_ms DESC LIMIT ${String(PAGE_ROWS)}`;
+  const sql =
+    `SELECT * FROM risk_events WHERE ${FILTERS[only ?? 'all']} AND wall_ms <= ?2 ORDER BY wall_ms DESC LIMIT ${String(PAGE_ROWS)}` as const;
   return (await context.store.readLatest([sql, nowOf(context.clock), untilWallMs])).map((row) => {
-    const [eventId, number, liftedBy] = [String(row['event_id']), findNumber(context, row), row['lifted_by']];
+    const [eventId, number, liftedBy] = [row.event_id, findNumber(context, row), row.lifted_by];
     return {
       eventId,
-      wallMs: Number(row['wall_ms']),
-      rule: JSON.parse(String(row['rule'])) as RiskRule,
-      isShadow: row['is_shadow'] === 1,
-      subject: number === undefined ? accounts.nameOf(String(row['subject'])) : showTo(account, number),
-      count: Number(row['count']),
-      untilWallMs: Number(row['until_wall_ms']),
+      wallMs: row.wall_ms,
+      rule: JSON.parse(row.rule) as RiskRule,
+      isShadow: row.is_shadow === 1,
+      subject: number === undefined ? accounts.nameOf(row.subject) : showTo(account, number),
+      count: row.count,
+      untilWallMs: row.until_wall_ms,
       liftedBy: typeof liftedBy === 'string' ? accounts.nameOf(liftedBy) : null,
-      ticketId: row['has_case'] === 1 ? `risk-${eventId}` : null,
+      ticketId: row.has_case === 1 ? `risk-${eventId}` : null,
     };
   });
 }
@@ -100,7 +105,7 @@ export async function liftEvent(
 ): Promise<boolean> {
   const [row] = await context.store.readLatest(['SELECT * FROM risk_events WHERE event_id = ?', eventId]);
   // A user must not silence the alarm about their own account.
-  if (row === undefined || row['subject'] === accountId)
+  if (row === undefined || row.subject === accountId)
     throw requestErrors.PANEL_NOT_FOUND({ what: 'risk event', id: eventId });
   const number = isAllowed ? findNumber(context, row) : undefined;
   if (number !== undefined)

@@ -28,9 +28,10 @@ const MISSING_CASES = `FROM risk_events WHERE wall_ms > ?2 AND has_case
 const markOf = (table: string, time = 'wall_ms', value = time): string =>
   `(SELECT COUNT(*) || ' ' || TOTAL(${value} % 1000000) FROM ${table} WHERE ${time} > ?1)`;
 /** Each mark changes when its table gets a recent row, and only the rules that read that table are applied. */
-const MARKS = `SELECT ${markOf('calls', 'opened_wall_ms', 'COALESCE(ended_wall_ms, opened_wall_ms)')} AS calls,
+const MARKS =
+  `SELECT ${markOf('calls', 'opened_wall_ms', 'COALESCE(ended_wall_ms, opened_wall_ms)')} AS calls,
   ${markOf('his_identity_checks')} || ${markOf('call_patients')} AS patients, ${markOf('sip_login_failures')} AS logins,
-  ${markOf('audit_entries')} AS audit, EXISTS (SELECT 1 ${MISSING_CASES}) AS cases`;
+  ${markOf('audit_entries')} AS audit, EXISTS (SELECT 1 ${MISSING_CASES}) AS cases` as const;
 /** A patient may be stored before the call is. */
 const MARKS_OF: Readonly<Partial<Record<string, readonly string[]>>> = {
   callFlood: ['calls'],
@@ -44,14 +45,14 @@ const MARKS_OF: Readonly<Partial<Record<string, readonly string[]>>> = {
 
 /** A rule keeps its events from one pack to the next, but each pack in shadow mode has its own. */
 const OF_RULE = 'rule_id = ?1 AND is_shadow = ?2 AND (NOT is_shadow OR pack_id = ?3)';
-const QUIET = `SELECT subject, MAX(until_wall_ms) AS until FROM risk_events WHERE ${OF_RULE} AND until_wall_ms > ?4 GROUP BY subject`;
+const QUIET = `SELECT subject, MAX(until_wall_ms) AS until /* number */ FROM risk_events WHERE ${OF_RULE} AND until_wall_ms > ?4 GROUP BY subject`;
 const ADD_EVENT = `INSERT INTO risk_events (rule_id, is_shadow, pack_id, wall_ms, subject, event_id, rule, number_key, number,
     count, until_wall_ms, changed_wall_ms, has_case)
   SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?4, ?12 AND (SELECT COUNT(*) FROM risk_events
     WHERE wall_ms > ?4 - ${String(DAY_MS)} AND rule_id = ?1 AND has_case) < ${String(CASES_PER_RULE_AND_DAY)}
   WHERE NOT EXISTS (SELECT 1 FROM risk_events WHERE ${OF_RULE} AND until_wall_ms > ?4 AND subject = ?5)
   ON CONFLICT DO NOTHING`;
-const CASES = `SELECT *, (SELECT name FROM accounts WHERE account_id = subject) AS account ${MISSING_CASES} LIMIT ?1`;
+const CASES = `SELECT *, (SELECT name FROM accounts WHERE account_id = subject) AS account /* string | null */ ${MISSING_CASES} LIMIT ?1`;
 
 export class RiskFeature implements Feature {
   readonly #context: FeatureContext;
@@ -85,14 +86,15 @@ export class RiskFeature implements Feature {
     const { store, dataKey, clock } = this.#context;
     if (!dataKey.isLoaded) return AGAIN;
     const nowWallMs = nowOf(clock);
-    const [marks = {}] = await store.readReplica([MARKS, nowWallMs - LATE_MS, nowWallMs - DAY_MS]);
+    const [row] = await store.readReplica([MARKS, nowWallMs - LATE_MS, nowWallMs - DAY_MS]);
+    const marks: Row = row ?? {};
     const changed = Object.keys(marks).filter(
       (name) => name !== 'cases' && marks[name] !== this.#marks[name],
     );
     const added = changed.length === 0 ? 0 : await this.#applyRules(changed, nowWallMs);
     this.#marks = added < BATCH ? marks : {};
-    if (added > 0 || marks['cases'] === 1) await this.#openCases(nowWallMs);
-    return added > 0 || marks['cases'] === 1 ? AGAIN : IDLE;
+    if (added > 0 || row?.cases === 1) await this.#openCases(nowWallMs);
+    return added > 0 || row?.cases === 1 ? AGAIN : IDLE;
   }
 
   /** @returns The number of events written. */
@@ -107,7 +109,7 @@ export class RiskFeature implements Feature {
       for (const rule of applied.pack.rules) {
         if (MARKS_OF[rule.detector]?.some((name) => changed.includes(name)) !== true) continue;
         const quiet = await store.readReplica([QUIET, rule.id, applied.isShadow, applied.packId, fromWallMs]);
-        const quietUntil = new Map(quiet.map((row) => [String(row['subject']), Number(row['until'])]));
+        const quietUntil = new Map(quiet.map((row) => [row.subject, row.until]));
         const period = { fromWallMs, nowWallMs, quietUntil };
         const { hits } = await detect({ store, dataKey, numberPlan }, rule, period);
         if (hits.length > 0)
@@ -150,12 +152,12 @@ export class RiskFeature implements Feature {
     if (events.length === 0) return;
     const findDueTimes = await loadSla(this.#context);
     const statements = events.map((row) => {
-      const { names, windowMinutes } = JSON.parse(String(row['rule'])) as RiskRule;
+      const { names, windowMinutes } = JSON.parse(row.rule) as RiskRule;
       const { number, account, subject } = row;
-      const [count, minutes] = [String(row['count']), String(windowMinutes)];
-      const who = typeof number === 'string' ? '' : `: ${String(account ?? subject)}`;
+      const [count, minutes] = [String(row.count), String(windowMinutes)];
+      const who = typeof number === 'string' ? '' : `: ${account ?? subject}`;
       return planOpenTicket(dataKey, findDueTimes, {
-        ticketId: `risk-${String(row['event_id'])}`,
+        ticketId: `risk-${row.event_id}`,
         type: 'riskCase',
         priority: 'high',
         department: RISK_DEPARTMENT,
@@ -164,7 +166,7 @@ export class RiskFeature implements Feature {
         subject: `${names.zh} ${names.en}${who}`,
         description: `${minutes} 分钟内计数达到 ${count}，详见“风险防控”页面。\nCounted ${count} within ${minutes} minutes. See the Fraud and risk page.`,
         createdBy: '',
-        createdWallMs: Number(row['wall_ms']),
+        createdWallMs: row.wall_ms,
       });
     });
     await store.write(statements);

@@ -5,13 +5,7 @@ import { batchesOf } from '#cluster/base/lists.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { normalisePattern, type NumberPlan } from '#cluster/base/telephone-number.js';
 import { normaliseTypedNumber, plainText } from '#cluster/base/written-text.js';
-import {
-  IS_IN_FORCE,
-  matchingKeys,
-  PREFIX_DIGITS_MIN,
-  selectEntries,
-  type ListEntry,
-} from '#cluster/store/risk-numbers.js';
+import { IS_IN_FORCE, matchingKeys, PREFIX_DIGITS_MIN, selectEntries } from '#cluster/store/risk-numbers.js';
 import { numberKeys } from '#cluster/store/cdr/call-numbers.js';
 import { readCsv, type LineProblem } from '#cluster/tabular/read-csv.js';
 import type { RiskList, RiskRule } from '#cluster/schema/risk.js';
@@ -31,7 +25,6 @@ export interface NewEntry {
 }
 
 type Sealed = Pick<NewEntry, 'number' | 'note'>;
-type EntryRow = Omit<ListedNumber, keyof Sealed> & { readonly sealed: string };
 
 export const PAGE_ROWS = 200;
 const IMPORT_ROWS_MAX = 100_000;
@@ -51,11 +44,11 @@ const SAVE = `INSERT INTO risk_numbers (number_key, list, sealed, expires_wall_m
     changed_by = ?1, changed_wall_ms = MAX(?2, changed_wall_ms + 1)`;
 const REMOVE = `UPDATE risk_numbers SET list = NULL, sealed = '', expires_wall_ms = NULL, changed_by = ?1,
   changed_wall_ms = MAX(?2, changed_wall_ms + 1) WHERE list IS NOT NULL AND number_key IN (SELECT value FROM json_each(?3))`;
-const ENTRIES = `SELECT number_key AS entryId, list, sealed, expires_wall_ms AS expiresWallMs, changed_by AS changedBy,
+const ENTRIES = `SELECT number_key AS entryId, list /* risk_numbers.list */, sealed, expires_wall_ms AS expiresWallMs, changed_by AS changedBy,
   changed_wall_ms AS changedWallMs FROM risk_numbers`;
 const PAGE = `${ENTRIES} WHERE ${IS_LISTED} AND list = ?2 AND (?3 IS NULL
     OR (changed_wall_ms, number_key) < (SELECT changed_wall_ms, number_key FROM risk_numbers WHERE number_key = ?3))
-  ORDER BY changed_wall_ms DESC, number_key DESC LIMIT ${String(PAGE_ROWS)}`;
+  ORDER BY changed_wall_ms DESC, number_key DESC LIMIT ${String(PAGE_ROWS)}` as const;
 const MATCHING = `${ENTRIES} WHERE number_key IN (SELECT value FROM json_each(?2)) AND +${IS_LISTED}`;
 
 /** @throws PANEL_NOT_FOUND until call control has given the panel its configuration. */
@@ -112,7 +105,7 @@ export async function saveEntries(
     nowOf(context.clock),
   ]);
   const added = entries.filter(({ list }) => list !== 'none').length;
-  if (added > 0 && Number(listed?.['count']) + added > ENTRIES_MAX)
+  if (added > 0 && Number(listed?.count) + added > ENTRIES_MAX)
     throw riskErrors.RISK_LISTS_FULL({ count: ENTRIES_MAX });
   for (const batch of batchesOf(entries, BATCH)) {
     const removed: string[] = [];
@@ -167,12 +160,12 @@ export async function findRiskWarning(context: ServiceContext, written: string) 
     const keys = matchingKeys(context.dataKey, number);
     const sql = `SELECT rule FROM risk_events WHERE ${IS_IN_FORCE} AND number_key IN (SELECT value FROM json_each(?2))`;
     const [entries, events] = await Promise.all([
-      store.readReplica<ListEntry>(selectEntries(keys, nowOf(context.clock))),
+      store.readReplica(selectEntries(keys, nowOf(context.clock))),
       store.readReplica([sql, nowOf(context.clock), JSON.stringify(keys)]),
     ]);
     const entry = entries[0]?.list === 'allow' ? undefined : entries[0];
     const isAllowed = entries.some(({ list }) => list === 'allow');
-    const rules = isAllowed ? [] : events.map((row) => (JSON.parse(String(row['rule'])) as RiskRule).names);
+    const rules = isAllowed ? [] : events.map((row) => (JSON.parse(row.rule) as RiskRule).names);
     if (entry === undefined) return rules.length === 0 ? undefined : { list: null, note: '', rules };
     return { list: entry.list, note: openEntry(context, entry.sealed).note, rules };
   } catch (error) {
@@ -186,7 +179,7 @@ export async function searchNumbers(context: ServiceContext, actor: Actor, searc
   const { store, dataKey, accounts, clock } = context;
   const { list, number, afterEntryId = null } = search;
   const keys = number === undefined ? undefined : matchingKeys(dataKey, getPattern(context, number));
-  const rows = await store.readLatest<EntryRow>(
+  const rows = await store.readLatest(
     keys ? [MATCHING, nowOf(clock), JSON.stringify(keys)] : [PAGE, nowOf(clock), list, afterEntryId],
   );
   const entries = rows.map(({ sealed, changedBy, ...row }): ListedNumber => {

@@ -63,7 +63,7 @@ const STEPS: Readonly<Record<PackStep, Step>> = {
 };
 
 async function getPack(context: ServiceContext, packId: string): Promise<PackRow> {
-  const [row] = await context.store.read<PackRow>([`${SELECT_PACKS} WHERE pack_id = ?`, packId]);
+  const [row] = await context.store.read([`${SELECT_PACKS} WHERE pack_id = ?`, packId]);
   if (row === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'rule pack', id: packId });
   return row;
 }
@@ -98,7 +98,7 @@ async function checkStillValid(context: ServiceContext, row: PackRow, pack: Rule
   const [active] = await context.store.read([
     `SELECT version FROM risk_packs WHERE pack_id = ${ACTIVE_PACK_ID}`,
   ]);
-  const version = Number(active?.['version'] ?? 0);
+  const version = active?.version ?? 0;
   if (version >= pack.version) throw riskErrors.RISK_PACK_OLD({ version });
 }
 

@@ -7,6 +7,7 @@ import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import { isSuccess, sendHttp } from '#cluster/outbound/http.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
 import { ACTIVE_PACK_ID } from './applied-packs.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import {
@@ -21,17 +22,14 @@ import { riskErrors } from './errors.js';
 import { PACK_BYTES_MAX } from './model/limits.js';
 import type { Received, FeedCheck, PackSource, PackView, Trial } from './schemas.js';
 
-/** The users are account IDs, and `trial` and `pack` are JSON. */
-export interface PackRow extends Pick<PackView, 'packId' | 'shadowBy' | 'shadowWallMs' | 'approvedBy'> {
-  readonly keyId: string;
-  readonly state: PackState;
-  readonly receivedBy: string;
-  readonly trial: string | null;
-  readonly pack: string;
-  readonly isActive: number | null;
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'risk_packs.state': PackState;
+  }
 }
 
-type EventCount = PackView['events'][number] & Pick<PackView, 'packId'>;
+/** The users are account IDs, and `trial` and `pack` are JSON. */
+export type PackRow = ResultRow<typeof SELECT_PACKS>;
 
 interface Settings {
   readonly source: PackSource;
@@ -43,14 +41,14 @@ const NO_SETTINGS: Settings = { source: { feedUrl: '', publishers: [] }, feedChe
 
 export const SELECT_PACKS = `SELECT pack_id AS packId, key_id AS keyId, state, received_by AS receivedBy, shadow_by AS shadowBy,
   shadow_wall_ms AS shadowWallMs, approved_by AS approvedBy, trial, pack, version, received_wall_ms,
-  pack_id = ${ACTIVE_PACK_ID} AS isActive FROM risk_packs`;
+  pack_id = ${ACTIVE_PACK_ID} AS isActive /* number | null */ FROM risk_packs`;
 /** The pack to beat: the active one, or any of the same publisher. */
 const NEWEST = `SELECT pack_id, version FROM risk_packs WHERE key_id = ?1 OR pack_id = ${ACTIVE_PACK_ID} ORDER BY version DESC LIMIT 1`;
 const ADD = `INSERT INTO risk_packs (key_id, pack_id, version, state, received_by, received_wall_ms, changed_wall_ms, pack)
   SELECT ?1, ?2, ?3, 'received', ?4, ?5, ?5, ?6 WHERE NOT EXISTS (SELECT 1 FROM (${NEWEST}) WHERE version >= ?3)`;
-const EVENT_COUNTS = `SELECT pack_id AS packId, rule_id AS ruleId, SUM(is_shadow) AS shadow, SUM(NOT is_shadow) AS live
+const EVENT_COUNTS = `SELECT pack_id AS packId, rule_id AS ruleId, SUM(is_shadow) AS shadow /* number */, SUM(NOT is_shadow) AS live /* number */
   FROM risk_events GROUP BY pack_id, rule_id`;
-const BUILT_IN_ROW: Omit<PackRow, 'isActive'> = {
+const BUILT_IN_ROW: Omit<PackRow, 'isActive' | 'version' | 'received_wall_ms'> = {
   packId: BUILT_IN_PACK_ID,
   keyId: '',
   state: 'approved',
@@ -63,8 +61,8 @@ const BUILT_IN_ROW: Omit<PackRow, 'isActive'> = {
 };
 
 export async function readSettings(context: ServiceContext): Promise<Settings> {
-  const sql = 'SELECT json_group_object(name, json(json)) AS json FROM risk_settings';
-  const [row] = await context.store.readLatest<{ json: string }>([sql]);
+  const sql = 'SELECT json_group_object(name, json(json)) AS json /* string */ FROM risk_settings';
+  const [row] = await context.store.readLatest([sql]);
   return { ...NO_SETTINGS, ...(JSON.parse(row?.json ?? '{}') as Partial<Settings>) };
 }
 
@@ -111,17 +109,18 @@ async function storePack(context: ServiceContext, file: string, accountId: strin
   const { verifyPack } = await import('#cluster/rules/risk/pack-file.js');
   const trusted = (await readSettings(context)).source.publishers.map((one) => one.publicKey);
   const { packId, publicKey, pack } = verifyPack(file, trusted, nowOf(context.clock));
-  const readNewest = async () => (await context.store.read([NEWEST, publicKey]))[0] ?? { version: 0 };
+  const readNewest = async () =>
+    (await context.store.read([NEWEST, publicKey]))[0] ?? { pack_id: undefined, version: 0 };
   let newest = await readNewest();
-  if (newest['pack_id'] === packId) return { packId, isNew: false };
-  if (Number(newest['version']) < pack.version) {
+  if (newest.pack_id === packId) return { packId, isNew: false };
+  if (newest.version < pack.version) {
     await context.store.write([
       [ADD, publicKey, packId, pack.version, accountId, nowOf(context.clock), JSON.stringify(pack)],
       ...(pack.notices ?? []).map((notice) => planReviewTask(context, notice)),
     ]);
     newest = await readNewest();
   }
-  if (newest['pack_id'] !== packId) throw riskErrors.RISK_PACK_OLD({ version: Number(newest['version']) });
+  if (newest.pack_id !== packId) throw riskErrors.RISK_PACK_OLD({ version: newest.version });
   context.audit(accountId, 'riskPackReceived', packId, 'done', {
     riskPack: `${pack.name} ${String(pack.version)}`,
   });
@@ -177,7 +176,10 @@ export async function checkFeed(context: ServiceContext, connector: Connector): 
 }
 
 /** Returns the accounts that must not approve the pack. */
-export const requestersOf = ({ receivedBy, shadowBy }: PackRow): string[] => [receivedBy, shadowBy ?? ''];
+export const requestersOf = ({
+  receivedBy,
+  shadowBy,
+}: Pick<PackRow, 'receivedBy' | 'shadowBy'>): string[] => [receivedBy, shadowBy ?? ''];
 
 /** Returns the 50 newest packs, the active one in any case, and the built-in one. */
 export async function listPacks(
@@ -185,10 +187,12 @@ export async function listPacks(
   { publishers }: PackSource,
   mayApprove: (requesterIds: readonly string[]) => boolean,
 ): Promise<readonly PackView[]> {
-  const sql = `SELECT * FROM (${SELECT_PACKS} ORDER BY isActive DESC, received_wall_ms DESC LIMIT 50) ORDER BY received_wall_ms DESC, version DESC`;
+  const sql = `${SELECT_PACKS} WHERE pack_id IN
+    (SELECT packId FROM (${SELECT_PACKS} ORDER BY isActive DESC, received_wall_ms DESC LIMIT 50))
+    ORDER BY received_wall_ms DESC, version DESC`;
   const [rows, counts] = await Promise.all([
-    context.store.readLatest<PackRow>([sql]),
-    context.store.readLatest<EventCount>([EVENT_COUNTS]),
+    context.store.readLatest([sql]),
+    context.store.readLatest([EVENT_COUNTS]),
   ]);
   const nameOf = (id: string | null): string | null => (id ? context.accounts.nameOf(id) : null);
   const builtIn = { ...BUILT_IN_ROW, isActive: Number(rows.every((row) => row.isActive !== 1)) };

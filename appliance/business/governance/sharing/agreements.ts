@@ -6,8 +6,8 @@ import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { findSigner, signValue, type Signature } from '#cluster/pki/signature.js';
 import { retryDuringElection } from '#cluster/store/retry-during-election.js';
-import type { Row } from '#cluster/store/store-port.js';
 import { isSignedBy } from '#cluster/pki/partner-signature.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import type { SealedContext, SharingContext } from './context.js';
 import { sharingErrors } from './errors.js';
 import { FIXES } from './model/fixes.js';
@@ -87,11 +87,15 @@ function isIntact(agreement: Omit<Agreement, 'state'>, ca: string): boolean {
 }
 
 /** @param ca The cluster CA's certificate, as PEM. */
-export function agreementOf(row: Row, ca: string, nowWallMs: number): Agreement {
+export function agreementOf(
+  row: TableRow<'sharing_agreements'> & TableRow<'sharing_partners'>,
+  ca: string,
+  nowWallMs: number,
+): Agreement {
   const { partner_signature: theirs, hospital_signature: ours } = row;
-  const text = String(row['document']);
+  const text = row.document;
   const agreement = {
-    agreementId: String(row['agreement_id']),
+    agreementId: row.agreement_id,
     partner: partnerOf(row),
     text,
     document: JSON.parse(text) as AgreementDocument,
@@ -103,7 +107,7 @@ export function agreementOf(row: Row, ca: string, nowWallMs: number): Agreement 
   const { terms, hospital } = agreement.document;
   const { from, to } = periodOf([terms.firstDay, terms.lastDay], hospital.timeZone);
   const states: readonly (readonly [AgreementState, boolean])[] = [
-    ['revoked', row['revoked_wall_ms'] !== null || agreement.partner.isRemoved],
+    ['revoked', row.revoked_wall_ms !== null || agreement.partner.isRemoved],
     ['expired', nowWallMs > to],
     ['invalid', intact.get(key) !== true],
     ['unsigned', theirs === null || ours === null],
@@ -116,7 +120,7 @@ export function agreementOf(row: Row, ca: string, nowWallMs: number): Agreement 
 async function readAgreements(
   context: SealedContext,
   level: 'weak' | 'latest',
-  isWanted: (row: Row) => boolean,
+  isWanted: (row: TableRow<'sharing_agreements'>) => boolean,
 ): Promise<readonly Agreement[]> {
   const { seals, clock } = context;
   const readBoth = () =>
@@ -124,11 +128,9 @@ async function readAgreements(
   const [agreements, partners] = await (level === 'weak' ? retryDuringElection(clock, readBoth) : readBoth());
   const rows = agreements
     .filter(isWanted)
-    .toSorted((a, b) => Number(b['created_wall_ms']) - Number(a['created_wall_ms']))
+    .toSorted((a, b) => b.created_wall_ms - a.created_wall_ms)
     .flatMap((row) =>
-      partners
-        .filter((one) => one['partner_id'] === row['partner_id'])
-        .map((partner) => ({ ...row, ...partner })),
+      partners.filter((one) => one.partner_id === row.partner_id).map((partner) => ({ ...row, ...partner })),
     );
   if (rows.length === 0) return [];
   const { ca } = await context.credentials();
@@ -158,14 +160,14 @@ export async function findAgreement(
   context: SealedContext,
   agreementId: string,
 ): Promise<Agreement | undefined> {
-  return (await readAgreements(context, 'weak', (row) => row['agreement_id'] === agreementId))[0];
+  return (await readAgreements(context, 'weak', (row) => row.agreement_id === agreementId))[0];
 }
 
 export async function findAgreementsOf(
   context: SealedContext,
   partnerId: string,
 ): Promise<readonly Agreement[]> {
-  return readAgreements(context, 'weak', (row) => row['partner_id'] === partnerId);
+  return readAgreements(context, 'weak', (row) => row.partner_id === partnerId);
 }
 
 /** @throws PANEL_NOT_FOUND */

@@ -3,14 +3,20 @@ import { nowOf } from '#cluster/base/clock.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import { retryDuringElection } from '#cluster/store/retry-during-election.js';
-import type { Row } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import { getOpenAgreement } from './agreements.js';
 import type { SealedContext } from './context.js';
 import { FIXES } from './model/fixes.js';
 import type { ConsentMethod } from './model/terms.js';
 import { getPatient, labelOf, refsOf } from './patients.js';
 import type { ConsentInput, ConsentView } from './schemas.js';
+
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'sharing_consents.method': ConsentMethod;
+  }
+}
 
 export interface Consent extends Omit<ConsentView, keyof ConsentDetails | 'recordedByName'> {
   readonly agreementId: string;
@@ -26,17 +32,17 @@ const FORMS = `SELECT id AS formId, changed_wall_ms AS wallMs FROM consents WHER
   AND kind = 'dataSharing' AND state = 'complete' ORDER BY changed_wall_ms DESC`;
 const LISTED_MAX = 200;
 
-function consentOf(row: Row): Consent {
+function consentOf(row: TableRow<'sharing_consents'>): Consent {
   return {
-    consentId: String(row['consent_id']),
-    agreementId: String(row['agreement_id']),
-    patientRef: String(row['patient_ref']),
-    method: row['method'] as ConsentMethod,
-    formId: row['form_id'] as string | null,
-    recordedBy: String(row['recorded_by']),
-    givenWallMs: Number(row['given_wall_ms']),
-    withdrawnWallMs: row['withdrawn_wall_ms'] as number | null,
-    sealed: String(row['sealed']),
+    consentId: row.consent_id,
+    agreementId: row.agreement_id,
+    patientRef: row.patient_ref,
+    method: row.method,
+    formId: row.form_id,
+    recordedBy: row.recorded_by,
+    givenWallMs: row.given_wall_ms,
+    withdrawnWallMs: row.withdrawn_wall_ms,
+    sealed: row.sealed,
   };
 }
 
@@ -54,8 +60,8 @@ async function followForm(context: SealedContext, consent: Consent): Promise<Con
     'SELECT state, changed_wall_ms FROM consents WHERE id = ?',
     formId,
   ]);
-  if (form?.['state'] === 'complete') return consent;
-  return { ...consent, withdrawnWallMs: Number(form?.['changed_wall_ms'] ?? givenWallMs) };
+  if (form?.state === 'complete') return consent;
+  return { ...consent, withdrawnWallMs: form?.changed_wall_ms ?? givenWallMs };
 }
 
 /** @throws PANEL_NOT_FOUND */
@@ -92,7 +98,7 @@ export async function findValidConsent(
 }
 
 function findSignedForms({ store }: SealedContext, card: PatientCard) {
-  return store.read<{ formId: string; wallMs: number }>([FORMS, refsOf(card)]);
+  return store.read([FORMS, refsOf(card)]);
 }
 
 export async function searchConsents(context: SealedContext, agreementId: string, card?: PatientCard) {

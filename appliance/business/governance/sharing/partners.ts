@@ -4,7 +4,8 @@ import { nowOf } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { fingerprintOf } from '#cluster/pki/credentials.js';
-import type { ReadLevel, Row } from '#cluster/store/store-port.js';
+import type { ReadLevel } from '#cluster/store/store-port.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import { PARTNER_ACTOR_PREFIX } from '../../base/model/audit-actors.js';
 import type { SealedContext, SharingContext } from './context.js';
 import { FIXES } from './model/fixes.js';
@@ -33,15 +34,15 @@ export function actorOf({ partnerId }: Pick<Partner, 'partnerId'>): string {
   return `${PARTNER_ACTOR_PREFIX}${partnerId}`;
 }
 
-export function partnerOf(row: Row): Partner {
+export function partnerOf(row: TableRow<'sharing_partners'>): Partner {
   return {
-    partnerId: String(row['partner_id']),
-    name: String(row['name']),
-    certificate: String(row['certificate']),
-    signingKey: String(row['signing_key']),
-    openPgpKey: String(row['openpgp_key']),
-    openPgpFingerprint: String(row['openpgp_fingerprint']),
-    isRemoved: row['removed_wall_ms'] !== null,
+    partnerId: row.partner_id,
+    name: row.name,
+    certificate: row.certificate,
+    signingKey: row.signing_key,
+    openPgpKey: row.openpgp_key,
+    openPgpFingerprint: row.openpgp_fingerprint,
+    isRemoved: row.removed_wall_ms !== null,
   };
 }
 
@@ -114,7 +115,7 @@ export async function readPartners(
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-function partnerRowOf({ clock }: SealedContext, partner: Partner): Row {
+function partnerRowOf({ clock }: SealedContext, partner: Partner): TableRow<'sharing_partners'> {
   const nowWallMs = nowOf(clock);
   return {
     partner_id: partner.partnerId,

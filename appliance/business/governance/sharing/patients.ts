@@ -2,7 +2,6 @@
 import { maskIdentifier, maskName } from '#cluster/base/masks.js';
 import { badField } from '#cluster/base/request-errors.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
-import type { Row } from '#cluster/store/store-port.js';
 import type { ServiceContext } from '../../base/context.js';
 import { admit } from '../../patients/access/index.js';
 import { IDENTIFIER_FIX } from './model/fixes.js';
@@ -49,7 +48,7 @@ export async function findContactIds(
   { store }: ServiceContext,
   card: PatientCard,
 ): Promise<readonly string[]> {
-  const idOf = (row: Row): string => String(row['id']);
+  const idOf = ({ id }: { readonly id: string | null }): string => String(id);
   const refs = refsOf(card);
   const lookups = [card.ref, ...card.mergedRefs];
   const calls = await store.history([CALLS, refs], { series: 'calls', lookups, idOf });

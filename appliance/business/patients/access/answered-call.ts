@@ -33,7 +33,7 @@ export async function findAnsweredCall(
   const isWanted = (call: DialledCall): boolean => isSameNumber(directory(), number, call.number);
   if (current !== undefined && isWanted(current)) return current.callId;
   const agentId = findAgent(directory(), actor.name)?.id ?? '';
-  const stored = await store.readLatest<DialledCall>([RECENT_CALLS, nowOf(clock) - RECENT_MS, agentId]);
+  const stored = await store.readLatest([RECENT_CALLS, nowOf(clock) - RECENT_MS, agentId]);
   return stored.find((call) =>
     isWanted({ ...call, number: showNumber(dataKey, 'calls.dialled', call.number) }),
   )?.callId;

@@ -195,7 +195,7 @@ export class CallPatients {
     // Without the stored choice the agent is asked to choose again.
     const [row] = await this.#context.store
       .within(READ_TIMEOUT_MS)
-      .readReplica<{ patient_ref: string; wall_ms: number }>([sql, callId])
+      .readReplica([sql, callId])
       .catch(() => []);
     const own = this.#choices.get(callId);
     const isStoredLater = row !== undefined && row.wall_ms > (own?.wallMs ?? 0);

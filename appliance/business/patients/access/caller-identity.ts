@@ -4,7 +4,7 @@ import type { ParamsOf } from '#cluster/base/contract.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { DeskContract, Registration } from '#cluster/contracts/desk.js';
 import { LISTED } from '#cluster/store/store.js';
-import { isProven, prove, type ProvenRow } from '#cluster/store/proofs.js';
+import { isProven, prove } from '#cluster/store/proofs.js';
 import type { ServiceContext } from '../../base/context.js';
 import { admit } from './admit.js';
 import type { AgentCall } from './agent-call.js';
@@ -13,6 +13,12 @@ import { accessErrors } from './errors.js';
 import { findMethod, type IdentityMethod } from './model/identity-proof.js';
 import type { ConfirmedPatient } from './model/purposes.js';
 import { SearchLimit } from './search-limit.js';
+
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'desk_identity_checks.method': IdentityMethod;
+  }
+}
 
 const FAILURES_MAX = 5;
 
@@ -46,7 +52,7 @@ export class CallerIdentity {
     const { selected: card, isSoleCandidate } = await this.#patients.find(call);
     if (card === undefined) return undefined;
     const { store, dataKey } = this.#context;
-    const [last] = await store.readLatest<ProvenRow<'desk_identity_checks'> & { method: IdentityMethod }>([
+    const [last] = await store.readLatest([
       LAST_PASSED,
       call.callId,
       call.account.accountId,
@@ -57,7 +63,13 @@ export class CallerIdentity {
     if (card.isVerified) return { call, card, method: 'smsCode', isRelative, showsDetails: !isRelative };
     if (row === undefined) return undefined;
     // Many people know a date of birth, so the caller must also be using a number that only this patient has.
-    return { call, card, method: row.method, isRelative, showsDetails: !isRelative && isSoleCandidate };
+    return {
+      call,
+      card,
+      method: row.method as IdentityMethod,
+      isRelative,
+      showsDetails: !isRelative && isSoleCandidate,
+    };
   }
 
   /** @throws DESK_NOT_CONFIRMED, also if the card has changed to another patient since the page was drawn. */

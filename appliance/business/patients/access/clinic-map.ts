@@ -9,7 +9,7 @@ import type { ClinicMap, ClinicMapView, EditedClinicMap } from './schemas.js';
 
 const KIND = 'clinic-map';
 /** About two days of a large hospital, which name every clinic that is in use. */
-const RECENT_CLINICS = `SELECT IFNULL(fields ->> 'department', fields ->> 'departments') AS clinic
+const RECENT_CLINICS = `SELECT IFNULL(fields ->> 'department', fields ->> 'departments') AS clinic /* string */
   FROM his_items INDEXED BY his_items_changed
   WHERE +kind IN ('appointment', 'encounter') AND clinic IS NOT NULL ORDER BY changed_wall_ms DESC LIMIT 3000`;
 
@@ -27,10 +27,7 @@ export async function readClinicMap({
 
 export async function viewClinicMap(context: DataContext): Promise<ClinicMapView> {
   const { store, dataKey } = context;
-  const [map, rows] = await Promise.all([
-    readClinicMap(context),
-    store.readReplica<{ clinic: string }>([RECENT_CLINICS]),
-  ]);
+  const [map, rows] = await Promise.all([readClinicMap(context), store.readReplica([RECENT_CLINICS])]);
   const unmapped = new Map<string, HisDepartment>();
   const mapped = new Set(map.clinics.map(({ code }) => code));
   for (const { clinic } of rows) {

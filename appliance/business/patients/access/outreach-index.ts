@@ -41,7 +41,7 @@ const WITH_CHANGED_APPOINTMENTS = `SELECT DISTINCT p.ref FROM his_items i INDEXE
 /** The patients with the given refs or phone keys. A death may have been recorded before a merge, on either record. */
 const VITAL_STATES = `SELECT asked.key, p.fields ->> 'name' AS name,
     (SELECT json_group_array(m.fields ->> 'isDeceased') FROM his_patients m WHERE m.ref = p.ref OR (m.merged_into = p.ref
-      AND MAX(m.merged_wall_ms, m.fields ->> 'vitalWallMs') >= IFNULL(p.fields ->> 'vitalWallMs', 0))) AS is_deceased
+      AND MAX(m.merged_wall_ms, m.fields ->> 'vitalWallMs') >= IFNULL(p.fields ->> 'vitalWallMs', 0))) AS is_deceased /* string */
   FROM (SELECT value AS key, value AS ref FROM json_each(?)
     UNION SELECT key, ref FROM his_lookup WHERE key IN (SELECT value FROM json_each(?))) asked
   CROSS JOIN his_patients own ON own.ref = asked.ref
@@ -109,13 +109,11 @@ export class OutreachIndex {
     return addressees.map(({ ref, name }, index) => {
       const holders = rows.filter(({ key }) => key === phoneKeys[index]);
       const named = holders.filter(
-        (row) => name !== undefined && foldKeyword(String(open(row['name']))) === foldKeyword(name),
+        (row) => name !== undefined && foldKeyword(String(open(row.name))) === foldKeyword(name),
       );
       const meant = [rows.filter(({ key }) => key === ref), named, holders].find(({ length }) => length > 0);
       return (
-        meant?.every((row) =>
-          (JSON.parse(String(row['is_deceased'])) as unknown[]).map(open).includes(true),
-        ) ?? false
+        meant?.every((row) => (JSON.parse(row.is_deceased) as unknown[]).map(open).includes(true)) ?? false
       );
     });
   }
@@ -151,12 +149,12 @@ export class OutreachIndex {
       known.wallMs,
       known.wallMs,
     ]);
-    return rows.map((row) => String(row['patient_ref']));
+    return rows.map((row) => row.patient_ref);
   }
 
   /** Returns the refs of the patients whose appointments have changed since a time, and those of their merged records. */
   async listWithChangedAppointments(sinceWallMs: number): Promise<readonly string[]> {
-    const rows = await this.#context.store.read<{ ref: string }>([WITH_CHANGED_APPOINTMENTS, sinceWallMs]);
+    const rows = await this.#context.store.read([WITH_CHANGED_APPOINTMENTS, sinceWallMs]);
     return rows.map(({ ref }) => ref);
   }
 

@@ -57,17 +57,15 @@ export class ConsentDocuments {
   /** Updates the alarm and starts the work that is due. Returns when either is due next. */
   async findWork(): Promise<number> {
     const { store, isServing } = this.#context;
-    const sql = `SELECT MIN(created_wall_ms) AS oldest, MIN(due_wall_ms) AS due, MAX(problem) AS problem,
+    const sql = `SELECT MIN(created_wall_ms) AS oldest /* number | null */, MIN(due_wall_ms) AS due /* number | null */, MAX(problem) AS problem /* string | null */,
       EXISTS (SELECT 1 ${OPEN} AND signed_wall_ms IS NOT NULL) AS is_unwritten ${PENDING}`;
     const [row] = isServing() ? await store.readReplica([sql]) : [];
     const nowWallMs = this.#nowWallMs;
-    const lateWallMs = Number(row?.['oldest'] ?? IDLE) + ALARM_AFTER_MS;
+    const lateWallMs = (row?.oldest ?? IDLE) + ALARM_AFTER_MS;
     const isLate = lateWallMs <= nowWallMs;
-    this.alarms = isLate
-      ? [{ code: 'consentsPending', detail: (row?.['problem'] as string | null) ?? '' }]
-      : [];
-    const isUnwritten = row?.['is_unwritten'] === 1 && this.#parts.his.takesConsents;
-    const dueWallMs = isUnwritten ? AGAIN : Number(row?.['due'] ?? IDLE);
+    this.alarms = isLate ? [{ code: 'consentsPending', detail: row?.problem ?? '' }] : [];
+    const isUnwritten = row?.is_unwritten === 1 && this.#parts.his.takesConsents;
+    const dueWallMs = isUnwritten ? AGAIN : (row?.due ?? IDLE);
     if (dueWallMs <= nowWallMs) this.wake();
     return Math.min(dueWallMs, isLate ? IDLE : lateWallMs);
   }
@@ -108,7 +106,7 @@ export class ConsentDocuments {
   async #signDue(): Promise<void> {
     const sql = `SELECT consent_id, kind, claim, attempts ${PENDING} AND due_wall_ms <= ? ORDER BY due_wall_ms, kind LIMIT ?`;
     for (const row of await this.#context.store.read([sql, this.#nowWallMs, BATCH]))
-      if (this.#mayWork) await this.#attempt(keyOf(row), String(row['claim']), Number(row['attempts']));
+      if (this.#mayWork) await this.#attempt(keyOf(row), row.claim, row.attempts);
   }
 
   async #attempt({ id, kind }: DocumentKey, readClaim: string, attempts: number): Promise<void> {

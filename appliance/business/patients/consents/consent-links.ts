@@ -6,11 +6,17 @@ import { randomBytes, randomInt, randomUUID } from 'node:crypto';
 import { HOUR_MS } from '#cluster/base/durations.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { Consent } from '#cluster/contracts/consents.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
-import { isProven, prove, type ProvenRow } from '#cluster/store/proofs.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import { isProven, prove } from '#cluster/store/proofs.js';
 import type { ConsentSettings } from '#cluster/schema/consents.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { CODE_VALID_MS, type CodesPort, type SmsPort } from '../../base/sms-port.js';
+
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'consent_links.purpose': Link['purpose'];
+  }
+}
 
 export interface Link {
   readonly token: string;
@@ -90,20 +96,16 @@ export class ConsentLinks {
   async find(token: string, session: string): Promise<Link | undefined> {
     const nowWallMs = this.#nowWallMs;
     const sql = 'SELECT * FROM consent_links WHERE token_hash = ? AND expires_wall_ms > ?';
-    const [row] = await this.#context.store.read<Row & ProvenRow<'consent_links'>>([
-      sql,
-      hashOf(token),
-      nowWallMs,
-    ]);
+    const [row] = await this.#context.store.read([sql, hashOf(token), nowWallMs]);
     if (row === undefined || !isProven(this.#context.dataKey, 'consent_links', row)) return undefined;
-    const verifiedWallMs = Number(row['verified_wall_ms']);
-    const isVerified = row['session_hash'] === hashOf(session) && nowWallMs - verifiedWallMs < SESSION_MS;
+    const verifiedWallMs = Number(row.verified_wall_ms);
+    const isVerified = row.session_hash === hashOf(session) && nowWallMs - verifiedWallMs < SESSION_MS;
     return {
       token,
-      consentId: String(row.consent_id),
-      purpose: row.purpose as Link['purpose'],
-      isLocked: Number(row['failures']) >= FAILURES_MAX,
-      hasCode: Number(row['code_expires_wall_ms']) > nowWallMs,
+      consentId: row.consent_id,
+      purpose: row.purpose,
+      isLocked: row.failures >= FAILURES_MAX,
+      hasCode: Number(row.code_expires_wall_ms) > nowWallMs,
       verifiedWallMs: isVerified ? verifiedWallMs : undefined,
     };
   }

@@ -5,8 +5,9 @@
 import { randomUUID } from 'node:crypto';
 import type { Consent, ConsentEvent, ConsentSummary } from '#cluster/contracts/consents.js';
 import { auditStatement } from '#cluster/store/identity/plan-panel-statements.js';
-import type { Row, SqlValue, Statement } from '#cluster/store/store-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import { STATES_BEFORE, type ConsentState } from '#cluster/schema/consent-types.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { consentErrors } from './errors.js';
 import { findArchived, openConsent, SELECT_ONE } from './read-consents.js';
@@ -50,9 +51,9 @@ export function planComplete(id: string, nowWallMs: number): Statement {
 }
 
 /** Puts an archived row into the store, unless that has the same version or a later one. */
-function planRecall(row: Row): readonly Statement[] {
-  const [columns, values] = [Object.keys(row), Object.values(row) as readonly SqlValue[]];
-  const version = [row['id'], row['stage'], row['changed_wall_ms']] as readonly SqlValue[];
+function planRecall(row: TableRow<'consents'>): readonly Statement[] {
+  const [columns, values] = [Object.keys(row), Object.values(row)];
+  const version = [row.id, row.stage, row.changed_wall_ms];
   return [
     ['DELETE FROM consents WHERE id = ? AND (stage, changed_wall_ms) < (?, ?)', ...version],
     [
@@ -130,11 +131,11 @@ export class ConsentStore {
       if (events.some((one) => JSON.stringify(one) === JSON.stringify(event))) return consent;
       if (!STATES_BEFORE[change.kind].includes(state) || attempt === ATTEMPTS)
         throw consentErrors.CONSENT_WRONG_STATE({ state });
-      const stored = STATE_AFTER[change.kind] ?? (row?.['state'] as ConsentState);
+      const stored = STATE_AFTER[change.kind] ?? (row?.state as ConsentState);
       const next = { ...consent, ...fields, state: stored, events: [...events, event] };
       await store.write([
         ...(archived === undefined ? [] : planRecall(archived)),
-        ...this.#planChange(next, change, String(row?.['change_id'])),
+        ...this.#planChange(next, change, String(row?.change_id)),
       ]);
     }
   }

@@ -57,7 +57,7 @@ export async function buildEvidence(
     documents: reports,
     recording: await store.history(
       [RECORDING_PARTS, callId],
-      ofCall(callId ?? '', (row) => String(row['partId'])),
+      ofCall(callId ?? '', (row) => row.partId),
     ),
     audit: await audit.search({ subject: id, limit: AUDIT_ENTRIES_MAX }),
   };

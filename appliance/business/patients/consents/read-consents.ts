@@ -4,11 +4,20 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import type { Consent, ConsentSummary } from '#cluster/contracts/consents.js';
 import { addArchived } from '#cluster/store/archive/history.js';
 import { WORKING_DAYS } from '#cluster/store/archive/series.js';
-import type { Row, SqlValue, Statement } from '#cluster/store/store-port.js';
+import type { SqlValue } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { ConsentState } from '#cluster/schema/consent-types.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import type { DataContext } from '../../base/context.js';
 import { consentErrors } from './errors.js';
+
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'consents.state': ConsentState;
+  }
+}
+
+type ConsentRow = TableRow<'consents'>;
 
 interface ConsentFilter {
   /** Selects the forms that this account has sent or is to countersign. */
@@ -23,8 +32,8 @@ const LIST_MAX = 100;
 const SUMMARY_COLUMNS = 'id, created_wall_ms, state, expires_wall_ms, summary';
 export const SELECT_ONE = 'SELECT * FROM consents WHERE id = ?';
 
-function isLater(row: Row, other: Row): boolean {
-  const differenceIn = (column: string): number => Number(row[column]) - Number(other[column]);
+function isLater(row: ConsentRow, other: ConsentRow): boolean {
+  const differenceIn = (column: 'stage' | 'changed_wall_ms'): number => row[column] - other[column];
   return (differenceIn('stage') || differenceIn('changed_wall_ms')) > 0;
 }
 
@@ -49,13 +58,14 @@ export async function listConsents(
     ['created_wall_ms < ?', beforeWallMs ?? Number.MAX_SAFE_INTEGER],
   ];
   const conditions = candidates.filter(([, value]) => value !== undefined);
-  const select = (excludedIds: readonly unknown[]): Statement => [
-    `SELECT ${SUMMARY_COLUMNS} FROM consents WHERE ${conditions.map(([sql]) => sql).join(' AND ')}
+  const select = (excludedIds: readonly unknown[]) =>
+    [
+      `SELECT ${SUMMARY_COLUMNS} FROM consents WHERE ${conditions.map(([sql]) => sql).join(' AND ')}
         AND id NOT IN ${LISTED} ORDER BY created_wall_ms DESC LIMIT ?`,
-    ...conditions.map(([, value]) => value ?? null),
-    JSON.stringify(excludedIds),
-    LIST_MAX,
-  ];
+      ...conditions.map(([, value]) => value ?? null),
+      JSON.stringify(excludedIds),
+      LIST_MAX,
+    ] as const;
   const stored = await store.readLatest(select([]));
   // Until its day has been written again, the archive has the earlier version of a form that was withdrawn later.
   const withdrawn = await store.readLatest([
@@ -67,11 +77,11 @@ export async function listConsents(
     series: 'consents',
     toWallMs: beforeWallMs,
     lookups: patientRefs ?? (lookup === undefined ? undefined : [lookup]),
-    idOf: ({ id }) => String(id),
-    newest: { limit: LIST_MAX, timeOf: (row) => Number(row['created_wall_ms']) },
+    idOf: ({ id }) => id,
+    newest: { limit: LIST_MAX, timeOf: (row) => row.created_wall_ms },
   });
   return rows.map((row) => ({
-    ...(JSON.parse(dataKey.decrypt('consents.summary', String(row['summary']))) as ConsentSummary),
+    ...(JSON.parse(dataKey.decrypt('consents.summary', row.summary)) as ConsentSummary),
     ...currentOf(context, row),
   }));
 }
@@ -80,22 +90,25 @@ export async function listConsents(
 export async function findArchived(
   context: DataContext,
   id: string,
-  stored: Row | undefined,
-): Promise<Row | undefined> {
-  if (Number(stored?.['created_wall_ms']) > nowOf(context.clock) - WORKING_DAYS * DAY_MS) return undefined;
+  stored: ConsentRow | undefined,
+): Promise<ConsentRow | undefined> {
+  if (Number(stored?.created_wall_ms) > nowOf(context.clock) - WORKING_DAYS * DAY_MS) return undefined;
   const query = { series: 'consents', lookups: [id], idOf: () => id } as const;
-  const [archived] = await addArchived<Row>(context.store.port, [], [SELECT_ONE, id], query);
+  const [archived] = await addArchived(context.store.port, [], [SELECT_ONE, id], query);
   return archived !== undefined && (stored === undefined || isLater(archived, stored)) ? archived : undefined;
 }
 
-export function openConsent(context: DataContext, row: Row | undefined): Consent {
+export function openConsent(context: DataContext, row: ConsentRow | undefined): Consent {
   if (row === undefined) throw consentErrors.CONSENT_NOT_FOUND();
-  const sealed = context.dataKey.decrypt('consents.sealed', String(row['sealed']));
+  const sealed = context.dataKey.decrypt('consents.sealed', row.sealed);
   return { ...(JSON.parse(sealed) as Consent), ...currentOf(context, row) };
 }
 
-function currentOf(context: DataContext, row: Row): Pick<Consent, 'state' | 'expiresWallMs'> {
-  const [state, expiresWallMs] = [row['state'] as ConsentState, Number(row['expires_wall_ms'])];
+function currentOf(
+  context: DataContext,
+  row: Pick<ConsentRow, 'state' | 'expires_wall_ms'>,
+): Pick<Consent, 'state' | 'expiresWallMs'> {
+  const { state, expires_wall_ms: expiresWallMs } = row;
   return {
     state: state === 'sent' && expiresWallMs <= nowOf(context.clock) ? 'expired' : state,
     expiresWallMs,

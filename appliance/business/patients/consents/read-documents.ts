@@ -2,41 +2,47 @@
 import { inflateSync } from 'node:zlib';
 import type { SignedPdf } from '#cluster/contracts/consents.js';
 import { addArchived } from '#cluster/store/archive/history.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { DocumentKind } from '#cluster/schema/consent-types.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import type { DataContext } from '../../base/context.js';
 import { consentErrors } from './errors.js';
 import type { ConsentDocument } from './schemas.js';
+
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'consent_documents.kind': DocumentKind;
+  }
+}
 
 export interface DocumentKey {
   readonly id: string;
   readonly kind: DocumentKind;
 }
 
-type DocumentRow = Omit<ConsentDocument, 'emr'> & { readonly writeId: string | null };
-
 export const FIELD = 'consent_documents.sealed';
 export const THIS_ONE = 'consent_id = ? AND kind = ?';
 
-export const keyOf = (row: Row): DocumentKey => ({
-  id: String(row['consent_id']),
-  kind: row['kind'] as DocumentKind,
+export const keyOf = (row: Pick<TableRow<'consent_documents'>, 'consent_id' | 'kind'>): DocumentKey => ({
+  id: row.consent_id,
+  kind: row.kind,
 });
 
 export async function listDocuments(context: DataContext, id: string): Promise<readonly ConsentDocument[]> {
   const { store } = context;
-  const statement: Statement = [
+  const statement = [
     `SELECT kind, signed_wall_ms AS signedWallMs, sha256, problem, write_id AS writeId
         FROM consent_documents WHERE consent_id = ?`,
     id,
-  ];
-  const rows = await addArchived(store.port, await store.readLatest<DocumentRow>(statement), statement, {
+  ] as const;
+  const rows = await addArchived(store.port, await store.readLatest(statement), statement, {
     series: 'documents',
     lookups: [id],
     idOf: ({ kind }) => kind,
   });
-  const writes = await store.readLatest<Record<'id' | 'state', string>>([
+  const writes = await store.readLatest([
     `SELECT id, state FROM his_outbox WHERE id IN ${LISTED}`,
     JSON.stringify(rows.map(({ writeId }) => writeId)),
   ]);
@@ -55,8 +61,8 @@ export async function readSignedPdf(context: DataContext, { id, kind }: Document
     [`SELECT sealed FROM consent_documents WHERE ${THIS_ONE}`, id, kind],
     id,
   );
-  if (typeof row?.['sealed'] !== 'string') throw consentErrors.CONSENT_NOT_FOUND();
-  const compressed = Buffer.from(dataKey.decrypt(FIELD, row['sealed']), 'base64');
+  if (typeof row?.sealed !== 'string') throw consentErrors.CONSENT_NOT_FOUND();
+  const compressed = Buffer.from(dataKey.decrypt(FIELD, row.sealed), 'base64');
   return JSON.parse(inflateSync(compressed).toString()) as SignedPdf;
 }
 
@@ -67,7 +73,11 @@ export async function findByHash(context: DataContext, sha256: string): Promise<
 }
 
 /** @param lookup The form's ID or the document's hash, by which the archive finds its file. */
-async function findRow(context: DataContext, statement: Statement, lookup: string): Promise<Row | undefined> {
+async function findRow<Sql extends string>(
+  context: DataContext,
+  statement: Statement<Sql>,
+  lookup: string,
+): Promise<ResultRow<Sql> | undefined> {
   const { store } = context;
   const query = { series: 'documents', lookups: [lookup], idOf: () => '' } as const;
   const [row] = await addArchived(store.port, await store.readLatest(statement), statement, query);

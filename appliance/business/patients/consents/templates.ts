@@ -2,6 +2,7 @@
 import { nowOf } from '#cluster/base/clock.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { ConsentText } from '#cluster/schema/consents.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import type { DataContext } from '../../base/context.js';
 import { consentErrors } from './errors.js';
 import type { ConsentTemplate, TemplateChange } from './schemas.js';
@@ -11,14 +12,7 @@ const CURRENT = `SELECT * FROM consent_templates t
 const ADD = `INSERT OR IGNORE INTO consent_templates SELECT ?1, ?2 + 1, ?3, ?4, ?5, ?6
   WHERE ?2 = (SELECT COALESCE(MAX(version), 0) FROM consent_templates WHERE id = ?1)`;
 
-interface TemplateRow {
-  readonly id: string;
-  readonly version: number;
-  readonly is_enabled: number;
-  readonly json: string;
-  readonly changed_by: string;
-  readonly changed_wall_ms: number;
-}
+type TemplateRow = TableRow<'consent_templates'>;
 
 function templateOf(row: TemplateRow): ConsentTemplate {
   return {
@@ -31,8 +25,11 @@ function templateOf(row: TemplateRow): ConsentTemplate {
   };
 }
 
-async function read({ store }: DataContext, statement: Statement): Promise<readonly ConsentTemplate[]> {
-  const rows = await store.readLatest<TemplateRow>(statement);
+async function read(
+  { store }: DataContext,
+  statement: Statement<`SELECT * FROM consent_templates ${string}`>,
+): Promise<readonly ConsentTemplate[]> {
+  const rows = await store.readLatest(statement);
   return rows.map(templateOf);
 }
 

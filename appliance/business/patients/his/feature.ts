@@ -291,12 +291,12 @@ export class HisFeature implements Feature {
     const [row] = await store.readReplica([
       'SELECT MAX(rowid) AS count, EXISTS (SELECT 1 FROM his_conflicts) AS has_conflicts FROM his_patients',
     ]);
-    this.#patientCount = Number(row?.['count']);
+    this.#patientCount = Number(row?.count);
     if (!isServing()) return IDLE;
-    if (row?.['has_conflicts'] === 1) void this.#join.run();
+    if (row?.has_conflicts === 1) void this.#join.run();
     this.#doubtCount = await this.#reviews.table.countDoubts();
     if (this.#backlog.dueWallMs <= clock.wallMs()) this.#outbox.wake();
-    return row?.['has_conflicts'] === 1 ? AGAIN : this.#backlog.dueWallMs;
+    return row?.has_conflicts === 1 ? AGAIN : this.#backlog.dueWallMs;
   }
 
   async stop(): Promise<void> {

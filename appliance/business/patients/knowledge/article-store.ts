@@ -4,7 +4,8 @@ import { randomInt } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import { dayOf } from '#cluster/base/calendar.js';
 import { nowOf, type Clock } from '#cluster/base/clock.js';
-import type { Row, SqlValue, Statement } from '#cluster/store/store-port.js';
+import type { ResultRow, ResultRows } from '#cluster/store/result-rows.js';
+import type { SqlValue, Statement } from '#cluster/store/store-port.js';
 import type { Store } from '#cluster/store/store.js';
 import { textOfHtml } from '#cluster/rules/knowledge/model/article-text.js';
 import {
@@ -13,6 +14,7 @@ import {
   matchSubject,
   termsOf,
 } from '#cluster/rules/knowledge/model/search-terms.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import type { Actor } from '../../base/model/actor.js';
 import { articleErrors } from './errors.js';
 import {
@@ -33,6 +35,12 @@ import type {
   VersionView,
 } from './schemas.js';
 
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'article_versions.state': ArticleState;
+  }
+}
+
 export interface ArticleStoreOptions {
   readonly store: Store;
   readonly clock: Clock;
@@ -50,26 +58,9 @@ export interface NewVersion extends ArticleContent {
   readonly latestVersionId?: number | undefined;
 }
 
-interface VersionRow {
-  readonly version_id: number;
-  readonly article_id: string;
-  readonly number: number;
-  readonly state: ArticleState;
-  readonly saved_wall_ms: number;
-  readonly author: string;
-  readonly reviewer: string | null;
-  readonly expires_on: string | null;
-  readonly is_medication: number;
-  readonly is_public: number;
-  readonly category: string;
-  readonly title: string;
-  readonly comment: string;
-}
+type VersionRow = ResultRow<`SELECT ${typeof SMALL_COLUMNS} FROM article_versions`>;
 
-interface ArticleRow extends VersionRow {
-  readonly keywords: string;
-  readonly html: string;
-}
+type ArticleRow = VersionRow & Pick<TableRow<'article_versions'>, 'keywords' | 'html'>;
 
 /** For this long after a write through this node, reads go to the leader, so that the user sees the change. */
 const FRESH_MS = 2000;
@@ -111,15 +102,11 @@ export class ArticleStore {
 
   /** Only editors learn of unpublished articles. */
   async overview({ roles }: Actor): Promise<Overview> {
-    const sql = `SELECT category, SUM(${IS_VALID}) AS published, SUM(state = 'review') AS review,
-        SUM(state = 'draft') AS draft, TOTAL(state = 'published' AND expires_on <= ?) AS expiring
+    const sql = `SELECT category, SUM(${IS_VALID}) AS published /* number */, SUM(state = 'review') AS review /* number */,
+        SUM(state = 'draft') AS draft /* number */, TOTAL(state = 'published' AND expires_on <= ?) AS expiring
       FROM article_versions WHERE state IN ('published', 'review', 'draft') GROUP BY category`;
-    const rows = await this.#read<{ category: string } & Record<ArticleList, number>>([
-      sql,
-      this.dateIn(0),
-      this.dateIn(EXPIRING_MS),
-    ]);
-    const sum = (name: ArticleList): number =>
+    const rows = await this.#read([sql, this.dateIn(0), this.dateIn(EXPIRING_MS)]);
+    const sum = (name: 'review' | 'draft' | 'expiring'): number =>
       isEditor(roles) ? rows.reduce((total, row) => total + row[name], 0) : 0;
     return {
       categories: rows
@@ -150,7 +137,7 @@ export class ArticleStore {
   /** @throws ARTICLE_NOT_FOUND unless the article is published and has not expired. */
   async getPublished(articleId: string): Promise<ArticleView> {
     const sql = `SELECT ${SMALL_COLUMNS}, keywords, html FROM article_versions WHERE article_id = ? AND ${IS_VALID} ${NEWEST_FIRST}`;
-    const [row] = await this.#read<ArticleRow>([sql, articleId, this.dateIn(0)]);
+    const [row] = await this.#read([sql, articleId, this.dateIn(0)]);
     return this.#articleOf(row, []);
   }
 
@@ -163,13 +150,13 @@ export class ArticleStore {
     const wanted =
       versionId ?? (versions.find(({ state }) => state === 'published') ?? versions[0])?.versionId;
     const sql = `SELECT ${SMALL_COLUMNS}, keywords, html FROM article_versions WHERE article_id = ? AND version_id = ?`;
-    const [row] = await this.#read<ArticleRow>([sql, articleId, wanted ?? 0], true);
+    const [row] = await this.#read([sql, articleId, wanted ?? 0], true);
     return this.#articleOf(row, versions);
   }
 
   async listVersions(articleId: string): Promise<readonly VersionView[]> {
     const sql = `SELECT ${SMALL_COLUMNS} FROM article_versions WHERE article_id = ? ${NEWEST_FIRST} LIMIT 100`;
-    return (await this.#read<VersionRow>([sql, articleId], true)).map((row) => this.#versionOf(row));
+    return (await this.#read([sql, articleId], true)).map((row) => this.#versionOf(row));
   }
 
   /** Returns how many of the articles exist. */
@@ -297,18 +284,11 @@ export class ArticleStore {
       match === undefined || list === 'archived' ? ['article_versions v'] : [MATCHES, match];
     const rank = matched.length > 0 ? 'score' : '-changed_wall_ms';
     // The text is read only for the rows of the page.
-    const sql = `SELECT ${SMALL_COLUMNS}, html, total FROM (
+    const sql = `SELECT ${SMALL_COLUMNS}, html, total /* number */ FROM (
         SELECT version_id, ${rank} AS position, COUNT(*) OVER () AS total FROM ${source}
         WHERE ${condition} AND category = COALESCE(?, category) ORDER BY position, version_id LIMIT ? OFFSET ?)
-      JOIN article_versions USING (version_id) ORDER BY position, version_id`;
-    const rows = await this.#read<VersionRow & { html: string; total: number }>([
-      sql,
-      ...matched,
-      ...values,
-      category,
-      limit,
-      (page - 1) * limit,
-    ]);
+      JOIN article_versions USING (version_id) ORDER BY position, version_id` as const;
+    const rows = await this.#read([sql, ...matched, ...values, category, limit, (page - 1) * limit]);
     return {
       articles: rows.map((row) => ({
         ...this.#versionOf(row),
@@ -356,7 +336,7 @@ export class ArticleStore {
     this.#freshUntilMs = clock.monotonicMs() + FRESH_MS;
   }
 
-  #read<T = Row>(statement: Statement, prefersLeader = false): Promise<readonly T[]> {
+  #read<Sql extends string>(statement: Statement<Sql>, prefersLeader = false): Promise<ResultRows<Sql>> {
     const { store, clock } = this.#options;
     if (!prefersLeader && clock.monotonicMs() >= this.#freshUntilMs) return store.readReplica(statement);
     return store.readLatest(statement);

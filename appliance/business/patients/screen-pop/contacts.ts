@@ -4,8 +4,10 @@ import { isOperatingError } from '#cluster/base/errors.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import { addArchived, ofCall, type HistoryQuery } from '#cluster/store/archive/history.js';
 import { partyHashes, showNumber } from '#cluster/store/cdr/call-numbers.js';
+import type { ResultRow, ResultRows } from '#cluster/store/result-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import type { ServiceContext } from '../../base/context.js';
 import { formsOfNumber, isSameNumber } from '../../base/model/directory-lookups.js';
 import type { Actor } from '../../base/model/actor.js';
@@ -17,17 +19,9 @@ import type { ContactView, NoteView } from './schemas.js';
 type Contact = Omit<ContactView, 'notes'>;
 
 /** `party` is the encrypted number of a contact that was found only by the hash of that number. */
-type ContactRow = Contact & { readonly party: string | null };
+type ContactRow = ResultRow<typeof CONTACTS | typeof CONVERSATIONS>;
 
-interface NoteRow {
-  readonly note_id: string;
-  readonly call_id: string;
-  readonly patient_ref: string;
-  readonly author: string;
-  readonly wall_ms: number;
-  readonly text: string;
-  readonly outbox_id: string | null;
-}
+type NoteRow = TableRow<'call_notes'>;
 
 const CONTACTS_MAX = 5;
 const ARCHIVE_WAIT_MS = 1000;
@@ -45,7 +39,7 @@ const NOTES = `SELECT * FROM call_notes WHERE call_id IN ${LISTED} AND (patient_
 const CONTACTS = `WITH linked AS (SELECT call_id FROM call_patients WHERE patient_ref IN ${LISTED}
     UNION SELECT call_id FROM call_notes WHERE patient_ref IN ${LISTED})
   SELECT call_id AS callId, 'call' AS channel, opened_wall_ms AS wallMs, direction, department, agent, disposition,
-    iif(call_id IN linked, NULL, iif(direction = 'inbound', caller, dialled)) AS party FROM calls
+    iif(call_id IN linked, NULL, iif(direction = 'inbound', caller, dialled)) AS party /* string | null */ FROM calls
   WHERE revision > 0 AND call_id <> ? AND call_id IN (
     SELECT call_id FROM linked
     UNION SELECT call_id FROM calls c INDEXED BY calls_party WHERE party_hash IN ${LISTED} AND party_hash IS NOT NULL
@@ -54,8 +48,8 @@ const CONTACTS = `WITH linked AS (SELECT call_id FROM call_patients WHERE patien
 /** The same for conversations. Those of a number are found at any age. */
 const CONVERSATIONS = `WITH linked AS (SELECT id FROM conversations WHERE patient_ref IN ${LISTED}
     UNION SELECT call_id FROM call_patients WHERE patient_ref IN ${LISTED})
-  SELECT id AS callId, channel, created_wall_ms AS wallMs, 'inbound' AS direction, department, agent,
-    NULLIF(disposition, '') AS disposition, iif(id IN linked, NULL, phone) AS party FROM conversations
+  SELECT id AS callId, channel, created_wall_ms AS wallMs, 'inbound' AS direction /* string */, department, agent,
+    NULLIF(disposition, '') AS disposition /* string | null */, iif(id IN linked, NULL, phone) AS party /* string | null */ FROM conversations
   WHERE id <> ? AND id IN (
     SELECT id FROM linked
     UNION SELECT id FROM conversations c WHERE phone_hash IN ${LISTED} AND patient_ref IS NULL
@@ -116,12 +110,12 @@ function hashesOfNumber({ directory, dataKey }: ServiceContext, number: string):
 }
 
 /** The agent is on a call, so archived rows are left out if they are slow or cannot be read. */
-async function readForPop<T>(
+async function readForPop<Sql extends string>(
   { store, clock }: ServiceContext,
-  statement: Statement,
-  query: HistoryQuery<T>,
-): Promise<readonly T[]> {
-  const stored = await store.readReplica<T>(statement);
+  statement: Statement<Sql>,
+  query: HistoryQuery<ResultRow<Sql>>,
+): Promise<ResultRows<Sql>> {
+  const stored = await store.readReplica(statement);
   if (store.port.archive === undefined) return stored;
   const all = addArchived(store.port, stored, statement, { ...query, isLocalOnly: true }).catch(() => stored);
   return (await waitAtMost(clock, ARCHIVE_WAIT_MS, all)) ?? stored;
@@ -150,8 +144,8 @@ export async function findEarlierConversations(
 ): Promise<readonly ContactView[]> {
   const numbers = number === '' ? (card?.patient.phones ?? []) : [number];
   const hashes = JSON.stringify(numbers.flatMap((one) => partyHashes(context.dataKey, one)));
-  const statement: Statement = [CONVERSATIONS, refsOf(card), refsOf(card), callId, hashes, CANDIDATES_MAX];
-  const rows = await context.store.readReplica<ContactRow>(statement);
+  const statement = [CONVERSATIONS, refsOf(card), refsOf(card), callId, hashes, CANDIDATES_MAX] as const;
+  const rows = await context.store.readReplica(statement);
   return confirmContacts(context, rows, numbers).map((one) => ({ ...one, notes: [] }));
 }
 
@@ -173,7 +167,7 @@ export async function findContacts(
   const refs = refsOf(card);
   const ofNumber = [hashesOfNumber(context, number), nowOf(clock) - BY_NUMBER_MS];
   const [rows, conversations] = await Promise.all([
-    readForPop<ContactRow>(context, [CONTACTS, refs, refs, callId, ...ofNumber, CANDIDATES_MAX], {
+    readForPop(context, [CONTACTS, refs, refs, callId, ...ofNumber, CANDIDATES_MAX], {
       series: 'calls',
       lookups: JSON.parse(refs) as string[],
       idOf: (row) => row.callId,
@@ -183,15 +177,11 @@ export async function findContacts(
   ]);
   const calls = confirmContacts(context, rows, [number]);
   const callIds = [callId, ...calls.map((one) => one.callId)];
-  const notes = await readForPop<NoteRow>(
-    context,
-    [NOTES, JSON.stringify(callIds), refs, callId, account.accountId],
-    {
-      series: 'calls',
-      keys: callIds,
-      idOf: (row) => row.note_id,
-    },
-  );
+  const notes = await readForPop(context, [NOTES, JSON.stringify(callIds), refs, callId, account.accountId], {
+    series: 'calls',
+    keys: callIds,
+    idOf: (row) => row.note_id,
+  });
   const hasOwnNotes = notes.some((row) => row.call_id === callId && row.outbox_id !== null);
   const entries = hasOwnNotes ? (await business('outbox', { callId })).entries : [];
   const deliveryOf = (row: NoteRow): string | null => {
@@ -228,7 +218,7 @@ export async function listCallNotes(
   callId: string,
   inWorkspace: readonly NoteView[],
 ): Promise<{ readonly notes: readonly NoteView[]; readonly withheld: number }> {
-  const rows = await store.history<NoteRow>(
+  const rows = await store.history(
     ['SELECT * FROM call_notes WHERE call_id = ? ORDER BY wall_ms', callId],
     ofCall(callId, (row) => row.note_id),
   );

@@ -23,8 +23,7 @@ export async function listDrafts(context: ServiceContext, actor: Actor): Promise
   const { store, dataKey, clock } = context;
   const statement = [OPEN, actor.accountId, nowOf(clock) - LATE_NOTE_MS] as const;
   // This node's replica may lack the last keystrokes, but it answers while there is no leader.
-  const rows =
-    await store.readLatest<Record<'note_id' | 'call_id' | 'patient_ref' | 'text', string>>(statement);
+  const rows = await store.readLatest(statement);
   return Promise.all(
     rows.map(async (row) => {
       const patientRef = row.patient_ref;
@@ -54,7 +53,7 @@ export async function saveDraft(
   const patientRef = draft.text === '' ? '' : draft.patientRef;
   const sql = 'SELECT patient_ref FROM call_notes WHERE note_id = ?';
   const [known] = await store.readReplica([sql, noteId]);
-  const isNewSubject = known?.['patient_ref'] !== patientRef;
+  const isNewSubject = known?.patient_ref !== patientRef;
   // The patient is checked once, so that later keystrokes do not depend on the business process.
   if (isNewSubject && patientRef !== '') await patients.get(call, patientRef);
   const sealed = dataKey.encrypt('call_notes.text', draft.text);

@@ -4,23 +4,13 @@ import type { DataContext } from '../../base/context.js';
 import { summariseHits } from './model/keyword-quality.js';
 import type { KeywordQuality } from './schemas.js';
 
-interface HitRow {
-  readonly wall_ms: number;
-  readonly word: string;
-  readonly source: string;
-  readonly trigger_id: string;
-  readonly outcome: string;
-  readonly undone_wall_ms: number | null;
-  readonly answer_ms: number | null;
-}
-
 /** In a conversation, a hit leads to an emergency agent only if a user escalates it, and not a later one. */
 const HITS = `SELECT trigger_id, wall_ms, word, source, outcome, undone_wall_ms,
     (SELECT MIN(step.wall_ms) FROM call_steps step
       WHERE step.call_id = hit.call_id AND step.kind = 'answered' AND step.wall_ms >= hit.wall_ms
         AND (hit.outcome = 'done' OR hit.undone_wall_ms IS NULL AND EXISTS (SELECT 1 FROM trigger_log
           WHERE call_id = hit.call_id AND input = 'hotKey' AND wall_ms BETWEEN hit.wall_ms AND step.wall_ms))
-    ) - wall_ms AS answer_ms
+    ) - wall_ms AS answer_ms /* number | null */
   FROM trigger_log hit WHERE wall_ms >= ? AND input = 'speech' AND outcome IN ('done', 'alerted', 'ended')`;
 const ROUTED = `SELECT DISTINCT call_id FROM trigger_log
   WHERE wall_ms >= ? AND input = 'speech' AND outcome = 'moved'`;
@@ -34,11 +24,11 @@ export async function readKeywordQuality(
   const days = listDays(period);
   const fromWallMs = periodOf(period, timeZone).from;
   const [rows, routed] = await Promise.all([
-    store.history<HitRow>([HITS, fromWallMs], { series: 'calls', fromWallMs, idOf: (row) => row.trigger_id }),
+    store.history([HITS, fromWallMs], { series: 'calls', fromWallMs, idOf: (row) => row.trigger_id }),
     store.history([ROUTED, fromWallMs], {
       series: 'calls',
       fromWallMs,
-      idOf: (row) => String(row['call_id']),
+      idOf: (row) => row.call_id,
     }),
   ]);
   const hits = rows.map((row) => ({

@@ -76,9 +76,9 @@ export async function readAttachments(
   const sql =
     'SELECT * FROM ticket_attachments WHERE ticket_id = ? AND removed_wall_ms IS NULL ORDER BY wall_ms';
   return (await context.store.readLatest([sql, ticketId])).map((row) => {
-    const file = { sha256: String(row['sha256']), bytes: Number(row['bytes']) };
+    const file = { sha256: row.sha256, bytes: row.bytes };
     try {
-      const json = context.dataKey.decrypt('ticket_attachments.sealed', String(row['sealed']));
+      const json = context.dataKey.decrypt('ticket_attachments.sealed', row.sealed);
       return { ...file, ...(JSON.parse(json) as Pick<Attachment, 'name' | 'key'>) };
     } catch (error) {
       if (!isOperatingError(error)) throw error;
@@ -144,17 +144,12 @@ export async function detachFile(
 }
 
 /** Lists the files that each node must have, or must have deleted. */
-export function listFiles({
-  store,
-}: DataContext): Promise<readonly { sha256: string; wall_ms: number; removed_wall_ms: number | null }[]> {
+export function listFiles({ store }: DataContext) {
   return store.readReplica(['SELECT sha256, wall_ms, removed_wall_ms FROM ticket_attachments']);
 }
 
 /** Lists the files whose name starts with a hexadecimal digit, including the removed ones. */
-export function listFilesOfDigit(
-  { store }: DataContext,
-  digit: string,
-): Promise<readonly { sha256: string; bytes: number; addedWallMs: number; removedWallMs: number | null }[]> {
+export function listFilesOfDigit({ store }: DataContext, digit: string) {
   return store.scan([
     `SELECT sha256, bytes, wall_ms AS addedWallMs, removed_wall_ms AS removedWallMs FROM ticket_attachments
       WHERE sha256 BETWEEN ?1 AND ?1 || 'g'`,
@@ -180,6 +175,6 @@ export async function convertProfile(
 ): Promise<Buffer> {
   const sql = 'SELECT sealed FROM ticket_attachments WHERE sha256 = ?';
   const [row] = await store.readReplica([sql, sha256]);
-  const json = dataKey.decrypt('ticket_attachments.sealed', String(row?.['sealed']));
+  const json = dataKey.decrypt('ticket_attachments.sealed', String(row?.sealed));
   return toOtherProfile(Buffer.from((JSON.parse(json) as { key: string }).key, 'base64'), file);
 }

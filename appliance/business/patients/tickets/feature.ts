@@ -24,15 +24,15 @@ const STAGES = [
   { name: 'resolution', level: 2, isPending: 'resolved_wall_ms IS NULL AND escalation < 2' },
 ] as const;
 
-const NEW_MESSAGES = `SELECT message.call_id, MIN(message.wall_ms) AS wall_ms, calls.caller,
-    json_extract(message.detail, '$.department') AS department,
-    (SELECT patient_ref FROM his_identity_checks WHERE call_id = message.call_id AND patient_ref IS NOT NULL) AS patient_ref
+const NEW_MESSAGES = `SELECT message.call_id, MIN(message.wall_ms) AS wall_ms /* number */, calls.caller,
+    json_extract(message.detail, '$.department') AS department /* string */,
+    (SELECT patient_ref FROM his_identity_checks WHERE call_id = message.call_id AND patient_ref IS NOT NULL) AS patient_ref /* string | null */
   FROM call_steps message INDEXED BY call_steps_voicemail JOIN calls ON calls.call_id = message.call_id
   WHERE message.kind = 'voicemailStarted' AND message.wall_ms > ? AND calls.revision > 0
     AND (calls.ended_wall_ms IS NOT NULL OR message.wall_ms < ?)
     AND NOT EXISTS (SELECT 1 FROM tickets WHERE contact_id = message.call_id AND channel = 'voicemail')
     AND NOT EXISTS (SELECT 1 FROM call_steps WHERE call_id = message.call_id AND kind = 'voicemailHandled')
-  GROUP BY message.call_id LIMIT ${String(BATCH)}`;
+  GROUP BY message.call_id LIMIT ${String(BATCH)}` as const;
 
 export class TicketsFeature implements Feature {
   readonly #context: FeatureContext;
@@ -60,9 +60,9 @@ export class TicketsFeature implements Feature {
     let nextWallMs = IDLE;
     for (const stage of STAGES) {
       const [row] = await store.readReplica([
-        `SELECT MIN(${stage.name}_due_wall_ms) AS due FROM tickets WHERE ${stage.isPending}`,
+        `SELECT MIN(${stage.name}_due_wall_ms) AS due /* number | null */ FROM tickets WHERE ${stage.isPending}`,
       ]);
-      const dueWallMs = Number(row?.['due'] ?? IDLE);
+      const dueWallMs = row?.due ?? IDLE;
       if (dueWallMs <= nowWallMs) await this.#escalate(stage, nowWallMs);
       nextWallMs = Math.min(nextWallMs, dueWallMs);
     }
@@ -95,18 +95,18 @@ export class TicketsFeature implements Feature {
     const findDueTimes = await loadSla(this.#context);
     const statements = messages.map((row): Statement =>
       planOpenTicket(dataKey, findDueTimes, {
-        ticketId: voicemailTicketId(String(row['call_id'])),
+        ticketId: voicemailTicketId(row.call_id),
         type: 'voicemail',
         priority: 'normal',
-        department: String(row['department']),
+        department: row.department,
         channel: 'voicemail',
-        contactId: String(row['call_id']),
-        patientRef: typeof row['patient_ref'] === 'string' ? row['patient_ref'] : undefined,
-        phone: showNumber(dataKey, 'calls.caller', String(row['caller'])),
+        contactId: row.call_id,
+        patientRef: row.patient_ref ?? undefined,
+        phone: showNumber(dataKey, 'calls.caller', row.caller),
         subject: '',
         description: '',
         createdBy: '',
-        createdWallMs: Number(row['wall_ms']),
+        createdWallMs: row.wall_ms,
       }),
     );
     await store.write(statements);

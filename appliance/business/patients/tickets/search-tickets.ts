@@ -9,7 +9,7 @@ import { callerScopeOf, isInScope, type CallerScope } from '../../base/model/rol
 import { findIdsOfNumber } from '../../base/number-matches.js';
 import { findCallPatient, findRefs, type AgentCall } from '../access/index.js';
 import { TicketSummary, type TicketFilter } from './schemas.js';
-import { summaryOf, type TicketRow } from './ticket-store.js';
+import { summaryOf } from './ticket-store.js';
 
 const PAGE_SIZE = 20;
 const CALLER_TICKETS_MAX = 10;
@@ -52,15 +52,19 @@ export function planSearch(
   scope: CallerScope,
   nowWallMs: number,
   match?: Statement,
-): { readonly page: Statement; readonly total: Statement } {
+): {
+  readonly page: Statement<`SELECT * FROM tickets WHERE ${string}`>;
+  readonly total: Statement<`SELECT COUNT(*) AS total FROM tickets ${string}`>;
+} {
   const { order = 'newest', offset = 0, limit = PAGE_SIZE } = filter;
   const conditions = [...conditionsOf(filter, scope, nowWallMs), ...(match === undefined ? [] : [match])];
   // Closed tickets accumulate, so a list without them has a partial index, whose condition the query must repeat.
   const isUnclosed = filter.isOverdue === true || filter.statuses?.includes('closed') === false;
   if (isUnclosed) conditions.push(["status <> 'closed'"]);
   const index = isUnclosed ? 'tickets_unclosed' : 'tickets_list';
-  const from = `FROM tickets ${match === undefined && filter.number === undefined ? `INDEXED BY ${index}` : ''}
-    WHERE ${conditions.map(([sql]) => sql).join(' AND ')}`;
+  const from =
+    `FROM tickets ${match === undefined && filter.number === undefined ? `INDEXED BY ${index}` : ''}
+    WHERE ${conditions.map(([sql]) => sql).join(' AND ')}` as const;
   const values = conditions.flatMap(([, ...own]) => own);
   const orderBy = `ORDER BY ${ORDERS[order]}`;
   return {
@@ -83,10 +87,7 @@ export async function searchTickets(
   const search = filter.search?.trim() ?? '';
   const match = search === '' ? undefined : await matching(context, actor, search);
   const { page, total } = planSearch(filter, callerScopeOf(actor), clock.wallMs(), match);
-  const [rows, [counted]] = await Promise.all([
-    store.readLatest<TicketRow>(page),
-    store.readLatest<{ total: number }>(total),
-  ]);
+  const [rows, [counted]] = await Promise.all([store.readLatest(page), store.readLatest(total)]);
   return { tickets: rows.map((row) => summaryOf(context, actor, row)), total: counted?.total ?? 0 };
 }
 
@@ -99,7 +100,7 @@ export async function listCallerTickets(
   const patient = await findCallPatient(context, call);
   const { store, dataKey, directory } = context;
   const refs = patient === undefined ? [] : [patient.ref, ...patient.mergedRefs];
-  const candidates = await store.readLatest<TicketRow>([
+  const candidates = await store.readLatest([
     `SELECT * FROM tickets WHERE contact_id = ? OR patient_ref IN ${LISTED} OR phone_hash IN ${LISTED}
       ORDER BY number DESC LIMIT 200`,
     call.callId,
@@ -125,7 +126,7 @@ export async function listContactTickets(
   actor: Actor,
   contactId: string,
 ): Promise<readonly TicketSummary[]> {
-  const rows = await context.store.readReplica<TicketRow>([
+  const rows = await context.store.readReplica([
     'SELECT * FROM tickets WHERE contact_id = ? ORDER BY number',
     contactId,
   ]);

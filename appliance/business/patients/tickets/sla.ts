@@ -10,6 +10,12 @@ import type { Routing } from '#cluster/schema/routing.js';
 import { addBusinessMinutes } from '#cluster/base/business-hours.js';
 import type { DataContext } from '../../base/context.js';
 
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'ticket_targets.priority': TicketPriority;
+  }
+}
+
 export interface DueTimes {
   readonly responseDueWallMs: number;
   readonly resolutionDueWallMs: number;
@@ -18,14 +24,14 @@ export interface DueTimes {
 export type FindDueTimes = (department: string, priority: TicketPriority, createdWallMs: number) => DueTimes;
 
 const DEPARTMENTS = `SELECT COALESCE(json_extract(json, '$.config.departments'), json_extract(json, '$.departments'))
-  AS departments FROM config_versions WHERE kind = 'routing' AND is_active = 1`;
+  AS departments /* string | null */ FROM config_versions WHERE kind = 'routing' AND is_active = 1`;
 
 const TARGETS = `SELECT priority, response_minutes AS responseMinutes, resolution_minutes AS resolutionMinutes
   FROM ticket_targets`;
 
 /** Returns the target of every priority, highest first. */
 export async function readSlaTargets({ store }: DataContext): Promise<readonly SlaTarget[]> {
-  const saved = await store.readLatest<SlaTarget>([TARGETS]);
+  const saved = await store.readLatest([TARGETS]);
   return TICKET_PRIORITIES.map(
     (priority) =>
       saved.find((one) => one.priority === priority) ?? { priority, ...DEFAULT_SLA_TARGETS[priority] },
@@ -52,11 +58,8 @@ export async function loadSla(
   { store, timeZone }: DataContext,
   read: 'readReplica' | 'readLatest' = 'readReplica',
 ): Promise<FindDueTimes> {
-  const [targets, [routing]] = await Promise.all([
-    store[read]<SlaTarget>([TARGETS]),
-    store[read]([DEPARTMENTS]),
-  ]);
-  const json = routing?.['departments'];
+  const [targets, [routing]] = await Promise.all([store[read]([TARGETS]), store[read]([DEPARTMENTS])]);
+  const json = routing?.departments;
   const departments = typeof json === 'string' ? (JSON.parse(json) as Routing['departments']) : [];
   return (department, priority, createdWallMs) => {
     const target = targets.find((one) => one.priority === priority) ?? DEFAULT_SLA_TARGETS[priority];

@@ -9,9 +9,9 @@ const ESCALATION_ALARM_MS = 30 * 60_000;
 const NUMBERS_LISTED = 5;
 
 /** Several tickets of one call count as one complaint. */
-const COMPLAINTS = `SELECT MIN(created_wall_ms) AS wall_ms FROM tickets WHERE type = 'unreachable' AND created_wall_ms > ?
+const COMPLAINTS = `SELECT MIN(created_wall_ms) AS wall_ms /* number */ FROM tickets WHERE type = 'unreachable' AND created_wall_ms > ?
   GROUP BY COALESCE(contact_id, ticket_id) ORDER BY wall_ms DESC`;
-const ESCALATED = `SELECT department, json_group_array(number) AS numbers, MIN(escalated_wall_ms) AS wall_ms FROM tickets
+const ESCALATED = `SELECT department, json_group_array(number) AS numbers /* string */, MIN(escalated_wall_ms) AS wall_ms /* number */ FROM tickets
   WHERE escalated_wall_ms > ? AND (status = 'open' OR (status = 'inProgress' AND escalation = 2)) GROUP BY department`;
 
 /** The alarm lasts for one window after the latest complaint that followed another within a window. */
@@ -39,14 +39,8 @@ export class TicketAlarms {
   async refresh(): Promise<number> {
     const { store, clock } = this.#context;
     const nowWallMs = nowOf(clock);
-    const complaints = await store.readReplica<{ wall_ms: number }>([
-      COMPLAINTS,
-      nowWallMs - 2 * COMPLAINT_WINDOW_MS,
-    ]);
-    const rows = await store.readReplica<{ department: string; numbers: string; wall_ms: number }>([
-      ESCALATED,
-      nowWallMs - ESCALATION_ALARM_MS,
-    ]);
+    const complaints = await store.readReplica([COMPLAINTS, nowWallMs - 2 * COMPLAINT_WINDOW_MS]);
+    const rows = await store.readReplica([ESCALATED, nowWallMs - ESCALATION_ALARM_MS]);
     const escalated = rows.map((row): FeatureAlarm => ({
       code: 'ticketsEscalated',
       severity: 'warning',

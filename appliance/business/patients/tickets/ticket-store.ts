@@ -3,47 +3,23 @@ import { nowOf } from '#cluster/base/clock.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { SqlValue, Statement } from '#cluster/store/store-port.js';
 import type { TicketPriority, TicketStatus, TicketType } from '#cluster/schema/tickets.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
 import { numberFor, type Actor } from '../../base/model/actor.js';
 import { callerScopeOf, isInScope } from '../../base/model/roles.js';
 import { ticketErrors } from './errors.js';
 import type { TicketEvent, TicketSummary } from './schemas.js';
 
-/** `phone`, `subject` and `description` are encrypted. */
-export interface TicketRow {
-  readonly ticket_id: string;
-  readonly number: number;
-  readonly revision: number;
-  readonly type: TicketType;
-  readonly priority: TicketPriority;
-  readonly status: TicketStatus;
-  readonly department: string;
-  readonly assignee: string | null;
-  readonly channel: string;
-  readonly contact_id: string | null;
-  readonly patient_ref: string | null;
-  readonly created_by: string;
-  readonly created_wall_ms: number;
-  readonly response_due_wall_ms: number;
-  readonly responded_wall_ms: number | null;
-  readonly resolution_due_wall_ms: number;
-  readonly resolved_wall_ms: number | null;
-  readonly closed_wall_ms: number | null;
-  readonly rating: number | null;
-  readonly escalation: number;
-  readonly phone: string;
-  readonly subject: string;
-  readonly description: string;
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'tickets.type': TicketType;
+    'tickets.priority': TicketPriority;
+    'tickets.status': TicketStatus;
+  }
 }
 
-interface EventRow {
-  readonly event_id: string;
-  readonly wall_ms: number;
-  readonly actor: string;
-  readonly kind: string;
-  readonly detail: string;
-  readonly text: string | null;
-}
+/** `phone`, `subject` and `description` are encrypted. */
+export type TicketRow = TableRow<'tickets'>;
 
 export interface NewEvent {
   readonly eventId: string;
@@ -55,7 +31,7 @@ export interface NewEvent {
 }
 
 export async function findTicket({ store }: DataContext, ticketId: string): Promise<TicketRow | undefined> {
-  return (await store.readLatest<TicketRow>(['SELECT * FROM tickets WHERE ticket_id = ?', ticketId]))[0];
+  return (await store.readLatest(['SELECT * FROM tickets WHERE ticket_id = ?', ticketId]))[0];
 }
 
 /** @throws TICKET_NOT_FOUND, also for a ticket of another department. That attempt is audited. */
@@ -116,7 +92,7 @@ export async function readEvents(
 ): Promise<readonly TicketEvent[]> {
   const { dataKey, accounts } = context;
   const sql = 'SELECT * FROM ticket_events WHERE ticket_id = ? ORDER BY wall_ms, rowid';
-  const events = (await context.store.readLatest<EventRow>([sql, ticket.ticket_id])).map((row) => ({
+  const events = (await context.store.readLatest([sql, ticket.ticket_id])).map((row) => ({
     eventId: row.event_id,
     wallMs: row.wall_ms,
     actorName: accounts.nameOf(row.actor),

@@ -52,10 +52,7 @@ export async function openTicket(
     createdWallMs: clock.wallMs(),
   });
   await store.write([open]);
-  const [row] = await store.read<{ number: number }>([
-    'SELECT number FROM tickets WHERE ticket_id = ?',
-    ticketId,
-  ]);
+  const [row] = await store.read(['SELECT number FROM tickets WHERE ticket_id = ?', ticketId]);
   return { ticketId, number: row?.number ?? 0 };
 }
 

@@ -8,6 +8,13 @@ import type { DataContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import type { TriageCase } from './schemas.js';
 
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'triage_cases.kind': TriageCase['kind'];
+    'triage_cases.channel': TriageCase['channel'];
+  }
+}
+
 interface NewCase extends Pick<TriageCase, 'contactId' | 'kind' | 'channel' | 'department'> {
   readonly sentences: readonly string[];
 }
@@ -31,8 +38,8 @@ export function planAddCase({ dataKey, clock }: DataContext, added: NewCase): St
 
 /** Lists up to 200 open cases of the clinician's departments: misses first, then the oldest. */
 export async function listCases({ store, dataKey }: DataContext, actor: Actor): Promise<TriageCase[]> {
-  const rows = await store.readLatest<TriageCase>([
-    `SELECT id, contact_id AS contactId, kind, channel, department, wall_ms AS wallMs, text FROM triage_cases
+  const rows = await store.readLatest([
+    `SELECT id, contact_id AS contactId, kind, channel, department, wall_ms AS wallMs, text /* string */ FROM triage_cases
       WHERE reviewed_wall_ms = 0 AND department IN ${LISTED} ORDER BY kind <> 'miss', wall_ms LIMIT 200`,
     JSON.stringify(actor.departments),
   ]);

@@ -5,6 +5,7 @@
 import { nowOf } from '#cluster/base/clock.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { sha256Of } from '#cluster/base/sha256.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import { LATEST_TRIAGE_VERSION } from '#cluster/store/tables/triage.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
@@ -12,17 +13,17 @@ import { NumberPlanSource } from '../../base/number-plan-source.js';
 import { DIGEST_FIX, EXAMPLES_FIX, EXAMPLES_MAX } from './model/limits.js';
 import type { Example, NewExample, TriageApproval, TriageDraft, TriageRules } from './schemas.js';
 
-interface VersionRow {
-  readonly version: number;
-  readonly approved_by: string;
-  readonly wall_ms: number;
-  readonly rules: string;
-  /** Encrypted. */
-  readonly examples: string;
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'triage_examples.verdict': Example['verdict'];
+    'triage_examples.category': Example['category'];
+  }
 }
 
+type VersionRow = TableRow<'triage_versions'>;
+
 async function findLatest({ store }: DataContext): Promise<VersionRow | undefined> {
-  return (await store.readLatest<VersionRow>([`SELECT * ${LATEST_TRIAGE_VERSION}`]))[0];
+  return (await store.readLatest([`SELECT * ${LATEST_TRIAGE_VERSION}`]))[0];
 }
 
 async function readRules({ store }: DataContext): Promise<TriageRules['rules']> {
@@ -34,8 +35,8 @@ async function readRules({ store }: DataContext): Promise<TriageRules['rules']> 
 }
 
 async function listExamples({ store, dataKey }: DataContext): Promise<Example[]> {
-  const rows = await store.readLatest<Example>([
-    'SELECT id, text, verdict, category FROM triage_examples WHERE text IS NOT NULL ORDER BY changed_wall_ms DESC, id',
+  const rows = await store.readLatest([
+    'SELECT id, text /* string */, verdict, category FROM triage_examples WHERE text IS NOT NULL ORDER BY changed_wall_ms DESC, id',
   ]);
   return rows.map((row) => ({ ...row, text: dataKey.decrypt('triage_examples.text', row.text) }));
 }

@@ -3,6 +3,7 @@ import { nowOf } from '#cluster/base/clock.js';
 import { groupBy } from '#cluster/base/group-by.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { PARTY, showParty } from '#cluster/store/cdr/call-numbers.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { ServiceContext } from '../../base/context.js';
 import { numberFor, scopeParameterOf, type Actor } from '../../base/model/actor.js';
 import { identityOfNumber } from '../../base/model/directory-lookups.js';
@@ -21,30 +22,24 @@ const hasStep = (kinds: string): string =>
 /**
  * The missed calls, and the later calls with the same hash, newest first. An automated call, such as a reminder, does not
  * return a missed call. A caller who has left a message, or is due for an automatic callback, is followed up there.
+ * The outcome `reached` clears the number's earlier calls in every department, and `handled` only in its own.
  */
-const CALLS = `WITH missed AS (SELECT party_hash AS hash, MIN(opened_wall_ms) AS since FROM calls INDEXED BY calls_opened
+const CALLS =
+  `WITH missed AS (SELECT party_hash AS hash, MIN(opened_wall_ms) AS since FROM calls INDEXED BY calls_opened
     WHERE opened_wall_ms > ?1 AND party_hash IS NOT NULL AND ${IS_MISSED} GROUP BY party_hash)
-  SELECT call_id AS callId, opened_wall_ms AS wallMs, department, end_reason AS endReason, direction, hash,
-    ${PARTY} AS party,
+  SELECT call_id AS callId, opened_wall_ms AS wallMs, department /* string */, end_reason AS endReason /* string */, direction, hash /* string */,
+    ${PARTY} AS party /* string */,
     CASE WHEN ${hasStep("'announcementEnded'")} THEN iif(${IS_MISSED}, 'missed', NULL)
       WHEN answered_wall_ms IS NOT NULL OR EXISTS (SELECT 1 FROM queue_entries
         WHERE call_id = calls.call_id AND +state IN ('waiting', 'calling')) THEN 'reached'
       WHEN ${hasStep("'voicemailStarted', 'missedCallDismissed'")} THEN 'handled'
       WHEN direction = 'outbound' THEN 'attempt'
-      WHEN ${IS_MISSED} THEN 'missed' END AS outcome
+      WHEN ${IS_MISSED} THEN 'missed' END AS outcome /* 'missed' | 'attempt' | 'handled' | 'reached' | null */
   FROM missed CROSS JOIN calls ON party_hash = hash AND opened_wall_ms >= since
-  ORDER BY wallMs DESC, outcome = 'missed'`;
-
-interface CallRow extends Pick<MissedCall, 'callId' | 'wallMs' | 'department' | 'endReason'> {
-  readonly direction: string;
-  readonly hash: string;
-  readonly party: string;
-  /** `reached` clears the number's earlier calls in every department, and `handled` only in its own. */
-  readonly outcome: 'missed' | 'attempt' | 'handled' | 'reached' | null;
-}
+  ORDER BY wallMs DESC, outcome = 'missed'` as const;
 
 /** @param calls The calls of one number, newest first. */
-function entriesOf(calls: readonly (CallRow & Pick<MissedCall, 'caller'>)[]): MissedCall[] {
+function entriesOf(calls: readonly (ResultRow<typeof CALLS> & Pick<MissedCall, 'caller'>)[]): MissedCall[] {
   const entries = new Map<string, MissedCall>();
   const handled = new Set<string>();
   let attempts = 0;
@@ -71,7 +66,7 @@ async function readMissedCalls(
   { store, dataKey, clock, directory }: ServiceContext,
   actor: Actor,
 ): Promise<MissedCall[]> {
-  const rows = await store.readLatest<CallRow>([CALLS, nowOf(clock) - LISTED_MS, scopeParameterOf(actor)]);
+  const rows = await store.readLatest([CALLS, nowOf(clock) - LISTED_MS, scopeParameterOf(actor)]);
   const calls = rows.map((row) => ({ ...row, caller: showParty(dataKey, row.direction, row.party) }));
   // The hash keeps apart the numbers that cannot be decrypted.
   const byNumber = groupBy(calls, ({ hash, caller }) => `${hash} ${identityOfNumber(directory(), caller)}`);

@@ -10,6 +10,7 @@ import { showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { Store } from '#cluster/store/store.js';
 import { voicemailTicketId } from '#cluster/schema/tickets.js';
 import { ofCall } from '#cluster/store/archive/history.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
 import { numberFor, scopeParameterOf, type Actor } from '../../base/model/actor.js';
 import { callerScopeOf, isInScope } from '../../base/model/roles.js';
@@ -17,27 +18,15 @@ import { changeTicket } from '../tickets/change-ticket.js';
 import { findTicket } from '../tickets/ticket-store.js';
 import type { VoicemailView } from './schemas.js';
 
-interface VoicemailRow {
-  readonly call_id: string;
-  readonly wall_ms: number;
-  readonly department: string;
-  /** Encrypted. */
-  readonly caller: string;
-  readonly duration_ms: number | null;
-  readonly callback_id: string | null;
-  readonly callback_state: VoicemailView['callback'];
-  /** An account ID. */
-  readonly handled_by: string | null;
-  readonly handled_wall_ms: number;
-}
+type VoicemailRow = ResultRow<typeof SELECT>;
 
 const DEPARTMENT = "json_extract(message.detail, '$.department')";
 
 /** A callback continues under a new entry ID after a site failure, so a pending entry takes precedence. */
-const SELECT = `SELECT message.call_id, message.wall_ms, ${DEPARTMENT} AS department, calls.caller,
-    (SELECT SUM(duration_ms) FROM recording_parts WHERE call_id = message.call_id) AS duration_ms,
-    entry.entry_id AS callback_id, IFNULL(entry.state, 'none') AS callback_state,
-    json_extract(handled.detail, '$.account') AS handled_by, IFNULL(handled.wall_ms, 0) AS handled_wall_ms
+const SELECT = `SELECT message.call_id, message.wall_ms, ${DEPARTMENT} AS department /* string */, calls.caller,
+    (SELECT SUM(duration_ms) FROM recording_parts WHERE call_id = message.call_id) AS duration_ms /* number | null */,
+    entry.entry_id AS callback_id, IFNULL(entry.state, 'none') AS callback_state /* 'none' | 'waiting' | 'calling' | 'done' | 'givenUp' */,
+    json_extract(handled.detail, '$.account') AS handled_by /* string | null */, IFNULL(handled.wall_ms, 0) AS handled_wall_ms /* number */
   FROM call_steps message JOIN calls ON calls.call_id = message.call_id
   LEFT JOIN call_steps handled ON handled.call_id = message.call_id AND handled.kind = 'voicemailHandled'
   LEFT JOIN queue_entries entry ON entry.entry_id = (SELECT entry_id FROM queue_entries WHERE call_id = message.call_id
@@ -58,10 +47,7 @@ export async function listVoicemails(
   actor: Actor,
   list: keyof typeof LISTS,
 ): Promise<VoicemailView[]> {
-  const rows = await store.readReplica<VoicemailRow>([
-    `${SELECT} AND ${LISTS[list]}`,
-    scopeParameterOf(actor),
-  ]);
+  const rows = await store.readReplica([`${SELECT} AND ${LISTS[list]}`, scopeParameterOf(actor)]);
   return rows.map((row) => ({
     callId: row.call_id,
     wallMs: row.wall_ms,
@@ -80,7 +66,7 @@ export async function getVoicemail(
   actor: Actor,
   callId: string,
 ): Promise<VoicemailRow> {
-  const [message] = await store.history<VoicemailRow>([ONE, scopeParameterOf(actor), callId], ofCall(callId));
+  const [message] = await store.history([ONE, scopeParameterOf(actor), callId], ofCall(callId));
   if (message === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'voicemail', id: callId });
   return message;
 }
@@ -106,7 +92,7 @@ export async function markHandled(
   actor: Actor,
   callId: string,
 ): Promise<VoicemailRow | undefined> {
-  const [message] = await context.store.readReplica<VoicemailRow>([ONE, null, callId]);
+  const [message] = await context.store.readReplica([ONE, null, callId]);
   if (message?.handled_by !== null) return undefined;
   await markCall(context, actor, callId, 'voicemailHandled');
   return message;
@@ -125,7 +111,7 @@ export async function resolveVoicemailTicket(
 
 /** Lists the messages whose ticket is not resolved. */
 export function listWaiting(store: Store): Promise<readonly WaitingVoicemail[]> {
-  const sql = `SELECT contact_id AS callId, department AS departmentId FROM tickets INDEXED BY tickets_voicemail
+  const sql = `SELECT contact_id AS callId /* string */, department AS departmentId FROM tickets INDEXED BY tickets_voicemail
     WHERE channel = 'voicemail' AND resolved_wall_ms IS NULL LIMIT 2000`;
   return store.readReplica([sql]);
 }

@@ -7,10 +7,8 @@ const STEPS = `SELECT kind, wall_ms, detail FROM call_steps
   ORDER BY wall_ms, node, step_no`;
 const SUBJECT = "json_extract(detail, iif(kind = 'answered', '$.agent', '$.department'))";
 const CALLS = `SELECT call_id AS callId, ended_wall_ms AS endedWallMs, end_reason AS endReason,
-    (SELECT json_group_array(json_array(kind, wall_ms, ${SUBJECT})) FROM (${STEPS})) AS steps
-  FROM calls WHERE opened_wall_ms BETWEEN ? AND ?`;
-
-type CallRow = Omit<QueuedCall, 'steps'> & Record<'callId' | 'steps', string>;
+    (SELECT json_group_array(json_array(kind, wall_ms, ${SUBJECT})) FROM (${STEPS})) AS steps /* string */
+  FROM calls WHERE opened_wall_ms BETWEEN ? AND ?` as const;
 
 /**
  * Returns the visits of the calls that began in a period, keyed by call ID.
@@ -21,7 +19,7 @@ export async function readVisits(
   fromWallMs: number,
   toWallMs: number,
 ): Promise<Map<string, readonly QueueVisit[]>> {
-  const rows = await store.scan<CallRow>([CALLS, fromWallMs, toWallMs]);
+  const rows = await store.scan([CALLS, fromWallMs, toWallMs]);
   return new Map(
     rows.map((row) => [
       row.callId,

@@ -51,13 +51,13 @@ export async function findCourse(context: DataContext, courseId: string): Promis
   const [row] = await context.store.readLatest(['SELECT * FROM courses WHERE course_id = ?', courseId]);
   if (row === undefined) return undefined;
   return {
-    title: String(row['title']),
-    material: String(row['material']),
-    ...(row['valid_days'] !== null && { validDays: Number(row['valid_days']) }),
-    passPercent: Number(row['pass_percent']),
-    isArchived: row['is_archived'] === 1,
-    revision: Number(row['changed_wall_ms']),
-    questions: JSON.parse(String(row['questions'])) as CourseView['questions'],
+    title: row.title,
+    material: row.material,
+    ...(row.valid_days !== null && { validDays: row.valid_days }),
+    passPercent: row.pass_percent,
+    isArchived: row.is_archived === 1,
+    revision: row.changed_wall_ms,
+    questions: JSON.parse(row.questions) as CourseView['questions'],
   };
 }
 
@@ -138,14 +138,12 @@ export async function submitQuiz(
   return { ...attempt, title };
 }
 
-type AttemptRow = Omit<Attempt, 'agentId' | 'isPassed'> & { readonly isPassed: number };
-
 export async function listAttempts(context: QualificationContext, actor: Actor, agentId: string) {
   const { store, accounts } = context;
   getAgent(context, actor, agentId);
   const sql = `SELECT attempt_id AS attemptId, course_id AS courseId, wall_ms AS wallMs, percent, is_passed AS isPassed,
     recorded_by AS recordedBy FROM course_attempts WHERE agent_id = ? ORDER BY wall_ms DESC, rowid DESC LIMIT 200`;
-  const rows = await store.readLatest<AttemptRow>([sql, agentId]);
+  const rows = await store.readLatest([sql, agentId]);
   return rows.map((row) => ({
     ...row,
     isPassed: row.isPassed === 1,
@@ -181,7 +179,7 @@ export async function withdrawCompletion(
   getAgent(context, actor, agentId);
   const find =
     'SELECT title FROM course_attempts JOIN courses USING (course_id) WHERE attempt_id = ? AND agent_id = ? AND percent IS NULL';
-  const [row] = await context.store.readLatest<{ title: string }>([find, attemptId, agentId]);
+  const [row] = await context.store.readLatest([find, attemptId, agentId]);
   if (row === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'recorded completion', id: attemptId });
   const sql = `UPDATE course_attempts SET is_passed = 0, ${TOUCH} WHERE attempt_id = ?2`;
   await context.store.write([[sql, nowOf(context.clock), attemptId]]);

@@ -16,16 +16,14 @@ import { hasRegistry } from './registry.js';
 import type { AgentView, LicenceView, Notice, Overview, QueueStanding } from './schemas.js';
 
 type Courses = Overview['courses'];
-type CourseRow = Omit<Courses[number], 'isArchived'> & { readonly isArchived: number };
-type OverrideRow = AgentView['overrides'][number] & { readonly agentId: string };
 
 const COURSES = `SELECT course_id AS courseId, title, valid_days AS validDays, is_archived AS isArchived,
-  json_array_length(questions) AS questionCount FROM courses ORDER BY is_archived, title`;
+  json_array_length(questions) AS questionCount /* number */ FROM courses ORDER BY is_archived, title`;
 const OVERRIDES = `SELECT agent_id AS agentId, department AS departmentId, until_wall_ms AS untilWallMs,
   granted_by AS grantedBy, reason FROM qualification_overrides WHERE until_wall_ms > ?`;
 
 async function readCourses(context: QualificationContext): Promise<Courses> {
-  const rows = await context.store.readLatest<CourseRow>([COURSES]);
+  const rows = await context.store.readLatest([COURSES]);
   return rows.map((row) => ({ ...row, isArchived: row.isArchived === 1 }));
 }
 
@@ -104,7 +102,7 @@ export async function readOverview(context: QualificationContext, actor: Actor):
     readFacts(context),
     readCourses(context),
     readLicences(context, ["sealed <> ''"]),
-    context.store.readLatest<OverrideRow>([OVERRIDES, nowWallMs]),
+    context.store.readLatest([OVERRIDES, nowWallMs]),
     hasRegistry(context),
   ]);
   const { transitionEndsWallMs: endsWallMs, recheckDays, isRecheckEnforced } = facts.policy;

@@ -8,28 +8,19 @@ import type { QualificationPolicy, Qualifications } from '#cluster/rules/qualifi
 import { readQualifications } from '#cluster/store/read-qualifications.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { LicenceScope, LicenceState, RegistryResult } from '#cluster/schema/qualifications.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import type { CertificateType } from './certificate-file.js';
 
-export interface LicenceRow {
-  readonly licence_id: string;
-  readonly agent_id: string;
-  readonly scope: LicenceScope;
-  readonly state: LicenceState;
-  readonly expires_on: string;
-  readonly expires_wall_ms: number;
-  readonly uploaded_by: string;
-  readonly uploaded_wall_ms: number;
-  /** An account ID, or empty for the registry. */
-  readonly decided_by: string | null;
-  readonly verified_wall_ms: number | null;
-  readonly registry_result: RegistryResult | null;
-  readonly registry_wall_ms: number | null;
-  readonly notice_days: number | null;
-  readonly notice_wall_ms: number | null;
-  readonly changed_wall_ms: number;
-  readonly comment: string;
-  readonly sealed: string;
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'licences.scope': LicenceScope;
+    'licences.state': LicenceState;
+    'licences.registry_result': RegistryResult;
+  }
 }
+
+/** `decided_by` is an account ID, or empty for the registry. */
+export type LicenceRow = TableRow<'licences'>;
 
 /** The encrypted part of a licence. */
 interface LicenceDetails {
@@ -71,7 +62,7 @@ export function readLicences(
   context: DataContext,
   [condition, ...values]: Statement,
 ): Promise<readonly LicenceRow[]> {
-  const sql = `SELECT * FROM licences WHERE ${condition} ORDER BY uploaded_wall_ms DESC, rowid DESC`;
+  const sql = `SELECT * FROM licences WHERE ${condition} ORDER BY uploaded_wall_ms DESC, rowid DESC` as const;
   return context.store.readLatest([sql, ...values]);
 }
 

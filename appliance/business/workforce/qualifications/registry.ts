@@ -32,10 +32,7 @@ export async function hasRegistry(context: DataContext): Promise<boolean> {
 /** @throws DATA_KEY_WRONG, DATA_KEY_DAMAGED_VALUE */
 export async function findRegistry(context: DataContext): Promise<Registry | undefined> {
   const [row] = await context.store.readLatest([SELECT]);
-  return (
-    row &&
-    (JSON.parse(context.dataKey.decrypt('qualification_settings.json', String(row['json']))) as Registry)
-  );
+  return row && (JSON.parse(context.dataKey.decrypt('qualification_settings.json', row.json)) as Registry);
 }
 
 /** An empty URL removes the registry. The stored Authorization header is kept only for the same address and CA. */

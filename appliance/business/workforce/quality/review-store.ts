@@ -1,33 +1,33 @@
 /** The `quality_reviews` table. A call has at most one review, which holds its own copy of the form. */
 import { DAY_MS } from '#cluster/base/durations.js';
 import { sum } from '#cluster/base/lists.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED, type Store } from '#cluster/store/store.js';
 import type { ReviewForm } from './model/review-form.js';
 import { ReviewSummary, type AgentScores } from './schemas.js';
 
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'quality_reviews.state': 'pending' | 'scored' | 'skipped';
+  }
+}
+
 /** Shorter calls are mostly wrong numbers and transfers, with nothing to score. */
 const TALKED_MS_MIN = 10_000;
 const WEEK_MS = 7 * DAY_MS;
 
-const CALL_COLUMNS = 'call_id AS callId, talked_ms AS talkedMs, agent AS agentId, department AS departmentId';
+/** In `calls` they may be null, but not for a call that can be reviewed. */
+const CALL_COLUMNS = `call_id AS callId, talked_ms AS talkedMs /* number */, agent AS agentId /* string */,
+  department AS departmentId /* string */`;
 const REVIEWS = `SELECT ${CALL_COLUMNS}, call_wall_ms AS callWallMs, pass_mark AS passMark, reviewer, state, revision,
   criteria, ratings, score, comment FROM quality_reviews`;
 
 /** `callWallMs` is when the call was answered. */
 type SampledCall = Omit<ReviewSummary, 'reviewer' | 'score' | 'passMark'>;
 
-export interface ReviewRow extends ReviewSummary {
-  /** An account ID. */
-  readonly reviewer: string;
-  readonly state: 'pending' | 'scored' | 'skipped';
-  readonly revision: number;
-  /** JSON, like `ratings`. */
-  readonly criteria: string;
-  readonly ratings: string;
-  /** Encrypted, or empty while the review is pending. */
-  readonly comment: string;
-}
+/** `reviewer` is an account ID, and `criteria` and `ratings` are JSON. `comment` is encrypted, or empty while pending. */
+export type ReviewRow = ResultRow<typeof REVIEWS>;
 
 export interface ReviewFilter {
   readonly from: number;
@@ -46,7 +46,7 @@ export function chooseCalls(
   count: number,
 ): Promise<readonly SampledCall[]> {
   const { from, to, departmentIds, agentId = null, ownAgentId } = filter;
-  const sql = `SELECT ${CALL_COLUMNS}, answered_wall_ms AS callWallMs FROM calls
+  const sql = `SELECT ${CALL_COLUMNS}, answered_wall_ms AS callWallMs /* number */ FROM calls
     WHERE opened_wall_ms BETWEEN ? AND ? AND department IN ${LISTED} AND agent = IFNULL(?, agent) AND agent <> ?
       AND answered_wall_ms IS NOT NULL AND talked_ms >= ?
       AND EXISTS (SELECT 1 FROM recording_parts WHERE call_id = calls.call_id)
@@ -89,7 +89,7 @@ export function planChange(change: ReviewChange, wallMs: number): Statement {
 }
 
 export async function findReview(store: Store, callId: string): Promise<ReviewRow | undefined> {
-  return (await store.readLatest<ReviewRow>([`${REVIEWS} WHERE call_id = ?`, callId]))[0];
+  return (await store.readLatest([`${REVIEWS} WHERE call_id = ?`, callId]))[0];
 }
 
 export function listPending(store: Store, reviewer: string): Promise<readonly ReviewRow[]> {
@@ -108,20 +108,13 @@ export function listScored(store: Store, filter: ReviewFilter): Promise<readonly
   return store.readLatest([`${REVIEWS} WHERE ${condition} ORDER BY call_wall_ms DESC LIMIT 200`, ...values]);
 }
 
-interface WeekRow {
-  readonly agent: string;
-  readonly week: number;
-  readonly reviews: number;
-  readonly passed: number;
-  readonly total: number;
-}
-
 export async function summariseScores(store: Store, filter: ReviewFilter): Promise<readonly AgentScores[]> {
   const [condition, ...values] = scoredIn(filter);
-  const sql = `SELECT agent, CAST((call_wall_ms - ?) / ? AS INTEGER) AS week, COUNT(*) AS reviews,
-      SUM(score >= pass_mark) AS passed, SUM(score) AS total
-    FROM quality_reviews WHERE ${condition} GROUP BY agent, week ORDER BY agent, week`;
-  const rows = await store.readLatest<WeekRow>([sql, filter.from, WEEK_MS, ...values]);
+  const sql =
+    `SELECT agent, CAST((call_wall_ms - ?) / ? AS INTEGER) AS week /* number */, COUNT(*) AS reviews,
+      SUM(score >= pass_mark) AS passed /* number */, SUM(score) AS total /* number */
+    FROM quality_reviews WHERE ${condition} GROUP BY agent, week ORDER BY agent, week` as const;
+  const rows = await store.readLatest([sql, filter.from, WEEK_MS, ...values]);
   return [...new Set(rows.map(({ agent }) => agent))].map((agentId) => {
     const own = rows.filter(({ agent }) => agent === agentId);
     const sumOf = (name: 'reviews' | 'passed' | 'total'): number => sum(own.map((row) => row[name]));

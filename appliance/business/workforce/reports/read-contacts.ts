@@ -2,6 +2,7 @@
 import { listDays, periodOf, QUARTER_HOUR_MS, slotsOf, weekdayOf } from '#cluster/base/calendar.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { showNumber } from '#cluster/store/cdr/call-numbers.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { DataContext } from '../../base/context.js';
@@ -13,17 +14,22 @@ import { COUNTS, WAIT_CLASSES } from './model/measures.js';
 import { flagOf } from './model/segment.js';
 import type { Contact, Drill } from './schemas.js';
 
-type Flag = 'isResponseInTime' | 'isResolutionInTime' | 'isDemo';
-type ContactRow = Omit<Contact, Flag | 'number'> & Record<Flag, number | null>;
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'report_segments.kind': Contact['kind'];
+  }
+}
+
+type ContactRow = ResultRow<typeof SELECT>;
 type Key = readonly [wallMs: number, contactId: string, kind: string, part: number];
 
 /** The prefix tells which field the number was encrypted for. */
-const NUMBERS = `SELECT call_id AS id, iif(direction = 'outbound', '>' || dialled, '<' || caller) AS number FROM calls
+const NUMBERS = `SELECT call_id AS id, iif(direction = 'outbound', '>' || dialled, '<' || caller) AS number /* string */ FROM calls
   WHERE call_id IN ${LISTED}`;
 const SELECT = `SELECT wall_ms AS wallMs, contact_id AS contactId, kind, part, channel, department, agent, outcome,
     wait_ms AS waitMs, talk_ms AS talkMs, wrap_up_ms AS wrapUpMs, transferred_to AS transferredTo, enquiry, disposition,
     mos, score, is_response_in_time AS isResponseInTime, is_resolution_in_time AS isResolutionInTime,
-    period_wall_ms IS NULL AS isDemo
+    period_wall_ms IS NULL AS isDemo /* number | null */
   FROM report_segments`;
 const ORDER = 'ORDER BY wall_ms DESC, contact_id DESC, kind DESC, part DESC LIMIT ?';
 
@@ -80,11 +86,11 @@ export async function countContacts(
 ): Promise<number> {
   const [condition, ...values] = allOf(drillConditionsOf(drill, actor));
   const sql = `SELECT COUNT(*) AS count FROM (SELECT 1 FROM json_each(?) AS span CROSS JOIN report_segments
-    WHERE wall_ms BETWEEN span.value ->> 'from' AND span.value ->> 'to' AND ${condition} LIMIT ?)`;
-  const statement: Statement = [sql, JSON.stringify(rangesOf(drill, timeZone)), ...values, limit];
+    WHERE wall_ms BETWEEN span.value ->> 'from' AND span.value ->> 'to' AND ${condition} LIMIT ?)` as const;
+  const statement = [sql, JSON.stringify(rangesOf(drill, timeZone)), ...values, limit] as const;
   const { from, to } = periodOf([drill.first, drill.last], timeZone);
   const { archive } = store.port;
-  let count = Number((await store.scan(statement))[0]?.['count']);
+  let count = Number((await store.scan(statement))[0]?.count);
   for (const file of (await archive?.list({ series: 'activity', fromWallMs: from, toWallMs: to })) ?? [])
     if (count < limit) count += Number((await archive?.query(file, statement))?.[0]?.['count']);
   return Math.min(count, limit);
@@ -111,13 +117,13 @@ export async function readContacts(
       ? []
       : [['(wall_ms, contact_id, kind, part) < (?, ?, ?, ?)', ...before] as const]),
   ]);
-  const sql = `${SELECT} WHERE wall_ms BETWEEN ? AND ? AND ${condition} ${ORDER}`;
+  const sql = `${SELECT} WHERE wall_ms BETWEEN ? AND ? AND ${condition} ${ORDER}` as const;
   const rows: ContactRow[] = [];
   for (const { from, to } of rangesOf(drill, context.timeZone)) {
     const end = Math.min(to, before?.[0] ?? to);
     const wanted = limit + 1 - rows.length;
     if (from > end || wanted <= 0) continue;
-    const found = await context.store.history<ContactRow>([sql, from, end, ...values, wanted], {
+    const found = await context.store.history([sql, from, end, ...values, wanted], {
       series: 'activity',
       fromWallMs: from,
       toWallMs: end,
@@ -128,14 +134,11 @@ export async function readContacts(
     rows.push(...found);
   }
   const keys = rows.map(({ contactId }) => contactId);
-  const calls = await context.store.history<Record<'id' | 'number', string>>(
-    [NUMBERS, JSON.stringify(keys)],
-    {
-      series: 'calls',
-      keys,
-      idOf: ({ id }) => id,
-    },
-  );
+  const calls = await context.store.history([NUMBERS, JSON.stringify(keys)], {
+    series: 'calls',
+    keys,
+    idOf: ({ id }) => id,
+  });
   const numbers = new Map(calls.map(({ id, number }) => [id, number]));
   const contacts = rows
     .slice(0, limit)

@@ -128,17 +128,17 @@ class ReportReader {
 
   /** @param source The SQL between SELECT and WHERE, and its parameters. */
   /** @param details The period, if the source is a table whose older rows are archived. */
-  #select<T = Row>(
+  #select(
     source: string | Statement,
     conditions: readonly Statement[],
     groups: string,
     details?: Record<'fromWallMs' | 'toWallMs', number>,
-  ): Promise<readonly T[]> {
+  ): Promise<readonly Row[]> {
     const [columns, ...first] = typeof source === 'string' ? [source] : source;
     const [condition, ...values] = allOf(conditions);
-    const sql = `SELECT ${columns} WHERE ${condition} GROUP BY ${groups}`;
+    const sql = `SELECT ${columns} WHERE ${condition} GROUP BY ${groups}` as const;
     const { store } = this.#context;
-    const statement: Statement = [sql, ...first, ...values];
+    const statement = [sql, ...first, ...values] as const;
     return details === undefined
       ? store.scan(statement)
       : store.mergedHistory(statement, { series: 'activity', ...details });
@@ -190,7 +190,10 @@ class ReportReader {
   async #readTrunks(): Promise<Report['trunks']> {
     const source =
       'trunk AS id, SUM(calls) AS calls, SUM(busy_ms) AS busyMs, MAX(peak) AS peak FROM report_trunk_days';
-    const rows = await this.#select<Omit<Report['trunks'][number], 'channels'>>(source, [this.#days], '1');
+    const rows = (await this.#select(source, [this.#days], '1')) as readonly Omit<
+      Report['trunks'][number],
+      'channels'
+    >[];
     const { trunks } = this.#context.directory();
     return rows.map((row) => ({
       ...row,

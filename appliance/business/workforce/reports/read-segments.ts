@@ -1,6 +1,7 @@
 /** Derives the segments of the contacts that began in one quarter hour from the tables of the other features. */
 import { DAY_MS } from '#cluster/base/durations.js';
 import { PARTY, showParty } from '#cluster/store/cdr/call-numbers.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { ServiceContext } from '../../base/context.js';
 import { isSameNumber } from '../../base/model/directory-lookups.js';
 import { SEGMENT_STEPS, segmentsOfCall, type EndedCall, type QueueRules } from './model/call-segments.js';
@@ -21,23 +22,21 @@ const STEPS = `SELECT kind, wall_ms, detail FROM call_steps
 const STEP =
   "kind, wall_ms, detail ->> iif(kind = 'answered', '$.agent', '$.department'), detail ->> '$.trunk'";
 /** A rule ID has no dot; the reason of a trigger that matched no rule has one. */
-const CALLS = `SELECT call_id AS callId, direction, department, agent, is_emergency AS isEmergency, mos, disposition,
-    opened_wall_ms AS openedWallMs, ended_wall_ms AS endedWallMs, end_reason AS endReason,
-    (SELECT json_group_array(json_array(${STEP})) FROM (${STEPS})) AS steps,
+const CALLS =
+  `SELECT call_id AS callId, direction, department, agent, is_emergency AS isEmergency, mos, disposition,
+    opened_wall_ms AS openedWallMs, ended_wall_ms AS endedWallMs /* number */, end_reason AS endReason /* string */,
+    (SELECT json_group_array(json_array(${STEP})) FROM (${STEPS})) AS steps /* string */,
     (SELECT json_group_array(json_array(agent, to_wall_ms - from_wall_ms)) FROM agent_states
-      WHERE call_id = calls.call_id) AS wrapUps,
+      WHERE call_id = calls.call_id) AS wrapUps /* string */,
     (SELECT reason FROM trigger_log INDEXED BY trigger_log_call WHERE call_id = calls.call_id AND input IN ('speech', 'text')
-      AND undone_wall_ms IS NULL AND instr(reason, '.') = 0 ORDER BY wall_ms LIMIT 1) AS enquiry,
-    iif(party_hash IS NULL, NULL, ${PARTY}) AS party,
+      AND undone_wall_ms IS NULL AND instr(reason, '.') = 0 ORDER BY wall_ms LIMIT 1) AS enquiry /* string | null */,
+    iif(party_hash IS NULL, NULL, ${PARTY}) AS party /* string | null */,
     (SELECT json_group_array(caller) FROM (SELECT caller FROM calls earlier WHERE party_hash = calls.party_hash
       AND direction = 'inbound' AND opened_wall_ms BETWEEN calls.opened_wall_ms - ${String(DAY_MS)}
-      AND calls.opened_wall_ms - 1 ORDER BY opened_wall_ms DESC LIMIT ${String(EARLIER_CALLS_MAX)})) AS earlierCallers
-  FROM calls WHERE opened_wall_ms BETWEEN ?1 AND ?2 AND ended_wall_ms IS NOT NULL`;
+      AND calls.opened_wall_ms - 1 ORDER BY opened_wall_ms DESC LIMIT ${String(EARLIER_CALLS_MAX)})) AS earlierCallers /* string */
+  FROM calls WHERE opened_wall_ms BETWEEN ?1 AND ?2 AND ended_wall_ms IS NOT NULL` as const;
 
-type CallRow = Omit<EndedCall, 'isEmergency' | 'isRepeat' | 'steps' | 'wrapUps'> &
-  Record<'isEmergency', number | null> &
-  Record<'party', string | null> &
-  Record<'steps' | 'wrapUps' | 'earlierCallers', string>;
+type CallRow = ResultRow<typeof CALLS>;
 
 function isRepeat(
   { dataKey, directory }: SegmentSources,
@@ -60,14 +59,15 @@ function callOf(sources: SegmentSources, row: CallRow): EndedCall {
 }
 
 /** A missed deadline escalates the ticket, and that change has its period rolled up again. */
-const TICKETS = `SELECT created_wall_ms AS wallMs, ticket_id AS contactId, 'ticket' AS kind, 0 AS part, department,
+const TICKETS =
+  `SELECT created_wall_ms AS wallMs, ticket_id AS contactId, 'ticket' AS kind, 0 AS part, department,
     '' AS agent, status AS outcome,
-    iif(channel IN ('call', 'voicemail'), 'voice', iif(${IS_REPORT_CHANNEL}, channel, '')) AS channel,
-    iif(responded_wall_ms IS NULL, iif(escalation >= 1, 0, NULL), responded_wall_ms <= response_due_wall_ms) AS response,
-    iif(resolved_wall_ms IS NULL, iif(escalation >= 2, 0, NULL), resolved_wall_ms <= resolution_due_wall_ms) AS resolution
-  FROM tickets WHERE created_wall_ms BETWEEN ?1 AND ?2`;
+    iif(channel IN ('call', 'voicemail'), 'voice', iif(${IS_REPORT_CHANNEL}, channel, '')) AS channel /* 'voice' | 'sms' | 'chat' | '' */,
+    iif(responded_wall_ms IS NULL, iif(escalation >= 1, 0, NULL), responded_wall_ms <= response_due_wall_ms) AS response /* number | null */,
+    iif(resolved_wall_ms IS NULL, iif(escalation >= 2, 0, NULL), resolved_wall_ms <= resolution_due_wall_ms) AS resolution /* number | null */
+  FROM tickets WHERE created_wall_ms BETWEEN ?1 AND ?2` as const;
 
-type TicketRow = Segment & Record<'response' | 'resolution', number | null>;
+type TicketRow = ResultRow<typeof TICKETS>;
 
 function ticketOf({ response, resolution, ...segment }: TicketRow): Segment {
   return {
@@ -78,11 +78,13 @@ function ticketOf({ response, resolution, ...segment }: TicketRow): Segment {
 }
 
 /** A conversation that the bot has finished alone reaches no queue, and is not counted. */
-const CONVERSATIONS = `SELECT queued_wall_ms AS wallMs, id AS contactId, 'queue' AS kind, 0 AS part, '' AS enquiry,
-    iif(channel = 'sms', 'sms', 'chat') AS channel, IFNULL(department, '') AS department, IFNULL(agent, '') AS agent,
-    iif(answered_wall_ms IS NULL, 'abandoned', 'answered') AS outcome, IFNULL(disposition, '') AS disposition,
-    MAX(0, IFNULL(answered_wall_ms, ended_wall_ms) - queued_wall_ms) AS waitMs,
-    MAX(0, IFNULL(ended_wall_ms - answered_wall_ms, 0)) AS talkMs
+const CONVERSATIONS = `SELECT queued_wall_ms AS wallMs /* number */, id AS contactId, 'queue' AS kind, 0 AS part, '' AS enquiry,
+    iif(channel = 'sms', 'sms', 'chat') AS channel /* 'sms' | 'chat' */,
+    IFNULL(department, '') AS department /* string */, IFNULL(agent, '') AS agent /* string */,
+    iif(answered_wall_ms IS NULL, 'abandoned', 'answered') AS outcome /* string */,
+    IFNULL(disposition, '') AS disposition /* string */,
+    MAX(0, IFNULL(answered_wall_ms, ended_wall_ms) - queued_wall_ms) AS waitMs /* number */,
+    MAX(0, IFNULL(ended_wall_ms - answered_wall_ms, 0)) AS talkMs /* number */
   FROM conversations WHERE created_wall_ms BETWEEN ?1 AND ?2 AND queued_wall_ms IS NOT NULL AND ended_wall_ms IS NOT NULL`;
 
 function conversationOf({ agent, talkMs, disposition, ...row }: Segment, rules: QueueRules): Segment {
@@ -90,9 +92,11 @@ function conversationOf({ agent, talkMs, disposition, ...row }: Segment, rules: 
   return row.outcome === 'answered' ? { ...waited, agent, talkMs, disposition } : waited;
 }
 
-const RATINGS = `SELECT offered_wall_ms AS wallMs, contact_id AS contactId, 'rating' AS kind, 0 AS part, department,
-    IFNULL(agent, '') AS agent, 'rated' AS outcome, score, iif(${IS_REPORT_CHANNEL}, channel, 'voice') AS channel
-  FROM survey_responses WHERE offered_wall_ms BETWEEN ?1 AND ?2 AND score IS NOT NULL`;
+const RATINGS =
+  `SELECT offered_wall_ms AS wallMs, contact_id AS contactId, 'rating' AS kind, 0 AS part, department,
+    IFNULL(agent, '') AS agent /* string */, 'rated' AS outcome, score /* number */,
+    iif(${IS_REPORT_CHANNEL}, channel, 'voice') AS channel /* 'voice' | 'sms' | 'chat' */
+  FROM survey_responses WHERE offered_wall_ms BETWEEN ?1 AND ?2 AND score IS NOT NULL` as const;
 
 /**
  * Reads from the leader, so that the result includes every change that the period's counter showed earlier.
@@ -103,12 +107,12 @@ export async function readSegments(
   [fromWallMs, toWallMs]: readonly [number, number],
   rules: QueueRules,
 ): Promise<readonly Segment[]> {
-  const read = <T>(sql: string): Promise<readonly T[]> =>
+  const read = <Sql extends string>(sql: Sql) =>
     sources.store.within(TIMEOUT_MS).readOnce([sql, fromWallMs, toWallMs]);
   return [
-    ...(await read<CallRow>(CALLS)).flatMap((row) => segmentsOfCall(callOf(sources, row), rules)),
-    ...(await read<Segment>(CONVERSATIONS)).map((row) => conversationOf(row, rules)),
-    ...(await read<Segment>(RATINGS)),
-    ...(await read<TicketRow>(TICKETS)).map(ticketOf),
+    ...(await read(CALLS)).flatMap((row) => segmentsOfCall(callOf(sources, row), rules)),
+    ...(await read(CONVERSATIONS)).map((row) => conversationOf(row, rules)),
+    ...(await read(RATINGS)),
+    ...(await read(TICKETS)).map(ticketOf),
   ];
 }

@@ -32,13 +32,15 @@ const MARGIN_MS = 4 * HOUR_MS;
 const RECALL_MS = 10 * 60_000;
 
 const PENDING = `SELECT start_wall_ms AS start, changes FROM report_periods WHERE changes > rolled_up
-  ORDER BY start_wall_ms DESC LIMIT ${String(BATCH.periods)}`;
-const OF_PERIOD = `FROM report_segments WHERE wall_ms BETWEEN ?1 AND ?1 + ${String(SPAN_MS)} AND period_wall_ms = ?1`;
+  ORDER BY start_wall_ms DESC LIMIT ${String(BATCH.periods)}` as const;
+const OF_PERIOD =
+  `FROM report_segments WHERE wall_ms BETWEEN ?1 AND ?1 + ${String(SPAN_MS)} AND period_wall_ms = ?1` as const;
 /** The other segments keep their keys and are replaced, so they outlive a conversation that has been deleted. Those of an archived call stay too. */
 const DELETE_CALLS = `DELETE ${OF_PERIOD} AND channel = 'voice' AND kind NOT IN ('rating', 'ticket')
   AND EXISTS (SELECT 1 FROM calls WHERE call_id = contact_id)`;
 const MARK_DONE = 'UPDATE report_periods SET rolled_up = ? WHERE start_wall_ms = ?';
-const LAST_STORED = `SELECT MAX(MAX(wall_ms, COALESCE(trunk_from_wall_ms + trunk_ms, 0))) AS last ${OF_PERIOD}`;
+const LAST_STORED =
+  `SELECT MAX(MAX(wall_ms, COALESCE(trunk_from_wall_ms + trunk_ms, 0))) AS last ${OF_PERIOD}` as const;
 
 export type ReportContext = Pick<ServiceContext, 'store' | 'clock' | 'timeZone' | 'directory'>;
 type PendingPeriod = Readonly<Record<'start' | 'changes', number>>;
@@ -82,7 +84,7 @@ export class RollUp {
    * @returns Whether there may be more to do.
    */
   async step(): Promise<boolean> {
-    const pending = await this.#store.readOnce<PendingPeriod>([PENDING]);
+    const pending = await this.#store.readOnce([PENDING]);
     const isBehind = pending.length > 0 && (await this.#rollUp(pending));
     return isBehind || (await this.#followZone());
   }
@@ -108,7 +110,7 @@ export class RollUp {
       const lastWallMs = segments.reduce(
         (last, { wallMs, trunkFromWallMs = 0, trunkMs = 0 }) =>
           Math.max(last, wallMs, trunkFromWallMs + trunkMs),
-        Number(stored?.['last'] ?? start),
+        Number(stored?.last ?? start),
       );
       days.add(day);
       if (dayOf(lastWallMs, timeZone) > day) days.add(addDays(day, 1));
@@ -144,7 +146,7 @@ export class RollUp {
         'SELECT DISTINCT day FROM report_days WHERE zone <> ?',
         timeZone,
       ]);
-      const days = new Set(rows.map((row) => String(row['day'])));
+      const days = new Set(rows.map((row) => String(row.day)));
       const neighbours = [...days].flatMap((day) => [addDays(day, -1), addDays(day, 1)]);
       // The neighbours come first, because after a restart only the other days would be found again.
       this.#outdatedDays = [...neighbours.filter((day) => !days.has(day)), ...days];

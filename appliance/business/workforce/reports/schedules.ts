@@ -10,6 +10,7 @@ import { claimDue } from '#cluster/store/claim.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { isProven, prove } from '#cluster/store/proofs.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { ServiceContext } from '../../base/context.js';
 import { checkDepartment, type Actor } from '../../base/model/actor.js';
 import { callerScopeOf, isInScope } from '../../base/model/roles.js';
@@ -24,11 +25,7 @@ const SCHEDULES_MAX = 100;
 
 const SELECT = `SELECT schedule_id AS scheduleId, account_id AS accountId, json, due_wall_ms AS dueWallMs,
   sent_wall_ms AS sentWallMs, problem, proof FROM report_schedules`;
-type ScheduleRow = Omit<Schedule, 'owner' | 'settings' | 'problem'> & {
-  json: string;
-  problem: string | null;
-  proof: string | null;
-};
+type ScheduleRow = ResultRow<typeof SELECT>;
 
 /** Words a report and sends it through one of the site's mail servers. */
 export interface ReportMailer {
@@ -50,7 +47,7 @@ export class Schedules {
   }
 
   async list(actor: Actor): Promise<readonly Schedule[]> {
-    const rows = await this.#context.store.readLatest<ScheduleRow>([`${SELECT} ORDER BY rowid`]);
+    const rows = await this.#context.store.readLatest([`${SELECT} ORDER BY rowid`]);
     return rows
       .filter((row) => mayManage(actor, row) && this.#isProven(row))
       .map((row) => this.#scheduleOf(row));
@@ -63,7 +60,7 @@ export class Schedules {
   }
 
   async save(actor: Actor, scheduleId: string, settings: ScheduleInput): Promise<void> {
-    const all = await this.#context.store.readLatest<ScheduleRow>([SELECT]);
+    const all = await this.#context.store.readLatest([SELECT]);
     const before = all.find((one) => one.scheduleId === scheduleId);
     if (before !== undefined && !mayManage(actor, before)) throw notFound(scheduleId);
     if (before === undefined && all.length >= SCHEDULES_MAX)
@@ -91,7 +88,7 @@ export class Schedules {
     const { store, clock, directory, log } = this.#context;
     // A report names the departments, which are unknown until call control has answered.
     if (directory().departments.length === 0) return AGAIN;
-    for (const row of await store.scan<ScheduleRow>([`${SELECT} WHERE due_wall_ms <= ?`, nowOf(clock)])) {
+    for (const row of await store.scan([`${SELECT} WHERE due_wall_ms <= ?`, nowOf(clock)])) {
       if (!this.#isProven(row)) continue;
       const schedule = this.#scheduleOf(row);
       const { scheduleId, settings, dueWallMs } = schedule;
@@ -115,8 +112,10 @@ export class Schedules {
       if (problem === null || problem.kind === 'partial')
         await this.#write(['UPDATE report_schedules SET due_wall_ms = ? WHERE claim = ?', nextWallMs, claim]);
     }
-    const [next] = await store.scan(['SELECT MIN(due_wall_ms) AS due FROM report_schedules']);
-    return Number(next?.['due'] ?? IDLE);
+    const [next] = await store.scan([
+      'SELECT MIN(due_wall_ms) AS due /* number | null */ FROM report_schedules',
+    ]);
+    return next?.due ?? IDLE;
   }
 
   /**

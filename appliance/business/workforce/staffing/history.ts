@@ -7,7 +7,7 @@ import { maySee } from '../../base/model/supervised.js';
 import type { StaffingContext } from './context.js';
 import type { LoggedIn, Period } from './model/adherence.js';
 import type { History } from './model/forecast.js';
-import { EVIDENCE_DAYS, suggestRouting, type CallGroup } from './model/suggestions.js';
+import { EVIDENCE_DAYS, suggestRouting } from './model/suggestions.js';
 import { DAY_SLOTS } from './model/week.js';
 
 /** Handle time and patience are measured over this many of the latest days. */
@@ -32,8 +32,8 @@ interface DepartmentDay {
 }
 
 /** The store adds up the half hours: twelve weeks have tens of thousands, which would take long to parse. */
-const DEPARTMENT_DAYS = `SELECT day, department AS departmentId, json_group_object(CAST(slot AS TEXT), offered) AS offered,
-    SUM(answered) AS answered, SUM(abandoned) AS abandoned, SUM(wait_ms) AS waitMs, SUM(handle_ms) AS handleMs
+const DEPARTMENT_DAYS = `SELECT day, department AS departmentId, json_group_object(CAST(slot AS TEXT), offered) AS offered /* string */,
+    SUM(answered) AS answered /* number */, SUM(abandoned) AS abandoned /* number */, SUM(wait_ms) AS waitMs /* number */, SUM(handle_ms) AS handleMs /* number */
   FROM report_half_hours WHERE day BETWEEN ? AND ? AND channel = 'voice' GROUP BY day, department`;
 
 export interface DepartmentHistory {
@@ -79,7 +79,7 @@ export async function readCallHistory(
   period: Days,
 ): Promise<ReadonlyMap<string, DepartmentHistory>> {
   const ids = context.directory().departments.map(({ id }) => id);
-  return toHistories(await context.store.scan<DepartmentDay>([DEPARTMENT_DAYS, ...period]), ids, period);
+  return toHistories(await context.store.scan([DEPARTMENT_DAYS, ...period]), ids, period);
 }
 
 /** Whether the recent history has generated contacts, which the pages must label. */
@@ -89,13 +89,12 @@ export async function hasDemoHistory({ store }: StaffingContext, today: string):
 }
 
 /** Joins consecutive pieces, because a week of a large site has hundreds of thousands. */
-const STATES = `SELECT agent, isWorking, MIN(from_wall_ms) AS fromWallMs, MAX(to_wall_ms) AS toWallMs FROM (
+const STATES = `SELECT agent /* string */, isWorking /* number */, MIN(from_wall_ms) AS fromWallMs /* number */, MAX(to_wall_ms) AS toWallMs /* number */ FROM (
     SELECT *, SUM(isFirst) OVER (PARTITION BY agent, isWorking ORDER BY from_wall_ms) AS run FROM (
       SELECT agent, from_wall_ms, to_wall_ms, state <> 'notReady' AS isWorking,
         from_wall_ms > LAG(to_wall_ms, 1, 0) OVER (PARTITION BY agent, state <> 'notReady' ORDER BY from_wall_ms) AS isFirst
       FROM agent_states WHERE from_wall_ms >= ? AND from_wall_ms < ? AND agent IN ${LISTED}))
   GROUP BY agent, isWorking, run ORDER BY fromWallMs`;
-type StateRow = Period & { readonly agent: string; readonly isWorking: number };
 
 /** Returns the agents' logged-in periods that touch a period, keyed by agent ID. */
 export async function readAgentStates(
@@ -104,7 +103,7 @@ export async function readAgentStates(
   agentIds: readonly string[],
 ): Promise<ReadonlyMap<string, readonly LoggedIn[]>> {
   const { store, snapshot, clock } = context;
-  const rows = await store.mergedHistory<StateRow>(
+  const rows = await store.mergedHistory(
     [STATES, fromWallMs - PIECE_MS_MAX, toWallMs, JSON.stringify(agentIds)],
     { series: 'activity', fromWallMs: fromWallMs - PIECE_MS_MAX, toWallMs },
   );
@@ -119,8 +118,8 @@ export async function readAgentStates(
   return states;
 }
 
-const CALL_GROUPS = `SELECT department AS departmentId, COALESCE(enquiry, '') AS intent, outcome,
-    COALESCE(transferred_to, '') AS transferredTo, COUNT(*) AS calls
+const CALL_GROUPS = `SELECT department AS departmentId, COALESCE(enquiry, '') AS intent /* string */, outcome /* 'answered' | 'closed' */,
+    COALESCE(transferred_to, '') AS transferredTo /* string */, COUNT(*) AS calls
   FROM report_segments WHERE wall_ms BETWEEN ? AND ? AND part = 0 AND channel = 'voice'
     AND (kind = 'queue' AND outcome = 'answered' OR kind = 'unqueued' AND outcome = 'closed')
   GROUP BY 1, 2, 3, 4`;
@@ -132,7 +131,7 @@ export async function readSuggestions(context: StaffingContext, actor: Actor) {
   const { from, to } = periodOf([addDays(today, -EVIDENCE_DAYS), addDays(today, -1)], timeZone);
   const [{ config: routing, version }, groups, isDemo] = await Promise.all([
     readRouting(),
-    store.scan<CallGroup>([CALL_GROUPS, from, to]),
+    store.scan([CALL_GROUPS, from, to]),
     hasDemoHistory(context, today),
   ]);
   const suggestions = suggestRouting(routing, groups)

@@ -14,7 +14,6 @@ export interface RosterRow {
   readonly publishedWallMs: number | null;
 }
 
-type StoredRow = Omit<RosterRow, 'draft' | 'published'> & Record<'draft' | 'published', string>;
 export type RosterChange = Omit<RosterRow, 'week' | 'revision'>;
 
 /** Revisions only grow, so their sum changes whenever one of the rows does. */
@@ -30,7 +29,7 @@ const SAVE = `INSERT INTO rosters (week, agent, revision, draft, published, publ
 export async function readRosters(store: Store, week: string): Promise<readonly RosterRow[]> {
   const sql = `SELECT week, agent AS agentId, revision, draft, published, published_wall_ms AS publishedWallMs
     FROM rosters WHERE week BETWEEN ? AND ? ORDER BY week`;
-  const rows = await store.readLatest<StoredRow>([sql, addDays(week, -7), addDays(week, 7)]);
+  const rows = await store.readLatest([sql, addDays(week, -7), addDays(week, 7)]);
   const parse = (json: string) => JSON.parse(json) as Shift[];
   return rows.map((row) => ({ ...row, draft: parse(row.draft), published: parse(row.published) }));
 }

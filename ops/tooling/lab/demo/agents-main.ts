@@ -51,6 +51,5 @@ async function answer(id: string): Promise<void> {
 
 for (let revision = 0; ;) {
   ({ revision } = await business('waitForConversations', { revision, waitMs: WAIT_MS }));
-  for (const { id } of await store.readReplica<{ id: string }>([WAITING, clock.wallMs() - QUEUED_MS]))
-    await answer(id);
+  for (const { id } of await store.readReplica([WAITING, clock.wallMs() - QUEUED_MS])) await answer(id);
 }

@@ -77,7 +77,7 @@ function inventAnswers(isWorrying: boolean, countMax: number): readonly Answer[]
 
 async function addHistory(context: DemoContext): Promise<void> {
   const { store, dataKey, clock, timeZone } = context;
-  const patients = await store.readLatest<{ ref: string }>([
+  const patients = await store.readLatest([
     `SELECT DISTINCT patient_ref AS ref FROM his_items WHERE kind = 'appointment' ORDER BY 1 LIMIT 100`,
   ]);
   const findDueTimes = await loadSla(context, 'readLatest');

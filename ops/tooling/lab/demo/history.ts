@@ -32,7 +32,7 @@ export async function addDemoHistory({
   const today = dayOf(clock.wallMs(), zone);
   const present = await store.scan(['SELECT DISTINCT day FROM report_days WHERE demo_rows > 0']);
   const missing = listDays([addDays(today, -DAYS), addDays(today, -1)]).filter((day) =>
-    present.every((row) => row['day'] !== day),
+    present.every((row) => row.day !== day),
   );
   const rules = await readQueueRules(store, directory());
   for (const day of missing.toReversed()) {

@@ -74,7 +74,7 @@ async function addConsents(context: DemoContext): Promise<void> {
   for (const [index, identifier] of PATIENT_IDS.entries()) {
     const consentId = `demo-${String(index + 1)}`;
     const consent = { identifier, method: 'paper', reference: `ZZ-000${String(index + 1)}` } as const;
-    if (known.every((row) => row['consent_id'] !== consentId))
+    if (known.every((row) => row.consent_id !== consentId))
       await addConsent({ ...context, nextId: () => consentId }, OFFICER, REFERRAL, consent);
     if (index === PATIENT_IDS.length - 1) await withdrawConsent(context, consentId);
   }

@@ -11,7 +11,8 @@ import type { DiskSample } from './model/forecast.js';
 const SAMPLES_MAX = 120;
 /** The unit of `stat.blocks`. */
 const BLOCK_BYTES = 512;
-const DATABASE_SIZE = 'SELECT page_count * page_size AS bytes FROM pragma_page_count(), pragma_page_size()';
+const DATABASE_SIZE =
+  'SELECT page_count * page_size AS bytes /* number */ FROM pragma_page_count(), pragma_page_size()';
 
 /** A feature creates its folder on first use, and may delete a file at any time. */
 function ignoreMissing(error: unknown): undefined {
@@ -36,7 +37,7 @@ async function measureFolder(path: string): Promise<number> {
  */
 export async function measureDisk(parts: RouteParts, previous: DiskSample | undefined): Promise<DiskSample> {
   const { storageFolders: folders, archives, store, settings, clock } = parts;
-  const [database] = await store.readReplica<{ bytes: number }>([DATABASE_SIZE]);
+  const [database] = await store.readReplica([DATABASE_SIZE]);
   const own = {
     database: database?.bytes ?? 0,
     archive: await measureFolder(folders.archive),
@@ -74,7 +75,7 @@ export async function listSamples(
   nodeId: string,
   today: string,
 ): Promise<readonly DiskSample[]> {
-  const rows = await store.readReplica<{ json: string }>([
+  const rows = await store.readReplica([
     'SELECT json FROM storage_samples WHERE node = ? AND day <= ? ORDER BY day DESC LIMIT ?',
     nodeId,
     today,

@@ -13,8 +13,8 @@ async function findLastRun({ operations }: RouteParts, ...kinds: string[]): Prom
 
 /** A fact that cannot be read makes its own check unknown, and leaves the others valid. */
 async function findOldestAuditWallMs(store: RouteParts['store']): Promise<number | undefined> {
-  const [row] = await store.readReplica<{ wallMs: number | null }>([
-    'SELECT MIN(wall_ms) AS wallMs FROM audit_entries',
+  const [row] = await store.readReplica([
+    'SELECT MIN(wall_ms) AS wallMs /* number | null */ FROM audit_entries',
   ]);
   const files = (await store.port.archive?.list({ series: 'audit' })) ?? [];
   return files.at(-1)?.fromWallMs ?? row?.wallMs ?? undefined;

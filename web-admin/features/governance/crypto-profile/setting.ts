@@ -22,10 +22,10 @@ export async function findSetting(
   const [row] = await store.readOnce(['SELECT * FROM crypto_profile'], level);
   return (
     row && {
-      profile: row['profile'] as CryptoProfile,
-      changedWallMs: Number(row['changed_wall_ms']),
-      fields: JSON.parse(String(row['fields'])) as Setting['fields'],
-      attachmentsLeft: JSON.parse(String(row['attachments_left'])) as Setting['attachmentsLeft'],
+      profile: row.profile as CryptoProfile,
+      changedWallMs: row.changed_wall_ms,
+      fields: JSON.parse(row.fields) as Setting['fields'],
+      attachmentsLeft: JSON.parse(row.attachments_left) as Setting['attachmentsLeft'],
     }
   );
 }

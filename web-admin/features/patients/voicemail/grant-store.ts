@@ -8,15 +8,15 @@ import type { StandingGrant } from './model/standing-grant.js';
 /** Returns the grants that have neither expired nor been revoked. */
 export async function readStandingGrants(parts: RouteParts): Promise<readonly StandingGrant[]> {
   return (await parts.seals.read('voicemail_grants', 'latest'))
-    .filter((row) => row['revoked_wall_ms'] === null && Number(row['expires_wall_ms']) > parts.clock.wallMs())
-    .toSorted((a, b) => Number(b['expires_wall_ms']) - Number(a['expires_wall_ms']))
+    .filter((row) => row.revoked_wall_ms === null && row.expires_wall_ms > parts.clock.wallMs())
+    .toSorted((a, b) => b.expires_wall_ms - a.expires_wall_ms)
     .flatMap((row) => {
-      const grant = JSON.parse(String(row['statement'])) as Grant;
+      const grant = JSON.parse(row.statement) as Grant;
       const { listenerIds } = grant;
       // No vault honours a grant without listeners, which a restore of old rows can bring back.
       if (listenerIds === undefined) return [];
-      const approval = JSON.parse(String(row['approval'])) as GrantApproval;
-      return [{ grant, approval, approverId: String(row['approved_by']), listenerIds }];
+      const approval = JSON.parse(row.approval) as GrantApproval;
+      return [{ grant, approval, approverId: String(row.approved_by), listenerIds }];
     });
 }
 
@@ -31,10 +31,11 @@ export async function addStandingGrant(
     grant_id: grantId,
     department: mailbox,
     statement: JSON.stringify(grant),
-    approval: details['approval'],
+    approval: details['approval'] as string,
     expires_wall_ms: expiresWallMs,
     revoked_wall_ms: null,
     approved_by: decidedBy,
+    legacy_listeners: null,
   });
   await revokeStandingGrant(parts, mailbox, grantId);
   parts.identity.audit(decidedBy ?? '', 'voicemailGranted', mailbox, 'done', { grantId });
@@ -46,10 +47,6 @@ export async function revokeStandingGrant(
   exceptGrantId = '',
 ): Promise<void> {
   for (const row of await retryDuringElection(clock, () => seals.read('voicemail_grants', 'weak')))
-    if (
-      row['department'] === department &&
-      row['grant_id'] !== exceptGrantId &&
-      row['revoked_wall_ms'] === null
-    )
+    if (row.department === department && row.grant_id !== exceptGrantId && row.revoked_wall_ms === null)
       await seals.setOnce('voicemail_grants', row, { revoked_wall_ms: Math.floor(clock.wallMs()) });
 }

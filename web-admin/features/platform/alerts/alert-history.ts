@@ -96,7 +96,7 @@ export class AlertHistory {
       AND instr(search_text, ?) > 0 ORDER BY raised_wall_ms DESC, alert_id LIMIT ?`;
     const rows = await store.readReplica([sql, from, to, severity, text, limit]);
     const older = rows
-      .map(({ body }) => JSON.parse(String(body)) as Alert)
+      .map(({ body }) => JSON.parse(body) as Alert)
       .filter(({ alertId }) => !this.#recent.has(alertId));
     const recent = this.recent
       .filter((alert) => alert.raisedWallMs >= from && alert.raisedWallMs <= to)

@@ -82,7 +82,7 @@ export class Channels {
   async refresh(): Promise<void> {
     try {
       const rows = await this.#seals.read('alert_channels', 'weak', READ_TIMEOUT_MS);
-      this.all = rows.map(({ body }) => JSON.parse(String(body)) as Channel);
+      this.all = rows.map(({ body }) => JSON.parse(body) as Channel);
     } catch {
       // The store has alarms of its own.
     }

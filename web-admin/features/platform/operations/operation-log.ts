@@ -5,9 +5,10 @@
 import type { Clock, Timer } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
 import { createSerialQueue } from '#cluster/base/serial-queue.js';
-import type { Row, SqlValue, Statement } from '#cluster/store/store-port.js';
+import type { SqlValue, Statement } from '#cluster/store/store-port.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
 import { isHistory } from '#cluster/store/seals/sealed-tables.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import { isFinished, type Operation, type OperationLog } from '#ops/runner/plan.js';
 
 export interface StoredOperationLogOptions {
@@ -30,9 +31,9 @@ const FINISHED_KEPT = 10;
 const IS_UNKNOWN =
   'NOT EXISTS (SELECT 1 FROM operations WHERE operation_id = ? AND (term, revision) >= (?, ?))';
 
-const operationOf = (row: Row): Operation => JSON.parse(String(row['record'])) as Operation;
+const operationOf = (row: TableRow<'operations'>): Operation => JSON.parse(row.record) as Operation;
 
-function rowOf(operation: Operation): Row {
+function rowOf(operation: Operation): TableRow<'operations'> {
   const { operationId, kind, state, term, revision } = operation;
   return { operation_id: operationId, kind, state, term, revision, record: JSON.stringify(operation) };
 }
@@ -117,7 +118,7 @@ export class StoredOperationLog implements OperationLog {
     const stored = await this.#query(
       '(? IS NULL OR kind = ?) AND operation_id < ? ORDER BY operation_id DESC LIMIT ?',
       [kind, kind, before, limit],
-      (row) => (kind === null || row['kind'] === kind) && String(row['operation_id']) < before,
+      (row) => (kind === null || row.kind === kind) && row.operation_id < before,
     );
     const own = this.#own.filter((one) => (kind === null || one.kind === kind) && one.operationId < before);
     return merge([...own, ...stored]).slice(0, limit);
@@ -126,9 +127,7 @@ export class StoredOperationLog implements OperationLog {
   async claim(operation: Operation): Promise<boolean> {
     const next = rowOf(operation);
     const row = await this.#options.seals.update('operations', next, (known) =>
-      known === undefined || (operation.term > Number(known['term']) && !isFinished(operationOf(known)))
-        ? next
-        : known,
+      known === undefined || (operation.term > known.term && !isFinished(operationOf(known))) ? next : known,
     );
     const stored = row && operationOf(row);
     return stored?.term === operation.term && stored.nodeId === operation.nodeId && !isFinished(stored);
@@ -140,8 +139,7 @@ export class StoredOperationLog implements OperationLog {
       'operation_id IN (SELECT value FROM json_each(?))',
       [JSON.stringify(ids)],
       ({ operation_id, state }) =>
-        ids.includes(String(operation_id)) ||
-        (withUnfinished && (state === 'running' || state === 'undoing')),
+        ids.includes(operation_id) || (withUnfinished && (state === 'running' || state === 'undoing')),
     ).catch(() => []);
     const known = merge([...this.#own, ...stored]);
     // Adopt newer records, so that an outdated one does not reappear while the store is unavailable.
@@ -154,7 +152,7 @@ export class StoredOperationLog implements OperationLog {
   async #query(
     condition: string,
     parameters: readonly SqlValue[],
-    isWanted: (row: Row) => boolean,
+    isWanted: (row: TableRow<'operations'>) => boolean,
   ): Promise<Operation[]> {
     const { seals } = this.#options;
     const select: Statement = [`SELECT * FROM operations WHERE ${condition}`, ...parameters];

@@ -3,7 +3,7 @@
  * node and every later release returns the same bytes.
  */
 import { addArchived } from '#cluster/store/archive/history.js';
-import type { ReadLevel, Statement } from '#cluster/store/store-port.js';
+import type { ReadLevel } from '#cluster/store/store-port.js';
 import { reportErrors } from '#ops/report/errors.js';
 import { buildReport, findAuditCosigners, renderJson } from '#ops/report/report.js';
 import { signFile } from '#ops/report/signed-file.js';
@@ -46,17 +46,17 @@ export async function getReport(
 ): Promise<Buffer> {
   const { store } = parts;
   const find = async (level: ReadLevel): Promise<Buffer | undefined> => {
-    const statement: Statement = [
+    const statement = [
       'SELECT base64 FROM operation_reports WHERE operation_id = ? AND format = ?',
       operationId,
       format,
-    ];
+    ] as const;
     const [row] = await addArchived(store.port, await store.readOnce(statement, level), statement, {
       series: 'reports',
       keys: [operationId],
       idOf: () => '',
     });
-    return row === undefined ? undefined : Buffer.from(String(row['base64']), 'base64');
+    return row === undefined ? undefined : Buffer.from(row.base64, 'base64');
   };
   const stored = await find('none');
   if (stored !== undefined) return stored;

@@ -145,7 +145,7 @@ export class SealMonitor {
     const { ledger } = seals.options;
     const select = ['SELECT MAX(epoch) AS epoch FROM site_merges'] as const;
     const [row] = await store.readOnce(select).catch(ifDropped);
-    const stored = Number(row?.['epoch']);
+    const stored = Number(row?.epoch);
     if (!(stored > ledger.state.epoch)) return;
     const { own } = await commands.ask('node', 'drStatus').catch(() => ({ own: ledger.state }));
     const epoch = Math.min(Math.floor(stored), own.epoch + 1);

@@ -8,8 +8,8 @@ import { requestErrors } from '#cluster/base/request-errors.js';
 import type { Approval, ApproverCredential, ApproverState } from '#cluster/contracts/key-vault.js';
 import { isConfirmed } from '#cluster/store/identity/account-trust.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
 import type { Store } from '#cluster/store/store.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import { assertSecondPerson } from '#web-admin/auth/approvals.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { Body } from '#web-admin/http/contract.js';
@@ -31,7 +31,7 @@ type Deps = Pick<PanelDependencies, 'identity' | 'vaults' | 'store' | 'seals' | 
 type Vault = Vaults['all'][number];
 
 /** These need no seal, because the vaults verify their signatures. */
-const ENDORSEMENTS: Statement = ['SELECT * FROM approval_key_endorsements WHERE json_valid(approval)'];
+const ENDORSEMENTS = ['SELECT * FROM approval_key_endorsements WHERE json_valid(approval)'] as const;
 /** A vault refuses more. */
 const PENDING_PER_ACCOUNT_MAX = 10;
 /** A vault journals and rate-limits refusals, so a refused update is not repeated at every sync. */
@@ -363,18 +363,21 @@ export class ApprovalKeys {
   }
 }
 
-function parseRows(keys: readonly Row[], endorsements: readonly Row[]): readonly StoredKey[] {
+function parseRows(
+  keys: readonly TableRow<'approval_keys'>[],
+  endorsements: readonly TableRow<'approval_key_endorsements'>[],
+): readonly StoredKey[] {
   return keys
     .map((row) => ({
-      credential: JSON.parse(String(row['credential'])) as ApproverCredential,
-      label: String(row['label']),
-      enrolledWallMs: Number(row['enrolled_wall_ms']),
-      isRevoked: row['revoked_wall_ms'] !== null,
+      credential: JSON.parse(row.credential) as ApproverCredential,
+      label: row.label,
+      enrolledWallMs: row.enrolled_wall_ms,
+      isRevoked: row.revoked_wall_ms !== null,
       endorsements: endorsements
-        .filter((one) => one['credential_id'] === row['credential_id'])
+        .filter((one) => one.credential_id === row.credential_id)
         .map((one) => ({
-          accountId: String(one['account_id']),
-          approval: JSON.parse(String(one['approval'])) as Approval,
+          accountId: one.account_id,
+          approval: JSON.parse(one.approval) as Approval,
         })),
     }))
     .toSorted((a, b) => a.enrolledWallMs - b.enrolledWallMs);

@@ -71,12 +71,12 @@ export class KeyPacketJob {
   /** Counts the parts that each vault cannot decrypt. Omits vaults whose keys are unknown. */
   async backlog(): Promise<readonly { readonly vaultId: string; readonly parts: number }[]> {
     const sql = `SELECT (SELECT COUNT(*) FROM recording_parts)
-      - (SELECT COUNT(*) FROM recording_keys WHERE fingerprint IN ${LISTED}) AS parts`;
+      - (SELECT COUNT(*) FROM recording_keys WHERE fingerprint IN ${LISTED}) AS parts /* number */`;
     const known = this.#deps.vaults.all.filter((vault) => liveKeysOf(vault).length > 0);
     const files = (await this.#store.port.archive?.list({ series: 'calls' })) ?? [];
     return Promise.all(
       known.map(async (vault) => {
-        const [row] = await this.#store.readReplica<{ parts: number }>([sql, fingerprintsOf(vault)]);
+        const [row] = await this.#store.readReplica([sql, fingerprintsOf(vault)]);
         const archived = files.reduce((sum, file) => sum + countLacking(file, vault), 0);
         return { vaultId: vault.id, parts: Math.max(0, row?.parts ?? 0) + archived };
       }),
@@ -114,7 +114,7 @@ export class KeyPacketJob {
     });
     for (const file of files ?? []) {
       const rows = (await archive?.query(file, [sql, '', live, -1])) ?? [];
-      const settled = await this.#store.readOnce<{ id: string }>([
+      const settled = await this.#store.readOnce([
         `SELECT part_id AS id FROM recording_keys WHERE part_id IN ${LISTED} AND +fingerprint IN ${LISTED}
           UNION ALL SELECT call_id FROM expired_recordings WHERE call_id IN ${LISTED}`,
         JSON.stringify(rows.map(({ partId }) => partId)),

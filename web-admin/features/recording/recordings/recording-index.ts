@@ -8,6 +8,7 @@ import { maskDialled } from '#web-admin/auth/model/mask-numbers.js';
 import type { RecordingView } from './api.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import { endingIn, endingLookups, showNumber } from '#cluster/store/cdr/call-numbers.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
 
 /** Bounds the index scan for recordings that started before the searched range and reach into it. */
 const CALL_MS_MAX = 24 * 3_600_000;
@@ -51,27 +52,16 @@ const QUEUED_IN = `SELECT json_extract(detail, '$.department') AS id FROM call_s
 const OF_DEPARTMENTS = `(department IN ${LISTED} OR EXISTS (SELECT 1 FROM (${QUEUED_IN}) WHERE id IN ${LISTED}))`;
 
 /** A recording is represented by its first part, so that the index on the start time gives the order. */
-const SELECT = `SELECT head.call_id, calls.direction, calls.caller, calls.dialled, calls.department, calls.agent, calls.seat,
+const SELECT =
+  `SELECT head.call_id, calls.direction, calls.caller, calls.dialled, calls.department, calls.agent, calls.seat,
     head.started_wall_ms,
-    calls.is_emergency, (${PARTS}) AS parts, (SELECT json_group_array(id) FROM (${QUEUED_IN})) AS queued_in
+    calls.is_emergency, (${PARTS}) AS parts /* string */, (SELECT json_group_array(id) FROM (${QUEUED_IN})) AS queued_in /* string */
   FROM recording_parts head LEFT JOIN calls ON calls.call_id = head.call_id AND calls.revision > 0
   WHERE NOT EXISTS (SELECT 1 FROM recording_parts WHERE call_id = head.call_id
-    AND (started_wall_ms, part_id) < (head.started_wall_ms, head.part_id))`;
+    AND (started_wall_ms, part_id) < (head.started_wall_ms, head.part_id))` as const;
 
-interface IndexRow {
-  readonly call_id: string;
-  readonly started_wall_ms: number;
-  /** Null if the CDR is missing. */
-  readonly caller: string | null;
-  readonly dialled: string | null;
-  readonly direction: string;
-  readonly department: string | null;
-  readonly agent: string | null;
-  readonly seat: string | null;
-  readonly is_emergency: number;
-  readonly parts: string;
-  readonly queued_in: string;
-}
+/** The columns of `calls` are null if the CDR is missing. */
+type IndexRow = ResultRow<typeof SELECT>;
 
 type IndexedPart = Omit<Recording['parts'][number], 'isTranscript'> & Pick<Recording, 'retentionClass'>;
 type Condition = readonly [sql: string, ...parameters: readonly SqlValue[]];
@@ -150,7 +140,7 @@ function recordingOf(
         ? null
         : {
             caller: masksNumbers ? maskNumber(caller) : caller,
-            dialled: masksNumbers ? maskDialled(row.direction, dialled) : dialled,
+            dialled: masksNumbers ? maskDialled(row.direction ?? '', dialled) : dialled,
             department,
             agent,
             isEmergency: row.is_emergency === 1,
@@ -173,13 +163,14 @@ export async function findRecordings(
   const { from, to, callId, number, limit, isWanted, masksNumbers = false } = filter;
   const read = (last: IndexRow | undefined): Promise<readonly IndexRow[]> => {
     const cursor = last && { beforeMs: last.started_wall_ms, beforeId: last.call_id };
-    const plan = (callIds: readonly string[] | undefined): Statement => {
+    const plan = (callIds: readonly string[] | undefined): Statement<`${typeof SELECT} AND ${string}`> => {
       const conditions = conditionsOf({ ...filter, ...cursor, callIds }, dataKey);
-      const where = [SELECT, ...conditions.map(([sql]) => sql)].join(' AND ');
-      const sql = `${where} ORDER BY head.started_wall_ms DESC, head.call_id DESC LIMIT ?`;
+      const where = ['true', ...conditions.map(([sql]) => sql)].join(' AND ');
+      const sql =
+        `${SELECT} AND ${where} ORDER BY head.started_wall_ms DESC, head.call_id DESC LIMIT ?` as const;
       return [sql, ...conditions.flatMap(([, ...values]) => values), limit];
     };
-    return store.history<IndexRow>(plan(filter.callIds), {
+    return store.history(plan(filter.callIds), {
       series: 'calls',
       fromWallMs: from === undefined ? undefined : from - CALL_MS_MAX,
       toWallMs: Math.min(to ?? Infinity, cursor?.beforeMs ?? filter.beforeMs ?? Infinity),
@@ -191,7 +182,7 @@ export async function findRecordings(
     });
   };
   const rows = await fillPage(limit, read, (row) => isWanted?.(numbersOf(row, dataKey)) ?? true);
-  const raised = await store.readReplica<{ callId: string; name: string }>([
+  const raised = await store.readReplica([
     `SELECT call_id AS callId, retention_class AS name FROM raised_classes WHERE call_id IN ${LISTED}`,
     JSON.stringify(rows.map((row) => row.call_id)),
   ]);

@@ -15,7 +15,7 @@ const QUERY_TIMEOUT_MS = 5000;
 
 async function readRecords(seals: Seals, statement: Statement): Promise<readonly ApprovalRecord[]> {
   const rows = await seals.readWithHistory('approvals', statement, QUERY_TIMEOUT_MS);
-  return rows.map((row) => JSON.parse(String(row['json'])) as ApprovalRecord);
+  return rows.map((row) => JSON.parse(row.json) as ApprovalRecord);
 }
 
 export function readBreakGlassRecords(seals: Seals): Promise<readonly ApprovalRecord[]> {

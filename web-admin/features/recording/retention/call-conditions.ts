@@ -1,5 +1,5 @@
 /** SQL expressions about a recorded call. `call` is a qualified column that holds its ID. */
-import type { Row } from '#cluster/store/store-port.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import { addYears, type Years } from './model/retention-rules.js';
 import { CLASSES } from '../keys/model/retention-classes.js';
 
@@ -36,12 +36,15 @@ interface CallSpan {
 }
 
 /** The condition of `holdsOn`, for a sealed row. */
-export function isHeldBy(hold: Row, { callId, startedWallMs, endedWallMs }: CallSpan): boolean {
-  if (hold['released_wall_ms'] !== null) return false;
-  if (hold['call_id'] !== null) return hold['call_id'] === callId;
+export function isHeldBy(
+  hold: TableRow<'legal_holds'>,
+  { callId, startedWallMs, endedWallMs }: CallSpan,
+): boolean {
+  if (hold.released_wall_ms !== null) return false;
+  if (hold.call_id !== null) return hold.call_id === callId;
   return (
-    Number(hold['from_wall_ms']) <= (endedWallMs ?? -Infinity) &&
-    Number(hold['to_wall_ms']) >= (startedWallMs ?? Infinity)
+    Number(hold.from_wall_ms) <= (endedWallMs ?? -Infinity) &&
+    Number(hold.to_wall_ms) >= (startedWallMs ?? Infinity)
   );
 }
 

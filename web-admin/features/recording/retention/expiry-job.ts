@@ -14,8 +14,9 @@ import { describeErrorChain } from '#cluster/base/errors.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { KeyPacket, RetentionClass, StoredPart } from '#cluster/contracts/recorder.js';
 import { findExpiryWallMs } from '#cluster/store/clock-guard.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import { compareStore, isIntact } from '#cluster/store/seals/compare-store.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import type { PanelDependencies } from '#web-admin/http/route-registry.js';
 import type { Archives, Vaults } from '#web-admin/site-state/service-group.js';
 import { planIndexUpdate } from '../keys/key-packets.js';
@@ -263,8 +264,8 @@ export class ExpiryJob {
   }
 
   /** A store writer can list any recording for erasure, with any times, so these come from the recorders. */
-  async #assertNotHeld(callId: string, holds: readonly Row[]): Promise<void> {
-    if (!holds.some((hold) => hold['call_id'] === null || hold['call_id'] === callId)) return;
+  async #assertNotHeld(callId: string, holds: readonly TableRow<'legal_holds'>[]): Promise<void> {
+    if (!holds.some((hold) => hold.call_id === null || hold.call_id === callId)) return;
     const segments = (await this.#readCopies(callId)).flatMap(({ part }) => part.manifest.segments);
     if (segments.length === 0) return;
     const startedWallMs = Math.min(...segments.map(({ startWallMs }) => startWallMs));
@@ -277,7 +278,7 @@ export class ExpiryJob {
     const { archives, seals, identity, clock } = this.#deps;
     for (let calls; (calls = await this.#ledger.findUnerased()).length > 0;) {
       const holds = (await seals.read('legal_holds', 'strong')).filter(
-        (row) => row['released_wall_ms'] === null,
+        (row) => row.released_wall_ms === null,
       );
       for (const { callId, cause } of calls) {
         await this.#assertNotHeld(callId, holds);

@@ -55,7 +55,8 @@ const PAGE_SIZE = 200;
 const CALL_IDS_PAGE_SIZE = 10_000;
 const ERASURES_SHOWN_MAX = 100;
 const UNDER_KEYS = `FROM recording_keys JOIN recording_parts part USING (part_id) WHERE fingerprint IN ${LISTED}`;
-const UNCONFIRMED = `FROM rewrapped_calls kept WHERE NOT is_confirmed AND NOT ${isCondemned('kept.call_id')}`;
+const UNCONFIRMED =
+  `FROM rewrapped_calls kept WHERE NOT is_confirmed AND NOT ${isCondemned('kept.call_id')}` as const;
 const CONDEMN = `INSERT OR IGNORE INTO expired_recordings
   (call_id, started_wall_ms, ended_wall_ms, cause, expired_wall_ms)`;
 
@@ -81,28 +82,24 @@ export class ExpiryLedger {
   /** Returns the fingerprints of the keys whose destruction is planned but not certified. */
   async findPlanned(): Promise<readonly string[]> {
     const sql = 'SELECT fingerprint FROM key_destructions WHERE certificate IS NULL';
-    return (await this.#store.readOnce<{ fingerprint: string }>([sql], 'strong')).map(
-      (row) => row.fingerprint,
-    );
+    return (await this.#store.readOnce([sql], 'strong')).map((row) => row.fingerprint);
   }
 
   /** Returns the time until which a restore onto an empty store has paused the job (ops/backup/backup-plans.ts). */
   async readPauseWallMs(): Promise<number> {
     const sql = "SELECT value FROM backup_settings WHERE name = 'expiryPausedUntil'";
-    const [row] = await this.#store.readOnce<{ value: string }>([sql], 'strong');
+    const [row] = await this.#store.readOnce([sql], 'strong');
     return Number(row?.value ?? 0);
   }
 
   async listUnmergedNodes(): Promise<readonly string[]> {
-    return (await this.#store.readOnce<{ nodeId: string }>(UNMERGED_NODES, 'strong')).map(
-      ({ nodeId }) => nodeId,
-    );
+    return (await this.#store.readOnce(UNMERGED_NODES, 'strong')).map(({ nodeId }) => nodeId);
   }
 
   /** Returns true if a recording is waiting to be erased, or its hold was released after it expired. */
   async hasErasures(cutoff: Cutoff): Promise<boolean> {
     const sql = `SELECT 1 FROM expired_recordings WHERE erased_wall_ms IS NULL UNION ALL
-      SELECT 1 FROM rewrapped_calls kept WHERE is_overdue AND NOT ${isKept('kept.call_id', cutoff)} LIMIT 1`;
+      SELECT 1 FROM rewrapped_calls kept WHERE is_overdue AND NOT ${isKept('kept.call_id', cutoff)} LIMIT 1` as const;
     return (await this.#store.readOnce([sql], 'strong')).length > 0;
   }
 
@@ -171,9 +168,9 @@ export class ExpiryLedger {
   findUnconfirmed(): Promise<readonly KeptCall[]> {
     return this.#store.readOnce(
       [
-        `SELECT kept.call_id AS callId, is_overdue AS isOverdue, ${endOf('kept.call_id')} AS endedWallMs,
-        ${classesOf('kept.call_id')} AS classes,
-        (SELECT json_group_array(part_id) FROM recording_parts WHERE call_id = kept.call_id) AS partIds
+        `SELECT kept.call_id AS callId, is_overdue AS isOverdue, ${endOf('kept.call_id')} AS endedWallMs /* number */,
+        ${classesOf('kept.call_id')} AS classes /* string */,
+        (SELECT json_group_array(part_id) FROM recording_parts WHERE call_id = kept.call_id) AS partIds /* string */
         ${UNCONFIRMED} LIMIT ?`,
         PAGE_SIZE,
       ],
@@ -232,16 +229,11 @@ export class ExpiryLedger {
       'SELECT call_id AS id FROM key_destruction_calls WHERE fingerprint = ? AND call_id > ? ORDER BY call_id LIMIT ?';
     const ids: string[] = [];
     for (;;) {
-      const page = await this.#store.readOnce<{ id: string }>([
-        sql,
-        fingerprint,
-        ids.at(-1) ?? '',
-        CALL_IDS_PAGE_SIZE,
-      ]);
+      const page = await this.#store.readOnce([sql, fingerprint, ids.at(-1) ?? '', CALL_IDS_PAGE_SIZE]);
       ids.push(...page.map(({ id }) => id));
       if (page.length < CALL_IDS_PAGE_SIZE) break;
     }
-    const archived = await addArchived<{ id: string }>(this.#store.port, [], [sql, fingerprint, '', -1], {
+    const archived = await addArchived(this.#store.port, [], [sql, fingerprint, '', -1], {
       series: 'calls',
       lookups: [fingerprint],
       idOf: ({ id }) => id,
@@ -288,8 +280,8 @@ export class ExpiryLedger {
 
   listDestructions(): Promise<readonly DestructionView[]> {
     return this.#store.readLatest([
-      `SELECT fingerprint, vault_id AS vaultId, retention_class AS retentionClass, period, calls,
-        destroyed_wall_ms AS destroyedWallMs FROM key_destructions WHERE certificate IS NOT NULL
+      `SELECT fingerprint, vault_id AS vaultId, retention_class AS retentionClass, period, calls /* number */,
+        destroyed_wall_ms AS destroyedWallMs /* number */ FROM key_destructions WHERE certificate IS NOT NULL
         ORDER BY destroyed_wall_ms DESC`,
     ]);
   }
@@ -297,21 +289,22 @@ export class ExpiryLedger {
   /** Lists the most recent erasures that followed the release of a hold. No certificate lists them. */
   listLateErasures(): Promise<readonly ErasureView[]> {
     return this.#store.readLatest([
-      `SELECT call_id AS callId, erased_wall_ms AS erasedWallMs FROM expired_recordings
+      `SELECT call_id AS callId, erased_wall_ms AS erasedWallMs /* number */ FROM expired_recordings
         WHERE cause = 'holdReleased' AND erased_wall_ms IS NOT NULL ORDER BY erased_wall_ms DESC LIMIT ?`,
       ERASURES_SHOWN_MAX,
     ]);
   }
 
   async findCertificate(fingerprint: string): Promise<StoredCertificate | undefined> {
-    const sql = 'SELECT certificate FROM key_destructions WHERE fingerprint = ? AND certificate IS NOT NULL';
-    const [row] = await this.#store.readLatest<{ certificate: string }>([sql, fingerprint]);
+    const sql =
+      'SELECT certificate /* string */ FROM key_destructions WHERE fingerprint = ? AND certificate IS NOT NULL';
+    const [row] = await this.#store.readLatest([sql, fingerprint]);
     return row === undefined ? undefined : (JSON.parse(row.certificate) as StoredCertificate);
   }
 
   /** Counts the recording parts under each key, by fingerprint. One that is being archived counts twice. */
   async countParts(keys: readonly VaultKey[]): Promise<ReadonlyMap<string, number>> {
-    const rows = await this.#store.readReplica<{ fingerprint: string; parts: number }>([
+    const rows = await this.#store.readReplica([
       `SELECT fingerprint, COUNT(*) AS parts FROM recording_keys WHERE fingerprint IN ${LISTED} GROUP BY fingerprint`,
       fingerprintsOf(keys),
     ]);

@@ -5,8 +5,9 @@
 import { requestErrors } from '#cluster/base/request-errors.js';
 import type { RetentionClass } from '#cluster/contracts/recorder.js';
 import { addArchived, ofCall } from '#cluster/store/archive/history.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import type { Store } from '#cluster/store/store.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import type { Body } from '#web-admin/http/contract.js';
 import type { PanelDependencies } from '#web-admin/http/route-registry.js';
 import { keyErrors } from '../keys/errors.js';
@@ -15,14 +16,6 @@ import { endOf, isCondemned, isHeldBy, startOf } from './call-conditions.js';
 import { retentionErrors } from './errors.js';
 import { addYears, longestClass } from './model/retention-rules.js';
 import { findYears } from './periods.js';
-
-interface CallRow {
-  /** Null if the call has no recording. */
-  readonly endedWallMs: number | null;
-  readonly startedWallMs: number | null;
-  readonly classes: string;
-  readonly expiredWallMs: number | null;
-}
 
 const BEING_DESTROYED = `FROM expired_recordings
   WHERE erased_wall_ms IS NULL AND ended_wall_ms >= ? AND started_wall_ms <= ?`;
@@ -63,9 +56,7 @@ export class Holds {
   }
 
   async isActive(holdId: string): Promise<boolean> {
-    return (
-      (await this.#find((row) => row['hold_id'] === holdId && row['released_wall_ms'] === null)).length > 0
-    );
+    return (await this.#find((row) => row.hold_id === holdId && row.released_wall_ms === null)).length > 0;
   }
 
   /** @throws PANEL_NOT_FOUND if the call has never had a recording. */
@@ -142,15 +133,15 @@ export class Holds {
     );
     if (hold !== undefined) return this.#view(hold);
     if (callId !== null) throw retentionErrors.RETENTION_EXPIRED({ callId });
-    const sql = `SELECT IFNULL(MAX(ended_wall_ms), 0) AS wallMs ${BEING_DESTROYED}`;
-    const [last] = await this.#store.readOnce<{ wallMs: number }>([sql, fromWallMs, toWallMs]);
+    const sql = `SELECT IFNULL(MAX(ended_wall_ms), 0) AS wallMs /* number */ ${BEING_DESTROYED}` as const;
+    const [last] = await this.#store.readOnce([sql, fromWallMs, toWallMs]);
     throw retentionErrors.RETENTION_RANGE_EXPIRING({ until: new Date(last?.wallMs ?? 0).toISOString() });
   }
 
   /** Releases a hold whose release a second person has approved. Idempotent. */
   async release(holdId: string, approverId: string): Promise<void> {
     const { identity, seals, clock } = this.#deps;
-    const [hold] = await this.#find((row) => row['hold_id'] === holdId);
+    const [hold] = await this.#find((row) => row.hold_id === holdId);
     if (hold === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'hold', id: holdId });
     if (hold.releasedWallMs !== null) return;
     await seals.setOnce('legal_holds', { hold_id: holdId }, { released_wall_ms: Math.floor(clock.wallMs()) });
@@ -158,52 +149,49 @@ export class Holds {
     identity.audit(approverId, 'holdReleased', hold.callId ?? holdId, 'done', detail);
   }
 
-  async #getCall(callId: string): Promise<CallRow> {
-    const statement: Statement = [
-      `SELECT ${startOf('asked.id')} AS startedWallMs, ${endOf('asked.id')} AS endedWallMs,
-        (SELECT json_group_array(retention_class) FROM recording_parts WHERE call_id = asked.id) AS classes,
-        (SELECT expired_wall_ms FROM expired_recordings WHERE call_id = asked.id) AS expiredWallMs
+  async #getCall(callId: string) {
+    const statement = [
+      `SELECT ${startOf('asked.id')} AS startedWallMs /* number | null */, ${endOf('asked.id')} AS endedWallMs /* number | null */,
+        (SELECT json_group_array(retention_class) FROM recording_parts WHERE call_id = asked.id) AS classes /* string */,
+        (SELECT expired_wall_ms FROM expired_recordings WHERE call_id = asked.id) AS expiredWallMs /* number | null */
         FROM (SELECT ? AS id) AS asked WHERE IFNULL(endedWallMs, expiredWallMs) IS NOT NULL`,
       callId,
-    ];
+    ] as const;
     const [stored, raised] = await Promise.all([
-      this.#store.readLatest<CallRow>(statement),
+      this.#store.readLatest(statement),
       this.#store.readLatest(['SELECT retention_class FROM raised_classes WHERE call_id = ?', callId]),
     ]);
-    const [archived] = await addArchived<CallRow>(this.#store.port, [], statement, ofCall(callId));
+    const [archived] = await addArchived(this.#store.port, [], statement, ofCall(callId));
     // The store has the later state of a recording that is expiring.
     const row = [...stored, archived].find((one) => one?.expiredWallMs != null) ?? archived ?? stored[0];
     if (row === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'recording', id: callId });
-    const classes = [
-      ...(JSON.parse(row.classes) as string[]),
-      ...raised.map((one) => one['retention_class']),
-    ];
+    const classes = [...(JSON.parse(row.classes) as string[]), ...raised.map((one) => one.retention_class)];
     return { ...row, classes: JSON.stringify(classes) };
   }
 
   /** Returns the oldest first. */
-  async #find(isWanted: (row: Row) => boolean): Promise<readonly HoldView[]> {
+  async #find(isWanted: (row: TableRow<'legal_holds'>) => boolean): Promise<readonly HoldView[]> {
     const rows = (await this.#deps.seals.read('legal_holds', 'latest')).filter(isWanted);
     return rows.map((row) => this.#view(row)).toSorted((a, b) => a.placedWallMs - b.placedWallMs);
   }
 
-  #view(row: Row): HoldView {
+  #view(row: TableRow<'legal_holds'>): HoldView {
     const { identity, clock } = this.#deps;
     const { cache } = identity.options;
     const isReleaseRequested = cache.approvals.some(
       ({ details, state, expiresWallMs }) =>
-        details['hold'] === row['hold_id'] && state === 'pending' && expiresWallMs > clock.wallMs(),
+        details['hold'] === row.hold_id && state === 'pending' && expiresWallMs > clock.wallMs(),
     );
     return {
-      holdId: String(row['hold_id']),
-      callId: row['call_id'] as string | null,
-      fromWallMs: row['from_wall_ms'] as number | null,
-      toWallMs: row['to_wall_ms'] as number | null,
-      reason: String(row['reason']),
-      caseNumber: String(row['case_number']),
-      placedWallMs: Number(row['placed_wall_ms']),
-      releasedWallMs: row['released_wall_ms'] as number | null,
-      placedByName: cache.nameOf(String(row['placed_by'])),
+      holdId: row.hold_id,
+      callId: row.call_id,
+      fromWallMs: row.from_wall_ms,
+      toWallMs: row.to_wall_ms,
+      reason: row.reason,
+      caseNumber: row.case_number,
+      placedWallMs: row.placed_wall_ms,
+      releasedWallMs: row.released_wall_ms,
+      placedByName: cache.nameOf(row.placed_by),
       isReleaseRequested,
     };
   }

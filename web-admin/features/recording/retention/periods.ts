@@ -26,7 +26,7 @@ interface StoredChange {
 
 const SIGNATURES_NEEDED = 2;
 const SELECT = `SELECT json_object('change', json(statement), 'proposedBy', proposed_by, 'reason', reason,
-  'signatures', json(signatures)) AS json FROM retention_changes WHERE state = ? ORDER BY wall_ms DESC LIMIT 1`;
+  'signatures', json(signatures)) AS json /* string */ FROM retention_changes WHERE state = ? ORDER BY wall_ms DESC LIMIT 1`;
 const DROP_PENDING = "DELETE FROM retention_changes WHERE state = 'pending'";
 
 /** Returns the periods in force: the longest that a responding vault has. Undefined if none responds. */
@@ -165,7 +165,7 @@ export class Periods {
   }
 
   async #find(state: 'pending' | 'applied', level: ReadLevel): Promise<StoredChange | undefined> {
-    const [row] = await this.#store.readOnce<{ json: string }>([SELECT, state], level);
+    const [row] = await this.#store.readOnce([SELECT, state], level);
     return row === undefined ? undefined : (JSON.parse(row.json) as StoredChange);
   }
 }

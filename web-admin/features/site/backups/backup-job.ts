@@ -156,8 +156,8 @@ export class BackupJob implements Job {
     const [row] = await this.#parts.seals.read('backup_schedule', level);
     return (
       row && {
-        schedule: JSON.parse(String(row['schedule'])) as BackupSchedule,
-        sinceWallMs: Number(row['since_wall_ms']),
+        schedule: JSON.parse(row.schedule) as BackupSchedule,
+        sinceWallMs: row.since_wall_ms,
       }
     );
   }

@@ -43,7 +43,7 @@ const quoted = (name: unknown): string => `"${String(name).replaceAll('"', '""')
 export async function findSampleDigest(replica: Store, sampleId: string): Promise<string | null> {
   const sql = 'SELECT content FROM replica_samples WHERE sample_id = ?';
   const [row] = await replica.readReplica([sql, sampleId]);
-  return row === undefined ? null : sha256Of(String(row['content']));
+  return row === undefined ? null : sha256Of(row.content);
 }
 
 /** Returns the nodes that disagree with the majority, or all nodes if there is no majority. Pure. */
@@ -127,7 +127,8 @@ class Comparison {
   async #findLastKey(table: Table, after?: readonly SqlValue[]): Promise<readonly SqlValue[] | undefined> {
     const keys = table.key.map((column, index) => `${column} AS k${String(index)}`).join(', ');
     const [range, ...bounds] = rangeOf(table, after);
-    const sql = `SELECT ${keys}, length(${table.row}) AS bytes ${range} LIMIT ${String(SAMPLE.rowsMax)}`;
+    const sql =
+      `SELECT ${keys}, length(${table.row}) AS bytes ${range} LIMIT ${String(SAMPLE.rowsMax)}` as const;
     const rows = await this.#options.store.readOnce([sql, ...bounds]);
     let bytes = 0;
     const last =

@@ -43,7 +43,7 @@ export class ReplicaChecker {
     const sql = 'SELECT body FROM replica_checks ORDER BY ended_wall_ms DESC LIMIT 1';
     const stored = await this.#parts.store
       .readReplica([sql])
-      .then(([row]) => row && (JSON.parse(String(row['body'])) as ReplicaCheck))
+      .then(([row]) => row && (JSON.parse(row.body) as ReplicaCheck))
       .catch(() => undefined);
     if (stored !== undefined && stored.endedWallMs > (this.#last?.endedWallMs ?? 0)) this.#last = stored;
   }

@@ -50,13 +50,12 @@ export class DrillJob implements Job {
   /** @throws STORE_... */
   async read(kind: string, drill: Drill, level: ReadLevel = 'none'): Promise<DrillState> {
     const { seals, operations, clock, settings } = this.#parts;
-    const row = (await seals.read('drill_schedules', level)).find((one) => one['kind'] === kind);
+    const row = (await seals.read('drill_schedules', level)).find((one) => one.kind === kind);
     const nowWallMs = clock.wallMs();
-    const schedule =
-      row === undefined ? drill.defaultSchedule : (JSON.parse(String(row['schedule'])) as DrillSchedule);
+    const schedule = row === undefined ? drill.defaultSchedule : (JSON.parse(row.schedule) as DrillSchedule);
     const active: ActiveSchedule = {
       ...schedule,
-      sinceWallMs: Number(row?.['since_wall_ms'] ?? nowWallMs + FIRST_DELAY_MS),
+      sinceWallMs: row?.since_wall_ms ?? nowWallMs + FIRST_DELAY_MS,
     };
     const recent = await operations.list({ kind, limit: RECENT_COUNT });
     return {

@@ -36,7 +36,7 @@ export async function checkCertificates(site: DrillSite): Promise<Findings> {
 
 /** Returns the marker of `checkStore` as this node's replica has it. */
 export async function readMarker(store: Store): Promise<{ marker: string }> {
-  const [row] = await store.readReplica<{ marker: string }>(['SELECT marker FROM drill_marker']);
+  const [row] = await store.readReplica(['SELECT marker FROM drill_marker']);
   return row ?? { marker: '' };
 }
 

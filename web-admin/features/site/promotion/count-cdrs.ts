@@ -5,5 +5,5 @@ export async function countCdrs(store: Store, sinceWallMs: number): Promise<{ al
   const sql = `SELECT COUNT(*) AS calls, COUNT(CASE WHEN end_reason IN ('siteLost', 'processDied') THEN 1 END) AS cut_off
     FROM calls WHERE opened_wall_ms >= ?`;
   const [row] = await store.readOnce([sql, sinceWallMs]);
-  return { all: Number(row?.['calls']), cutOff: Number(row?.['cut_off']) };
+  return { all: Number(row?.calls), cutOff: Number(row?.cut_off) };
 }

@@ -5,7 +5,6 @@ import {
   planEndMerge,
   planHeldDecision,
   UNMERGED_NODES,
-  type HeldKind,
 } from '#cluster/dr/held-work.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import type { HeldView } from './api.js';
@@ -14,7 +13,7 @@ import type { HeldView } from './api.js';
 const WRITE_TIMEOUT_MS = 60_000;
 
 async function listUnmerged({ store }: RouteParts): Promise<string[]> {
-  return (await store.readLatest<{ nodeId: string }>(UNMERGED_NODES)).map(({ nodeId }) => nodeId);
+  return (await store.readLatest(UNMERGED_NODES)).map(({ nodeId }) => nodeId);
 }
 
 export async function isUnmerged(parts: RouteParts, nodeId: string): Promise<boolean> {
@@ -29,8 +28,8 @@ export function addHeldRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { store, identity, live, schedule, isTaskRunner, clock } = parts;
   let hasHeld = false;
   const countHeld = async (): Promise<HeldView['held']> => {
-    const [counts] = await store.readLatest<Record<HeldKind, number>>(planCountHeld(clock.wallMs()));
-    const held = HELD_KINDS.map((kind) => ({ kind, count: counts?.[kind] ?? 0 })).filter(
+    const [counts] = await store.readLatest(planCountHeld(clock.wallMs()));
+    const held = HELD_KINDS.map((kind) => ({ kind, count: Number(counts?.[kind] ?? 0) })).filter(
       ({ count }) => count > 0,
     );
     hasHeld = held.length > 0;

@@ -4,7 +4,7 @@ import type { FlowsDraft } from './api.js';
 
 export async function readDraft(store: Store, accountId: string): Promise<FlowsDraft | null> {
   const sql = 'SELECT json FROM flow_drafts WHERE account_id = ?';
-  const [row] = await store.readLatest<{ json: string }>([sql, accountId]);
+  const [row] = await store.readLatest([sql, accountId]);
   return row === undefined ? null : (JSON.parse(row.json) as FlowsDraft);
 }
 

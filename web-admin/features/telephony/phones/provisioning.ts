@@ -35,7 +35,7 @@ const FORGET_OTHER_ADDRESSES = `DELETE FROM ${TABLE} WHERE mac = ? AND address <
 const PRUNE = `DELETE FROM ${TABLE} WHERE is_served = 0 AND approved_until_wall_ms < ? AND rowid NOT IN
   (SELECT rowid FROM ${TABLE} WHERE is_served = 0 ORDER BY seen_wall_ms DESC LIMIT ${String(WAITING_MAX)})`;
 const LIST = `SELECT mac, address, user_agent AS userAgent, seen_wall_ms AS seenWallMs,
-    CASE WHEN is_served = 1 THEN 'provisioned' WHEN approved_until_wall_ms > ? THEN 'approved' ELSE 'waiting' END AS state
+    CASE WHEN is_served = 1 THEN 'provisioned' WHEN approved_until_wall_ms > ? THEN 'approved' ELSE 'waiting' END AS state /* 'provisioned' | 'approved' | 'waiting' */
   FROM ${TABLE} ORDER BY seen_wall_ms DESC`;
 
 const sha256 = (text: string): Buffer => createHash('sha256').update(text).digest();
@@ -121,7 +121,7 @@ export class Provisioning {
 
   async listRequests(): Promise<DeviceRequest[]> {
     const { store, clock } = this.#parts;
-    return [...(await store.readLatest<DeviceRequest>([LIST, clock.wallMs()]))];
+    return [...(await store.readLatest([LIST, clock.wallMs()]))];
   }
 
   #count(address: string): void {
@@ -159,17 +159,13 @@ export class Provisioning {
     const approval = (await seals.read('phone_approvals', 'weak').catch(() => [])).find(
       ({ mac }) => mac === phone.mac,
     );
-    return (
-      approval?.['address'] === address &&
-      approval['key_id'] === keyId &&
-      Number(approval['until_wall_ms']) > nowMs
-    );
+    return approval?.address === address && approval.key_id === keyId && approval.until_wall_ms > nowMs;
   }
 
   async #endApproval(mac: string): Promise<void> {
     const { seals, log } = this.#parts;
     try {
-      if ((await seals.read('phone_approvals', 'weak')).some((row) => row['mac'] === mac))
+      if ((await seals.read('phone_approvals', 'weak')).some((row) => row.mac === mac))
         await seals.update('phone_approvals', { mac }, () => undefined);
     } catch (error) {
       log.warn({ err: error }, 'cannot end the approval of a phone; it will expire');

@@ -6,6 +6,12 @@ import type { CampaignParts } from '../campaign-parts.js';
 import type { Question, Visit } from './decide-reply.js';
 import type { Answer } from './read-reply.js';
 
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'reminder_answers.state': StoredAnswer['state'];
+  }
+}
+
 interface AnswerContent {
   readonly action: Answer | 'acknowledge' | 'rebook' | 'ask';
   readonly number: string;
@@ -64,8 +70,8 @@ export async function readAnswers(
   source: 'read' | 'readReplica',
   [condition, ...values]: Statement,
 ): Promise<readonly StoredAnswer[]> {
-  const rows = await store[source]<Omit<StoredAnswer, keyof AnswerContent> & { sealed: string }>([
-    `SELECT a.id, a.state, a.wall_ms AS wallMs, a.sealed, iif(a.write_id = '', 'done', o.state) AS writeState
+  const rows = await store[source]([
+    `SELECT a.id, a.state, a.wall_ms AS wallMs, a.sealed, iif(a.write_id = '', 'done', o.state) AS writeState /* his_outbox.state | null */
       FROM reminder_answers a LEFT JOIN his_outbox o ON o.id = a.write_id WHERE ${condition} ORDER BY a.wall_ms`,
     ...values,
   ]);

@@ -19,7 +19,7 @@ const HISTORY_MS = 90 * DAY_MS;
 const UNDATED_MS = 3 * DAY_MS;
 /** The reply may have been stored by the other node's clock. */
 const CLOCK_MARGIN_MS = 1000;
-const SENT = `SELECT purpose, claimed_wall_ms AS wallMs, sealed FROM sms_messages INDEXED BY sms_messages_number
+const SENT = `SELECT purpose /* string */, claimed_wall_ms AS wallMs, sealed FROM sms_messages INDEXED BY sms_messages_number
   WHERE number_hash IN ${LISTED} AND created_wall_ms > ? AND claimed_wall_ms <= ?
     AND state IN ('sending', 'sent', 'delivered', 'unknown') ORDER BY claimed_wall_ms DESC LIMIT 200`;
 const KEYS_PROMPT =
@@ -30,7 +30,7 @@ const answerKindOf = ({ about = '' }: Pick<Sent, 'about'>): Thread['lastAnswer']
   (['question', 'outcome'] as const).find((kind) => about.startsWith(`${kind} `));
 
 async function readSent({ store, dataKey }: CampaignParts, number: string, wallMs: number) {
-  const rows = await store.read<{ purpose: string; wallMs: number; sealed: string }>([
+  const rows = await store.read([
     SENT,
     JSON.stringify(dataKey.hashes(number)),
     wallMs - HISTORY_MS,

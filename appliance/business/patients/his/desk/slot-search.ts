@@ -24,7 +24,7 @@ const CLINICS_MAX = 5000;
 const SURVEY_DAYS = 7;
 const SURVEY_WAIT_MS = 2000;
 const RECENT_APPOINTMENTS = `SELECT json_patch('{}', json_object('department', fields ->> 'department',
-    'doctor', fields ->> 'doctor')) AS fields
+    'doctor', fields ->> 'doctor')) AS fields /* string */
   FROM his_items INDEXED BY his_items_appointments WHERE kind = 'appointment' ORDER BY day DESC LIMIT 2000`;
 
 export class SlotSearch {

@@ -113,7 +113,7 @@ export class ChangePoller {
   async #readCursor(feed: Feed): Promise<number> {
     const { store, clock } = this.#context;
     const [row] = await store.readLatest(['SELECT wall_ms FROM his_cursors WHERE feed = ?', feed]);
-    if (row !== undefined) return Number(row['wall_ms']);
+    if (row !== undefined) return row.wall_ms;
     const wallMs = Math.floor(clock.wallMs()) - FIRST_LOOK_BACK_MS;
     await store.write([['INSERT OR IGNORE INTO his_cursors (feed, wall_ms) VALUES (?, ?)', feed, wallMs]]);
     return wallMs;

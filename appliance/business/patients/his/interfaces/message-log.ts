@@ -10,6 +10,13 @@ import type { Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { businessErrors } from '../../../errors.js';
 
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'his_messages.direction': LoggedMessage['direction'];
+    'his_messages.outcome': LoggedMessage['outcome'];
+  }
+}
+
 export type MessageEntry = Pick<LoggedMessage, 'interfaceId' | 'direction' | 'type' | 'outcome'> & {
   /** Where and when a queued message was received. Default: here and now. */
   readonly nodeId?: string;
@@ -69,24 +76,18 @@ export class MessageLog {
     return this.#writer.settle();
   }
 
-  async list({
-    interfaceId,
-    onlyProblems,
-    beforeId,
-    limit,
-  }: MessageFilter): Promise<readonly LoggedMessage[]> {
+  list({ interfaceId, onlyProblems, beforeId, limit }: MessageFilter): Promise<readonly LoggedMessage[]> {
     const sql = `SELECT id, interface_id AS interfaceId, node_id AS nodeId, wall_ms AS wallMs, direction, type, outcome,
         duration_ms AS durationMs FROM his_messages
       WHERE id < ? AND interface_id = COALESCE(?, interface_id) AND NOT (? AND outcome IN ('ok', 'duplicate'))
       ORDER BY id DESC LIMIT ?`;
-    const rows = await this.#context.store.readLatest([
+    return this.#context.store.readLatest([
       sql,
       beforeId ?? Number.MAX_SAFE_INTEGER,
       interfaceId ?? null,
       onlyProblems === true,
       Math.min(limit, LIST_MAX),
     ]);
-    return rows as unknown as readonly LoggedMessage[];
   }
 
   /** @throws HIS_NOT_FOUND */
@@ -94,7 +95,7 @@ export class MessageLog {
     const { store, dataKey } = this.#context;
     const [row] = await store.readLatest(['SELECT sealed FROM his_messages WHERE id = ?', id]);
     if (row === undefined) throw businessErrors.HIS_NOT_FOUND({ what: 'message' });
-    return JSON.parse(dataKey.decrypt(FIELD, String(row['sealed']))) as MessageContent;
+    return JSON.parse(dataKey.decrypt(FIELD, row.sealed)) as MessageContent;
   }
 
   /** The statement fails if a message with this digest is in the log. */

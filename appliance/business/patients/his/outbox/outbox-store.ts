@@ -16,12 +16,24 @@ import type {
 } from '#cluster/contracts/patient.js';
 import { claimDue, planExpiry, type AtMostOnce } from '#cluster/store/claim.js';
 import { IDLE } from '#cluster/jobs/job.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import { openGenuine } from '#cluster/store/data-key-port.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { businessErrors } from '../../../errors.js';
 import type { HisFailure } from '../his-adapter.js';
+
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'his_outbox.kind': OutboxEntry['kind'];
+    'his_outbox.state': WriteState;
+    'his_outbox.failure': HisFailure;
+  }
+}
+
+type OutboxRow = TableRow<'his_outbox'>;
 
 export type Values = Readonly<Record<string, string>>;
 
@@ -106,7 +118,7 @@ const ADD = `INSERT INTO his_outbox
   SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ? WHERE NOT EXISTS (SELECT 1 FROM his_outbox WHERE ${BLOCKING})
   ON CONFLICT (id) DO NOTHING`;
 const ADDED = `SELECT * FROM his_outbox WHERE id = ? OR (${BLOCKING}) ORDER BY id = ? DESC LIMIT 1`;
-const WORK: AtMostOnce = {
+const WORK: AtMostOnce<'his_outbox'> = {
   table: 'his_outbox',
   onExpiry: 'markUnknown',
   claimedState: 'sending',
@@ -116,24 +128,37 @@ const WORK: AtMostOnce = {
 /** The sender knows the outcome better than the expiry of its claim. */
 const END = `UPDATE his_outbox SET state = ?, failure = ?, problem = ?, due_wall_ms = COALESCE(?, due_wall_ms), result = ?
   WHERE id = ? AND claim = ? AND state IN ('sending', 'unknown')`;
-const BACKLOG = `SELECT interface_id, SUM(is_active) AS waiting, SUM(NOT is_active) AS dead,
-    MIN(iif(is_active, created_wall_ms, NULL)) AS oldest, MIN(iif(is_active, due_wall_ms, NULL)) AS due
+const BACKLOG = `SELECT interface_id /* string */, SUM(is_active) AS waiting /* number */, SUM(NOT is_active) AS dead /* number */,
+    MIN(iif(is_active, created_wall_ms, NULL)) AS oldest /* number | null */, MIN(iif(is_active, due_wall_ms, NULL)) AS due /* number | null */
   FROM (SELECT *, state IN ('waiting', 'sending') AS is_active FROM his_outbox WHERE ${OPEN}) GROUP BY interface_id`;
 
 const targetsOf = ({ target, otherTargets = [] }: NewWrite): string =>
   JSON.stringify([target, ...otherTargets]);
 
-function entryOf(row: Row): OutboxEntry {
+function entryOf(
+  row: Pick<
+    OutboxRow,
+    | 'id'
+    | 'interface_id'
+    | 'kind'
+    | 'call_id'
+    | 'state'
+    | 'attempts'
+    | 'created_wall_ms'
+    | 'due_wall_ms'
+    | 'problem'
+  >,
+): OutboxEntry {
   return {
-    id: String(row['id']),
-    interfaceId: String(row['interface_id']),
-    kind: row['kind'] as OutboxEntry['kind'],
-    callId: String(row['call_id']),
-    state: row['state'] as WriteState,
-    attempts: Number(row['attempts']),
-    createdWallMs: Number(row['created_wall_ms']),
-    dueWallMs: Number(row['due_wall_ms']),
-    problem: row['problem'] as string | null,
+    id: row.id,
+    interfaceId: row.interface_id,
+    kind: row.kind,
+    callId: row.call_id,
+    state: row.state,
+    attempts: row.attempts,
+    createdWallMs: row.created_wall_ms,
+    dueWallMs: row.due_wall_ms,
+    problem: row.problem,
   };
 }
 
@@ -163,7 +188,7 @@ export class OutboxStore {
     const nowWallMs = this.#nowWallMs();
     await store.write([this.planAdd(write, leaseMs, claim)]);
     const [row] = await store.read([ADDED, write.id, targetsOf(write), nowWallMs, write.id]);
-    return { stored: row && this.#open(row), isClaimed: row?.['claim'] === claim };
+    return { stored: row && this.#open(row), isClaimed: row?.claim === claim };
   }
 
   /** The statement of `add`, for a write that follows from another in the same transaction. */
@@ -259,23 +284,24 @@ export class OutboxStore {
   }): Promise<readonly OutboxEntry[]> {
     const { interfaceId = null, callId } = filter;
     const [condition, ...values] = callId === undefined ? [OPEN] : ['call_id = ?', callId];
-    const sql = `SELECT id, interface_id, kind, call_id, state, attempts, created_wall_ms, due_wall_ms, problem
-      FROM his_outbox WHERE ${condition} AND interface_id = COALESCE(?, interface_id) ORDER BY created_wall_ms DESC LIMIT ?`;
+    const sql =
+      `SELECT id, interface_id, kind, call_id, state, attempts, created_wall_ms, due_wall_ms, problem
+      FROM his_outbox WHERE ${condition} AND interface_id = COALESCE(?, interface_id) ORDER BY created_wall_ms DESC LIMIT ?` as const;
     return (await this.#context.store.readLatest([sql, ...values, interfaceId, LIST_MAX])).map(entryOf);
   }
 
   async readBacklog(): Promise<Backlog> {
     const { store, isServing } = this.#context;
-    const statement: Statement = [BACKLOG];
+    const statement = [BACKLOG] as const;
     const rows = await (isServing() ? store.read(statement) : store.readReplica(statement));
-    const backlogOf = (row: Row): InterfaceStatus['backlog'] => ({
-      waiting: Number(row['waiting']),
-      dead: Number(row['dead']),
-      oldestWallMs: row['oldest'] as number | null,
+    const backlogOf = (row: ResultRow<typeof BACKLOG>): InterfaceStatus['backlog'] => ({
+      waiting: row.waiting,
+      dead: row.dead,
+      oldestWallMs: row.oldest,
     });
     return {
-      byInterface: new Map(rows.map((row) => [String(row['interface_id']), backlogOf(row)])),
-      dueWallMs: Math.min(...rows.map((row) => Number(row['due'] ?? IDLE))),
+      byInterface: new Map(rows.map((row) => [row.interface_id, backlogOf(row)])),
+      dueWallMs: Math.min(...rows.map((row) => row.due ?? IDLE)),
     };
   }
 
@@ -287,7 +313,7 @@ export class OutboxStore {
   async decide(id: string, state: 'waiting' | 'discarded'): Promise<void> {
     // It is not decrypted, so that a forged write can be discarded.
     const select = 'SELECT state, claim FROM his_outbox WHERE id = ?';
-    const [stored] = await this.#context.store.read<{ state: string; claim: string }>([select, id]);
+    const [stored] = await this.#context.store.read([select, id]);
     if (stored === undefined || !['waiting', 'dead', 'unknown'].includes(stored.state))
       throw businessErrors.HIS_NOT_FOUND({ what: 'waiting write or dead letter' });
     const sql =
@@ -297,14 +323,14 @@ export class OutboxStore {
     ]);
   }
 
-  #open(row: Row): StoredWrite {
+  #open(row: OutboxRow): StoredWrite {
     const decrypt = (sealed: string): unknown => JSON.parse(this.#context.dataKey.decrypt(FIELD, sealed));
     return {
       entry: entryOf(row),
-      write: decrypt(String(row['sealed'])) as Write,
-      claim: String(row['claim']),
-      failure: row['failure'] as HisFailure | null,
-      values: typeof row['result'] === 'string' ? (decrypt(row['result']) as Values) : {},
+      write: decrypt(row.sealed) as Write,
+      claim: row.claim,
+      failure: row.failure,
+      values: typeof row.result === 'string' ? (decrypt(row.result) as Values) : {},
     };
   }
 

@@ -2,7 +2,8 @@
 import { randomInt } from 'node:crypto';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { findDifferentTrait, type Traits } from '#cluster/store/patient-traits.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { ReviewStore } from '../review/review-store.js';
 import { identityOf } from './decide-identity.js';
@@ -13,6 +14,7 @@ import {
   encodeReport,
   readPatientRecord,
   readReportHistory,
+  type IndexRow,
   type ItemFields,
 } from './index-rows.js';
 import { CLOCK_MARGIN_MS, dayOf } from './index-writer.js';
@@ -28,16 +30,18 @@ interface Joined {
 
 /** A write blocks all others, and a large Raft entry delays the heartbeats. */
 const BATCH_BYTES = 256 * 1024;
-const READ = `SELECT c.*, i.kind, IFNULL(i.fields, p.fields) AS own_fields,
-    IFNULL(i.event_wall_ms, p.event_wall_ms) AS own_event, IFNULL(i.changed_wall_ms, p.changed_wall_ms) AS own_changed
+const READ = `SELECT c.*, i.kind, IFNULL(i.fields, p.fields) AS own_fields /* string | null */,
+    IFNULL(i.event_wall_ms, p.event_wall_ms) AS own_event /* number | null */, IFNULL(i.changed_wall_ms, p.changed_wall_ms) AS own_changed /* number | null */
   FROM his_conflicts c LEFT JOIN his_items i ON i.ref = c.ref LEFT JOIN his_patients p ON p.ref = c.ref LIMIT 50`;
 const REMOVE = 'DELETE FROM his_conflicts WHERE ref = ? AND changed_wall_ms = ?';
 const OTHER_PERSON =
   "a DR merge or a restore found another person under this ID and left that card out; have that person's data sent again";
 
-const ownRowOf = (conflict: Row): Row => ({
-  fields: conflict['own_fields'],
-  event_wall_ms: conflict['own_event'],
+type Conflict = ResultRow<typeof READ>;
+
+const ownRowOf = (conflict: Conflict): IndexRow => ({
+  fields: conflict.own_fields,
+  event_wall_ms: conflict.own_event,
 });
 
 /** Takes each value of an appointment or a medication from the version that stated it last. */
@@ -80,11 +84,11 @@ export class IndexConflicts {
   }
 
   /** The conflict stays if its row has changed since it was read. */
-  #plan(conflict: Row): readonly Statement[] {
+  #plan(conflict: Conflict): readonly Statement[] {
     const { ref, kind, own_fields: ownFields, changed_wall_ms: changedWallMs } = conflict;
-    const key = [String(ref), Number(changedWallMs)] as const;
+    const key = [ref, changedWallMs] as const;
     if (ownFields === null) return [[REMOVE, ...key]];
-    const trait = findDifferentTrait(conflict['fields'], ownFields);
+    const trait = findDifferentTrait(conflict.fields, ownFields);
     if (trait !== undefined) return [this.#planReview(conflict, trait), [REMOVE, ...key]];
     const joined = this.#ifReadable(conflict, () => this.#joinInOrder(conflict));
     if (joined === undefined) return [[REMOVE, ...key]];
@@ -98,18 +102,18 @@ export class IndexConflicts {
         JSON.stringify({ ...joined.fields, revision: randomInt(2 ** 31) }),
         joined.eventWallMs,
         Math.floor(this.#context.clock.wallMs()),
-        String(ref),
-        ownFields as string,
+        ref,
+        ownFields,
       ],
       [`${REMOVE} AND changes() > 0`, ...key],
     ];
   }
 
-  #planReview(other: Row, reason: keyof Traits): Statement {
+  #planReview(other: Conflict, reason: keyof Traits): Statement {
     const { dataKey, clock } = this.#context;
-    const read = (row: Row) => identityOf(patientOf(readPatientRecord(dataKey, row)));
+    const read = (row: IndexRow) => identityOf(patientOf(readPatientRecord(dataKey, row)));
     return new ReviewStore(this.#context).planPut({
-      id: this.#keys.hash('conflict', String(other['ref'])),
+      id: this.#keys.hash('conflict', other.ref),
       interfaceId: '',
       type: 'Patient',
       reason,
@@ -123,39 +127,39 @@ export class IndexConflicts {
     });
   }
 
-  #joinInOrder(other: Row): Joined {
+  #joinInOrder(other: Conflict): Joined {
     const own = ownRowOf(other);
-    const isOwnLater = Number(other['own_changed']) >= Number(other['changed_wall_ms']);
-    return isOwnLater ? this.#join(other['kind'], other, own) : this.#join(other['kind'], own, other);
+    const isOwnLater = Number(other.own_changed) >= other.changed_wall_ms;
+    return isOwnLater ? this.#join(other.kind, other, own) : this.#join(other.kind, own, other);
   }
 
   /** Undefined for a row that cannot be decrypted, which must not stop the others. */
-  #ifReadable<T>(other: Row, read: () => T): T | undefined {
+  #ifReadable<T>(other: Conflict, read: () => T): T | undefined {
     try {
       return read();
     } catch (error) {
       if (!isOperatingError(error, 'DATA_KEY_DAMAGED_VALUE') && !isOperatingError(error, 'DATA_KEY_WRONG'))
         throw error;
       this.#context.log.error(
-        { err: error, ref: other['ref'] },
+        { err: error, ref: other.ref },
         "cannot read the other site's version of a patient index row",
       );
       return undefined;
     }
   }
 
-  #join(kind: unknown, earlier: Row, later: Row): Joined {
+  #join(kind: Conflict['kind'], earlier: IndexRow, later: IndexRow): Joined {
     const { dataKey } = this.#context;
     if (kind === null) {
       const record = joinRecords(readPatientRecord(dataKey, earlier), readPatientRecord(dataKey, later));
       return encodePatient(dataKey, this.#keys, record, [earlier, later]);
     }
-    const eventWallMs = Math.max(Number(earlier['event_wall_ms']), Number(later['event_wall_ms']));
+    const eventWallMs = Math.max(Number(earlier.event_wall_ms), Number(later.event_wall_ms));
     if (kind === 'report') {
       const history = joinHistories(readReportHistory(dataKey, earlier), readReportHistory(dataKey, later));
       return { ...encodeReport(dataKey, history, eventWallMs), eventWallMs };
     }
-    const fieldsOf = (row: Row) => JSON.parse(String(row['fields'])) as ItemFields;
+    const fieldsOf = (row: IndexRow) => JSON.parse(String(row.fields)) as ItemFields;
     const fields = joinItems(fieldsOf(earlier), fieldsOf(later));
     const item: { readonly startWallMs?: number; readonly wallMs?: number } = decryptFields(
       dataKey,

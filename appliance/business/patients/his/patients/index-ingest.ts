@@ -4,14 +4,14 @@
  */
 import { isOperatingError } from '#cluster/base/errors.js';
 import { JobRunner } from '#cluster/jobs/job.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { businessErrors } from '../../../errors.js';
 import { HisError, IdentityError } from '../his-adapter.js';
 import type { InputCounts } from '../review/input-counts.js';
 import { planClose } from '../review/review-store.js';
 import type { IndexKeys } from './index-keys.js';
-import { READ_ROWS, type IndexChange, type IndexWriter } from './index-writer.js';
+import { READ_ROWS, type IndexChange, type IndexWriter, type DraftRow } from './index-writer.js';
 
 export interface Submission extends IndexChange {
   readonly interfaceId: string;
@@ -89,7 +89,7 @@ export class IndexIngest {
     const refs = JSON.stringify(batch.flatMap((one) => one.refs));
     const digests = JSON.stringify(batch.flatMap(({ submission }) => submission.digest ?? []));
     const found = await this.#context.store.read([READ, refs, refs, refs, refs, digests, digests, refs]);
-    const rows = new Map(found.map((row) => [String(row['ref']), row]));
+    const rows = new Map<string, DraftRow>(found.map((row) => [row.ref, row]));
     const planned: Planned<Of>[] = [];
     let bytes = 0;
     for (const { submission, refs: own } of batch) {
@@ -168,14 +168,14 @@ export class IndexIngest {
   #plan(
     submission: Submission,
     refs: readonly string[],
-    rows: Map<string, Row>,
+    rows: Map<string, DraftRow>,
   ): readonly [Result, readonly Statement[]] {
     const { digest = '', statements = [], obstacle, receivedWallMs = Infinity } = submission;
     const closing = rows.has(`held ${digest}`) ? [planClose(digest, this.#context.clock.wallMs())] : [];
     if (rows.has(`logged ${digest}`)) return ['duplicate', closing];
     if (obstacle !== undefined) throw new HisError('refused', obstacle);
     // A message that has only an ID would pass the identity check, and put the former person's data on the card.
-    if (refs.some((ref) => Number(rows.get(`replaced ${ref}`)?.['event_wall_ms']) > receivedWallMs))
+    if (refs.some((ref) => Number(rows.get(`replaced ${ref}`)?.event_wall_ms) > receivedWallMs))
       throw new IdentityError('ambiguous', 'the card was given to another person after the message arrived');
     const planned = this.#parts.writer.plan(submission, rows);
     if (digest !== '') rows.set(`logged ${digest}`, {});

@@ -1,9 +1,10 @@
 /** Reads the patient index. Every lookup uses an index of the store, and nothing is held in memory. */
 import type { Appointment, Encounter, Medication, Patient, Report } from '#cluster/contracts/patient.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { ReadRows, ResultRow } from '#cluster/store/result-rows.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import { present } from '../records.js';
-import { decryptFields, readPatientRecord, readReportHistory } from './index-rows.js';
+import { decryptFields, readPatientRecord, readReportHistory, type IndexRow } from './index-rows.js';
 import type { ItemKind } from './index-writer.js';
 import { fullIdOf, type Booking } from './match-appointment.js';
 import { joinHistories, reportOf } from './report-history.js';
@@ -48,16 +49,17 @@ const ITEMS_MAX = 200;
 
 const PATIENT_COLUMNS = `ref, fields, event_wall_ms, changed_wall_ms, synced,
     (SELECT json_group_array(json_object('fields', m.fields, 'event_wall_ms', m.event_wall_ms, 'merged_wall_ms', m.merged_wall_ms))
-      FROM his_patients m WHERE m.merged_into = p.ref) AS merged_rows`;
+      FROM his_patients m WHERE m.merged_into = p.ref) AS merged_rows /* string */`;
 
 /** `refs` is a subquery. A merged record is replaced by its survivor. */
-const survivorsOf = (refs: string): string => `SELECT ${PATIENT_COLUMNS},
-    (SELECT json_group_array(m.ref) FROM his_patients m WHERE m.merged_into = p.ref) AS merged_refs
+const survivorsOf = (refs: string) =>
+  `SELECT ${PATIENT_COLUMNS},
+    (SELECT json_group_array(m.ref) FROM his_patients m WHERE m.merged_into = p.ref) AS merged_refs /* string */
   FROM his_patients p WHERE ref IN (SELECT COALESCE(merged_into, ref) FROM his_patients WHERE ref IN (${refs}))
-  ORDER BY changed_wall_ms DESC LIMIT ${String(PATIENTS_MAX)}`;
+  ORDER BY changed_wall_ms DESC LIMIT ${String(PATIENTS_MAX)}` as const;
 const BY_KEY = survivorsOf('SELECT ref FROM his_lookup WHERE key = ?');
 const BY_REF = survivorsOf('?');
-const BY_REFS = `SELECT asked, ${PATIENT_COLUMNS}, '[]' AS merged_refs FROM his_patients p
+const BY_REFS = `SELECT asked /* string */, ${PATIENT_COLUMNS}, '[]' AS merged_refs FROM his_patients p
   JOIN (SELECT ref AS asked, COALESCE(merged_into, ref) AS root FROM his_patients
     WHERE ref IN (SELECT value FROM json_each(?))) ON p.ref = root`;
 const REFS_PER_QUERY = 500;
@@ -66,9 +68,13 @@ const SCAN = `SELECT ${PATIENT_COLUMNS}, '[]' AS merged_refs,
     merged_into IS NULL AND (? IS NULL OR EXISTS (SELECT 1 FROM his_items WHERE day >= ?
       AND patient_ref IN (SELECT p.ref UNION ALL SELECT m.ref FROM his_patients m WHERE m.merged_into = p.ref))) AS is_match
   FROM his_patients p WHERE ref > ? ORDER BY ref LIMIT ?`;
-const ITEMS = `SELECT ref, iif(? OR ref = ?, fields, json_remove(fields, '$.text', '$.state')) AS fields, event_wall_ms, changed_wall_ms
+const ITEMS =
+  `SELECT ref, iif(? OR ref = ?, fields, json_remove(fields, '$.text', '$.state')) AS fields /* string */, event_wall_ms, changed_wall_ms
   FROM his_items WHERE patient_ref IN (SELECT value FROM json_each(?)) AND kind = ?
-  ORDER BY day DESC NULLS FIRST LIMIT ${String(ITEMS_MAX)}`;
+  ORDER BY day DESC NULLS FIRST LIMIT ${String(ITEMS_MAX)}` as const;
+
+type ItemRow = ResultRow<typeof ITEMS>;
+type MergedRow = IndexRow & Pick<TableRow<'his_patients'>, 'merged_wall_ms'>;
 
 /** A death in a duplicate record counts until the HIS denies it for the survivor after the merge. */
 function findMergedDeath(
@@ -84,10 +90,10 @@ function findMergedDeath(
 }
 
 export class IndexReader {
-  readonly #read: (statement: Statement) => Promise<readonly Row[]>;
+  readonly #read: ReadRows;
   readonly #dataKey: DataKeyPort;
 
-  constructor(read: (statement: Statement) => Promise<readonly Row[]>, dataKey: DataKeyPort) {
+  constructor(read: ReadRows, dataKey: DataKeyPort) {
     this.#read = read;
     this.#dataKey = dataKey;
   }
@@ -110,7 +116,7 @@ export class IndexReader {
         BY_REFS,
         JSON.stringify(refs.slice(start, start + REFS_PER_QUERY)),
       ]))
-        patients.set(String(row['asked']), this.#patientOf(row).patient);
+        patients.set(row.asked, this.#patientOf(row).patient);
     return patients;
   }
 
@@ -121,8 +127,8 @@ export class IndexReader {
   async scan(afterRef: string, count: number, sinceDay: number | null): Promise<PatientPage> {
     const rows = await this.#read([SCAN, sinceDay, sinceDay, afterRef, count]);
     return {
-      patients: rows.filter((row) => row['is_match'] === 1).map((row) => this.#patientOf(row).patient),
-      afterRef: (rows.at(-1)?.['ref'] as string | undefined) ?? afterRef,
+      patients: rows.filter((row) => row.is_match === 1).map((row) => this.#patientOf(row).patient),
+      afterRef: rows.at(-1)?.ref ?? afterRef,
       isLast: rows.length < count,
     };
   }
@@ -139,9 +145,12 @@ export class IndexReader {
     const refs = JSON.stringify([ref, ...mergedRefs]);
     const rows = await this.#read([ITEMS, mergedRefs.length > 0, textRef, refs, kind]);
     // After a merge the HIS continues an item under the survivor's ID, which gives it a second row.
-    const byId = new Map<string, { readonly fields: object; readonly rows: readonly [Row, ...Row[]] }>();
+    const byId = new Map<
+      string,
+      { readonly fields: object; readonly rows: readonly [ItemRow, ...ItemRow[]] }
+    >();
     const opened = rows
-      .toSorted((a, b) => Number(a['event_wall_ms']) - Number(b['event_wall_ms']))
+      .toSorted((a, b) => a.event_wall_ms - b.event_wall_ms)
       .map((row) => ({
         row,
         own: decryptFields(this.#dataKey, 'his_items.fields', row) as Pick<Booking, 'id' | 'placerId'>,
@@ -165,32 +174,32 @@ export class IndexReader {
       const item: object = present({
         ...defaults,
         ...joined,
-        ...(latest['ref'] === textRef ? {} : { text: '' }),
+        ...(latest.ref === textRef ? {} : { text: '' }),
       });
       return {
-        ref: String(latest['ref']),
+        ref: latest.ref,
         item: item as Items[Kind],
-        changedWallMs: Number(latest['changed_wall_ms']),
+        changedWallMs: latest.changed_wall_ms,
       };
     });
     // A cancellation may arrive before the appointment that it refers to.
     return items.filter(({ item }) => kind !== 'appointment' || 'startWallMs' in item);
   }
 
-  #patientOf(row: Row): IndexedPatient {
+  #patientOf(row: ResultRow<typeof BY_REF>): IndexedPatient {
     const record = readPatientRecord(this.#dataKey, row);
-    const merged = (JSON.parse(String(row['merged_rows'])) as Row[]).map((one) => ({
+    const merged = (JSON.parse(row.merged_rows) as MergedRow[]).map((one) => ({
       ...readPatientRecord(this.#dataKey, one),
-      mergedWallMs: Number(one['merged_wall_ms']),
+      mergedWallMs: one.merged_wall_ms,
     }));
     return {
-      ref: String(row['ref']),
-      mergedRefs: JSON.parse(String(row['merged_refs'])) as string[],
+      ref: row.ref,
+      mergedRefs: JSON.parse(row.merged_refs) as string[],
       patient: { ...patientOf(record), ...findMergedDeath(record, merged) },
       allPhones: allPhonesOf(record),
       hasLoadedNumbers: [record, ...merged].some(({ unconfirmedPhones }) => unconfirmedPhones !== undefined),
-      changedWallMs: Number(row['changed_wall_ms']),
-      syncedWallMs: JSON.parse(String(row['synced'])) as IndexedPatient['syncedWallMs'],
+      changedWallMs: row.changed_wall_ms,
+      syncedWallMs: JSON.parse(row.synced) as IndexedPatient['syncedWallMs'],
     };
   }
 }

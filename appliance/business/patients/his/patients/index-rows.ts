@@ -7,11 +7,16 @@ import type { Patient, Report } from '#cluster/contracts/patient.js';
 import type { DataKeyPort, EncryptedField } from '#cluster/store/data-key-port.js';
 import { findTraits, TRAITS, type Traits } from '#cluster/store/patient-traits.js';
 import type { Row } from '#cluster/store/store-port.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import type { IndexKeys } from './index-keys.js';
 import { historyOf, reportOf, type ReportHistory } from './report-history.js';
 import { allPhonesOf, patientOf, updatePatient, type PatientRecord } from './update-patient.js';
 
 const TRAIT_CHARACTERS = 6;
+
+type ContentColumns = Pick<TableRow<'his_patients'>, 'fields' | 'event_wall_ms'>;
+/** What a patient's row and an item's have in common. A row that is still being planned may lack values. */
+export type IndexRow = { readonly [Column in keyof ContentColumns]?: ContentColumns[Column] | null };
 
 /** The `fields` of an appointment or a medication. */
 export type ItemFields = Row & {
@@ -32,8 +37,8 @@ export function encryptFields(
 }
 
 /** A value that the HIS has cleared may be an empty string. */
-export function decryptFields(dataKey: DataKeyPort, field: EncryptedField, row: Row): object {
-  const stored = Object.entries(JSON.parse(String(row['fields'])) as Record<string, unknown>);
+export function decryptFields(dataKey: DataKeyPort, field: EncryptedField, row: IndexRow): object {
+  const stored = Object.entries(JSON.parse(String(row.fields)) as Record<string, unknown>);
   return Object.fromEntries(
     stored.flatMap(([name, sealed]) =>
       typeof sealed === 'string' ? [[name, JSON.parse(dataKey.decrypt(field, sealed))]] : [],
@@ -51,28 +56,28 @@ function encryptState(
 }
 
 /** Undefined if release 1.0 has written the row last. */
-function findState(dataKey: DataKeyPort, field: EncryptedField, row: Row): unknown {
-  const { state } = JSON.parse(String(row['fields'])) as { readonly state?: ReturnType<typeof encryptState> };
-  return state !== undefined && state[0] === row['event_wall_ms']
+function findState(dataKey: DataKeyPort, field: EncryptedField, row: IndexRow): unknown {
+  const { state } = JSON.parse(String(row.fields)) as { readonly state?: ReturnType<typeof encryptState> };
+  return state !== undefined && state[0] === row.event_wall_ms
     ? JSON.parse(dataKey.decrypt(field, state[1]))
     : undefined;
 }
 
-export function readPatientRecord(dataKey: DataKeyPort, row: Row): PatientRecord {
+export function readPatientRecord(dataKey: DataKeyPort, row: IndexRow): PatientRecord {
   return (
     (findState(dataKey, 'his_patients.fields', row) as PatientRecord | undefined) ??
     updatePatient(undefined, decryptFields(dataKey, 'his_patients.fields', row) as Patient, {
-      eventWallMs: Number(row['event_wall_ms']),
+      eventWallMs: Number(row.event_wall_ms),
       isCurrent: false,
       isSecondary: false,
     })
   );
 }
 
-export function readReportHistory(dataKey: DataKeyPort, row: Row): ReportHistory {
+export function readReportHistory(dataKey: DataKeyPort, row: IndexRow): ReportHistory {
   return (
     (findState(dataKey, 'his_items.fields', row) as ReportHistory | undefined) ??
-    historyOf(decryptFields(dataKey, 'his_items.fields', row) as Report, Number(row['event_wall_ms']))
+    historyOf(decryptFields(dataKey, 'his_items.fields', row) as Report, Number(row.event_wall_ms))
   );
 }
 
@@ -98,10 +103,10 @@ export function encodePatient(
   dataKey: DataKeyPort,
   keys: IndexKeys,
   record: PatientRecord,
-  earlierRows: readonly Row[],
+  earlierRows: readonly IndexRow[],
 ): { readonly fields: object; readonly eventWallMs: number } {
   const history = [
-    ...earlierRows.map((row) => findTraits(row['fields']) ?? traitsOf(keys, readPatientRecord(dataKey, row))),
+    ...earlierRows.map((row) => findTraits(row.fields) ?? traitsOf(keys, readPatientRecord(dataKey, row))),
     traitsOf(keys, record),
   ];
   const patient = patientOf(record);

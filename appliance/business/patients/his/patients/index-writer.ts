@@ -8,7 +8,8 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import type { Identity } from '#cluster/contracts/his-review.js';
 import { auditStatement } from '#cluster/store/identity/plan-panel-statements.js';
 import { planClearCard } from '#cluster/store/patient-traits.js';
-import type { Row, Statement } from '#cluster/store/store-port.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { UnmatchedError, type HisEvent } from '../his-adapter.js';
 import { present } from '../records.js';
@@ -62,18 +63,18 @@ interface Draft extends Pick<IndexChange, 'verdict' | 'loadedBy' | 'confirmedPho
   readonly eventWallMs: number;
   readonly isCurrent: boolean;
   readonly nowWallMs: number;
-  readonly findRow: (ref: string) => Row | undefined;
-  readonly listRows: () => readonly Row[];
+  readonly findRow: (ref: string) => DraftRow | undefined;
+  readonly listRows: () => readonly DraftRow[];
   /** Whether the row did not exist before this change. */
   readonly isNew: (ref: string) => boolean;
-  readonly written: Map<string, Row>;
+  readonly written: Map<string, DraftRow>;
 }
 
 /**
  * Takes a JSON array of refs four times, and returns the rows that `plan` needs. A patient's ref after `@` asks for the
  * appointments. For an item, `merged_into` has its kind and the ref of its surviving patient.
  */
-export const READ_ROWS = `SELECT ref, fields, event_wall_ms, merged_into, fields ->> 'revision' AS revision FROM his_patients
+export const READ_ROWS = `SELECT ref, fields, event_wall_ms, merged_into, fields ->> 'revision' AS revision /* number | null */ FROM his_patients
     WHERE ref IN (SELECT value FROM json_each(?)
       UNION SELECT merged_into FROM his_patients WHERE ref IN (SELECT value FROM json_each(?)))
   UNION ALL SELECT ref, fields, event_wall_ms,
@@ -83,6 +84,8 @@ export const READ_ROWS = `SELECT ref, fields, event_wall_ms, merged_into, fields
       CROSS JOIN his_patients own ON own.ref = substr(asked.value, 2)
       CROSS JOIN his_patients p ON p.ref = COALESCE(own.merged_into, own.ref) OR p.merged_into = COALESCE(own.merged_into, own.ref)
       CROSS JOIN his_items i ON i.patient_ref = p.ref AND +i.kind = 'appointment' WHERE asked.value LIKE '@%')`;
+/** The columns of `READ_ROWS` that are known of a row, whether it was read or is being planned. */
+export type DraftRow = Partial<ResultRow<typeof READ_ROWS>>;
 /** Violates NOT NULL, and so fails the transaction, if the row is not the one that was read. */
 const IF_UNCHANGED = `fields = iif(fields ->> 'revision' IS ?, excluded.fields, NULL),
   event_wall_ms = excluded.event_wall_ms, changed_wall_ms = excluded.changed_wall_ms`;
@@ -150,12 +153,12 @@ export function patientIdOf(event: HisEvent): string {
 
 /** Does to a row what `MERGE_FIELDS` will do, so that the later changes of a transaction see what they would read. */
 function predictMerge(
-  row: Row | undefined,
+  row: DraftRow | undefined,
   fields: object,
   { eventWallMs, nowWallMs, isCurrent }: Draft,
-): Row {
-  const earlier = JSON.parse((row?.['fields'] as string | undefined) ?? '{}') as ItemFields;
-  const rowWallMs = Number(row?.['event_wall_ms'] ?? 0);
+): DraftRow {
+  const earlier = JSON.parse(row?.fields ?? '{}') as ItemFields;
+  const rowWallMs = row?.event_wall_ms ?? 0;
   const latest = Object.entries(fields).filter(
     ([name]) => isCurrent || !(name in earlier) || eventWallMs >= (earlier.stated?.[name]?.[0] ?? rowWallMs),
   );
@@ -206,10 +209,10 @@ export class IndexWriter {
    * @param rows Keyed by ref. Receives the planned rows, so that the next change of the transaction builds on them.
    * @throws IdentityError, and leaves `rows` as it was.
    */
-  plan(change: IndexChange, rows: Map<string, Row>): readonly Statement[] {
+  plan(change: IndexChange, rows: Map<string, DraftRow>): readonly Statement[] {
     const nowWallMs = Math.floor(this.#context.clock.wallMs());
     const { events, isCurrent = false, eventWallMs = nowWallMs, verdict, loadedBy, confirmedPhone } = change;
-    const written = new Map<string, Row>();
+    const written = new Map<string, DraftRow>();
     const draft: Draft = {
       eventWallMs: isCurrent
         ? nowWallMs - CLOCK_MARGIN_MS
@@ -285,7 +288,7 @@ export class IndexWriter {
 
   #rootOf(patientId: string, { findRow }: Draft): string {
     const ref = this.#keys.patientRef(patientId);
-    return (findRow(ref)?.['merged_into'] as string | null | undefined) ?? ref;
+    return findRow(ref)?.merged_into ?? ref;
   }
 
   #holderRef({ notice, appointment: { id } }: EventOf<'appointment'>): string {
@@ -305,10 +308,10 @@ export class IndexWriter {
     } = event;
     const [ref, owner] = [this.#encounterHolderRef(event), `holder ${this.#rootOf(patientId, draft)}`];
     const row = draft.findRow(ref);
-    if (Number(row?.['event_wall_ms']) > draft.eventWallMs) return [];
+    if (Number(row?.event_wall_ms) > draft.eventWallMs) return [];
     const held = row && (decryptFields(dataKey, 'his_items.fields', row) as { readonly patientId: string });
     const cancellation =
-      held === undefined || held.patientId === patientId || row?.['merged_into'] === owner
+      held === undefined || held.patientId === patientId || row?.merged_into === owner
         ? []
         : [
             this.#putItem(
@@ -355,7 +358,7 @@ export class IndexWriter {
     const owner = `appointment ${this.#rootOf(patientId, draft)}`;
     const stored = draft
       .listRows()
-      .filter((row) => row['merged_into'] === owner)
+      .filter((row) => row.merged_into === owner)
       .map((row) => decryptFields(this.#context.dataKey, 'his_items.fields', row) as Booking);
     const stated = { ...event.appointment, ...present({ placerId: notice?.placerId }) };
     if (notice?.isNew === false && isInDoubt(stated, stored, draft.eventWallMs))
@@ -388,9 +391,9 @@ export class IndexWriter {
     };
     if (row === undefined) return [put()];
     const held = decryptFields(dataKey, 'his_items.fields', row) as Booking & { readonly patientId: string };
-    const eventWallMs = Math.max(Number(row['event_wall_ms']), draft.eventWallMs);
+    const eventWallMs = Math.max(Number(row.event_wall_ms), draft.eventWallMs);
     const isLate = eventWallMs > draft.eventWallMs;
-    if (row['merged_into'] === owner || !isHeld(held)) return isLate ? [] : [put()];
+    if (row.merged_into === owner || !isHeld(held)) return isLate ? [] : [put()];
     if (mayShare) return [];
     if (!isMove(appointment, held, notice?.isNew === true)) return isLate ? [] : [put()];
     const set = (id: string, status: Booking['status'] = 'booked'): Statement =>
@@ -420,7 +423,7 @@ export class IndexWriter {
   }
 
   /** A message under the ID of a merged record may describe the patient as that record or as its survivor does. */
-  #check(event: EventOf<'patient'>, record: PatientRecord, survivorRow: Row | undefined): void {
+  #check(event: EventOf<'patient'>, record: PatientRecord, survivorRow: DraftRow | undefined): void {
     const { patient, isSecondary = false, corrects = isSecondary ? 'none' : 'all' } = event;
     // If only a laboratory has described this patient, another name may mean that its reports are another person's.
     const isRegistered = (record.statedWallMs.id ?? 0) > 0;
@@ -470,7 +473,7 @@ export class IndexWriter {
         ...planClearCard(ref, this.#keys.hash('person', JSON.stringify(patient)), nowWallMs),
         ...planUpdate(updatePatient(undefined, patient, source)),
       ];
-    if (verdict === undefined) this.#check(event, stored, findRow(String(row['merged_into'])));
+    if (verdict === undefined) this.#check(event, stored, findRow(String(row.merged_into)));
     const { authority = '' } = patient;
     return planUpdate({
       ...updatePatient(stored, patient, source),
@@ -486,7 +489,7 @@ export class IndexWriter {
     const [row, mergedRow] = [draft.findRow(ref), draft.findRow(mergedRef)];
     if (draft.loadedBy === undefined || row === undefined || mergedRow === undefined) return [];
     // Loading a file again must not take back what has been confirmed since.
-    if (mergedRow['merged_into'] === ref) return [];
+    if (mergedRow.merged_into === ref) return [];
     const survivor = readPatientRecord(this.#context.dataKey, row);
     const trusted = draft.isNew(mergedRef) ? survivor : readPatientRecord(this.#context.dataKey, mergedRow);
     const record = distrust(survivor, trusted, this.#keyOf);
@@ -534,7 +537,7 @@ export class IndexWriter {
     const stored = row && readReportHistory(dataKey, row);
     const history = stored === undefined ? stated : joinHistories(stored, stated);
     // A restore keeps the row with the later time, so a version that arrives late must advance it too.
-    const eventWallMs = Math.max(draft.eventWallMs, Number(row?.['event_wall_ms'] ?? 0) + 1);
+    const eventWallMs = Math.max(draft.eventWallMs, (row?.event_wall_ms ?? 0) + 1);
     const { fields, wallMs } = encodeReport(dataKey, history, eventWallMs);
     return [PUT_REPORT, ref, patientRef, dayOf(wallMs), ...this.#revise(ref, fields, eventWallMs, draft)];
   }
@@ -545,6 +548,6 @@ export class IndexWriter {
     const revision = randomInt(2 ** 31);
     const fields = JSON.stringify({ ...content, revision });
     written.set(ref, { ...row, fields, revision, event_wall_ms: eventWallMs });
-    return [fields, eventWallMs, nowWallMs, (row?.['revision'] ?? null) as number | null] as const;
+    return [fields, eventWallMs, nowWallMs, row?.revision ?? null] as const;
   }
 }

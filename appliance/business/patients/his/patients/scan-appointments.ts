@@ -1,6 +1,7 @@
 /** Reads the appointments of all patients in a period. Their fields are encrypted, so the store can select only the day. */
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { Appointment } from '#cluster/contracts/patient.js';
+import type { ResultRows } from '#cluster/store/result-rows.js';
 import type { DataContext } from '../../../base/context.js';
 import { present } from '../records.js';
 import { decryptFields } from './index-rows.js';
@@ -16,7 +17,7 @@ export type ScannedAppointment = Pick<
 const PAGE_ROWS = 1000;
 const PAGE = `SELECT rowid AS position, patient_ref, json_patch('{}', json_object('startWallMs', fields ->> 'startWallMs',
     'status', fields ->> 'status', 'department', fields ->> 'department', 'doctor', fields ->> 'doctor',
-    'doctorId', fields ->> 'doctorId')) AS fields
+    'doctorId', fields ->> 'doctorId')) AS fields /* string */
   FROM his_items INDEXED BY his_items_appointments
   WHERE kind = 'appointment' AND day = ? AND rowid > ? ORDER BY rowid LIMIT ?`;
 
@@ -28,14 +29,14 @@ export async function scanAppointments(
   const found: ScannedAppointment[] = [];
   for (let day = Math.floor(fromWallMs / DAY_MS); day * DAY_MS < toWallMs; day += 1)
     for (let position: number | undefined = 0; position !== undefined;) {
-      const rows = await store.readLatest([PAGE, day, position, PAGE_ROWS]);
+      const rows: ResultRows<typeof PAGE> = await store.readLatest([PAGE, day, position, PAGE_ROWS]);
       for (const row of rows) {
         const fields = present(decryptFields(dataKey, 'his_items.fields', row) as Partial<Appointment>);
         const { startWallMs = NaN, status = 'booked' } = fields;
         if (startWallMs >= fromWallMs && startWallMs < toWallMs)
-          found.push({ ...fields, startWallMs, status, patientRef: String(row['patient_ref']) });
+          found.push({ ...fields, startWallMs, status, patientRef: row.patient_ref });
       }
-      position = rows[PAGE_ROWS - 1]?.['position'] as number | undefined;
+      position = rows[PAGE_ROWS - 1]?.position;
     }
   return found;
 }

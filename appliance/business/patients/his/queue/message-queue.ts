@@ -6,7 +6,7 @@ import type { FeatureContext } from '../../../base/feature.js';
 import { businessErrors } from '../../../errors.js';
 import type { InboundMessage } from '../his-adapter.js';
 import { TEXT_CHARACTERS_MAX } from '../interfaces/message-log.js';
-import { QueueCursors, READ_CURSORS, type CursorRow } from './queue-cursors.js';
+import { QueueCursors, READ_CURSORS } from './queue-cursors.js';
 import { QueueIndexer, type IndexerParts, type Progress } from './queue-indexer.js';
 import { QueueWriter } from './queue-writer.js';
 import type { SiteLocation } from './queued-message.js';
@@ -23,7 +23,7 @@ const WATCH_PAUSE_MS = 2000;
 const CATCH_UP_MS = 3000;
 const OVERDUE_MS = 60_000;
 
-const BACKLOG = `SELECT interface_id, COUNT(*) AS count, MIN(wall_ms) AS oldest, MIN(position) AS first_position
+const BACKLOG = `SELECT interface_id, COUNT(*) AS count, MIN(wall_ms) AS oldest /* number */, MIN(position) AS first_position /* number */
   FROM his_queue GROUP BY interface_id`;
 
 export class MessageQueue {
@@ -140,10 +140,8 @@ export class MessageQueue {
   async #watch(): Promise<number> {
     const { store, dataKey } = this.#context;
     const [rows, cursors] = await Promise.all([
-      store.readReplica<{ interface_id: string } & Record<'count' | 'oldest' | 'first_position', number>>([
-        BACKLOG,
-      ]),
-      store.readReplica<CursorRow>(READ_CURSORS),
+      store.readReplica([BACKLOG]),
+      store.readReplica(READ_CURSORS),
     ]);
     this.backlog = new Map(
       rows.map(({ interface_id, count, oldest }) => [interface_id, { count, oldestWallMs: oldest }]),

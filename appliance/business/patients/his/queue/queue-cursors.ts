@@ -4,13 +4,14 @@
  */
 import { groupBy } from '#cluster/base/group-by.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
-import { isProven, prove, type ProvenRow } from '#cluster/store/proofs.js';
+import { isProven, prove } from '#cluster/store/proofs.js';
 import type { Statement } from '#cluster/store/store-port.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import { locationOf, type SiteLocation } from './queued-message.js';
 
-export type CursorRow = ProvenRow<'his_queue_cursors'>;
+export type CursorRow = TableRow<'his_queue_cursors'>;
 
-export const READ_CURSORS: Statement = ['SELECT location, last_position, proof FROM his_queue_cursors'];
+export const READ_CURSORS = ['SELECT location, last_position, proof FROM his_queue_cursors'] as const;
 const PUT = 'INSERT OR REPLACE INTO his_queue_cursors (location, last_position, proof) VALUES (?, ?, ?)';
 
 export class QueueCursors {
@@ -32,7 +33,7 @@ export class QueueCursors {
   /** Takes the rows of `READ_CURSORS`. */
   follow(rows: readonly CursorRow[]): void {
     const proven = rows.filter((row) => isProven(this.#dataKey, 'his_queue_cursors', row));
-    this.advance(proven.map((row) => Number(row.last_position)));
+    this.advance(proven.map((row) => row.last_position));
   }
 
   /** Plans the cursors that follow from indexing the messages at these positions. Call `advance` after the commit. */

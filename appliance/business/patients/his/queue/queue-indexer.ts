@@ -4,6 +4,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { isOperatingError } from '#cluster/base/errors.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED, type Store } from '#cluster/store/store.js';
 import type { FeatureContext } from '../../../base/feature.js';
@@ -14,7 +15,7 @@ import type { MessageEntry, MessageLog } from '../interfaces/message-log.js';
 import type { IndexIngest, Planned, Submission } from '../patients/index-ingest.js';
 import type { IndexKeys } from '../patients/index-keys.js';
 import type { HeldMessage, ReviewStore } from '../review/review-store.js';
-import { READ_CURSORS, type CursorRow, type QueueCursors } from './queue-cursors.js';
+import { READ_CURSORS, type QueueCursors } from './queue-cursors.js';
 import { findMessage, type QueuedMessage } from './queued-message.js';
 
 export interface IndexerParts {
@@ -32,12 +33,7 @@ export interface Progress {
   readonly count: number;
 }
 
-interface QueueRow {
-  readonly position: number;
-  readonly wall_ms: number;
-  readonly sealed: string;
-  readonly head: number;
-}
+type QueueRow = ResultRow<typeof PAGE>;
 
 interface Entry extends Submission {
   readonly position: number;
@@ -53,10 +49,11 @@ const FAILURES_MAX = 10;
 /** The node that has written a message under a key that this one lacks gets this long to index it. */
 const UNKNOWN_KEY_MS = 60_000;
 
-const PAGE = `SELECT position, wall_ms, sealed, (SELECT MAX(position) FROM his_queue) AS head
+const PAGE =
+  `SELECT position /* number */, wall_ms /* number */, sealed /* string */, (SELECT MAX(position) FROM his_queue) AS head /* number */
   FROM (SELECT *, SUM(length(sealed)) OVER (ORDER BY position) - length(sealed) AS preceding_length
     FROM (SELECT * FROM his_queue ORDER BY position LIMIT ?))
-  WHERE preceding_length < ${String(PAGE_CHARACTERS)} ORDER BY position`;
+  WHERE preceding_length < ${String(PAGE_CHARACTERS)} ORDER BY position` as const;
 const REMOVE = `DELETE FROM his_queue WHERE position IN ${LISTED}`;
 /** Violates NOT NULL, and so fails the transaction, unless `REMOVE` has found every row. */
 const ASSERT_REMOVED = 'INSERT INTO his_queue (sealed) SELECT NULL WHERE changes() <> ?';
@@ -96,8 +93,8 @@ export class QueueIndexer {
    */
   async step(mayWrite: boolean): Promise<Progress> {
     const [rows, cursors] = await Promise.all([
-      this.#store.read<QueueRow>([PAGE, Math.max(1, PAGE_MESSAGES >> this.#failures.count)]),
-      this.#store.read<CursorRow>(READ_CURSORS),
+      this.#store.read([PAGE, Math.max(1, PAGE_MESSAGES >> this.#failures.count)]),
+      this.#store.read(READ_CURSORS),
     ]);
     const [first] = rows;
     if (first?.position !== this.#failures.position)

@@ -93,13 +93,13 @@ export class QueueWriter {
   /** A write whose answer was lost is refused and then appended again. The indexer recognises the duplicates. */
   async #write(batch: readonly Pending[], attempt = 1): Promise<boolean> {
     if (attempt > 1 || this.#isAdopting) {
-      const [state = {}] = await this.#store.read([STATE]);
-      this.#isAdopting = state['is_adopting'] === 1;
+      const [state] = await this.#store.read([STATE]);
+      this.#isAdopting = state?.is_adopting === 1;
       if (this.#isAdopting) return false;
-      const count = Number(state['count']);
+      const count = Number(state?.count);
       if (count + batch.length > QUEUED_MAX) throw businessErrors.HIS_OVERLOADED({ count });
       const limit = Math.floor(this.#context.clock.wallMs()) * POSITIONS_PER_MS_MAX;
-      const head = Math.min(Number(state['head']), limit);
+      const head = Math.min(Number(state?.head), limit);
       this.#lastPosition = Math.max(this.#lastPosition, head + LEAD_FACTOR ** (attempt - 1));
     }
     try {

@@ -4,13 +4,19 @@ import type { InputCount } from '#cluster/contracts/his-review.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import type { Tally } from '../his-adapter.js';
 
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'his_input_counts.kind': InputCount['kind'];
+  }
+}
+
 /** Limits the rows of a sender that puts a different value into the authority of each message. */
 const NAMES_MAX = 200;
 const NAME_LENGTH_MAX = 256;
 
 const ADD = `INSERT INTO his_input_counts (interface_id, day, kind, name, count, wall_ms) VALUES (?, ?, ?, ?, ?, ?)
   ON CONFLICT DO UPDATE SET count = count + excluded.count, wall_ms = excluded.wall_ms`;
-const LIST = `SELECT interface_id AS interfaceId, kind, name, SUM(count) AS count, MAX(wall_ms) AS lastWallMs
+const LIST = `SELECT interface_id AS interfaceId, kind, name, SUM(count) AS count /* number */, MAX(wall_ms) AS lastWallMs /* number */
   FROM his_input_counts GROUP BY 1, 2, 3 ORDER BY 1, 2, 4 DESC, 3`;
 
 export class InputCounts {
@@ -44,7 +50,7 @@ export class InputCounts {
 
   async list(): Promise<readonly InputCount[]> {
     await this.flush();
-    return (await this.#context.store.readLatest([LIST])) as unknown as readonly InputCount[];
+    return this.#context.store.readLatest([LIST]);
   }
 
   async #write(): Promise<void> {

@@ -79,7 +79,7 @@ export class ReviewStore {
     if (bytes.length <= PART_BYTES) return { hl7: bytes.toString('base64') };
     const partCount = Math.ceil(bytes.length / PART_BYTES) - 1;
     const [used] = await store.read(['SELECT COUNT(*) AS count FROM his_review_parts WHERE id <> ?', id]);
-    if (Number(used?.['count']) + partCount > PARTS_MAX) return undefined;
+    if (Number(used?.count) + partCount > PARTS_MAX) return undefined;
     const partAt = (position: number): string =>
       bytes.toString('base64', position * PART_BYTES, (position + 1) * PART_BYTES);
     const sql = 'INSERT OR REPLACE INTO his_review_parts VALUES (?, ?, ?, ?)';
@@ -101,7 +101,7 @@ export class ReviewStore {
         position,
       ]);
       if (row === undefined) return undefined;
-      parts.push(Buffer.from(dataKey.decrypt(FIELD, String(row['sealed'])), 'base64'));
+      parts.push(Buffer.from(dataKey.decrypt(FIELD, row.sealed), 'base64'));
     }
     return Buffer.concat(parts);
   }
@@ -112,14 +112,14 @@ export class ReviewStore {
       entries: rows.map(
         ({ count, can_replay, ...row }) => ({ ...row, canReplay: can_replay === 1 }) as ReviewEntry,
       ),
-      count: Number(rows[0]?.['count'] ?? 0),
+      count: Number(rows[0]?.count ?? 0),
     };
   }
 
   /** Counts the open entries whose patient is in doubt, or whose sender believes that they are stored. */
   async countDoubts(): Promise<number> {
     const sql = `SELECT COUNT(*) AS count ${OPEN} AND reason NOT IN ('invalid', 'unsupported')`;
-    return Number((await this.#context.store.readReplica([sql]))[0]?.['count']);
+    return Number((await this.#context.store.readReplica([sql]))[0]?.count);
   }
 
   /** @throws HIS_NOT_FOUND unless the entry is open. */

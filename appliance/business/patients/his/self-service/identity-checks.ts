@@ -5,6 +5,7 @@
 import type { IdentityLevel, IdentityResult, Unproven } from '#cluster/contracts/business.js';
 import type { Patient } from '#cluster/contracts/patient.js';
 import { auditStatement } from '#cluster/store/identity/plan-panel-statements.js';
+import type { TableRow } from '#cluster/store/table-rows.js';
 import * as proofs from '#cluster/store/proofs.js';
 import type { Deadline } from '../../../base/deadline.js';
 import type { FeatureContext } from '../../../base/feature.js';
@@ -13,6 +14,19 @@ import type { IndexKeys } from '../patients/index-keys.js';
 import type { IndexedPatient, IndexReader } from '../patients/index-reader.js';
 import type { FoundPatients, PatientDirectory } from '../patients/patient-directory.js';
 import type { MessageQueue } from '../queue/message-queue.js';
+
+declare module '#cluster/store/table-rows.js' {
+  interface ColumnValues {
+    'his_identity_checks.level': IdentityLevel;
+    'his_identity_checks.outcome':
+      | 'matched'
+      | 'verified'
+      | 'needsCode'
+      | 'unavailable'
+      | 'mismatch'
+      | 'ambiguous';
+  }
+}
 
 export interface IdentityClaim {
   readonly callId: string;
@@ -34,17 +48,7 @@ interface Parts {
   readonly patientMessages: PatientMessagesPort;
 }
 
-interface CheckRow {
-  readonly id: string;
-  readonly call_id: string;
-  readonly number_key: string;
-  readonly level: IdentityLevel | null;
-  readonly claimed_ref: string | null;
-  readonly code_wall_ms: number | null;
-  readonly code_guesses: number;
-  readonly code_request: string | null;
-  readonly proof: string | null;
-}
+type CheckRow = TableRow<'his_identity_checks'>;
 
 const FAILURES_PER_CALL = 3;
 const FAILURES_PER_NUMBER = 6;
@@ -57,12 +61,13 @@ const NEEDS_CODE = { outcome: 'needsCode' } as const;
 const ATTEMPTS_LEFT = `MIN(
   ${String(FAILURES_PER_CALL)} - (SELECT COUNT(*) FROM his_identity_checks WHERE call_id = ? AND is_failure),
   ${String(FAILURES_PER_NUMBER)} - (SELECT COUNT(*) FROM his_identity_checks
-    WHERE number_key = ? AND wall_ms > ? AND is_failure))`;
+    WHERE number_key = ? AND wall_ms > ? AND is_failure))` as const;
 /** One statement checks the limits and counts the attempt, so parallel calls gain no attempts. */
 const RECORD = `INSERT INTO his_identity_checks
   (id, call_id, number_key, wall_ms, outcome, is_failure, patient_ref, level, claimed_ref, code_wall_ms, proof)
   SELECT ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ? WHERE ${ATTEMPTS_LEFT} > 0 ON CONFLICT (id) DO NOTHING`;
-const RESULT = `SELECT *, ${ATTEMPTS_LEFT} AS attempts_left FROM his_identity_checks WHERE id = ?`;
+const RESULT =
+  `SELECT *, ${ATTEMPTS_LEFT} AS attempts_left /* number */ FROM his_identity_checks WHERE id = ?` as const;
 /** A later failed check, such as one for a relative, ends the earlier verification. */
 const LAST_OF_CALL = 'SELECT * FROM his_identity_checks WHERE call_id = ? ORDER BY rowid DESC LIMIT 1';
 const START_CODE = 'UPDATE his_identity_checks SET code_wall_ms = COALESCE(code_wall_ms, ?) WHERE id = ?';
@@ -135,11 +140,7 @@ export class IdentityChecks {
         ...limits,
       ],
     ]);
-    const [row] = await store.read<CheckRow & { outcome: typeof outcome; attempts_left: number }>([
-      RESULT,
-      ...limits,
-      id,
-    ]);
+    const [row] = await store.read([RESULT, ...limits, id]);
     if (row === undefined) return { outcome: 'locked' };
     const stored = row.outcome;
     if (stored === 'matched' || stored === 'verified')
@@ -201,7 +202,7 @@ export class IdentityChecks {
   }
 
   async #findLast(callId: string, read: 'read' | 'readReplica' = 'read'): Promise<CheckRow | undefined> {
-    const [row] = await this.#context.store[read]<CheckRow>([LAST_OF_CALL, callId]);
+    const [row] = await this.#context.store[read]([LAST_OF_CALL, callId]);
     return row !== undefined && this.#isUsable(row) ? row : undefined;
   }
 

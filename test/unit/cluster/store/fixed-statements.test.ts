@@ -1,0 +1,60 @@
+/** Prepares the product's fixed SQL on the migrated schema. SQLite then resolves every table, column, index and trigger. */
+import { join } from 'node:path';
+import sqlite, { type Database } from 'node-sqlite3-wasm';
+import { MIGRATIONS, planMigration } from '#cluster/store/migrations.js';
+import { projectRoot, readProjectFiles } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { findFixedStatements, MENTIONS_SQL } from '#test/support/store/fixed-statements.js';
+
+const MIGRATED = MIGRATIONS.flatMap((migration) => planMigration(migration, 0));
+
+function openSchema(): Database {
+  const database = new sqlite.Database(':memory:');
+  for (const [sql, ...values] of MIGRATED) database.run(sql, values);
+  // The archive creates this table in its files (cluster/archive/sqlite-files.ts).
+  database.run('CREATE TEMP TABLE expired (record)');
+  return database;
+}
+
+function findProblem(database: Database, sql: string): string | undefined {
+  try {
+    database.prepare(sql).finalize();
+    return undefined;
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
+/** A text that is not valid alone, such as a subquery that refers to an outer table, is checked as part of a longer one. */
+function findProblems(
+  database: Database,
+  statements: readonly (readonly [path: string, sql: string])[],
+): string[] {
+  const results = statements.map(([path, sql]) => ({ path, sql, problem: findProblem(database, sql) }));
+  const valid = [...MIGRATED.map(([sql]) => sql), ...results.flatMap((one) => (one.problem ? [] : one.sql))];
+  return results.flatMap(({ path, sql, problem }) =>
+    problem === undefined || valid.some((other) => other.includes(sql))
+      ? []
+      : `${path}: ${problem} in: ${sql}`,
+  );
+}
+
+spec('the fixed SQL statements', { deadlineMs: 30_000 }, (it) => {
+  it('of the product are valid on the migrated schema', (t) => {
+    const database = openSchema();
+    t.defer(() => {
+      database.close();
+    });
+    const statements = [...readProjectFiles()]
+      .filter(([path, text]) => /^(?!test\/|.*\/ui\/).*[.]ts$/.test(path) && MENTIONS_SQL.test(text))
+      .flatMap(([path]) =>
+        findFixedStatements(join(projectRoot, 'dist', path.replace(/ts$/, 'js'))).map(
+          (sql) => [path, sql] as const,
+        ),
+      );
+
+    assert.equal(findProblems(database, statements), []);
+    // The search itself must not fail silently.
+    assert.ok(statements.length > 700, `found only ${String(statements.length)} statements`);
+  });
+});
