@@ -46,7 +46,7 @@ async function describeAgents(
     readOutboundResults(context, keys.map(outboundIdOf)),
     context.store.readLatest([sql, JSON.stringify(keys.map(smsIdOf))]),
   ]);
-  const smsStates = new Map(messages.map(({ id, state }) => [String(id), state as SmsState]));
+  const smsStates = new Map(messages.map(({ id, state }) => [id, state as SmsState]));
   return agents.map((agent) => {
     const key = keyOf(surgeId, agent);
     const { state = null, pressedKey = null } = calls.get(outboundIdOf(key)) ?? {};

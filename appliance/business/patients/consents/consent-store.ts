@@ -131,7 +131,7 @@ export class ConsentStore {
       if (events.some((one) => JSON.stringify(one) === JSON.stringify(event))) return consent;
       if (!STATES_BEFORE[change.kind].includes(state) || attempt === ATTEMPTS)
         throw consentErrors.CONSENT_WRONG_STATE({ state });
-      const stored = STATE_AFTER[change.kind] ?? (row?.state as ConsentState);
+      const stored = STATE_AFTER[change.kind] ?? row?.state ?? state;
       const next = { ...consent, ...fields, state: stored, events: [...events, event] };
       await store.write([
         ...(archived === undefined ? [] : planRecall(archived)),

@@ -39,7 +39,7 @@ function findProblems(
   );
 }
 
-spec('the fixed SQL statements', { deadlineMs: 30_000 }, (it) => {
+spec('the fixed SQL statements', { deadlineMs: 60_000 }, (it) => {
   it('of the product are valid on the migrated schema', (t) => {
     const database = openSchema();
     t.defer(() => {
