@@ -127,8 +127,10 @@ const PURE = '^(appliance|cluster|web-admin)/.*/model/';
 const BROWSER = '^web-admin/(ui|features/[^/]+/[^/]+/ui)/';
 /** The modules of cluster/base that need nothing from Node.js. */
 const BROWSER_BASE =
-  '^cluster/base/(bytes-text|calendar|decode-text|durations|formats|json|lists|masks)[.]ts$';
-const MESSAGES = '^web-admin/features/[^/]+/[^/]+/messages([.]en|[.]zh)?[.]ts$';
+  '^cluster/base/(bytes-text|calendar|decode-text|durations|formats|json|lists|masks|request-hints|text-table)[.]ts$';
+const MESSAGES = '^web-admin/features/[^/]+/[^/]+/messages[.]ts$';
+/** The panel takes the status and the texts of an error from its catalogue, whichever process raises it. */
+const CATALOGUES = '[/-]errors[.]ts$';
 const FEATURES = '^web-admin/features/';
 /** The entry points of the panel, and the two files that combine the features. */
 const PANEL_WIRING = '^web-admin/(main|manifests|jobs/panel-worker-main|ui/features)[.]ts$';
@@ -143,6 +145,7 @@ const RECORDINGS = '^web-admin/features/recording/recordings/';
 const SERVICES = `${BUSINESS}(base/(model/|(alarm|context|directory|schemas)[.]ts$)|[^/]+/[^/]+/(model/|(index|schemas)[.]ts$))`;
 const PANEL_IMPORTS = [
   SERVICES,
+  CATALOGUES,
   '^(web-admin|ops)/',
   '^firmware-config/preflight/decide-(number|password)-problems[.]ts$',
   BASE,
@@ -155,7 +158,7 @@ const PANEL_IMPORTS = [
   '^cluster/store/(archive|seals)/',
   '^cluster/jobs/',
   '^cluster/(archive|files|outbound|pdf|tabular)/',
-  '^cluster/dr/(errors|held-work|preconditions)[.]ts$',
+  '^cluster/dr/(held-work|preconditions)[.]ts$',
   '^cluster/(store/crypto-profile|store/recording-codecs|store/reencrypt-fields|sm/sm4)[.]ts$',
 ];
 const NPM = ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-bundled', 'npm-no-pkg', 'npm-unknown'];
@@ -511,6 +514,12 @@ module.exports = {
       'Playback is the only part of the panel that also reads the recording formats.',
       { path: RECORDINGS },
       [...PANEL_IMPORTS, '^cluster/(recording/|openpgp/(open-segment|export)[.]ts$)'],
+    ),
+    roomRule(
+      'catalogue-imports',
+      'The panel loads the error catalogues of other processes, so a catalogue imports only cluster/base and hints.',
+      { path: CATALOGUES, pathNot: '^(web-admin|test)/' },
+      [BASE, '/hints[.]ts$'],
     ),
     ...FEATURE_FOLDERS.map(featureOrderRule),
     {

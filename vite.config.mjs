@@ -1,9 +1,25 @@
 /** Builds the panel's pages as self-contained files with content-hashed names and no external resources. */
+import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { defineConfig } from 'vite';
+import { readPageTexts } from './ops/tooling/setup/page-texts.mjs';
 
 const here = import.meta.dirname;
 const folder = resolve(here, 'web-admin/ui');
+
+/** The sources have both languages side by side. A browser fetches only the file of its own (web-admin/ui/page-texts.ts). */
+const textFiles = Object.entries(await readPageTexts(here)).map(([language, texts]) => {
+  const source = JSON.stringify(texts);
+  const hash = createHash('sha256').update(source).digest('hex').slice(0, 8);
+  return { language, source, fileName: `assets/texts-${language}-${hash}.json` };
+});
+
+const emitTexts = {
+  name: 'emit-texts',
+  generateBundle() {
+    for (const { fileName, source } of textFiles) this.emitFile({ type: 'asset', fileName, source });
+  },
+};
 
 export default defineConfig({
   root: folder,
@@ -11,6 +27,10 @@ export default defineConfig({
   publicDir: false,
   cacheDir: resolve(here, 'node_modules/.vite-panel'),
   oxc: { jsx: { runtime: 'automatic' } },
+  plugins: [emitTexts],
+  define: {
+    TEXT_FILES: Object.fromEntries(textFiles.map(({ language, fileName }) => [language, `/${fileName}`])),
+  },
   html: { cspNonce: '__NONCE__' },
   build: {
     outDir: resolve(here, 'artefacts/panel'),

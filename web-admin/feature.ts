@@ -1,4 +1,6 @@
 /** The manifest of a panel feature on the server. features/index.ts lists them; ui/feature.ts is the browser's part. */
+import type { ErrorCatalogue } from '#cluster/base/errors.js';
+import type { TextTable } from '#cluster/base/text-table.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
 import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import type { Grant } from '#cluster/contracts/key-vault.js';
@@ -8,7 +10,6 @@ import type { RiskWarning } from '#appliance/business/patients/screen-pop/schema
 import type { UpgradeCheck } from '#ops/upgrade/upgrade-check-port.js';
 import type { Endpoint } from './http/endpoint.js';
 import type { RouteParts, RouteRegistry } from './http/route-registry.js';
-import type { FeatureMessages } from './ui/messages.js';
 
 type Api = Readonly<Record<string, Endpoint>>;
 
@@ -17,11 +18,9 @@ export interface Feature extends Hooks {
   readonly api?: Api | ((approvalKinds: ApprovalKind[]) => Api);
   /** Adds the route handlers, jobs, alarms, metrics and operations. Features are set up in no particular order. */
   readonly setUp?: (routes: RouteRegistry, parts: RouteParts) => void;
-  readonly messages?: FeatureMessages;
-  /** HTTP status by error code. Unlisted codes map to 503 if they are retryable and to 400 otherwise. */
-  readonly errorStatus?: Readonly<Record<string, number>>;
-  /** The form field on which each error is shown. Unlisted errors apply to the whole form. */
-  readonly errorFields?: Readonly<Record<string, string>>;
+  readonly messages?: TextTable;
+  /** The catalogues of the feature and of its service. */
+  readonly errors?: readonly ErrorCatalogue[];
   /** The actions that need two-person approval. */
   readonly approvals?: Readonly<Partial<Record<ApprovalKind, ApprovalAction>>>;
 }

@@ -71,6 +71,7 @@ export function describeErrorChain(error: unknown): string {
   return causes.reduce((text, cause) => (text.endsWith(`: ${cause}`) ? text : `${text}: ${cause}`), first);
 }
 
+/** Everything about one error. The logs, the API, the pages and docs/errors.md follow from it. */
 export interface ErrorDefinition {
   /**
    * Template in which `{name}` is replaced by `details.name`. Never use a field from `REDACTED_FIELDS` (log.ts) here.
@@ -79,10 +80,26 @@ export interface ErrorDefinition {
   /** May also contain `{name}` placeholders. */
   readonly action: string;
   readonly retryable: boolean;
+  /** The HTTP status in the panel's API. Default: 503 if the error is retryable, and 400 otherwise. */
+  readonly status?: number;
+  /** The form field on which a page shows the error. Default: the whole form. */
+  readonly field?: string;
+  /**
+   * What a page tells its user, who is often not the operator. It may contain `{message}`, `{action}` and `{seconds}`, and
+   * the details if an operation reports the error. Without `en`, an English page shows the message and the action.
+   */
+  readonly page?: { readonly en?: string; readonly zh: string };
+  /** What docs/errors.md adds to the message and the action, in Markdown. */
+  readonly note?: string;
 }
 
-/** @throws TypeError if a template refers to a detail that was not supplied. */
-export type ErrorFactory = (details?: ErrorDetails, cause?: unknown) => OperatingError;
+export interface ErrorFactory {
+  /** @throws TypeError if a template refers to a detail that was not supplied. */
+  (details?: ErrorDetails, cause?: unknown): OperatingError;
+  readonly definition: ErrorDefinition;
+}
+
+export type ErrorCatalogue = Readonly<Record<string, ErrorFactory>>;
 
 function detailText(value: unknown): string {
   return typeof value === 'object' && value !== null ? JSON.stringify(value) : String(value);
@@ -98,16 +115,17 @@ function fill(template: string, details: ErrorDetails, code: string): string {
 
 /**
  * Defines an error catalogue; a process or feature has its own. Each code becomes a factory function:
- * `throw opsErrors.LAB_NODE_OFF({ node: 'a' })`. Every code must have a row in docs/errors.md or docs/errors/
- * (checked by test/unit/tidy.test.ts).
+ * `throw opsErrors.LAB_NODE_OFF({ node: 'a' })`. After a change, `npm test -- error-catalogues` rewrites
+ * docs/errors.md.
  */
 export function defineErrors<Code extends string>(
   catalogue: Readonly<Record<Code, ErrorDefinition>>,
 ): Readonly<Record<Code, ErrorFactory>> {
   const factories = {} as Record<Code, ErrorFactory>;
   for (const code of Object.keys(catalogue) as Code[]) {
-    const { message, action, retryable } = catalogue[code];
-    factories[code] = (details = {}, cause) =>
+    const definition = catalogue[code];
+    const { message, action, retryable } = definition;
+    const create = (details: ErrorDetails = {}, cause?: unknown): OperatingError =>
       new OperatingError(
         {
           code,
@@ -118,6 +136,7 @@ export function defineErrors<Code extends string>(
         },
         cause,
       );
+    factories[code] = Object.assign(create, { definition });
   }
   return factories;
 }

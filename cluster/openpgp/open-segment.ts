@@ -35,7 +35,7 @@ export interface OpenedSegment {
   readonly data: Buffer;
 }
 
-const segmentErrors = defineErrors({
+export const segmentErrors = defineErrors({
   SEGMENT_UNREADABLE: {
     message: 'cannot open the recording segment: {problem}',
     action: 'The segment is damaged or belongs to another key. Use the copy on another node.',

@@ -1,18 +1,10 @@
 /** Starts PDF documents. pdfkit is loaded on first use, because it would delay every start of the process. */
 import { existsSync } from 'node:fs';
 import { REPORT_FONT } from '../base/report-font.js';
-import { defineErrors } from '../base/errors.js';
+import { pdfErrors } from './errors.js';
 
 /** In points. */
 export const MARGIN = 52;
-
-const pdfErrors = defineErrors({
-  REPORT_FONT_MISSING: {
-    message: 'the font {path} is not installed',
-    action: 'Run "apt-get install fonts-wqy-microhei" on this node. The JSON report needs no font.',
-    retryable: false,
-  },
-});
 
 /**
  * Starts an A4 document in a font that has Chinese and Latin glyphs.

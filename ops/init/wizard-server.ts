@@ -25,7 +25,7 @@ export interface WizardOptions {
   readonly clock: Clock;
 }
 
-const TYPES: Readonly<Record<string, string>> = { js: 'text/javascript', css: 'text/css' };
+const TYPES: Readonly<Record<string, string>> = { js: 'text/javascript', css: 'text/css', json: 'application/json' };
 
 function sendJson(response: ServerResponse, status: number, body: object): void {
   response
@@ -42,7 +42,7 @@ function sendError(response: ServerResponse, error: unknown): void {
 }
 
 async function sendPage(pages: string, url: string, response: ServerResponse): Promise<void> {
-  const [, asset, extension = ''] = /^\/(assets\/[\w.-]+\.(js|css))$/.exec(url) ?? [];
+  const [, asset, extension = ''] = /^\/(assets\/[\w.-]+\.(js|css|json))$/.exec(url) ?? [];
   if (asset !== undefined) {
     const content = await readFile(`${pages}/${asset}`);
     response.writeHead(200, { 'content-type': TYPES[extension] }).end(content);

@@ -11,7 +11,6 @@ import {
   findUnknownCommands,
   findUntrackedNotes,
 } from '#test/support/tidy/documents.js';
-import { findErrorCodeProblems } from '#test/support/tidy/error-codes.js';
 import { findOwnFormats } from '#test/support/tidy/page-formats.js';
 import { findRouteSql } from '#test/support/tidy/route-sql.js';
 import { findStateMachineProblems } from '#test/support/tidy/state-machines.js';
@@ -36,8 +35,6 @@ function filesOf(sample: Sample): ProjectFiles {
 const NOTE = ['TO', 'DO'].join('');
 const FIX = ['FIX', 'ME'].join('');
 const machinePath = (...parts: string[]): string => ['', ...parts].join('/');
-const CATALOGUE =
-  "export const e = defineErrors({ DISK_FULL: { message: 'm', action: 'a', retryable: true } });";
 const DRAWING = '/**\n * Idle -> Ringing\n *   Ringing -> Talking\n */\nexport const x = 1;\n';
 const MATRIX =
   "import { x } from '../../../appliance/call-control/calls/model/call-state.js'; it('the whole matrix is decided');";
@@ -55,22 +52,6 @@ const CHECKS: readonly Check[] = [
       [/durationText/, { 'web-admin/ui/a.tsx': '{seconds} s`' }],
       [/phone/, { 'web-admin/ui/a.tsx': '<b>{call.caller}</b>' }],
       [/name/, { 'web-admin/ui/a.tsx': 'agent.skills.join()' }],
-    ],
-  },
-  {
-    title: 'every error code has a row in the documentation, and every row a code',
-    check: findErrorCodeProblems,
-    clean: {
-      'ops/errors.ts': CATALOGUE,
-      'docs/errors.md': '| code |\n|---|\n| `DISK_FULL` | the disk is full |\n',
-    },
-    broken: [
-      [/^DISK_FULL has no row/, { 'ops/errors.ts': CATALOGUE }],
-      [/has GONE, which nothing defines/, { 'docs/errors/sms.md': '| `GONE` | x |\n' }],
-      [
-        /^DISK_FULL appears more than once in the catalogues/,
-        { 'ops/errors.ts': CATALOGUE, 'cluster/errors.ts': CATALOGUE, 'docs/errors.md': '| `DISK_FULL` |\n' },
-      ],
     ],
   },
   {

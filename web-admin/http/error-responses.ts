@@ -4,7 +4,7 @@ import { isOperatingError, type OperatingError } from '#cluster/base/errors.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import type { ErrorBody } from './endpoint.js';
 import { panelErrors } from '../errors.js';
-import { FIELD_OF_ERROR, HTTP_STATUS } from '../manifests.js';
+import { ERRORS } from '../manifests.js';
 
 /** Limits how much request-supplied text can appear in the log or an error message. */
 const SHOWN_LENGTH_MAX = 200;
@@ -33,7 +33,7 @@ function bodyOf(error: OperatingError, fields?: Fields): { readonly error: Error
 
 function send(reply: FastifyReply, error: OperatingError, fields?: Fields): FastifyReply {
   const body = bodyOf(error, fields);
-  const status = HTTP_STATUS[error.code] ?? (error.retryable ? SERVICE_UNAVAILABLE : 400);
+  const status = ERRORS.get(error.code)?.status ?? (error.retryable ? SERVICE_UNAVAILABLE : 400);
   const seconds =
     body.error.retryAfterSeconds ?? (status === SERVICE_UNAVAILABLE ? RETRY_SECONDS : undefined);
   if (seconds !== undefined) void reply.header('retry-after', String(seconds));
@@ -102,7 +102,7 @@ function fieldOf({ code, message, action, details }: OperatingError): Fields | u
   if (code.endsWith('_BAD_CSV')) return details['problems'] as Fields;
   // Configuration problems are passed on as they were reported (cluster/schema/problems.ts).
   if (Array.isArray(details['problems'])) return (details['problems'] as Fields).slice(0, FIELDS_MAX);
-  const path = FIELD_OF_ERROR[code];
+  const path = ERRORS.get(code)?.field;
   return path === undefined ? undefined : [{ path, problem: message, fix: action }];
 }
 

@@ -59,7 +59,7 @@ export function urlOf(path: string, { params = {}, query = {} }: AnyInput): stri
   return search === '' ? filled : `${filled}?${search}`;
 }
 
-const NO_ANSWER: ErrorBody = {
+export const NO_ANSWER: ErrorBody = {
   code: 'NO_ANSWER',
   message: 'no node is responding',
   action: 'The page keeps retrying automatically.',

@@ -5,12 +5,11 @@ import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { ContactSummary } from '#appliance/business/channels/contacts/schemas.ts';
 import type { Days } from '#cluster/base/calendar.ts';
 import type { EntryName } from './entries.ts';
-import type { FeatureMessages, TextKey, Translator } from './messages.ts';
+import type { TextKey, Translator } from './messages.ts';
 import type { SiteContext } from './site-context.ts';
 import type { SiteSnapshot } from '../site-state/site-snapshot.ts';
 
 export interface UiFeature {
-  readonly messages?: FeatureMessages;
   readonly pages?: readonly Page[];
   readonly contactParts?: readonly ContactPart[];
   readonly outcomeCharts?: readonly OutcomeChart[];

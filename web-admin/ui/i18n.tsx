@@ -1,29 +1,30 @@
 /** UI translations: Chinese by default, and English. */
 import { createContext, useContext, useMemo, type ReactNode } from 'react';
 import { fillText } from '#cluster/base/formats.ts';
-import type { TextKey } from './messages.ts';
-import { getInstalled } from './installed-features.ts';
+import type { TextKey, Translator } from './messages.ts';
+import { getTexts, listLoadedMessages, type Language } from './page-texts.ts';
 
-export type Language = 'zh' | 'en';
-export type Texts = (key: TextKey, params?: Readonly<Record<string, string | number>>) => string;
+export type { Language };
+export type Texts = Translator['t'];
 
 /** A key from a newer release is shown as it is instead of breaking the page. */
 function textOf(language: Language, key: string): string {
-  const texts: Readonly<Record<string, string>> = getInstalled().messages[language];
+  const texts: Readonly<Record<string, string>> = getTexts(language).messages;
   return texts[key] ?? key;
 }
 
 export interface I18n {
   readonly language: Language;
   readonly t: Texts;
-  readonly setLanguage: (language: Language) => void;
+  /** Rejects, and keeps the present language, if the other one cannot be fetched. */
+  readonly setLanguage: (language: Language) => Promise<void>;
 }
 
 const Context = createContext<I18n | undefined>(undefined);
 
 export function LanguageProvider(props: {
   readonly language: Language;
-  readonly setLanguage: (language: Language) => void;
+  readonly setLanguage: I18n['setLanguage'];
   readonly children: ReactNode;
 }): ReactNode {
   const { language, setLanguage, children } = props;
@@ -46,12 +47,12 @@ export function useTexts(): Texts {
 
 /** Translates a validation hint from the server. */
 export function fixText(language: Language, fix: string): string {
-  return language === 'zh' ? (getInstalled().fixInChinese(fix) ?? fix) : fix;
+  return getTexts(language).translateHint(fix) ?? fix;
 }
 
 /** Returns true if there is a text for this code. A node of a newer release may send unknown codes. */
 export function hasCodeText(prefix: string, word: string): boolean {
-  return Object.hasOwn(getInstalled().messages.zh, `${prefix}.${word}`);
+  return listLoadedMessages().some((messages) => Object.hasOwn(messages, `${prefix}.${word}`));
 }
 
 /** Translates a machine-readable code, or returns it unchanged if it is unknown. */

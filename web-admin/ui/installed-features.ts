@@ -1,9 +1,7 @@
 /** What the features declare, combined. main.tsx passes them in, so that the features can import this file. */
 import { combineApprovals, type ApprovalRule } from '../auth/model/approval-actions.ts';
-import { createFixTranslator } from '../http/model/fixes-zh.ts';
 import { ENTRIES } from './entries.ts';
 import type { Page, Screens, UiFeature } from './feature.ts';
-import { combineMessages } from './messages.ts';
 
 const placeOf = ({ entry }: Page): number => ENTRIES.findIndex(({ name }) => name === entry);
 
@@ -31,8 +29,6 @@ function combine(features: readonly UiFeature[]) {
       setup: getScreen(features, 'setup'),
     },
     approvals: combineApprovals(features),
-    messages: combineMessages(features),
-    fixInChinese: createFixTranslator(features),
   };
 }
 

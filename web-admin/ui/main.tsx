@@ -11,6 +11,7 @@ import { LanguageProvider, type Language } from './i18n.tsx';
 import { nonce } from './style-nonce.ts';
 import * as features from './features.ts';
 import { getInstalled, installFeatures } from './installed-features.ts';
+import { LANGUAGES, loadTexts } from './page-texts.ts';
 import { preloadPages } from './preload-pages.ts';
 import './panel.css';
 import './navigation.css';
@@ -58,11 +59,12 @@ const prefersReducedMotion = window.matchMedia('(prefers-reduced-motion: reduce)
 /** Only `wardline init` serves this path, before there is a panel. */
 const isSetup = window.location.pathname === '/setup';
 
-function Root(): ReactNode {
+function Root({ firstLanguage }: { readonly firstLanguage: Language }): ReactNode {
   const { screens } = getInstalled();
-  const [language, setLanguage] = useState<Language>(() => readPreference('language', ['zh', 'en'], 'zh'));
+  const [language, setLanguage] = useState(firstLanguage);
   const [isDark, setDark] = useState(() => readPreference('theme', ['dark', 'light'], 'dark') === 'dark');
-  const changeLanguage = useCallback((next: Language) => {
+  const changeLanguage = useCallback(async (next: Language) => {
+    await loadTexts(next);
     window.localStorage.setItem('wardline.language', next);
     document.documentElement.lang = next === 'zh' ? 'zh-CN' : 'en';
     setLanguage(next);
@@ -119,12 +121,16 @@ const link = new URLSearchParams(window.location.search);
 if (link.has('demo') && link.has('lang'))
   window.localStorage.setItem('wardline.language', link.get('lang') ?? '');
 
+const firstLanguage = readPreference('language', LANGUAGES, 'zh');
 installFeatures(Object.values(features));
+// A top-level await would hold up the pages that are preloaded, because they import this chunk.
+void loadTexts(firstLanguage).then(() => {
+  const root = document.querySelector('#root');
+  if (root !== null)
+    createRoot(root).render(
+      <StrictMode>
+        <Root firstLanguage={firstLanguage} />
+      </StrictMode>,
+    );
+});
 preloadPages();
-const root = document.querySelector('#root');
-if (root !== null)
-  createRoot(root).render(
-    <StrictMode>
-      <Root />
-    </StrictMode>,
-  );

@@ -1,37 +1,24 @@
 /**
- * Combines the UI text of all features. Keys have the form `family.word`, so that a value from the server, such as an
- * alarm code, can be looked up directly. The Chinese files define the keys; a missing or extra English key does not compile.
+ * Texts for the application shell and the shared components, and the types of all texts. Keys have the form `family.word`,
+ * so that a value from the server, such as an alarm code, can be looked up directly.
  *
- * The server also loads this file, which is why its imports end in `.js`.
+ * Only the server and the build load this table. A browser fetches its own language (page-texts.ts).
  */
-import { en } from './messages.en.js';
-import { zh } from './messages.zh.js';
+import type { TextTable } from '#cluster/base/text-table.js';
+
+export const shellMessages = {} satisfies TextTable;
 
 /** Each feature's messages.ts adds its keys by declaration merging. */
-export interface Messages extends Readonly<typeof zh> {}
+export interface Messages extends Readonly<typeof shellMessages> {}
 
 export type TextKey = keyof Messages;
+/** The `page` text of an error (cluster/base/errors.ts). The test of the texts checks the codes that pages name. */
+export type ErrorKey = `error.${Uppercase<string>}`;
 export type Translations = Readonly<Record<'zh' | 'en', Readonly<Record<TextKey, string>>>>;
-
-export interface FeatureMessages {
-  readonly zh: Readonly<Record<string, string>>;
-  readonly en: Readonly<Record<string, string>>;
-  /** Chinese validation hints, keyed by the English hint (http/model/fixes-zh.ts). */
-  readonly fixes?: Readonly<Record<string, string>>;
-}
-
-export function combineMessages(features: readonly { readonly messages?: FeatureMessages }[]): Translations {
-  const all = { zh: { ...zh }, en: { ...en } };
-  for (const { messages } of features) {
-    Object.assign(all.zh, messages?.zh);
-    Object.assign(all.en, messages?.en);
-  }
-  return all as Translations;
-}
 
 /** Translation functions for one language, with the display names of one site. */
 export interface Translator {
-  readonly t: (key: TextKey, params?: Readonly<Record<string, string | number>>) => string;
+  readonly t: (key: TextKey | ErrorKey, params?: Readonly<Record<string, string | number>>) => string;
   /** Translates a machine-readable code of the given family, or returns it unchanged if there is no text. */
   readonly word: (family: string, word: string) => string;
   readonly department: (id: string) => string;

@@ -4,6 +4,7 @@ import * as fs from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
+import { listTextFiles } from './page-texts.mjs';
 import { SetupProblem } from './problem.mjs';
 
 const OUTPUT = 'artefacts/panel';
@@ -50,7 +51,7 @@ function filesBelow(folder) {
 export function pagesFingerprint(folder) {
   const paths = [
     ...FOLDERS.flatMap((one) => filesBelow(join(folder, one))),
-    ...FILES.map((one) => join(folder, one)),
+    ...[...FILES, ...listTextFiles(folder)].map((one) => join(folder, one)),
   ];
   const hash = createHash('sha256');
   for (const path of paths.sort()) {

@@ -518,7 +518,7 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await browser.goTo('overview');
     await page.getByRole('button', { name: 'English' }).click();
     await page.getByRole('button', { name: 'Light' }).click();
-    assert.is(await page.locator('h1').first().innerText(), 'Overview');
+    await page.getByRole('heading', { name: 'Overview', level: 1 }).waitFor();
     const { agents } = parseExampleCalls(box.site).telephony;
     const names = new RegExp(agents.map(({ name }) => name).join('|'), 'g');
     const wrong: unknown[] = [];

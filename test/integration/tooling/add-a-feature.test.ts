@@ -17,7 +17,7 @@ const TESTS = [
   'test/unit/firmware-config/load/sealed-config',
   'test/unit/web-admin/manifests',
   'test/unit/web-admin/texts',
-  'test/unit/web-admin/http/model/fixes-zh',
+  'test/unit/web-admin/hints',
 ];
 
 function applyHunk(text: string, hunk: string): string {

@@ -520,6 +520,11 @@ const VIOLATIONS: readonly Violation[] = [
   { rule: 'setup-stands-alone', from: 'ops/tooling/setup/bootstrap.mjs', to: 'cluster/base/errors.ts' },
   { rule: 'web-admin-imports', from: 'web-admin/server.ts', to: 'cluster/store/rqlite-state-store.ts' },
   {
+    rule: 'catalogue-imports',
+    from: 'appliance/call-control/errors.ts',
+    to: 'cluster/store/rqlite-state-store.ts',
+  },
+  {
     rule: 'web-admin-imports',
     from: 'web-admin/server.ts',
     to: 'appliance/call-control/calls/model/call-state.ts',

@@ -11,7 +11,7 @@ export function createTranslator(
 ): Translator {
   return {
     t: (key, params = {}) =>
-      texts[key].replaceAll(/\{(\w+)\}/g, (_, name: string) => String(params[name] ?? '')),
+      texts[key as TextKey].replaceAll(/\{(\w+)\}/g, (_, name: string) => String(params[name] ?? '')),
     word: (family, word) => (texts as Readonly<Record<string, string>>)[`${family}.${word}`] ?? word,
     department: (id) => names[id] ?? id,
     seat: (id) => names[id] ?? id,

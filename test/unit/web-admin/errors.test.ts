@@ -1,17 +1,16 @@
 /** Tests the HTTP status of errors. API clients retry after some statuses and report others to a user. */
 import { applianceErrors } from '#appliance/call-control/errors.js';
 import { baseErrors } from '#cluster/base/base-errors.js';
-import type { ErrorFactory } from '#cluster/base/errors.js';
+import type { ErrorCatalogue } from '#cluster/base/errors.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { clusterErrors } from '#cluster/errors.js';
 import { configErrors } from '#cluster/schema/errors.js';
 import { panelErrors } from '#web-admin/errors.js';
 import { assert, spec } from '#test/support/spec.js';
-import { HTTP_STATUS } from '#web-admin/manifests.js';
 
 /**
  * Retryable errors that mean a dependency is unavailable or has failed, and so map to 503. Concurrent-change errors are
- * conflicts and are listed in `HTTP_STATUS`.
+ * conflicts and have their own `status`.
  */
 const UNAVAILABLE_CODES = [
   'CONFERENCE_MIXER_DOWN',
@@ -35,12 +34,9 @@ const UNAVAILABLE_CODES = [
   'STORE_UNAVAILABLE',
 ];
 
-/** Supplies a value for any detail that an error message uses. */
-const DETAILS = new Proxy({}, { getOwnPropertyDescriptor: () => ({ value: '', configurable: true }) });
-
 spec('retryable errors', (it) => {
   it('map to 503 only when a service is unavailable', () => {
-    const catalogues: readonly Readonly<Record<string, ErrorFactory>>[] = [
+    const catalogues: readonly ErrorCatalogue[] = [
       panelErrors,
       requestErrors,
       clusterErrors,
@@ -49,8 +45,8 @@ spec('retryable errors', (it) => {
       baseErrors,
     ];
     const others = catalogues
-      .flatMap((catalogue) => Object.values(catalogue).map((make) => make(DETAILS)))
-      .filter(({ code, retryable }) => retryable && HTTP_STATUS[code] === undefined);
-    assert.equal(others.map(({ code }) => code).sort(), UNAVAILABLE_CODES);
+      .flatMap((catalogue) => Object.entries(catalogue))
+      .filter(([, { definition }]) => definition.retryable && definition.status === undefined);
+    assert.equal(others.map(([code]) => code).sort(), UNAVAILABLE_CODES);
   });
 });

@@ -4,9 +4,9 @@ import { APPROVAL_KINDS, FEATURES } from '#web-admin/manifests.js';
 import { readProjectFiles } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 
-function keysOf({ api, errorStatus, errorFields, approvals, upgradeChecks }: Feature): string[] {
+function keysOf({ api, approvals, upgradeChecks }: Feature): string[] {
   const endpoints = typeof api === 'function' ? api(APPROVAL_KINDS) : api;
-  return Object.entries({ endpoints, errorStatus, errorFields, approvals, upgradeChecks }).flatMap(
+  return Object.entries({ endpoints, approvals, upgradeChecks }).flatMap(
     ([part, entries = {}]) => Object.keys(entries).map((key) => `${part} ${key}`),
   );
 }
@@ -44,14 +44,13 @@ spec('feature manifests', (it) => {
       );
     });
 
-  it('give their messages and approval rules to both runtimes', () => {
+  it('give their approval rules to both runtimes', () => {
     for (const folder of folders)
-      for (const part of [/\/messages\.[jt]s'/, /\bapprovals: /])
-        assert.is(
-          part.test(read(`${folder}/ui/feature.ts`)),
-          part.test(read(`${folder}/feature.ts`)),
-          `${folder} ${part.source}`,
-        );
+      assert.is(
+        read(`${folder}/ui/feature.ts`).includes('approvals: '),
+        read(`${folder}/feature.ts`).includes('approvals: '),
+        folder,
+      );
   });
 
   it('declare nothing twice', () => {

@@ -11,7 +11,7 @@ import type { TextKey } from '#web-admin/ui/messages.js';
 import { projectRoot, readProjectFiles } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 import { en, zh } from '#test/support/panel/panel-texts.js';
-import { APPROVAL_KINDS } from '#web-admin/manifests.js';
+import { APPROVAL_KINDS, ERRORS } from '#web-admin/manifests.js';
 
 const read = (path: string): string => readFileSync(join(projectRoot, path), 'utf8');
 const TEXTS = [zh, en];
@@ -69,6 +69,13 @@ spec('UI text', (it) => {
     );
   });
 
+  it('exists for every error that a page names', () => {
+    const codes = [...readProjectFiles()]
+      .filter(([path]) => /^web-admin\/.*\.tsx$/.test(path))
+      .flatMap(([, text]) => text.match(/(?<='error\.)\w+/g) ?? []);
+    hasTexts('error', codes);
+  });
+
   it('exists for every approval action', () => {
     const missing = APPROVAL_KINDS.filter(
       (kind) => !TEXTS.every((text) => Object.hasOwn(text, `approvalAction.${kind}`)),
@@ -96,10 +103,11 @@ spec('UI text', (it) => {
 spec('the message files', (it) => {
   it('are all combined, and no key is defined in two of them', () => {
     const keys = readdirSync(join(projectRoot, 'web-admin'), { recursive: true, encoding: 'utf8' })
-      .filter((path) => path.endsWith('messages.zh.ts'))
+      .filter((path) => path.endsWith('/messages.ts'))
       .flatMap((path) => [...read(`web-admin/${path}`).matchAll(/^ {2}'([^']+)':/gm)])
       .map(([, key = '']) => key);
-    assert.equal(keys.toSorted(), Object.keys(zh).toSorted());
+    const ofErrors = [...ERRORS].flatMap(([code, { page }]) => (page === undefined ? [] : `error.${code}`));
+    assert.equal([...keys, ...ofErrors].toSorted(), Object.keys(zh).toSorted());
   });
 
   it('use the same placeholders in both languages', () => {

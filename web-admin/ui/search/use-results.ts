@@ -3,8 +3,8 @@ import { useQueries, useQuery } from '@tanstack/react-query';
 import type { EntryName } from '../entries.ts';
 import type { FoundRecord, Page } from '../feature.ts';
 import { useTexts } from '../i18n.tsx';
-import { getInstalled } from '../installed-features.ts';
 import type { TextKey } from '../messages.ts';
+import { LANGUAGES, listLoadedMessages, loadTexts } from '../page-texts.ts';
 import { hasRole, useSite } from '../site-context.ts';
 import { useListedPages } from '../use-pages.ts';
 import { useTranslator } from '../use-translator.ts';
@@ -26,7 +26,7 @@ interface Results {
 }
 
 function inAllLanguages(key: TextKey): string[] {
-  return Object.values(getInstalled().messages).map((texts) => texts[key]);
+  return listLoadedMessages().map((texts) => texts[key]);
 }
 
 function usePagesAndActions(): readonly Result[] {
@@ -77,6 +77,11 @@ export function useResults(typed: string): Results {
   const site = useSite();
   const translator = useTranslator();
   const text = normalise(typed);
+  // A page is also found by its name in the other language, which nothing else needs.
+  const languages = useQuery({
+    queryKey: ['finder', 'languages'],
+    queryFn: () => Promise.all(LANGUAGES.map(loadTexts)),
+  });
   const own = usePagesAndActions();
   const pages = useListedPages().filter(({ finder }) => finder !== undefined);
   const pinyin = useQuery({
@@ -102,7 +107,7 @@ export function useResults(typed: string): Results {
     .map(({ title }) => title);
   return {
     results: text === '' ? own : rank([...distinct.values()], text, pinyin.data?.match),
-    isLoading: [pinyin, ...lists, ...lookUps].some(({ isPending }) => isPending),
+    isLoading: [languages, pinyin, ...lists, ...lookUps].some(({ isPending }) => isPending),
     failed: pinyin.isError ? [...failed, 'finder.pinyin'] : failed,
   };
 }

@@ -5,7 +5,7 @@ import type { Endpoint, ErrorBody } from '#web-admin/http/endpoint.js';
 import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
 import { CONTRACT } from '#web-admin/manifests.js';
-import { fixInChinese } from '#test/support/panel/panel-texts.js';
+import { fixInChinese } from '#test/support/panel/chinese-hints.js';
 
 interface Schema {
   readonly type?: string;

@@ -13,7 +13,7 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { getInstalled } from '#web-admin/ui/installed-features.ts';
+import { getTexts } from '#web-admin/ui/page-texts.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { describeAccess, readersOf, warningsOf, type Reader } from '../model/describe-accesses.ts';
@@ -31,7 +31,7 @@ interface Result {
 function Report({ asked, report }: Result): ReactNode {
   const { t, language, dateTime } = useTranslator();
   const { send } = useAction();
-  const texts = getInstalled().messages[language];
+  const texts = getTexts(language).messages;
   const save = (format: 'pdf' | 'csv'): void => {
     const body = { ...asked, format, language };
     send(() => download('POST /api/access-report/export', { body }, `access-report.${format}`));

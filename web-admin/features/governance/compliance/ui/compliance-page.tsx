@@ -10,7 +10,7 @@ import { Page } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { getInstalled } from '#web-admin/ui/installed-features.ts';
+import { getTexts } from '#web-admin/ui/page-texts.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { Check } from '../checks.ts';
@@ -23,7 +23,7 @@ const BADGES = { notMet: 'error', unknown: 'warning', met: 'success', notApplica
 
 function CheckTable({ checks }: { readonly checks: readonly Check[] }): ReactNode {
   const t = useTexts();
-  const texts = getInstalled().messages[useI18n().language];
+  const texts = getTexts(useI18n().language).messages;
   const rows = STATES.flatMap((state) => checks.filter((check) => check.state === state)).map((check) => ({
     check,
     text: describeCheck(check, texts),

@@ -7,11 +7,11 @@ import { callApi } from '#web-admin/ui/api.ts';
 import { SubmitButton } from '#web-admin/ui/buttons.tsx';
 import { OptionalDaysPicker } from '#web-admin/ui/days-picker.tsx';
 import { Field, TextField } from '#web-admin/ui/fields.tsx';
-import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeText, useI18n, useTexts, type Language } from '#web-admin/ui/i18n.tsx';
 import { LongListResult, PAGE_SIZE, useLongList } from '#web-admin/ui/long-list.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { getInstalled } from '#web-admin/ui/installed-features.ts';
+import { getTexts } from '#web-admin/ui/page-texts.ts';
 import type { AuditEntryView } from '../api.ts';
 import { EntryTable, placeOf } from './entry-table.tsx';
 
@@ -24,12 +24,12 @@ interface SearchValues {
 }
 
 /** Every action that has a text can be searched for. */
-const ACTIONS = Object.keys(getInstalled().messages.zh).flatMap(
-  (key) => /^audit\.(\w+)$/.exec(key)?.[1] ?? [],
-);
+function listActions(language: Language): string[] {
+  return Object.keys(getTexts(language).messages).flatMap((key) => /^audit\.(\w+)$/.exec(key)?.[1] ?? []);
+}
 
 function SearchForm({ search }: { readonly search: (wanted: SearchValues) => void }): ReactNode {
-  const t = useTexts();
+  const { t, language } = useI18n();
   const { data: actors = [] } = useApi('GET /api/audit/actors');
   const select = (options: { readonly value: string; readonly label: string }[]): ReactNode => (
     <Select
@@ -55,7 +55,7 @@ function SearchForm({ search }: { readonly search: (wanted: SearchValues) => voi
         ])}
       </Field>
       <Field name="action" label={t('common.action')}>
-        {select(ACTIONS.map((value) => ({ value, label: codeText(t, 'audit', value) })))}
+        {select(listActions(language).map((value) => ({ value, label: codeText(t, 'audit', value) })))}
       </Field>
       <TextField
         name="subject"

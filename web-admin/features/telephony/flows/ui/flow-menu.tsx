@@ -7,11 +7,10 @@ import { HOSPITAL_FLOW } from '#cluster/rules/flows/model/hospital-flow.ts';
 import { saveFile } from '#web-admin/ui/api.ts';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
 import { readFlowsFile } from './find-problems.ts';
-import { messages } from '../messages.ts';
 
 export const EMPTY_FLOW: Flow = {
   id: 'flow-1',
-  names: { zh: messages.zh['flows.untitled'], en: messages.en['flows.untitled'] },
+  names: { zh: '新流程', en: 'New flow' },
   language: 'zh',
   start: 'start',
   steps: [],

@@ -13,7 +13,7 @@ import {
   type Reply,
 } from '#test/support/business/web-adapters.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { fixInChinese } from '#test/support/panel/panel-texts.js';
+import { fixInChinese } from '#test/support/panel/chinese-hints.js';
 
 const HOSTILE = `葉珅 ]]></a><b c="'&amp; {{password}} $&\n`;
 const PATIENT = { id: 'P1', name: HOSTILE };

@@ -1,4 +1,7 @@
-/** Checks that every field validation hint has a Chinese translation. */
+/** Checks the tables of validation hints, and that every field's hint comes from one of them. */
+import { fillHint } from '#cluster/base/text-table.js';
+import { readHintTables } from '#ops/tooling/setup/page-texts.mjs';
+import { projectRoot, readProjectFiles } from '#test/support/project-files.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { exampleTelephony } from '#ops/tooling/lab/example-telephony.js';
@@ -15,7 +18,7 @@ import { AgentSchema, SeatSchema } from '#cluster/schema/telephony.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { assert, spec } from '#test/support/spec.js';
 import { CONTRACT } from '#web-admin/manifests.js';
-import { fixInChinese } from '#test/support/panel/panel-texts.js';
+import { fixInChinese } from '#test/support/panel/chinese-hints.js';
 
 function* descriptionsOf(schema: unknown): Generator<string> {
   if (typeof schema !== 'object' || schema === null) return;
@@ -104,5 +107,36 @@ spec('Chinese validation hints', (it) => {
   it('preserve names and numbers', () => {
     assert.is(fixInChinese('Choose one of a, b, or leave it empty.'), '请从 a, b 中选择，或留空。');
     assert.is(fixInChinese('Say something else.'), undefined);
+  });
+});
+
+spec('the tables of hints', (it, before) => {
+  let hints: { path: string; name: string; key: string; en: string; zh: string }[];
+
+  before(async () => {
+    hints = (await readHintTables(projectRoot)).flatMap(({ table, ...place }) =>
+      Object.entries(table).map(([key, text]) => ({ ...place, key, ...text })),
+    );
+    assert.ok(hints.length > 100);
+  });
+
+  it('give each hint its own translation, with its values', () => {
+    // This fails for a sentence that two tables translate differently, and for a template that another one hides.
+    const filled = (text: string): string => fillHint({ en: text }, new Proxy({}, { get: (_, name) => name }));
+    const wrong = hints.filter(({ en, zh }) => fixInChinese(en) !== zh || fixInChinese(filled(en)) !== filled(zh));
+    assert.equal(wrong, []);
+  });
+
+  it('have no hint that nothing uses', () => {
+    const files = [...readProjectFiles()].filter(([path]) => !/^(test|docs)\//.test(path));
+    const uses = files.flatMap(([path, text]) =>
+      (text.match(/\b(hints|\w+Hints)\.\w+/g) ?? []).map((use) => ({ path, use })),
+    );
+    const unused = hints.filter(({ path, name, key }) => {
+      // Every feature's table has the same name.
+      const scope = name === 'hints' ? path.replace('messages.ts', '') : '';
+      return !uses.some((one) => one.use === `${name}.${key}` && one.path.startsWith(scope));
+    });
+    assert.equal(unused, []);
   });
 });
