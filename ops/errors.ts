@@ -6,11 +6,15 @@ export const opsErrors = defineErrors({
     message: '{field}: {problem}',
     action: 'Correct the field and try again. Nothing was changed.',
     retryable: false,
+    page: { zh: '该节点不支持此服务或操作，未做任何更改。' },
+    note: 'The host service received a command with a missing or invalid field. The message names the field.',
   },
   HOST_CAPACITY_FAILED: {
     message: 'the call capacity could not be measured: {problem}',
     action: 'Check that the media relay is up and the machine is idle, then measure again.',
     retryable: true,
+    page: { zh: '通话容量测量失败。请确认媒体中继正常且主机空闲，然后重试。' },
+    note: 'The calls of a capacity measurement could not be set up, or lost packets. The earlier result stays.',
   },
   VAULT_PIN_INPUT: {
     message: 'cannot read the PIN or the recovery code: {problem}',
@@ -31,6 +35,7 @@ export const opsErrors = defineErrors({
     message: '{argument}: {problem}',
     action: '{fix}',
     retryable: false,
+    note: 'An argument of `npm start` or `npm run lab` is invalid. The message names it.',
   },
   LAB_UNKNOWN_NODE: {
     message: 'there is no node "{node}" in this box; it has {known}',
@@ -97,10 +102,13 @@ export const opsErrors = defineErrors({
     message: '{what}: {problem}',
     action: 'Run "npm run lab -- status" to see the current state.',
     retryable: true,
+    note: 'A fault could not be injected. The message names the component and the reason.',
   },
   PROMPT_BAD_WAV: {
     message: 'the recording cannot be played: {problem}',
     action: '{fix}',
     retryable: false,
+    page: { zh: '录音无效：没有声音、过长或格式不支持，请重新上传。原提示音未更改。' },
+    note: '`sox in.wav -r 8000 -c 1 -b 16 out.wav` converts most files.',
   },
 });

@@ -26,6 +26,7 @@ export const vaultErrors = defineErrors({
     message: 'the consistency proof starts at size {fromSize}, but the vault has seen size {size}',
     action: 'Try again: another access was opened at the same time.',
     retryable: true,
+    note: 'No action is needed: the panel tries again.',
   },
   VAULT_RATE_LIMITED: {
     message: 'the key vault has refused too many requests from {peer}',
@@ -52,6 +53,7 @@ export const vaultErrors = defineErrors({
     message: 'vault {vaultId} exports no keys, because its custodians have no recovery code yet',
     action: 'Have two custodians run "wardline vault recovery-code" on the vault host.',
     retryable: false,
+    note: "The vault's keys are not copied to the backup target, because no custodian could open them.",
   },
   VAULT_NOT_CONFIGURED: {
     message: 'the site config places no key vault on host {hostId}',

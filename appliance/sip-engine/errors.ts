@@ -35,6 +35,7 @@ export const sipErrors = defineErrors({
     message: 'cannot load the certificate for SIP over TLS: {reason}',
     action: 'Install a PEM certificate with its chain and the matching private key, then reload.',
     retryable: false,
+    note: 'The certificate, private key or ticket keys for SIP over TLS cannot be used. The previous ones stay in use.',
   },
   SIP_BAD_KEY: {
     message: 'cannot load the key for {field}: {file}: {reason}',
@@ -45,5 +46,6 @@ export const sipErrors = defineErrors({
     message: 'cannot load the credentials file for digest authentication: {file}: {reason}',
     action: 'Use the JSON format {"user": {"sha256": hex, "md5": hex}}, then send SIGHUP to the engine.',
     retryable: false,
+    note: 'The credentials file for digest authentication is missing, is not JSON, or contains values other than hashes. The previous credentials stay in use.',
   },
 });

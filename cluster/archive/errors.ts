@@ -12,5 +12,6 @@ export const archiveErrors = defineErrors({
     message: 'the disk has no room for archive files outside its reserve',
     action: 'Enlarge the disk, or move older recordings to S3 on the Recording storage page.',
     retryable: true,
+    note: 'The disk has no room for an archive file outside its reserve of 5 %, at most 2 GiB.',
   },
 });

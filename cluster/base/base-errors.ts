@@ -27,15 +27,24 @@ export const baseErrors = defineErrors({
     message: 'unknown method "{method}"; available methods: {known}',
     action: 'Use one of the listed methods. The client may be newer than the running process.',
     retryable: false,
+    page: {
+      en: 'Call control and the panel on this node are different versions. Finish the upgrade before editing this page.',
+      zh: '本节点的呼叫控制服务与管理面板版本不一致，请完成升级后再修改。',
+    },
   },
   RPC_UNREACHABLE: {
     message: 'cannot connect to {path}',
     action: 'Start the process that listens on this socket, or check its log to see why it exited.',
     retryable: true,
+    page: {
+      en: 'Call control on the node is not responding and may be restarting. Try again shortly.',
+      zh: '该节点的呼叫控制服务无响应，可能正在重启，请稍后重试。',
+    },
   },
   RPC_TIMEOUT: {
     message: 'no answer to "{method}" from {path} within {deadlineMs} ms',
     action: 'The process is hung or overloaded. Check it with the status command, then try again.',
     retryable: true,
+    page: { zh: '该节点的服务响应超时。请查看“系统 → 节点”页，稍后重试。' },
   },
 });

@@ -6,16 +6,27 @@ export const requestErrors = defineErrors({
     message: 'invalid request: {problem}',
     action: 'Correct the request. Nothing was changed.',
     retryable: false,
+    page: { en: 'Some fields are invalid. Correct them and try again.', zh: '输入内容有误，请修改后重试。' },
   },
   PANEL_NOT_FOUND: {
     message: '{what} "{id}" does not exist or is not visible to this account',
     action: 'Choose another one from the list.',
     retryable: false,
+    status: 404,
+    page: {
+      en: 'Not found. It may have just ended or been deleted, or you may not have access. Refresh the list.',
+      zh: '未找到该记录，可能已结束、已删除或您无权查看。请刷新列表。',
+    },
   },
   PANEL_CONFLICT: {
     message: '{what} was changed by another user',
     action: 'Reload it and make your change again.',
     retryable: false,
+    status: 409,
+    page: {
+      en: 'Another user has just changed this. Review the latest version and try again.',
+      zh: '数据已被其他用户修改，请查看最新内容后重试。',
+    },
   },
 });
 

@@ -6,89 +6,154 @@ export const drErrors = defineErrors({
     message: 'node {node} is not the DR node',
     action: "Open the DR node's own panel, or run the command on the DR node. Nothing was changed.",
     retryable: false,
+    page: { en: 'This works only on the DR node.', zh: '此操作只能在灾备节点上执行。' },
   },
   DR_LAYOUT_UNSUPPORTED: {
     message: 'this site of the layout {layout} has no DR node to promote',
     action: 'Add a DR node to the site. Without one, a lost site is restored from a backup.',
     retryable: false,
+    page: {
+      en: 'This site has no DR node to promote. Add one, or restore a lost site from a backup.',
+      zh: '本站点没有可切换的灾备节点。请添加灾备节点；站点损毁时须从备份恢复。',
+    },
   },
   DR_NOT_READY: {
     message: '{what} on the DR node has not followed the change of role yet',
     action: 'Check the Nodes page and the log of the service. It keeps trying by itself.',
     retryable: true,
+    page: {
+      en: 'Check System → Nodes and the log of the service: {message}.',
+      zh: '灾备节点的服务尚未就绪，请查看“系统 → 节点”页面及其日志。（{message}）',
+    },
   },
   DR_STORE_NOT_READY: {
     message: 'the store of the DR node has not recovered: {problem}',
     action: 'Correct that cause. The node keeps trying by itself, and CDRs wait in its journal.',
     retryable: true,
+    page: {
+      en: 'The store has not recovered: {problem}. The node keeps trying, and CDRs wait in its journal.',
+      zh: '数据库尚未恢复（{problem}）。节点会持续重试，话单暂存在本地日志中。',
+    },
   },
   DR_NO_QUORUM: {
     message: 'the DR site has no quorum, which promotion and failback need in the two-two-one layout',
     action: 'Restore the witness or another node. The DR site keeps its present role meanwhile.',
     retryable: true,
+    page: {
+      en: 'The DR site has no quorum, which this layout needs for promotion and failback. Restore the witness or another node.',
+      zh: '灾备站点没有法定多数，此部署方式下无法切换或回切。请恢复仲裁节点或其他节点。',
+    },
   },
   DR_NODE_NOT_FENCED: {
     message: 'node {node} still accepts calls from carriers',
     action: 'Check its node service and its link to the DR site, or power it off.',
     retryable: true,
+    page: {
+      en: 'Node {node} still accepts calls from carriers. Check its node service and its link to the DR site, or power it off.',
+      zh: '节点 {node} 仍在受理运营商来电。请检查其节点服务及其到灾备站点的线路，或将其关机。',
+    },
   },
   DR_DRILL_MANUAL_TRUNK: {
     message: 'the calls of these trunks would not reach the DR site during the drill: {trunks}',
     action:
       'Agree a time with the carrier, and use promotion with override and failback instead. Nothing was changed.',
     retryable: false,
+    page: {
+      en: 'The calls of these trunks would not reach the DR site: {trunks}. Agree a time with the carrier, and use promotion with override and failback instead.',
+      zh: '以下中继的来电无法到达灾备站点：{trunks}。请与运营商约定时间，改用强制切换和回切。',
+    },
   },
   DR_DRILL_PHONES_MISSING: {
     message: 'agents are logged in at phones that are not registered at the DR site: {extensions}',
     action: "Add the DR site's address to these phones, or log their agents out. Nothing was changed.",
     retryable: false,
+    page: {
+      en: "These phones are not registered at the DR site: {extensions}. Add the DR site's address to them, or log their agents out.",
+      zh: '以下话机未在灾备站点注册：{extensions}。请为其配置灾备站点地址，或让其坐席签出。',
+    },
   },
   DR_DRILL_RECORDS_LOST: {
     message: 'during the drill {lost} calls were cut off and {missing} calls got no CDR',
     action: "Look up the calls of that period, call the callers back, and keep all nodes' logs.",
     retryable: true,
+    page: {
+      en: "Calls cut off: {lost}. Calls without a CDR: {missing}. Call the callers back, and keep all nodes' logs.",
+      zh: '被中断的通话：{lost}；没有话单的通话：{missing}。请回呼来电者，并保留所有节点的日志。',
+    },
   },
   DR_ALREADY_PROMOTED: {
     message: 'the DR site has already been promoted',
     action: 'No second promotion is needed. Start a failback when the primary site has returned.',
     retryable: false,
+    page: {
+      en: 'The DR site has already been promoted. No second promotion is needed.',
+      zh: '灾备站点已经切换，无需再次切换。',
+    },
   },
   DR_NOT_PROMOTED: {
     message: 'the DR site is on standby, so there is nothing to fail back',
     action: 'No action is needed.',
     retryable: false,
+    page: {
+      en: 'The DR site is on standby, so there is nothing to fail back.',
+      zh: '灾备站点处于待命状态，无需回切。',
+    },
   },
   DR_SITE_ANSWERS: {
     message: 'the primary site still responds: {evidence}',
     action:
       'Check the primary site. To replace it anyway, both people must confirm the override. Nothing was changed.',
     retryable: true,
+    page: {
+      en: 'The primary site still responds, and nothing was changed. To replace it anyway, request promotion with override.',
+      zh: '主站点仍有响应，未做任何更改。如仍需切换，请申请强制切换。',
+    },
   },
   DR_DISK_FULL: {
     message:
       'the DR node has {freeMib} MiB of free disk space, and recovering the store needs {neededMib} MiB',
     action: 'Free space on its data disk and confirm again. Nothing was changed; emergency calls continue.',
     retryable: true,
+    page: {
+      en: 'Free space on the data disk and confirm again: {message}. Nothing was changed; emergency calls continue.',
+      zh: '灾备节点的数据盘空间不足，请释放空间后再次确认。未做任何更改，急救电话不受影响。（{message}）',
+    },
   },
   DR_EPOCH_FILE: {
     message: 'cannot {what} the epoch file {path}: {problem}',
     action:
       'Check that the data disk is writable and not full. Never delete the file; see the disaster recovery guide.',
     retryable: true,
+    page: {
+      en: 'Check that the data disk is writable and not full: {message}.',
+      zh: '无法访问纪元文件，请检查数据盘是否可写、是否已满。（{message}）',
+    },
   },
   DR_NODE_NOT_REJOINED: {
     message: 'node {node} has not rejoined the store: {problem}',
     action: 'Start or replace the node, restore its link to the DR site, and wait until it has caught up.',
     retryable: true,
+    page: {
+      en: 'Not ready: {message}. Start or replace the node, restore the WAN, and wait until it has caught up.',
+      zh: '主站点的节点尚未就绪。请启动或更换该节点、恢复广域网，并等待其同步。（{message}）',
+    },
   },
   DR_TRUNK_NOT_READY: {
     message: 'these trunks are not ready at the DR site: {trunks}',
     action: 'Check the Trunks page and contact the carrier.',
     retryable: true,
+    page: {
+      en: 'Not ready: {message}. Check Connections → Trunks and contact the carrier.',
+      zh: '部分中继未能注册。请查看“接入管理 → 中继”页面并联系运营商。（{message}）',
+    },
   },
   DR_TEST_CALL_FAILED: {
     message: 'the test call to {number} over the trunk {trunk} failed: {outcome}',
     action: 'Call the hospital from a mobile phone, and contact the carrier if that fails.',
     retryable: true,
+    page: {
+      en: 'Not confirmed: {message}. Call the hospital from a mobile phone, and contact the carrier if that fails.',
+      zh: '拨测失败。请用手机拨打医院号码，不通则联系运营商。（{message}）',
+    },
   },
 });

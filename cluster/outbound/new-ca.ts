@@ -4,8 +4,6 @@ interface Trust {
   readonly caCertificate?: string | undefined;
 }
 
-export const NEW_CA_FIX = 'Enter it again, because the CA certificate has changed.';
-
 /** Removing the certificate leaves the public authorities, which the user does not control. */
 export function trustsNewCa(saved: Trust, { caCertificate = '' }: Trust): boolean {
   return caCertificate !== '' && caCertificate.trim() !== saved.caCertificate?.trim();

@@ -6,5 +6,9 @@ export const pdfErrors = defineErrors({
     message: 'the font {path} is not installed',
     action: 'Run "apt-get install fonts-wqy-microhei" on this node. The JSON report needs no font.',
     retryable: false,
+    page: {
+      en: 'The report font is missing. Install the package fonts-wqy-microhei on this node, or download the JSON report.',
+      zh: '缺少报告字体。请在本节点安装 fonts-wqy-microhei 软件包，或下载 JSON 报告。',
+    },
   },
 });

@@ -4,10 +4,10 @@
  */
 import Type, { type Static } from 'typebox';
 import { strict } from './fields.js';
+import { configHints } from './hints.js';
+import { requestHints } from '../base/request-hints.js';
 
 const ORIGIN = '^https?://[A-Za-z0-9.-]+(:\\d{1,5})?/?$';
-const ORIGIN_FIX = 'Enter an address without a path, such as https://www.hospital.example.';
-const PROXY_FIX = 'Enter up to 20 IPv4 addresses of reverse proxies.';
 
 function inBothLanguages(maxLength: number, description: string) {
   const text = Type.String({ pattern: '\\S', maxLength, description });
@@ -17,34 +17,39 @@ function inBothLanguages(maxLength: number, description: string) {
 export const ChatSettingsSchema = Type.Object(
   {
     /** While it is false, the widget is hidden and no chat starts. Open chats continue. */
-    isEnabled: Type.Boolean({ description: 'Choose whether web chat is enabled.' }),
+    isEnabled: Type.Boolean({ description: configHints.chatEnabled.en }),
     /** Where patients' browsers reach the public listener. */
-    publicUrl: Type.Optional(Type.String({ pattern: ORIGIN, maxLength: 200, description: ORIGIN_FIX })),
+    publicUrl: Type.Optional(
+      Type.String({ pattern: ORIGIN, maxLength: 200, description: configHints.chatOrigin.en }),
+    ),
     /** The websites that may embed the widget. */
-    allowedOrigins: Type.Array(Type.String({ pattern: ORIGIN, maxLength: 200, description: ORIGIN_FIX }), {
-      maxItems: 20,
-      description: 'Enter up to 20 websites.',
-    }),
+    allowedOrigins: Type.Array(
+      Type.String({ pattern: ORIGIN, maxLength: 200, description: configHints.chatOrigin.en }),
+      {
+        maxItems: 20,
+        description: configHints.chatWebsites.en,
+      },
+    ),
     /** For requests from these, the rate limits apply to the last address in X-Forwarded-For. */
-    trustedProxies: Type.Array(Type.String({ maxLength: 15, description: PROXY_FIX }), {
+    trustedProxies: Type.Array(Type.String({ maxLength: 15, description: configHints.chatProxies.en }), {
       maxItems: 20,
-      description: PROXY_FIX,
+      description: configHints.chatProxies.en,
     }),
-    title: inBothLanguages(40, 'Enter a title of at most 40 characters.'),
-    greeting: inBothLanguages(300, 'Enter a greeting of at most 300 characters.'),
-    colour: Type.String({ pattern: '^#[0-9a-fA-F]{6}$', description: 'Enter a colour such as #0b6b74.' }),
+    title: inBothLanguages(40, configHints.chatTitle.en),
+    greeting: inBothLanguages(300, configHints.chatGreeting.en),
+    colour: Type.String({ pattern: '^#[0-9a-fA-F]{6}$', description: configHints.chatColour.en }),
     /** Whether the bot offers appointments and report status. They also need SMS and a HIS interface. */
-    hasLookups: Type.Boolean({ description: 'Choose whether the bot offers personal lookups.' }),
+    hasLookups: Type.Boolean({ description: configHints.chatLookups.en }),
     /** An SMS template with the variable `{code}`. Without it, the code is sent as free text. */
     codeTemplateId: Type.Optional(
-      Type.String({ minLength: 1, maxLength: 32, description: 'Choose an existing template.' }),
+      Type.String({ minLength: 1, maxLength: 32, description: requestHints.existingTemplate.en }),
     ),
-    openChatsMax: Type.Integer({ minimum: 1, maximum: 2000, description: 'Enter a number from 1 to 2000.' }),
+    openChatsMax: Type.Integer({ minimum: 1, maximum: 2000, description: configHints.upTo2000.en }),
     /** For chats and SMS conversations, counted from the last message. */
     retentionDays: Type.Integer({
       minimum: 1,
       maximum: 36_500,
-      description: 'Enter a number of days from 1 to 36500.',
+      description: configHints.tieringDays.en,
     }),
   },
   strict,

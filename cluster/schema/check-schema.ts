@@ -2,6 +2,9 @@
 import type { TSchema } from 'typebox';
 import { Value } from 'typebox/value';
 import type { Problem } from '../schema/problems.js';
+import { configHints } from './hints.js';
+import { requestHints } from '../base/request-hints.js';
+import { fillHint } from '../base/text-table.js';
 
 interface SchemaError {
   readonly keyword: string;
@@ -33,9 +36,7 @@ function at(root: unknown, parts: readonly string[]): unknown {
 /** A field's `description` in the schema is the fix that is shown. */
 function fixFor(schema: TSchema, schemaPath: string): string {
   const description = at(schema, [...schemaPath.split('/').slice(1), 'description']);
-  return typeof description === 'string'
-    ? description
-    : 'Correct it as described in docs/administrator/installation.md.';
+  return typeof description === 'string' ? description : configHints.seeInstallationGuide.en;
 }
 
 /** Levenshtein distance between two words, for "did you mean" suggestions. */
@@ -57,8 +58,8 @@ function unknownKey(schema: TSchema, schemaPath: string, key: string): string {
   const known = Object.keys(typeof parent === 'object' && parent !== null ? parent : {});
   const nearest = known.toSorted((a, b) => distance(key, a) - distance(key, b))[0];
   return nearest !== undefined && distance(key, nearest) <= 3
-    ? `Did you mean "${nearest}"? Otherwise remove it.`
-    : `Remove it; known keys are ${known.join(', ')}.`;
+    ? fillHint(configHints.misspeltKey, { key: nearest })
+    : fillHint(requestHints.unknownKey, { keys: known.join(', ') });
 }
 
 function listOf(params: object, name: string): string[] {

@@ -5,13 +5,15 @@
 import Type, { type Static } from 'typebox';
 import { CONSENT_KINDS, SIGNING_PROVIDERS } from './consent-types.js';
 import { count, names, strict } from './fields.js';
+import { requestHints } from '../base/request-hints.js';
+import { configHints } from './hints.js';
 
 const optionalText = (maxLength: number, description: string) =>
   Type.Optional(Type.String({ minLength: 1, maxLength, description }));
 
-const shortText = optionalText(200, 'Enter at most 200 characters.');
-const smsTemplate = optionalText(64, 'Choose an existing template.');
-const certificates = optionalText(65_536, 'Paste one or more certificates in PEM format.');
+const shortText = optionalText(200, requestHints.text200.en);
+const smsTemplate = optionalText(64, requestHints.existingTemplate.en);
+const certificates = optionalText(65_536, configHints.certificates.en);
 
 const url = (description: string) =>
   Type.String({ pattern: '^https?://[^\\s#@]+$', maxLength: 200, description });
@@ -19,25 +21,19 @@ const url = (description: string) =>
 const title = Type.String({
   pattern: '\\S',
   maxLength: 100,
-  description: 'Enter a title of at most 100 characters.',
+  description: configHints.consentTitle.en,
 });
 const body = Type.String({
   pattern: '\\S',
   maxLength: 8000,
-  description: 'Enter a text of at most 8,000 characters.',
+  description: configHints.consentText.en,
 });
 
 export const ConsentTextSchema = Type.Object(
   {
-    kind: Type.Enum(CONSENT_KINDS, { description: 'Choose the type of the form.' }),
-    titles: Type.Object(
-      { zh: title, en: title },
-      { ...strict, description: 'Enter the title in both languages.' },
-    ),
-    texts: Type.Object(
-      { zh: body, en: body },
-      { ...strict, description: 'Enter the text in both languages.' },
-    ),
+    kind: Type.Enum(CONSENT_KINDS, { description: configHints.consentType.en }),
+    titles: Type.Object({ zh: title, en: title }, { ...strict, description: configHints.consentTitles.en }),
+    texts: Type.Object({ zh: body, en: body }, { ...strict, description: configHints.consentTexts.en }),
   },
   strict,
 );
@@ -47,36 +43,34 @@ export const ConsentSettingsSchema = Type.Object(
     /** The legal name that the forms show. */
     hospital: Type.Object(names.properties, {
       ...strict,
-      description: "Enter the hospital's name in both languages.",
+      description: configHints.hospitalNames.en,
     }),
-    publicUrl: url('Enter the address of the public listener, such as https://chat.example.org.'),
+    publicUrl: url(configHints.consentUrl.en),
     validHours: count(1, 168),
     signTemplateId: smsTemplate,
     receiptTemplateId: smsTemplate,
     codeTemplateId: smsTemplate,
-    provider: Type.Enum(SIGNING_PROVIDERS, { description: 'Choose a signing provider.' }),
+    provider: Type.Enum(SIGNING_PROVIDERS, { description: configHints.signingProvider.en }),
     /** The module is code, so it must be in a folder that only root can write. */
     module: Type.Optional(
       Type.String({
         pattern: '^/(usr|opt)(/[\\w+-][\\w.+-]*)+$',
         maxLength: 200,
-        description: 'Enter the path of a PKCS#11 module below /usr or /opt.',
+        description: configHints.pkcs11Module.en,
       }),
     ),
     tokenLabel: shortText,
     keyLabel: shortText,
     /** The certificate of the PKCS#11 key, followed by those of the intermediate CAs. */
     certificates,
-    serviceUrl: Type.Optional(
-      url('Enter the https address of the CSC API, such as https://ca.example/csc/v1.'),
-    ),
+    serviceUrl: Type.Optional(url(configHints.cscUrl.en)),
     credentialId: shortText,
     username: shortText,
     /** Without a user name, it is sent as a bearer token. */
-    password: optionalText(4096, 'Enter at most 4,096 characters.'),
+    password: optionalText(4096, configHints.text4096.en),
     pin: shortText,
     /** Only the demo provider works without it. */
-    timeStampUrl: Type.Optional(url('Enter the address of an RFC 3161 time-stamp service.')),
+    timeStampUrl: Type.Optional(url(configHints.timeStampUrl.en)),
     timeStampUsername: shortText,
     timeStampPassword: shortText,
     /** The root CAs of the signing certificate and of the time-stamp service. */

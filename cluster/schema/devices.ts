@@ -5,6 +5,7 @@
 import Type, { type Static } from 'typebox';
 import { strict } from './fields.js';
 import { SeatSchema, TelephonyConfigSchema, TrunkSchema } from './telephony.js';
+import { configHints } from './hints.js';
 
 const { seats, trunks, phoneNetworks, unpinnedNetworks, emergencyExternal, requireEncryption } =
   TelephonyConfigSchema.properties;
@@ -18,7 +19,7 @@ const options = {
   phoneCaUrl: Type.Optional(
     Type.String({
       pattern: '^https?://[A-Za-z0-9._~:/-]{1,200}$',
-      description: 'Enter the http:// or https:// address of the CA certificate, or leave it empty.',
+      description: configHints.caUrl.en,
     }),
   ),
 };
@@ -50,11 +51,11 @@ export const PhoneInputSchema = Type.Object(
     label: seat.label,
     user: Type.Optional(seat.user),
     password: seat.password,
-    media: Type.Optional(Type.Enum(['rtp', 'srtp'], { description: 'Use "rtp" or "srtp".' })),
+    media: Type.Optional(Type.Enum(['rtp', 'srtp'], { description: configHints.mediaEncryption.en })),
     mac: Type.Optional(
       Type.String({
         pattern: '^[0-9A-Fa-f]{2}([:.-]?[0-9A-Fa-f]{2}){5}$',
-        description: 'Enter the 12 hex digits of the MAC address, such as 805ec0123456.',
+        description: configHints.macAddress.en,
       }),
     ),
     vendor: seat.vendor,

@@ -6,6 +6,7 @@ export const configErrors = defineErrors({
     message: 'the {config} config has {count} problem(s):\n{list}',
     action: 'Correct the listed fields; each line gives the fix. The config was not applied.',
     retryable: false,
+    page: { en: 'Validation failed. Nothing was saved:', zh: '校验未通过，未保存：' },
   },
   CONFIG_DISCARDS_CHANGES: {
     message:
@@ -18,11 +19,21 @@ export const configErrors = defineErrors({
     message: '"{what}" was changed or removed by another user',
     action: 'Reload it and make your change again.',
     retryable: false,
+    status: 409,
+    page: {
+      en: 'Another user has just changed this. Close the dialog, review the latest version and try again.',
+      zh: '数据已被其他用户修改，请关闭窗口，查看最新内容后重试。',
+    },
   },
   DEVICE_NOT_FOUND: {
     message: 'the {what} "{id}" does not exist',
     action: 'Choose one from the list; another user may have deleted it.',
     retryable: false,
+    status: 404,
+    page: {
+      en: 'This phone or trunk does not exist. Another user may have deleted it.',
+      zh: '该话机或中继不存在，可能已被其他用户删除。',
+    },
   },
   CONFIG_BAD_ARGUMENT: {
     message: 'invalid arguments: {problem}',

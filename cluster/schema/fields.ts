@@ -2,30 +2,29 @@
  * Fields shared by several config schemas. A field's `description` is the fix that is shown when its value is invalid.
  */
 import Type from 'typebox';
+import { configHints } from './hints.js';
+import { requestHints } from '../base/request-hints.js';
+import { fillHint } from '../base/text-table.js';
 
 export const strict = { additionalProperties: false } as const;
 
-export const version = Type.Literal(1, { description: 'This release supports only version 1.' });
+export const version = Type.Literal(1, { description: configHints.fileVersion.en });
 
-export const id = (what: string) =>
-  Type.String({
-    pattern: '^[a-z][a-z0-9-]{0,31}$',
-    description: `Enter an ID for ${what} using a-z, 0-9 and "-", starting with a letter.`,
-  });
+export const id = (description: string) => Type.String({ pattern: '^[a-z][a-z0-9-]{0,31}$', description });
 
 export const name = Type.String({
   minLength: 1,
   maxLength: 64,
-  description: 'Enter a name of at most 64 characters.',
+  description: requestHints.name64.en,
 });
 
 /** Display names in both panel languages. */
 export const names = Type.Object({ zh: name, en: name }, strict);
 
-export const address = (what: string) =>
+export const address = (description: string) =>
   Type.String({
     pattern: '^(25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(25[0-5]|2[0-4]\\d|1?\\d?\\d)){3}$',
-    description: `Enter ${what} as an IPv4 address such as 10.77.0.1.`,
+    description,
   });
 
 export const port = (defaultPort: number) =>
@@ -33,7 +32,7 @@ export const port = (defaultPort: number) =>
     minimum: 1,
     maximum: 65_535,
     default: defaultPort,
-    description: 'Enter a port from 1 to 65535.',
+    description: configHints.port.en,
   });
 
 export const milliseconds = (minimum: number, maximum: number, defaultMs?: number) =>
@@ -41,7 +40,7 @@ export const milliseconds = (minimum: number, maximum: number, defaultMs?: numbe
     minimum,
     maximum,
     ...(defaultMs === undefined ? {} : { default: defaultMs }),
-    description: `Enter a whole number of milliseconds from ${String(minimum)} to ${String(maximum)}.`,
+    description: fillHint(configHints.millisecondRange, { min: minimum, max: maximum }),
   });
 
 export const count = (minimum: number, maximum: number, defaultCount?: number) =>
@@ -49,11 +48,11 @@ export const count = (minimum: number, maximum: number, defaultCount?: number) =
     minimum,
     maximum,
     ...(defaultCount === undefined ? {} : { default: defaultCount }),
-    description: `Enter a whole number from ${String(minimum)} to ${String(maximum)}.`,
+    description: fillHint(requestHints.numberRange, { min: minimum, max: maximum }),
   });
 
 export const flag = (defaultValue: boolean) =>
-  Type.Boolean({ default: defaultValue, description: 'Use true or false.' });
+  Type.Boolean({ default: defaultValue, description: requestHints.boolean.en });
 
 export const path = (defaultPath?: string) =>
   Type.String({

@@ -4,20 +4,23 @@
  */
 import Type, { type Static, type TProperties } from 'typebox';
 import { count, flag, id, milliseconds, name, names, strict, version } from './fields.js';
+import { configHints } from './hints.js';
+import { requestHints } from '../base/request-hints.js';
+import { fillHint } from '../base/text-table.js';
 
 const stepId = Type.String({
   pattern: '^[a-zA-Z][a-zA-Z0-9-]{0,39}$',
-  description: 'Enter a step ID using letters, digits and "-", starting with a letter.',
+  description: configHints.stepId.en,
 });
 
 const ownVariable = Type.String({
   pattern: '^(?!(caller|dialled)$)[a-zA-Z][a-zA-Z0-9_]{0,31}$',
-  description: 'Enter a variable name using letters, digits and "_", other than "caller" and "dialled".',
+  description: configHints.variableName.en,
 });
 
 const variable = Type.String({
   pattern: '^[a-zA-Z][a-zA-Z0-9_.]{0,31}$',
-  description: 'Enter a variable name such as caller or appointment.date.',
+  description: configHints.variableReference.en,
 });
 
 const reading = <Kind extends string>(kind: Kind) =>
@@ -29,7 +32,7 @@ const say = Type.Array(
       Type.Object(
         {
           kind: Type.Literal('prompt'),
-          prompt: Type.String({ pattern: '^[a-zA-Z0-9-]{1,64}$', description: 'Choose a prompt.' }),
+          prompt: Type.String({ pattern: '^[a-zA-Z0-9-]{1,64}$', description: configHints.stepPrompt.en }),
         },
         strict,
       ),
@@ -40,13 +43,13 @@ const say = Type.Array(
       reading('name'),
       reading('text'),
     ],
-    { description: 'Use the kind "prompt", "date", "time", "number", "digits", "name" or "text".' },
+    { description: configHints.speechPartKind.en },
   ),
-  { default: [], maxItems: 20, description: 'List at most 20 parts.' },
+  { default: [], maxItems: 20, description: configHints.speechParts.en },
 );
 
 const listening = { timeoutMs: milliseconds(1000, 30_000, 6000), attempts: count(1, 5, 3) };
-const departmentId = Type.Optional(id('the department'));
+const departmentId = Type.Optional(id(configHints.departmentId.en));
 
 const step = <Kind extends string, Fields extends TProperties>(kind: Kind, fields: Fields) =>
   Type.Object(
@@ -58,7 +61,7 @@ const step = <Kind extends string, Fields extends TProperties>(kind: Kind, field
       exits: Type.Record(Type.String(), stepId, {
         default: {},
         maxProperties: 20,
-        description: 'Give the ID of the next step for each exit.',
+        description: configHints.stepExits.en,
       }),
       ...fields,
     },
@@ -69,20 +72,20 @@ const FlowStepSchema = Type.Union(
   [
     step('menu', {
       say,
-      keys: Type.Array(Type.String({ pattern: '^[0-9*#]$', description: 'Enter a single DTMF digit.' }), {
+      keys: Type.Array(Type.String({ pattern: '^[0-9*#]$', description: configHints.dtmfDigit.en }), {
         uniqueItems: true,
-        description: 'List each key once.',
+        description: configHints.keyOnce.en,
       }),
       ...listening,
     }),
     step('play', { say }),
     step('intent', {
       say,
-      intents: Type.Array(id('the rule'), {
+      intents: Type.Array(id(configHints.ruleId.en), {
         default: [],
         uniqueItems: true,
         maxItems: 19,
-        description: 'List at most 19 intents, each once.',
+        description: configHints.intents.en,
       }),
       ...listening,
     }),
@@ -94,16 +97,20 @@ const FlowStepSchema = Type.Union(
       ...listening,
     }),
     step('identify', {
-      proof: Type.Enum(['birthDate', 'idDigits'], { description: 'Use "birthDate" or "idDigits".' }),
+      proof: Type.Enum(['birthDate', 'idDigits'], {
+        description: fillHint(requestHints.use, { choices: '"birthDate" or "idDigits"' }),
+      }),
       ...listening,
     }),
     step('hours', { departmentId }),
     step('condition', {
       variable,
       operator: Type.Enum(['equals', 'startsWith', 'lessThan', 'greaterThan'], {
-        description: 'Use "equals", "startsWith", "lessThan" or "greaterThan".',
+        description: fillHint(requestHints.use, {
+          choices: '"equals", "startsWith", "lessThan" or "greaterThan"',
+        }),
       }),
-      value: Type.String({ maxLength: 64, description: 'Enter a value of at most 64 characters.' }),
+      value: Type.String({ maxLength: 64, description: configHints.stepValue.en }),
     }),
     step('his', {
       operation: Type.Enum(
@@ -119,37 +126,37 @@ const FlowStepSchema = Type.Union(
           'nextReport',
           'sendReportLink',
         ],
-        { description: 'Choose a HIS operation such as "firstAppointment".' },
+        { description: configHints.hisOperation.en },
       ),
       hisDepartment: Type.Optional(name),
     }),
     step('http', {
-      interfaceId: id('the interface'),
-      requestId: id('the request'),
-      send: Type.Array(variable, { default: [], maxItems: 20, description: 'List at most 20 variables.' }),
-      receive: Type.Array(ownVariable, { default: [], maxItems: 20, description: 'List at most 20 fields.' }),
+      interfaceId: id(configHints.flowInterfaceId.en),
+      requestId: id(configHints.flowRequestId.en),
+      send: Type.Array(variable, { default: [], maxItems: 20, description: configHints.stepVariables.en }),
+      receive: Type.Array(ownVariable, { default: [], maxItems: 20, description: configHints.stepFields.en }),
       needsIdentity: flag(true),
     }),
     step('queue', {
       departmentId,
       priority: count(0, 9, 0),
-      skills: Type.Array(id('the skill'), {
+      skills: Type.Array(id(configHints.skillId.en), {
         default: [],
         maxItems: 10,
-        description: 'List at most 10 skills.',
+        description: configHints.requiredSkills.en,
       }),
     }),
     step('transfer', {
       number: Type.String({
         pattern: '^\\+?\\d{2,15}$',
-        description: 'Enter an extension or a number such as +861065123456.',
+        description: configHints.transferNumber.en,
       }),
     }),
     step('callback', { departmentId }),
     step('voicemail', { say, departmentId, lengthMsMax: milliseconds(5000, 300_000, 120_000) }),
     step('hangUp', { say }),
   ],
-  { description: 'Use a step kind such as "menu", "play" or "queue".' },
+  { description: configHints.stepKind.en },
 );
 
 export const FlowsConfigSchema = Type.Object(
@@ -158,18 +165,18 @@ export const FlowsConfigSchema = Type.Object(
     flows: Type.Array(
       Type.Object(
         {
-          id: id('the flow'),
+          id: id(configHints.flowId.en),
           names,
-          language: Type.Enum(['zh', 'en'], { default: 'zh', description: 'Use "zh" or "en".' }),
+          language: Type.Enum(['zh', 'en'], { default: 'zh', description: requestHints.language.en }),
           start: stepId,
           steps: Type.Array(FlowStepSchema, {
             maxItems: 200,
-            description: 'Use at most 200 steps in a flow.',
+            description: configHints.flowSteps.en,
           }),
         },
         strict,
       ),
-      { maxItems: 50, description: 'List at most 50 flows.' },
+      { maxItems: 50, description: configHints.flows.en },
     ),
   },
   strict,

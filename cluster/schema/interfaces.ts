@@ -6,6 +6,9 @@ import Type, { type Static } from 'typebox';
 import { HL7_PORTS } from './hl7-ports.js';
 import { flag, id, milliseconds, name, port, strict } from './fields.js';
 import { SOAP_OPERATION_NAMES } from './soap-operations.js';
+import { configHints } from './hints.js';
+import { requestHints } from '../base/request-hints.js';
+import { fillHint } from '../base/text-table.js';
 
 /** What an interface can be used for. Each is served by at most one enabled interface. */
 export const INTERFACE_USES = [
@@ -25,33 +28,36 @@ export const INTERFACE_USES = [
 const text = (maxLength: number, description: string) =>
   Type.String({ minLength: 1, maxLength, description });
 
-const secret = Type.Optional(
-  Type.String({ maxLength: 16_384, description: 'Enter at most 16,384 characters.' }),
-);
+const secret = Type.Optional(Type.String({ maxLength: 16_384, description: configHints.text16384.en }));
 
 const certificate = Type.Optional(
   Type.String({
     pattern: '^\\s*-----BEGIN CERTIFICATE-----',
     maxLength: 32_768,
-    description: 'Paste a certificate in PEM format.',
+    description: configHints.certificate.en,
   }),
 );
 
 const url = Type.String({
   pattern: '^https?://[^\\s/?#@]+(/[^\\s#]*)?$',
   maxLength: 512,
-  description: 'Enter a URL that starts with https:// or http://, without a user name.',
+  description: configHints.interfaceUrl.en,
 });
 
 const common = {
-  id: id('the interface'),
+  id: id(configHints.flowInterfaceId.en),
   name,
   isEnabled: flag(true),
-  uses: Type.Array(Type.Enum(INTERFACE_USES, { description: `Use ${INTERFACE_USES.join(', ')}.` }), {
-    uniqueItems: true,
-    default: [],
-    description: 'List each use at most once.',
-  }),
+  uses: Type.Array(
+    Type.Enum(INTERFACE_USES, {
+      description: fillHint(requestHints.use, { choices: INTERFACE_USES.join(', ') }),
+    }),
+    {
+      uniqueItems: true,
+      default: [],
+      description: configHints.useOnce.en,
+    },
+  ),
   /** For one outbound operation, including the connection. */
   deadlineMs: milliseconds(200, 10_000, 3000),
   /** The CA of the other system's certificate, if it is not a public one. */
@@ -64,7 +70,7 @@ const hl7Name = (fallback?: string) =>
   Type.String({
     pattern: '^[^|~\\\\&\\r\\n]{1,180}$',
     ...(fallback === undefined ? {} : { default: fallback }),
-    description: 'Enter a name of at most 180 characters, without |, ~, \\ and &.',
+    description: configHints.hl7Name.en,
   });
 
 const Hl7Schema = Type.Object(
@@ -72,10 +78,10 @@ const Hl7Schema = Type.Object(
     kind: Type.Literal('hl7'),
     ...common,
     /** For outbound messages, and for inbound ones whose MSH-18 is empty. */
-    charset: Type.Enum(['utf-8', 'gb18030'], { default: 'utf-8', description: 'Use "utf-8" or "gb18030".' }),
+    charset: Type.Enum(['utf-8', 'gb18030'], { default: 'utf-8', description: configHints.charset.en }),
     /** PID-3.4 of the hospital's patient ID. Needed only if messages carry the IDs of several authorities. */
-    assigningAuthority: Type.Optional(text(180, 'Enter the assigning authority as it appears in PID-3.4.')),
-    patientIdType: Type.Optional(text(40, 'Enter the identifier type as it appears in PID-3.5, such as MR.')),
+    assigningAuthority: Type.Optional(text(180, configHints.assigningAuthority.en)),
+    patientIdType: Type.Optional(text(40, configHints.identifierType.en)),
     inbound: Type.Optional(
       Type.Object(
         {
@@ -83,7 +89,7 @@ const Hl7Schema = Type.Object(
             minimum: HL7_PORTS.min,
             maximum: HL7_PORTS.max,
             default: HL7_PORTS.min,
-            description: `Enter a port from ${String(HL7_PORTS.min)} to ${String(HL7_PORTS.max)}.`,
+            description: fillHint(configHints.hl7Port, { min: HL7_PORTS.min, max: HL7_PORTS.max }),
           }),
           isTls: flag(true),
           /** With TLS: a sender must present a certificate that `caCertificate` has signed. */
@@ -93,9 +99,9 @@ const Hl7Schema = Type.Object(
             Type.String({
               pattern:
                 '^(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(\\.(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)){3}(/([1-9]|[12]\\d|3[0-2]))?$',
-              description: 'Enter an IPv4 address or a network such as 10.20.0.0/24.',
+              description: configHints.senderAddress.en,
             }),
-            { minItems: 1, maxItems: 32, description: 'List the addresses that may send messages.' },
+            { minItems: 1, maxItems: 32, description: configHints.senderAddresses.en },
           ),
         },
         strict,
@@ -104,7 +110,7 @@ const Hl7Schema = Type.Object(
     outbound: Type.Optional(
       Type.Object(
         {
-          host: text(253, 'Enter the host name or address of the HIS.'),
+          host: text(253, configHints.hisHost.en),
           port: port(2575),
           isTls: flag(true),
           /** MSH-3 to MSH-6. `^` separates components. */
@@ -126,7 +132,7 @@ const identifierSystem = (options: { readonly default?: string } = {}) =>
     ...options,
     pattern: '^[a-z]+:[^\\s|,$]+$',
     maxLength: 256,
-    description: 'Enter an identifier system such as urn:oid:2.16.156.10011.1.3.',
+    description: configHints.identifierSystem.en,
   });
 
 const FhirSchema = Type.Object(
@@ -144,8 +150,8 @@ const FhirSchema = Type.Object(
       Type.Object(
         {
           tokenUrl: url,
-          clientId: text(200, 'Enter the client ID.'),
-          scope: Type.Optional(text(1000, 'Enter the scopes, separated by spaces.')),
+          clientId: text(200, configHints.clientId.en),
+          scope: Type.Optional(text(1000, configHints.scopes.en)),
           /** Sends the secret in the request body instead of the Authorization header. */
           isSecretInBody: flag(false),
         },
@@ -161,21 +167,21 @@ const FhirSchema = Type.Object(
   strict,
 );
 
-const template = text(16_384, 'Enter an XML template of at most 16,384 characters.');
-const xpath = text(500, 'Enter an XPath 1.0 expression.');
-const codes = text(200, 'Enter codes, separated by commas.');
+const template = text(16_384, configHints.xmlTemplate.en);
+const xpath = text(500, configHints.xpath.en);
+const codes = text(200, configHints.codes.en);
 const action = Type.Optional(
   Type.String({
     pattern: '^[ !#-~]*$',
     maxLength: 256,
-    description: 'Enter printable ASCII characters without quotes.',
+    description: configHints.printableAscii.en,
   }),
 );
 
 /** `SOAP_OPERATIONS` lists the placeholders, fields and statuses of each operation. */
 const SoapOperationSchema = Type.Object(
   {
-    name: Type.Enum(SOAP_OPERATION_NAMES, { description: 'Choose an operation.' }),
+    name: Type.Enum(SOAP_OPERATION_NAMES, { description: configHints.soapOperation.en }),
     /** The service name, for `{{action}}` in the envelope and in `soapAction`. */
     action,
     template,
@@ -196,13 +202,13 @@ const SoapSchema = Type.Object(
     url,
     protocol: Type.Enum(['soap11', 'soap12', 'xml'], {
       default: 'soap11',
-      description: 'Use "soap11", "soap12" or "xml".',
+      description: configHints.soapEnvelope.en,
     }),
     /** For requests, and for responses that declare none. */
-    charset: Type.Enum(['utf-8', 'gb18030'], { default: 'utf-8', description: 'Use "utf-8" or "gb18030".' }),
+    charset: Type.Enum(['utf-8', 'gb18030'], { default: 'utf-8', description: configHints.charset.en }),
     soapAction: action,
     /** For HTTP Basic authentication with `secrets.password`. */
-    username: Type.Optional(text(200, 'Enter the user name, or leave it empty.')),
+    username: Type.Optional(text(200, configHints.optionalUserName.en)),
     /** Wraps every message: `{{message}}` inserts it as text, and `{{messageXml}}` as XML. */
     envelope: template,
     /** Selects the element whose text is the XML of the response. Absent if the response is not nested. */
@@ -215,7 +221,7 @@ const SoapSchema = Type.Object(
     operations: Type.Array(SoapOperationSchema, {
       minItems: 1,
       maxItems: SOAP_OPERATION_NAMES.length,
-      description: 'Add at least one operation.',
+      description: configHints.soapOperations.en,
     }),
     secrets: Type.Object({ privateKey: secret, password: secret }, { ...strict, default: {} }),
   },
@@ -224,7 +230,7 @@ const SoapSchema = Type.Object(
 
 const fieldName = Type.String({
   pattern: '^[a-zA-Z][a-zA-Z0-9]{0,31}$',
-  description: 'Enter a name of letters and digits, starting with a letter.',
+  description: configHints.fieldName.en,
 });
 
 /** A JSON service that the HTTP request step of an IVR flow may call. A flow can send only the requests listed here. */
@@ -236,24 +242,28 @@ const HttpSchema = Type.Object(
     requests: Type.Array(
       Type.Object(
         {
-          id: id('the request'),
+          id: id(configHints.flowRequestId.en),
           /** GET sends the step's values as query parameters. POST sends them as a JSON object, at most once. */
-          method: Type.Enum(['GET', 'POST'], { default: 'GET', description: 'Use "GET" or "POST".' }),
+          method: Type.Enum(['GET', 'POST'], { default: 'GET', description: configHints.httpMethod.en }),
           /** Appended to the URL. */
           path: Type.String({
             pattern: '^(/[^\\s?#]*)?$',
             maxLength: 256,
             default: '',
-            description: 'Enter a path that starts with "/", without a query.',
+            description: configHints.requestPath.en,
           }),
           /** If true, the caller must have passed the identity check, and the request carries `patientId`. */
           needsIdentity: flag(true),
           /** The members of the JSON response that the flow receives. */
-          results: Type.Array(fieldName, { maxItems: 16, default: [], description: 'List up to 16 names.' }),
+          results: Type.Array(fieldName, {
+            maxItems: 16,
+            default: [],
+            description: configHints.senderNames.en,
+          }),
         },
         strict,
       ),
-      { minItems: 1, maxItems: 32, description: 'List 1 to 32 requests.' },
+      { minItems: 1, maxItems: 32, description: configHints.requests.en },
     ),
     /** `authorization` is the value of the Authorization header. */
     secrets: Type.Object({ privateKey: secret, authorization: secret }, { ...strict, default: {} }),
@@ -263,7 +273,7 @@ const HttpSchema = Type.Object(
 
 /** Everything in `secrets` is write-only: the business process never returns it. */
 export const InterfaceSchema = Type.Union([Hl7Schema, FhirSchema, SoapSchema, HttpSchema], {
-  description: 'Set "kind" to "hl7", "fhir", "soap" or "http".',
+  description: configHints.interfaceKind.en,
 });
 
 export type InterfaceConfig = Static<typeof InterfaceSchema>;

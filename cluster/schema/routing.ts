@@ -5,28 +5,34 @@
 import Type, { type Static } from 'typebox';
 import { DEFAULT_RECORDING_POLICY, RECORDING_MODES, RETENTION_CLASSES } from '../base/recording-policy.js';
 import { id, names, strict, version } from './fields.js';
+import { configHints } from './hints.js';
+import { requestHints } from '../base/request-hints.js';
 
 const numberPattern = Type.String({
   pattern: '^(\\+\\d{3,15}|\\+\\d{1,14}\\*|\\d{2,15}|\\d{1,14}\\*|\\+?\\*)$',
-  description: 'Enter a number such as +861065123456 or 120, or a prefix followed by "*".',
+  description: configHints.numberPattern.en,
 });
 
 const time = Type.String({
   pattern: '^(([01]\\d|2[0-3]):[0-5]\\d|24:00)$',
-  description: 'Enter a time such as 08:30, or 24:00 for the end of the day.',
+  description: configHints.timeOfDay.en,
 });
 
 const hours = { from: time, to: time };
 
 const target = {
-  departmentId: id('the department'),
+  departmentId: id(configHints.departmentId.en),
   priority: Type.Integer({
     minimum: 0,
     maximum: 9,
     default: 0,
-    description: 'Enter a priority from 0 to 9.',
+    description: configHints.priority.en,
   }),
-  skills: Type.Array(id('the skill'), { default: [], maxItems: 10, description: 'List at most 10 skills.' }),
+  skills: Type.Array(id(configHints.skillId.en), {
+    default: [],
+    maxItems: 10,
+    description: configHints.requiredSkills.en,
+  }),
 };
 
 const action = Type.Union(
@@ -36,23 +42,26 @@ const action = Type.Union(
     Type.Object({ kind: Type.Literal('department'), ...target }, strict),
   ],
   {
-    description:
-      'Use {"kind": "emergency"}, {"kind": "callback"} or {"kind": "department", "departmentId": ...}.',
+    description: configHints.dtmfAction.en,
   },
 );
 
-const keyword = Type.String({ minLength: 1, maxLength: 40, pattern: '\\S', description: 'Enter a keyword.' });
+const keyword = Type.String({
+  minLength: 1,
+  maxLength: 40,
+  pattern: '\\S',
+  description: configHints.keyword.en,
+});
 
-const digits = (what: string, example: string) =>
-  Type.String({ pattern: '^\\d{1,6}$', description: `Enter ${what} as digits, such as ${example}.` });
+const digits = (description: string) => Type.String({ pattern: '^\\d{1,6}$', description });
 
 const recordingPolicy = Type.Optional(
   Type.Object(
     {
-      mode: Type.Enum(RECORDING_MODES, { description: 'Use "always", "onDemand" or "never".' }),
+      mode: Type.Enum(RECORDING_MODES, { description: configHints.recordingMode.en }),
       retentionClass: Type.Enum(RETENTION_CLASSES, {
         default: DEFAULT_RECORDING_POLICY.retentionClass,
-        description: 'Use "outpatient", "inpatient" or "emergency".',
+        description: configHints.careSetting.en,
       }),
     },
     strict,
@@ -61,7 +70,7 @@ const recordingPolicy = Type.Optional(
 
 export const DepartmentSchema = Type.Object(
   {
-    id: id('the department'),
+    id: id(configHints.departmentId.en),
     names,
     hours: Type.Optional(
       Type.Object(
@@ -73,46 +82,46 @@ export const DepartmentSchema = Type.Object(
                   Type.Integer({
                     minimum: 1,
                     maximum: 7,
-                    description: 'Enter days as 1 (Monday) to 7 (Sunday).',
+                    description: configHints.weekday.en,
                   }),
-                  { minItems: 1, maxItems: 7, description: 'List the days of the week; 1 is Monday.' },
+                  { minItems: 1, maxItems: 7, description: configHints.weekdays.en },
                 ),
                 ...hours,
               },
               strict,
             ),
-            { maxItems: 50, description: 'List at most 50 weekly periods.' },
+            { maxItems: 50, description: configHints.weeklyPeriods.en },
           ),
           exceptions: Type.Array(
             Type.Object(
               {
                 date: Type.String({
                   pattern: '^\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])$',
-                  description: 'Enter a date such as 2026-10-01.',
+                  description: configHints.date.en,
                 }),
                 hours: Type.Array(Type.Object(hours, strict), {
                   maxItems: 10,
-                  description: 'List the business hours for that date, or none if closed all day.',
+                  description: configHints.exceptionHours.en,
                 }),
               },
               strict,
             ),
-            { default: [], maxItems: 400, description: 'List at most 400 dates.' },
+            { default: [], maxItems: 400, description: configHints.exceptionDates.en },
           ),
         },
         strict,
       ),
     ),
-    closedTo: Type.Optional(id('the department')),
+    closedTo: Type.Optional(id(configHints.departmentId.en)),
     onCallNumber: Type.Optional(
       Type.String({
         pattern: '^\\+?\\d{2,20}$',
-        description: "Enter the on-call doctor's extension or phone number, such as 8012 or 13800138000.",
+        description: configHints.doctorNumber.en,
       }),
     ),
     voicemail: Type.Optional(
       Type.Enum(['afterHours', 'overflow', 'both'], {
-        description: 'Use "afterHours", "overflow" or "both".',
+        description: configHints.voicemailMode.en,
       }),
     ),
     recording: recordingPolicy,
@@ -125,15 +134,15 @@ export const RoutingConfigSchema = Type.Object(
     version,
     numberPlan: Type.Object(
       {
-        countryCode: digits('the country code', '86'),
-        areaCode: digits('the area code without its prefix', '10'),
-        nationalPrefix: digits('the national prefix', '0'),
-        internationalPrefix: digits('the international prefix', '00'),
+        countryCode: digits(configHints.countryCode.en),
+        areaCode: digits(configHints.areaCode.en),
+        nationalPrefix: digits(configHints.nationalPrefix.en),
+        internationalPrefix: digits(configHints.internationalPrefix.en),
         shortDigitsMax: Type.Integer({
           minimum: 2,
           maximum: 7,
           default: 5,
-          description: 'Enter the maximum length of an internal number, from 2 to 7 digits.',
+          description: configHints.shortDigitsMax.en,
         }),
       },
       strict,
@@ -141,57 +150,57 @@ export const RoutingConfigSchema = Type.Object(
     departments: Type.Array(DepartmentSchema, {
       minItems: 1,
       maxItems: 200,
-      description: 'List at least one department.',
+      description: configHints.departments.en,
     }),
     numbers: Type.Array(
       Type.Object(
         {
-          id: id('the rule'),
+          id: id(configHints.ruleId.en),
           number: numberPattern,
           ...target,
-          isEmergency: Type.Boolean({ default: false, description: 'Use true or false.' }),
-          flowId: Type.Optional(id('the IVR flow')),
+          isEmergency: Type.Boolean({ default: false, description: requestHints.boolean.en }),
+          flowId: Type.Optional(id(configHints.ivrFlowId.en)),
         },
         strict,
       ),
-      { minItems: 1, maxItems: 1000, description: 'List at least one dialled number.' },
+      { minItems: 1, maxItems: 1000, description: configHints.dialledNumbers.en },
     ),
     callers: Type.Array(
       Type.Object(
         {
-          id: id('the rule'),
+          id: id(configHints.ruleId.en),
           number: numberPattern,
           priority: target.priority,
           departmentId: Type.Optional(target.departmentId),
         },
         strict,
       ),
-      { default: [], maxItems: 5000, description: 'List at most 5000 callers.' },
+      { default: [], maxItems: 5000, description: configHints.callers.en },
     ),
     dtmf: Type.Array(
       Type.Object(
         {
-          id: id('the rule'),
-          key: Type.String({ pattern: '^[0-9*#]$', description: 'Enter a single DTMF digit.' }),
+          id: id(configHints.ruleId.en),
+          key: Type.String({ pattern: '^[0-9*#]$', description: configHints.dtmfDigit.en }),
           departmentId: Type.Optional(target.departmentId),
           action,
         },
         strict,
       ),
-      { default: [], maxItems: 200, description: 'List at most 200 DTMF options.' },
+      { default: [], maxItems: 200, description: configHints.dtmfOptions.en },
     ),
     keywords: Type.Array(
       Type.Object(
         {
-          id: id('the rule'),
+          id: id(configHints.ruleId.en),
           names: Type.Optional(names),
           keywords: Type.Array(keyword, {
             minItems: 1,
             maxItems: 500,
-            description: 'List 1 to 500 keywords.',
+            description: configHints.keywords.en,
           }),
           exceptions: Type.Optional(
-            Type.Array(keyword, { maxItems: 200, description: 'List at most 200 exceptions.' }),
+            Type.Array(keyword, { maxItems: 200, description: configHints.keywordExceptions.en }),
           ),
           examples: Type.Optional(
             Type.Array(
@@ -199,41 +208,41 @@ export const RoutingConfigSchema = Type.Object(
                 minLength: 1,
                 maxLength: 100,
                 pattern: '\\S',
-                description: 'Enter a sentence of at most 100 characters.',
+                description: configHints.intentExample.en,
               }),
-              { maxItems: 50, description: 'List at most 50 examples.' },
+              { maxItems: 50, description: configHints.intentExamples.en },
             ),
           ),
           action,
-          isOnlyWhenAsked: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
+          isOnlyWhenAsked: Type.Optional(Type.Boolean({ description: requestHints.boolean.en })),
           disposition: Type.Optional(
-            Type.String({ pattern: '^\\d{1,16}$', description: 'Enter a disposition code as digits.' }),
+            Type.String({ pattern: '^\\d{1,16}$', description: configHints.dispositionDigits.en }),
           ),
           confidenceMin: Type.Number({
             minimum: 0,
             maximum: 1,
             default: 0.5,
-            description: 'Enter the minimum recognition confidence, from 0 to 1.',
+            description: configHints.minimumConfidence.en,
           }),
         },
         strict,
       ),
-      { default: [], maxItems: 200, description: 'List at most 200 rules.' },
+      { default: [], maxItems: 200, description: configHints.rules.en },
     ),
     outbound: Type.Array(
       Type.Object(
         {
-          id: id('the rule'),
+          id: id(configHints.ruleId.en),
           number: numberPattern,
           /** An empty list bars calls to these numbers. */
-          trunkIds: Type.Array(id('the trunk'), {
+          trunkIds: Type.Array(id(configHints.trunkId.en), {
             maxItems: 8,
-            description: 'List the trunks in the order in which they are tried.',
+            description: configHints.trunkOrder.en,
           }),
         },
         strict,
       ),
-      { default: [], maxItems: 200, description: 'List at most 200 rules.' },
+      { default: [], maxItems: 200, description: configHints.rules.en },
     ),
     otherwise: Type.Optional(Type.Object(target, strict)),
     recording: Type.Optional(Type.Object({ outgoing: recordingPolicy, internal: recordingPolicy }, strict)),

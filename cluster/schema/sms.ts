@@ -4,6 +4,8 @@
  */
 import Type, { type Static } from 'typebox';
 import { strict } from './fields.js';
+import { configHints } from './hints.js';
+import { requestHints } from '../base/request-hints.js';
 
 const text = (maxLength: number, description: string) =>
   Type.String({ minLength: 1, maxLength, description });
@@ -11,94 +13,86 @@ const text = (maxLength: number, description: string) =>
 const ascii = (maxLength: number, description: string) =>
   Type.Optional(Type.String({ pattern: '^[!-~]+$', maxLength, description }));
 
-const SOURCES_FIX = 'Enter up to 32 IPv4 addresses, or networks no larger than 10.20.0.0/24.';
-const PREFIXES_FIX = 'Enter up to 50 country codes or longer prefixes, such as +852.';
-
 const recipients = Type.Optional(
-  Type.Integer({ minimum: 1, maximum: 100_000, description: 'Enter a number from 1 to 100000.' }),
+  Type.Integer({ minimum: 1, maximum: 100_000, description: configHints.upTo100000.en }),
 );
 
 const GatewaySchema = Type.Object(
   {
-    kind: Type.Enum(['smpp', 'http', 'aliyun', 'tencent'], { description: 'Choose a gateway type.' }),
+    kind: Type.Enum(['smpp', 'http', 'aliyun', 'tencent'], { description: configHints.smsGatewayType.en }),
     /** SMPP only. */
     host: Type.Optional(
       Type.String({
         pattern: '^[A-Za-z0-9.-]+$',
         maxLength: 253,
-        description: "Enter the SMS centre's host name or IP address, without a port.",
+        description: configHints.smppHost.en,
       }),
     ),
     port: Type.Optional(
       Type.Integer({
         minimum: 1,
         maximum: 65_535,
-        description: "Enter the SMS centre's port, such as 2775.",
+        description: configHints.smppPort.en,
       }),
     ),
-    isTls: Type.Optional(Type.Boolean({ description: 'Choose whether the connection uses TLS.' })),
-    systemType: ascii(12, 'Enter the system type from the provider, or leave it empty.'),
+    isTls: Type.Optional(Type.Boolean({ description: configHints.smppTls.en })),
+    systemType: ascii(12, configHints.smppSystemType.en),
     /** SMPP's system ID, Aliyun's AccessKey ID or Tencent Cloud's SecretId. */
-    account: ascii(128, 'Enter the account name or key ID from the provider.'),
+    account: ascii(128, configHints.smsAccount.en),
     /** The password or secret key. It is never returned. */
-    secret: ascii(
-      256,
-      'Enter the password or secret key. It must be entered again when the address changes.',
-    ),
+    secret: ascii(256, configHints.smsSecret.en),
     /** The number that recipients see. */
-    sender: ascii(20, 'Enter the sending number from the provider, or leave it empty.'),
+    sender: ascii(20, configHints.smsSender.en),
     /** Whether numbers of the hospital's country are sent with the country code. */
-    hasCountryCode: Type.Optional(Type.Boolean({ description: 'Choose the number format.' })),
+    hasCountryCode: Type.Optional(Type.Boolean({ description: configHints.smsNumberFormat.en })),
     /** For `http` it may contain placeholders. For a cloud provider it replaces the public endpoint. */
     url: Type.Optional(
       Type.String({
         pattern: '^https?://[^\\s/?#@{}]+([/?][^\\s#]*)?$',
         maxLength: 1000,
-        description: 'Enter a URL that starts with https:// or http://, without a user name.',
+        description: configHints.interfaceUrl.en,
       }),
     ),
     /** With a body the request is a POST: JSON if it starts with a bracket, and otherwise a form. */
-    body: Type.Optional(text(2000, 'Enter the request body, or leave it empty for a GET request.')),
+    body: Type.Optional(text(2000, configHints.smsRequestBody.en)),
     authorization: Type.Optional(
       Type.String({
         pattern: '^[ -~]+$',
         maxLength: 200,
-        description: 'Enter the Authorization header, such as "Bearer {secret}", or leave it empty.',
+        description: configHints.smsAuthorization.en,
       }),
     ),
-    successText: Type.Optional(
-      text(200, 'Enter the text that a successful response contains, or leave it empty.'),
-    ),
+    successText: Type.Optional(text(200, configHints.smsSuccessText.en)),
     /** `http` only: the addresses from which callbacks are accepted. A wider network would include the staff's desks. */
     callbackSources: Type.Optional(
       Type.Array(
         Type.String({
           pattern:
             '^(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(\\.(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)){3}(/(2[4-9]|3[0-2]))?$',
-          description: SOURCES_FIX,
+          description: configHints.smsCallbackSources.en,
         }),
-        { maxItems: 32, description: SOURCES_FIX },
+        { maxItems: 32, description: configHints.smsCallbackSources.en },
       ),
     ),
     /** Tencent Cloud only. */
-    appId: ascii(20, 'Enter the SDKAppID of the SMS application.'),
-    region: ascii(30, 'Enter the region, such as ap-guangzhou.'),
-    caCertificate: Type.Optional(text(8000, 'Paste a certificate in PEM format, or leave it empty.')),
+    appId: ascii(20, configHints.smsAppId.en),
+    region: ascii(30, configHints.smsRegion.en),
+    caCertificate: Type.Optional(text(8000, requestHints.optionalCertificate.en)),
   },
-  { ...strict, description: 'Choose a gateway type.' },
+  { ...strict, description: configHints.smsGatewayType.en },
 );
 
 const TemplateSchema = Type.Object(
   {
     id: Type.String({
       pattern: '^[a-z][A-Za-z0-9-]{0,31}$',
-      description: 'Enter a unique ID of letters, digits and hyphens that starts with a lower-case letter.',
+      description: configHints.smsTemplateId.en,
     }),
-    name: text(60, 'Enter a name for the template.'),
+    name: text(60, configHints.smsTemplateName.en),
     /** May contain variables, such as `{date}`. */
-    text: text(500, 'Enter a text of at most 500 characters.'),
+    text: text(500, configHints.smsTemplateText.en),
     /** Cloud providers send only the templates that they have approved. */
-    providerId: ascii(64, "Enter the provider's template code, or leave it empty."),
+    providerId: ascii(64, configHints.smsProviderTemplate.en),
   },
   strict,
 );
@@ -110,50 +104,50 @@ const ReportPortalSchema = Type.Object(
       Type.String({
         pattern: '^https://[^\\s/?#@{}]+[/?#][^\\s{}]*\\{token\\}[^\\s{}]*$',
         maxLength: 200,
-        description: 'Enter a URL that starts with https:// and contains {token}.',
+        description: configHints.portalUrl.en,
       }),
     ),
     /** Encrypts the token. It is never returned. */
     key: Type.Optional(
       Type.String({
         pattern: '^[0-9a-fA-F]{64}$',
-        description:
-          "Enter the portal's key of 64 hex digits. It must be entered again when the URL changes.",
+        description: configHints.portalKey.en,
       }),
     ),
     validMinutes: Type.Optional(
-      Type.Integer({ minimum: 5, maximum: 1440, description: 'Enter a number from 5 to 1440.' }),
+      Type.Integer({ minimum: 5, maximum: 1440, description: configHints.portalMinutes.en }),
     ),
-    templateId: Type.Optional(
-      text(32, 'Choose a template that uses {link}, and no other variable than {minutes}.'),
-    ),
+    templateId: Type.Optional(text(32, configHints.portalTemplate.en)),
   },
-  { ...strict, description: 'Enter a URL that starts with https:// and contains {token}.' },
+  { ...strict, description: configHints.portalUrl.en },
 );
 
 export const SmsSettingsSchema = Type.Object(
   {
     /** While it is false, new messages are refused and waiting ones are not sent. */
-    isEnabled: Type.Boolean({ description: 'Choose whether SMS is enabled.' }),
+    isEnabled: Type.Boolean({ description: configHints.smsEnabled.en }),
     gateway: GatewaySchema,
     /** The registered sender name, which starts each message in 【】. */
-    signature: Type.Optional(text(20, 'Enter the registered sender name, without brackets.')),
+    signature: Type.Optional(text(20, configHints.smsSignature.en)),
     /** For the whole site. A long message counts once. */
-    perSecond: Type.Integer({ minimum: 1, maximum: 500, description: 'Enter a number from 1 to 500.' }),
-    perNumberPerDay: Type.Integer({ minimum: 1, maximum: 100, description: 'Enter a number from 1 to 100.' }),
+    perSecond: Type.Integer({ minimum: 1, maximum: 500, description: requestHints.upTo500.en }),
+    perNumberPerDay: Type.Integer({ minimum: 1, maximum: 100, description: configHints.upTo100.en }),
     /** The numbers that one user may write to in 24 hours. If omitted, the saved limit stays. */
     recipientsPerUser: recipients,
     /** Likewise for an API key's free text. The settings of release 1.1 have no limit. */
     freeTextRecipientsPerKey: recipients,
     /** The numbers outside the hospital's country that get SMS. */
     foreignPrefixes: Type.Optional(
-      Type.Array(Type.String({ pattern: '^\\+[1-9]\\d{0,14}$', description: PREFIXES_FIX }), {
-        maxItems: 50,
-        description: PREFIXES_FIX,
-      }),
+      Type.Array(
+        Type.String({ pattern: '^\\+[1-9]\\d{0,14}$', description: configHints.smsCountryCodes.en }),
+        {
+          maxItems: 50,
+          description: configHints.smsCountryCodes.en,
+        },
+      ),
     ),
     reportPortal: Type.Optional(ReportPortalSchema),
-    templates: Type.Array(TemplateSchema, { maxItems: 100, description: 'Keep at most 100 templates.' }),
+    templates: Type.Array(TemplateSchema, { maxItems: 100, description: configHints.smsTemplates.en }),
   },
   strict,
 );

@@ -4,15 +4,17 @@
  */
 import Type, { type Static } from 'typebox';
 import { count, name, strict } from './fields.js';
+import { configHints } from './hints.js';
+import { requestHints } from '../base/request-hints.js';
 
 const ReserveAgentSchema = Type.Object(
   {
     name,
     number: Type.String({
       pattern: '^\\+?\\d{7,15}$',
-      description: 'Enter a whole telephone number, without spaces.',
+      description: configHints.wholeNumber.en,
     }),
-    way: Type.Enum(['sms', 'call', 'both'], { description: 'Choose SMS, a call or both.' }),
+    way: Type.Enum(['sms', 'call', 'both'], { description: configHints.surgeChannels.en }),
   },
   strict,
 );
@@ -20,7 +22,7 @@ const ReserveAgentSchema = Type.Object(
 export const SurgePlanSchema = Type.Object(
   {
     /** If false, the plan starts only by hand. */
-    isAutomatic: Type.Boolean({ description: 'Use true or false.' }),
+    isAutomatic: Type.Boolean({ description: requestHints.boolean.en }),
     /** The threshold of the predicted wait in any department in which at least `waitingMin` callers wait. */
     waitSeconds: count(10, 3600),
     waitingMin: count(1, 500),
@@ -32,24 +34,24 @@ export const SurgePlanSchema = Type.Object(
     endAfterSeconds: count(5, 7200),
     agents: Type.Array(ReserveAgentSchema, {
       maxItems: 100,
-      description: 'List at most 100 reserve agents.',
+      description: configHints.surgeReserves.en,
     }),
     /** Sent and spoken to the reserve agents. */
     message: Type.String({
       pattern: '\\S',
       maxLength: 200,
-      description: 'Enter a message of at most 200 characters.',
+      description: configHints.surgeMessage.en,
     }),
     /** The backup trunks that outgoing calls try first. */
-    trunkIds: Type.Array(Type.String({ maxLength: 32, description: 'Choose among the backup trunks.' }), {
+    trunkIds: Type.Array(Type.String({ maxLength: 32, description: configHints.backupTrunks.en }), {
       maxItems: 64,
-      description: 'Choose among the backup trunks.',
+      description: configHints.backupTrunks.en,
     }),
     /** If absent, each department offers callbacks as usual. */
     callbackAfterSeconds: Type.Optional(count(0, 3600)),
     /** The ID of the prompt that each waiting caller hears once. */
     announcement: Type.Optional(
-      Type.String({ minLength: 1, maxLength: 64, description: 'Choose a prompt, or leave it empty.' }),
+      Type.String({ minLength: 1, maxLength: 64, description: configHints.optionalPrompt.en }),
     ),
   },
   strict,

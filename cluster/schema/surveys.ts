@@ -5,35 +5,37 @@
 import Type, { type Static } from 'typebox';
 import { count, id, name, strict } from './fields.js';
 import { QUESTION_KINDS, QUESTIONS_MAX, SURVEY_CHANNELS } from './survey-types.js';
+import { requestHints } from '../base/request-hints.js';
+import { configHints } from './hints.js';
 
 const choice = (description: string) => Type.String({ minLength: 1, maxLength: 64, description });
 
 const questionText = Type.String({
   minLength: 1,
   maxLength: 200,
-  description: 'Enter a question of at most 200 characters.',
+  description: configHints.surveyQuestion.en,
 });
 
 const QuestionSchema = Type.Object(
   {
-    id: id('the question'),
-    kind: Type.Enum(QUESTION_KINDS, { description: 'Choose a question type.' }),
+    id: id(configHints.surveyQuestionId.en),
+    kind: Type.Enum(QUESTION_KINDS, { description: configHints.surveyQuestionType.en }),
     texts: Type.Object({ zh: questionText, en: questionText }, strict),
     /** Without a prompt, a keypad survey leaves the question out. */
-    promptId: Type.Optional(choice('Choose the prompt that asks this question.')),
+    promptId: Type.Optional(choice(configHints.surveyPrompt.en)),
   },
   strict,
 );
 
 const QuestionnaireSchema = Type.Object(
   {
-    id: id('the questionnaire'),
+    id: id(configHints.questionnaireId.en),
     name,
     /** The first question is a rating, and its answer is the score of the survey. */
     questions: Type.Array(QuestionSchema, {
       minItems: 1,
       maxItems: QUESTIONS_MAX,
-      description: 'List 1 to 10 questions.',
+      description: configHints.surveyQuestions.en,
     }),
   },
   strict,
@@ -41,10 +43,10 @@ const QuestionnaireSchema = Type.Object(
 
 const RuleSchema = Type.Object(
   {
-    channel: Type.Enum(SURVEY_CHANNELS, { description: 'Choose a survey channel.' }),
+    channel: Type.Enum(SURVEY_CHANNELS, { description: configHints.surveyChannel.en }),
     /** Without it, the rule applies to the departments that have no rule of their own. */
-    departmentId: Type.Optional(id('the department')),
-    questionnaireId: choice('Choose an existing questionnaire.'),
+    departmentId: Type.Optional(id(configHints.departmentId.en)),
+    questionnaireId: choice(configHints.existingQuestionnaire.en),
     percent: count(0, 100),
   },
   strict,
@@ -52,33 +54,33 @@ const RuleSchema = Type.Object(
 
 const LinksSchema = Type.Object(
   {
-    isOutside: Type.Boolean({ description: 'Choose where the survey form runs.' }),
+    isOutside: Type.Boolean({ description: configHints.surveyHosting.en }),
     /** The public address of the chat listener, or the hospital's address at the outside service. */
     url: Type.Optional(
       Type.String({
         pattern: '^https?://[^\\s?#@]+$',
         maxLength: 200,
-        description: 'Enter the address that patients open, such as https://survey.example.org/hospital.',
+        description: configHints.surveyUrl.en,
       }),
     ),
     key: Type.Optional(
       Type.String({
         pattern: '^[!-~]{20,100}$',
-        description: 'Enter the access key of the survey service. Enter it again when the address changes.',
+        description: configHints.surveyAccessKey.en,
       }),
     ),
     caCertificate: Type.Optional(
       Type.String({
         maxLength: 16_384,
-        description: 'Paste a certificate in PEM format, or leave it empty.',
+        description: requestHints.optionalCertificate.en,
       }),
     ),
-    templateId: Type.Optional(choice('Choose an existing template.')),
+    templateId: Type.Optional(choice(requestHints.existingTemplate.en)),
     validDays: count(1, 30),
     fromHour: count(0, 23),
     toHour: count(1, 24),
   },
-  { ...strict, description: 'Give the settings of the SMS links.' },
+  { ...strict, description: configHints.surveyLinks.en },
 );
 
 export const SurveySettingsSchema = Type.Object(
@@ -86,15 +88,15 @@ export const SurveySettingsSchema = Type.Object(
     questionnaires: Type.Array(QuestionnaireSchema, {
       minItems: 1,
       maxItems: 20,
-      description: 'Keep 1 to 20 questionnaires.',
+      description: configHints.questionnaires.en,
     }),
-    rules: Type.Array(RuleSchema, { maxItems: 200, description: 'List at most 200 rules.' }),
+    rules: Type.Array(RuleSchema, { maxItems: 200, description: configHints.rules.en }),
     /** A number is not asked again for this long. */
     repeatAfterDays: count(0, 180),
     /** A score up to this opens a ticket. 0 opens none. */
     lowScoreMax: count(0, 4),
     /** Without it, the ticket goes to the department that was rated. */
-    ticketDepartmentId: Type.Optional(id('the department')),
+    ticketDepartmentId: Type.Optional(id(configHints.departmentId.en)),
     links: LinksSchema,
   },
   strict,

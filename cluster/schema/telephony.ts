@@ -7,75 +7,69 @@ import Type, { type Static, type TProperties } from 'typebox';
 import { DAY_MS, HOUR_MS } from '../base/durations.js';
 import { TELEPHONY_DEFAULTS } from './telephony-defaults.js';
 import { count, id, milliseconds, name, names, path, port, strict, flag, version } from './fields.js';
+import { configHints } from './hints.js';
+import { requestHints } from '../base/request-hints.js';
+import { fillHint } from '../base/text-table.js';
 
-const digits = (what: string, most: number, example: string) =>
-  Type.String({
-    pattern: `^\\d{1,${String(most)}}$`,
-    description: `Enter ${what} as 1 to ${String(most)} digits, such as ${example}.`,
-  });
+const digits = (most: number, description: string) =>
+  Type.String({ pattern: `^\\d{1,${String(most)}}$`, description });
 
-const hex = (count: number, what: string) =>
-  Type.String({
-    pattern: `^[0-9a-f]{${String(count)}}$`,
-    description: `Enter ${what} of user:realm:password as ${String(count)} lower-case hex digits.`,
-  });
+const hex = (count: number, description: string) =>
+  Type.String({ pattern: `^[0-9a-f]{${String(count)}}$`, description });
 
 const number = (example: string) =>
   Type.String({
     pattern: '^(\\+\\d{3,15}|\\d{2,15})$',
-    description: `Enter a normalised number such as ${example}.`,
+    description: fillHint(configHints.normalisedNumber, { example }),
   });
 
 const userName = Type.String({
   pattern: '^[A-Za-z0-9._-]{1,64}$',
-  description: 'Enter a user name using letters, digits, ".", "_" and "-".',
+  description: configHints.sipUser.en,
 });
 
 /** Allows a leading "+", because a carrier may use the telephone number as the user name. */
 const trunkUser = Type.String({
   pattern: '^\\+?[A-Za-z0-9._-]{1,64}$',
-  description:
-    'Enter the user name assigned by the carrier, using letters, digits, ".", "_" and "-"; it may start with "+".',
+  description: configHints.carrierUser.en,
 });
 
-const listOf = (what: string) =>
-  Type.Array(id(`the ${what}`), {
-    default: [],
-    maxItems: 200,
-    description: `List at most 200 ${what} IDs.`,
-  });
+const departmentIds = Type.Array(id(configHints.departmentId.en), {
+  default: [],
+  maxItems: 200,
+  description: configHints.departmentIds.en,
+});
+const skillIds = Type.Array(id(configHints.skillId.en), {
+  default: [],
+  maxItems: 200,
+  description: configHints.skillIds.en,
+});
 
 const network = Type.String({
   pattern: '^(25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(25[0-5]|2[0-4]\\d|1?\\d?\\d)){3}(/(8|9|[12]\\d|3[0-2]))?$',
-  description: 'Enter an address, or a network of at most 2^24 addresses such as 203.0.113.0/28.',
+  description: configHints.network.en,
 });
 
-const networks = (what: string) =>
-  Type.Optional(
-    Type.Array(network, {
-      minItems: 1,
-      maxItems: 256,
-      description: `List 1 to 256 ${what}, or omit the field.`,
-    }),
-  );
+const networks = (description: string) =>
+  Type.Optional(Type.Array(network, { minItems: 1, maxItems: 256, description }));
 
-const media = Type.Enum(['rtp', 'srtp'], { default: 'rtp', description: 'Use "rtp" or "srtp".' });
+const media = Type.Enum(['rtp', 'srtp'], { default: 'rtp', description: configHints.mediaEncryption.en });
 
 export const SeatSchema = Type.Object(
   {
-    id: id('the seat'),
-    extension: digits('the extension', 7, '8001'),
+    id: id(configHints.seatId.en),
+    extension: digits(7, configHints.extension.en),
     /** The SIP user with which the phone registers. */
     user: userName,
     ha1: Type.Object(
-      { sha256: hex(64, 'the SHA-256 hash'), md5: Type.Optional(hex(32, 'the MD5 hash')) },
-      { ...strict, description: 'Enter {"sha256": ..., "md5": ...}.' },
+      { sha256: hex(64, configHints.sha256Hash.en), md5: Type.Optional(hex(32, configHints.md5Hash.en)) },
+      { ...strict, description: configHints.passwordHashes.en },
     ),
     /** Only a phone whose password is known here can be provisioned. */
     password: Type.Optional(
       Type.String({
         pattern: '^[A-Za-z0-9._-]{8,64}$',
-        description: 'Enter 8 to 64 letters, digits, ".", "_" and "-", or leave it empty to generate one.',
+        description: configHints.phonePassword.en,
       }),
     ),
     /** With `srtp`, a provisioned phone also uses TLS. */
@@ -85,20 +79,20 @@ export const SeatSchema = Type.Object(
     mac: Type.Optional(
       Type.String({
         pattern: '^[0-9a-f]{12}$',
-        description: 'Enter the 12 hex digits of the MAC address, such as 805ec0123456.',
+        description: configHints.macAddress.en,
       }),
     ),
     vendor: Type.Optional(
       Type.Enum(['yealink', 'fanvil', 'grandstream', 'poly'], {
-        description: 'Use "yealink", "fanvil", "grandstream" or "poly".',
+        description: fillHint(requestHints.use, { choices: '"yealink", "fanvil", "grandstream" or "poly"' }),
       }),
     ),
     /** The secret part of the device's own provisioning URL. */
     provisioningKey: Type.Optional(
-      Type.String({ pattern: '^[0-9a-f]{32}$', description: 'Enter 32 lower-case hex digits.' }),
+      Type.String({ pattern: '^[0-9a-f]{32}$', description: configHints.hex32.en }),
     ),
-    departments: listOf('department'),
-    skills: listOf('skill'),
+    departments: departmentIds,
+    skills: skillIds,
     takesEmergencies: flag(false),
     /** If false, the phone can call only internal and emergency numbers. Intended for phones in public areas. */
     allowExternalCalls: flag(true),
@@ -106,7 +100,7 @@ export const SeatSchema = Type.Object(
     dispatchNode: Type.Optional(
       Type.String({
         pattern: '^[a-z][a-z0-9]{0,7}$',
-        description: 'Enter the ID of a full node at this site.',
+        description: configHints.dispatchNode.en,
       }),
     ),
   },
@@ -115,27 +109,26 @@ export const SeatSchema = Type.Object(
 
 export const AgentSchema = Type.Object(
   {
-    id: digits("the agent's login number", 16, '1001'),
+    id: digits(16, configHints.agentLogin.en),
     name: Type.String({
       minLength: 1,
       maxLength: 64,
-      description: 'Enter a name of at most 64 characters.',
+      description: requestHints.name64.en,
     }),
     pinHash: Type.String({
       pattern:
         '^scrypt\\$[1-9]\\d{0,6}\\$[1-9]\\d?\\$[1-9]\\d?\\$[A-Za-z0-9+/]{16,88}={0,2}\\$[A-Za-z0-9+/]{43}=$',
-      description:
-        'Enter scrypt$N$r$p$salt$hash with the salt and the 32-byte hash in base64, never the PIN itself.',
+      description: configHints.pinHash.en,
     }),
-    departments: listOf('department'),
-    skills: listOf('skill'),
-    language: Type.Enum(['zh', 'en'], { default: 'zh', description: 'Use "zh" or "en".' }),
+    departments: departmentIds,
+    skills: skillIds,
+    language: Type.Enum(['zh', 'en'], { default: 'zh', description: requestHints.language.en }),
     /** The panel account that belongs to this agent. */
     account: Type.Optional(
       Type.String({
         // Allows names as the enterprise directory writes them, such as "li.wei@hospital.example".
         pattern: '^\\S(.{0,126}\\S)?$',
-        description: 'Enter the username of a panel account, or leave it empty.',
+        description: configHints.agentAccount.en,
       }),
     ),
   },
@@ -164,24 +157,24 @@ const FeatureCodesSchema = Type.Object(
   { ...strict, default: {} },
 );
 
-const codes = <More extends TProperties>(what: string, more: More) =>
-  Type.Array(Type.Object({ code: digits(`the code for ${what}`, 16, '1'), names, ...more }, strict), {
+const codes = <More extends TProperties>(codeHint: string, more: More) =>
+  Type.Array(Type.Object({ code: digits(16, codeHint), names, ...more }, strict), {
     default: [],
     maxItems: 100,
-    description: 'List at most 100 entries, each with a code and names.',
+    description: configHints.codeList.en,
   });
 
 export const QueueSchema = Type.Object(
   {
-    departmentId: id('the department'),
+    departmentId: id(configHints.departmentId.en),
     strategy: Type.Enum(['longestIdle', 'fewestCalls', 'ringAll'], {
       default: TELEPHONY_DEFAULTS.queue.strategy,
-      description: 'Use "longestIdle", "fewestCalls" or "ringAll".',
+      description: configHints.queueStrategy.en,
     }),
     ringMs: milliseconds(3000, 120_000, TELEPHONY_DEFAULTS.queue.ringMs),
     maxWaitMs: milliseconds(10_000, DAY_MS, TELEPHONY_DEFAULTS.queue.maxWaitMs),
     /** If absent, a caller who has waited for `maxWaitMs` hears that no agent is available. */
-    overflowTo: Type.Optional(id('the department')),
+    overflowTo: Type.Optional(id(configHints.departmentId.en)),
     callbackAfterMs: Type.Optional(milliseconds(0, DAY_MS)),
     announceEveryMs: Type.Optional(milliseconds(10_000, HOUR_MS)),
   },
@@ -205,30 +198,32 @@ const DispatchSchema = Type.Object(
 
 export const TrunkSchema = Type.Object(
   {
-    id: id('the trunk'),
-    kind: Type.Enum(['static', 'registering'], { description: 'Use "static" or "registering".' }),
+    id: id(configHints.trunkId.en),
+    kind: Type.Enum(['static', 'registering'], {
+      description: fillHint(requestHints.use, { choices: '"static" or "registering"' }),
+    }),
     host: Type.String({
       pattern: '^[A-Za-z0-9]([A-Za-z0-9.-]{0,252}[A-Za-z0-9])?$',
-      description: "Enter the carrier's IP address or host name.",
+      description: configHints.carrierHost.en,
     }),
     port: port(TELEPHONY_DEFAULTS.trunk.port),
     transport: Type.Enum(['udp', 'tcp', 'tls'], {
       default: 'udp',
-      description: 'Use "udp", "tcp" or "tls".',
+      description: fillHint(requestHints.use, { choices: '"udp", "tcp" or "tls"' }),
     }),
     /** Requests from these addresses are trusted as the carrier's and are not challenged. */
     allowedSources: Type.Array(network, {
       minItems: 1,
       maxItems: 64,
-      description: 'List at least one source address of the carrier.',
+      description: configHints.carrierAddresses.en,
     }),
     /** The firewall admits the carrier's RTP from these networks. Default: `allowedSources`. */
-    mediaNetworks: networks('networks from which the carrier sends RTP'),
+    mediaNetworks: networks(configHints.trunkMediaNetworks.en),
     user: Type.Optional(trunkUser),
     password: Type.Optional(
       Type.String({
         maxLength: 1024,
-        description: 'Enter the password assigned by the carrier, of at most 1024 characters.',
+        description: configHints.carrierPassword.en,
       }),
     ),
     /** Only in telephony.json. The first version in the store gets the file's content as `password`. */
@@ -238,21 +233,21 @@ export const TrunkSchema = Type.Object(
     optionsEverySeconds: count(0, 3600, TELEPHONY_DEFAULTS.trunk.optionsEverySeconds),
     isEmergencyTrunk: flag(false),
     /** The trunk leads to the hospital's own PBX, whose phones and the seats call each other by extension. */
-    isPbx: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
+    isPbx: Type.Optional(Type.Boolean({ description: requestHints.boolean.en })),
     /** The trunk whose calls this one takes when it is down or full. */
-    backupFor: Type.Optional(id('the trunk')),
+    backupFor: Type.Optional(id(configHints.trunkId.en)),
     /** The caller ID shown to called parties. */
     callerId: number('+861065129000'),
     numberFormat: Type.Enum(['e164', 'national'], {
       default: 'e164',
-      description: 'Use "e164" for numbers such as +861088880000, "national" for 01088880000.',
+      description: configHints.numberFormat.en,
     }),
     /** The external emergency number for this trunk, if it differs from emergencyExternal.number. */
     emergencyExternalNumber: Type.Optional(number('120')),
     media,
     /** How this trunk's calls reach the DR site after a promotion (continuity rule 24). */
     drWay: Type.Enum(['registers', 'overflow', 'manual'], {
-      description: 'Use "registers", "overflow" (the carrier reroutes calls) or "manual".',
+      description: configHints.trunkFailover.en,
     }),
   },
   strict,
@@ -261,18 +256,18 @@ export const TrunkSchema = Type.Object(
 /** Without a trunk, the site has no external emergency number, and `number` is never dialled for a waiting caller. */
 const EmergencyExternalSchema = Type.Object(
   {
-    trunkIds: Type.Array(id('the trunk'), {
+    trunkIds: Type.Array(id(configHints.trunkId.en), {
       maxItems: 8,
-      description: 'List the trunks in the order in which they are tried.',
+      description: configHints.trunkOrder.en,
     }),
     number: number('120'),
     /** A person has decided that the site needs no such number. The go-live check asks for a trunk or for this. */
-    isDeclined: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
+    isDeclined: Type.Optional(Type.Boolean({ description: requestHints.boolean.en })),
   },
   {
     ...strict,
     default: { trunkIds: [], number: '120' },
-    description: 'Specify the external fallback for unanswered emergency calls: {"trunkIds", "number"}.',
+    description: configHints.externalFallback.en,
   },
 );
 
@@ -289,12 +284,12 @@ const PinRulesSchema = Type.Object(
 const PromptsSchema = Type.Object(
   {
     /** Announcements are played in this order. */
-    languageOrder: Type.Array(Type.Enum(['zh', 'en'], { description: 'Use "zh" or "en".' }), {
+    languageOrder: Type.Array(Type.Enum(['zh', 'en'], { description: requestHints.language.en }), {
       minItems: 1,
       maxItems: 2,
       uniqueItems: true,
       default: [...TELEPHONY_DEFAULTS.languageOrder],
-      description: 'List "zh", "en" or both, in announcement order.',
+      description: configHints.announcementLanguages.en,
     }),
   },
   { ...strict, default: {} },
@@ -312,59 +307,59 @@ export const TelephonyConfigSchema = Type.Object(
       description:
         'Enter a secret of 64 lower-case hex digits, such as the output of "openssl rand -hex 32".',
     }),
-    digestAlgorithms: Type.Array(Type.Enum(['SHA-256', 'MD5'], { description: 'Use "SHA-256" or "MD5".' }), {
-      minItems: 1,
-      maxItems: 2,
-      uniqueItems: true,
-      default: [...TELEPHONY_DEFAULTS.digestAlgorithms],
-      description: 'List "MD5", "SHA-256" or both, in the order in which they are offered to phones.',
-    }),
+    digestAlgorithms: Type.Array(
+      Type.Enum(['SHA-256', 'MD5'], {
+        description: fillHint(requestHints.use, { choices: '"SHA-256" or "MD5"' }),
+      }),
+      {
+        minItems: 1,
+        maxItems: 2,
+        uniqueItems: true,
+        default: [...TELEPHONY_DEFAULTS.digestAlgorithms],
+        description: 'List "MD5", "SHA-256" or both, in the order in which they are offered to phones.',
+      },
+    ),
     seats: Type.Array(SeatSchema, {
       default: [],
       maxItems: 2000,
-      description: 'List at most 2000 seats.',
+      description: configHints.seats.en,
     }),
     /** The firewall admits the phones' RTP from these networks. Default: the subnets of the primary and DR sites. */
-    phoneNetworks: networks('networks from which phones send RTP'),
+    phoneNetworks: networks(configHints.phoneMediaNetworks.en),
     /** A party whose SDP gives an address in these networks may send RTP from another address or port. */
-    unpinnedNetworks: networks(
-      'networks whose devices send RTP from another address or port than their SDP gives',
-    ),
+    unpinnedNetworks: networks(configHints.natNetworks.en),
     agents: Type.Array(AgentSchema, {
       default: [],
       maxItems: 5000,
-      description: 'List at most 5000 agents.',
+      description: configHints.agents.en,
     }),
     featureCodes: FeatureCodesSchema,
-    notReadyReasons: codes('the reason', {}),
-    dispositions: codes('the disposition', {
+    notReadyReasons: codes(configHints.reasonCode.en, {}),
+    dispositions: codes(configHints.dispositionCode.en, {
       /** The changes after which the appointment desk fills in this disposition. */
       filledInFor: Type.Optional(
-        Type.Array(
-          Type.Enum(['book', 'move', 'cancel'], { description: 'Use "book", "move" or "cancel".' }),
-          {
-            maxItems: 3,
-            description: 'Use "book", "move" or "cancel".',
-          },
-        ),
+        Type.Array(Type.Enum(['book', 'move', 'cancel'], { description: configHints.deskAction.en }), {
+          maxItems: 3,
+          description: configHints.deskAction.en,
+        }),
       ),
     }),
     queues: Type.Array(QueueSchema, {
       default: [],
       maxItems: 200,
-      description: 'List the queues that override the defaults, at most one per department.',
+      description: configHints.queueOverrides.en,
     }),
     dispatch: DispatchSchema,
     trunks: Type.Array(TrunkSchema, {
       default: [],
       maxItems: 64,
-      description: 'List at most 64 trunks.',
+      description: configHints.trunks.en,
     }),
     emergencyExternal: EmergencyExternalSchema,
     /** Requires TLS and SRTP. Emergency calls are accepted without them. */
     requireEncryption: Type.Object(
       { phones: flag(false), trunks: flag(false) },
-      { ...strict, default: {}, description: 'Enter {"phones": true or false, "trunks": true or false}.' },
+      { ...strict, default: {}, description: configHints.firewallSwitches.en },
     ),
     wrapUpMs: milliseconds(0, HOUR_MS, TELEPHONY_DEFAULTS.wrapUpMs),
     /**

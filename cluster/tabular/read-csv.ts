@@ -1,6 +1,8 @@
 /** Reads a CSV file whose header names the fields of a schema. */
 import { CsvError, parse } from 'csv-parse/sync';
 import type { Static, TObject, TSchema } from 'typebox';
+import { requestHints } from '../base/request-hints.js';
+import { fillHint } from '../base/text-table.js';
 
 export interface LineProblem {
   readonly line: number;
@@ -24,8 +26,7 @@ interface Line {
 }
 
 const ROWS_MAX = 2000;
-const fileFix = (rowsMax: number): string =>
-  `Save the file as CSV, with a header line and 1 to ${String(rowsMax)} further lines.`;
+const fileFix = (rowsMax: number): string => fillHint(requestHints.csvShape, { max: rowsMax });
 const FLAGS = new Map([
   ...['true', 'yes', '1', '是'].map((word) => [word, true] as const),
   ...['false', 'no', '0', '否'].map((word) => [word, false] as const),
@@ -43,9 +44,13 @@ function checkHeader({ record, info }: Line, { properties }: TObject): LineProbl
   return record.flatMap((column, index) => {
     const place = { line: info.lines, column: column.slice(0, 64) };
     if (!known.includes(column))
-      return { ...place, problem: 'unknown column', fix: `Remove it; known keys are ${known.join(', ')}.` };
+      return {
+        ...place,
+        problem: 'unknown column',
+        fix: fillHint(requestHints.unknownKey, { keys: known.join(', ') }),
+      };
     if (record.indexOf(column) === index) return [];
-    return { ...place, problem: 'duplicate column', fix: 'Remove one of the duplicates.' };
+    return { ...place, problem: 'duplicate column', fix: requestHints.duplicate.en };
   });
 }
 

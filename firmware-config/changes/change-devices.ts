@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { configErrors } from '#cluster/schema/errors.js';
 import type { DeviceChange, Devices, MediaAdmission, PhoneInput } from '#cluster/schema/devices.js';
+import { configHints } from '#cluster/schema/hints.js';
 import type { TelephonySeat, TelephonyTrunk } from '#cluster/schema/telephony.js';
 import { makeHa1 } from '../secrets/telephony-secrets.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
@@ -95,11 +96,11 @@ function checkUnused({ trunks, emergencyExternal }: Devices, id: string, context
   const problems: Problem[] = [];
   const add = (problem: string, fix: string): number => problems.push({ path: id, problem, fix });
   if (context.routedTrunkIds.includes(id))
-    add('is used by an outbound rule', 'Remove the trunk from the outbound rules on the Routing page first.');
+    add('is used by an outbound rule', configHints.trunkInOutboundRule.en);
   if (emergencyExternal.trunkIds.includes(id))
-    add('carries unanswered emergency calls', 'Remove the trunk from the external emergency route first.');
+    add('carries unanswered emergency calls', configHints.trunkInEmergencyRoute.en);
   if (trunks.some(({ backupFor }) => backupFor === id))
-    add('has a backup trunk', 'Edit or delete its backup trunk first.');
+    add('has a backup trunk', configHints.backupTrunkFirst.en);
   if (problems.length > 0) throw invalidConfig('devices', problems);
 }
 

@@ -1,5 +1,7 @@
 /** Validates a devices config proposed at run time against the unchanged configs. Pure, but slow to load. */
 import { isIPv4 } from 'node:net';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import { withDevices } from '../derive/devices.js';
 import { withStaff, type Staff } from '../derive/staff.js';
 import { sealConfig } from '../load/sealed-config.js';
@@ -8,6 +10,7 @@ import { DevicesSchema, type Devices } from '#cluster/schema/devices.js';
 import type { Telephony } from '#cluster/schema/telephony.js';
 import { checkDuplicates } from '../validate/check-lists.js';
 import { checkAgainstSchema } from '#cluster/schema/check-schema.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { checkTelephony, type TelephonyContext } from '../validate/check-telephony.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 
@@ -23,14 +26,14 @@ function findEntryProblems({ seats, trunks, phoneNetworks, unpinnedNetworks }: D
   );
   return [
     ...findLeadingZeros({ trunks, phoneNetworks, unpinnedNetworks }, ''),
-    ...checkDuplicates('trunks', 'host', addresses, 'Enter another host, port, transport or user name.'),
+    ...checkDuplicates('trunks', 'host', addresses, configHints.duplicateTrunk.en),
     ...trunks.flatMap(({ host }, index) =>
       isIPv4(host) || HOST_NAME.test(host)
         ? []
         : {
             path: `trunks[${String(index)}].host`,
             problem: `"${host}" is neither an address nor a host name`,
-            fix: "Enter the carrier's IP address or host name.",
+            fix: configHints.carrierHost.en,
           },
     ),
     ...seats.flatMap(({ mac, vendor }, index) =>
@@ -39,7 +42,7 @@ function findEntryProblems({ seats, trunks, phoneNetworks, unpinnedNetworks }: D
         : {
             path: `seats[${String(index)}].vendor`,
             problem: 'is required for a phone with a MAC address',
-            fix: 'Use "yealink", "fanvil", "grandstream" or "poly".',
+            fix: fillHint(requestHints.use, { choices: '"yealink", "fanvil", "grandstream" or "poly"' }),
           },
     ),
   ];

@@ -6,6 +6,7 @@ import { sealConfig } from '../load/sealed-config.js';
 import { FlowsConfigSchema, type CheckedFlows } from '#cluster/schema/flows.js';
 import { checkDuplicates } from '../validate/check-lists.js';
 import { checkAgainstSchema } from '#cluster/schema/check-schema.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { invalidConfig } from '#cluster/schema/problems.js';
 
 /** Prompts and departments come and go independently of a stored version, so call control checks them on activation. */
@@ -22,7 +23,7 @@ export function checkFlowsChange(input: unknown): string {
   const checked: Flows = config as CheckedFlows;
   const ids = checked.flows.map(({ id }) => id);
   const found = [
-    ...checkDuplicates('flows', 'id', ids, 'Use a unique ID for each flow.'),
+    ...checkDuplicates('flows', 'id', ids, configHints.uniqueFlowId.en),
     ...checked.flows.flatMap((flow) =>
       validateFlow(flow, ANY_REFERENCE).map((problem) => toConfigProblem(checked, problem)),
     ),

@@ -2,6 +2,8 @@
  * Lookups of the nodes in a site config. This file does not import the schema validator, which takes half a second of
  * CPU to load. Pure.
  */
+import { fillHint } from '#cluster/base/text-table.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { addressToNumber } from './ipv4.js';
 import { invalidConfig } from '#cluster/schema/problems.js';
 import type { SiteConfig, SiteNode } from '../schema/site.js';
@@ -25,7 +27,11 @@ function getById<Host extends SiteHost>(hosts: readonly Host[], nodeId: string):
   if (node === undefined) {
     const known = hosts.map((candidate) => candidate.id).join(', ');
     throw invalidConfig('node', [
-      { path: 'nodeId', problem: `the site has no node "${nodeId}"`, fix: `Use one of ${known}.` },
+      {
+        path: 'nodeId',
+        problem: `the site has no node "${nodeId}"`,
+        fix: fillHint(configHints.useOneOf, { choices: known }),
+      },
     ]);
   }
   return node;

@@ -5,9 +5,11 @@
 import { deepFreeze } from '#cluster/base/json.js';
 import { normalisePattern, type NumberPlan } from '#cluster/base/telephone-number.js';
 import { RECORDING_DECLINE_KEY } from '#cluster/base/recording-policy.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { RESERVED_KEYS } from '#cluster/rules/flows/model/flow-steps.js';
 import { checkDuplicates, isInCycle } from '../validate/check-lists.js';
 import { checkAgainstSchema } from '#cluster/schema/check-schema.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 import { RoutingConfigSchema, type Routing } from '#cluster/schema/routing.js';
 
@@ -39,7 +41,7 @@ function checkReferences(routing: Routing): Problem[] {
   return [...references(routing)].flatMap(({ path, departmentId }) => {
     if (departmentId === undefined || known.has(departmentId)) return [];
     const problem = `there is no department "${departmentId}"`;
-    return [{ path, problem, fix: 'Add it to "departments" or choose another.' }];
+    return [{ path, problem, fix: configHints.unknownDepartment.en }];
   });
 }
 
@@ -51,7 +53,7 @@ function checkUnique(routing: Routing): Problem[] {
       list,
       'id',
       routing[list].map((one) => one.id),
-      'Use a unique name for each entry.',
+      configHints.uniqueName.en,
     ),
   );
   const numbers = (['numbers', 'callers', 'outbound'] as const).flatMap((list) =>
@@ -59,17 +61,17 @@ function checkUnique(routing: Routing): Problem[] {
       list,
       'number',
       routing[list].map((one) => one.number),
-      'Remove one of the duplicates; the second would never match.',
+      configHints.shadowedDuplicate.en,
     ),
   );
   const keys = routing.dtmf.map(({ key, departmentId }) => `${key} ${departmentId ?? 'everywhere'}`);
-  return [...ids, ...numbers, ...checkDuplicates('dtmf', 'key', keys, 'Remove one of the duplicates.')];
+  return [...ids, ...numbers, ...checkDuplicates('dtmf', 'key', keys, requestHints.duplicate.en)];
 }
 
 function checkEmergency(routing: Routing): Problem[] {
   if (routing.numbers.some(({ isEmergency }) => isEmergency)) return [];
   const problem = 'no number is marked as an emergency number';
-  return [{ path: 'numbers', problem, fix: 'Mark at least one with "isEmergency": true.' }];
+  return [{ path: 'numbers', problem, fix: configHints.noEmergencyNumber.en }];
 }
 
 /** Reports DTMF options that a caller would trigger by declining the recording. */
@@ -78,7 +80,7 @@ function checkDeclineKey({ departments, dtmf }: Routing): Problem[] {
   return dtmf.flatMap(({ key, departmentId }, index) => {
     if (key !== RECORDING_DECLINE_KEY || !recorded.some((id) => id === (departmentId ?? id))) return [];
     const problem = 'callers press this key to decline the recording';
-    const fix = 'Choose another key, or limit the option to a department that is not always recorded.';
+    const fix = configHints.optOutKey.en;
     return [{ path: `dtmf[${String(index)}].key`, problem, fix }];
   });
 }
@@ -86,17 +88,17 @@ function checkDeclineKey({ departments, dtmf }: Routing): Problem[] {
 /** An IVR flow tells its callers that 1 is the emergency key and 0 reaches an agent, so queues must agree. */
 function checkFlowKeys({ numbers, dtmf }: Routing): Problem[] {
   if (numbers.every(({ flowId }) => flowId === undefined)) return [];
-  const problems = numbers.flatMap(({ flowId, isEmergency }, index) => {
+  const problems: Problem[] = numbers.flatMap(({ flowId, isEmergency }, index) => {
     if (flowId === undefined || !isEmergency) return [];
     const problem = 'calls to an emergency number skip the IVR';
-    return [{ path: `numbers[${String(index)}].flowId`, problem, fix: 'Remove the flow from this number.' }];
+    return [{ path: `numbers[${String(index)}].flowId`, problem, fix: configHints.removeFlow.en }];
   });
   const problem = 'while a number has an IVR flow, 1 is the emergency key and 0 is reserved in every queue';
   for (const [index, { key, action }] of dtmf.entries())
     if (key === RESERVED_KEYS.agent || (key === RESERVED_KEYS.emergency && action.kind !== 'emergency'))
-      problems.push({ path: `dtmf[${String(index)}].key`, problem, fix: 'Choose another key.' });
+      problems.push({ path: `dtmf[${String(index)}].key`, problem, fix: configHints.anotherKey.en });
   if (!dtmf.some(({ key, departmentId }) => key === RESERVED_KEYS.emergency && departmentId === undefined))
-    problems.push({ path: 'dtmf', problem, fix: 'Add key 1 with the emergency action for all departments.' });
+    problems.push({ path: 'dtmf', problem, fix: configHints.emergencyKey.en });
   return problems;
 }
 
@@ -119,7 +121,7 @@ function checkHours(routing: Routing): Problem[] {
     );
     return [...weekly, ...days].flatMap(({ from, to, path }) => {
       if (isInOrder(from, to)) return [];
-      const fix = 'Split a period that crosses midnight in two: one until 24:00 and one from 00:00.';
+      const fix = configHints.periodOverMidnight.en;
       return [{ path: `${path}.to`, problem: `${to} is not after ${from}`, fix }];
     });
   });
@@ -130,7 +132,7 @@ function checkVoicemail({ departments }: Routing): Problem[] {
   return departments.flatMap(({ voicemail, recording }, index) => {
     if (voicemail === undefined || recording?.mode !== 'never') return [];
     const problem = 'is set for a department that is never recorded';
-    const fix = 'Allow recording in this department, or turn its voicemail off.';
+    const fix = configHints.voicemailNeedsRecording.en;
     return [{ path: `departments[${String(index)}].voicemail`, problem, fix }];
   });
 }
@@ -141,7 +143,7 @@ function checkCycles(routing: Routing): Problem[] {
   return routing.departments.flatMap(({ id }, index) => {
     if (!isInCycle(id, next)) return [];
     const problem = 'forms a loop back to the same department';
-    const fix = 'Keep one department in the loop open 24 hours, or remove its "closedTo".';
+    const fix = configHints.closedLoop.en;
     return [{ path: `departments[${String(index)}].closedTo`, problem, fix }];
   });
 }

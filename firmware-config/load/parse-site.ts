@@ -5,10 +5,13 @@
 import { isTimeZone } from '#cluster/base/calendar.js';
 import { salvagePorts } from '#cluster/base/epoch-ports.js';
 import { deepFreeze } from '#cluster/base/json.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { countNodesAt, layoutOf, LAYOUTS } from '#cluster/base/site-layout.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import { DEFAULTS } from '../schema/defaults.js';
 import { isHostIn, overlap, parseSubnet } from '../derive/ipv4.js';
 import { checkAgainstSchema } from '#cluster/schema/check-schema.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { checkSignIn } from '../validate/check-sign-in.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 import { SiteConfigSchema, type SiteNode } from '../schema/site.js';
@@ -23,7 +26,7 @@ function checkLocations(site: Site): Problem[] {
       problems.push({
         path: `${path}.gateway`,
         problem: `${location.gateway} is outside ${location.subnet}`,
-        fix: 'Enter an address within the subnet.',
+        fix: configHints.addressInSubnet.en,
       });
     }
     for (const other of site.locations.slice(0, index)) {
@@ -38,7 +41,7 @@ function checkLocations(site: Site): Problem[] {
         problems.push({
           path: `${path}.subnet`,
           problem: `overlaps the subnet of "${other.id}"`,
-          fix: 'Use a separate subnet for each location.',
+          fix: configHints.separateSubnet.en,
         });
       }
     }
@@ -64,7 +67,7 @@ function checkNodeLocation(site: Site, node: SiteNode, path: string): Problem[] 
       problems.push({
         path: `${path}.${field}`,
         problem: `${address} is outside ${location.subnet}`,
-        fix: `Enter an address within the subnet of "${location.id}".`,
+        fix: fillHint(configHints.addressInSubnetOf, { location: location.id }),
       });
     }
   }
@@ -87,7 +90,7 @@ function checkNodeLocation(site: Site, node: SiteNode, path: string): Problem[] 
     problems.push({
       path: `${path}.serviceAddress`,
       problem: 'a witness does not handle calls',
-      fix: 'Remove it.',
+      fix: requestHints.remove.en,
     });
   }
   return problems;
@@ -107,7 +110,7 @@ function checkUnique(site: Site): Problem[] {
       problems.push({
         path: `${path}.id`,
         problem: `"${node.id}" is already the name of ${first}`,
-        fix: 'Use a unique name for each node.',
+        fix: configHints.uniqueNodeName.en,
       });
     }
     names.set(node.id, path);
@@ -119,7 +122,7 @@ function checkUnique(site: Site): Problem[] {
         problems.push({
           path: `${path}.${field}`,
           problem: `${address} is already used by ${taken}`,
-          fix: 'Enter an unused address.',
+          fix: configHints.unusedAddress.en,
         });
       }
       addresses.set(address, `${path}.${field}`);
@@ -142,7 +145,7 @@ function checkVaults(site: Site): Problem[] {
     if (earlier.some((other) => other.location === location))
       return report('location', `"${location}" already has a vault`, 'List one vault for each location.');
     if (earlier.some((other) => other.id === id))
-      return report('id', `"${id}" is listed twice`, 'Use a separate host for each vault.');
+      return report('id', `"${id}" is listed twice`, configHints.separateVaultHost.en);
     if (countNodesAt(site.nodes, location) === 0)
       return report('location', `"${location}" has no node`, 'Remove this vault.');
     const node = site.nodes.find((candidate) => candidate.id === id);
@@ -160,7 +163,7 @@ function checkVaults(site: Site): Problem[] {
     if (address === undefined)
       return report('address', 'is missing', "Enter the vault host's address, or use the ID of a node.");
     if (usedAddresses.includes(address) || earlier.some((other) => other.address === address))
-      return report('address', `${address} is already used`, 'Enter an unused address.');
+      return report('address', `${address} is already used`, configHints.unusedAddress.en);
     return [];
   });
 }
@@ -193,7 +196,7 @@ function checkPairAddresses(site: Site, node: SiteNode, path: string): Problem[]
     problems.push({
       path: `${path}.publicAddress`,
       problem: 'only a full node without a partner can be behind NAT',
-      fix: 'Remove it.',
+      fix: requestHints.remove.en,
     });
   return problems;
 }
@@ -219,7 +222,7 @@ function checkPorts(site: Site): Problem[] {
       problems.push({
         path: `ports.${name}`,
         problem: `${String(port)} is already used for the port "${first}"`,
-        fix: 'Use a different port for each service.',
+        fix: configHints.separatePort.en,
       });
     }
     taken.set(port, name);

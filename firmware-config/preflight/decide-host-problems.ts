@@ -1,4 +1,5 @@
 /** Decides whether a host can run as a given node. Every problem names the field or component and gives a fix. Pure. */
+import { configHints } from '#cluster/schema/hints.js';
 import { CLOCK_OFFSET_MS_MAX } from '../schema/defaults.js';
 import type { Problem } from '#cluster/schema/problems.js';
 import type { NodeConfig } from '../schema/node.js';
@@ -79,7 +80,7 @@ function decideAddressProblems(facts: HostFacts, site: Site, node: NodeConfig): 
       .map(({ address, mac }) => ({
         path: `${nodePath(site, id)}.serviceAddress`,
         problem: `${address} is in use by another machine (MAC address ${mac})`,
-        fix: 'Remove the address from that machine, or choose another address on every node.',
+        fix: configHints.addressInUse.en,
       })),
   );
 }
@@ -117,7 +118,7 @@ function decideRunProblems(facts: HostFacts, path: string): Problem[] {
     problems.push({
       path: 'machine.swap',
       problem: 'swap is enabled, but live state contains SRTP keys',
-      fix: 'Run "swapoff -a" and remove swap from /etc/fstab.',
+      fix: configHints.swap.en,
     });
   }
   return problems;

@@ -18,6 +18,7 @@ export const originErrors = defineErrors({
     message: 'this machine has Wardline 1.0, and upgrades start at 1.1',
     action: 'Upgrade the site to 1.1 first. Nothing was changed.',
     retryable: false,
+    note: '[Upgrade to 1.1 first](administrator/upgrade.md#upgrades-start-at-11).',
   },
   UPGRADE_LEFTOVERS: {
     message: 'the upgrade from 1.0 is unfinished: {steps}',

@@ -3,6 +3,8 @@
  * 77. The check runs at installation rather than in the schemas, so that a node already installed with such an address
  * can still read its config. Pure.
  */
+import { fillHint } from '#cluster/base/text-table.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { invalidConfig, type ConfigKind, type Problem } from '#cluster/schema/problems.js';
 
 const ADDRESS = /^\d+(?:\.\d+){3}(?:\/\d+)?$/;
@@ -14,7 +16,7 @@ export function findLeadingZeros(value: unknown, path: string): Problem[] {
     const plain = value.replaceAll(ZEROS, '');
     if (plain === value || !ADDRESS.test(value)) return [];
     const problem = `${value} contains a number with a leading zero, which programs interpret inconsistently`;
-    return [{ path, problem, fix: `Write ${plain}.` }];
+    return [{ path, problem, fix: fillHint(configHints.writeAs, { value: plain }) }];
   }
   if (typeof value !== 'object' || value === null) return [];
   const pathOf = (key: string): string => {

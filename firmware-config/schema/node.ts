@@ -1,7 +1,10 @@
 /** Schema of the node config: the settings that differ between the machines of a site. Unknown keys are rejected. */
 import Type, { type Static } from 'typebox';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import { DEFAULTS } from './defaults.js';
 import { address, path, port, strict, version } from '#cluster/schema/fields.js';
+import { configHints } from '#cluster/schema/hints.js';
 
 export const NodeConfigSchema = Type.Object(
   {
@@ -19,12 +22,12 @@ export const NodeConfigSchema = Type.Object(
      * Set only by the lab's single mode, in which the node shares the host's network. The services that otherwise listen
      * on every address listen on this one, and the node leaves the host's firewall alone.
      */
-    loopbackAddress: Type.Optional(address("the node's fixed address")),
+    loopbackAddress: Type.Optional(address(configHints.nodeAddress.en)),
     /** The port of the host's SSH server, which the packet filter opens. */
     sshPort: port(DEFAULTS.sshPort),
     logLevel: Type.Enum(['debug', 'info', 'warn', 'error'], {
       default: 'info',
-      description: 'Use "debug", "info", "warn" or "error".',
+      description: fillHint(requestHints.use, { choices: '"debug", "info", "warn" or "error"' }),
     }),
     /** Major version of rqlited. Its flags were renamed in version 10. */
     rqlitedMajor: Type.Integer({

@@ -3,7 +3,9 @@
  * (OpenID Connect). Secrets are never in a config; they are in files that only the panel's user can read.
  */
 import Type, { type Static } from 'typebox';
+import { fillHint } from '#cluster/base/text-table.js';
 import { id, names, path, strict } from '#cluster/schema/fields.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { ROLES } from '#cluster/schema/roles.js';
 
 /**
@@ -46,16 +48,19 @@ const groupsOf = (group: ReturnType<typeof longText>) =>
         group,
         roles: Type.Array(
           Type.Enum(GROUP_ROLES, {
-            description: `Use ${GROUP_ROLES.join(', ')}; a duty manager must have a local account.`,
+            description: fillHint(configHints.groupRole, { roles: GROUP_ROLES.join(', ') }),
           }),
-          { minItems: 1, maxItems: GROUP_ROLES.length, description: 'List at least one role.' },
+          { minItems: 1, maxItems: GROUP_ROLES.length, description: configHints.roles.en },
         ),
         /** The departments whose callers and CDRs the group's agents and supervisors can see. */
-        departments: Type.Array(id('a department'), {
-          maxItems: 200,
-          default: [],
-          description: 'List department IDs.',
-        }),
+        departments: Type.Array(
+          id('Enter an ID for a department using a-z, 0-9 and "-", starting with a letter.'),
+          {
+            maxItems: 200,
+            default: [],
+            description: configHints.departmentIdList.en,
+          },
+        ),
       },
       strict,
     ),

@@ -3,19 +3,24 @@
  * keys are rejected. A field's `description` is the fix that is shown when its value is invalid.
  */
 import Type, { type Static } from 'typebox';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { LAYOUT_NAMES } from '#cluster/base/site-layout.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import { DEFAULTS } from './defaults.js';
 import { address, count, milliseconds, path, port, strict, version } from '#cluster/schema/fields.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { SignInSchema } from './sign-in.js';
 
 export const LocationSchema = Type.Object(
   {
-    id: Type.Enum(['site', 'dr', 'witness'], { description: 'Use "site", "dr" or "witness".' }),
+    id: Type.Enum(['site', 'dr', 'witness'], {
+      description: fillHint(requestHints.use, { choices: '"site", "dr" or "witness"' }),
+    }),
     subnet: Type.String({
       pattern: '^\\d{1,3}(\\.\\d{1,3}){3}/(8|9|1\\d|2\\d)$',
-      description: "Enter the location's subnet in CIDR notation, such as 10.77.0.0/24.",
+      description: configHints.subnet.en,
     }),
-    gateway: address("the location's gateway"),
+    gateway: address(configHints.gatewayAddress.en),
   },
   strict,
 );
@@ -24,16 +29,18 @@ export const SiteNodeSchema = Type.Object(
   {
     id: Type.String({
       pattern: '^[a-z][a-z0-9]{0,7}$',
-      description: 'Use 1 to 8 characters from a-z and 0-9, starting with a letter.',
+      description: configHints.nodeName.en,
     }),
-    location: Type.Enum(['site', 'dr', 'witness'], { description: 'Use "site", "dr" or "witness".' }),
+    location: Type.Enum(['site', 'dr', 'witness'], {
+      description: fillHint(requestHints.use, { choices: '"site", "dr" or "witness"' }),
+    }),
     role: Type.Enum(['full', 'witness'], {
-      description: 'Use "full", or "witness" for a node that only votes.',
+      description: configHints.nodeKind.en,
     }),
-    address: address("the node's fixed address"),
-    serviceAddress: Type.Optional(address("the node's home service address")),
+    address: address(configHints.nodeAddress.en),
+    serviceAddress: Type.Optional(address(configHints.serviceAddress.en)),
     /** The address that a 1:1 NAT maps to the service address. It is advertised in SIP and SDP. */
-    publicAddress: Type.Optional(address("the node's public address")),
+    publicAddress: Type.Optional(address(configHints.publicAddress.en)),
   },
   strict,
 );
@@ -45,9 +52,11 @@ const VaultSchema = Type.Object(
       description:
         "Enter a node's ID, or a new ID of 1 to 8 characters from a-z and 0-9 for a separate host.",
     }),
-    location: Type.Enum(['site', 'dr'], { description: 'Use "site" or "dr".' }),
+    location: Type.Enum(['site', 'dr'], {
+      description: fillHint(requestHints.use, { choices: '"site" or "dr"' }),
+    }),
     /** Only for a separate host. */
-    address: Type.Optional(address("the vault host's address")),
+    address: Type.Optional(address("Enter the vault host's address as an IPv4 address such as 10.77.0.1.")),
     /** The PKCS#11 module of a hardware token. Default: SoftHSM2, with its token in the vault's data folder. */
     module: Type.Optional(path()),
     tokenLabel: Type.Optional(
@@ -66,10 +75,10 @@ export const SiteConfigSchema = Type.Object(
     version,
     siteId: Type.String({
       pattern: '^[a-z][a-z0-9-]{0,31}$',
-      description: 'Use a short name of a-z, 0-9 and "-".',
+      description: configHints.shortName.en,
     }),
     layout: Type.Enum([...LAYOUT_NAMES], {
-      description: 'Use "single", "pair", "pair+dr" or "two-two-one".',
+      description: fillHint(requestHints.use, { choices: '"single", "pair", "pair+dr" or "two-two-one"' }),
     }),
     locations: Type.Array(LocationSchema, {
       minItems: 1,
@@ -192,10 +201,19 @@ export const SiteConfigSchema = Type.Object(
     ),
     /** Local services that an address entered in the panel may reach despite the outbound address rule. */
     outboundExceptions: Type.Optional(
-      Type.Array(Type.Object({ address: address("the service's address"), port: count(1, 65_535) }, strict), {
-        maxItems: 32,
-        description: 'List at most 32 services, each with its address and port.',
-      }),
+      Type.Array(
+        Type.Object(
+          {
+            address: address("Enter the service's address as an IPv4 address such as 10.77.0.1."),
+            port: count(1, 65_535),
+          },
+          strict,
+        ),
+        {
+          maxItems: 32,
+          description: 'List at most 32 services, each with its address and port.',
+        },
+      ),
     ),
     /** If absent, only local accounts can sign in. */
     signIn: Type.Optional(SignInSchema),

@@ -2,7 +2,10 @@
  * Checks on the telephony config that a schema cannot express: duplicate names, and consistency with the routing and
  * site configs. This file does not import the schema validator, which takes half a second of CPU to load. Pure.
  */
+import { requestHints } from '#cluster/base/request-hints.js';
 import { matchesNumber, normaliseNumber } from '#cluster/base/telephone-number.js';
+import { fillHint } from '#cluster/base/text-table.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { checkDuplicates, isInCycle } from './check-lists.js';
 import { TELEPHONY_DEFAULTS } from '#cluster/schema/telephony-defaults.js';
 import type { Problem } from '#cluster/schema/problems.js';
@@ -19,14 +22,12 @@ export interface TelephonyContext {
 
 const at = (list: string, index: number, field: string): string => `${list}[${String(index)}].${field}`;
 
-const OWN_NAME = 'Use a unique value for each entry.';
-
 function checkUnique({ seats, agents, trunks, queues, ...more }: Telephony): Problem[] {
   const duplicates = <T>(
     list: string,
     field: keyof T & string,
     all: readonly T[],
-    fix = OWN_NAME,
+    fix: string = configHints.uniqueValue.en,
   ): Problem[] =>
     checkDuplicates(
       list,
@@ -37,11 +38,11 @@ function checkUnique({ seats, agents, trunks, queues, ...more }: Telephony): Pro
   return [
     ...duplicates('seats', 'id', seats),
     ...duplicates('seats', 'extension', seats),
-    ...duplicates('seats', 'user', seats, 'Assign a unique user name to each phone; it identifies the seat.'),
+    ...duplicates('seats', 'user', seats, configHints.uniqueSipUser.en),
     ...duplicates('seats', 'mac', seats),
     ...duplicates('agents', 'id', agents),
     ...duplicates('agents', 'account', agents),
-    ...duplicates('queues', 'departmentId', queues, 'Remove one of the duplicates.'),
+    ...duplicates('queues', 'departmentId', queues, requestHints.duplicate.en),
     ...duplicates('trunks', 'id', trunks),
     ...duplicates('notReadyReasons', 'code', more.notReadyReasons),
     ...duplicates('dispositions', 'code', more.dispositions),
@@ -59,7 +60,7 @@ function checkFeatureCodes({ featureCodes }: Telephony): Problem[] {
     known.set(code, first ?? kind);
     if (first === undefined) return [];
     const problem = `${code} is already the code for "${first}"`;
-    return [{ path: `featureCodes.${kind}`, problem, fix: OWN_NAME }];
+    return [{ path: `featureCodes.${kind}`, problem, fix: configHints.uniqueValue.en }];
   });
 }
 
@@ -115,15 +116,20 @@ function checkReferences(telephony: Telephony, { routing, site }: TelephonyConte
       'department',
       departmentReferences(telephony),
       idsOf(routing.departments),
-      'Add it to the routing config or choose another.',
+      configHints.unknownInRouting.en,
     ),
     ...missing(
       'trunk',
       trunkReferences(telephony, routing),
       idsOf(telephony.trunks),
-      'Add it to "trunks" or choose another.',
+      configHints.unknownTrunk.en,
     ),
-    ...missing('full node', dispatching, nodes, `Choose one of ${nodes.join(', ')}, or leave it empty.`),
+    ...missing(
+      'full node',
+      dispatching,
+      nodes,
+      fillHint(configHints.optionalChoice, { choices: nodes.join(', ') }),
+    ),
   ];
 }
 
@@ -135,9 +141,7 @@ function checkCycles({ queues, trunks }: Telephony): Problem[] {
     ids.flatMap((id, index) => {
       if (!isInCycle(id, next)) return [];
       const problem = 'forms a loop';
-      return [
-        { path: at(list, index, field), problem, fix: `Remove "${field}" from one entry in the loop.` },
-      ];
+      return [{ path: at(list, index, field), problem, fix: fillHint(configHints.loop, { field }) }];
     });
   return [
     ...circular('queues', 'overflowTo', [...overflows.keys()], overflows),
@@ -168,7 +172,7 @@ function checkExtensions({ seats }: Telephony, { numbers, numberPlan }: Routing)
   return seats.flatMap(({ extension }, index) => {
     const path = at('seats', index, 'extension');
     const rule = dialled.get(extension);
-    const short = `Enter at most ${String(shortDigitsMax)} digits, or raise numberPlan.shortDigitsMax.`;
+    const short = fillHint(configHints.internalNumberLength, { max: shortDigitsMax });
     return [
       ...(rule === undefined
         ? []
@@ -176,7 +180,7 @@ function checkExtensions({ seats }: Telephony, { numbers, numberPlan }: Routing)
             {
               path,
               problem: `${extension} is already used by the rule "${rule}"`,
-              fix: 'Enter a different number.',
+              fix: configHints.differentNumber.en,
             },
           ]),
       ...(extension.length <= shortDigitsMax
@@ -200,7 +204,7 @@ function checkOnCallNumbers(
     return {
       path: `routing.${at('departments', index, 'onCallNumber')}`,
       problem: `${onCallNumber} is neither an extension nor an external number that an outbound rule allows`,
-      fix: "Enter a phone's extension or an allowed external number, or leave it empty.",
+      fix: configHints.onCallNumber.en,
     };
   });
 }
@@ -217,7 +221,7 @@ function checkEmergencies({ seats }: Telephony, { numbers }: Routing): Problem[]
     );
     if (!isEmergency || isTaken) return [];
     const problem = `no seat takes emergency calls for "${departmentId}", the destination of the number "${id}"`;
-    const fix = `Set "takesEmergencies": true on a seat and add "${departmentId}" to its departments.`;
+    const fix = fillHint(configHints.noEmergencySeat, { department: departmentId });
     return [{ path: 'seats', problem, fix }];
   });
 }
@@ -231,7 +235,7 @@ function checkTrunk(trunk: TelephonyTrunk, index: number): Problem[] {
           {
             path: at('trunks', index, field),
             problem: 'is required for a trunk that registers',
-            fix: 'Add it, or set "kind": "static".',
+            fix: configHints.registrationOrStatic.en,
           },
         ]
       : [],
@@ -242,7 +246,7 @@ function checkEncryption({ requireEncryption, seats, trunks }: Telephony): Probl
   const problem = 'is not encrypted, but the policy requires encryption';
   const plain = (list: string, field: string, values: readonly string[], wanted: string): Problem[] =>
     values.flatMap((value, index) => {
-      const fix = 'Use TLS and SRTP, or turn off the encryption policy.';
+      const fix = configHints.encryptionPolicy.en;
       return value === wanted ? [] : [{ path: at(list, index, field), problem, fix }];
     });
   const phones = requireEncryption.phones ? seats : [];
@@ -272,7 +276,7 @@ function checkEncryption({ requireEncryption, seats, trunks }: Telephony): Probl
 function checkPinHashes({ agents }: Telephony): Problem[] {
   return agents.flatMap(({ pinHash }, index) => {
     const problem = findPinHashProblem(pinHash);
-    const fix = 'Regenerate the hash with N=16384, r=8, p=1.';
+    const fix = configHints.pinHashCost.en;
     return problem === undefined ? [] : [{ path: at('agents', index, 'pinHash'), problem, fix }];
   });
 }
@@ -283,7 +287,7 @@ function checkExternalNumber({ emergencyExternal: { isDeclined, trunkIds } }: Te
     {
       path: 'emergencyExternal.trunkIds',
       problem: 'is not empty, although the external emergency number is declined',
-      fix: 'Remove the trunks, or do not decline the number.',
+      fix: configHints.declinedWithTrunks.en,
     },
   ];
 }
@@ -293,7 +297,7 @@ function checkTimes({ dispatch, pinRules, queues }: Telephony): Problem[] {
   const notBelow = (path: string, value: number | undefined, name: string, least: number): Problem[] =>
     value === undefined || value >= least
       ? []
-      : [{ path, problem: `is less than ${name}`, fix: `Enter ${String(least)} or more.` }];
+      : [{ path, problem: `is less than ${name}`, fix: fillHint(configHints.atLeast, { min: least }) }];
   return [
     ...notBelow(
       'dispatch.emergencyExternalAfterMs',

@@ -4,13 +4,13 @@ import { address, count, flag, id, name, names, port, strict } from '#cluster/sc
 import { LocationSchema, SiteConfigSchema, SiteNodeSchema } from '#firmware-config/schema/site.js';
 import { TelephonyConfigSchema, TrunkSchema } from '#cluster/schema/telephony.js';
 import { checkAgainstSchema } from '#cluster/schema/check-schema.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { invalidConfig } from '#cluster/schema/problems.js';
 
 const site = SiteConfigSchema.properties;
 const trunk = TrunkSchema.properties;
 
-const digits = (what: string, example: string) =>
-  Type.String({ pattern: '^\\d{1,6}$', description: `Enter ${what} as digits, such as ${example}.` });
+const digits = (description: string) => Type.String({ pattern: '^\\d{1,6}$', description });
 
 const secret = (minLength: number, description: string) =>
   Type.String({ minLength, maxLength: 128, description });
@@ -25,7 +25,7 @@ export const AnswersSchema = Type.Object(
     timeServer: Type.Optional(
       Type.String({
         pattern: '^[A-Za-z0-9]([A-Za-z0-9.-]{0,252}[A-Za-z0-9])?$',
-        description: "Enter the time server's IP address or host name.",
+        description: configHints.timeServer.en,
       }),
     ),
     /** These three default to the machine's default route. */
@@ -34,26 +34,26 @@ export const AnswersSchema = Type.Object(
     gateway: Type.Optional(LocationSchema.properties.gateway),
     /** Default: `address`. */
     serviceAddress: SiteNodeSchema.properties.serviceAddress,
-    publicAddress: Type.Optional(address("the node's public address")),
+    publicAddress: Type.Optional(address(configHints.publicAddress.en)),
     /** Default: the subnets of the sites. */
     phoneNetworks: TelephonyConfigSchema.properties.phoneNetworks,
-    countryCode: Type.Optional(digits('the country code', '86')),
-    areaCode: digits('the area code without its prefix', '10'),
+    countryCode: Type.Optional(digits(configHints.countryCode.en)),
+    areaCode: digits(configHints.areaCode.en),
     departments: Type.Array(
       Type.Object(
         {
-          id: id('the department'),
+          id: id(configHints.departmentId.en),
           names,
           numbers: Type.Array(trunk.callerId, {
             minItems: 1,
-            description: 'List at least one dialled number.',
+            description: configHints.dialledNumbers.en,
           }),
           isEmergency: flag(false),
           isRecorded: flag(false),
         },
         strict,
       ),
-      { minItems: 1, maxItems: 200, description: 'List at least one department.' },
+      { minItems: 1, maxItems: 200, description: configHints.departments.en },
     ),
     trunk: Type.Optional(
       Type.Object(
@@ -81,9 +81,9 @@ export const AnswersSchema = Type.Object(
             minItems: 2,
             maxItems: 2,
             uniqueItems: true,
-            description: 'Enter the names of two different key custodians.',
+            description: configHints.custodians.en,
           }),
-          pin: secret(8, 'Enter a PIN of 8 to 128 characters.'),
+          pin: secret(8, configHints.custodianPin.en),
           /** Stores the PIN on this machine, so that the vault unseals itself. */
           isPinStored: flag(false),
         },
@@ -95,10 +95,10 @@ export const AnswersSchema = Type.Object(
         {
           name: Type.String({
             pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{1,31}$',
-            description: 'Enter 2 to 32 letters, digits, ".", "_" or "-", starting with a letter or digit.',
+            description: configHints.accountName.en,
           }),
           displayName: name,
-          password: secret(12, 'Enter a password of 12 to 128 characters.'),
+          password: secret(12, configHints.newPassword.en),
         },
         strict,
       ),

@@ -2,6 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { layoutOf } from '#cluster/base/site-layout.js';
 import type { InvitationRequest } from '#cluster/contracts/membership.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { getHost, hostsOf, type Site } from '#firmware-config/derive/site-nodes.js';
 import { invalidConfig } from '#cluster/schema/problems.js';
 import { createPrivatePem, fingerprintOfPem, type FullState, type HostKeys } from './state-files.js';
@@ -16,14 +17,14 @@ function refuse(path: string, problem: string, fix: string): never {
 function checkUnused(site: Site, request: InvitationRequest): void {
   const hosts = hostsOf(site);
   if (hosts.some(({ id }) => id === request.hostId))
-    refuse('hostId', `"${request.hostId}" is already a host of the site`, 'Use a unique name for each node.');
+    refuse('hostId', `"${request.hostId}" is already a host of the site`, configHints.uniqueNodeName.en);
   for (const field of ['address', 'serviceAddress', 'partnerServiceAddress'] as const) {
     const wanted = request[field];
     const holder = hosts.find(
       (host) => wanted !== undefined && [host.address, host.serviceAddress].includes(wanted),
     );
     if (holder !== undefined)
-      refuse(field, `${String(wanted)} is already used by ${holder.id}`, 'Enter an unused address.');
+      refuse(field, `${String(wanted)} is already used by ${holder.id}`, configHints.unusedAddress.en);
   }
 }
 
@@ -50,12 +51,7 @@ export async function planSite(site: Site, request: InvitationRequest): Promise<
     { id, location, role: kind === 'witness' ? 'witness' : 'full', address, serviceAddress },
   ];
   const layout = layoutOf(nodes);
-  if (layout === undefined)
-    refuse(
-      'kind',
-      'the site has no place for such a node',
-      'Add nodes in this order: the partner, a DR node, a second DR node, the witness.',
-    );
+  if (layout === undefined) refuse('kind', 'the site has no place for such a node', configHints.nodeOrder.en);
   const isKnown = site.locations.some((one) => one.id === location);
   const locations = isKnown ? site.locations : [...site.locations, { id: location, subnet, gateway }];
   return parse({ ...site, layout, locations, nodes });

@@ -13,5 +13,6 @@ export const triageSetupErrors = defineErrors({
     action:
       'Nothing was changed. Run "wardline triage install" with a mirror (HF_ENDPOINT) or an intact folder. The rules work without a model.',
     retryable: false,
+    note: '[Install it](developer/triage.md#installation) from a mirror or an intact folder.',
   },
 });

@@ -2,6 +2,7 @@
 import type { FastifyReply, FastifyRequest, FastifySchemaValidationError } from 'fastify';
 import { isOperatingError, type OperatingError } from '#cluster/base/errors.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { ErrorBody } from './endpoint.js';
 import { panelErrors } from '../errors.js';
 import { ERRORS } from '../manifests.js';
@@ -71,14 +72,14 @@ function descriptionIn(schema: unknown): string | undefined {
 /** Returns the fix to show for a validation error, which is the field's `description` in the schema. */
 function fixOf(error: FastifySchemaValidationError & { readonly parentSchema?: unknown }): string {
   const { params, parentSchema } = error;
-  if (typeof params['additionalProperty'] === 'string') return 'Remove it.';
+  if (typeof params['additionalProperty'] === 'string') return requestHints.remove.en;
   const missing = params['missingProperty'];
   const properties =
     typeof parentSchema === 'object' && parentSchema !== null && 'properties' in parentSchema
       ? (parentSchema.properties as Readonly<Record<string, unknown>>)
       : {};
   const schema = typeof missing === 'string' ? properties[missing] : parentSchema;
-  return descriptionIn(schema) ?? 'Correct it as described in the API reference.';
+  return descriptionIn(schema) ?? requestHints.seeApiReference.en;
 }
 
 function fieldsOf(validation: readonly FastifySchemaValidationError[]): Fields {

@@ -1,18 +1,13 @@
 /** The panel's features in the browser. */
 export { login } from '../features/platform/login/ui/feature.ts';
 export { accounts } from '../features/platform/accounts/ui/feature.ts';
-export { configVersions } from '../features/platform/config-versions/ui/feature.ts';
 export { userJobs } from '../features/platform/user-jobs/ui/feature.ts';
 export { alerts } from '../features/platform/alerts/ui/feature.ts';
-export { operations } from '../features/platform/operations/ui/feature.ts';
-export { archive } from '../features/platform/archive/ui/feature.ts';
 export { audit } from '../features/platform/audit/ui/feature.ts';
 export { seals } from '../features/platform/seals/ui/feature.ts';
 
 export { drStatus } from '../features/site/dr-status/ui/feature.ts';
 export { drills } from '../features/site/drills/ui/feature.ts';
-export { machines } from '../features/site/machines/ui/feature.ts';
-export { membership } from '../features/site/membership/ui/feature.ts';
 export { promotion } from '../features/site/promotion/ui/feature.ts';
 export { backups } from '../features/site/backups/ui/feature.ts';
 export { upgrade } from '../features/site/upgrade/ui/feature.ts';
@@ -21,13 +16,10 @@ export { nodes } from '../features/site/nodes/ui/feature.ts';
 export { prompts } from '../features/telephony/prompts/ui/feature.ts';
 export { phones } from '../features/telephony/phones/ui/feature.ts';
 export { trunks } from '../features/telephony/trunks/ui/feature.ts';
-export { configFile } from '../features/telephony/config-file/ui/feature.ts';
 export { routing } from '../features/telephony/routing/ui/feature.ts';
 export { flows } from '../features/telephony/flows/ui/feature.ts';
 export { calls } from '../features/telephony/calls/ui/feature.ts';
-export { queueMetrics } from '../features/telephony/queue-metrics/ui/feature.ts';
 export { agents } from '../features/telephony/agents/ui/feature.ts';
-export { conference } from '../features/telephony/conference/ui/feature.ts';
 
 export { keys } from '../features/recording/keys/ui/feature.ts';
 export { recordingStorage } from '../features/recording/recording-storage/ui/feature.ts';

@@ -1,5 +1,6 @@
 /** Building blocks of the schemas of requests and views. */
 import Type, { type Static, type TObject, type TProperties, type TSchema } from 'typebox';
+import { requestHints } from '#cluster/base/request-hints.js';
 
 export const strict = { additionalProperties: false } as const;
 
@@ -21,13 +22,13 @@ export const frozen = <S extends TSchema>(schema: S) => Type.Unsafe<Frozen<Stati
 export const filled = (lengthMax: number, description: string) =>
   Type.String({ pattern: '\\S', maxLength: lengthMax, description });
 
-export const flag = Type.Boolean({ description: 'Use true or false.' });
+export const flag = Type.Boolean({ description: requestHints.boolean.en });
 
 /** An object schema with unchecked content, for shapes defined by another standard or internal to the nodes. */
 export const opaqueObject = <T>() => Type.Unsafe<T>({ type: 'object', additionalProperties: true });
 
 /** The request that replaces versioned settings. */
 export function editedSettings<Properties extends TProperties>({ properties }: TObject<Properties>) {
-  const description = 'Give the version of the settings that you have edited.';
+  const description = requestHints.settingsVersion.en;
   return Type.Object({ ...properties, version: Type.Integer({ minimum: 0, description }) }, strict);
 }

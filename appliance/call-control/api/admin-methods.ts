@@ -18,6 +18,7 @@ import type {
 } from '#cluster/contracts/call-control-status.js';
 import { implement, type Handlers, type ParamsOf, type Unserialised } from '#cluster/base/contract.js';
 import type { InvalidParam } from '#cluster/base/params.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
 import { findOneSided } from '#firmware-config/validate/find-one-sided.js';
 import { revisionOf } from '#firmware-config/derive/staff.js';
@@ -77,7 +78,7 @@ function triggerOf(
   throw applianceErrors.CALLS_BAD_COMMAND({
     field: text === undefined ? 'text' : 'source',
     problem: 'it is missing',
-    fix: 'Provide either "key", or both "text" and "source".',
+    fix: requestHints.keyOrText.en,
   });
 }
 
@@ -238,7 +239,7 @@ async function commandSeat(
     throw applianceErrors.CALLS_BAD_COMMAND({
       field: 'seat',
       problem: `unknown seat "${seatId}"`,
-      fix: 'Use the ID of a configured seat.',
+      fix: requestHints.configuredSeat.en,
     });
   return { outcome: await control.phones.command(seatId, command) };
 }

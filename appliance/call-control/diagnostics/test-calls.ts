@@ -9,6 +9,7 @@
  * - model/returned-call.ts answers a call that has the test's mark or caller ID.
  * - model/held-call.ts delays any other call to the number, until a test has shown how it comes back.
  */
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { Rng } from '#cluster/base/rng.js';
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
 import type { Telephony, TelephonyTrunk } from '#cluster/schema/telephony.js';
@@ -150,7 +151,7 @@ export class TestCalls {
       throw applianceErrors.CALLS_BAD_COMMAND({
         field: 'trunk',
         problem: 'it is not configured',
-        fix: 'Use the ID of a configured trunk.',
+        fix: requestHints.configuredTrunk.en,
       });
     const { numbers, numberPlan } = routing();
     const ordinary = numbers.find(({ isEmergency, number }) => !isEmergency && EXTERNAL_NUMBER.test(number));

@@ -18,6 +18,9 @@ import {
 import { checkAgainstSchema } from '../../schema/check-schema.js';
 import type { Problem } from '../../schema/problems.js';
 import { packErrors } from './errors.js';
+import { configHints } from '../../schema/hints.js';
+import { requestHints } from '../../base/request-hints.js';
+import { fillHint } from '../../base/text-table.js';
 
 export interface VerifiedPack {
   /** Derived from the signed content. */
@@ -26,9 +29,7 @@ export interface VerifiedPack {
   readonly pack: RulePack;
 }
 
-const DATE_FIX = 'Enter a valid date, such as 2030-06-30.';
-
-const date = Type.String({ pattern: '^2\\d{3}-\\d\\d-\\d\\d$', description: DATE_FIX });
+const date = Type.String({ pattern: '^2\\d{3}-\\d\\d-\\d\\d$', description: configHints.validDate.en });
 const text = (maxLength: number) =>
   Type.String({
     minLength: 1,
@@ -36,23 +37,23 @@ const text = (maxLength: number) =>
     description: `Enter a text of 1 to ${String(maxLength)} characters.`,
   });
 const choice = (values: readonly string[]) =>
-  Type.Enum([...values], { description: `Use one of ${values.join(', ')}.` });
+  Type.Enum([...values], { description: fillHint(configHints.useOneOf, { choices: values.join(', ') }) });
 
 const RuleSchema = Type.Object(
   {
-    id: id('the rule'),
+    id: id(configHints.ruleId.en),
     names,
     detector: choice(Object.keys(DETECTORS)),
     threshold: count(1, 10_000),
     windowMinutes: count(1, 1440),
     action: choice(RISK_ACTIONS),
     durationMinutes: count(1, 43_200),
-    opensCase: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
+    opensCase: Type.Optional(Type.Boolean({ description: requestHints.boolean.en })),
     destinations: Type.Optional(
       Type.Array(
         Type.String({
           pattern: `^(${INTERNATIONAL}|\\+?\\d{1,15}\\*?)$`,
-          description: 'Enter "international", or a prefix such as +86168*.',
+          description: configHints.riskDestination.en,
         }),
         { minItems: 1, maxItems: 500, description: 'List 1 to 500 destinations.' },
       ),
@@ -61,7 +62,12 @@ const RuleSchema = Type.Object(
   strict,
 );
 const NoticeSchema = Type.Object(
-  { id: id('the notice'), title: text(200), text: text(4000), reviewBy: date },
+  {
+    id: id('Enter an ID for the notice using a-z, 0-9 and "-", starting with a letter.'),
+    title: text(200),
+    text: text(4000),
+    reviewBy: date,
+  },
   strict,
 );
 const PackSchema = Type.Object(
@@ -86,19 +92,19 @@ function checkRule(rule: RiskRule, index: number, rules: readonly RiskRule[]): r
       rules.findIndex((one) => one.id === rule.id) < index,
       'id',
       'is used twice',
-      'Give each rule its own ID.',
+      configHints.riskRuleId.en,
     ),
     ...problemIf(
       !actions.includes(rule.action),
       'action',
       'does not fit the detector',
-      `Use one of ${actions.join(', ')}.`,
+      fillHint(configHints.useOneOf, { choices: actions.join(', ') }),
     ),
     ...problemIf(
       (rule.detector === 'tollFraud') !== (rule.destinations !== undefined),
       'destinations',
       'does not fit the detector',
-      'Give destinations for tollFraud, and for no other detector.',
+      configHints.riskDestinations.en,
     ),
   ];
 }
@@ -110,7 +116,7 @@ function checkDates({ expiresOn, notices = [] }: RulePack): readonly Problem[] {
   return [['expiresOn', expiresOn] as const, ...dates].flatMap(([path, day]) =>
     (new Date(day).toJSON() as string | null)?.startsWith(day) === true
       ? []
-      : { path, problem: 'is not a date', fix: DATE_FIX },
+      : { path, problem: 'is not a date', fix: configHints.validDate.en },
   );
 }
 

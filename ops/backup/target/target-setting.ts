@@ -5,12 +5,15 @@ import { dirname } from 'node:path';
 import { isCertificate } from '#cluster/base/ca-file.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { badField } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { S3Access } from '#cluster/outbound/s3.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { backupErrors } from '../errors.js';
 import { FolderTarget } from './folder-target.js';
 import { S3Target } from './s3-target.js';
 import type { Target } from './target-port.js';
 import type { TargetServices } from './target-services.js';
+import { backupHints } from '../hints.js';
 
 export type TargetLocation =
   | { readonly kind: 'folder'; readonly folder: string }
@@ -46,31 +49,27 @@ export function parseLocation(input: LocationInput, current?: TargetLocation): T
     if (!pattern.test(value)) throw badField(field, `"${field}" is missing or invalid`, fix);
     return field === 'folder' || field === 'endpoint' ? value.replace(/\/$/, '') : value;
   };
-  if (read('kind', /^(folder|s3)$/, 'Use folder or s3.') === 'folder') {
-    const folder = read('folder', /^(\/\w[\w.-]*)+\/?$/, 'Enter a full path such as /mnt/wardline-backup.');
+  if (read('kind', /^(folder|s3)$/, backupHints.targetKind.en) === 'folder') {
+    const folder = read('folder', /^(\/\w[\w.-]*)+\/?$/, backupHints.folder.en);
     return { kind: 'folder', folder };
   }
   const endpoint = read(
     'endpoint',
     /^https?:\/\/([\w.-]+|\[[\d:a-f]+\])(:\d{1,5})?\/?$/i,
-    'Enter an address without a path, such as https://s3.example.org:9000.',
+    requestHints.s3Endpoint.en,
   );
-  const bucket = read(
-    'bucket',
-    /^[a-z\d][a-z\d.-]{1,61}[a-z\d]$/,
-    'Enter the name of the bucket, in lower case.',
-  );
-  const region = read('region', /^[\w-]+$/, 'Enter a region such as us-east-1.');
-  const accessKeyId = read('accessKeyId', /^[!-~]+$/, 'Enter the access key, without spaces.');
+  const bucket = read('bucket', /^[a-z\d][a-z\d.-]{1,61}[a-z\d]$/, backupHints.bucket.en);
+  const region = read('region', /^[\w-]+$/, backupHints.region.en);
+  const accessKeyId = read('accessKeyId', /^[!-~]+$/, backupHints.accessKey.en);
   const isSame =
     current?.kind === 's3' && current.endpoint === endpoint && current.accessKeyId === accessKeyId;
   const secretAccessKey =
     isSame && input.secretAccessKey === undefined
       ? current.secretAccessKey
-      : read('secretAccessKey', /^.+$/, 'Enter the secret of this access key.');
+      : read('secretAccessKey', /^.+$/, backupHints.secretKey.en);
   const { caCertificate } = input;
   if (caCertificate !== undefined && !isCertificate(caCertificate))
-    throw badField('caCertificate', 'the CA is not a certificate', 'Paste a certificate in PEM format.');
+    throw badField('caCertificate', 'the CA is not a certificate', configHints.certificate.en);
   return { kind: 's3', endpoint, bucket, region, accessKeyId, secretAccessKey, caCertificate };
 }
 
@@ -92,19 +91,11 @@ export async function checkLocation(
 ): Promise<number | null> {
   const lockDays = await connect(services, location).probe();
   if (location.kind === 's3' && lockDays === null)
-    throw badField(
-      'bucket',
-      'the bucket locks nothing',
-      'Use a bucket with Object Lock and a default retention.',
-    );
+    throw badField('bucket', 'the bucket locks nothing', backupHints.objectLock.en);
   if (location.kind === 'folder') {
     const [own, other] = await Promise.all([stat(dirname(services.host.folder)), stat(location.folder)]);
     if (own.dev === other.dev)
-      throw badField(
-        'folder',
-        "the folder is on this node's disk",
-        'Mount a network share there on every node.',
-      );
+      throw badField('folder', "the folder is on this node's disk", backupHints.networkShare.en);
   }
   return lockDays;
 }

@@ -6,6 +6,7 @@ export const packageErrors = defineErrors({
     message: '{option}: {problem}',
     action: "Give the maker's release archive and its published SHA-256 checksum, or omit both options.",
     retryable: false,
+    note: 'The Node or rqlite archive for `npm run package` is missing, incomplete or has another checksum.',
   },
   PACKAGE_BAD_KEY: {
     message: '--sign: {path} is not an unencrypted Ed25519 private key in PEM',

@@ -1,6 +1,7 @@
 /** The user for whom a service acts, and what that user may see. Pure. */
 import { maskNumber } from '#cluster/base/masks.js';
 import { badField } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { Role } from '#cluster/schema/roles.js';
 import { callerScopeOf, isInScope, type CallerScope } from './roles.js';
@@ -26,8 +27,6 @@ export function scopeParameterOf(actor: Actor): string | null {
   return scope.kind === 'all' ? null : JSON.stringify([...scope.ids]);
 }
 
-export const DEPARTMENT_FIX = 'Choose one of your departments.';
-
 /** @throws PANEL_BAD_REQUEST if the department is outside the scope. */
 export function checkDepartment(
   department: string | undefined,
@@ -35,5 +34,5 @@ export function checkDepartment(
   field = 'department',
 ): void {
   if (department !== undefined && !isInScope(scope, department))
-    throw badField(field, 'is not valid', DEPARTMENT_FIX);
+    throw badField(field, 'is not valid', requestHints.ownDepartment.en);
 }

@@ -1,5 +1,6 @@
 /** Looks up agents, departments and numbers in the site directory. Pure. */
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { commonDigits, normaliseNumber, type NumberPlan } from '#cluster/base/telephone-number.js';
 import { normaliseTypedNumber, plainText } from '#cluster/base/written-text.js';
 import type { CallHandlers, Cdr } from '#cluster/store/cdr/cdr-read-port.js';
@@ -47,7 +48,7 @@ export function handlersOf({ agents, seats }: Directory, scope: CallerScope): Ca
 /** @throws PANEL_BAD_REQUEST unless the department exists. */
 export function checkKnownDepartment({ departments }: Directory, department: string): void {
   if (departments.every(({ id }) => id !== department))
-    throw badField('department', 'the department does not exist', 'Choose one of the listed values.');
+    throw badField('department', 'the department does not exist', requestHints.listedValue.en);
 }
 
 /** Converts a typed number to the form in which callers' numbers are stored. */

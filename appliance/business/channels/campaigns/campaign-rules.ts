@@ -1,6 +1,7 @@
 /** The decisions of campaigns: valid settings, quiet hours, the audience of a broadcast, and outcomes. Pure. */
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import type { NumberPlan } from '#cluster/base/telephone-number.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import { ageRangeOf, findPhones } from '#cluster/base/written-text.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import type { Patient } from '#cluster/contracts/patient.js';
@@ -18,11 +19,11 @@ import { WITHDRAWN } from '../../base/send-check.js';
 import { businessErrors } from '../../errors.js';
 import { decideNoticeOutcome } from './clinic/clinic-rules.js';
 import type { Recipient } from './recipient-store.js';
+import { campaignHints } from './model/hints.js';
 
 /** After this time a message without a receipt counts as unknown. A later receipt still corrects that. */
 const RECEIPT_WAIT_MS = 30 * MINUTE_MS;
 const DEFAULT_HOURS = 24;
-export const CLINIC_FIX = 'Use the page Clinic cancellations, whose notices cannot be edited.';
 
 export const offsetMsOf = ({ offsetHours = DEFAULT_HOURS }: CampaignSettings): number =>
   offsetHours * HOUR_MS;
@@ -53,25 +54,25 @@ export function checkSettings(settings: CampaignSettings): void {
   const { kind, channels, callText, asksAnswer = false, quietFrom, quietUntil, regions = [] } = settings;
   const { ageMin = 0, ageMax = Infinity } = settings;
   const hasCalls = channels.some((channel) => channel !== 'sms');
-  if (kind === 'clinic') throw invalid('kind', CLINIC_FIX);
+  if (kind === 'clinic') throw invalid('kind', campaignHints.cancellationNotice.en);
   if (channels.length === 0 || (kind === 'broadcast' && channels.includes('agent')))
-    throw invalid('channels', 'Choose at least one channel. A broadcast uses SMS and automated calls.');
-  if (hasCalls && callText === undefined) throw invalid('callText', 'Enter what the patient is told.');
+    throw invalid('channels', campaignHints.channels.en);
+  if (hasCalls && callText === undefined) throw invalid('callText', campaignHints.content.en);
   if (asksAnswer && (kind === 'broadcast' || kind === 'followUp'))
-    throw invalid('asksAnswer', 'Ask for an answer only in a reminder of an appointment.');
+    throw invalid('asksAnswer', campaignHints.answerOnlyInReminder.en);
   if ((quietFrom === undefined) !== (quietUntil === undefined) || (quietFrom ?? '') === quietUntil)
-    throw invalid('quietUntil', 'Enter two different times, or neither.');
+    throw invalid('quietUntil', campaignHints.differentTimes.en);
   if (kind === 'appointment' && settings.offsetHours === 0)
-    throw invalid('offsetHours', 'Remind the patient at least one hour before the appointment.');
-  if (kind === 'broadcast' && regions.length === 0) throw invalid('regions', 'Choose at least one region.');
-  if (ageMin > ageMax) throw invalid('ageMax', 'Enter an age that is not below the minimum.');
+    throw invalid('offsetHours', campaignHints.reminderLead.en);
+  if (kind === 'broadcast' && regions.length === 0) throw invalid('regions', campaignHints.noRegion.en);
+  if (ageMin > ageMax) throw invalid('ageMax', campaignHints.ageOrder.en);
   if (settings.isUrgent === true && kind !== 'broadcast')
-    throw invalid('isUrgent', 'Mark only a broadcast as urgent.');
+    throw invalid('isUrgent', campaignHints.urgentOnlyBroadcast.en);
   const known: readonly string[] = variablesOf(settings);
   for (const field of ['smsText', 'callText'] as const) {
     const unknown = listVariables(settings[field] ?? '').find((name) => !known.includes(name));
     if (unknown !== undefined)
-      throw invalid(field, `Remove the variable {${unknown}}, which has no value here.`);
+      throw invalid(field, fillHint(campaignHints.unknownVariable, { variable: `{${unknown}}` }));
   }
 }
 

@@ -22,7 +22,7 @@ import { dialTask, finishTask, listCallLists, takeTask } from './call-lists.js';
 import { dispatch, settleNews } from './campaign-dispatcher.js';
 import { findSpeech, sampleSms, sampleValues } from './campaign-messages.js';
 import type { CampaignParts, CampaignServices } from './campaign-parts.js';
-import { checkSettings, CLINIC_FIX, findPatientNumber, invalid } from './campaign-rules.js';
+import { checkSettings, findPatientNumber, invalid } from './campaign-rules.js';
 import { CampaignStore } from './campaign-store.js';
 import { ClinicCancellations } from './clinic/clinic-cancellations.js';
 import { checkOutbox } from './contact-check.js';
@@ -33,6 +33,7 @@ import { planWithdrawal, RecipientStore } from './recipient-store.js';
 import { carryOutAnswers } from './replies/carry-out-answers.js';
 import { planReply } from './replies/plan-reply.js';
 import { selectAudience } from './select-audience.js';
+import { campaignHints } from './model/hints.js';
 
 type Params<Name extends keyof CampaignsContract> = ParamsOf<CampaignsContract[Name]>;
 
@@ -192,11 +193,8 @@ export class CampaignsFeature implements Feature {
       if (!isOperatingError(error, 'SMS_INVALID')) throw error;
       const { field } = error.details;
       if (field === 'values' || field === 'values.text')
-        throw invalid('smsText', 'Enter a text that makes a message of at most 670 characters.');
-      throw invalid(
-        'templateId',
-        'Choose a template whose variables all have a value in this kind of campaign.',
-      );
+        throw invalid('smsText', campaignHints.messageLength.en);
+      throw invalid('templateId', campaignHints.templateVariables.en);
     }
   }
 
@@ -205,7 +203,7 @@ export class CampaignsFeature implements Feature {
     checkSettings(settings);
     if (settings.channels.includes('sms')) await this.#checkSms(settings);
     if (settings.channels.includes('call') && findSpeech(settings, sampleValues(settings)) === undefined)
-      throw invalid('callText', 'Shorten the text, which is too long to be spoken with its values.');
+      throw invalid('callText', campaignHints.spokenTooLong.en);
   }
 
   async #create(request: Params<'createCampaign'>): Promise<string> {
@@ -231,9 +229,8 @@ export class CampaignsFeature implements Feature {
   async #edit({ id, settings: edited, changedWallMs }: Params<'editCampaign'>): Promise<void> {
     const { campaigns } = this.#parts;
     const { settings: before, state } = await campaigns.get(id);
-    if (before.kind === 'clinic') throw invalid('kind', CLINIC_FIX);
-    if (before.kind === 'broadcast')
-      throw invalid('kind', 'Copy the broadcast instead, and have the copy approved.');
+    if (before.kind === 'clinic') throw invalid('kind', campaignHints.cancellationNotice.en);
+    if (before.kind === 'broadcast') throw invalid('kind', campaignHints.copyBroadcast.en);
     if (state === 'stopped' || state === 'finished') throw businessErrors.CAMPAIGN_WRONG_STATE({ state });
     const settings = applyEdit(before, edited);
     await this.#check(settings);

@@ -3,7 +3,9 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import { findDate, foldText, plainText } from '#cluster/base/written-text.js';
 import type { CampaignsContract, CampaignSettings } from '#cluster/contracts/campaigns.js';
 import type { ParamsOf } from '#cluster/base/contract.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { NumberPlan } from '#cluster/base/telephone-number.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import type { Patient } from '#cluster/contracts/patient.js';
 import { LIST_COLUMNS, type ListColumn } from '#cluster/schema/campaign-states.js';
 import { isMobileNumber, listVariables } from '#cluster/rules/sms/model/sms-text.js';
@@ -15,6 +17,7 @@ import type { CampaignParts } from './campaign-parts.js';
 import { findPatientNumber, invalid, offsetMsOf } from './campaign-rules.js';
 import { outreachOf } from './model/settings.js';
 import type { Contact } from './recipient-store.js';
+import { campaignHints } from './model/hints.js';
 
 type Cells = Readonly<Partial<Record<ListColumn, string>>>;
 type Report = (column: ListColumn, problem: string, fix: string) => void;
@@ -60,10 +63,9 @@ class ListReader {
     const { number: written = '', patientId, appointmentId, ...given } = cells;
     this.#checkPresence(cells, report);
     const number = findPatientNumber({ phones: [written] }, this.#plan) ?? '';
-    if (number === '')
-      report('number', 'is not a telephone number', 'Enter a whole mobile or landline number.');
+    if (number === '') report('number', 'is not a telephone number', requestHints.phoneNumber.en);
     else if (!isMobileNumber(number) && this.#settings.channels.every((channel) => channel === 'sms'))
-      report('number', 'cannot receive an SMS', 'Enter a whole mobile number.');
+      report('number', 'cannot receive an SMS', requestHints.mobileNumber.en);
     const { date, time, startWallMs, expiresWallMs } = this.#readTime(cells, report);
     const isLinked = patientId !== undefined && appointmentId !== undefined && startWallMs !== undefined;
     return {
@@ -84,17 +86,16 @@ class ListReader {
     for (const column of LIST_COLUMNS) {
       const cell = cells[column];
       if (cell !== undefined) {
-        if (cell.length > CELL_LENGTH_MAX) report(column, 'is too long', 'Shorten it to 64 characters.');
+        if (cell.length > CELL_LENGTH_MAX) report(column, 'is too long', campaignHints.valueTooLong.en);
         else if (hasLink(cell))
           report(
             column,
             'contains a link',
             'Put the link into the text of the campaign, where the approver sees it.',
           );
-      } else if (this.#used.includes(column))
-        report(column, 'is missing', 'Fill it in, because the message uses it.');
+      } else if (this.#used.includes(column)) report(column, 'is missing', campaignHints.valueMissing.en);
       else if (isLinked && ['patientId', 'appointmentId', 'date', 'time'].includes(column))
-        report(column, 'is missing', 'Give patientId, appointmentId, date and time together.');
+        report(column, 'is missing', campaignHints.appointmentColumns.en);
     }
   }
 
@@ -107,11 +108,12 @@ class ListReader {
         ? timestamps.find(`${date}${time ?? ''}`.replaceAll(/\D/g, ''))
         : undefined;
     const expiresWallMs = startWallMs && (time === undefined ? startWallMs + DAY_MS : startWallMs);
-    if (cells.time !== undefined && time === undefined) report('time', 'is not a time', 'Write it as 09:30.');
+    if (cells.time !== undefined && time === undefined)
+      report('time', 'is not a time', campaignHints.timeFormat.en);
     if (cells.date !== undefined && expiresWallMs === undefined)
-      report('date', 'is not a date', 'Write it as 2027-03-15.');
+      report('date', 'is not a date', campaignHints.dateFormat.en);
     if (expiresWallMs !== undefined && expiresWallMs <= nowWallMs())
-      report('date', 'is in the past', 'Enter the date of the coming visit, or leave it empty.');
+      report('date', 'is in the past', campaignHints.pastVisit.en);
     return { date, time, startWallMs, expiresWallMs };
   }
 }
@@ -144,7 +146,7 @@ export async function readList(
   campaignId: string,
   { settings, rows = [], problems: unread = [] }: ParamsOf<CampaignsContract['createCampaign']>,
 ): Promise<readonly Contact[]> {
-  if (rows.length + unread.length === 0) throw invalid('csvBase64', 'Choose a CSV file of at most 2 MB.');
+  if (rows.length + unread.length === 0) throw invalid('csvBase64', campaignHints.csvFile.en);
   const { channels, templateId, smsText = '', callText = '' } = settings;
   const smsTemplate = channels.includes('sms') ? `${smsText} ${parts.sms.getTemplate(templateId)}` : '';
   const used = listVariables(
@@ -165,7 +167,7 @@ export async function readList(
     const first = firstLines.get(identity);
     if (first === undefined) firstLines.set(identity, line);
     else if (contact.content.number !== '')
-      report('number', 'is a duplicate', `Remove this line, which repeats line ${String(first)}.`);
+      report('number', 'is a duplicate', fillHint(campaignHints.repeatedLine, { line: first }));
     return contact;
   });
   const patients = await parts.his.findEach(contacts.flatMap(({ patientRef }) => patientRef ?? []));
@@ -183,7 +185,7 @@ export async function readList(
         line: rows[index]?.line ?? 0,
         column: 'patientId',
         problem: 'belongs to a patient with another name',
-        fix: 'Check the patient ID and the name in the HIS.',
+        fix: campaignHints.patientMismatch.en,
       });
   if (problems.length === 0) return contacts;
   throw businessErrors.CAMPAIGN_BAD_CSV({

@@ -6,12 +6,13 @@ import { decodeText } from '#cluster/base/decode-text.js';
 import { sum } from '#cluster/base/lists.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { CampaignsContract, CampaignSettings, RecipientEntry } from '#cluster/contracts/campaigns.js';
 import { readCsv } from '#cluster/tabular/read-csv.js';
 import { openSheet, timeCell, type Column, type Pages, type SheetWriter } from '#cluster/tabular/sheet.js';
 import { LIST_COLUMNS } from '#cluster/schema/campaign-states.js';
 import type { ServiceContext } from '../../base/context.js';
-import { checkDepartment, DEPARTMENT_FIX, seesFullNumbers, type Actor } from '../../base/model/actor.js';
+import { checkDepartment, seesFullNumbers, type Actor } from '../../base/model/actor.js';
 import { callerScopeOf, isInScope } from '../../base/model/roles.js';
 import { admit, readClinicMap } from '../../patients/access/index.js';
 import {
@@ -28,6 +29,7 @@ import { applyEdit, followsHis, outreachOf } from './model/settings.js';
 import { hasFreeText } from './model/wording.js';
 import { readCampaign, readCampaigns } from './read-campaigns.js';
 import type { CampaignDetail, CampaignProgress } from './schemas.js';
+import { campaignHints } from './model/hints.js';
 
 const LIST_ROWS_MAX = 10_000;
 const REPORT_ROWS = { page: 2000, max: 100_000 };
@@ -104,7 +106,7 @@ export function decideOwnership(
   const [only, ...others] = [...scope.ids].filter(
     (id) => findStartRefusal(map, scope, { departmentId: id, owner, clinics }) === undefined,
   );
-  if (others.length > 0) throw badField('departmentId', 'is missing', DEPARTMENT_FIX);
+  if (others.length > 0) throw badField('departmentId', 'is missing', requestHints.ownDepartment.en);
   return only === undefined ? { owner } : { departmentId: only, owner };
 }
 
@@ -130,7 +132,7 @@ export function checkAttended(context: ServiceContext, map: ClinicMap, work: Out
     throw badField(
       'departmentId',
       'no department has all of these clinics',
-      'Choose the department whose agents call.',
+      campaignHints.callingDepartment.en,
     );
 }
 

@@ -3,6 +3,7 @@ import { isIPv4 } from 'node:net';
 import { CONVERSATION_DAYS_DEFAULT } from '#cluster/store/tables/conversations.js';
 import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import type { ChatSettings } from '#cluster/schema/chat.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 import type { BusinessClientContext, DataContext } from '../../base/context.js';
 import { announceSettings, StoredSettings, type SettingsEdit } from '../../base/stored-settings.js';
@@ -32,7 +33,7 @@ const INITIAL: ChatSettings = {
 
 /** Checks what the schema cannot express. */
 function findProblems({ isEnabled, publicUrl, allowedOrigins, trustedProxies }: ChatSettings): Problem[] {
-  const fix = 'Enter an address without a path, such as https://www.hospital.example.';
+  const fix = configHints.chatOrigin.en;
   const problems: Problem[] = [];
   if (publicUrl === undefined ? isEnabled : !URL.canParse(publicUrl))
     problems.push({ path: 'publicUrl', problem: 'is missing or invalid', fix });
@@ -42,7 +43,7 @@ function findProblems({ isEnabled, publicUrl, allowedOrigins, trustedProxies }: 
     problems.push({
       path: 'trustedProxies',
       problem: 'contains an invalid address',
-      fix: 'Enter up to 20 IPv4 addresses of reverse proxies.',
+      fix: configHints.chatProxies.en,
     });
   return problems;
 }

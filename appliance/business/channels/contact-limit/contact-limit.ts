@@ -13,6 +13,7 @@ import { findSettings, ProvenSettings } from '#cluster/store/config/proven-setti
 import type { SmsSettings } from '#cluster/schema/sms.js';
 import type { DataContext } from '../../base/context.js';
 import type { ContactLimit } from './schemas.js';
+import { contactLimitHints } from './model/hints.js';
 
 /** `number` is in E.164 form. */
 type Addressed = CountedContact & { readonly number: string };
@@ -64,7 +65,7 @@ export async function saveContactLimit(
   by: string,
 ): Promise<void> {
   if (perWeek < perDay)
-    throw badField('perWeek', 'is below the daily limit', 'Enter at least the limit for 24 hours.');
+    throw badField('perWeek', 'is below the daily limit', contactLimitHints.weeklyLimit.en);
   await new ProvenSettings(store.configVersions, dataKey).change(
     KIND,
     () => JSON.stringify({ perDay, perWeek }),

@@ -22,6 +22,7 @@ import {
 import { findIdsOfSamePatient } from './same-patient.js';
 import type { ContactSummary } from './schemas.js';
 import { maskFor, newestOf, partyOf, summariseCall } from './summaries.js';
+import { contactHints } from './model/hints.js';
 
 /** A search may read every row of its period. This is a leap year, with a day to spare for a clock change. */
 const PERIOD_MS_MAX = 367 * DAY_MS;
@@ -40,7 +41,7 @@ export async function searchContacts(
 ): Promise<readonly ContactSummary[]> {
   const { fromWallMs, toWallMs, before, channel, limit } = wanted;
   if (toWallMs < fromWallMs || toWallMs - fromWallMs > PERIOD_MS_MAX)
-    throw badField('to', 'it is not within a year after the start', 'Choose a period of at most one year.');
+    throw badField('to', 'it is not within a year after the start', contactHints.oneYear.en);
   // The index is then entered at the cursor, so a later page costs no more than the first.
   const filter = { ...wanted, toWallMs: Math.min(toWallMs, before?.openedWallMs ?? toWallMs) };
   const [calls, conversations] = await Promise.all([

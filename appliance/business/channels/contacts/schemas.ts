@@ -1,8 +1,9 @@
 import Type, { type Static } from 'typebox';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { nullable } from '../../base/schemas.js';
 
 export const ContactChannel = Type.Enum(['call', 'chat', 'sms'], {
-  description: 'Choose one of the listed values.',
+  description: requestHints.listedValue.en,
 });
 
 /** A call, a web chat or an SMS conversation. */

@@ -3,6 +3,7 @@ import { nowOf } from '#cluster/base/clock.js';
 import { DONE, type Handlers, type ParamsOf } from '#cluster/base/contract.js';
 import { HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { FollowUpContract, FollowUpTask } from '#cluster/contracts/follow-up.js';
 import { admitContacts } from '../contact-limit/contact-limit.js';
 import { answer, decline, findCurrent, stepOf, verify, type Respondent } from './answers.js';
@@ -11,6 +12,7 @@ import { findOption } from './model/questionnaire.js';
 import { contactHoursAt } from './model/schedule.js';
 import type { FollowUpParts } from './parts.js';
 import { readFollowUpSettings } from './settings.js';
+import { followUpHints } from './model/hints.js';
 
 type Agent = ParamsOf<FollowUpContract['followUpCalls']>;
 type TaskRequest = ParamsOf<FollowUpContract['dialFollowUpCall']>;
@@ -138,7 +140,7 @@ export function agentHandlers(parts: FollowUpParts): Omit<Handlers<FollowUpContr
       await his.outreach.indexMessages();
       return withTask(parts, request, async (contact) => {
         const isOpen = contact.state === 'open' && contact.endReason === null && !(await isQuiet(parts));
-        if (!isOpen) throw badField('id', 'the patient must not be called now', 'Close this task.');
+        if (!isOpen) throw badField('id', 'the patient must not be called now', followUpHints.closeTask.en);
         // Another member of the family may pick up this time.
         const agentDueWallMs = nowOf(clock) + RESERVATION_MS;
         await contacts.save({ ...contact, sessionHash: null, sessionUntilWallMs: 0, agentDueWallMs });
@@ -155,18 +157,14 @@ export function agentHandlers(parts: FollowUpParts): Omit<Handlers<FollowUpContr
       withTask(parts, request, async (contact) => {
         const step = stepOf(contact, respondentOf(request), nowOf(clock));
         if (step.kind === 'identify' || step.kind === 'locked' || step.kind === 'closed')
-          throw badField(
-            'value',
-            'the answer was not saved',
-            'Verify the patient again, or close this task.',
-          );
+          throw badField('value', 'the answer was not saved', followUpHints.verifyAgain.en);
         const question = step.kind === 'question' ? step.question : undefined;
         if (
           question?.id === request.questionId &&
           question.options.length > 0 &&
           !findOption(question, request.value)
         )
-          throw badField('value', 'is not an option', 'Choose one of the listed values.');
+          throw badField('value', 'is not an option', requestHints.listedValue.en);
         await answer(parts, contact, respondentOf(request), request);
         return DONE;
       }),

@@ -14,6 +14,7 @@ import { ContactStore, planEnd } from './contact-store.js';
 import { progressOf } from './model/questionnaire.js';
 import { findManaged, manages } from './model/roles.js';
 import type { ContactView, EnrolmentFilter, EnrolmentSummary, OutcomeWeek } from './schemas.js';
+import { followUpHints } from './model/hints.js';
 
 const LISTED_MAX = 200;
 const IN_SCOPE = '(?1 IS NULL OR +department IN (SELECT value FROM json_each(?1)))';
@@ -128,7 +129,7 @@ export async function readOutcomes(context: DataContext, days: Days): Promise<Ou
   const { store, clock, timeZone } = context;
   const [first, last] = days;
   if (!days.every(isDay) || last < first || Date.parse(last) - Date.parse(first) > 731 * DAY_MS)
-    throw badField('to', 'is not valid', 'Choose a period of at most two years.');
+    throw badField('to', 'is not valid', followUpHints.twoYears.en);
   const { from, to } = periodOf(days, timeZone);
   const [dayRows, ticketRows] = await Promise.all([
     store.scan([ENROLMENT_DAYS, ...days]),

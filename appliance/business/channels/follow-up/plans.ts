@@ -2,11 +2,12 @@
 import { lastDays, periodOf } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { prove } from '#cluster/store/proofs.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { ServiceContext } from '../../base/context.js';
-import { DEPARTMENT_FIX, type Actor } from '../../base/model/actor.js';
+import { type Actor } from '../../base/model/actor.js';
 import { checkKnownDepartment } from '../../base/model/directory-lookups.js';
 import { admit, readClinicMap } from '../../patients/access/index.js';
 import { lacksClinics, type Outreach } from '../../patients/access/model/clinic-scope.js';
@@ -14,6 +15,7 @@ import { EXAMPLE_PLANS } from './model/examples.js';
 import { findPlanProblem } from './model/questionnaire.js';
 import { manages } from './model/roles.js';
 import type { EditedPlan, Plan, PlanView } from './schemas.js';
+import { followUpHints } from './model/hints.js';
 
 /** `authors` is a JSON array of the accounts that have saved the draft since the last approval. */
 type PlanRow = ResultRow<typeof PLANS>;
@@ -115,7 +117,8 @@ export async function savePlan(
   { revision, ...plan }: EditedPlan,
 ): Promise<void> {
   checkKnownDepartment(context.directory(), plan.department);
-  if (!manages(actor, plan.department)) throw badField('department', 'is not valid', DEPARTMENT_FIX);
+  if (!manages(actor, plan.department))
+    throw badField('department', 'is not valid', requestHints.ownDepartment.en);
   const problem = findPlanProblem(plan);
   if (problem !== undefined) throw badField(problem.path, 'is not valid', problem.fix);
   if (revision > 0) await getRow(context, actor, id);
@@ -146,13 +149,9 @@ export async function approvePlan(
   if (row.revision !== revision) throw requestErrors.PANEL_CONFLICT({ what: 'the plan' });
   const draft = parsePlan(row.draft);
   if (!actor.departments.includes(draft.department))
-    throw badField('department', 'is not a department of the clinician', DEPARTMENT_FIX);
+    throw badField('department', 'is not a department of the clinician', requestHints.ownDepartment.en);
   if (row.authors === '[]')
-    throw badField(
-      'revision',
-      'the draft has no known author',
-      'Have someone else save the plan again, and then approve it.',
-    );
+    throw badField('revision', 'the draft has no known author', followUpHints.secondEditor.en);
   const work = { ...outreachOf(draft), owner: 'department' } as const;
   admit(context, 'approvePlan', { actor, map: await readClinicMap(context), work }, { subject: id });
   const [versionId, nowWallMs] = [context.nextId(), nowOf(context.clock)];
@@ -182,6 +181,6 @@ export async function setEnrolling(
   isEnrolling: boolean,
 ): Promise<void> {
   if ((await getRow(context, actor, id)).versionId === null)
-    throw badField('isEnrolling', 'the plan is not approved', 'Have a clinician approve the plan first.');
+    throw badField('isEnrolling', 'the plan is not approved', followUpHints.approveFirst.en);
   await context.store.write([[SWITCH, Number(isEnrolling), nowOf(context.clock), id], planCatchUp(context)]);
 }

@@ -1,5 +1,7 @@
 /** The requests and views of follow-up plans. */
 import Type, { type Static } from 'typebox';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import { filled, frozen, nullable, strict, text, type Frozen } from '../../base/schemas.js';
 import {
   ANSWER_LEVELS,
@@ -9,29 +11,30 @@ import {
   FOLLOW_UP_CHANNELS,
   PLAN_TRIGGERS,
 } from './model/codes.js';
-
-const FROM_LIST = 'Choose one of the listed values.';
+import { followUpHints } from './model/hints.js';
 
 const count = (minimum: number, maximum: number) =>
   Type.Integer({
     minimum,
     maximum,
-    description: `Enter a whole number between ${String(minimum)} and ${String(maximum)}.`,
+    description: fillHint(requestHints.numberBetween, { min: minimum, max: maximum }),
   });
 
 const questionId = Type.String({
   pattern: '^[a-z0-9-]{1,32}$',
-  description: 'Use up to 32 lower-case letters, digits and hyphens.',
+  description: followUpHints.shortId.en,
 });
 
-const TEXT_FIX = 'Enter a text of at most 120 characters.';
-const texts = Type.Object({ zh: filled(120, TEXT_FIX), en: Type.Optional(text(120, TEXT_FIX, 0)) }, strict);
+const texts = Type.Object(
+  { zh: filled(120, followUpHints.text120.en), en: Type.Optional(text(120, followUpHints.text120.en, 0)) },
+  strict,
+);
 
 const Option = Type.Object(
   {
     texts,
     score: count(0, 100),
-    level: Type.Enum(ANSWER_LEVELS, { description: FROM_LIST }),
+    level: Type.Enum(ANSWER_LEVELS, { description: requestHints.listedValue.en }),
     /** The ID of a later question, or `end`. Default: the following question. */
     next: Type.Optional(questionId),
   },
@@ -43,7 +46,7 @@ const Question = Type.Object(
     id: questionId,
     texts,
     /** Without options, the answer is free text. */
-    options: Type.Array(Option, { maxItems: 6, description: 'List at most 6 options.' }),
+    options: Type.Array(Option, { maxItems: 6, description: followUpHints.options.en }),
   },
   strict,
 );
@@ -51,36 +54,36 @@ export type Question = Frozen<Static<typeof Question>>;
 
 const PlanFields = Type.Object(
   {
-    name: filled(60, 'Enter a name of at most 60 characters.'),
+    name: filled(60, followUpHints.name60.en),
     /** Its nurses get the tickets and the calls. It is empty only in an example. */
-    department: text(64, FROM_LIST, 0),
-    trigger: Type.Enum(PLAN_TRIGGERS, { description: FROM_LIST }),
+    department: text(64, requestHints.listedValue.en, 0),
+    trigger: Type.Enum(PLAN_TRIGGERS, { description: requestHints.listedValue.en }),
     /** Codes or names. An encounter must match one of each list that is not empty. */
-    hisDepartments: Type.Array(filled(64, 'Enter the code or the name that the HIS sends.'), {
+    hisDepartments: Type.Array(filled(64, followUpHints.hisCodeOrName.en), {
       maxItems: 100,
-      description: 'List at most 100 values.',
+      description: requestHints.values.en,
     }),
     diagnoses: Type.Array(
       Type.String({
         pattern: '^[A-Za-z0-9][A-Za-z0-9.+*-]{0,19}$',
-        description: 'Enter a diagnosis code or its beginning, such as I50.',
+        description: followUpHints.diagnosisCode.en,
       }),
-      { maxItems: 100, description: 'List at most 100 values.' },
+      { maxItems: 100, description: requestHints.values.en },
     ),
     /** Counted from the day of the discharge or visit, which is day 0. */
     days: Type.Array(count(0, 365), {
       minItems: 1,
       maxItems: 12,
       uniqueItems: true,
-      description: 'List 1 to 12 different days.',
+      description: followUpHints.days.en,
     }),
     validDays: count(1, 14),
-    channels: Type.Array(Type.Enum(FOLLOW_UP_CHANNELS, { description: FROM_LIST }), {
+    channels: Type.Array(Type.Enum(FOLLOW_UP_CHANNELS, { description: requestHints.listedValue.en }), {
       minItems: 1,
       uniqueItems: true,
-      description: 'Choose at least one channel.',
+      description: followUpHints.atLeastOneChannel.en,
     }),
-    questions: Type.Array(Question, { minItems: 1, maxItems: 20, description: 'List 1 to 20 questions.' }),
+    questions: Type.Array(Question, { minItems: 1, maxItems: 20, description: followUpHints.questions.en }),
     /** A total from this score on is worrying. */
     worryingScore: Type.Optional(count(1, 2000)),
   },
@@ -91,7 +94,7 @@ export type Plan = Static<typeof Plan>;
 
 export const PlanRevision = Type.Integer({
   minimum: 0,
-  description: 'Give the revision of the plan that you have seen, or 0 for a new plan.',
+  description: followUpHints.planRevision.en,
 });
 
 export const EditedPlan = frozen(Type.Object({ ...PlanFields.properties, revision: PlanRevision }, strict));
@@ -122,10 +125,10 @@ export const FollowUpSettings = Type.Object(
       Type.String({
         pattern: '^https?://[^\\s?#@]+$',
         maxLength: 200,
-        description: 'Enter the address that patients open, such as https://chat.hospital.example.',
+        description: followUpHints.publicUrl.en,
       }),
     ),
-    templateId: Type.Optional(text(64, 'Choose an existing template.')),
+    templateId: Type.Optional(text(64, requestHints.existingTemplate.en)),
     fromHour: count(0, 23),
     toHour: count(1, 24),
   },
@@ -135,8 +138,8 @@ export type FollowUpSettings = Static<typeof FollowUpSettings>;
 
 export const EnrolmentFilter = Type.Object(
   {
-    planId: Type.Optional(text(64, FROM_LIST)),
-    patientId: Type.Optional(text(64, "Enter the hospital's ID of the patient.")),
+    planId: Type.Optional(text(64, requestHints.listedValue.en)),
+    patientId: Type.Optional(text(64, followUpHints.patientId.en)),
   },
   strict,
 );

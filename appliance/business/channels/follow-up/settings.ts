@@ -1,5 +1,6 @@
 /** The settings that all plans share. A change applies at once, and needs no clinician. */
 import { badField } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { findSettings, ProvenSettings } from '#cluster/store/config/proven-settings.js';
 import type { DataContext } from '../../base/context.js';
 import type { FollowUpSettings } from './schemas.js';
@@ -19,6 +20,6 @@ export async function saveFollowUpSettings(
   by: string,
 ): Promise<void> {
   if (settings.fromHour >= settings.toHour)
-    throw badField('toHour', 'is too early', 'Enter an hour after the start of sending.');
+    throw badField('toHour', 'is too early', requestHints.hourOrder.en);
   await new ProvenSettings(store.configVersions, dataKey).change(KIND, () => JSON.stringify(settings), by);
 }

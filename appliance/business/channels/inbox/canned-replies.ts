@@ -4,8 +4,8 @@ import { DepartmentSetting } from '../../base/department-settings.js';
 import type { ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import { supervises } from '../../base/model/supervised.js';
-import { SCOPE_FIX } from './model/limits.js';
 import type { CannedSet, CannedReply } from './schemas.js';
+import { inboxHints } from './model/hints.js';
 
 /** The hospital's list until it is edited. */
 const DEFAULT_REPLIES: readonly CannedReply[] = [
@@ -38,7 +38,7 @@ export async function saveCannedReplies(
 ): Promise<void> {
   const { departmentId, revision, replies } = set;
   if (!scopesOf(context).includes(departmentId))
-    throw badField('departmentId', 'it does not exist', SCOPE_FIX);
+    throw badField('departmentId', 'it does not exist', inboxHints.replyDepartment.en);
   if (!supervises(actor, [departmentId]))
     throw requestErrors.PANEL_NOT_FOUND({ what: 'supervised department', id: departmentId });
   await settingOf(context).save(departmentId, { revision, value: replies });

@@ -1,13 +1,15 @@
 /** The requests and views of conversations and canned replies. */
 import Type, { type Static } from 'typebox';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { frozen, nullable, strict, text, type Frozen } from '../../base/schemas.js';
-import { CANNED_REPLIES_MAX, REPLY_LENGTH_MAX, SCOPE_FIX } from './model/limits.js';
+import { CANNED_REPLIES_MAX, REPLY_LENGTH_MAX } from './model/limits.js';
+import { inboxHints } from './model/hints.js';
 
-export const revision = Type.Integer({ minimum: 0, description: 'Enter the revision that you last read.' });
+export const revision = Type.Integer({ minimum: 0, description: requestHints.revision.en });
 export const replyText = Type.String({
   maxLength: REPLY_LENGTH_MAX,
   pattern: '\\S',
-  description: 'Enter a reply of 1 to 600 characters.',
+  description: inboxHints.reply.en,
 });
 
 export const ConversationSummary = Type.Object({
@@ -68,19 +70,16 @@ export const InboxAgent = Type.Object({
 });
 export type InboxAgent = Frozen<Static<typeof InboxAgent>>;
 
-const CannedReply = Type.Object(
-  { title: text(30, 'Enter a title of 1 to 30 characters.'), text: replyText },
-  strict,
-);
+const CannedReply = Type.Object({ title: text(30, inboxHints.replyTitle.en), text: replyText }, strict);
 export type CannedReply = Frozen<Static<typeof CannedReply>>;
 
 export const CannedSet = Type.Object(
   {
-    departmentId: text(64, SCOPE_FIX, 0),
+    departmentId: text(64, inboxHints.replyDepartment.en, 0),
     revision,
     replies: Type.Array(CannedReply, {
       maxItems: CANNED_REPLIES_MAX,
-      description: 'List at most 100 replies.',
+      description: inboxHints.replies.en,
     }),
   },
   strict,

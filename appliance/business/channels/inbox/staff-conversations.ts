@@ -30,8 +30,8 @@ import {
 } from './conversation-store.js';
 import { inboxErrors } from './errors.js';
 import type { InboxMonitor } from './inbox-monitor.js';
-import { DISPOSITION_FIX, TARGET_FIX } from './model/limits.js';
 import type { ConversationSummary, InboxAgent, InboxView, MessageView } from './schemas.js';
+import { inboxHints } from './model/hints.js';
 
 export interface InboxContext extends ServiceContext {
   readonly monitor: InboxMonitor;
@@ -238,7 +238,11 @@ function planTransfer(
   { departmentId, agentId }: TransferTarget,
 ): readonly Statement[] {
   if ((departmentId === undefined) === (agentId === undefined))
-    throw badField('departmentId', 'exactly one of departmentId and agentId is required', TARGET_FIX);
+    throw badField(
+      'departmentId',
+      'exactly one of departmentId and agentId is required',
+      inboxHints.transferTarget.en,
+    );
   const { state, agent, department, emergencyWallMs } = conversation;
   if (state === 'ended') throw inboxErrors.CONVERSATION_CHANGED();
   const others = context
@@ -281,7 +285,7 @@ export async function endConversation(
   const { monitor, dataKey, clock, directory } = context;
   const { dispositions } = directory();
   if (dispositions.length > 0 && dispositions.every(({ code }) => code !== disposition))
-    throw badField('disposition', 'it is not a disposition code', DISPOSITION_FIX);
+    throw badField('disposition', 'it is not a disposition code', inboxHints.disposition.en);
   const { id } = conversation;
   const note =
     "UPDATE conversations SET disposition = ? WHERE id = ? AND state = 'ended' AND disposition IS NULL";

@@ -1,4 +1,5 @@
 /** Turns a draft into the number and the text of a message. Pure. */
+import { requestHints } from '#cluster/base/request-hints.js';
 import { normaliseNumber, type NumberPlan } from '#cluster/base/telephone-number.js';
 import type { SmsSettings } from '#cluster/schema/sms.js';
 import {
@@ -12,6 +13,7 @@ import {
 import { businessErrors } from '../../errors.js';
 import type { SmsContent, SmsDraft } from './model/sms-draft.js';
 import { TEXT_TEMPLATE } from './sms-settings.js';
+import { smsHints } from './model/hints.js';
 
 export function invalid(field: string, fix: string): Error {
   return businessErrors.SMS_INVALID({
@@ -32,8 +34,7 @@ export function findNumber(plan: NumberPlan | undefined, written: string): strin
 /** @throws SMS_INVALID */
 export function getMobileNumber(plan: NumberPlan | undefined, written: string): string {
   const number = findNumber(plan, written);
-  if (number === undefined || !isMobileNumber(number))
-    throw invalid('number', 'Enter a whole mobile number.');
+  if (number === undefined || !isMobileNumber(number)) throw invalid('number', requestHints.mobileNumber.en);
   return number;
 }
 
@@ -41,7 +42,7 @@ export function getMobileNumber(plan: NumberPlan | undefined, written: string): 
 export function getAnyNumber(plan: NumberPlan | undefined, written: string): string {
   const number = findNumber(plan, written);
   if (number === undefined || /^\+86(?!1[3-9]\d{9}$|10\d{8}$|[2-9]\d{9,10}$)/.test(number))
-    throw invalid('number', 'Enter a whole mobile or landline number.');
+    throw invalid('number', requestHints.phoneNumber.en);
   return number;
 }
 
@@ -52,16 +53,15 @@ export function composeText(
 ): Omit<SmsContent, 'number'> {
   const templates: SmsSettings['templates'] = [...settings.templates, TEXT_TEMPLATE];
   const template = templates.find(({ id }) => id === templateId);
-  if (template === undefined) throw invalid('templateId', 'Choose an existing template.');
+  if (template === undefined) throw invalid('templateId', requestHints.existingTemplate.en);
   const values = Object.fromEntries(
     listVariables(template.text).map((name) => {
       const value = given.find((one) => one.name === name)?.value ?? '';
-      if (value === '') throw invalid(`values.${name}`, 'Give a value for each variable of the template.');
+      if (value === '') throw invalid(`values.${name}`, smsHints.allVariables.en);
       return [name, value];
     }),
   );
   const text = withSignature(fillVariables(template.text, values), settings.signature);
-  if (splitSms(text).length > SMS_PARTS_MAX)
-    throw invalid('values', 'Shorten the message to 670 characters.');
+  if (splitSms(text).length > SMS_PARTS_MAX) throw invalid('values', smsHints.messageTooLong.en);
   return { text, providerId: template.providerId, values };
 }

@@ -1,7 +1,9 @@
 /** Keeps the SMS settings, which are versioned and encrypted in the store, and follows changes to them. */
 import { randomBytes } from 'node:crypto';
 import { isCertificate } from '#cluster/base/ca-file.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { listVariables, RECIPIENTS_PER_USER } from '#cluster/rules/sms/model/sms-text.js';
+import { configHints } from '#cluster/schema/hints.js';
 import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import type { SmsGatewaySettings, SmsSettings } from '#cluster/schema/sms.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
@@ -10,6 +12,7 @@ import { describeNewDestination, type Receiver } from '../../base/new-destinatio
 import { StoredSettings } from '../../base/stored-settings.js';
 import { businessErrors } from '../../errors.js';
 import type { SmsSettingsView } from './schemas.js';
+import { smsHints } from './model/hints.js';
 
 const KIND = 'sms';
 
@@ -124,11 +127,11 @@ function findProblems({ isEnabled, gateway, signature, templates }: SmsSettings)
   templates.forEach(({ id, text }, index) => {
     const [path, variables] = [`templates[${String(index)}].text`, listVariables(text)];
     if (id === CODE_TEMPLATE && variables.join() !== 'code')
-      add(path, 'has missing or unknown variables', 'Use {code}, and no other variable.');
+      add(path, 'has missing or unknown variables', smsHints.codeTemplate.en);
     if (id === CHANGE_TEMPLATE && variables.some((name) => !['date', 'time', 'change'].includes(name)))
-      add(path, 'has unknown variables', 'Use no other variables than {date}, {time} and {change}.');
+      add(path, 'has unknown variables', smsHints.changeTemplate.en);
     if (templates.findIndex((other) => other.id === id) < index)
-      add(`templates[${String(index)}].id`, 'is used twice', 'Choose another ID.');
+      add(`templates[${String(index)}].id`, 'is used twice', requestHints.anotherId.en);
   });
   if (!isEnabled) return problems;
   const { kind, url, body = '', authorization = '', caCertificate } = gateway;
@@ -138,35 +141,31 @@ function findProblems({ isEnabled, gateway, signature, templates }: SmsSettings)
     ...(['account', 'secret'] as const).filter((name) => used.includes(name)),
   ];
   for (const name of new Set(required.filter((one) => gateway[one] === undefined)))
-    add(`gateway.${name}`, 'is missing', 'This gateway needs it. Enter the value from the provider.');
+    add(`gateway.${name}`, 'is missing', smsHints.gatewayField.en);
   if (url !== undefined && !URL.canParse(url))
-    add('gateway.url', 'is not a valid URL', 'Check the host name and the port.');
+    add('gateway.url', 'is not a valid URL', requestHints.hostAndPort.en);
   if (caCertificate !== undefined && !isCertificate(caCertificate))
-    add('gateway.caCertificate', 'cannot be read', 'Paste a certificate in PEM format, or leave it empty.');
+    add('gateway.caCertificate', 'cannot be read', requestHints.optionalCertificate.en);
   if (
     kind === 'http' &&
     (!used.includes('number') || !used.includes('text') || used.some((name) => !PLACEHOLDERS.includes(name)))
   )
-    add(
-      'gateway.url',
-      'has missing or unknown placeholders',
-      'Use {number} and {text} in the URL or the body. The others are {id}, {account}, {secret}, {sender} and {token}.',
-    );
+    add('gateway.url', 'has missing or unknown placeholders', smsHints.gatewayPlaceholders.en);
   if ((kind === 'aliyun' || kind === 'tencent') && signature === undefined)
-    add('signature', 'is missing', 'Enter the registered sender name, without brackets.');
+    add('signature', 'is missing', configHints.smsSignature.en);
   return problems;
 }
 
 function findPortalProblems({ reportPortal = {}, templates }: SmsSettings): readonly Problem[] {
   const { url, key, templateId } = reportPortal;
   if (url !== undefined && key === undefined) {
-    const fix = "Enter the portal's key of 64 hex digits. It must be entered again when the URL changes.";
+    const fix = configHints.portalKey.en;
     return [{ path: 'reportPortal.key', problem: 'is missing', fix }];
   }
   const used = listVariables(templates.find(({ id }) => id === templateId)?.text ?? '');
   const isUsable = used.includes('link') && used.every((name) => name === 'link' || name === 'minutes');
   if (templateId === undefined || isUsable) return [];
-  const fix = 'Choose a template that uses {link}, and no other variable than {minutes}.';
+  const fix = configHints.portalTemplate.en;
   return [{ path: 'reportPortal.templateId', problem: 'cannot be used', fix }];
 }
 

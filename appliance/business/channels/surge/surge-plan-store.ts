@@ -1,13 +1,16 @@
 /** Keeps the surge plan, which is versioned and encrypted in the store, and follows changes to it. */
+import { requestHints } from '#cluster/base/request-hints.js';
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
 import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import type { SurgePlan } from '#cluster/schema/surge.js';
 import { isMobileNumber } from '#cluster/rules/sms/model/sms-text.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 import type { BusinessClientContext, DataContext } from '../../base/context.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
 import { announceSettings, StoredSettings } from '../../base/stored-settings.js';
 import { businessErrors } from '../../errors.js';
+import { surgeHints } from './model/hints.js';
 
 interface ActivePlan {
   readonly version: number;
@@ -60,16 +63,16 @@ export class SurgePlanStore extends StoredSettings<ActivePlan> {
         return {
           path,
           problem: 'is not a domestic number',
-          fix: 'Enter a whole telephone number, without spaces.',
+          fix: configHints.wholeNumber.en,
         };
       if (way !== 'call' && !isMobileNumber(number))
         return {
           path,
           problem: 'cannot receive SMS',
-          fix: 'Enter a mobile number, or notify this agent by a call.',
+          fix: surgeHints.mobileOrCall.en,
         };
       return numbers.indexOf(number) < index
-        ? { path, problem: 'is listed twice', fix: 'List each number once.' }
+        ? { path, problem: 'is listed twice', fix: requestHints.numberOnce.en }
         : [];
     });
   }

@@ -1,18 +1,19 @@
 /** The filter and the views of survey results, and the view of the settings. */
 import Type, { type Static } from 'typebox';
 import { id } from '#cluster/schema/fields.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { SURVEY_CHANNELS } from '#cluster/schema/survey-types.js';
 import type { SurveySettings } from '#cluster/schema/surveys.js';
 import { nullable, strict, type Frozen } from '../../base/schemas.js';
 
 const wallMs = Type.Integer({ minimum: 0 });
-const Channel = Type.Enum(SURVEY_CHANNELS, { description: 'Choose a survey channel.' });
+const Channel = Type.Enum(SURVEY_CHANNELS, { description: configHints.surveyChannel.en });
 
 export const SurveyFilter = Type.Object(
   {
     from: wallMs,
     to: wallMs,
-    department: Type.Optional(id('the department')),
+    department: Type.Optional(id(configHints.departmentId.en)),
     channel: Type.Optional(Channel),
     agent: Type.Optional(Type.String({ minLength: 1, maxLength: 64 })),
   },

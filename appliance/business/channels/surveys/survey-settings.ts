@@ -1,15 +1,18 @@
 /** Keeps the survey settings, which are versioned and encrypted in the store, and follows changes to them. */
 import { isCertificate } from '#cluster/base/ca-file.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { trustsNewCa } from '#cluster/outbound/new-ca.js';
 import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import { createAnswerKeys, type AnswerKeys } from '#cluster/rules/surveys/answers.js';
 import { DEFAULT_SURVEY_SETTINGS } from '#cluster/rules/surveys/default-surveys.js';
+import { configHints } from '#cluster/schema/hints.js';
 import type { SurveySettings } from '#cluster/schema/surveys.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 import type { BusinessClientContext, DataContext } from '../../base/context.js';
 import { announceSettings, StoredSettings, type SettingsEdit } from '../../base/stored-settings.js';
 import { businessErrors } from '../../errors.js';
 import type { SurveySettingsView } from './schemas.js';
+import { surveyHints } from './model/hints.js';
 
 const KIND = 'surveys';
 
@@ -36,20 +39,20 @@ function* findQuestionnaireProblems({ questionnaires, rules }: SurveySettings): 
       yield {
         path: `${path}.id`,
         problem: 'or one of its question IDs is used twice',
-        fix: 'Choose another ID.',
+        fix: requestHints.anotherId.en,
       };
     if (questions[0]?.kind !== 'rating')
       yield {
         path: `${path}.questions[0].kind`,
         problem: 'is not a rating',
-        fix: 'Make the first question a rating. Its answer is the score.',
+        fix: surveyHints.firstIsRating.en,
       };
     const isByKeypad = rules.some((rule) => rule.channel === 'call' && rule.questionnaireId === id);
     if (isByKeypad && questions[0]?.promptId === undefined)
       yield {
         path: `${path}.questions[0].promptId`,
         problem: 'is missing',
-        fix: 'A keypad survey uses this questionnaire. Choose a prompt for its first question.',
+        fix: surveyHints.keypadPrompt.en,
       };
   }
 }
@@ -61,13 +64,13 @@ function* findRuleProblems({ questionnaires, rules }: SurveySettings): Generator
       yield {
         path: `${path}.questionnaireId`,
         problem: 'does not exist',
-        fix: 'Choose an existing questionnaire.',
+        fix: configHints.existingQuestionnaire.en,
       };
     if (isRepeated(rules, at, ({ channel, departmentId = '' }) => `${channel} ${departmentId}`))
       yield {
         path: `${path}.departmentId`,
         problem: 'is used twice',
-        fix: 'Keep one rule for each channel and department.',
+        fix: surveyHints.oneRule.en,
       };
   }
 }
@@ -79,28 +82,28 @@ function* findLinkProblems({ links, rules }: SurveySettings): Generator<Problem>
     yield {
       path: 'links.url',
       problem: 'is missing or invalid',
-      fix: 'Enter the address that patients open, such as https://survey.example.org/hospital.',
+      fix: configHints.surveyUrl.en,
     };
   else if (isOutside && url?.startsWith('https:') !== true)
     yield {
       path: 'links.url',
       problem: 'is not encrypted',
-      fix: 'Use an https address for an outside service.',
+      fix: surveyHints.httpsOutside.en,
     };
   if (isOutside && key === undefined)
     yield {
       path: 'links.key',
       problem: 'is missing',
-      fix: 'Enter the access key of the survey service. Enter it again when the address changes.',
+      fix: configHints.surveyAccessKey.en,
     };
   if (caCertificate !== undefined && !isCertificate(caCertificate))
     yield {
       path: 'links.caCertificate',
       problem: 'cannot be read',
-      fix: 'Paste a certificate in PEM format, or leave it empty.',
+      fix: requestHints.optionalCertificate.en,
     };
   if (fromHour >= toHour)
-    yield { path: 'links.toHour', problem: 'is too early', fix: 'Enter an hour after the start of sending.' };
+    yield { path: 'links.toHour', problem: 'is too early', fix: requestHints.hourOrder.en };
 }
 
 export class SurveySettingsStore extends StoredSettings<ActiveSurveySettings> {

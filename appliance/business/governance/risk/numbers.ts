@@ -3,6 +3,7 @@ import { endOfDay, isDay } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { batchesOf } from '#cluster/base/lists.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { normalisePattern, type NumberPlan } from '#cluster/base/telephone-number.js';
 import { normaliseTypedNumber, plainText } from '#cluster/base/written-text.js';
 import { IS_IN_FORCE, matchingKeys, PREFIX_DIGITS_MIN, selectEntries } from '#cluster/store/risk-numbers.js';
@@ -12,8 +13,8 @@ import type { RiskList, RiskRule } from '#cluster/schema/risk.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
 import { numberFor, type Actor } from '../../base/model/actor.js';
 import { riskErrors } from './errors.js';
-import { EXPIRY_FIX, NUMBER_FIX } from './model/limits.js';
 import { CsvEntry, type EntryInput, type ListedNumber, type NumberSearch } from './schemas.js';
+import { riskHints } from './model/hints.js';
 
 export interface NewEntry {
   /** A normalised number or prefix. */
@@ -74,7 +75,8 @@ function findPattern(typed: string, plan: NumberPlan): string | undefined {
 
 function getPattern(context: ServiceContext, written: string): string {
   const pattern = findPattern(written.trim(), getNumberPlan(context));
-  if (pattern === undefined) throw badField('number', 'is not a public number or prefix', NUMBER_FIX);
+  if (pattern === undefined)
+    throw badField('number', 'is not a public number or prefix', riskHints.number.en);
   return pattern;
 }
 
@@ -136,12 +138,12 @@ export async function parseCsv(context: ServiceContext, csv: string): Promise<re
     if (!expiries.has(expiresOn)) expiries.set(expiresOn, findExpiry(context, expiresOn));
     const [number, expiresWallMs] = [findPattern(value.number, plan), expiries.get(expiresOn)];
     if (number === undefined)
-      problems.push({ line, column: 'number', problem: 'is not valid', fix: NUMBER_FIX });
+      problems.push({ line, column: 'number', problem: 'is not valid', fix: riskHints.number.en });
     else if (entries.has(number))
-      problems.push({ line, column: 'number', problem: 'is repeated', fix: 'List each number once.' });
+      problems.push({ line, column: 'number', problem: 'is repeated', fix: requestHints.numberOnce.en });
     else entries.set(number, { number, list, note, expiresWallMs: expiresWallMs ?? null });
     if (expiresWallMs === undefined)
-      problems.push({ line, column: 'expiresOn', problem: 'is not valid', fix: EXPIRY_FIX });
+      problems.push({ line, column: 'expiresOn', problem: 'is not valid', fix: riskHints.expiry.en });
   }
   if (problems.length === 0) return [...entries.values()];
   const fields = problems
@@ -193,7 +195,7 @@ export async function searchNumbers(context: ServiceContext, actor: Actor, searc
 export async function addEntry(context: ServiceContext, actor: Actor, input: EntryInput): Promise<string> {
   const { list, note = '', expiresOn = '' } = input;
   const [number, expiresWallMs] = [getPattern(context, input.number), findExpiry(context, expiresOn)];
-  if (expiresWallMs === undefined) throw badField('expiresOn', 'is not valid', EXPIRY_FIX);
+  if (expiresWallMs === undefined) throw badField('expiresOn', 'is not valid', riskHints.expiry.en);
   await saveEntries(context, actor.accountId, [{ number, list, note, expiresWallMs }]);
   return numberKeys(context.dataKey, number)[0] ?? '';
 }

@@ -1,23 +1,26 @@
 /** The requests and views of the fraud and risk rules. */
 import Type, { type Static } from 'typebox';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { name } from '#cluster/schema/fields.js';
 import { DETECTORS, PACK_STATES, RISK_ACTIONS, RISK_LISTS, type Detector } from '#cluster/schema/risk.js';
 import { nullable, strict, text, type Frozen } from '../../base/schemas.js';
-import { EXPIRY_FIX, NUMBER_FIX, URL_FIX } from './model/limits.js';
+import { riskHints } from './model/hints.js';
 
-export const id = text(64, 'Use an ID from the list.');
-const list = Type.Enum([...RISK_LISTS], { description: 'Use block, watch or allow.' });
+export const id = text(64, requestHints.idFromList.en);
+const list = Type.Enum([...RISK_LISTS], { description: riskHints.list.en });
 const ENTRY = {
-  number: text(32, NUMBER_FIX),
+  number: text(32, riskHints.number.en),
   list,
-  expiresOn: Type.Optional(Type.String({ pattern: '^(2\\d{3}-\\d\\d-\\d\\d)?$', description: EXPIRY_FIX })),
-  note: Type.Optional(text(200, 'Enter a note of at most 200 characters.', 0)),
+  expiresOn: Type.Optional(
+    Type.String({ pattern: '^(2\\d{3}-\\d\\d-\\d\\d)?$', description: riskHints.expiry.en }),
+  ),
+  note: Type.Optional(text(200, riskHints.note.en, 0)),
 };
 
 export const CsvEntry = Type.Object({
   ...ENTRY,
   list: Type.Enum([...RISK_LISTS, 'none'], {
-    description: 'Use block, watch or allow, or none to remove the number.',
+    description: riskHints.listOrNone.en,
   }),
 });
 
@@ -94,19 +97,23 @@ export type PackView = Frozen<Static<typeof PackView>>;
 
 export const PackSource = Type.Object(
   {
-    feedUrl: Type.String({ maxLength: 500, pattern: '^(https?://\\S+)?$', description: URL_FIX }),
+    feedUrl: Type.String({
+      maxLength: 500,
+      pattern: '^(https?://\\S+)?$',
+      description: requestHints.feedUrl.en,
+    }),
     publishers: Type.Array(
       Type.Object(
         {
           name,
           publicKey: Type.String({
             pattern: '^[\\w-]{43}$',
-            description: 'Paste the 43 characters that "wardline risk new-key" prints.',
+            description: riskHints.publisherKey.en,
           }),
         },
         strict,
       ),
-      { maxItems: 20, description: 'List at most 20 publishers.' },
+      { maxItems: 20, description: riskHints.publishers.en },
     ),
   },
   strict,
@@ -141,12 +148,8 @@ export type RiskOverview = Frozen<Static<typeof RiskOverview>>;
 
 export const EventFilter = Type.Object(
   {
-    untilWallMs: Type.Optional(
-      Type.Integer({ minimum: 0, description: 'Send the time of the last event that you have.' }),
-    ),
-    only: Type.Optional(
-      Type.Enum(['restrictions', 'shadow'], { description: 'Choose one of the listed values.' }),
-    ),
+    untilWallMs: Type.Optional(Type.Integer({ minimum: 0, description: riskHints.eventCursor.en })),
+    only: Type.Optional(Type.Enum(['restrictions', 'shadow'], { description: requestHints.listedValue.en })),
   },
   strict,
 );

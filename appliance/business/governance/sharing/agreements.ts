@@ -3,14 +3,15 @@ import { X509Certificate } from 'node:crypto';
 import { isDay, periodOf } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { sha256Of } from '#cluster/base/sha256.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import { findSigner, signValue, type Signature } from '#cluster/pki/signature.js';
 import { retryDuringElection } from '#cluster/store/retry-during-election.js';
 import { isSignedBy } from '#cluster/pki/partner-signature.js';
 import type { TableRow } from '#cluster/store/table-rows.js';
 import type { SealedContext, SharingContext } from './context.js';
 import { sharingErrors } from './errors.js';
-import { FIXES } from './model/fixes.js';
 import {
   buildPolicies,
   hasEnded,
@@ -30,6 +31,7 @@ import {
 } from './partners.js';
 import { loadSharingPolicy } from './policy.js';
 import type { AgreementInput, AgreementView, PartnerInput, SharingFact } from './schemas.js';
+import { sharingHints } from './model/hints.js';
 
 /** The JSON file that both parties sign (docs/integrator/partner-api.md). */
 interface AgreementDocument {
@@ -191,23 +193,19 @@ export function signedCopyOf({ agreementId, state, text, partnerSignature, hospi
 
 function checkTerms(partner: Partner, terms: Terms, zone: string, nowWallMs: number): void {
   for (const field of ['firstDay', 'lastDay'] as const) {
-    if (!isDay(terms[field])) throw badField(field, 'there is no such day', FIXES.day);
+    if (!isDay(terms[field])) throw badField(field, 'there is no such day', requestHints.day.en);
   }
   const { from, to } = periodOf([terms.firstDay, terms.lastDay], zone);
-  if (to < Math.max(from, nowWallMs)) throw badField('lastDay', 'it is too early', FIXES.lastDay);
+  if (to < Math.max(from, nowWallMs)) throw badField('lastDay', 'it is too early', sharingHints.lastDay.en);
   if (terms.data.includes('recordings') && partner.openPgpKey === '')
-    throw badField('data', 'the partner has no OpenPGP key', FIXES.needsOpenPgp);
+    throw badField('data', 'the partner has no OpenPGP key', sharingHints.needsOpenPgp.en);
 }
 
 /** @throws PANEL_BAD_REQUEST if the policies do not match the schema. */
 async function checkPolicies(policies: Policies): Promise<void> {
   const problem = (await loadSharingPolicy()).findProblem(policies);
   if (problem !== undefined)
-    throw badField(
-      'condition',
-      problem,
-      FIXES.policy.replace('*', () => problem),
-    );
+    throw badField('condition', problem, fillHint(sharingHints.cedarProblem, { problem }));
 }
 
 /**
@@ -303,7 +301,7 @@ export async function signApproved(
 export async function countersign(context: SealedContext, id: string, signature: string): Promise<Agreement> {
   const agreement = await getOpenAgreement(context, id);
   if (!isSignedBy(agreement.partner.signingKey, agreement.text, signature))
-    throw badField('signature', 'it does not match the agreement', FIXES.signature);
+    throw badField('signature', 'it does not match the agreement', sharingHints.signature.en);
   await changeAgreement(context, id, 'partner_signature', signature);
   return agreement;
 }

@@ -7,10 +7,10 @@ import { LISTED } from '#cluster/store/store.js';
 import type { TableRow } from '#cluster/store/table-rows.js';
 import { getOpenAgreement } from './agreements.js';
 import type { SealedContext } from './context.js';
-import { FIXES } from './model/fixes.js';
 import type { ConsentMethod } from './model/terms.js';
 import { getPatient, labelOf, refsOf } from './patients.js';
 import type { ConsentInput, ConsentView } from './schemas.js';
+import { sharingHints } from './model/hints.js';
 
 declare module '#cluster/store/table-rows.js' {
   interface ColumnValues {
@@ -119,12 +119,12 @@ export async function addConsent(
   const { seals, dataKey, clock, nextId } = context;
   const { document } = await getOpenAgreement(context, agreementId);
   if (!document.terms.consentMethods.includes(method))
-    throw badField('method', 'the agreement does not accept it', FIXES.method);
+    throw badField('method', 'the agreement does not accept it', sharingHints.consentMethod.en);
   const card = await getPatient(context, recordedBy, identifier);
   if ((await findValidConsent(context, agreementId, card)) !== undefined)
-    throw badField('identifier', 'the patient has already consented', FIXES.consented);
+    throw badField('identifier', 'the patient has already consented', sharingHints.alreadyConsented.en);
   if (formId !== undefined && !(await findSignedForms(context, card)).some((form) => form.formId === formId))
-    throw badField('formId', 'the patient has no such signed form', FIXES.form);
+    throw badField('formId', 'the patient has no such signed form', sharingHints.signedForm.en);
   const consentId = nextId();
   const details: ConsentDetails = { patient: labelOf(card), reference };
   await seals.add('sharing_consents', {

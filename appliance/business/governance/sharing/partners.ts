@@ -8,8 +8,8 @@ import type { ReadLevel } from '#cluster/store/store-port.js';
 import type { TableRow } from '#cluster/store/table-rows.js';
 import { PARTNER_ACTOR_PREFIX } from '../../base/model/audit-actors.js';
 import type { SealedContext, SharingContext } from './context.js';
-import { FIXES } from './model/fixes.js';
 import type { PartnerInput, PartnerView } from './schemas.js';
+import { sharingHints } from './model/hints.js';
 
 export interface Partner extends PartnerInput {
   readonly partnerId: string;
@@ -60,11 +60,12 @@ function isStrong({ asymmetricKeyType: type, asymmetricKeyDetails: details }: Ke
 }
 
 function parseField<T>(field: 'certificate' | 'signingKey', text: string, parse: (pem: string) => T): T {
-  if (text.includes('PRIVATE KEY')) throw badField(field, 'it contains a private key', FIXES.privateKey);
+  if (text.includes('PRIVATE KEY'))
+    throw badField(field, 'it contains a private key', sharingHints.privateKey.en);
   try {
     return parse(text);
   } catch {
-    throw badField(field, 'it cannot be read', FIXES[field]);
+    throw badField(field, 'it cannot be read', sharingHints[field].en);
   }
 }
 
@@ -74,7 +75,7 @@ async function parseOpenPgpKey(key: string, nowWallMs: number): Promise<string> 
   const { checkRecipientKey } = await import('#cluster/openpgp/export.js');
   const fingerprint = await checkRecipientKey(key, nowWallMs).catch((error: unknown) => {
     if (!isOperatingError(error)) throw error;
-    const fix = error.code === 'EXPORT_KEY_PRIVATE' ? FIXES.privateKey : FIXES.openPgpKey;
+    const fix = error.code === 'EXPORT_KEY_PRIVATE' ? sharingHints.privateKey.en : sharingHints.openPgpKey.en;
     throw badField('openPgpKey', error.message, fix);
   });
   return fingerprint.toUpperCase();
@@ -90,8 +91,9 @@ export async function parsePartner(
   const clientKey = parseField('certificate', input.certificate, createPublicKey);
   const signingKey = parseField('signingKey', input.signingKey, createPublicKey);
   if (!isStrong(clientKey) || Date.parse(certificate.validTo) < nowWallMs)
-    throw badField('certificate', 'it has expired, or its key is not supported', FIXES.certificate);
-  if (!isStrong(signingKey)) throw badField('signingKey', 'the key is not supported', FIXES.signingKey);
+    throw badField('certificate', 'it has expired, or its key is not supported', sharingHints.certificate.en);
+  if (!isStrong(signingKey))
+    throw badField('signingKey', 'the key is not supported', sharingHints.signingKey.en);
   const openPgpKey = input.openPgpKey.trim();
   return {
     partnerId,
@@ -172,7 +174,7 @@ export async function savePartner(context: SealedContext, partner: Partner): Pro
   const others = (await readPartners(context)).filter(({ partnerId }) => partnerId !== partner.partnerId);
   const { client } = keysOf(partner);
   if (!partner.isRemoved && others.some((other) => keysOf(other).client === client))
-    throw badField('certificate', 'another partner has its key', FIXES.ownCertificate);
+    throw badField('certificate', 'another partner has its key', sharingHints.ownCertificate.en);
   await context.seals.put('sharing_partners', partnerRowOf(context, partner));
   return [...others, partner];
 }

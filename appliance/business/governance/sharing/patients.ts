@@ -4,7 +4,7 @@ import { badField } from '#cluster/base/request-errors.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import type { ServiceContext } from '../../base/context.js';
 import { admit } from '../../patients/access/index.js';
-import { IDENTIFIER_FIX } from './model/fixes.js';
+import { sharingHints } from './model/hints.js';
 
 const REFS = '(SELECT value FROM json_each(?1))';
 const CALLS = `SELECT call_id AS id FROM call_patients WHERE patient_ref IN ${REFS}
@@ -38,9 +38,10 @@ export async function getPatient(
 ): Promise<PatientCard> {
   const business = admit(context, 'compliance', { actor: { accountId } });
   const [card, ...others] = (await business('patientCards', { identifier, refresh: false })).cards;
-  if (card === undefined) throw badField('identifier', 'no patient has it', IDENTIFIER_FIX);
+  if (card === undefined)
+    throw badField('identifier', 'no patient has it', sharingHints.patientIdentifier.en);
   if (others.length > 0)
-    throw badField('identifier', 'several patients have it', 'Enter the patient ID instead.');
+    throw badField('identifier', 'several patients have it', sharingHints.patientIdInstead.en);
   return card;
 }
 

@@ -1,27 +1,28 @@
 /** The requests and views of partners, agreements and consents. */
 import Type, { type Static } from 'typebox';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { nullable, strict, text, type Frozen } from '../../base/schemas.js';
-import { FIXES, IDENTIFIER_FIX } from './model/fixes.js';
 import { AGREEMENT_STATES, CONSENT_METHODS, DATA_KINDS, PURPOSES } from './model/terms.js';
+import { sharingHints } from './model/hints.js';
 
-export const Identifier = text(64, IDENTIFIER_FIX);
+export const Identifier = text(64, sharingHints.patientIdentifier.en);
 
 export const KEY_LENGTH_MAX = 20_000;
-export const CHOICE = { description: 'Choose one of the listed values.' };
-const SOME = { minItems: 1, uniqueItems: true, description: 'Choose at least one.' };
-export const id = text(64, 'Use an ID from the list.');
+export const CHOICE = { description: requestHints.listedValue.en };
+const SOME = { minItems: 1, uniqueItems: true, description: sharingHints.atLeastOne.en };
+export const id = text(64, requestHints.idFromList.en);
 const name = Type.String({
   pattern: '\\S',
   maxLength: 100,
-  description: 'Enter a name of at most 100 characters.',
+  description: sharingHints.name100.en,
 });
-const day = Type.String({ pattern: '^2\\d{3}-\\d\\d-\\d\\d$', description: FIXES.day });
+const day = Type.String({ pattern: '^2\\d{3}-\\d\\d-\\d\\d$', description: requestHints.day.en });
 
 const PARTNER = {
   name,
-  certificate: text(KEY_LENGTH_MAX, FIXES.certificate),
-  signingKey: text(KEY_LENGTH_MAX, FIXES.signingKey),
-  openPgpKey: text(KEY_LENGTH_MAX, FIXES.openPgpKey, 0),
+  certificate: text(KEY_LENGTH_MAX, sharingHints.certificate.en),
+  signingKey: text(KEY_LENGTH_MAX, sharingHints.signingKey.en),
+  openPgpKey: text(KEY_LENGTH_MAX, sharingHints.openPgpKey.en, 0),
 };
 export const PartnerInput = Type.Object(PARTNER, strict);
 
@@ -31,7 +32,7 @@ const TERMS = {
   firstDay: day,
   lastDay: day,
   consentMethods: Type.Array(Type.Enum(CONSENT_METHODS, CHOICE), SOME),
-  condition: text(200, 'Enter a Cedar expression of at most 200 characters, or leave it empty.', 0),
+  condition: text(200, sharingHints.cedarExpression.en, 0),
 };
 
 export const PartnerView = Type.Object({
@@ -82,8 +83,8 @@ export const ConsentInput = Type.Object(
   {
     identifier: Identifier,
     method: Type.Enum(CONSENT_METHODS, CHOICE),
-    reference: text(200, 'Say where the evidence is kept, in at most 200 characters.'),
-    formId: Type.Optional(text(64, FIXES.form)),
+    reference: text(200, sharingHints.evidence.en),
+    formId: Type.Optional(text(64, sharingHints.signedForm.en)),
   },
   strict,
 );

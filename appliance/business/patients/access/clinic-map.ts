@@ -1,11 +1,13 @@
 /** Stores the map from clinics to departments. It is proven, so a process without the data key cannot forge it. */
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { HisDepartment } from '#cluster/contracts/patient.js';
 import { encryptedConfigVersions } from '#cluster/store/config/encrypted-config-versions.js';
 import { findSettings } from '#cluster/store/config/proven-settings.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
 import { NO_MAP } from './model/clinic-scope.js';
 import type { ClinicMap, ClinicMapView, EditedClinicMap } from './schemas.js';
+import { accessHints } from './model/hints.js';
 
 const KIND = 'clinic-map';
 /** About two days of a large hospital, which name every clinic that is in use. */
@@ -59,13 +61,13 @@ export async function saveClinicMap(
   const known = [...context.directory().departments.map(({ id }) => id), ...departmentsOf(before)];
   const check = (field: string, ids: readonly string[]): void => {
     if (ids.some((id) => !known.includes(id)))
-      throw badField(field, 'names an unknown department', 'Choose one of the listed values.');
+      throw badField(field, 'names an unknown department', requestHints.listedValue.en);
   };
   check('allClinics', allClinics);
   for (const [index, { code, departments }] of clinics.entries()) {
     check(`clinics.${String(index)}.departments`, departments);
     if (clinics.findIndex((one) => one.code === code) < index)
-      throw badField(`clinics.${String(index)}.code`, 'is listed twice', 'List each code once.');
+      throw badField(`clinics.${String(index)}.code`, 'is listed twice', accessHints.codeOnce.en);
   }
   const json = JSON.stringify({ version: version + 1, allClinics, clinics });
   const rewrite = (stored: string | undefined): string => {

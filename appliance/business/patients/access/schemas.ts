@@ -1,10 +1,12 @@
 /** The map from the HIS's clinics and wards to departments. */
 import Type, { type Static } from 'typebox';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { filled, frozen, strict, text, type Frozen } from '../../base/schemas.js';
+import { accessHints } from './model/hints.js';
 
-const departments = Type.Array(text(64, 'Choose one of the listed values.'), {
+const departments = Type.Array(text(64, requestHints.listedValue.en), {
   maxItems: 100,
-  description: 'List at most 100 values.',
+  description: requestHints.values.en,
 });
 
 const MAP_FIELDS = {
@@ -14,20 +16,20 @@ const MAP_FIELDS = {
   clinics: Type.Array(
     Type.Object(
       {
-        code: filled(200, 'Enter the code that the HIS sends.'),
-        name: text(200, 'Enter a name of at most 200 characters.', 0),
+        code: filled(200, accessHints.hisCode.en),
+        name: text(200, accessHints.name200.en, 0),
         departments,
       },
       strict,
     ),
-    { maxItems: 2000, description: 'List at most 2,000 clinics.' },
+    { maxItems: 2000, description: accessHints.clinics.en },
   ),
 };
 
 export const EditedClinicMap = Type.Object(
   {
     ...MAP_FIELDS,
-    version: Type.Integer({ minimum: 0, description: 'Send the version that you have edited.' }),
+    version: Type.Integer({ minimum: 0, description: accessHints.editedVersion.en }),
   },
   strict,
 );

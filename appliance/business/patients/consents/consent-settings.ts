@@ -1,15 +1,18 @@
 /** Keeps the signing settings, which are versioned and encrypted in the store, and follows changes to them. */
 import { isCertificate, trustedCasOf } from '#cluster/base/ca-file.js';
-import { NEW_CA_FIX, trustsNewCa } from '#cluster/outbound/new-ca.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { trustsNewCa } from '#cluster/outbound/new-ca.js';
 import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import { SIGNING_SECRETS } from '#cluster/schema/consent-types.js';
 import type { ConsentSettings } from '#cluster/schema/consents.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { createDemoSigningCa, type DemoSigningCa } from '#firmware-config/secrets/demo-signing-ca.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 import type { BusinessClientContext, DataContext } from '../../base/context.js';
 import { announceSettings, StoredSettings, type SettingsEdit } from '../../base/stored-settings.js';
 import { consentErrors } from './errors.js';
 import type { ConsentSettingsView } from './schemas.js';
+import { consentHints } from './model/hints.js';
 
 export interface SigningConfig {
   readonly settings: ConsentSettings;
@@ -43,24 +46,24 @@ function* findProblems(settings: ConsentSettings): Generator<Problem> {
   const { provider, publicUrl, serviceUrl, timeStampUrl, trustedRoots } = settings;
   for (const path of REQUIRED[provider])
     if (settings[path] === undefined)
-      yield { path, problem: 'is missing', fix: 'Fill in this field for the chosen provider.' };
+      yield { path, problem: 'is missing', fix: consentHints.providerField.en };
   for (const path of ['certificates', 'trustedRoots', 'caCertificate'] as const) {
     const pem = settings[path];
     if (pem !== undefined && !isReadable(pem))
-      yield { path, problem: 'cannot be read', fix: 'Paste one or more certificates in PEM format.' };
+      yield { path, problem: 'cannot be read', fix: configHints.certificates.en };
   }
   for (const [path, url] of Object.entries({ publicUrl, serviceUrl, timeStampUrl })) {
     // A time stamp is signed, and its request has only a hash.
     const needsTls = path === 'timeStampUrl' ? settings.timeStampUsername !== undefined : provider !== 'demo';
     if (url === undefined) continue;
     if (!URL.canParse(url) || (needsTls && !/^(?:https:|http:\/\/127\.0\.0\.1[:/])/.test(url)))
-      yield { path, problem: 'is invalid or not encrypted', fix: 'Enter a valid https address.' };
+      yield { path, problem: 'is invalid or not encrypted', fix: consentHints.httpsUrl.en };
   }
   if (provider === 'demo' && timeStampUrl !== undefined && trustedRoots === undefined)
     yield {
       path: 'trustedRoots',
       problem: 'is missing',
-      fix: 'Paste the root certificate of the time-stamp service.',
+      fix: consentHints.timeStampRoot.en,
     };
 }
 
@@ -97,7 +100,7 @@ export class ConsentSettingsStore extends StoredSettings<ActiveConfig | undefine
       const problems = [...findProblems(settings)];
       for (const path of trustsNewCa(saved, input) ? kept : [])
         if (saved[path] !== undefined && input[path] === undefined)
-          problems.push({ path, problem: 'is missing', fix: NEW_CA_FIX });
+          problems.push({ path, problem: 'is missing', fix: requestHints.newCa.en });
       if (problems.length > 0) throw invalidConfig('signing', problems);
       return JSON.stringify({ settings, demoCa } satisfies SigningConfig);
     };

@@ -4,15 +4,16 @@ import type { DocumentKind } from '#cluster/schema/consent-types.js';
 import { ConsentTextSchema, type ConsentSettings } from '#cluster/schema/consents.js';
 import { id } from '#cluster/schema/fields.js';
 import { strict, text, type Frozen } from '../../base/schemas.js';
+import { consentHints } from './model/hints.js';
 
 export const TemplateChange = Type.Object(
   {
-    id: id('the template'),
+    id: id(consentHints.consentTemplateId.en),
     version: Type.Integer({
       minimum: 0,
-      description: 'Give the version that you have edited, or 0 for a new template.',
+      description: consentHints.templateVersion.en,
     }),
-    isEnabled: Type.Boolean({ description: 'Choose whether the template can be sent.' }),
+    isEnabled: Type.Boolean({ description: consentHints.templateEnabled.en }),
     ...ConsentTextSchema.properties,
   },
   strict,
@@ -28,9 +29,9 @@ export type ConsentTemplate = Frozen<Static<typeof ConsentTemplate>>;
 
 export const ConsentDraft = Type.Object(
   {
-    templateId: text(64, 'Choose an enabled template.'),
-    clinicianId: text(200, 'Choose the clinician who countersigns.'),
-    details: Type.Optional(text(2000, 'Enter details of at most 2,000 characters.', 0)),
+    templateId: text(64, consentHints.enabledTemplate.en),
+    clinicianId: text(200, consentHints.clinician.en),
+    details: Type.Optional(text(2000, consentHints.details.en, 0)),
   },
   strict,
 );

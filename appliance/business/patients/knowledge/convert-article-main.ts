@@ -15,6 +15,7 @@ import { textOfHtml } from '#cluster/rules/knowledge/model/article-text.js';
 import { ARTICLE_LIMITS } from './model/articles.js';
 import { sanitise } from './sanitise.js';
 import { ArticleContent } from './schemas.js';
+import { knowledgeHints } from './model/hints.js';
 
 const { title, category, keywords, html, isMedication, isPublic, expiresOn } = ArticleContent.properties;
 const CsvArticle = Type.Object({
@@ -68,7 +69,7 @@ async function fromCsv(csv: string): Promise<readonly Found[]> {
     problems.push({
       path: name,
       problem: 'has too many articles',
-      fix: 'Import at most 200 articles per file.',
+      fix: knowledgeHints.importLimit.en,
     });
     return [];
   }
@@ -109,7 +110,7 @@ const found = await readArticles(await buffer(process.stdin));
 const articles = found.map(({ path, ...article }) => {
   const clean = sanitise(article.html);
   if (textOfHtml(clean) === '' || clean.length > ARTICLE_LIMITS.html) {
-    const fix = 'Enter the text of the article, and split it if it is very long.';
+    const fix = knowledgeHints.text.en;
     problems.push({ path, problem: 'has no text, or is too long', fix });
   }
   return { ...article, html: clean };

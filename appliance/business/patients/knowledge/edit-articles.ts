@@ -6,6 +6,7 @@ import type { ArticleStore } from './article-store.js';
 import { articleErrors } from './errors.js';
 import { TRANSITIONS, type ArticleAction } from './model/articles.js';
 import { ArticleContent, ArticleView, type VersionView } from './schemas.js';
+import { knowledgeHints } from './model/hints.js';
 
 function hasValidExpiry({ expiresOn }: ArticleContent, today: string): boolean {
   return expiresOn === undefined || (isDay(expiresOn) && expiresOn >= today);
@@ -50,7 +51,7 @@ export async function importArticles(
     .map(({ title }) => ({
       path: `${title} expiresOn`,
       problem: 'is invalid or in the past',
-      fix: 'Enter a date from today onwards, or leave it empty.',
+      fix: knowledgeHints.expiry.en,
     }));
   if (problems.length > 0) throw articleErrors.ARTICLE_BAD_FILE({ problems });
   const fileId = sha256Of(content).slice(0, 24);

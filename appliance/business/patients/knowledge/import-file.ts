@@ -6,6 +6,7 @@ import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { articleErrors } from './errors.js';
 import type { ArticleContent } from './schemas.js';
+import { knowledgeHints } from './model/hints.js';
 
 export interface Conversion {
   readonly articles: readonly ArticleContent[];
@@ -37,7 +38,7 @@ export async function convertFile(name: string, content: Buffer, category: strin
     .then((output) => JSON.parse(output) as Conversion)
     .catch(() => {
       const problem = 'is damaged, too complex, or of another type';
-      const fix = 'Choose a .md, .html, .docx or .csv file of at most 5 MB.';
+      const fix = knowledgeHints.importFile.en;
       return { articles: [], imagesRemoved: 0, problems: [{ path: name, problem, fix }] };
     });
   if (conversion.problems.length > 0) throw articleErrors.ARTICLE_BAD_FILE({ problems: conversion.problems });

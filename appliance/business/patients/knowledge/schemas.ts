@@ -1,21 +1,23 @@
 /** The requests and views of the knowledge base. */
 import Type, { type Static } from 'typebox';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { filled, flag, frozen, nullable, strict, text } from '../../base/schemas.js';
 import { ARTICLE_LIMITS, LISTS, STATES } from './model/articles.js';
+import { knowledgeHints } from './model/hints.js';
 
-export const category = filled(ARTICLE_LIMITS.category, 'Enter a category of at most 40 characters.');
+export const category = filled(ARTICLE_LIMITS.category, knowledgeHints.category.en);
 
 const content = {
-  title: filled(ARTICLE_LIMITS.title, 'Enter a title of at most 120 characters.'),
+  title: filled(ARTICLE_LIMITS.title, requestHints.title.en),
   category,
-  keywords: text(ARTICLE_LIMITS.keywords, 'Enter keywords of at most 200 characters in total.', 0),
-  html: text(ARTICLE_LIMITS.html, 'Enter the text of the article, and split it if it is very long.'),
+  keywords: text(ARTICLE_LIMITS.keywords, knowledgeHints.keywords.en, 0),
+  html: text(ARTICLE_LIMITS.html, knowledgeHints.text.en),
   isMedication: flag,
   isPublic: Type.Optional(flag),
   expiresOn: Type.Optional(
     Type.String({
       pattern: '^\\d{4}-\\d\\d-\\d\\d$',
-      description: 'Enter a date from today onwards, or leave it empty.',
+      description: knowledgeHints.expiry.en,
     }),
   ),
 };
@@ -59,10 +61,10 @@ export type ArticleView = Static<typeof ArticleView>;
 
 export const SearchRequest = Type.Object(
   {
-    text: Type.Optional(text(100, 'Enter at most 100 characters to search for.', 0)),
+    text: Type.Optional(text(100, knowledgeHints.search.en, 0)),
     category: Type.Optional(category),
-    list: Type.Optional(Type.Enum([...LISTS], { description: 'Choose one of the article lists.' })),
-    page: Type.Optional(Type.Integer({ minimum: 1, maximum: 10_000, description: 'Enter a page number.' })),
+    list: Type.Optional(Type.Enum([...LISTS], { description: knowledgeHints.articleList.en })),
+    page: Type.Optional(Type.Integer({ minimum: 1, maximum: 10_000, description: knowledgeHints.page.en })),
   },
   strict,
 );

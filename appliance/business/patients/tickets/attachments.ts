@@ -9,14 +9,9 @@ import type { DataContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import { decryptFile, encryptFile, toOtherProfile } from './attachment-cipher.js';
 import { ticketErrors } from './errors.js';
-import {
-  ATTACHMENT_BYTES_MAX,
-  ATTACHMENTS_MAX,
-  isAllowedAttachment,
-  SIZE_FIX,
-  TYPE_FIX,
-} from './model/attachment-types.js';
+import { ATTACHMENT_BYTES_MAX, ATTACHMENTS_MAX, isAllowedAttachment } from './model/attachment-types.js';
 import { planEvent, type TicketRow } from './ticket-store.js';
+import { ticketHints } from './model/hints.js';
 
 /** Keeps the encrypted files on all nodes, named by their SHA-256. */
 export interface Files {
@@ -111,15 +106,15 @@ export async function attachFile(
 ): Promise<string> {
   const content = Buffer.from(base64, 'base64');
   if (content.length === 0 || content.length > ATTACHMENT_BYTES_MAX)
-    throw badField('base64', 'the file is empty or too large', SIZE_FIX);
+    throw badField('base64', 'the file is empty or too large', ticketHints.attachmentSize.en);
   if (!isAllowedAttachment(name, content.toString('latin1')))
-    throw badField('name', 'the file type is not allowed, or does not match the content', TYPE_FIX);
-  if ((await readAttachments(context, ticketId)).length >= ATTACHMENTS_MAX)
     throw badField(
       'name',
-      'the ticket has too many attachments',
-      'Remove an attachment; a ticket can have 20.',
+      'the file type is not allowed, or does not match the content',
+      ticketHints.attachmentType.en,
     );
+  if ((await readAttachments(context, ticketId)).length >= ATTACHMENTS_MAX)
+    throw badField('name', 'the ticket has too many attachments', ticketHints.attachmentCount.en);
   const { sha256, add } = await storeAttachment(context, files, ticketId, actor, { name, content });
   await context.store.write([
     add,

@@ -13,6 +13,7 @@ import type { TicketStatus } from '#cluster/schema/tickets.js';
 import { AGENT_ROLES, callerScopeOf, isInScope } from '../../base/model/roles.js';
 import { ticketErrors } from './errors.js';
 import { planEvent, type TicketRow } from './ticket-store.js';
+import { ticketHints } from './model/hints.js';
 
 type Columns = Record<string, SqlValue>;
 
@@ -42,11 +43,7 @@ export function listAssignees({ accounts, directory }: ServiceContext): readonly
 export function checkAssignee({ accounts }: ServiceContext, assignee: string, department: string): void {
   const account = accounts.findAccount(assignee);
   if (assignee !== '' && (account === undefined || !mayBeAssigned(account, department)))
-    throw badField(
-      'assignee',
-      'the assignee cannot see the ticket',
-      "Choose a member of the ticket's department.",
-    );
+    throw badField('assignee', 'the assignee cannot see the ticket', ticketHints.assignee.en);
 }
 
 /** A reopened ticket keeps the time of its first response, and loses its rating. */
@@ -67,9 +64,9 @@ function codedChanges(context: ServiceContext, ticket: TicketRow, change: Ticket
   if (isTransfer) checkKnownDepartment(context.directory(), department);
   if (change.assignee !== undefined) checkAssignee(context, change.assignee, department);
   if (status === 'open' && ticket.status !== 'open')
-    throw badField('status', 'the ticket has had its response', 'Reopen the ticket as in progress.');
+    throw badField('status', 'the ticket has had its response', ticketHints.reopen.en);
   if (change.rating !== undefined && status !== 'closed')
-    throw badField('rating', 'the ticket is not closed', 'Enter the rating when you close the ticket.');
+    throw badField('rating', 'the ticket is not closed', ticketHints.ratingOnClose.en);
   const wanted = isTransfer ? { assignee: '', ...change } : change;
   const columns: Columns = {};
   for (const name of CODED_FIELDS) {

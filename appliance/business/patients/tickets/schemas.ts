@@ -1,26 +1,26 @@
 /** The requests and views of tickets. */
 import Type, { type Static } from 'typebox';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { TICKET_PRIORITIES, TICKET_STATUSES, TICKET_TYPES } from '#cluster/schema/tickets.js';
 import { flag, frozen, nullable, strict, text, type Frozen } from '../../base/schemas.js';
 import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from './model/ticket-rules.js';
+import { ticketHints } from './model/hints.js';
 
-export const FROM_LIST = 'Choose one of the listed values.';
-
-export const type = Type.Enum([...TICKET_TYPES], { description: FROM_LIST });
-const priority = Type.Enum([...TICKET_PRIORITIES], { description: FROM_LIST });
-const status = Type.Enum([...TICKET_STATUSES], { description: FROM_LIST });
-const department = text(64, FROM_LIST);
-export const requestKey = text(64, 'Send a random key, and the same key when you repeat the request.');
+export const type = Type.Enum([...TICKET_TYPES], { description: requestHints.listedValue.en });
+const priority = Type.Enum([...TICKET_PRIORITIES], { description: requestHints.listedValue.en });
+const status = Type.Enum([...TICKET_STATUSES], { description: requestHints.listedValue.en });
+const department = text(64, requestHints.listedValue.en);
+export const requestKey = text(64, ticketHints.requestKey.en);
 
 const fields = {
   type,
   priority,
   department,
   /** An account ID; empty for none. */
-  assignee: text(64, FROM_LIST, 0),
-  subject: text(SUBJECT_LENGTH_MAX, 'Enter a subject of at most 200 characters.', 0),
-  description: text(TEXT_LENGTH_MAX, 'Enter a text of at most 4000 characters.', 0),
-  phone: Type.String({ pattern: '^(\\+?\\d{3,20})?$', description: 'Enter a phone number without spaces.' }),
+  assignee: text(64, requestHints.listedValue.en, 0),
+  subject: text(SUBJECT_LENGTH_MAX, ticketHints.subject.en, 0),
+  description: text(TEXT_LENGTH_MAX, ticketHints.text.en, 0),
+  phone: Type.String({ pattern: '^(\\+?\\d{3,20})?$', description: ticketHints.phoneNumber.en }),
 };
 
 export const TicketRequest = Type.Object({
@@ -35,9 +35,9 @@ export const TicketChange = Type.Partial(
   Type.Object({
     ...fields,
     status,
-    rating: Type.Integer({ minimum: 1, maximum: 5, description: 'Enter a rating from 1 to 5.' }),
+    rating: Type.Integer({ minimum: 1, maximum: 5, description: ticketHints.rating.en }),
   }),
-  { ...strict, description: 'Send the fields that you want to change.' },
+  { ...strict, description: ticketHints.changedFields.en },
 );
 export type TicketChange = Static<typeof TicketChange>;
 
@@ -90,26 +90,26 @@ export type TicketView = Static<typeof TicketView>;
 
 export const TicketFilter = Type.Partial(
   Type.Object({
-    statuses: Type.Array(status, { maxItems: 4, description: FROM_LIST }),
+    statuses: Type.Array(status, { maxItems: 4, description: requestHints.listedValue.en }),
     type,
     priority,
     department,
     assignee: fields.assignee,
     isOverdue: flag,
-    number: Type.Integer({ minimum: 1, maximum: 999_999_999, description: 'Enter a ticket number.' }),
-    search: text(40, 'Enter a ticket number, a whole phone number or a patient ID.'),
-    order: Type.Enum(['newest', 'due'], { description: FROM_LIST }),
-    offset: Type.Integer({ minimum: 0, maximum: 10_000_000, description: FROM_LIST }),
-    limit: Type.Integer({ minimum: 1, maximum: 100, description: FROM_LIST }),
+    number: Type.Integer({ minimum: 1, maximum: 999_999_999, description: ticketHints.ticketNumber.en }),
+    search: text(40, ticketHints.search.en),
+    order: Type.Enum(['newest', 'due'], { description: requestHints.listedValue.en }),
+    offset: Type.Integer({ minimum: 0, maximum: 10_000_000, description: requestHints.listedValue.en }),
+    limit: Type.Integer({ minimum: 1, maximum: 100, description: requestHints.listedValue.en }),
   }),
   strict,
 );
 export type TicketFilter = Static<typeof TicketFilter>;
 
-const minutes = Type.Integer({ minimum: 1, maximum: 43_200, description: 'Enter 1 to 43200 minutes.' });
+const minutes = Type.Integer({ minimum: 1, maximum: 43_200, description: ticketHints.slaMinutes.en });
 export const SlaTargets = Type.Array(
   Type.Object({ priority, responseMinutes: minutes, resolutionMinutes: minutes }, strict),
-  { maxItems: 4, description: FROM_LIST },
+  { maxItems: 4, description: requestHints.listedValue.en },
 );
 
 export const Assignee = Type.Object({

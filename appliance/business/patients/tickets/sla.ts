@@ -9,6 +9,7 @@ import {
 import type { Routing } from '#cluster/schema/routing.js';
 import { addBusinessMinutes } from '#cluster/base/business-hours.js';
 import type { DataContext } from '../../base/context.js';
+import { ticketHints } from './model/hints.js';
 
 declare module '#cluster/store/table-rows.js' {
   interface ColumnValues {
@@ -42,7 +43,7 @@ export async function readSlaTargets({ store }: DataContext): Promise<readonly S
 export async function saveSlaTargets({ store }: DataContext, targets: readonly SlaTarget[]): Promise<void> {
   const index = targets.findIndex((one) => one.resolutionMinutes < one.responseMinutes);
   if (index >= 0) {
-    const fix = 'Allow at least as much time for the resolution as for the response.';
+    const fix = ticketHints.slaOrder.en;
     throw badField(`targets.${String(index)}.resolutionMinutes`, 'it is less than the response time', fix);
   }
   const sql = 'REPLACE INTO ticket_targets VALUES (?, ?, ?)';

@@ -1,17 +1,19 @@
 /** The requests and views of the clinical review of triage. */
 import Type, { type Static } from 'typebox';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { TRIAGE_CASE_KINDS } from '#cluster/contracts/triage-cases.js';
 import { TRIAGE_CATEGORIES } from '#cluster/rules/triage/model/triage-types.js';
 import { nullable, strict, type Frozen } from '../../base/schemas.js';
+import { triageHints } from './model/hints.js';
 
-const LISTED = { description: 'Choose one of the listed values.' };
+const LISTED = { description: requestHints.listedValue.en };
 
 export const NewExample = Type.Object(
   {
     text: Type.String({
       pattern: '\\p{L}.*\\p{L}',
       maxLength: 200,
-      description: 'Enter a sentence of 2 to 200 characters.',
+      description: triageHints.sentence.en,
     }),
     verdict: Type.Enum(['emergency', 'routine'], LISTED),
     category: Type.Enum([...TRIAGE_CATEGORIES], LISTED),

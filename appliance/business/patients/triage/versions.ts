@@ -10,8 +10,9 @@ import { LATEST_TRIAGE_VERSION } from '#cluster/store/tables/triage.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import { NumberPlanSource } from '../../base/number-plan-source.js';
-import { DIGEST_FIX, EXAMPLES_FIX, EXAMPLES_MAX } from './model/limits.js';
+import { EXAMPLES_MAX } from './model/limits.js';
 import type { Example, NewExample, TriageApproval, TriageDraft, TriageRules } from './schemas.js';
+import { triageHints } from './model/hints.js';
 
 declare module '#cluster/store/table-rows.js' {
   interface ColumnValues {
@@ -72,7 +73,7 @@ export async function saveExample(context: ServiceContext, example: NewExample):
   const examples = await listExamples(context);
   const known = examples.find((one) => one.text === text);
   if (known === undefined && examples.length >= EXAMPLES_MAX)
-    throw badField('text', 'the list is full', EXAMPLES_FIX);
+    throw badField('text', 'the list is full', triageHints.tooManyExamples.en);
   const id = known?.id ?? nextId();
   const sql =
     'INSERT OR REPLACE INTO triage_examples (id, verdict, category, changed_wall_ms, text) VALUES (?, ?, ?, ?, ?)';
@@ -101,7 +102,7 @@ export async function approveDraft(
   const { store, dataKey, clock, nextId } = context;
   const version = ((await findLatest(context))?.version ?? 0) + 1;
   const { draft, digest } = await readDraft(context);
-  if (digest !== seenDigest) throw badField('digest', 'the draft has changed', DIGEST_FIX);
+  if (digest !== seenDigest) throw badField('digest', 'the draft has changed', triageHints.draftChanged.en);
   const sql = `INSERT INTO triage_versions (id, version, approved_by, wall_ms, rules, examples)
     VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`;
   const sealed = dataKey.encrypt('triage_versions.examples', JSON.stringify(draft.examples));

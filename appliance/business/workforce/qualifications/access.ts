@@ -5,6 +5,7 @@ import type { Actor } from '../../base/model/actor.js';
 import { findAgent } from '../../base/model/directory-lookups.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import {
   listBarredQueues,
   type Qualifications,
@@ -14,6 +15,7 @@ import { supervises } from '../../base/model/supervised.js';
 import type { Files } from '../../patients/tickets/attachments.js';
 import { qualificationErrors } from './errors.js';
 import { readFacts } from './qualification-store.js';
+import { qualificationHints } from './model/hints.js';
 
 export interface QualificationContext extends ServiceContext {
   /** Returns the departments of the seat at which an agent is logged in. */
@@ -92,6 +94,6 @@ export async function checkImpact(
   });
   const count = String(affected.length);
   if (affected.length === 0 || isConfirmed) return count;
-  const fix = `Agents who would stop getting calls of a queue: ${count}. Confirm to save anyway.`;
+  const fix = fillHint(qualificationHints.stopsCalls, { count });
   throw badField('isConfirmed', 'the change stops calls to agents', fix);
 }

@@ -13,6 +13,7 @@ import { qualificationErrors } from './errors.js';
 import { VERIFIERS } from './model/roles.js';
 import { readFacts, TOUCH } from './qualification-store.js';
 import { CourseInput, type CourseView } from './schemas.js';
+import { qualificationHints } from './model/hints.js';
 
 interface Attempt {
   readonly attemptId: string;
@@ -85,7 +86,7 @@ export async function saveCourse(
     throw badField(
       `questions.${String(index)}.answer`,
       'there is no such option',
-      'Choose one of the options.',
+      qualificationHints.answer.en,
     );
   const { rules } = await readFacts(context);
   const isRequired = rules.some(
@@ -93,11 +94,7 @@ export async function saveCourse(
       courseIds.includes(courseId) && context.directory().departments.some(({ id }) => id === departmentId),
   );
   if (course.isArchived && isRequired)
-    throw badField(
-      'isArchived',
-      'a queue requires the course',
-      'Remove the course from every queue that requires it first.',
-    );
+    throw badField('isArchived', 'a queue requires the course', qualificationHints.courseInUse.en);
   const barredAgents = await checkImpact(
     context,
     ({ courses }) => ({ courses: [{ courseId, validDays: course.validDays ?? null }, ...courses] }),
@@ -125,7 +122,7 @@ export async function submitQuiz(
     throw requestErrors.PANEL_NOT_FOUND({ what: 'quiz', id: courseId });
   if (quiz.revision !== revision) throw requestErrors.PANEL_CONFLICT({ what: 'the course' });
   if (quiz.answers.length !== questions.length)
-    throw badField('answers', 'the number of answers is wrong', 'Answer every question.');
+    throw badField('answers', 'the number of answers is wrong', qualificationHints.allAnswers.en);
   const correct = questions.filter(({ answer }, index) => answer === quiz.answers[index]).length;
   const percent = Math.floor((100 * correct) / questions.length);
   const isPassed = percent >= passPercent;
@@ -163,7 +160,7 @@ export async function recordCompletion(
   const { title } = await getCourse(context, courseId);
   const midnightWallMs = endOfDay(completedOn, timeZone) - DAY_MS;
   if (midnightWallMs > nowOf(clock))
-    throw badField('completedOn', 'it is in the future', 'Enter today or an earlier date.');
+    throw badField('completedOn', 'it is in the future', qualificationHints.notInFuture.en);
   const wallMs = Math.min(midnightWallMs + DAY_MS / 2, nowOf(clock));
   const attempt = { attemptId: nextId(), agentId, courseId, wallMs, recordedBy: actor.accountId };
   await store.write([planAttempt({ ...attempt, percent: null, isPassed: true }, nowOf(clock))]);

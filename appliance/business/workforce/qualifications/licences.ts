@@ -2,6 +2,7 @@
 import { endOfDay } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { Actor } from '../../base/model/actor.js';
 import { openAttachment, readAttachments } from '../../patients/tickets/attachments.js';
@@ -10,7 +11,6 @@ import { ATTACHMENT_BYTES_MAX } from '../../patients/tickets/model/attachment-ty
 import { getAgent, listVisibleAgents, type QualificationContext, type VisibleAgent } from './access.js';
 import { findCertificateType } from './certificate-file.js';
 import { qualificationErrors } from './errors.js';
-import { FILE_FIX } from './model/hints.js';
 import {
   detailsOf,
   fileOwnerOf,
@@ -21,6 +21,7 @@ import {
 } from './qualification-store.js';
 import { checkWithRegistry, findRegistry } from './registry.js';
 import { LicenceDecision, LicenceInput } from './schemas.js';
+import { qualificationHints } from './model/hints.js';
 
 const TRANSITIONS = {
   verify: { from: ['pending', 'verified', 'revoked'], to: 'verified' },
@@ -68,7 +69,7 @@ export async function decideLicence(
   if (action === 'verify' && licence.expires_wall_ms <= nowWallMs)
     throw qualificationErrors.LICENCE_EXPIRED();
   if (comment === '' && (action !== 'verify' || from === 'revoked'))
-    throw badField('comment', 'a reason is required', 'Give a reason of at most 500 characters.');
+    throw badField('comment', 'a reason is required', requestHints.reason.en);
   const replace: readonly Statement[] = to === 'verified' ? [[REPLACE_EARLIER, nowWallMs, licenceId]] : [];
   await context.store.write([[DECIDE, nowWallMs, licenceId, from, to, accountId, comment], ...replace]);
   const saved = 'SELECT 1 AS found FROM licences WHERE licence_id = ? AND state = ? AND decided_by = ?';
@@ -87,15 +88,15 @@ export async function uploadLicence(
   getAgent(context, actor, agentId);
   const expiresWallMs = endOfDay(fields.expiresOn, context.timeZone);
   if (expiresWallMs <= nowOf(context.clock))
-    throw badField(
-      'expiresOn',
-      'it is in the past',
-      'Upload a licence that is still valid, and enter its last day.',
-    );
+    throw badField('expiresOn', 'it is in the past', qualificationHints.validLicence.en);
   const file = Buffer.from(base64, 'base64');
   const fileType = file.length > ATTACHMENT_BYTES_MAX ? undefined : findCertificateType(file);
   if (fileType === undefined)
-    throw badField('base64', 'the file is too large, or is not a PDF or image', FILE_FIX);
+    throw badField(
+      'base64',
+      'the file is too large, or is not a PDF or image',
+      qualificationHints.licenceFile.en,
+    );
   const licenceId = context.nextId();
   const uploadedBy = actor.accountId;
   const licence = { ...fields, licenceId, agentId, expiresWallMs, uploadedBy, fileType, file };

@@ -1,9 +1,10 @@
 /** Checks licences against the hospital's registry endpoint (docs/integrator/licence-registry.md). */
 import { nowOf } from '#cluster/base/clock.js';
 import { badField } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import { sendHttp } from '#cluster/outbound/http.js';
-import { NEW_CA_FIX, trustsNewCa } from '#cluster/outbound/new-ca.js';
+import { trustsNewCa } from '#cluster/outbound/new-ca.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { RegistryResult } from '#cluster/schema/qualifications.js';
 import type { DataContext } from '../../base/context.js';
@@ -41,7 +42,7 @@ export async function saveRegistry(context: DataContext, input: RegistryInput): 
   const before = await findRegistry(context);
   const authorization = input.authorization ?? (before?.url === url ? before.authorization : '');
   if (input.authorization === undefined && authorization !== '' && trustsNewCa(before ?? {}, input))
-    throw badField('authorization', 'it is missing', NEW_CA_FIX);
+    throw badField('authorization', 'it is missing', requestHints.newCa.en);
   const registry = JSON.stringify({ url, authorization, caCertificate });
   const json = url === '' ? '' : context.dataKey.encrypt('qualification_settings.json', registry);
   return context.store.write([planSetting(context, 'registry', json)]);

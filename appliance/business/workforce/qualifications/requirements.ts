@@ -11,6 +11,7 @@ import { checkImpact, getAgent, refuseSelfApproval, type QualificationContext } 
 import { findCourse } from './courses.js';
 import { planSetting, readFacts, TOUCH } from './qualification-store.js';
 import { PolicyInput, QueueRuleInput } from './schemas.js';
+import { qualificationHints } from './model/hints.js';
 
 const OVERRIDE = `INSERT INTO qualification_overrides (changed_wall_ms, agent_id, department, until_wall_ms, granted_by, reason)
   VALUES (?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT (agent_id, department) DO UPDATE
@@ -37,11 +38,7 @@ export async function saveQueueRule(
   const rule = { ...given, departmentId: getDepartment(context.directory(), departmentId).id };
   const courses = await Promise.all(rule.courseIds.map((courseId) => findCourse(context, courseId)));
   if (courses.some((course) => course?.isArchived !== false))
-    throw badField(
-      'courseIds',
-      'a course does not exist or is archived',
-      'Choose a course that is not archived.',
-    );
+    throw badField('courseIds', 'a course does not exist or is archived', qualificationHints.activeCourse.en);
   const barredAgents = await checkImpact(context, ({ rules }) => ({ rules: [rule, ...rules] }), isConfirmed);
   await context.store.write([planSetting(context, `queue:${rule.departmentId}`, JSON.stringify(rule))]);
   return barredAgents;

@@ -1,5 +1,7 @@
 /** The requests and views of licences and training. */
 import Type, { type Static } from 'typebox';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { configHints } from '#cluster/schema/hints.js';
 import {
   GAP_REASONS,
   LICENCE_SCOPES,
@@ -7,54 +9,54 @@ import {
   REGISTRY_RESULTS,
 } from '#cluster/schema/qualifications.js';
 import { filled, flag, frozen, nullable, strict, text } from '../../base/schemas.js';
-import { DATE_FIX, FILE_FIX } from './model/hints.js';
+import { qualificationHints } from './model/hints.js';
 
 export const date = Type.String({
   format: 'date',
   pattern: '^2\\d{3}-\\d\\d-\\d\\d$',
-  description: DATE_FIX,
+  description: configHints.validDate.en,
 });
 export const id = Type.String({
   pattern: '^[\\w-]{1,64}$',
-  description: 'Use an ID from the qualifications overview.',
+  description: qualificationHints.overviewId.en,
 });
-const scope = Type.Enum([...LICENCE_SCOPES], { description: 'Choose a scope of practice.' });
+const scope = Type.Enum([...LICENCE_SCOPES], { description: qualificationHints.scope.en });
 export const revision = Type.Integer({
   minimum: 0,
-  description: 'Send the revision of the course that you have read.',
+  description: qualificationHints.courseRevision.en,
 });
 /** A change that stops calls to agents is refused without it. */
 const isConfirmed = Type.Optional(flag);
 export const optionIndex = Type.Integer({
   minimum: 0,
   maximum: 5,
-  description: 'Choose one of the options.',
+  description: qualificationHints.answer.en,
 });
 
 const rule = {
   isClinical: flag,
   scopes: Type.Array(scope, {
     uniqueItems: true,
-    description: 'List the accepted scopes, or none to accept any.',
+    description: qualificationHints.acceptedScopes.en,
   }),
-  courseIds: Type.Array(id, { uniqueItems: true, maxItems: 20, description: 'List at most 20 courses.' }),
+  courseIds: Type.Array(id, { uniqueItems: true, maxItems: 20, description: qualificationHints.courses.en }),
 };
 
 const course = {
-  title: filled(120, 'Enter a title of at most 120 characters.'),
-  material: text(20_000, 'Enter course material of at most 20,000 characters.', 0),
+  title: filled(120, requestHints.title.en),
+  material: text(20_000, qualificationHints.material.en, 0),
   validDays: Type.Optional(
-    Type.Integer({ minimum: 1, maximum: 3650, description: 'Enter 1 to 3650 days, or leave it empty.' }),
+    Type.Integer({ minimum: 1, maximum: 3650, description: qualificationHints.validDays.en }),
   ),
-  passPercent: Type.Integer({ minimum: 1, maximum: 100, description: 'Enter a number from 1 to 100.' }),
+  passPercent: Type.Integer({ minimum: 1, maximum: 100, description: configHints.upTo100.en }),
   isArchived: flag,
 };
 const question = {
-  text: filled(500, 'Enter a question of at most 500 characters.'),
-  options: Type.Array(filled(200, 'Enter 2 to 6 options of at most 200 characters.'), {
+  text: filled(500, qualificationHints.question.en),
+  options: Type.Array(filled(200, qualificationHints.options.en), {
     minItems: 2,
     maxItems: 6,
-    description: 'Enter 2 to 6 options of at most 200 characters.',
+    description: qualificationHints.options.en,
   }),
 };
 
@@ -172,7 +174,11 @@ export type CourseView = Static<typeof CourseView>;
 export const PolicyInput = Type.Object(
   {
     transitionEndsOn: date,
-    recheckDays: Type.Integer({ minimum: 30, maximum: 1825, description: 'Enter 30 to 1825 days.' }),
+    recheckDays: Type.Integer({
+      minimum: 30,
+      maximum: 1825,
+      description: qualificationHints.retentionDays.en,
+    }),
     isRecheckEnforced: flag,
     isConfirmed,
   },
@@ -188,19 +194,19 @@ export const RegistryInput = Type.Object(
     url: Type.String({
       pattern: '^(https?://[^\\s@]+)?$',
       maxLength: 500,
-      description: 'Enter an http or https address without a password, or leave it empty.',
+      description: requestHints.feedUrl.en,
     }),
     authorization: Type.Optional(
       Type.String({
         pattern: '^[ -~]{0,2000}$',
-        description: 'Enter the Authorization header, such as "Bearer abc123", or leave it empty.',
+        description: qualificationHints.authorization.en,
       }),
     ),
     caCertificate: Type.Optional(
       Type.String({
         pattern: '^$|-----BEGIN CERTIFICATE-----',
         maxLength: 16_000,
-        description: 'Paste a certificate in PEM format, or leave it empty.',
+        description: requestHints.optionalCertificate.en,
       }),
     ),
   },
@@ -212,14 +218,14 @@ export const LicenceInput = Type.Object(
   {
     number: Type.String({
       pattern: '^[A-Za-z0-9][A-Za-z0-9/-]{3,39}$',
-      description: 'Enter the licence number as 4 to 40 letters and digits.',
+      description: qualificationHints.licenceNumber.en,
     }),
     scope,
     expiresOn: date,
     mobile: Type.Optional(
-      Type.String({ pattern: '^\\+?\\d{8,15}$', description: 'Enter a whole mobile number.' }),
+      Type.String({ pattern: '^\\+?\\d{8,15}$', description: requestHints.mobileNumber.en }),
     ),
-    base64: Type.String({ description: FILE_FIX }),
+    base64: Type.String({ description: qualificationHints.licenceFile.en }),
   },
   strict,
 );
@@ -228,12 +234,12 @@ export type LicenceInput = Static<typeof LicenceInput>;
 export const LicenceDecision = Type.Object(
   {
     action: Type.Enum(['verify', 'reject', 'revoke'], {
-      description: 'Choose verify, reject or revoke.',
+      description: qualificationHints.licenceDecision.en,
     }),
     from: Type.Enum([...LICENCE_STATES], {
-      description: 'Send the state of the licence that you have reviewed.',
+      description: qualificationHints.reviewedState.en,
     }),
-    comment: Type.Optional(text(500, 'Give a reason of at most 500 characters.', 0)),
+    comment: Type.Optional(text(500, requestHints.reason.en, 0)),
   },
   strict,
 );
@@ -244,7 +250,7 @@ export const CourseInput = Type.Object(
     ...course,
     questions: Type.Array(Type.Object({ ...question, answer: optionIndex }, strict), {
       maxItems: 50,
-      description: 'List at most 50 questions.',
+      description: qualificationHints.questions.en,
     }),
     revision,
     isConfirmed,

@@ -20,6 +20,7 @@ import {
   type ReviewRow,
 } from './review-store.js';
 import { ReviewInput, ReviewSummary, ReviewView } from './schemas.js';
+import { qualityHints } from './model/hints.js';
 
 /** Sampling reads every CDR of the period. */
 const SAMPLE_DAYS_MAX = 93;
@@ -92,14 +93,10 @@ export async function sampleCalls(
   const { store, clock } = context;
   const { accountId } = actor;
   if (asked.to < asked.from || asked.to - asked.from > SAMPLE_DAYS_MAX * DAY_MS)
-    throw badField('to', 'the period is empty or too long', 'Choose a period of at most three months.');
+    throw badField('to', 'the period is empty or too long', qualityHints.threeMonths.en);
   const before = (await listPending(store, accountId)).length;
   if (before + asked.count > PENDING_MAX)
-    throw badField(
-      'count',
-      'too many reviews would be pending',
-      'Score or skip some calls first; at most 100 can be pending.',
-    );
+    throw badField('count', 'too many reviews would be pending', qualityHints.tooManyPending.en);
   const calls = await chooseCalls(store, filterFor(context, actor, asked), asked.count);
   if (calls.length === 0) return undefined;
   const stored = await formsOf(context).readAll();
@@ -150,7 +147,7 @@ export async function scoreReview(
   const criteria = JSON.parse(row.criteria) as Criterion[];
   const score = scoreOf({ passMark: row.passMark, criteria }, ratings);
   if (score === undefined || ratings.length !== criteria.length)
-    throw badField('ratings', 'they do not match the form', 'Rate every criterion; at least one must apply.');
+    throw badField('ratings', 'they do not match the form', qualityHints.allRated.en);
   await change(context, {
     ...row,
     revision,

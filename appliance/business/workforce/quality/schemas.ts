@@ -1,15 +1,17 @@
 /** The requests and views of quality reviews. */
 import Type, { type Static } from 'typebox';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { flag, nullable, strict, text, type Frozen } from '../../base/schemas.js';
 import { RATINGS } from './model/review-form.js';
+import { qualityHints } from './model/hints.js';
 
-const revision = Type.Integer({ minimum: 0, description: 'Enter the revision that you last read.' });
+const revision = Type.Integer({ minimum: 0, description: requestHints.revision.en });
 const percent = Type.Integer({
   minimum: 1,
   maximum: 100,
-  description: 'Enter a whole number from 1 to 100.',
+  description: requestHints.wholeUpTo100.en,
 });
-const name = text(64, 'Enter a name of at most 64 characters.');
+const name = text(64, requestHints.name64.en);
 
 const formFields = {
   passMark: percent,
@@ -22,14 +24,14 @@ const formFields = {
       },
       strict,
     ),
-    { minItems: 1, maxItems: 30, description: 'List 1 to 30 criteria.' },
+    { minItems: 1, maxItems: 30, description: qualityHints.criteria.en },
   ),
 };
 export const FormView = Type.Object({ ...formFields, revision }, strict);
 
-const ratings = Type.Array(Type.Enum(RATINGS, { description: 'Use met, partly, missed or notApplicable.' }), {
+const ratings = Type.Array(Type.Enum(RATINGS, { description: qualityHints.rating.en }), {
   maxItems: 30,
-  description: 'Rate every criterion; at least one must apply.',
+  description: qualityHints.allRated.en,
 });
 
 export const summaryFields = {
@@ -67,7 +69,7 @@ export const AgentScores = Type.Object({
 export type AgentScores = Frozen<Static<typeof AgentScores>>;
 
 export const ReviewInput = Type.Object(
-  { ratings, comment: text(2000, 'Enter a comment of at most 2000 characters.', 0), revision },
+  { ratings, comment: text(2000, qualityHints.comment.en, 0), revision },
   strict,
 );
 export type ReviewInput = Static<typeof ReviewInput>;

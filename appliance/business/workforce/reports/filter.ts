@@ -5,22 +5,18 @@ import { addDays, isDay } from '#cluster/base/calendar.js';
 import { badField } from '#cluster/base/request-errors.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { CallerScope } from '../../base/model/roles.js';
-import { DAY_FIX } from './model/hints.js';
 import type { Filter } from './schemas.js';
+import { reportHints } from './model/hints.js';
 
 const DAYS_MAX = 366;
 
 /** @throws PANEL_BAD_REQUEST */
 export function checkFilter(filter: Filter, scope: CallerScope): void {
   for (const field of ['first', 'last'] as const) {
-    if (!isDay(filter[field])) throw badField(field, 'is not valid', DAY_FIX);
+    if (!isDay(filter[field])) throw badField(field, 'is not valid', reportHints.existingDate.en);
   }
   if (filter.last < filter.first || filter.last >= addDays(filter.first, DAYS_MAX))
-    throw badField(
-      'last',
-      'is not valid',
-      'Choose a last day that is not before the first, and a period of at most 366 days.',
-    );
+    throw badField('last', 'is not valid', reportHints.period.en);
   checkDepartment(filter.department, scope);
 }
 

@@ -9,10 +9,10 @@ import type { DataContext } from '../../base/context.js';
 import { numberFor, type Actor } from '../../base/model/actor.js';
 import { callerScopeOf } from '../../base/model/roles.js';
 import { allOf, checkFilter, conditionsOf, equals } from './filter.js';
-import { CURSOR_FIX } from './model/hints.js';
 import { COUNTS, WAIT_CLASSES } from './model/measures.js';
 import { flagOf } from './model/segment.js';
 import type { Contact, Drill } from './schemas.js';
+import { reportHints } from './model/hints.js';
 
 declare module '#cluster/store/table-rows.js' {
   interface ColumnValues {
@@ -64,7 +64,8 @@ function contactOf({ dataKey }: DataContext, actor: Actor, row: ContactRow, numb
 /** @throws PANEL_BAD_REQUEST */
 function parseCursor(cursor: string): Key {
   const [, wallMs, part, kind, contactId] = /^(\d{1,15}) (\d{1,6}) (\w+) (.+)$/.exec(cursor) ?? [];
-  if (kind === undefined || contactId === undefined) throw badField('cursor', 'is not valid', CURSOR_FIX);
+  if (kind === undefined || contactId === undefined)
+    throw badField('cursor', 'is not valid', reportHints.cursor.en);
   return [Number(wallMs), contactId, kind, Number(part)];
 }
 

@@ -14,11 +14,11 @@ import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { ServiceContext } from '../../base/context.js';
 import { checkDepartment, type Actor } from '../../base/model/actor.js';
 import { callerScopeOf, isInScope } from '../../base/model/roles.js';
-import { MAIL_SERVER_FIX } from './model/hints.js';
 import { REPORT_READERS } from './model/roles.js';
 import { coveredDays, nextDueWallMs } from './model/schedule-times.js';
 import { readReport } from './read-report.js';
 import type { Report, Schedule, ScheduleInput, SendProblem } from './schemas.js';
+import { reportHints } from './model/hints.js';
 
 const RETRY_MS = 10 * 60_000;
 const SCHEDULES_MAX = 100;
@@ -64,10 +64,10 @@ export class Schedules {
     const before = all.find((one) => one.scheduleId === scheduleId);
     if (before !== undefined && !mayManage(actor, before)) throw notFound(scheduleId);
     if (before === undefined && all.length >= SCHEDULES_MAX)
-      throw badField('name', 'is not valid', 'Delete a schedule first: a site can have at most 100.');
+      throw badField('name', 'is not valid', reportHints.tooManySchedules.en);
     checkDepartment(settings.department, callerScopeOf(actor));
     if (!(await this.#mailer.listServers()).some(({ id }) => id === settings.mailServerId))
-      throw badField('mailServerId', 'is not valid', MAIL_SERVER_FIX);
+      throw badField('mailServerId', 'is not valid', reportHints.mailServer.en);
     const sql = `INSERT INTO report_schedules (schedule_id, account_id, json, due_wall_ms, proof) VALUES (?1, ?2, ?3, ?4, ?5)
       ON CONFLICT DO UPDATE SET account_id = ?2, json = ?3, due_wall_ms = ?4, proof = ?5, claim = '', problem = NULL`;
     const row = { schedule_id: scheduleId, account_id: actor.accountId, json: JSON.stringify(settings) };

@@ -1,23 +1,23 @@
 /** The requests and views of reports and their schedules. */
 import Type, { type Static, type TNumber, type TObject } from 'typebox';
-import { DEPARTMENT_FIX } from '../../base/model/actor.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { nullable, strict, text, type Frozen } from '../../base/schemas.js';
-import { DAY_FIX, MAIL_SERVER_FIX } from './model/hints.js';
 import { COUNT_NAMES, MEASURES, WAIT_CLASSES } from './model/measures.js';
 import { AGENT_TIMES, type Figures } from './model/metrics.js';
 import { FREQUENCIES } from './model/schedule-times.js';
 import { CHANNELS, SEGMENT_KINDS } from './model/segment.js';
+import { reportHints } from './model/hints.js';
 
-const day = Type.String({ pattern: '^2\\d{3}-\\d\\d-\\d\\d$', description: DAY_FIX });
-const hour = Type.Integer({ minimum: 0, maximum: 23, description: 'Choose an hour from 0 to 23.' });
-export const language = Type.Enum(['zh', 'en'], { description: 'Choose the language of the report.' });
-export const format = Type.Enum(['xlsx', 'csv', 'pdf'], { description: 'Choose xlsx, csv or pdf.' });
+const day = Type.String({ pattern: '^2\\d{3}-\\d\\d-\\d\\d$', description: reportHints.existingDate.en });
+const hour = Type.Integer({ minimum: 0, maximum: 23, description: reportHints.hour.en });
+export const language = Type.Enum(['zh', 'en'], { description: reportHints.language.en });
+export const format = Type.Enum(['xlsx', 'csv', 'pdf'], { description: reportHints.exportFormat.en });
 export type Format = Static<typeof format>;
 
 const SELECTION = {
-  department: Type.Optional(text(64, DEPARTMENT_FIX)),
-  agent: Type.Optional(text(64, 'Choose an agent.')),
-  channel: Type.Optional(Type.Enum([...CHANNELS], { description: 'Choose voice, chat or sms.' })),
+  department: Type.Optional(text(64, requestHints.ownDepartment.en)),
+  agent: Type.Optional(text(64, reportHints.agent.en)),
+  channel: Type.Optional(Type.Enum([...CHANNELS], { description: reportHints.channel.en })),
 };
 
 /** Whole days in the hospital's time zone, inclusive. */
@@ -25,14 +25,12 @@ export const FILTER = { first: day, last: day, ...SELECTION };
 export const Filter = Type.Object(FILTER, strict);
 export type Filter = Static<typeof Filter>;
 
-const label = Type.Optional(text(64, 'Enter an ID from the report.', 0));
+const label = Type.Optional(text(64, reportHints.reportId.en, 0));
 
 /** The conditions of a drill-down, all of which must hold. */
 export const DRILL = {
   ...FILTER,
-  count: Type.Optional(
-    Type.Enum([...COUNT_NAMES], { description: 'Choose a count of the report, such as offered.' }),
-  ),
+  count: Type.Optional(Type.Enum([...COUNT_NAMES], { description: reportHints.count.en })),
   enquiry: label,
   disposition: label,
   trunk: label,
@@ -40,12 +38,10 @@ export const DRILL = {
     Type.Integer({
       minimum: 0,
       maximum: WAIT_CLASSES.length - 1,
-      description: 'Enter a waiting-time class from 0 to 6.',
+      description: reportHints.waitClass.en,
     }),
   ),
-  weekday: Type.Optional(
-    Type.Integer({ minimum: 0, maximum: 6, description: 'Enter a weekday from 0 (Monday) to 6.' }),
-  ),
+  weekday: Type.Optional(Type.Integer({ minimum: 0, maximum: 6, description: reportHints.weekday.en })),
   hour: Type.Optional(hour),
 };
 export type Drill = Static<TObject<typeof DRILL>>;
@@ -112,22 +108,25 @@ export const ContactView = Type.Object({
 });
 export type Contact = Frozen<Static<typeof ContactView>>;
 
-const RECIPIENTS_FIX = 'Enter 1 to 20 e-mail addresses.';
 export const ScheduleInput = Type.Object(
   {
     name: Type.String({
       pattern: '^ *\\S[^\\r\\n]*$',
       maxLength: 60,
-      description: 'Enter a name of at most 60 characters, on one line.',
+      description: reportHints.scheduleName.en,
     }),
-    frequency: Type.Enum([...FREQUENCIES], { description: 'Choose daily, weekly or monthly.' }),
+    frequency: Type.Enum([...FREQUENCIES], { description: reportHints.frequency.en }),
     hour,
     format,
     language,
-    mailServerId: text(64, MAIL_SERVER_FIX),
+    mailServerId: text(64, reportHints.mailServer.en),
     to: Type.Array(
-      Type.String({ pattern: '^[\\w.+=-]+@[A-Za-z0-9.-]+$', maxLength: 200, description: RECIPIENTS_FIX }),
-      { minItems: 1, maxItems: 20, description: RECIPIENTS_FIX },
+      Type.String({
+        pattern: '^[\\w.+=-]+@[A-Za-z0-9.-]+$',
+        maxLength: 200,
+        description: requestHints.mailRecipients.en,
+      }),
+      { minItems: 1, maxItems: 20, description: requestHints.mailRecipients.en },
     ),
     ...SELECTION,
   },

@@ -3,6 +3,7 @@ import { isOpen } from '#cluster/base/business-hours.js';
 import { addDays, dayOf } from '#cluster/base/calendar.js';
 import { sum } from '#cluster/base/lists.js';
 import { badField } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { Routing } from '#cluster/schema/routing.js';
 import type { Actor } from '../../base/model/actor.js';
 import { getDepartment } from '../../base/model/directory-lookups.js';
@@ -12,7 +13,6 @@ import type { StaffingContext } from './context.js';
 import { hasDemoHistory, readCallHistory, type DepartmentHistory } from './history.js';
 import { erlangsOf, type Demand } from './model/demand.js';
 import { countDays, forecastWeek, HISTORY_DAYS } from './model/forecast.js';
-import { FROM_LIST } from './model/hints.js';
 import type { InWorker, sizeDepartment } from './model/plan-week.js';
 import { datesOf, DAY_SLOTS, daysBetween, range, SLOT_MINUTES, WEEK_SLOTS } from './model/week.js';
 import { readRules } from './roster-week.js';
@@ -110,7 +110,7 @@ export class Forecasts {
     const { department: wanted, lostNode } = query;
     if (wanted !== undefined) getDepartment(directory(), wanted, maySee(actor, [wanted]));
     if (lostNode !== undefined && !snapshot().nodes.some(({ nodeId }) => nodeId === lostNode))
-      throw badField('lostNode', 'the node does not exist', FROM_LIST);
+      throw badField('lostNode', 'the node does not exist', requestHints.listedValue.en);
     const [all, isDemo] = await Promise.all([
       this.getWeek(week),
       hasDemoHistory(this.#context, this.today()),

@@ -5,13 +5,13 @@ import { findAgent } from '../../base/model/directory-lookups.js';
 import { addDays, instantOf, periodOf, weekdayOf } from '#cluster/base/calendar.js';
 import { sum } from '#cluster/base/lists.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { mayManageAgent, maySee } from '../../base/model/supervised.js';
 import type { StaffingContext } from './context.js';
 import { staffingErrors } from './errors.js';
 import type { Forecasts } from './forecasts.js';
 import { readAgentStates } from './history.js';
 import { measureAdherence } from './model/adherence.js';
-import { DATE_FIX, MONDAY_FIX } from './model/hints.js';
 import type { describeCoverage, InWorker, proposeShifts } from './model/plan-week.js';
 import {
   hoursOf,
@@ -34,24 +34,22 @@ import {
   type Member,
 } from './roster-week.js';
 import { RosterView, type AdherenceView } from './schemas.js';
+import { staffingHints } from './model/hints.js';
 
 /** A change, with the revision that the user has read. */
 type Edit<T> = Readonly<T & { revision: number }>;
 
 /** @throws PANEL_BAD_REQUEST unless the date is a Monday. */
 export function parseWeek({ week }: { readonly week: string }): string {
-  if (!isDate(week) || weekdayOf(week) !== 0) throw badField('week', 'the date is not a Monday', MONDAY_FIX);
+  if (!isDate(week) || weekdayOf(week) !== 0)
+    throw badField('week', 'the date is not a Monday', staffingHints.monday.en);
   return week;
 }
 
 function checkHours(field: string, list: readonly Hours[]): void {
   const at = list.findIndex(({ from, to }) => from === to);
   if (at >= 0)
-    throw badField(
-      `${field}.${String(at)}.to`,
-      'the period is empty',
-      'Choose an end that differs from the start.',
-    );
+    throw badField(`${field}.${String(at)}.to`, 'the period is empty', staffingHints.emptyShift.en);
 }
 
 /** @throws PANEL_BAD_REQUEST for a shift outside the week, or one that overlaps another. */
@@ -60,17 +58,13 @@ function checkDraft(week: string, shifts: readonly Shift[], neighbours: readonly
   for (const [at, shift] of shifts.entries()) {
     const path = `shifts.${String(at)}`;
     if (!datesOf(week).includes(shift.date))
-      throw badField(`${path}.date`, 'the date is outside the week', 'Choose a date in this week.');
+      throw badField(`${path}.date`, 'the date is outside the week', staffingHints.dateInWeek.en);
     if (
       [...neighbours, ...shifts.slice(0, at)].some((other) =>
         overlaps(spanOf(week, other), spanOf(week, shift)),
       )
     )
-      throw badField(
-        `${path}.from`,
-        'the shifts overlap',
-        "Choose times that do not overlap the agent's other shifts.",
-      );
+      throw badField(`${path}.from`, 'the shifts overlap', staffingHints.overlap.en);
   }
 }
 
@@ -184,7 +178,7 @@ export async function fillRoster(
   const { roster, managed } = await readManaged(context, actor, week);
   const tomorrow = addDays(forecasts.today(), 1);
   if (source !== 'published' && addDays(week, 7) <= tomorrow)
-    throw badField('week', 'the week is over', 'Choose a week that has days left to plan.');
+    throw badField('week', 'the week is over', staffingHints.weekOver.en);
   let proposed: ReadonlyMap<string, readonly Shift[]> | undefined;
   if (source === 'proposal') {
     const { departments } = await forecasts.getWeek(week);
@@ -249,11 +243,7 @@ export async function saveRules(
   checkHours('patterns', value.patterns);
   const at = value.patterns.findIndex((pattern) => hoursOf([pattern]) > value.shiftHoursMax);
   if (at >= 0)
-    throw badField(
-      `patterns.${String(at)}.to`,
-      'the shift is too long',
-      'Shorten the pattern, or raise the longest shift.',
-    );
+    throw badField(`patterns.${String(at)}.to`, 'the shift is too long', staffingHints.patternTooLong.en);
   await rulesSetting(context).save(SITE_WIDE, { revision, value });
 }
 
@@ -269,14 +259,10 @@ export async function saveAvailability(
   checkHours('unavailable', value.unavailable);
   for (const [at, { first, last }] of value.leave.entries()) {
     const path = `leave.${String(at)}`;
-    if (!isDate(first)) throw badField(`${path}.first`, 'the date does not exist', DATE_FIX);
-    if (!isDate(last)) throw badField(`${path}.last`, 'the date does not exist', DATE_FIX);
+    if (!isDate(first)) throw badField(`${path}.first`, 'the date does not exist', configHints.date.en);
+    if (!isDate(last)) throw badField(`${path}.last`, 'the date does not exist', configHints.date.en);
     if (last < first)
-      throw badField(
-        `${path}.last`,
-        'the leave ends before it begins',
-        'Enter a last day that is not before the first day.',
-      );
+      throw badField(`${path}.last`, 'the leave ends before it begins', staffingHints.dayOrder.en);
   }
   await availabilitySetting(context).save(agentId, { revision, value });
 }

@@ -1,28 +1,29 @@
 /** The requests and views of forecasts and rosters. Lists of slots have 336 half hours, from Monday 00:00. */
 import Type, { type Static } from 'typebox';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { frozen, nullable, strict, text, type Frozen } from '../../base/schemas.js';
-import { DATE_FIX, FROM_LIST } from './model/hints.js';
 import { VIOLATIONS } from './model/shifts.js';
 import { SUGGESTION_KINDS } from './model/suggestions.js';
-
-const TIME_FIX = 'Enter a time on the hour or half hour, such as 08:30.';
+import { staffingHints } from './model/hints.js';
 
 const whole = (minimum: number, maximum: number) =>
   Type.Integer({
     minimum,
     maximum,
-    description: `Enter a whole number from ${String(minimum)} to ${String(maximum)}.`,
+    description: fillHint(requestHints.numberRange, { min: minimum, max: maximum }),
   });
 
-const date = text(10, DATE_FIX);
+const date = text(10, configHints.date.en);
 export const revision = Type.Integer({
   minimum: 0,
   maximum: 1e9,
-  description: 'Enter the revision that you last read.',
+  description: requestHints.revision.en,
 });
 const hours = {
-  from: Type.String({ pattern: '^([01]\\d|2[0-3]):[03]0$', description: TIME_FIX }),
-  to: Type.String({ pattern: '^(([01]\\d|2[0-3]):[03]0|24:00)$', description: TIME_FIX }),
+  from: Type.String({ pattern: '^([01]\\d|2[0-3]):[03]0$', description: staffingHints.halfHour.en }),
+  to: Type.String({ pattern: '^(([01]\\d|2[0-3]):[03]0|24:00)$', description: staffingHints.halfHour.en }),
 };
 export const shift = { date, ...hours };
 
@@ -31,7 +32,7 @@ export const rules = {
   patterns: Type.Array(Type.Object(hours, strict), {
     minItems: 1,
     maxItems: 20,
-    description: 'List 1 to 20 shift patterns.',
+    description: staffingHints.patterns.en,
   }),
   weeklyHoursMax: whole(1, 84),
   shiftHoursMax: whole(1, 24),
@@ -49,27 +50,27 @@ export const availability = {
         days: Type.Array(whole(1, 7), {
           minItems: 1,
           maxItems: 7,
-          description: 'Choose at least one day of the week.',
+          description: staffingHints.weekdays.en,
         }),
         ...hours,
       },
       strict,
     ),
-    { maxItems: 50, description: 'List at most 50 periods.' },
+    { maxItems: 50, description: staffingHints.periods.en },
   ),
   leave: Type.Array(Type.Object({ first: date, last: date }, strict), {
     maxItems: 50,
-    description: 'List at most 50 periods.',
+    description: staffingHints.periods.en,
   }),
 };
 
 export const ForecastQuery = Type.Object(
   {
-    department: Type.Optional(text(64, FROM_LIST)),
-    model: Type.Optional(Type.Enum(['erlangC', 'erlangA'], { description: FROM_LIST })),
+    department: Type.Optional(text(64, requestHints.listedValue.en)),
+    model: Type.Optional(Type.Enum(['erlangC', 'erlangA'], { description: requestHints.listedValue.en })),
     volumePercent: Type.Optional(whole(10, 500)),
     handlePercent: Type.Optional(whole(50, 300)),
-    lostNode: Type.Optional(text(8, FROM_LIST)),
+    lostNode: Type.Optional(text(8, requestHints.listedValue.en)),
   },
   strict,
 );

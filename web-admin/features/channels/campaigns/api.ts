@@ -14,9 +14,14 @@ import {
   RECIPIENT_STATES,
 } from '#cluster/schema/campaign-states.js';
 import { AGENT_ROLES, OUTCOME_READERS } from '#appliance/business/base/model/roles.js';
+import { campaignHints } from '#appliance/business/channels/campaigns/model/hints.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { Done, IdParams, type Endpoint } from '#web-admin/http/endpoint.js';
 import { RECIPIENTS_MAX } from './model/limits.js';
 import { CAMPAIGN_VIEWERS, CONTACT_LIMIT_EDITORS, REMINDER_MANAGERS } from './model/roles.js';
+import { hints } from './messages.js';
 
 /** A file of 2 MiB. */
 const CSV_BASE64_MAX = 2_800_000;
@@ -25,46 +30,44 @@ const count = (minimum: number, maximum: number) =>
   Type.Integer({
     minimum,
     maximum,
-    description: `Enter a whole number between ${String(minimum)} and ${String(maximum)}.`,
+    description: fillHint(requestHints.numberBetween, { min: minimum, max: maximum }),
   });
-const time = Type.String({ pattern: '^([01]\\d|2[0-3]):[0-5]\\d$', description: 'Write it as 09:30.' });
-const day = Type.String({ pattern: '^\\d{4}-\\d\\d-\\d\\d$', description: 'Write it as 2027-03-15.' });
-const CHANNELS_FIX = 'Choose at least one channel. A broadcast uses SMS and automated calls.';
-const REGIONS_FIX = 'Choose up to 200 regions, or enter codes of 2 to 12 digits.';
-const DEPARTMENTS_FIX = "Enter up to 100 codes or names of the HIS's departments.";
+const time = Type.String({
+  pattern: '^([01]\\d|2[0-3]):[0-5]\\d$',
+  description: campaignHints.timeFormat.en,
+});
+const day = Type.String({ pattern: '^\\d{4}-\\d\\d-\\d\\d$', description: campaignHints.dateFormat.en });
 
 /** `CampaignSettings` explains the fields. */
 const SETTINGS = {
-  name: text(60, 'Enter a campaign name of at most 60 characters.'),
-  kind: Type.Enum(CAMPAIGN_KINDS, { description: 'Choose the kind of campaign.' }),
-  channels: Type.Array(Type.Enum(CAMPAIGN_CHANNELS, { description: CHANNELS_FIX }), {
+  name: text(60, hints.name.en),
+  kind: Type.Enum(CAMPAIGN_KINDS, { description: hints.kind.en }),
+  channels: Type.Array(Type.Enum(CAMPAIGN_CHANNELS, { description: campaignHints.channels.en }), {
     uniqueItems: true,
     maxItems: CAMPAIGN_CHANNELS.length,
-    description: CHANNELS_FIX,
+    description: campaignHints.channels.en,
   }),
-  templateId: Type.Optional(text(32, 'Choose an existing template.')),
-  smsText: Type.Optional(text(500, 'Enter a text of at most 500 characters.')),
-  callText: Type.Optional(text(200, 'Enter a spoken text of at most 200 characters.')),
-  asksAnswer: Type.Optional(
-    Type.Boolean({ description: 'Choose whether the patient is asked for an answer.' }),
-  ),
+  templateId: Type.Optional(text(32, requestHints.existingTemplate.en)),
+  smsText: Type.Optional(text(500, configHints.smsTemplateText.en)),
+  callText: Type.Optional(text(200, hints.spokenText.en)),
+  asksAnswer: Type.Optional(Type.Boolean({ description: hints.asksForAnswer.en })),
   quietFrom: Type.Optional(time),
   quietUntil: Type.Optional(time),
   attemptsMax: count(1, 5),
   retryMinutes: count(5, 1440),
   offsetHours: Type.Optional(count(0, 2160)),
   validHours: Type.Optional(count(1, 720)),
-  departmentId: Type.Optional(text(64, 'Choose the department whose agents call.')),
+  departmentId: Type.Optional(text(64, campaignHints.callingDepartment.en)),
   hisDepartments: Type.Optional(
-    Type.Array(text(64, DEPARTMENTS_FIX), { maxItems: 100, description: DEPARTMENTS_FIX }),
+    Type.Array(text(64, hints.hisDepartments.en), { maxItems: 100, description: hints.hisDepartments.en }),
   ),
   regions: Type.Optional(
-    Type.Array(Type.String({ pattern: '^\\d{2,12}$', description: REGIONS_FIX }), {
+    Type.Array(Type.String({ pattern: '^\\d{2,12}$', description: hints.regions.en }), {
       maxItems: 200,
-      description: REGIONS_FIX,
+      description: hints.regions.en,
     }),
   ),
-  sex: Type.Optional(Type.Enum(['female', 'male'], { description: 'Choose a sex, or leave it empty.' })),
+  sex: Type.Optional(Type.Enum(['female', 'male'], { description: hints.sex.en })),
   ageMin: Type.Optional(count(0, 150)),
   ageMax: Type.Optional(count(0, 150)),
   seenWithinDays: Type.Optional(count(1, 400)),
@@ -72,8 +75,8 @@ const SETTINGS = {
 };
 
 const Channel = Type.Enum(CAMPAIGN_CHANNELS);
-const State = Type.Enum(RECIPIENT_STATES, { description: "Choose a recipient's state." });
-const Result = Type.Enum(RECIPIENT_RESULTS, { description: 'Choose a result from the list.' });
+const State = Type.Enum(RECIPIENT_STATES, { description: hints.recipientState.en });
+const Result = Type.Enum(RECIPIENT_RESULTS, { description: requestHints.result.en });
 
 const PROGRESS = {
   id: Type.String(),
@@ -143,7 +146,7 @@ export const CAMPAIGNS_API = {
     access: REMINDER_MANAGERS,
     bodyBytesMax: 2 * CSV_BASE64_MAX,
     body: Type.Object(
-      { ...SETTINGS, csvBase64: Type.Optional(text(CSV_BASE64_MAX, 'Choose a CSV file of at most 2 MB.')) },
+      { ...SETTINGS, csvBase64: Type.Optional(text(CSV_BASE64_MAX, campaignHints.csvFile.en)) },
       strict,
     ),
     response: IdParams,
@@ -178,7 +181,7 @@ export const CAMPAIGNS_API = {
     body: Type.Object(
       {
         action: Type.Enum(['start', 'pause', 'resume', 'stop'], {
-          description: 'Choose start, pause, resume or stop.',
+          description: hints.command.en,
         }),
       },
       strict,
@@ -193,11 +196,9 @@ export const CAMPAIGNS_API = {
       {
         state: Type.Optional(State),
         result: Type.Optional(Result),
-        number: Type.Optional(text(40, 'Enter a whole mobile or landline number.')),
+        number: Type.Optional(text(40, requestHints.phoneNumber.en)),
         limit: Type.Optional(count(1, RECIPIENTS_MAX)),
-        beforePosition: Type.Optional(
-          Type.Integer({ minimum: 0, description: 'Give the position of the last recipient that you have.' }),
-        ),
+        beforePosition: Type.Optional(Type.Integer({ minimum: 0, description: hints.recipientCursor.en })),
       },
       strict,
     ),
@@ -267,7 +268,7 @@ export const CAMPAIGNS_API = {
     priority: 'interactive',
     params: IdParams,
     body: Type.Object(
-      { result: Type.Optional(Type.Enum(AGENT_RESULTS, { description: 'Choose a result from the list.' })) },
+      { result: Type.Optional(Type.Enum(AGENT_RESULTS, { description: requestHints.result.en })) },
       strict,
     ),
     response: Type.Object({

@@ -8,12 +8,6 @@ export const campaigns: Feature = {
   api: CAMPAIGNS_API,
   setUp: addCampaignRoutes,
   messages,
-  errorStatus: {
-    CAMPAIGN_NOT_APPROVED: 403,
-    CAMPAIGN_NOT_FOUND: 404,
-    CAMPAIGN_TASK_WITHDRAWN: 409,
-    CAMPAIGN_WRONG_STATE: 409,
-  },
   approvals: {
     broadcast: {
       ...CAMPAIGN_APPROVALS.broadcast,

@@ -7,5 +7,4 @@ export const chat: Feature = {
   api: CHAT_API,
   setUp: addChatRoutes,
   messages,
-  errorStatus: { CHAT_SETTINGS_CHANGED: 409 },
 };

@@ -1,18 +1,20 @@
 /** API contract for clinic cancellations. Once started, one is read and controlled as a campaign. */
 import Type from 'typebox';
 import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { campaignHints } from '#appliance/business/channels/campaigns/model/hints.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import { CAMPAIGN_CHANNELS, SESSION_PARTS } from '#cluster/schema/campaign-states.js';
 import { Done, IdParams, type Endpoint } from '#web-admin/http/endpoint.js';
 import { REMINDER_MANAGERS } from '../campaigns/model/roles.js';
 
-const LISTED_FIX = 'Choose one of the listed values.';
-const day = Type.String({ pattern: '^\\d{4}-\\d\\d-\\d\\d$', description: 'Write it as 2027-03-15.' });
+const day = Type.String({ pattern: '^\\d{4}-\\d\\d-\\d\\d$', description: campaignHints.dateFormat.en });
 const SESSION = {
   day,
-  part: Type.Enum(SESSION_PARTS, { description: LISTED_FIX }),
-  departmentCode: text(250, LISTED_FIX, 0),
-  doctor: text(250, LISTED_FIX, 0),
-  doctorId: Type.Optional(text(250, LISTED_FIX, 0)),
+  part: Type.Enum(SESSION_PARTS, { description: requestHints.listedValue.en }),
+  departmentCode: text(250, requestHints.listedValue.en, 0),
+  doctor: text(250, requestHints.listedValue.en, 0),
+  doctorId: Type.Optional(text(250, requestHints.listedValue.en, 0)),
 };
 
 export const CLINIC_API = {
@@ -67,15 +69,20 @@ export const CLINIC_API = {
     body: Type.Object(
       {
         ...SESSION,
-        chosen: Type.Optional(Type.Array(text(64, LISTED_FIX), { maxItems: 2000, description: LISTED_FIX })),
+        chosen: Type.Optional(
+          Type.Array(text(64, requestHints.listedValue.en), {
+            maxItems: 2000,
+            description: requestHints.listedValue.en,
+          }),
+        ),
         includesCancelled: flag,
         waitMinutes: Type.Integer({
           minimum: 1,
           maximum: 720,
-          description: 'Enter a whole number between 1 and 720.',
+          description: fillHint(requestHints.numberBetween, { min: 1, max: 720 }),
         }),
         callsAtNight: flag,
-        departmentId: Type.Optional(text(64, 'Choose the department whose agents call.')),
+        departmentId: Type.Optional(text(64, campaignHints.callingDepartment.en)),
       },
       strict,
     ),
@@ -85,7 +92,10 @@ export const CLINIC_API = {
     summary: 'Record that a patient has been told in another way; audited',
     access: REMINDER_MANAGERS,
     params: IdParams,
-    body: Type.Object({ position: Type.Integer({ minimum: 0, description: LISTED_FIX }) }, strict),
+    body: Type.Object(
+      { position: Type.Integer({ minimum: 0, description: requestHints.listedValue.en }) },
+      strict,
+    ),
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;

@@ -18,16 +18,19 @@ import {
   PlanRevision,
   PlanView,
 } from '#appliance/business/channels/follow-up/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { FOLLOW_UP_RESULTS, FOLLOW_UP_STEPS } from '#cluster/contracts/follow-up.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { Done, IdParams, type Endpoint } from '#web-admin/http/endpoint.js';
+import { hints } from './messages.js';
 
-const day = Type.String({ pattern: '^\\d{4}-\\d\\d-\\d\\d$', description: 'Enter a date as YYYY-MM-DD.' });
+const day = Type.String({ pattern: '^\\d{4}-\\d\\d-\\d\\d$', description: requestHints.day.en });
 const texts = Type.Object({ zh: Type.String(), en: Type.Optional(Type.String()) });
 
 const PlanParams = Type.Object({
   id: Type.String({
     pattern: '^[a-z0-9-]{1,40}$',
-    description: 'Use up to 40 lower-case letters, digits and hyphens.',
+    description: hints.longId.en,
   }),
 });
 
@@ -91,7 +94,10 @@ export const FOLLOW_UP_API = {
     summary: "Get a patient's questionnaires with their answers; audited",
     access: PLAN_MANAGERS,
     params: IdParams,
-    query: Type.Object({ language: Type.Enum(['zh', 'en'], { description: 'Use "zh" or "en".' }) }, strict),
+    query: Type.Object(
+      { language: Type.Enum(['zh', 'en'], { description: requestHints.language.en }) },
+      strict,
+    ),
     response: Type.Array(ContactView),
   },
   'POST /api/follow-up/enrolments/:id/stop': {
@@ -134,7 +140,7 @@ export const FOLLOW_UP_API = {
       {
         digits: Type.String({
           pattern: '^(\\d{8}|\\d{5}[\\dXx])$',
-          description: 'Enter the date of birth as 8 digits, or the last 6 characters of the ID number.',
+          description: hints.identityProof.en,
         }),
       },
       strict,
@@ -148,8 +154,8 @@ export const FOLLOW_UP_API = {
     params: IdParams,
     body: Type.Object(
       {
-        questionId: text(32, 'Choose one of the listed values.'),
-        value: text(TEXT_LENGTH_MAX, 'Enter a text of at most 500 characters.', 0),
+        questionId: text(32, requestHints.listedValue.en),
+        value: text(TEXT_LENGTH_MAX, configHints.smsTemplateText.en, 0),
       },
       strict,
     ),
@@ -161,7 +167,7 @@ export const FOLLOW_UP_API = {
     priority: 'interactive',
     params: IdParams,
     body: Type.Object(
-      { result: Type.Enum(FOLLOW_UP_RESULTS, { description: 'Choose a result from the list.' }) },
+      { result: Type.Enum(FOLLOW_UP_RESULTS, { description: requestHints.result.en }) },
       strict,
     ),
     response: Done,

@@ -14,9 +14,11 @@ import {
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { callParams } from '../../telephony/calls/api.js';
 import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.js';
-import { DISPOSITION_FIX, LIMIT_MAX, TARGET_FIX } from '#appliance/business/channels/inbox/model/limits.js';
+import { inboxHints } from '#appliance/business/channels/inbox/model/hints.js';
+import { LIMIT_MAX } from '#appliance/business/channels/inbox/model/limits.js';
+import { hints } from './messages.js';
 
-const conversationId = text(40, 'Enter a conversation ID.');
+const conversationId = text(40, hints.conversationId.en);
 const params = Type.Object({ conversationId }, strict);
 export const INBOX_API = {
   'GET /api/inbox': {
@@ -24,10 +26,7 @@ export const INBOX_API = {
       "Wait up to 10 s for a change to the agent's conversations; only an agent who keeps asking is given any",
     access: AGENT_ROLES,
     priority: 'essential',
-    query: Type.Object(
-      { version: Type.Optional(text(1000, 'Give the version of the last response, or none.')) },
-      strict,
-    ),
+    query: Type.Object({ version: Type.Optional(text(1000, hints.lastVersion.en)) }, strict),
     response: frozen(InboxView),
   },
   'GET /api/inbox/agents': {
@@ -39,10 +38,10 @@ export const INBOX_API = {
   'PUT /api/inbox/agents/:agentId': {
     summary: "Set an agent's limit on concurrent conversations; with 0 the agent takes only calls",
     access: SUPERVISOR_ROLES,
-    params: Type.Object({ agentId: text(64, TARGET_FIX) }, strict),
+    params: Type.Object({ agentId: text(64, inboxHints.transferTarget.en) }, strict),
     body: Type.Object(
       {
-        limit: Type.Integer({ minimum: 0, maximum: LIMIT_MAX, description: 'Enter a number from 0 to 10.' }),
+        limit: Type.Integer({ minimum: 0, maximum: LIMIT_MAX, description: hints.upTo10.en }),
         revision,
       },
       strict,
@@ -78,7 +77,7 @@ export const INBOX_API = {
       {
         messageId: Type.String({
           pattern: '^[\\w-]{1,36}$',
-          description: 'Use a new UUID for each message, and the same one to repeat it.',
+          description: hints.messageKey.en,
         }),
         text: replyText,
       },
@@ -92,7 +91,10 @@ export const INBOX_API = {
     priority: 'interactive',
     params,
     body: Type.Object(
-      { departmentId: Type.Optional(text(64, TARGET_FIX)), agentId: Type.Optional(text(64, TARGET_FIX)) },
+      {
+        departmentId: Type.Optional(text(64, inboxHints.transferTarget.en)),
+        agentId: Type.Optional(text(64, inboxHints.transferTarget.en)),
+      },
       strict,
     ),
     response: Done,
@@ -102,7 +104,7 @@ export const INBOX_API = {
     access: AGENT_ROLES,
     priority: 'interactive',
     params,
-    body: Type.Object({ disposition: text(16, DISPOSITION_FIX, 0) }, strict),
+    body: Type.Object({ disposition: text(16, inboxHints.disposition.en, 0) }, strict),
     response: Done,
   },
   'POST /api/conversations/:conversationId/emergency': {

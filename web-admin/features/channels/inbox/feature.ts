@@ -1,3 +1,4 @@
+import { inboxErrors } from '#appliance/business/channels/inbox/errors.js';
 import { findConversation, isHandledBy } from '#appliance/business/channels/inbox/index.js';
 import type { Feature } from '#web-admin/feature.js';
 import { INBOX_API } from './api.js';
@@ -8,12 +9,7 @@ export const inbox: Feature = {
   api: INBOX_API,
   setUp: addInboxRoutes,
   messages,
-  errorStatus: {
-    CONVERSATION_NOT_FOUND: 404,
-    CONVERSATION_CHANGED: 409,
-    CONVERSATION_NO_AGENT: 409,
-    CONVERSATION_NO_NUMBER: 409,
-  },
+  errors: [inboxErrors],
   findHandledConversation: async ({ context }, conversationId, agentId) => {
     const found = await findConversation(context, conversationId);
     return found !== undefined && isHandledBy(found, agentId, context.clock.wallMs()) ? found : undefined;

@@ -4,19 +4,22 @@ import { editedSettings, frozen, nullable, strict, text } from '#appliance/busin
 import { SMS_PURPOSES, SMS_STATES } from '#cluster/schema/sms-states.js';
 import { SmsSettingsSchema } from '#cluster/schema/sms.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { smsHints } from '#appliance/business/channels/sms/model/hints.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { CONFIG_BYTES_MAX, Done, IdParams, type Endpoint } from '#web-admin/http/endpoint.js';
 import { SMS_READERS, SMS_SENDERS, SMS_VIEWERS } from './model/roles.js';
+import { hints } from './messages.js';
 
-const number = text(40, 'Enter a whole mobile number.');
-const State = Type.Enum(SMS_STATES, { description: 'Choose a message state.' });
+const number = text(40, requestHints.mobileNumber.en);
+const State = Type.Enum(SMS_STATES, { description: hints.messageState.en });
 
 const DRAFT = {
   number,
-  templateId: Type.Optional(text(32, 'Choose an existing template.')),
-  values: Type.Record(Type.String(), text(670, 'Enter a value of at most 670 characters.'), {
+  templateId: Type.Optional(text(32, requestHints.existingTemplate.en)),
+  values: Type.Record(Type.String(), text(670, hints.variableValue.en), {
     maxProperties: 20,
-    propertyNames: text(40, 'Give a value for each variable of the template.'),
-    description: 'Give a value for each variable of the template.',
+    propertyNames: text(40, smsHints.allVariables.en),
+    description: smsHints.allVariables.en,
   }),
 };
 
@@ -107,12 +110,12 @@ export const SMS_API = {
     body: Type.Object(
       {
         ...DRAFT,
-        key: text(100, 'Give a key that is unique for this message.'),
+        key: text(100, hints.uniqueKey.en),
         validMinutes: Type.Optional(
           Type.Integer({
             minimum: 1,
             maximum: 4320,
-            description: 'Enter a number of minutes from 1 to 4320.',
+            description: hints.validityMinutes.en,
           }),
         ),
       },
@@ -127,9 +130,7 @@ export const SMS_API = {
       {
         state: Type.Optional(State),
         number: Type.Optional(number),
-        beforeWallMs: Type.Optional(
-          Type.Integer({ minimum: 0, description: 'Give the time of the last message that you have.' }),
-        ),
+        beforeWallMs: Type.Optional(Type.Integer({ minimum: 0, description: hints.messageCursor.en })),
       },
       strict,
     ),
@@ -158,10 +159,7 @@ export const SMS_API = {
   'POST /api/sms/opt-outs': {
     summary: "Record a patient's wish to opt out or in",
     access: SMS_SENDERS,
-    body: Type.Object(
-      { number, isOptedOut: Type.Boolean({ description: 'Choose whether the number opts out.' }) },
-      strict,
-    ),
+    body: Type.Object({ number, isOptedOut: Type.Boolean({ description: hints.optOut.en }) }, strict),
     response: Done,
   },
   'GET /api/sms/callback': {

@@ -1,9 +1,265 @@
-import { en } from './messages.en.js';
-import { zh } from './messages.zh.js';
-import { SMS_FIXES } from './model/fixes-zh.js';
+/** Texts for SMS. */
+import type { TextTable } from '#cluster/base/text-table.js';
 
-export const messages = { en, zh, fixes: SMS_FIXES };
+export const messages = {
+  'nav.sms': { en: 'SMS', zh: '短信' },
+  'sms.help': {
+    en: 'Text messages to and from patients. The counts cover the last 24 hours. While the gateway is down, messages wait until they expire.',
+    zh: '发给患者和来自患者的短信。统计为最近 24 小时。网关故障时短信排队等待，过期后不再发送。',
+  },
+  'sms.disabled': {
+    en: 'SMS is not enabled. An operator can enter the gateway under “Settings” and enable it.',
+    zh: '短信尚未启用。运维人员可在“设置”中填写网关并启用。',
+  },
+  'sms.waitingSince': { en: 'Waiting since {time}', zh: '等待中（最早 {time}）' },
+  'sms.messages': { en: 'Messages', zh: '短信记录' },
+  'sms.optOuts': { en: 'Opt-outs', zh: '退订名单' },
+  'sms.settings': { en: 'Settings', zh: '设置' },
+  'sms.number': { en: 'Mobile number', zh: '手机号码' },
+  'sms.expires': { en: 'Expires {time}', zh: '{time} 过期' },
+  'sms.cancel': { en: 'Cancel', zh: '取消发送' },
+  'sms.read': { en: 'Read (audited)', zh: '查看（记入审计）' },
+  'sms.none': { en: 'No messages match.', zh: '没有符合条件的短信。' },
+  'sms.write': { en: 'Send a notice', zh: '发送通知' },
+  'sms.template': { en: 'Template', zh: '模板' },
+  'sms.length': {
+    en: '{length} characters; parts charged: {parts}',
+    zh: '{length} 个字符，按 {parts} 条计费',
+  },
+  'sms.optOutHelp': {
+    en: 'A patient who replies TD gets no more notices, reminders, surveys or broadcasts, until they reply DY. Campaigns do not call the number either. One-time codes and answers to their own messages are still sent.',
+    zh: '患者回复 TD 即退订通知、提醒、问卷和群发，回复 DY 恢复。提醒任务和区域通知也不再呼叫该号码。验证码和对患者来信的答复不受影响。',
+  },
+  'sms.noOptOuts': { en: 'No opted-out numbers match.', zh: '没有符合条件的退订号码。' },
+  'sms.recordWish': { en: "Record a patient's wish", zh: '登记患者意愿' },
+  'sms.recordedBy': { en: 'Source', zh: '来源' },
+  'sms.optOut': { en: 'Opt out', zh: '退订' },
+  'sms.optIn': { en: 'Opt in again', zh: '恢复接收' },
+  'sms.isEnabled': { en: 'Enabled', zh: '启用' },
+  'sms.kind': { en: 'Gateway', zh: '网关类型' },
+  'sms.signature': { en: 'Sender name', zh: '短信签名' },
+  'sms.perSecond': { en: 'Per second', zh: '每秒最多' },
+  'sms.perNumberPerDay': { en: 'Codes and notices per number and day', zh: '每个号码每天的验证码和通知上限' },
+  'sms.secretKept': { en: 'Leave empty to keep it', zh: '留空则沿用' },
+  'sms.callback': { en: 'Callback URL for replies and receipts:', zh: '回复和回执的回调地址：' },
+  'sms.todo': { en: 'Steps left to secure the SMS settings', zh: '短信设置中待完成的安全事项' },
+  'sms.unreadable': { en: 'Malformed, rejected', zh: '格式错误，已拒收' },
+  'sms.reach': { en: 'Who can be reached', zh: '发送范围' },
+  'sms.reachHelp': {
+    en: 'A higher limit, another country, a new sender name or a changed template needs a second person’s approval. A foreign number that writes to the hospital is always answered.',
+    zh: '提高上限、增加国家或地区、更改签名或模板，均须第二人审批。境外号码发来短信时，始终可以回复。',
+  },
+  'sms.recipientsPerUser': { en: 'Recipients per user and day', zh: '每用户每日号码数' },
+  'sms.freeTextRecipientsPerKey': {
+    en: 'Recipients of free text per API key and day',
+    zh: '每个 API 密钥每日自拟短信号码数',
+  },
+  'sms.foreignPrefixes': {
+    en: 'Allowed country codes abroad, such as +852',
+    zh: '允许的境外国家或地区代码，如 +852',
+  },
+  'sms.portal': { en: 'Report portal', zh: '报告门户' },
+  'sms.portalHelp': {
+    en: 'A verified caller can ask in the IVR for an expiring link. The portal decrypts {token} with the same key. Leave the URL empty to turn this off.',
+    zh: '通过身份核验的来电者可在 IVR 中索取限时链接，门户用同一密钥解密 {token}。地址留空则关闭此功能。',
+  },
+  'sms.portalUrl': { en: 'Portal URL', zh: '门户地址' },
+  'sms.portalKey': { en: 'Portal key (64 hex digits)', zh: '门户密钥（64 位十六进制）' },
+  'sms.portalMinutes': { en: 'Valid for (minutes)', zh: '有效期（分钟）' },
+  'sms.portalTemplate': { en: 'Template ID (optional)', zh: '模板编号（可选）' },
+  'auditDetail.reportPortal': { en: 'report portal {value}', zh: '报告门户 {value}' },
+  'sms.templates': { en: 'Templates', zh: '模板' },
+  'sms.templateHelp': {
+    en: 'Write variables in braces, such as {example}. Alerts use the template “text”. IVR self-service uses “identity-code” and “appointment-change” if they exist; a cloud provider needs both.',
+    zh: '变量写在花括号中，例如 {example}。告警使用模板 text。IVR 自助服务优先使用模板 identity-code 和 appointment-change；使用云服务商时必须添加这两个模板。',
+  },
+  'sms.addTemplate': { en: 'Add a template', zh: '添加模板' },
+  'sms.removeTemplate': { en: 'Remove', zh: '删除' },
+  'sms.test': { en: 'Send a test message', zh: '发送测试短信' },
+  'sms.saved': { en: 'Saved. All nodes apply it within 5 seconds.', zh: '已保存，5 秒内在所有节点生效。' },
+  'smsToken.make': { en: 'Create the callback URL', zh: '生成回调地址' },
+  'smsToken.replace': { en: 'Replace the callback token', zh: '更换回调令牌' },
+  'smsToken.makeSure': {
+    en: 'Create a new token? Earlier tokens work until you retire them.',
+    zh: '确定生成新令牌？旧令牌在停用之前仍然有效。',
+  },
+  'smsToken.help': {
+    en: 'Copy it into the gateway now; it will not be shown again.',
+    zh: '此地址仅显示一次，请立即复制到网关。',
+  },
+  'smsToken.retire': { en: 'Retire the earlier tokens', zh: '停用旧令牌' },
+  'smsToken.retireSure': {
+    en: 'Replies that still carry an earlier token will be lost. Does the gateway use the new one?',
+    zh: '仍使用旧令牌的回复将会丢失。网关是否已改用新令牌？',
+  },
+  'smsToken.lastUse': {
+    en: 'Last callback at node {node}: {time}, from {source}, with the current token.',
+    zh: '节点 {node} 最近一次回调：{time}，来自 {source}，使用当前令牌。',
+  },
+  'smsToken.lastUseEarlier': {
+    en: 'Last callback at node {node}: {time}, from {source}, with an earlier token.',
+    zh: '节点 {node} 最近一次回调：{time}，来自 {source}，使用旧令牌。',
+  },
+  'smsTask.nameSources': {
+    en: 'Name the gateway’s addresses under “Settings”. Until then, the old token is accepted from anywhere, and a new one from nowhere.',
+    zh: '请在“设置”中填写网关的来源地址。在此之前，旧版本的令牌可从任何地址使用，新令牌则无法使用。',
+  },
+  'smsTask.replaceToken': {
+    en: 'Every operator could read the callback token before the upgrade. Replace it under “Settings”.',
+    zh: '升级之前，所有运维人员都能看到回调令牌。请在“设置”中更换。',
+  },
+  'smsTask.retireTokens': {
+    en: 'Earlier callback tokens still work. Retire them under “Settings” once the gateway uses the new one.',
+    zh: '旧的回调令牌仍然有效。网关改用新令牌后，请在“设置”中停用。',
+  },
+  'smsTask.limitKeys': {
+    en: 'An API key can send free text to any number of patients. Enter a limit under “Settings”.',
+    zh: 'API 密钥目前可向任意数量的患者发送自拟短信。请在“设置”中填写上限。',
+  },
+  'smsTest.sent': {
+    en: 'The gateway has accepted it. Its delivery is shown under “Messages”.',
+    zh: '网关已接受。送达情况见“短信记录”。',
+  },
+  'smsTest.failed': {
+    en: 'Not sent. Check the address, the account, the template and the firewall.',
+    zh: '未发送。请检查地址、账号、模板和防火墙。',
+  },
+  'smsTest.unknown': {
+    en: 'The gateway did not answer. The message may have been sent.',
+    zh: '网关没有应答，短信可能已发出。',
+  },
+  'smsTemplate.id': { en: 'ID', zh: '编号' },
+  'smsTemplate.name': { en: 'Name', zh: '名称' },
+  'smsTemplate.text': { en: 'Text', zh: '内容' },
+  'smsTemplate.providerId': { en: "Provider's code", zh: '服务商模板代码' },
+  'smsKind.smpp': { en: 'SMPP 3.4', zh: 'SMPP 3.4' },
+  'smsKind.http': { en: 'HTTP', zh: 'HTTP' },
+  'smsKind.aliyun': { en: 'Aliyun', zh: '阿里云' },
+  'smsKind.tencent': { en: 'Tencent Cloud', zh: '腾讯云' },
+  'smsKindHelp.smpp': {
+    en: 'Each node binds as a transceiver. Ask the provider to allow at least three sessions.',
+    zh: '每个节点各建立一条收发连接，请让服务商至少允许三条。',
+  },
+  'smsKindHelp.http': {
+    en: 'Put number and text in braces in the URL or the body. You can also use id, account, secret, sender, and token for the callback token.',
+    zh: '在地址或请求体中用花括号写入 number 和 text；还可使用 id、account、secret、sender，以及表示回调令牌的 token。',
+  },
+  'smsKindHelp.aliyun': {
+    en: 'Not tested against the live service. It sends only approved templates. Replies and receipts do not arrive, so the provider must handle opt-outs.',
+    zh: '未在阿里云正式服务上测试。只能发送已审核的模板，不接收回复和回执，退订由服务商处理。',
+  },
+  'smsKindHelp.tencent': {
+    en: 'Not tested against the live service. It sends only approved templates. Replies and receipts do not arrive, so the provider must handle opt-outs.',
+    zh: '未在腾讯云正式服务上测试。只能发送已审核的模板，不接收回复和回执，退订由服务商处理。',
+  },
+  'smsField.host': { en: 'Host', zh: '短信中心地址' },
+  'smsField.port': { en: 'Port', zh: '端口' },
+  'smsField.isTls': { en: 'Use TLS', zh: '使用 TLS' },
+  'smsField.systemType': { en: 'System type', zh: '系统类型' },
+  'smsField.account': { en: 'Account or key ID', zh: '账号或密钥 ID' },
+  'smsField.secret': { en: 'Password or secret key', zh: '密码或密钥' },
+  'smsField.sender': { en: 'Sending number', zh: '发送号码' },
+  'smsField.hasCountryCode': { en: 'Send the country code', zh: '号码带国家代码' },
+  'smsField.url': { en: 'URL', zh: '地址' },
+  'smsField.body': { en: 'Body (JSON or form; empty for GET)', zh: '请求体（JSON 或表单；留空则用 GET）' },
+  'smsField.authorization': { en: 'Authorization header', zh: 'Authorization 头' },
+  'smsField.successText': { en: 'Text of a successful response', zh: '成功应答包含的文字' },
+  'smsField.callbackSources': {
+    en: 'Addresses from which the gateway reports replies and receipts',
+    zh: '网关回调（回复和回执）的来源地址',
+  },
+  'smsField.appId': { en: 'SDKAppID', zh: 'SDKAppID' },
+  'smsField.region': { en: 'Region', zh: '地域' },
+  'smsField.caCertificate': { en: 'CA certificate, for a private CA', zh: 'CA 证书（私有 CA 时填写）' },
+  'smsHealth.up': { en: 'Connected', zh: '已连接' },
+  'smsHealth.down': { en: 'Failing', zh: '故障' },
+  'smsHealth.unknown': { en: 'Not used yet', zh: '尚未使用' },
+  'smsHealth.disabled': { en: 'Disabled', zh: '未启用' },
+  'smsHealth.standby': { en: 'Standby', zh: '待命' },
+  'smsHealth.silent': { en: 'No answer', zh: '无应答' },
+  'sendProblem.foreignNumber': {
+    en: 'The number’s country is not allowed',
+    zh: '该号码所在的国家或地区未获允许',
+  },
+  'sendProblem.deceased': { en: 'The patient has died', zh: '患者已故' },
+  'sendProblem.contactLimit': {
+    en: 'The patient has reached the contact limit',
+    zh: '该患者已达联系频次上限',
+  },
+  'sendProblem.followUpEnded': { en: 'The follow-up was answered or has ended', zh: '随访已完成或已结束' },
+  'sendProblem.doNotContact': { en: 'The number has opted out', zh: '该号码已退订' },
+  'sendProblem.appointmentChanged': {
+    en: 'The appointment was cancelled or changed',
+    zh: '预约已取消或变更',
+  },
+  'smsState.waiting': { en: 'Waiting', zh: '等待中' },
+  'smsState.sending': { en: 'Sending', zh: '发送中' },
+  'smsState.sent': { en: 'Sent, no receipt', zh: '已发出，无回执' },
+  'smsState.delivered': { en: 'Delivered', zh: '已送达' },
+  'smsState.failed': { en: 'Failed', zh: '失败' },
+  'smsState.unknown': { en: 'Unknown', zh: '结果未知' },
+  'smsState.expired': { en: 'Expired', zh: '已过期' },
+  'smsState.cancelled': { en: 'Cancelled', zh: '已取消' },
+  'smsState.optedOut': { en: 'Not sent: opted out', zh: '已退订，未发送' },
+  'smsState.limited': { en: 'Not sent: daily limit', zh: '超出每日上限，未发送' },
+  'smsState.received': { en: 'Received', zh: '已收到' },
+  'smsPurpose.alert': { en: 'Alert', zh: '告警' },
+  'smsPurpose.code': { en: 'One-time code', zh: '验证码' },
+  'smsPurpose.reply': { en: 'Answer', zh: '答复' },
+  'smsPurpose.test': { en: 'Test', zh: '测试' },
+  'smsPurpose.notice': { en: 'Notice', zh: '通知' },
+  'smsPurpose.reminder': { en: 'Reminder', zh: '提醒' },
+  'smsPurpose.survey': { en: 'Survey', zh: '问卷' },
+  'smsPurpose.broadcast': { en: 'Broadcast', zh: '群发' },
+  'smsPurpose.inbound': { en: "Patient's reply", zh: '患者回复' },
+  'alarm.business.smsCallbackRefused': {
+    en: 'Node {node} has refused an SMS callback with a valid token from another address',
+    zh: '节点 {node} 拒绝了来自其他地址、但令牌有效的短信回调',
+  },
+  'alarm.business.smsCallbackRefused.next': {
+    en: 'If the address is the gateway’s, patients’ replies are being lost: add it under “SMS”. Otherwise replace the token.',
+    zh: '如果这是网关的地址，患者的回复正在丢失，请在“短信”页添加该地址；否则请更换令牌。',
+  },
+  'alarm.business.smsGatewayDown': {
+    en: 'Node {node} cannot use the SMS gateway',
+    zh: '节点 {node} 无法使用短信网关',
+  },
+  'alarm.business.smsGatewayDown.next': {
+    en: 'Messages wait until they expire. Open “SMS” for the cause, and send a test message.',
+    zh: '短信会排队等待直至过期。请打开“接入管理 → 短信”页查看原因，并发送测试短信。',
+  },
+  'approvalAction.smsDestination': {
+    en: 'Send SMS, including one-time codes, with these settings: {subject}',
+    zh: '按以下设置发送短信（含验证码）：{subject}',
+  },
+  'approvalAction.smsWording': {
+    en: 'Send many recipients SMS with this text or link: {subject}',
+    zh: '向多人发送含以下文字或链接的短信：{subject}',
+  },
+  'audit.smsSettingsSaved': { en: 'Saved the SMS settings', zh: '保存短信设置' },
+  'audit.smsTested': { en: 'Sent a test SMS', zh: '发送测试短信' },
+  'audit.smsQueued': { en: 'Queued an SMS notice', zh: '发送短信通知' },
+  'audit.smsCallback': { en: 'Reported an SMS reply or receipt', zh: '短信回复或回执回调' },
+  'audit.smsTokenMade': { en: 'Created an SMS callback token', zh: '生成短信回调令牌' },
+  'audit.smsTokensRetired': { en: 'Retired the earlier SMS callback tokens', zh: '停用旧的短信回调令牌' },
+  'audit.smsRead': { en: 'Read an SMS', zh: '查看短信内容' },
+  'audit.smsCancelled': { en: 'Cancelled an SMS', zh: '取消短信' },
+  'audit.smsOptedOut': { en: 'Recorded an SMS opt-out', zh: '登记短信退订' },
+  'audit.smsOptedIn': { en: 'Recorded an SMS opt-in', zh: '登记恢复接收短信' },
+} satisfies TextTable;
+
+export const hints = {
+  messageState: { en: 'Choose a message state.', zh: '请选择短信状态。' },
+  messageCursor: {
+    en: 'Give the time of the last message that you have.',
+    zh: '请提供已取得的最后一条短信的时间。',
+  },
+  variableValue: { en: 'Enter a value of at most 670 characters.', zh: '请填写内容，最多 670 个字符。' },
+  uniqueKey: { en: 'Give a key that is unique for this message.', zh: '请提供这条短信的唯一键。' },
+  validityMinutes: { en: 'Enter a number of minutes from 1 to 4320.', zh: '请填写 1 至 4320 之间的分钟数。' },
+  optOut: { en: 'Choose whether the number opts out.', zh: '请选择该号码是否退订。' },
+} as const satisfies TextTable;
 
 declare module '#web-admin/ui/messages.js' {
-  interface Messages extends Readonly<typeof zh> {}
+  interface Messages extends Readonly<typeof messages> {}
 }

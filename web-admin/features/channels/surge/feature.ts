@@ -7,5 +7,4 @@ export const surge: Feature = {
   api: SURGE_API,
   setUp: addSurgeRoutes,
   messages,
-  errorStatus: { SURGE_PLAN_CHANGED: 409, SURGE_NOT_SERVING: 409 },
 };

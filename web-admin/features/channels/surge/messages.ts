@@ -1,9 +1,134 @@
-import { en } from './messages.en.js';
-import { zh } from './messages.zh.js';
-import { SURGE_FIXES } from './model/fixes-zh.js';
+/** Texts for surge handling and automated calls. */
+import type { TextTable } from '#cluster/base/text-table.js';
 
-export const messages = { en, zh, fixes: SURGE_FIXES };
+export const messages = {
+  'nav.surge': { en: 'Surge plan', zh: '高峰预案' },
+  'surge.help': {
+    en: 'When waits or trunk use rise, the plan notifies reserve agents, moves outgoing calls to backup trunks, offers callbacks early and informs the waiting callers.',
+    zh: '等待时间或中继占用升高时，预案会通知后备坐席、将呼出改走备用中继、提前提供回拨，并向排队的来电者播报提示。',
+  },
+  'surge.idle': { en: 'The plan is not running', zh: '预案未启动' },
+  'surge.watching': { en: 'It starts by itself when a threshold is passed.', zh: '超过阈值时自动启动。' },
+  'surge.manualOnly': { en: 'Automatic start is off.', zh: '自动启动已关闭。' },
+  'surge.since': { en: 'Running since {time}', zh: '预案自 {time} 起运行中' },
+  'surge.endsAfter': {
+    en: 'It ends when the load is low, but not before {time}.',
+    zh: '话务回落后自动结束，最早于 {time}。',
+  },
+  'surge.endsWhenLow': { en: 'It ends when the load is low.', zh: '话务回落后自动结束。' },
+  'surge.wait': { en: 'Predicted wait (threshold {limit})', zh: '预计等待（阈值 {limit}）' },
+  'surge.trunkUse': { en: 'Trunk use (threshold {limit}%)', zh: '中继占用（阈值 {limit}%）' },
+  'surge.start': { en: 'Start now', zh: '立即启动' },
+  'surge.extend': { en: 'Extend', zh: '延长' },
+  'surge.end': { en: 'End now', zh: '立即结束' },
+  'surge.startHelp': {
+    en: 'The reserve agents ({count}) are notified at once.',
+    zh: '将立即通知 {count} 名后备坐席。',
+  },
+  'surge.endHelp': {
+    en: 'All measures end. The plan does not start by itself for the next 30 minutes.',
+    zh: '所有措施随即结束，此后 30 分钟内预案不会自动启动。',
+  },
+  'surge.minutes': { en: 'Run for at least (minutes)', zh: '至少运行（分钟）' },
+  'surge.minutesHelp': {
+    en: 'After that, the plan ends as soon as the load is low.',
+    zh: '到时后，话务回落即自动结束。',
+  },
+  'surge.runs': { en: 'Status', zh: '运行情况' },
+  'surge.plan': { en: 'Plan', zh: '预案设置' },
+  'surge.latestAgents': { en: 'Reserve agents in the latest surge', zh: '最近一次高峰的后备坐席' },
+  'surge.history': { en: 'History', zh: '启动记录' },
+  'surge.noAgents': {
+    en: 'The plan has no reserve agents. Add them under “Plan”.',
+    zh: '预案中还没有后备坐席，请在“预案设置”中添加。',
+  },
+  'surge.noSurges': { en: 'The plan has never run.', zh: '预案尚未启动过。' },
+  'surge.answer': { en: 'Answer', zh: '答复' },
+  'surge.coming': { en: 'Coming', zh: '可以到岗' },
+  'surge.notComing': { en: 'Not coming', zh: '不能到岗' },
+  'surge.started': { en: 'Started', zh: '启动时间' },
+  'surge.cause': { en: 'Cause', zh: '启动原因' },
+  'surge.ended': { en: 'Ended', zh: '结束时间' },
+  'surge.endedBy': { en: 'Ended by', zh: '结束方式' },
+  'surge.running': { en: 'Running', zh: '运行中' },
+  'surge.byItself': { en: 'Automatic', zh: '自动' },
+  'surge.thresholdHelp': {
+    en: 'Either threshold starts the plan. The load is low when the wait is at most half of its threshold and trunk use is 10 points below its own.',
+    zh: '任一阈值被超过即启动预案。预计等待不超过阈值的一半，且中继占用比阈值低 10 个百分点时，视为话务回落。',
+  },
+  'surge.isAutomatic': { en: 'Start automatically', zh: '自动启动' },
+  'surge.trunkIds': { en: 'Backup trunks', zh: '备用中继' },
+  'surge.trunkIdsHelp': {
+    en: 'Outgoing calls use them first, which frees lines for callers.',
+    zh: '呼出优先使用这些中继，把线路留给来电。',
+  },
+  'surge.noBackups': {
+    en: 'No trunk is a backup. Set one under Connections → Trunks.',
+    zh: '还没有备用中继，请先在“接入管理 → 中继”页设置。',
+  },
+  'surge.callbackAfter': { en: 'Offer a callback after (seconds)', zh: '提供回拨前的等待（秒）' },
+  'surge.callbackHelp': {
+    en: 'If empty, each department’s own time applies.',
+    zh: '留空则沿用各科室的设置。',
+  },
+  'surge.announcement': { en: 'Announcement', zh: '排队提示音' },
+  'surge.announcementHelp': {
+    en: 'Each waiting caller hears it once. Add your own under “Prompts”.',
+    zh: '每位排队的来电者收听一次。可在“呼叫处理 → 提示音”页添加。',
+  },
+  'surge.builtIn': { en: 'Built-in: we are receiving many calls', zh: '内置：目前来电较多' },
+  'surge.agents': { en: 'Reserve agents', zh: '后备坐席' },
+  'surge.message': { en: 'Message', zh: '通知内容' },
+  'surge.messageHelp': {
+    en: 'Write it in Chinese. A call then asks the agent to press 1 for “coming” or 2 for “not coming”.',
+    zh: '电话通知会在播报后请坐席按 1（可以到岗）或按 2（不能到岗）。',
+  },
+  'surge.way': { en: 'Notify by', zh: '通知方式' },
+  'surge.addAgent': { en: 'Add a reserve agent', zh: '添加后备坐席' },
+  'surge.saved': { en: 'The surge plan is saved.', zh: '高峰预案已保存。' },
+  'surge.wall': { en: 'Surge plan running', zh: '高峰预案运行中' },
+  'surgeField.waitSeconds': { en: 'Predicted wait (seconds)', zh: '预计等待（秒）' },
+  'surgeField.waitingMin': { en: 'With callers waiting', zh: '且排队人数达到' },
+  'surgeField.trunkPercent': { en: 'Trunk use (%)', zh: '中继占用（%）' },
+  'surgeField.startAfterSeconds': { en: 'Start after (seconds)', zh: '持续多久启动（秒）' },
+  'surgeField.endAfterSeconds': { en: 'End after (seconds)', zh: '回落多久结束（秒）' },
+  'surgeWay.sms': { en: 'SMS', zh: '短信' },
+  'surgeWay.call': { en: 'Call', zh: '电话' },
+  'surgeWay.both': { en: 'SMS and call', zh: '短信和电话' },
+  'surgeCause.wait': { en: 'Predicted wait of {wait}', zh: '预计等待 {wait}' },
+  'surgeCause.trunks': { en: 'Trunk use of {percent}%', zh: '中继占用 {percent}%' },
+  'surgeCause.manual': { en: 'Started by {name}', zh: '{name} 手动启动' },
+  'dialerState.waiting': { en: 'Waiting for a line', zh: '等待线路' },
+  'dialerState.calling': { en: 'Calling', zh: '呼叫中' },
+  'dialerState.answered': { en: 'Answered', zh: '已接听' },
+  'dialerState.hungUp': { en: 'Hung up early', zh: '中途挂机' },
+  'dialerState.busy': { en: 'Busy', zh: '占线' },
+  'dialerState.noAnswer': { en: 'No answer', zh: '无人接听' },
+  'dialerState.failed': { en: 'Failed', zh: '失败' },
+  'dialerState.unknown': { en: 'Unknown', zh: '结果未知' },
+  'dialerState.expired': { en: 'Expired', zh: '已过期' },
+  'dialerState.cancelled': { en: 'Cancelled', zh: '已取消' },
+  'callState.announcement': { en: 'Automated call', zh: '自动外呼' },
+  'step.announcementEnded': { en: 'Automated call', zh: '自动外呼' },
+  'dialer.key': { en: 'key {key}', zh: '按键 {key}' },
+  'dialerPurpose.surge': { en: 'Notice to a reserve agent', zh: '后备坐席通知' },
+  'dialerPurpose.reminder': { en: 'Reminder', zh: '提醒' },
+  'dialerPurpose.followUp': { en: 'Follow-up', zh: '随访' },
+  'dialerPurpose.broadcast': { en: 'Broadcast', zh: '语音群发' },
+  'alarm.business.surgeRunning': {
+    en: 'High call volume: the surge plan is running',
+    zh: '话务高峰：高峰预案运行中',
+  },
+  'alarm.business.surgeRunning.next': {
+    en: 'It ends by itself when the load falls. Open “Surge plan” to see which reserve agents are coming.',
+    zh: '话务回落后自动结束。可在“实时监控 → 高峰预案”页查看后备坐席的答复。',
+  },
+  'audit.surgePlanSaved': { en: 'Saved the surge plan', zh: '保存高峰预案' },
+  'audit.surgeStarted': { en: 'Started or extended the surge plan', zh: '启动或延长高峰预案' },
+  'audit.surgeEnded': { en: 'Ended the surge plan', zh: '结束高峰预案' },
+  'auditDetail.surgeMinutes': { en: 'for at least {value} minutes', zh: '至少 {value} 分钟' },
+} satisfies TextTable;
 
 declare module '#web-admin/ui/messages.js' {
-  interface Messages extends Readonly<typeof zh> {}
+  interface Messages extends Readonly<typeof messages> {}
 }

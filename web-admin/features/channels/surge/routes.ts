@@ -4,6 +4,7 @@ import type { SurgePlan } from '#cluster/schema/surge.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { readSurgePlan, readSurgeStatus, saveSurgePlan } from '#appliance/business/channels/surge/index.js';
 import { badField } from '#cluster/base/request-errors.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { withWordingApproval } from '#web-admin/http/approve-wording.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 
@@ -31,7 +32,7 @@ export function addSurgeRoutes(routes: RouteRegistry, parts: RouteParts): void {
   routes.add('POST /api/surge/plan', async ({ body: { version, ...plan }, session: { account } }) => {
     const backups = directory().trunks.filter(({ backupFor }) => backupFor !== undefined);
     if (!plan.trunkIds.every((trunkId) => backups.some(({ id }) => id === trunkId))) {
-      const [problem, fix] = ['a trunk is not a backup', 'Choose among the backup trunks.'];
+      const [problem, fix] = ['a trunk is not a backup', configHints.backupTrunks.en];
       throw badField('trunkIds', problem, fix);
     }
     const next = describeNewMessage(parts, (await readSurgePlan(context)).plan, plan);

@@ -7,5 +7,4 @@ export const surveys: Feature = {
   api: SURVEYS_API,
   setUp: addSurveyRoutes,
   messages,
-  errorStatus: { SURVEY_SETTINGS_CHANGED: 409 },
 };

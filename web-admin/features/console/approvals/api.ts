@@ -1,6 +1,8 @@
 /** API contract for two-person approvals. */
 import Type from 'typebox';
 import { strict, text } from '#appliance/business/base/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
 import {
   APPROVAL_READERS,
@@ -8,16 +10,17 @@ import {
   type ApprovalKind,
 } from '#web-admin/auth/model/approval-actions.js';
 import { ApprovalView } from '../../platform/accounts/api.js';
+import { hints } from './messages.js';
 
 /** Pagination parameters; results are newest first. */
 const pageQuery = Type.Object(
   {
-    before: Type.Optional(Type.Integer({ minimum: 0, description: 'Enter a Unix time in milliseconds.' })),
+    before: Type.Optional(Type.Integer({ minimum: 0, description: requestHints.unixTime.en })),
     limit: Type.Integer({
       minimum: 1,
       maximum: 500,
       default: 100,
-      description: 'Enter a number from 1 to 500.',
+      description: requestHints.upTo500.en,
     }),
   },
   strict,
@@ -38,14 +41,16 @@ export function createApprovalsApi(kinds: ApprovalKind[]) {
       priority: 'essential',
       body: Type.Object(
         {
-          kind: Type.Enum(kinds, { description: `Use ${kinds.join(' or ')}.` }),
+          kind: Type.Enum(kinds, {
+            description: fillHint(requestHints.use, { choices: kinds.join(' or ') }),
+          }),
           /** For an action that is executed automatically, the ID of its target. */
-          subject: text(200, 'Describe the requested action in at most 200 characters.'),
-          reason: text(500, 'Enter a reason of at most 500 characters.'),
+          subject: text(200, hints.requestedAction.en),
+          reason: text(500, requestHints.reason500.en),
           hours: Type.Integer({
             minimum: 1,
             maximum: 168,
-            description: 'Enter a whole number of hours from 1 to 168.',
+            description: requestHints.approvalHours.en,
           }),
         },
         strict,
@@ -56,13 +61,13 @@ export function createApprovalsApi(kinds: ApprovalKind[]) {
       summary: "Approve or refuse another user's request, or withdraw your own",
       access: APPROVAL_ROLES,
       priority: 'essential',
-      params: Type.Object({ approvalId: text(40, 'Enter an approval ID.') }, strict),
+      params: Type.Object({ approvalId: text(40, requestHints.approvalId.en) }, strict),
       body: Type.Object(
         {
           decision: Type.Enum(['approve', 'refuse', 'withdraw'], {
-            description: 'Use "approve", "refuse" or "withdraw".',
+            description: hints.approvalDecision.en,
           }),
-          note: Type.Optional(text(500, 'Enter a note of at most 500 characters.', 0)),
+          note: Type.Optional(text(500, requestHints.note500.en, 0)),
         },
         strict,
       ),

@@ -1,8 +1,44 @@
-import { en } from './messages.en.js';
-import { zh } from './messages.zh.js';
+/** Texts for the contact history. */
+import type { TextTable } from '#cluster/base/text-table.js';
 
-export const messages = { en, zh };
+export const messages = {
+  'contacts.history': { en: 'Contact history', zh: '联络记录' },
+  'contacts.back': { en: 'Back to the history', zh: '返回联络记录' },
+  'contacts.channel': { en: 'Channel', zh: '渠道' },
+  'contacts.from': { en: 'From', zh: '发起方' },
+  'contacts.disposition': { en: 'Disposition', zh: '小结' },
+  'contacts.id': { en: 'Contact ID', zh: '联络编号' },
+  'contacts.export': { en: 'Export calls (CSV)', zh: '导出通话（CSV）' },
+  'contacts.none': {
+    en: 'No matching contacts. Try a wider date range or fewer filters.',
+    zh: '没有符合条件的记录，请调整日期或筛选条件',
+  },
+  'contacts.wholeNumber': {
+    en: 'Chats and SMS are found only by the whole number.',
+    zh: '在线咨询和短信只能按完整号码查询。',
+  },
+  'contacts.callsOnly': {
+    en: 'Your role sees calls. Supervisors and duty managers also see chats and SMS.',
+    zh: '当前角色可查看通话；在线咨询和短信仅坐席主管和值班主任可见。',
+  },
+  'contacts.related': { en: 'Latest contacts of the same number or patient', zh: '同一号码或患者的最近联络' },
+  'contacts.noRelated': { en: 'No other contacts', zh: '没有其他联络' },
+  'contacts.missing': {
+    en: 'This contact does not exist, has expired, or is outside your departments.',
+    zh: '该联络不存在、已过保存期限，或不属于您的科室。',
+  },
+  'contactKind.inbound': { en: 'Inbound call', zh: '呼入' },
+  'contactKind.outbound': { en: 'Outbound call', zh: '呼出' },
+  'contactKind.internal': { en: 'Internal call', zh: '内线' },
+  'audit.relatedContactsViewed': { en: 'Viewed related contacts', zh: '查看相关联络' },
+  'contacts.waited': { en: 'Total wait', zh: '总等待时长' },
+  'contacts.waitedHelp': {
+    en: 'The total wait includes the IVR and the recording notice. Overview and Reports count only the time in a queue.',
+    zh: '总等待时长包含 IVR 和录音提示。总览和报表只计算排队时间。',
+  },
+  'contacts.duration': { en: 'Duration', zh: '服务时长' },
+} satisfies TextTable;
 
 declare module '#web-admin/ui/messages.js' {
-  interface Messages extends Readonly<typeof zh> {}
+  interface Messages extends Readonly<typeof messages> {}
 }

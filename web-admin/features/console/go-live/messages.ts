@@ -1,8 +1,148 @@
-import { en } from './messages.en.js';
-import { zh } from './messages.zh.js';
+/** Texts for the go-live check. */
+import type { TextTable } from '#cluster/base/text-table.js';
 
-export const messages = { en, zh };
+export const messages = {
+  'nav.goLive': { en: 'Go-live check', zh: '上线检查' },
+  'operationKind.goLive': { en: 'Go-live check', zh: '上线检查' },
+  'goLive.intro': {
+    en: 'Tests everything that the first real call depends on. It rings no phone and disturbs no call, but sends a test alert through every channel.',
+    zh: '逐项实测第一通真实来电所依赖的一切。不会使话机振铃，也不影响通话，但会通过每个通知渠道发送测试消息。',
+  },
+  'goLive.run': { en: 'Run the check', zh: '开始检查' },
+  'goLive.neverRun': {
+    en: 'The check has not been run yet. First plug in the phones, and log an agent in at an emergency seat.',
+    zh: '尚未执行过上线检查。请先接好话机，并让一名坐席在急救话机上签入。',
+  },
+  'goLive.ready': { en: 'Ready to go live: every line passed.', zh: '可以上线：所有检查项均已通过。' },
+  'goLive.outdated': {
+    en: 'This check passed, but a critical alarm is open now. Resolve it, and run the check again.',
+    zh: '本次检查已通过，但当前存在严重告警。请处理后重新检查。',
+  },
+  'goLive.notReady': {
+    en: 'Not ready: {failed} failed, {untested} not tested, {passed} passed.',
+    zh: '尚不能上线：{failed} 项未通过，{untested} 项未能检查，{passed} 项通过。',
+  },
+  'goLive.line': { en: 'Check', zh: '检查项' },
+  'goLive.details': { en: 'Finding and fix', zh: '结果与处理方法' },
+  'goLive.open': { en: 'Open {page}', zh: '前往“{page}”' },
+  'goLive.port.panel': { en: 'panel’s port', zh: '管理面板端口' },
+  'goLive.port.phones': { en: 'SIP TLS port', zh: '话机 TLS 端口' },
+  'goLiveState.pending': { en: 'Not run', zh: '未执行' },
+  'goLiveState.running': { en: 'Testing', zh: '检查中' },
+  'goLiveState.passed': { en: 'Passed', zh: '通过' },
+  'goLiveState.failed': { en: 'Failed', zh: '未通过' },
+  'goLiveState.untested': { en: 'Not tested', zh: '未能检查' },
+  'operationStep.goLive.nodes': { en: 'Nodes', zh: '节点' },
+  'operationStep.goLive.trunks': { en: 'Trunks', zh: '中继' },
+  'operationStep.goLive.phones': { en: 'Phones', zh: '话机' },
+  'operationStep.goLive.emergency': { en: 'Emergency path', zh: '急救通路' },
+  'operationStep.goLive.clock': { en: 'Clock', zh: '时钟' },
+  'operationStep.goLive.certificates': { en: 'Certificates', zh: '证书' },
+  'operationStep.goLive.firewall': { en: 'Firewall', zh: '防火墙' },
+  'operationStep.goLive.store': { en: 'Store', zh: '数据库' },
+  'operationStep.goLive.recordings': { en: 'Recordings', zh: '录音' },
+  'operationStep.goLive.backup': { en: 'Backup', zh: '备份' },
+  'operationStep.goLive.custodians': { en: 'Key custodians', zh: '密钥保管' },
+  'operationStep.goLive.alerts': { en: 'Alert delivery', zh: '告警送达' },
+  'operationStep.goLive.drill': { en: 'Last drill', zh: '最近演练' },
+  'operationStep.goLive.alarms': { en: 'Open alarms', zh: '当前告警' },
+  'goLive.help.nodes': {
+    en: 'Every service runs, and each service address is on its home node.',
+    zh: '所有服务均在运行，虚拟IP均在其归属节点上。',
+  },
+  'goLive.help.trunks': {
+    en: 'Every trunk answers every node, and has accepted its registration.',
+    zh: '每条中继都响应每个节点，并已接受注册。',
+  },
+  'goLive.help.phones': {
+    en: 'Every phone is registered and answers, without ringing, and its audio is admitted.',
+    zh: '每部话机均已注册并有响应（不振铃），且其语音已被放行。',
+  },
+  'goLive.help.emergency': {
+    en: 'Each emergency number has a seat, a test call to it comes back with audio, and the external number is entered or declined.',
+    zh: '每个急救号码都有坐席，拨测能够回到本系统且语音正常，外部急救号码已填写或已确认不使用。',
+  },
+  'goLive.help.clock': {
+    en: 'Every machine is synchronised, and within half a second of this one.',
+    zh: '每台机器均已同步，与本机相差不超过半秒。',
+  },
+  'goLive.help.certificates': {
+    en: 'No certificate expires within 30 days.',
+    zh: '没有证书在 30 天内到期。',
+  },
+  'goLive.help.firewall': {
+    en: 'The rules are loaded in the kernel of every machine.',
+    zh: '每台机器的内核都已加载防火墙规则。',
+  },
+  'goLive.help.store': {
+    en: 'Every machine runs a safe version, and a test write reaches every node.',
+    zh: '每台机器运行的版本均无已知缺陷，测试写入能到达每个节点。',
+  },
+  'goLive.help.recordings': {
+    en: 'Every recorder answers, and copies its recordings to the other nodes.',
+    zh: '每个录音服务均有响应，并将录音复制到其他节点。',
+  },
+  'goLive.help.backup': {
+    en: 'The newest backup can be restored, the backup target is current, and the recovery kit is saved.',
+    zh: '最新备份可以恢复，备份目标上的数据是最新的，恢复包已保存。',
+  },
+  'goLive.help.custodians': {
+    en: 'Every vault decrypts a test key, and two people can approve a playback.',
+    zh: '每个密钥库都能解密测试密钥，且有两人可以审批回放。',
+  },
+  'goLive.help.alerts': {
+    en: 'Every channel accepts a test alert from every node.',
+    zh: '每个渠道都能接收每个节点发出的测试告警。',
+  },
+  'goLive.help.drill': {
+    en: 'A failover, and a DR drill if there is a DR site, passed within 30 days.',
+    zh: '30 天内通过了节点切换演练；有灾备站点时还须通过灾备演练。',
+  },
+  'goLive.help.alarms': { en: 'No critical alarm is open.', zh: '没有未恢复的严重告警。' },
+  'finding.openWarnings': { en: 'No critical alarm. Warnings: {value}', zh: '无严重告警；警告 {value} 条' },
+  'finding.trunksCalledOnly': {
+    en: 'No answer to OPTIONS, so tested only by a call from the primary site: {value}',
+    zh: '不响应 OPTIONS，仅由主站点的拨测验证：{value}',
+  },
+  'finding.externalNumber': {
+    en: 'External number (not dialled by this check): {value}',
+    zh: '外部急救号码（本检查不拨打）：{value}',
+  },
+  'finding.isExternalNumberDeclined': {
+    en: 'The external number has been declined',
+    zh: '已确认不使用外部急救号码',
+  },
+  'finding.trunksAnswering': { en: 'Answered: {value}', zh: '已响应：{value}' },
+  'finding.phonesAnswering': { en: 'Phones that answered: {value}', zh: '已响应的话机：{value} 部' },
+  'finding.emergencySeats': { en: 'Emergency seats logged in: {value}', zh: '已签入的急救坐席：{value} 个' },
+  'finding.emergencyTestCalls': {
+    en: 'Test calls with audio both ways between trunk and node: {value}',
+    zh: '中继与节点之间双向语音正常的拨测：{value} 次',
+  },
+  'finding.machinesTested': { en: 'Machines tested: {value}', zh: '已检查机器：{value} 台' },
+  'finding.clockOffsetMs': { en: 'Difference of at most {value}', zh: '偏差不超过 {value}' },
+  'finding.storeVersion': { en: 'rqlited {value}', zh: 'rqlited {value}' },
+  'finding.slowestReplicaMs': {
+    en: 'A write reached every node within {value}',
+    zh: '写入在 {value} 内到达所有节点',
+  },
+  'finding.restoredBackupWallMs': {
+    en: 'The backup of {value} passed a trial restore',
+    zh: '{value} 的备份已通过试恢复',
+  },
+  'finding.vaultsDecrypting': {
+    en: 'Vaults that decrypted a test key: {value}',
+    zh: '成功解密测试密钥的密钥库：{value} 个',
+  },
+  'finding.keyHolders': { en: 'People with an approval key: {value}', zh: '持有审批密钥的人员：{value} 名' },
+  'finding.channelsDelivering': {
+    en: 'A test alert was accepted by: {value}',
+    zh: '已接收测试告警：{value}',
+  },
+  'finding.lastDrillWallMs': { en: 'Passed on {value}', zh: '{value} 通过' },
+  'finding.lastDrDrillWallMs': { en: 'DR drill passed on {value}', zh: '灾备演练于 {value} 通过' },
+} satisfies TextTable;
 
 declare module '#web-admin/ui/messages.js' {
-  interface Messages extends Readonly<typeof zh> {}
+  interface Messages extends Readonly<typeof messages> {}
 }

@@ -1,8 +1,557 @@
-import { en } from './messages.en.js';
-import { zh } from './messages.zh.js';
+/** Texts for the overview, the wallboard and alarms. */
+import type { TextTable } from '#cluster/base/text-table.js';
 
-export const messages = { en, zh };
+export const messages = {
+  'overview.title': { en: 'Overview', zh: '总览' },
+  'overview.wall': { en: 'Wallboard', zh: '监控大屏' },
+  'overview.wallHelp': {
+    en: 'For a permanent display, log in with an account that has the Wallboard role. It stays logged in and cannot open other pages.',
+    zh: '如需长期展示，请使用“监控大屏”角色的账号登录。该账号不会自动退出，也无法访问其他页面。',
+  },
+  'overview.wallLogOutSure': {
+    en: 'Log out? The wallboard will not be shown until you log in again.',
+    zh: '退出后需重新登录才能显示大屏，确定退出？',
+  },
+  'overview.leaveWall': { en: 'Exit wallboard', zh: '退出大屏' },
+  'overview.alarms': { en: 'Alarms', zh: '告警' },
+  'overview.moreAlarms': { en: '{count} more alarms: see Overview', zh: '另有 {count} 条告警，详见“总览”页' },
+  'overview.moreQueues': {
+    en: '{count} more queues, {waiting} waiting',
+    zh: '另有 {count} 个队列，{waiting} 人排队',
+  },
+  'overview.moreQueuesCalm': { en: '{count} more queues, all empty', zh: '另有 {count} 个队列，无人排队' },
+  'overview.calm': { en: 'No active alarms', zh: '暂无告警' },
+
+  'emergency.none': { en: 'No emergency calls', zh: '暂无急救来电' },
+  'emergency.waiting': { en: '{count} waiting, longest {time}', zh: '{count} 个急救来电排队中，最长 {time}' },
+  'emergency.heard': { en: 'Emergency calls waiting: {count}', zh: '{count} 个急救来电排队中' },
+  'emergency.talking': { en: '{count} in progress', zh: '{count} 个急救来电通话中' },
+
+  'figure.calls': { en: 'Active calls', zh: '当前通话' },
+  'figure.waiting': { en: 'Waiting', zh: '排队中' },
+  'figure.ready': { en: 'Ready / logged in', zh: '空闲 / 已签入坐席' },
+
+  'queue.empty': { en: 'queue empty', zh: '无人排队' },
+  'queue.seats': {
+    en: '{ready}\u00a0ready · {talking}\u00a0on\u00a0call · {in}\u00a0logged\u00a0in',
+    zh: '空闲\u00a0{ready} · 通话\u00a0{talking} · 签入\u00a0{in}',
+  },
+  'queue.callbacks': { en: 'callbacks: {count}', zh: '待回拨 {count}' },
+  'queue.noSeat': { en: 'No agents logged in', zh: '无坐席签入' },
+
+  'capacity.title': { en: 'Single-node capacity', zh: '单节点容量' },
+  'capacity.text': {
+    en: 'One node can carry {max} calls. Current load: {now}.',
+    zh: '单节点可承载 {max} 路并发通话，当前 {now} 路。',
+  },
+  'capacity.bound.mediaPorts': { en: 'Limited by media ports', zh: '受媒体端口数限制' },
+  'capacity.bound.trunkLines': { en: 'Limited by trunk channels', zh: '受中继并发数限制' },
+  'capacity.bound.machine': {
+    en: 'Limited by hardware (as measured under System → Nodes)',
+    zh: '受服务器性能限制（节点页的实测值）',
+  },
+
+  'site.title': { en: 'Topology', zh: '系统拓扑' },
+  'site.carrier': { en: 'Trunks: {up}/{all} up', zh: '运营商中继 {up}/{all} 正常' },
+  'site.replicated': { en: 'in sync', zh: '已同步' },
+  'site.notReplicated': { en: 'out of sync', zh: '未同步' },
+  'site.wanUp': { en: 'WAN up', zh: '广域网正常' },
+  'site.wanDown': { en: 'WAN down', zh: '广域网中断' },
+
+  'alarm.emergencyWaiting': {
+    en: 'An emergency call has been waiting for over 10 s',
+    zh: '急救来电排队超过 10 秒',
+  },
+  'alarm.emergencyWaiting.next': {
+    en: 'Have any agent answer it now. See Calls.',
+    zh: '请立即安排坐席接听，详见“通话”页。',
+  },
+  'alarm.emergencyCallbackWaiting': {
+    en: 'An emergency callback has been pending for over a minute',
+    zh: '急救回拨等待超过 1 分钟',
+  },
+  'alarm.emergencyCallbackWaiting.next': {
+    en: 'Have more agents become ready, or open the callback under Calls, dial the number and select “Handle manually”.',
+    zh: '请安排更多坐席就绪，或在“通话”页打开该回拨，手动拨打后点击“人工处理”。',
+  },
+  'alarm.emergencyUnreached': { en: 'An emergency caller could not be called back', zh: '未能回拨急救来电' },
+  'alarm.emergencyUnreached.next': {
+    en: 'Three attempts failed, or the outbound rules forbid the number. A duty manager, supervisor or agent should open the call under Calls, dial the number or send help, then select “Handle manually”.',
+    zh: '三次回拨均未接通，或外呼规则禁止拨打该号码。请值班主任、主管或坐席在“通话”页打开该来电，手动拨打或派人前往，然后点击“人工处理”。',
+  },
+  'alarm.noQualifiedAgent': {
+    en: 'No logged-in agent has the licence or courses that {department} requires',
+    zh: '{department}已签入的坐席均不具备所需的执业证书或培训',
+  },
+  'alarm.noQualifiedAgent.next': {
+    en: 'Log in a qualified agent, or grant an override under Qualifications. Emergency calls still ring.',
+    zh: '请安排具备资质的坐席签入，或在“资质与培训”中临时授权。急救来电仍会振铃。',
+  },
+  'alarm.emergencyUnstaffed': {
+    en: 'No agents logged in to {department}, which takes emergency calls',
+    zh: '{department}负责接听急救来电，但当前无坐席签入',
+  },
+  'alarm.emergencyUnstaffed.next': {
+    en: 'Have an agent log in to this department now. Until then, its emergency calls ring elsewhere.',
+    zh: '请立即安排该科室的坐席签入。在此之前，急救来电将转至别处振铃。',
+  },
+  'alarm.phonesUnreachable': {
+    en: '{phones} of {all} logged-in agents’ phones are unregistered and cannot ring',
+    zh: '已签入的 {all} 部话机中有 {phones} 部未注册，无法接听来电',
+  },
+  'alarm.phonesUnreachable.next': {
+    en: 'Check power and the network switch for these phones; they are marked under Agents. The agents can log in at other phones in the meantime.',
+    zh: '请检查话机的供电和交换机，具体话机见“团队 → 分机与坐席”页。恢复前，坐席可在其他话机签入。',
+  },
+  'alarm.addressUnassigned': {
+    en: 'Service address {address} is not active on any node',
+    zh: '虚拟IP {address} 未在任何节点上生效',
+  },
+  'alarm.addressUnassigned.next': {
+    en: 'Calls to this address fail. Check power and network cabling on node {homeNodeId}.',
+    zh: '该地址无法呼入，请检查节点 {homeNodeId} 的电源和网线。',
+  },
+  'alarm.panelUnreachable': {
+    en: 'The admin service on node {node} is not responding; calls are not affected',
+    zh: '节点 {node} 的管理服务无响应，通话不受影响',
+  },
+  'alarm.panelUnreachable.next': {
+    en: 'If it is restarting, no action is needed. Otherwise run systemctl status wardline-admin on the node and check its clock.',
+    zh: '如正在重启，稍后会自动恢复。否则请在该节点执行 systemctl status wardline-admin，并检查系统时间。',
+  },
+  'alarm.primarySiteDown': {
+    en: 'All on-premises nodes are unreachable: power failure or WAN outage',
+    zh: '院内节点全部离线：机房断电或广域网中断',
+  },
+  'alarm.primarySiteDown.next': {
+    en: 'Ask the hospital whether its phones work. If they do, only the WAN link needs repair. If not, restore power immediately; until then, or until it is promoted, the DR site answers emergency calls only.',
+    zh: '请先确认院内电话是否可用。如可用，只需修复广域网线路；如不可用，请立即恢复机房供电，在供电恢复或灾备站点接管之前，灾备站点仅受理急救来电。',
+  },
+  'alarm.drServingAlone': {
+    en: 'The DR site is serving the hospital; all on-premises nodes are unreachable',
+    zh: '灾备站点已接管业务，院内节点全部离线',
+  },
+  'alarm.drServingAlone.next': {
+    en: 'Agents use the DR line on their phones. Restore the on-premises nodes, then fail back.',
+    zh: '请坐席使用话机上的灾备线路。恢复院内节点后执行回切。',
+  },
+  'alarm.drServing': { en: 'The DR site is serving the hospital', zh: '灾备站点已接管业务' },
+  'alarm.drServing.next': {
+    en: 'Fail back once the on-premises nodes are healthy.',
+    zh: '院内节点恢复正常后，请执行回切。',
+  },
+  'alarm.nodeOffline': { en: 'Node {node} is offline', zh: '节点 {node} 离线' },
+  'alarm.nodeOffline.next': {
+    en: 'Check its power and network cabling. Its service address fails over to the partner.',
+    zh: '请检查该节点的电源和网线。其虚拟IP由对端节点接管。',
+  },
+  'alarm.callsDown': {
+    en: 'Call control on node {node} is not responding',
+    zh: '节点 {node} 的呼叫控制服务无响应',
+  },
+  'alarm.callsDown.next': {
+    en: 'It restarts automatically; emergency calls go to the partner or the external number in the meantime. If it stays down for 8 s, the service address fails over. If that does not happen, see Nodes.',
+    zh: '服务将自动重启，期间急救来电转至对端节点或外线。8 秒内未恢复则自动切换虚拟IP；如未切换，请查看“系统 → 节点”页。',
+  },
+  'alarm.since': { en: '({time})', zh: '已持续 {time}' },
+  'alarm.engineDown': {
+    en: 'The SIP engine on node {node} is down: phones cannot reach this node',
+    zh: '节点 {node} 的 SIP 引擎已停止，话机无法连接该节点',
+  },
+  'alarm.engineDown.next': {
+    en: 'It restarts automatically. If it stays down for 8 s, the service address fails over. If that does not happen, see Nodes.',
+    zh: '服务将自动重启。8 秒内未恢复则自动切换虚拟IP；如未切换，请查看“系统 → 节点”页。',
+  },
+  'alarm.mediaDown': {
+    en: 'The media relay on node {node} is not responding',
+    zh: '节点 {node} 的媒体转发服务无响应',
+  },
+  'alarm.mediaDown.next': {
+    en: 'It restarts automatically. If it stays down for 8 s, the service address fails over. If that does not happen, see Nodes.',
+    zh: '服务将自动重启。8 秒内未恢复则自动切换虚拟IP；如未切换，请查看“系统 → 节点”页。',
+  },
+  'alarm.drOffline': { en: 'The DR site (node {node}) is offline', zh: '灾备站点（节点 {node}）离线' },
+  'alarm.drOffline.next': {
+    en: 'Calls are not affected, but a server room outage would not be covered. Check the DR site’s power and WAN link.',
+    zh: '院内通话不受影响，但机房故障时将无法切换到灾备。请检查灾备站点的供电和线路。',
+  },
+  'alarm.noRedundancy': {
+    en: 'Node {node} has no redundancy: its calls would drop if it failed',
+    zh: '节点 {node} 单机运行，故障时通话将中断',
+  },
+  'alarm.noRedundancy.next': {
+    en: 'Restore the partner node or the network between the nodes. See Nodes.',
+    zh: '请恢复对端节点或节点间网络，详见“系统 → 节点”页。',
+  },
+  'alarm.fenced': {
+    en: 'Node {node} is fenced: the DR site is active',
+    zh: '节点 {node} 已隔离：灾备站点已接管',
+  },
+  'alarm.fenced.next': {
+    en: 'It is read-only and rejects external calls except emergency calls. Use the panel at the DR site.',
+    zh: '该节点为只读，外线仅受理急救来电。请改用灾备站点的管理面板。',
+  },
+  'alarm.isolated': { en: 'Node {node} is isolated: no quorum', zh: '节点 {node} 孤岛运行：未获得仲裁确认' },
+  'alarm.isolated.next': {
+    en: 'It handles calls but is read-only. Restore the DR site or its WAN link, or request two-person approval under Nodes.',
+    zh: '通话正常，但无法保存数据。请恢复灾备站点或其线路，或在“系统 → 节点”页发起双人审批。',
+  },
+  'alarm.noQuorum': {
+    en: 'No quorum: most nodes are offline and changes cannot be saved',
+    zh: '多数节点离线，无法保存更改',
+  },
+  'alarm.storeUnavailable': {
+    en: 'The database is down on most nodes: changes cannot be saved',
+    zh: '多数节点的数据库无响应，无法保存更改',
+  },
+  'alarm.storeUnavailable.next': {
+    en: 'Ask operations or a system administrator to restart rqlited under Nodes, and check its log if that fails. No call records, logins or approvals are lost.',
+    zh: '请运维或系统管理员在“系统 → 节点”页重启 rqlited，如仍未恢复请查看其日志。期间的通话、登录和审批记录不会丢失。',
+  },
+  'alarm.noQuorum.next': {
+    en: 'Bring any offline node back to restore quorum. No call records, logins or approvals are lost.',
+    zh: '恢复任一离线节点后即可保存。期间的通话、登录和审批记录不会丢失。',
+  },
+  'alarm.notReplicated': {
+    en: 'Node {node} has no replica of its partner’s call state',
+    zh: '节点 {node} 尚未同步对端节点的通话状态',
+  },
+  'alarm.notReplicated.next': {
+    en: 'It resynchronises automatically. If this lasts over a minute, check the network between the nodes.',
+    zh: '系统将自动同步。如持续超过 1 分钟，请检查节点间网络。',
+  },
+  'alarm.notHeld': {
+    en: 'Replication from node {node} is unconfirmed: calls could drop if {node} failed',
+    zh: '节点 {node} 的通话状态同步未获对端确认，故障时通话可能中断',
+  },
+  'alarm.notHeld.next': {
+    en: 'Replication is retried automatically. If this lasts over a minute, check the network between the nodes.',
+    zh: '系统将自动重试。如持续超过 1 分钟，请检查节点间网络。',
+  },
+  'alarm.heartbeatLost': {
+    en: 'Node {node} receives no heartbeat for {address}, although its partner is online',
+    zh: '节点 {node} 收不到 {address} 的心跳，但对端节点在线',
+  },
+  'alarm.heartbeatLost.next': {
+    en: 'Calls are not affected. Allow VRRP (IP protocol 112) on the network between the nodes.',
+    zh: '通话不受影响。请在节点间网络上放行 VRRP（IP 协议号 112）。',
+  },
+  'alarm.nodeStalling': {
+    en: 'Node {node} is short of CPU or is being paused (stalls in five minutes: {count}, the longest {longest} s)',
+    zh: '节点 {node} CPU 不足或被暂停（5 分钟内停顿 {count} 次，最长 {longest} 秒）',
+  },
+  'alarm.nodeStalling.next': {
+    en: 'To keep calls from moving back and forth, a failed node is now taken over only after {seconds} s. Reserve CPU for this machine, and stop snapshots, migrations and other heavy work on its host. The alarm clears five minutes after the last stall.',
+    zh: '为避免通话来回切换，节点故障后需 {seconds} 秒才会被接管。请为该主机预留 CPU，并停止宿主机上的快照、迁移等高负载任务。最后一次停顿 5 分钟后告警自动消除。',
+  },
+  'alarm.clockSkew': {
+    en: 'The clocks on nodes {node} and {from} differ by {seconds} s',
+    zh: '节点 {node} 与节点 {from} 的时钟相差 {seconds} 秒',
+  },
+  'alarm.clockSkew.next': {
+    en: 'Calls are not affected, but manual switchover is blocked and further drift will break logins. Run chronyc tracking on both nodes and restore time synchronisation.',
+    zh: '通话不受影响，但无法手动切换虚拟IP，偏差继续增大将导致无法登录。请在两个节点上执行 chronyc tracking，并恢复时间同步。',
+  },
+  'alarm.routingRefused': {
+    en: 'Node {node} rejected routing version {version} and is using older rules',
+    zh: '节点 {node} 无法加载路由版本 {version}，仍在使用旧规则',
+  },
+  'alarm.routingRefused.next': {
+    en: 'Roll back under Routing, or give all nodes the same site and telephony config files.',
+    zh: '请在“呼叫处理 → 路由”页回滚，或确保各节点的站点和话务配置文件一致。',
+  },
+  'alarm.addressFailedOver': {
+    en: '{address} is running on node {holder} instead of its home node {homeNodeId}',
+    zh: '虚拟IP {address} 当前在节点 {holder}，未回切到归属节点 {homeNodeId}',
+  },
+  'alarm.addressFailedOver.next': {
+    en: 'When node {homeNodeId} is healthy, operations or a system administrator can fail it back under Nodes.',
+    zh: '节点 {homeNodeId} 恢复后，请运维或系统管理员在“系统 → 节点”页执行回切。',
+  },
+  'alarm.takenOver': {
+    en: '{address} failed over from node {from} to {to} in {seconds} s. Calls preserved: {kept}, dropped: {lost}',
+    zh: '{address} 已从节点 {from} 切换到节点 {to}，耗时 {seconds} 秒：{kept} 路通话保持，{lost} 路中断',
+  },
+  'alarm.takenOver.next': {
+    en: 'Check under Nodes that node {from} has recovered. This alarm clears after 15 minutes.',
+    zh: '请在“系统 → 节点”页确认节点 {from} 是否已恢复。此告警 15 分钟后自动清除。',
+  },
+  'alarm.witnessOffline': { en: 'Witness {node} is offline', zh: '仲裁节点 {node} 离线' },
+  'alarm.witnessOffline.next': {
+    en: 'Calls are not affected. Restore the witness or its link soon: if another node fails, changes cannot be saved.',
+    zh: '通话不受影响。请尽快恢复该节点或其线路，否则再有节点故障时将无法保存更改。',
+  },
+  'alarm.calls.recorderUnreachable': {
+    en: 'Call control on node {node} cannot reach its recorder; calls are not being recorded',
+    zh: '节点 {node} 的呼叫控制无法连接录音服务，通话未被录音',
+  },
+  'alarm.calls.recorderUnreachable.next': {
+    en: 'Calls continue. Check the wardline-recorder service on that node, or drain the node.',
+    zh: '通话不受影响。请检查该节点的 wardline-recorder 服务，或排空该节点。',
+  },
+  'alarm.calls.emergencyAbandonBurst': {
+    en: '{detail} emergency callers hung up unanswered at node {node} in the last five minutes',
+    zh: '节点 {node} 最近 5 分钟内有 {detail} 个急救来电未接听即挂断',
+  },
+  'alarm.calls.emergencyAbandonBurst.next': {
+    en: 'Check under Calls whether they are real. If so, staff more emergency seats. If they are nuisance calls, ask the carrier to trace and block them.',
+    zh: '请在“通话”页核实。如为真实来电，请增加急救坐席；如为骚扰电话，请联系运营商溯源并拦截。',
+  },
+  'alarm.calls.emergencyRejected': {
+    en: 'Node {node} had to reject an emergency call in the last hour',
+    zh: '节点 {node} 在最近一小时内拒绝了急救来电',
+  },
+  'alarm.calls.emergencyRejected.next': {
+    en: 'Make sure that the caller has been reached. A callback is queued if the call came from a trunk with a number that can be dialled. Find the call in the call history, and its cause in the call control log.',
+    zh: '请确认已联系上来电者。若呼叫来自中继且号码可以拨打，系统已自动安排回拨。请在通话记录中查找该呼叫，并在呼叫控制日志中查看原因。',
+  },
+  'alarm.calls.emergencyUnanswered': {
+    en: 'Nobody answered an emergency call on node {node}',
+    zh: '节点 {node} 上有急救来电无人接听',
+  },
+  'alarm.calls.emergencyUnanswered.next': {
+    en: 'If the caller is still waiting, get someone to an emergency phone now. Otherwise check under Contacts that the caller was reached. This alarm clears five minutes after the wait has ended.',
+    zh: '若来电者仍在等待，请立即安排人员到急救话机接听；否则请在联络记录中确认已联系上来电者。等待结束五分钟后，本告警自动解除。',
+  },
+  'alarm.calls.emergencyHeld': {
+    en: 'An emergency caller on node {node} has been on hold for over a minute',
+    zh: '节点 {node} 上有急救来电被保持超过一分钟',
+  },
+  'alarm.calls.emergencyHeld.next': {
+    en: 'Find the call on the Calls page, and ask its agent to return to the caller.',
+    zh: '请在“通话”页找到该通话，并提醒坐席恢复通话。',
+  },
+  'alarm.calls.notRecorded': {
+    en: 'Calls on node {node} should be recorded, but no audio is being stored',
+    zh: '节点 {node} 上有通话应当录音，但未保存任何音频',
+  },
+  'alarm.calls.notRecorded.next': {
+    en: 'Calls continue. Check the other recorder alarms, the free disk space and the rtpengine log on that node.',
+    zh: '通话不受影响。请检查该节点的其他录音告警、磁盘剩余空间和 rtpengine 日志。',
+  },
+  'alarm.calls.ivrFlowBroken': {
+    en: 'An IVR flow on node {node} is missing, or lacks a prompt or department',
+    zh: '节点 {node} 上的 IVR 流程不存在，或缺少提示音或科室',
+  },
+  'alarm.calls.ivrFlowBroken.next': {
+    en: 'The affected callers are queued for an agent. Correct and activate the flow, or remove it from the number.',
+    zh: '相关来电将转人工排队。请修正并启用该流程，或在号码规则中取消该流程。',
+  },
+  'alarm.calls.recordingMissing': {
+    en: 'Recordings of calls on node {node} in the last 24 hours are missing or incomplete',
+    zh: '节点 {node} 在过去 24 小时内有通话的录音缺失或不完整',
+  },
+  'alarm.calls.recordingMissing.next': {
+    en: 'Check the other recording alarms and the load of the node, and tell the compliance officer. The log of call control lists every affected call.',
+    zh: '请检查该节点的其他录音告警和负载，并通知合规专员。呼叫控制日志列出了所有受影响的通话。',
+  },
+  'alarm.calls.noticeFailed': {
+    en: 'The recording notice cannot be played on node {node}; the affected calls are not recorded',
+    zh: '节点 {node} 无法播放录音提示，相关通话未被录音',
+  },
+  'alarm.calls.noticeFailed.next': {
+    en: 'Calls continue. Check the recording notice under Call handling → Prompts and the call control log.',
+    zh: '通话不受影响。请在提示音页面检查录音提示，并查看呼叫控制日志。',
+  },
+  'alarm.recorder.unreachable': {
+    en: 'The recorder on node {node} is not responding: its calls may not be recorded',
+    zh: '节点 {node} 的录音服务无响应，该节点的通话可能未被录音',
+  },
+  'alarm.recorder.unreachable.next': {
+    en: 'Calls continue. Check the wardline-recorder service on that node, its log and its cluster certificate.',
+    zh: '通话不受影响。请检查该节点的 wardline-recorder 服务、日志和集群证书。',
+  },
+  'alarm.vault.unreachable': {
+    en: 'Key vault {node} is not responding: it cannot serve playback',
+    zh: '密钥库 {node} 无响应，无法通过它回放录音',
+  },
+  'alarm.vault.unreachable.next': {
+    en: 'Recording continues. Check the vault host, its wardline-vault service and its cluster certificate.',
+    zh: '录音不受影响。请检查密钥库主机、wardline-vault 服务和集群证书。',
+  },
+  'alarm.clusterCertificateMissing': {
+    en: 'The panel on node {node} has no cluster certificate: it cannot reach the store, the recorders and the key vaults',
+    zh: '节点 {node} 的管理面板缺少集群证书，无法连接数据库、录音服务和密钥库',
+  },
+  'alarm.clusterCertificateMissing.next': {
+    en: 'Issue the node’s certificates with “wardline ca issue” and copy them into its pki folder.',
+    zh: '请用“wardline ca issue”签发该节点的证书，并复制到其 pki 目录。',
+  },
+  'alarm.clusterCertificateExpiring': {
+    en: 'The cluster certificate of the panel on node {node} expires in {days} days',
+    zh: '节点 {node} 管理面板的集群证书将在 {days} 天后过期',
+  },
+  'alarm.clusterCertificateExpiring.next': {
+    en: 'Issue new certificates with “wardline ca issue”, copy them into the node’s pki folder, and restart its services.',
+    zh: '请用“wardline ca issue”签发新证书，复制到该节点的 pki 目录后重启其服务。',
+  },
+  'alarm.dataKeyMissing': {
+    en: 'Node {node} has no site data key: it cannot show callers’ numbers',
+    zh: '节点 {node} 缺少站点数据密钥，无法显示来电号码',
+  },
+  'alarm.dataKeyMissing.next': {
+    en: 'Calls are not affected. Issue the node’s files with “wardline ca issue”, copy them into its pki folder, and restart its services.',
+    zh: '通话不受影响。请用“wardline ca issue”签发该节点的文件，复制到其 pki 目录后重启服务。',
+  },
+  'alarm.dataKeyWrong': {
+    en: 'The store has data encrypted with key {keys}, which node {node} does not have',
+    zh: '数据库中有用密钥 {keys} 加密的数据，但节点 {node} 没有该密钥',
+  },
+  'alarm.dataKeyWrong.next': {
+    en: 'Calls are not affected. Do not delete any key: put all of them into the data-key files of every node, one per line, and restart the services.',
+    zh: '通话不受影响。请勿删除任何密钥：将所有密钥逐行写入各节点的 data-key 文件后重启服务。',
+  },
+  'alarm.daemonDown': { en: '{daemon} on node {node} is down', zh: '节点 {node} 的 {daemon} 服务已停止' },
+  'alarm.daemonDown.next': {
+    en: 'It restarts automatically, unless the disk is full. See Nodes for details.',
+    zh: '除非磁盘已满，服务将自动重启。详见“系统 → 节点”页。',
+  },
+  'alarm.trunkDown': {
+    en: 'Trunk {trunk} is unreachable (nodes: {nodes})',
+    zh: '中继 {trunk} 不可达（节点 {nodes}）',
+  },
+  'alarm.trunkDown.next': {
+    en: 'Calls use the remaining trunks. Contact the carrier.',
+    zh: '通话将改走其他中继，请联系运营商。',
+  },
+  'alarm.phoneMediaBlocked': {
+    en: 'Seat {party} cannot be heard: the firewall of node {node} drops audio from {address}',
+    zh: '坐席 {party} 单通：节点 {node} 的防火墙丢弃了来自 {address} 的语音',
+  },
+  'alarm.phoneMediaBlocked.next': {
+    en: 'If {address} is this phone or its NAT router, add its network under Phones > Networks and policy. Otherwise report the address to the security administrator.',
+    zh: '如 {address} 是该话机或其 NAT 路由器，请在“话机 > 网络与策略”中添加其网段；否则请将该地址报告安全管理员。',
+  },
+  'alarm.trunkMediaBlocked': {
+    en: 'Calls on trunk {party} cannot be heard: the firewall of node {node} drops audio from {address}',
+    zh: '中继 {party} 单通：节点 {node} 的防火墙丢弃了来自 {address} 的语音',
+  },
+  'alarm.trunkMediaBlocked.next': {
+    en: "If the carrier confirms that {address} is its media gateway, add it to the trunk's media addresses under Connections → Trunks.",
+    zh: '如运营商确认 {address} 是其媒体网关，请在“接入管理 → 中继”页将其加入该中继的媒体地址。',
+  },
+  'alarm.mediaSourceMismatch': {
+    en: '{party} cannot be heard on node {node}: audio comes from {source}, but its SDP gives {expected}',
+    zh: '{party} 在节点 {node} 上单通：语音来自 {source}，与 SDP 中的 {expected} 不符',
+  },
+  'alarm.mediaSourceMismatch.next': {
+    en: 'If {address} belongs to this phone or carrier, enable symmetric RTP there, or add {expectedAddress} to the unpinned networks under Phones > Networks and policy. Otherwise report the address to the security administrator.',
+    zh: '如 {address} 属于该话机或运营商，请在对端启用对称 RTP，或在“话机 > 网络与策略”中将 {expectedAddress} 加入不校验源地址的网段；否则请将该地址报告安全管理员。',
+  },
+  'alarm.mediaSourceChanged': {
+    en: '{party} cannot be heard on node {node}: audio comes from {source}, but the call is locked to {expected}',
+    zh: '{party} 在节点 {node} 上单通：语音来自 {source}，但通话已锁定到 {expected}',
+  },
+  'alarm.mediaSourceChanged.next': {
+    en: "Hold and resume the call. If both addresses are the same NAT router, enable RTP keep-alives on the phone or raise the router's UDP timeout. If {expectedAddress} is unknown, it may be listening to the call: tell the security administrator.",
+    zh: '请保持通话后再恢复。如两个地址是同一台 NAT 路由器，请在话机上启用 RTP 保活或延长路由器的 UDP 超时；如 {expectedAddress} 来源不明，通话可能正被窃听，请通知安全管理员。',
+  },
+  'alarm.trunkFull': {
+    en: 'Trunk {trunk} has no free channels for non-emergency calls',
+    zh: '中继 {trunk} 并发已满，普通来电无法呼入',
+  },
+  'alarm.trunkFull.next': {
+    en: 'Non-emergency callers hear a busy tone. Emergency calls are accepted while the carrier has capacity. Check Calls for the source of the traffic, and ask the carrier for more channels.',
+    zh: '普通来电将听到忙音；只要运营商仍有空闲线路，急救来电即可呼入。请在“通话”页查看线路占用情况，并联系运营商扩容。',
+  },
+  'alarm.trunkUntrusted': {
+    en: 'Trunk {trunk} has an untrusted certificate: outbound calls fail (nodes: {nodes})',
+    zh: '中继 {trunk} 的证书不受信任，无法呼出（节点 {nodes}）',
+  },
+  'alarm.trunkUntrusted.next': {
+    en: 'The certificate may have expired; contact the carrier. If the carrier uses a private CA, set sipTls.caFile in the node config.',
+    zh: '证书可能已过期，请联系运营商。如运营商使用私有 CA，请在节点配置文件中设置 sipTls.caFile。',
+  },
+  'alarm.allTrunksDown': {
+    en: 'All trunks are down ({trunks}): no external calls in or out',
+    zh: '所有中继均不可达（{trunks}），外线无法呼入呼出',
+  },
+  'alarm.allTrunksDown.next': {
+    en: 'Contact the carrier now and check the network uplink. Internal calls still work.',
+    zh: '请立即联系运营商并检查出口网络。院内通话不受影响。',
+  },
+  'alarm.trunkUnregistered': {
+    en: 'Trunk {trunk} failed to register the service address of node {homeNodeId} ({status})',
+    zh: '节点 {homeNodeId} 的虚拟IP在中继 {trunk} 上注册失败（{status}）',
+  },
+  'alarm.trunkUnregistered.next': {
+    en: 'This address receives no calls from the trunk. For 401 or 403, check the trunk’s username and password file, then restart the calls service under Nodes. For 408, check the network. Otherwise contact the carrier.',
+    zh: '该中继无法呼入此地址。401 或 403：请检查中继的用户名和密码文件，然后在“系统 → 节点”页重启 calls；408：请检查网络；其他错误请联系运营商。',
+  },
+  'alarm.testCallFails': {
+    en: 'Test calls to {number} on trunk {trunk} are failing',
+    zh: '经中继 {trunk} 拨测 {number} 失败',
+  },
+  'alarm.testCallFails.next': {
+    en: 'Emergency calls may not get through on this trunk. See Trunks and contact the carrier.',
+    zh: '急救来电可能无法经此中继呼入。请查看“接入管理 → 中继”页并联系运营商。',
+  },
+  'alarm.testsOverdue': {
+    en: 'Scheduled test calls to the emergency numbers have stopped',
+    zh: '急救号码定时拨测已停止',
+  },
+  'alarm.testsOverdue.next': {
+    en: 'The admin service on the node holding the first service address places these calls. Ask operations or a system administrator to restart it under Nodes, then run a test under Trunks.',
+    zh: '拨测由第一个虚拟IP所在节点的管理服务发起。请运维或系统管理员在“系统 → 节点”页重启该节点的 admin，并在“接入管理 → 中继”页手动拨测。',
+  },
+  'alarm.overloaded': {
+    en: 'Node {node} is overloaded: some calls go to the other node; emergency calls are accepted',
+    zh: '节点 {node} 过载：部分普通来电转至另一节点，急救来电照常接入',
+  },
+  'alarm.overloaded.next': {
+    en: 'If this lasts several minutes, check Calls for the source of the traffic and make sure the other node is healthy.',
+    zh: '如持续数分钟，请在“通话”页查看话务来源，并确认另一节点运行正常。',
+  },
+  'alarm.draining': {
+    en: 'Node {node} is draining: emergency calls only',
+    zh: '节点 {node} 已暂停接入，仅受理急救来电',
+  },
+  'alarm.draining.next': {
+    en: 'The node was drained manually. After maintenance, operations or a system administrator can resume calls under Nodes.',
+    zh: '此状态为手动设置。维护完成后，请运维或系统管理员在“系统 → 节点”页恢复接入。',
+  },
+  'alarm.storeBehind': {
+    en: 'Records from node {node} have not reached the database for over a minute',
+    zh: '节点 {node} 的记录超过 1 分钟未入库',
+  },
+  'alarm.storeBehind.next': {
+    en: 'They are buffered safely on the node’s disk. Check that a majority of nodes is online.',
+    zh: '记录已暂存在该节点的磁盘上，不会丢失。请确认多数节点在线。',
+  },
+  'alarm.diskFull': {
+    en: 'The disk on node {node} is {percent}% full',
+    zh: '节点 {node} 的磁盘使用率达 {percent}%',
+  },
+  'alarm.diskFull.next': {
+    en: 'Calls are not affected, but recordings need space, and the node’s database stops when the disk is almost full. Free up space or install a larger disk.',
+    zh: '通话不受影响，但录音需要空间，且磁盘将满时该节点的数据库会停止。请清理磁盘或扩容。',
+  },
+  'alarm.panelOverloaded': {
+    en: 'The panel on node {node} is overloaded and is postponing requests',
+    zh: '节点 {node} 的管理面板过载，部分请求被推迟',
+  },
+  'alarm.panelOverloaded.next': {
+    en: 'Calls and emergencies are not affected by this. Check the CPU load on the Nodes page, put off exports and broadcasts, and compare the node with the sizing guide.',
+    zh: '通话和急救不会被推迟。请在“节点”页面检查 CPU 负载，暂缓导出和群发，并对照容量规划指南检查节点配置。',
+  },
+  'alarm.certificateExpiring': {
+    en: 'The {of} certificate on node {node} expires in {days} days',
+    zh: '节点 {node} 的证书（{of}）将在 {days} 天后到期',
+  },
+  'alarm.certificateExpiring.next': {
+    en: 'Install a new certificate, then restart admin (panel) or sip-engine (SIP TLS) under Nodes. After expiry, browsers show warnings and TLS phones cannot register.',
+    zh: '请更换证书，然后在“系统 → 节点”页重启 admin（管理面板）或 sip-engine（SIP TLS）。到期后浏览器将提示不安全，加密话机将无法注册。',
+  },
+  'alarm.unknown': {
+    en: 'Unknown alarm from a newer version: {code}',
+    zh: '来自新版本节点的未知告警：{code}',
+  },
+  'alarm.unknown.next': { en: 'Reload the page to see the details.', zh: '请刷新页面查看详情。' },
+
+  'certificateOf.panel': { en: 'panel', zh: '管理面板' },
+  'certificateOf.phones': { en: 'SIP TLS', zh: 'SIP TLS' },
+} satisfies TextTable;
 
 declare module '#web-admin/ui/messages.js' {
-  interface Messages extends Readonly<typeof zh> {}
+  interface Messages extends Readonly<typeof messages> {}
 }

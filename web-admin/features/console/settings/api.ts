@@ -6,6 +6,7 @@ import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { CONFIG_BYTES_MAX, VIEWERS, type Endpoint } from '#web-admin/http/endpoint.js';
 import { insteadOf, version, versionsOf, VersionView } from '../../platform/config-versions/api.js';
 import { SettingsView } from '#web-admin/site-state/settings-view.js';
+import { hints } from './messages.js';
 
 const SettingsResponse = versionsOf(SettingsSchema);
 export type SettingsResponse = Static<typeof SettingsResponse>;
@@ -30,7 +31,7 @@ export const SETTINGS_API = {
     body: Type.Object(
       {
         /** Call control validates the content and reports the path and fix of each problem. */
-        config: Type.Unsafe<Settings>({ type: 'object', description: 'Provide a settings config.' }),
+        config: Type.Unsafe<Settings>({ type: 'object', description: hints.settingsConfig.en }),
       },
       strict,
     ),

@@ -1,9 +1,137 @@
-import { en } from './messages.en.js';
-import { zh } from './messages.zh.js';
-import { SETTINGS_FIXES } from './model/fixes-zh.js';
+/** Texts for the settings page. */
+import type { TextTable } from '#cluster/base/text-table.js';
 
-export const messages = { en, zh, fixes: SETTINGS_FIXES };
+export const messages = {
+  'settings.siteTitle': { en: 'System information', zh: '系统信息' },
+  'settings.site': { en: 'Site ID', zh: '站点 ID' },
+  'settings.layout': { en: 'Deployment layout', zh: '部署模式' },
+  'layout.single': { en: 'One node', zh: '单节点' },
+  'layout.pair': { en: 'Two nodes', zh: '双机' },
+  'layout.pair+dr': { en: 'Two nodes and a DR node', zh: '双机加灾备节点' },
+  'layout.two-two-one': { en: 'Two nodes, two DR nodes and a witness', zh: '双机、灾备双机加仲裁节点' },
+  'settings.zone': { en: 'Time zone', zh: '时区' },
+  'settings.version': { en: 'Version', zh: '版本' },
+  'settings.adverts': { en: 'Heartbeat interval', zh: '心跳间隔' },
+  'settings.port': { en: 'Port', zh: '端口' },
+  'settings.portOf': { en: 'Port: {name}', zh: '端口：{name}' },
+  'portName.sip': { en: 'SIP', zh: 'SIP' },
+  'portName.sipTls': { en: 'SIP over TLS', zh: 'SIP（TLS）' },
+  'portName.control': { en: 'SIP engine control', zh: 'SIP 引擎控制' },
+  'portName.rtpengineHttp': { en: 'Media relay control', zh: '媒体转发控制' },
+  'portName.dtmfLog': { en: 'DTMF events', zh: 'DTMF 事件' },
+  'portName.rqliteHttp': { en: 'Database API', zh: '数据库接口' },
+  'portName.rqliteRaft': { en: 'Database replication', zh: '数据库复制' },
+  'portName.redisOwn': { en: 'Call state of this node', zh: '本节点通话状态' },
+  'portName.redisPartner': { en: 'Call state of the partner', zh: '对端节点通话状态' },
+  'portName.redisLink': { en: 'Call state replication', zh: '通话状态复制' },
+  'portName.nodeLink': { en: 'Link between nodes', zh: '节点间链路' },
+  'portName.callLink': { en: 'Call control link', zh: '呼叫控制链路' },
+  'portName.panel': { en: 'Panel', zh: '管理面板' },
+  'portName.public': { en: 'Web chat and surveys', zh: '在线咨询与满意度调查' },
+  'portName.partner': { en: 'Data-sharing API', zh: '数据共享接口' },
+  'portName.recorder': { en: 'Recorder', zh: '录音服务' },
+  'portName.recorderRtp': { en: 'Recorder audio', zh: '录音媒体流' },
+  'portName.mixerRtp': { en: 'Conference audio', zh: '会议媒体流' },
+  'portName.vault': { en: 'Key vault', zh: '密钥库' },
+  'portName.host': { en: 'Host service', zh: '主机服务' },
+  'settings.passkeys': { en: 'Passkeys', zh: '通行密钥' },
+  'settings.passkeyHelp': {
+    en: 'Passkeys work only when the panel is opened by host name, not by IP address.',
+    zh: '通行密钥仅在通过域名访问时可用，不支持 IP 地址。',
+  },
+  'settings.passkeyName': { en: 'Passkey name', zh: '通行密钥名称' },
+  'settings.addPasskey': { en: 'Add', zh: '添加' },
+  'settings.passkeyDone': { en: 'Passkey added', zh: '通行密钥已添加' },
+  'settings.password': { en: 'Password', zh: '密码' },
+  'settings.oldPassword': { en: 'Current password', zh: '当前密码' },
+  'settings.newPassword': { en: 'New password', zh: '新密码' },
+  'settings.changePassword': { en: 'Change password', zh: '修改密码' },
+  'settings.passwordDone': {
+    en: 'Password changed. Your other sessions have been logged out.',
+    zh: '密码已修改，其他设备已退出登录',
+  },
+  'settings.others': { en: 'Other sessions', zh: '其他登录设备' },
+  'settings.othersHelp': {
+    en: 'Use this if you forgot to log out on another device or suspect misuse of your account. This session stays open.',
+    zh: '如忘记在其他设备上退出，或怀疑账号被冒用，可将其全部退出。当前登录不受影响。',
+  },
+  'settings.endOthers': { en: 'Log out other sessions', zh: '退出其他设备' },
+  'settings.othersEnded': { en: 'Other sessions logged out', zh: '其他设备已退出登录' },
+  'settings.callers': { en: 'Call handling', zh: '话务设置' },
+  'settings.own': { en: 'My account', zh: '我的账号' },
+  'settings.setUpHelp': {
+    en: 'These values come from the site config file. To change them, edit that file, then regenerate the configuration and restart the services on one node at a time (see the installation guide).',
+    zh: '以下信息来自站点配置文件。如需修改，请编辑该文件，再逐个节点重新生成配置并重启服务（详见安装指南）。',
+  },
+  'settings.hospital': { en: 'Hospital', zh: '医院' },
+  'settings.nameZh': { en: 'Hospital name (Chinese)', zh: '医院名称（中文）' },
+  'settings.nameEn': { en: 'Hospital name (English)', zh: '医院名称（英文）' },
+  'settings.nameHelp': { en: 'Shown on every page and on the wallboard', zh: '显示在各页面和监控大屏上' },
+  'settings.languages': { en: 'Prompt languages', zh: '提示音语言' },
+  'settings.languages.zh en': { en: 'Chinese, then English', zh: '先中文，后英文' },
+  'settings.languages.en zh': { en: 'English, then Chinese', zh: '先英文，后中文' },
+  'settings.languages.zh': { en: 'Chinese only', zh: '仅中文' },
+  'settings.languages.en': { en: 'English only', zh: '仅英文' },
+  'settings.atSeats': { en: 'Agents', zh: '坐席' },
+  'settings.ringFirst': { en: 'Ringback before greeting', zh: '欢迎语前回铃时长' },
+  'settings.ringFirstHelp': {
+    en: 'When an agent is free, callers hear ringback for this long before the greeting plays',
+    zh: '有空闲坐席时，来电者先听回铃音，超过此时长再播放欢迎语',
+  },
+  'settings.wrapUp': { en: 'Wrap-up time', zh: '话后处理时长' },
+  'settings.emergencies': { en: 'Emergency calls', zh: '急救来电' },
+  'settings.reserve': { en: 'Reserved agents', zh: '预留坐席数' },
+  'settings.reserveHelp': {
+    en: 'Kept free for emergency calls. You can lower this during a surge.',
+    zh: '为急救来电预留，不分配普通来电；话务高峰时可临时调低',
+  },
+  'settings.ringAll': { en: 'Ring all available agents after', zh: '急救来电全员振铃前等待' },
+  'settings.external': { en: 'Ring the external number after', zh: '转外线前等待' },
+  'settings.queues': { en: 'Queues', zh: '队列' },
+  'settings.department': { en: 'Department', zh: '科室' },
+  'settings.strategy': { en: 'Ring strategy', zh: '分配策略' },
+  'settings.ring': { en: 'Ring timeout', zh: '振铃超时' },
+  'settings.maxWait': { en: 'Max wait time', zh: '最长排队时间' },
+  'settings.overflowTo': { en: 'Overflow to', zh: '超时溢出到' },
+  'settings.closingAnnouncement': { en: 'Play message and hang up', zh: '播放提示音后挂机' },
+  'settings.callback': { en: 'Offer callback after', zh: '提示回拨前等待' },
+  'settings.announce': { en: 'Position announcement interval', zh: '排队位置播报间隔' },
+  'settings.reasons': { en: 'Not-ready reasons', zh: '示忙原因' },
+  'settings.dispositions': { en: 'Disposition codes', zh: '话后小结代码' },
+  'settings.code': { en: 'Code', zh: '代码' },
+  'settings.filledInFor': { en: 'Filled in for', zh: '自动填写' },
+  'settings.addCode': { en: 'Add', zh: '新增' },
+  'settings.seconds': { en: 's', zh: '秒' },
+  'settings.never': { en: 'Off', zh: '不启用' },
+  'settings.range': { en: 'Enter a value from {least} to {most}', zh: '请输入 {least} 至 {most} 之间的数值' },
+  'settings.save': { en: 'Validate and activate', zh: '校验并启用' },
+  'settings.begunOver': {
+    en: 'Another user activated new settings while you were editing. Your unsaved changes were discarded.',
+    zh: '编辑期间其他用户启用了新的设置，您未保存的修改已丢弃。',
+  },
+  'settings.outrun': {
+    en: 'Another user has just changed the settings; the latest values are shown. Your changes were saved as version {version} but not activated.',
+    zh: '设置刚被其他用户修改，当前显示最新内容。您的修改已保存为版本 {version}，尚未启用。',
+  },
+  'settings.saved': {
+    en: 'Settings activated. They reach all nodes in about a second.',
+    zh: '设置已启用，约 1 秒后在所有节点生效',
+  },
+  'settings.refused': {
+    en: 'This node rejected the active settings and is still using version {version}. {problem}',
+    zh: '本节点无法加载已启用的设置，仍在使用版本 {version}。{problem}',
+  },
+  'settings.removePasskeySure': { en: 'Delete passkey “{name}”?', zh: '确定删除通行密钥“{name}”？' },
+
+  'strategy.longestIdle': { en: 'Longest idle', zh: '最长空闲优先' },
+  'strategy.fewestCalls': { en: 'Fewest calls', zh: '最少接听优先' },
+  'strategy.ringAll': { en: 'Ring all', zh: '全员振铃' },
+} satisfies TextTable;
+
+export const hints = {
+  settingsConfig: { en: 'Provide a settings config.', zh: '请提供话务设置。' },
+} as const satisfies TextTable;
 
 declare module '#web-admin/ui/messages.js' {
-  interface Messages extends Readonly<typeof zh> {}
+  interface Messages extends Readonly<typeof messages> {}
 }

@@ -4,10 +4,11 @@ import { AUDIT_READERS } from '#appliance/business/base/model/roles.js';
 import { frozen, strict } from '#appliance/business/base/schemas.js';
 import { AccessReportView } from '#appliance/business/governance/access-report/schemas.js';
 import { Identifier } from '#appliance/business/governance/sharing/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
 
 const time = Type.Optional(
-  Type.Integer({ minimum: 0, maximum: 8e12, description: 'Enter a Unix time in milliseconds.' }),
+  Type.Integer({ minimum: 0, maximum: 8e12, description: requestHints.unixTime.en }),
 );
 const QUERY = { identifier: Identifier, from: time, to: time };
 
@@ -25,8 +26,8 @@ export const ACCESS_REPORT_API = {
     body: Type.Object(
       {
         ...QUERY,
-        format: Type.Enum(['pdf', 'csv'], { description: 'Choose one of the listed values.' }),
-        language: Type.Enum(['zh', 'en'], { description: 'Use "zh" or "en".' }),
+        format: Type.Enum(['pdf', 'csv'], { description: requestHints.listedValue.en }),
+        language: Type.Enum(['zh', 'en'], { description: requestHints.language.en }),
       },
       strict,
     ),

@@ -1,6 +1,7 @@
 /** API contract for the technical compliance checks. */
 import Type from 'typebox';
 import { frozen, strict } from '#appliance/business/base/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { COMPLIANCE_READERS } from './model/roles.js';
 
@@ -31,7 +32,10 @@ export const COMPLIANCE_API = {
     summary: 'Run the technical compliance checks and download the result as a PDF',
     isJob: true,
     access: COMPLIANCE_READERS,
-    query: Type.Object({ language: Type.Enum(['zh', 'en'], { description: 'Use "zh" or "en".' }) }, strict),
+    query: Type.Object(
+      { language: Type.Enum(['zh', 'en'], { description: requestHints.language.en }) },
+      strict,
+    ),
     response: Type.String(),
     produces: 'application/pdf',
   },

@@ -1,11 +1,15 @@
 /** API contract for the site's cryptography profile. */
 import Type, { type Static } from 'typebox';
 import { frozen, nullable, strict, type Frozen } from '#appliance/business/base/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import { CRYPTO_PROFILES } from '#cluster/contracts/crypto-profiles.js';
 import { KEY_READER_ROLES } from '#web-admin/auth/model/key-roles.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 
-const profile = Type.Enum([...CRYPTO_PROFILES], { description: `Use ${CRYPTO_PROFILES.join(', ')}.` });
+const profile = Type.Enum([...CRYPTO_PROFILES], {
+  description: fillHint(requestHints.use, { choices: CRYPTO_PROFILES.join(', ') }),
+});
 
 const ProfileView = Type.Object({
   profile,

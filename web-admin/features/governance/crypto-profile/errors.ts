@@ -6,5 +6,9 @@ export const profileErrors = defineErrors({
     message: 'the site cannot switch to the SM profile: {obstacles}',
     action: 'Start and upgrade every node, unseal every key vault, and try again. Nothing was changed.',
     retryable: false,
+    page: {
+      en: 'Nothing was changed. Every node must be running and upgraded, and every key vault must be unsealed.',
+      zh: '未做任何更改。所有节点须已启动并完成升级，所有密钥库须已解封。',
+    },
   },
 });

@@ -8,7 +8,6 @@ export const keyRotation: Feature = {
   api: KEY_ROTATION_API,
   setUp: addKeyRotationRoutes,
   messages,
-  errorStatus: { ROTATION_HOST_NOT_READY: 409, ROTATION_OUT_OF_ORDER: 409 },
   approvals: {
     keyRotation: { ...ROTATION_APPROVALS.keyRotation, execute: startRotation },
   },

@@ -18,6 +18,7 @@ import {
 } from '#appliance/business/governance/risk/schemas.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { RISK_MANAGERS, RISK_SOURCE_MANAGERS, RISK_VIEWERS } from './model/roles.js';
+import { hints } from './messages.js';
 
 const CSV_BYTES_MAX = 8 * 1024 * 1024;
 
@@ -63,7 +64,7 @@ export const RISK_API = {
     summary: 'Import up to 100,000 entries from CSV, unless a line is wrong; safe to repeat',
     access: RISK_MANAGERS,
     bodyBytesMax: 2 * CSV_BYTES_MAX,
-    body: Type.Object({ csv: text(CSV_BYTES_MAX, 'Choose a CSV file of at most 8 MB.') }, strict),
+    body: Type.Object({ csv: text(CSV_BYTES_MAX, hints.csvFile.en) }, strict),
     response: Type.Object({ count: Type.Integer() }),
   },
   'GET /api/risk/packs': {
@@ -77,7 +78,7 @@ export const RISK_API = {
     summary: 'Upload a signed rule pack; its regulatory notices become review tasks',
     access: RISK_MANAGERS,
     bodyBytesMax: 2 * PACK_BYTES_MAX,
-    body: Type.Object({ file: text(PACK_BYTES_MAX, 'Choose a pack file of at most 1 MB.') }, strict),
+    body: Type.Object({ file: text(PACK_BYTES_MAX, hints.packFile.en) }, strict),
     response: Received,
   },
   'POST /api/risk/packs/:packId/:step': {
@@ -87,7 +88,7 @@ export const RISK_API = {
     params: Type.Object(
       {
         packId: id,
-        step: Type.Enum([...PACK_STEPS], { description: 'Use trial, shadow, approve, reject or rollback.' }),
+        step: Type.Enum([...PACK_STEPS], { description: hints.packCommand.en }),
       },
       strict,
     ),

@@ -1,3 +1,4 @@
+import { riskErrors } from '#appliance/business/governance/risk/errors.js';
 import { findRiskWarning } from '#appliance/business/governance/risk/index.js';
 import type { Feature } from '#web-admin/feature.js';
 import { RISK_API } from './api.js';
@@ -8,6 +9,6 @@ export const risk: Feature = {
   api: RISK_API,
   setUp: addRiskRoutes,
   messages,
-  errorStatus: { RISK_PACK_OLD: 409, RISK_PACK_STATE: 409, RISK_SECOND_PERSON: 403 },
+  errors: [riskErrors],
   findCallerWarning: ({ context }, number) => findRiskWarning(context, number),
 };

@@ -1,9 +1,233 @@
-import { en } from './messages.en.js';
-import { zh } from './messages.zh.js';
-import { RISK_FIXES } from './model/fixes-zh.js';
+/** Texts for the fraud and risk rules. */
+import type { TextTable } from '#cluster/base/text-table.js';
 
-export const messages = { en, zh, fixes: RISK_FIXES };
+export const messages = {
+  'nav.risk': { en: 'Fraud and risk', zh: '风险防控' },
+  'risk.help': {
+    en: 'Calls to an emergency number are never blocked. A blocked, limited or challenged caller can always press 1 for the emergency line.',
+    zh: '拨打急救号码的来电永不拦截。被拦截、限制或要求验证的来电者始终可以按 1 转急救。',
+  },
+  'risk.events': { en: 'Events', zh: '风险事件' },
+  'risk.lists': { en: 'Number lists', zh: '号码名单' },
+  'risk.packs': { en: 'Rule packs', zh: '规则包' },
+  'risk.trend': { en: 'Events per day in the last 30 days', zh: '近 30 天每日风险事件数' },
+  'riskGroup.callers': { en: 'Callers', zh: '来电号码' },
+  'riskGroup.phones': { en: 'Phones and SIP logins', zh: '话机与 SIP 注册' },
+  'riskGroup.staff': { en: 'Staff', zh: '员工' },
+  'riskFilter.all': { en: 'All', zh: '全部' },
+  'riskFilter.restrictions': { en: 'Restrictions in force ({count})', zh: '生效中的限制（{count}）' },
+  'riskFilter.shadow': { en: 'Shadow mode', zh: '影子运行' },
+  'risk.noEvents': { en: 'No such event in the last 180 days.', zh: '近 180 天没有此类事件。' },
+  'risk.rule': { en: 'Rule', zh: '规则' },
+  'risk.subject': { en: 'Number, phone or user', zh: '对象' },
+  'risk.found': { en: 'Observed', zh: '观测值' },
+  'risk.action': { en: 'Action', zh: '处置' },
+  'risk.handle': { en: 'Options', zh: '操作' },
+  'risk.notApplied': { en: 'Shadow mode: not applied', zh: '影子运行，未执行' },
+  'risk.liftedBy': { en: 'Lifted by {name}', zh: '已由 {name} 解除' },
+  'risk.until': { en: 'Until {time}', zh: '至 {time}' },
+  'risk.ended': { en: 'Ended', zh: '已结束' },
+  'risk.lift': { en: 'Lift', zh: '解除' },
+  'risk.liftHelp': {
+    en: 'The action ends within 10 seconds. The rule does not trigger again for this subject before the action would have ended.',
+    zh: '处置将在 10 秒内解除。在原定结束时间之前，该规则不会再对此对象触发。',
+  },
+  'risk.liftAllow': {
+    en: 'Put the number on the allow list, because many people share it',
+    zh: '该号码为多人共用，同时加入白名单',
+  },
+  'risk.case': { en: 'Case', zh: '核查工单' },
+  'riskAction.warn': { en: 'Warn', zh: '预警' },
+  'riskAction.challenge': { en: 'Challenge', zh: '按键验证' },
+  'riskAction.limit': { en: 'Limit', zh: '限制频次' },
+  'riskAction.block': { en: 'Block', zh: '拦截' },
+  'riskDetector.callFlood': { en: '{count} calls in {period}', zh: '{period}内呼入 {count} 次' },
+  'riskDetector.manyPatients': { en: '{count} patients in {period}', zh: '{period}内涉及 {count} 名患者' },
+  'riskDetector.failedIdentity': {
+    en: '{count} failed identity checks in {period}',
+    zh: '{period}内身份核验失败 {count} 次',
+  },
+  'riskDetector.tollFraud': { en: '{count} outgoing attempts in {period}', zh: '{period}内外呼 {count} 次' },
+  'riskDetector.sipGuessing': {
+    en: '{count} failed SIP logins in {period}',
+    zh: '{period}内 SIP 认证失败 {count} 次',
+  },
+  'riskDetector.recordAccess': {
+    en: '{count} records opened in {period}',
+    zh: '{period}内查阅 {count} 份资料',
+  },
+  'riskDetector.refusedAccess': {
+    en: '{count} records refused in {period}',
+    zh: '{period}内 {count} 份资料被拒绝访问',
+  },
+  'riskDestination.international': { en: 'international', zh: '国际长途' },
+  'riskList.block': { en: 'Block list', zh: '黑名单' },
+  'riskList.watch': { en: 'Watch list', zh: '关注名单' },
+  'riskList.allow': { en: 'Allow list', zh: '白名单' },
+  'riskListHelp.block': {
+    en: 'These callers hear the emergency key and that their call cannot be taken.',
+    zh: '这些来电者会听到急救按键提示，并被告知暂时无法受理。',
+  },
+  'riskListHelp.watch': {
+    en: 'These callers are served as usual, and the agent sees a warning with the note.',
+    zh: '这些来电照常接听，坐席会看到风险提示和备注。',
+  },
+  'riskListHelp.allow': {
+    en: 'No rule applies to these numbers. List switchboards, care homes and other shared lines here.',
+    zh: '任何规则都不作用于这些号码。请在此登记总机、养老院等多人共用的号码。',
+  },
+  'risk.list': { en: 'List', zh: '名单' },
+  'risk.numberHelp': {
+    en: 'For a range, enter its prefix with the country code, such as +86106588*.',
+    zh: '登记号段时请带国家代码，例如 +86106588*。',
+  },
+  'risk.lastDay': { en: 'Last day', zh: '有效期至' },
+  'risk.lastDayHelp': {
+    en: 'Leave it empty to keep the entry until it is removed.',
+    zh: '留空表示长期有效。',
+  },
+  'risk.note': { en: 'Note', zh: '备注' },
+  'risk.noteHelp': { en: 'Agents see this note.', zh: '坐席可以看到此备注。' },
+  'risk.added': { en: 'Added', zh: '登记' },
+  'risk.add': { en: 'Add a number', zh: '添加号码' },
+  'risk.removeAsk': { en: 'Remove this entry?', zh: '移除此条目？' },
+  'risk.search': { en: 'Find a full number in all lists', zh: '在所有名单中查找完整号码' },
+  'risk.emptyList': { en: 'This list is empty.', zh: '此名单为空。' },
+  'risk.notListed': { en: 'The number is on no list.', zh: '该号码不在任何名单中。' },
+  'risk.importHelp': {
+    en: 'A file has up to 100,000 lines. The list is block, watch or allow, or none to remove a number. If a line is wrong, nothing is imported.',
+    zh: '每个文件最多 100,000 行。list 列填写 block（黑名单）、watch（关注名单）或 allow（白名单），填写 none 则移除该号码。任何一行有误时都不会导入。',
+  },
+  'risk.imported': { en: 'Entries imported: {count}', zh: '已导入 {count} 条' },
+  'risk.warning': {
+    en: 'Caution with this number: {reasons}. Verify the identity of the caller.',
+    zh: '此号码有风险提示：{reasons}。请核实来电者身份。',
+  },
+  'risk.builtIn': { en: 'Built-in rules', zh: '内置规则' },
+  'risk.builtInHelp': {
+    en: 'These rules apply while no other pack is active.',
+    zh: '没有其他生效的规则包时，使用这些规则。',
+  },
+  'risk.packName': { en: '{name}, version {version}', zh: '{name}，版本 {version}' },
+  'riskPack.received': { en: 'Received', zh: '待评估' },
+  'riskPack.shadow': { en: 'Shadow mode', zh: '影子运行中' },
+  'riskPack.active': { en: 'Active', zh: '生效中' },
+  'riskPack.approved': { en: 'Replaced', zh: '已被替代' },
+  'riskPack.rolledBack': { en: 'Rolled back', zh: '已回滚' },
+  'riskPack.rejected': { en: 'Rejected', zh: '已拒绝' },
+  'riskStep.trial': { en: 'Try on history', zh: '历史回测' },
+  'riskStep.shadow': { en: 'Start shadow mode', zh: '开始影子运行' },
+  'riskStep.approve': { en: 'Approve', zh: '批准生效' },
+  'riskStep.reject': { en: 'Reject', zh: '拒绝' },
+  'riskStep.rollback': { en: 'Roll back', zh: '回滚' },
+  'riskStepAsk.approve': {
+    en: 'Replace the active rules with this pack now?',
+    zh: '立即用此规则包替换当前规则？',
+  },
+  'riskStepAsk.reject': { en: 'Reject this version for good?', zh: '永久拒绝此版本？' },
+  'riskStepAsk.rollback': {
+    en: 'Return to the previous pack, and end all restrictions of this one?',
+    zh: '恢复上一个规则包，并解除本规则包的所有限制？',
+  },
+  'risk.stepsHelp': {
+    en: 'A new pack is tried on history, runs in shadow mode, and is then approved by a second person.',
+    zh: '新规则包须先经历史回测和影子运行，再由另一人批准。',
+  },
+  'risk.noPublisher': {
+    en: 'To receive packs, the security administrator must first add the key of a publisher.',
+    zh: '须先由安全管理员添加发布方公钥，才能接收规则包。',
+  },
+  'risk.threshold': { en: 'Triggers at', zh: '触发条件' },
+  'risk.actionFor': { en: '{action} for {period}', zh: '{action} {period}' },
+  'risk.actionWithCase': { en: '{action} for {period}, open a case', zh: '{action} {period}，并建核查工单' },
+  'risk.trial': { en: 'Trial on 7 days', zh: '近 7 天回测' },
+  'risk.trialResult': {
+    en: 'Events: {events}, affected: {subjects}',
+    zh: '{events} 个事件，{subjects} 个对象',
+  },
+  'risk.trialPartial': {
+    en: 'At least {events} events, affected: {subjects}',
+    zh: '至少 {events} 个事件，{subjects} 个对象',
+  },
+  'risk.shadowEvents': { en: 'In shadow mode', zh: '影子运行事件' },
+  'risk.new': { en: 'New', zh: '新增' },
+  'risk.changed': { en: 'Changed', zh: '有变更' },
+  'risk.dropped': {
+    en: 'This pack drops these active rules: {names}',
+    zh: '此规则包不再包含以下现行规则：{names}',
+  },
+  'risk.signedBy': { en: 'Signed by {name}', zh: '签名方：{name}' },
+  'risk.untrusted': { en: 'Its key is no longer trusted', zh: '其公钥已不受信任' },
+  'risk.uploadedBy': { en: 'Uploaded by {name}', zh: '上传人：{name}' },
+  'risk.shadowBy': { en: 'Shadow mode started by {name} at {time}', zh: '{name} 于 {time} 开始影子运行' },
+  'risk.approvedBy': { en: 'Approved by {name}', zh: '批准人：{name}' },
+  'risk.notice': { en: '{title} (review by {date})', zh: '{title}（请于 {date} 前评估）' },
+  'risk.reviewTask': { en: 'Review task', zh: '评估任务' },
+  'risk.upload': { en: 'Upload a pack', zh: '上传规则包' },
+  'risk.checkFeed': { en: 'Check the feed', zh: '检查订阅源' },
+  'risk.feedChecked': { en: 'The feed was last checked at {time}.', zh: '上次检查订阅源：{time}。' },
+  'risk.received': { en: 'The pack has been received.', zh: '已收到规则包。' },
+  'risk.nothingNew': { en: 'This pack has been received before.', zh: '此规则包之前已收到。' },
+  'risk.source': { en: 'Publishers and feed', zh: '发布方与订阅源' },
+  'risk.feedUrl': { en: 'Address of the feed', zh: '订阅源地址' },
+  'risk.feedUrlHelp': {
+    en: 'It is checked every hour. Leave it empty to use only uploads.',
+    zh: '每小时检查一次。留空则只接受上传。',
+  },
+  'risk.publishersHelp': {
+    en: 'Only packs signed with one of these keys are accepted. Confirm each key with its publisher by another channel.',
+    zh: '只接受用以下公钥对应私钥签名的规则包。请通过其他渠道向发布方核实每个公钥。',
+  },
+  'risk.publisher': { en: 'Publisher', zh: '发布方' },
+  'risk.publicKey': { en: 'Public key', zh: '公钥' },
+  'risk.addPublisher': { en: 'Add a publisher', zh: '添加发布方' },
+  'alarm.riskDetected': { en: 'A fraud or risk rule has been triggered', zh: '风控规则被触发' },
+  'alarm.riskDetected.next': {
+    en: 'Review the events of the last hour under Fraud and risk.',
+    zh: '请在“风险防控”中查看最近一小时的事件。',
+  },
+  'alarm.riskFeedFailed': {
+    en: 'The feed of risk rules is unavailable, or its pack was refused',
+    zh: '风控规则订阅源不可用，或其规则包被拒绝',
+  },
+  'alarm.riskFeedFailed.next': {
+    en: 'The active rules still apply. See the reason under Fraud and risk, Rule packs.',
+    zh: '当前规则仍然有效。请在“风险防控”的“规则包”中查看原因。',
+  },
+  'alarm.riskPackExpired': { en: 'The active rule pack has expired', zh: '生效中的规则包已过期' },
+  'alarm.riskPackExpired.next': {
+    en: 'Its rules still apply. Get a current pack from the publisher, or roll back.',
+    zh: '其规则仍在执行。请向发布方获取新的规则包，或回滚。',
+  },
+  'audit.riskNumberListed': { en: 'Number put on a risk list', zh: '号码加入风控名单' },
+  'audit.riskNumberRemoved': { en: 'Number removed from a risk list', zh: '号码移出风控名单' },
+  'audit.riskNumberSearched': { en: 'Searched the risk lists', zh: '查询风控名单' },
+  'audit.riskNumbersImported': { en: 'Risk lists imported', zh: '导入风控名单' },
+  'audit.riskEventLifted': { en: 'Risk action lifted', zh: '解除风控处置' },
+  'audit.riskPackReceived': { en: 'Rule pack received', zh: '接收规则包' },
+  'audit.riskPackTried': { en: 'Rule pack tried on history', zh: '规则包历史回测' },
+  'audit.riskPackShadowed': { en: 'Rule pack put into shadow mode', zh: '规则包开始影子运行' },
+  'audit.riskPackApproved': { en: 'Rule pack approved', zh: '批准规则包' },
+  'audit.riskPackRejected': { en: 'Rule pack rejected', zh: '拒绝规则包' },
+  'audit.riskPackRolledBack': { en: 'Rule pack rolled back', zh: '回滚规则包' },
+  'audit.riskSourceSaved': { en: 'Rule pack publishers or feed changed', zh: '修改规则包发布方或订阅源' },
+  'auditDetail.riskList': { en: 'List: {value}', zh: '名单：{value}' },
+  'auditDetail.riskEntries': { en: 'Entries: {value}', zh: '条目数：{value}' },
+  'auditDetail.riskPack': { en: 'Pack: {value}', zh: '规则包：{value}' },
+  'auditDetail.riskRefusal': { en: 'Reason: {value}', zh: '原因：{value}' },
+  'auditDetail.riskPublishers': { en: 'Publishers: {value}', zh: '发布方：{value}' },
+  'builtInDepartment.risk': { en: 'Risk control', zh: '风险管控' },
+} satisfies TextTable;
+
+export const hints = {
+  csvFile: { en: 'Choose a CSV file of at most 8 MB.', zh: '请选择不超过 8 MB 的 CSV 文件。' },
+  packFile: { en: 'Choose a pack file of at most 1 MB.', zh: '请选择不超过 1 MB 的规则包文件。' },
+  packCommand: {
+    en: 'Use trial, shadow, approve, reject or rollback.',
+    zh: '请使用 trial、shadow、approve、reject 或 rollback。',
+  },
+} as const satisfies TextTable;
 
 declare module '#web-admin/ui/messages.js' {
-  interface Messages extends Readonly<typeof zh> {}
+  interface Messages extends Readonly<typeof messages> {}
 }

@@ -19,9 +19,9 @@ import {
   searchNumbers,
   takeStep,
 } from '#appliance/business/governance/risk/index.js';
-import { URL_FIX } from '#appliance/business/governance/risk/model/limits.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { badField } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { AGAIN } from '#cluster/jobs/job.js';
 import { assertSecondPerson, findRefusal } from '#web-admin/auth/approvals.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
@@ -110,7 +110,8 @@ function addPackRoutes(routes: RouteRegistry, parts: RouteParts): void {
   routes.add('POST /api/risk/feed', () => checkFeed(context, connector));
   routes.add('PUT /api/risk/source', async ({ body, session: { account } }) => {
     const { feedUrl, publishers } = body;
-    if (feedUrl !== '' && !isFeedUrl(feedUrl)) throw badField('feedUrl', 'is not valid', URL_FIX);
+    if (feedUrl !== '' && !isFeedUrl(feedUrl))
+      throw badField('feedUrl', 'is not valid', requestHints.feedUrl.en);
     await checkDestinations(parts, account, { feedUrl });
     await saveSource(context, body);
     context.audit(account.accountId, 'riskSourceSaved', feedUrl && new URL(feedUrl).host, 'done', {

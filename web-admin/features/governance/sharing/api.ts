@@ -1,7 +1,7 @@
 /** API contract for partners, data-sharing agreements and consents. The partner API is in partner-api.ts. */
 import Type, { type Static } from 'typebox';
 import { frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
-import { FIXES } from '#appliance/business/governance/sharing/model/fixes.js';
+import { sharingHints } from '#appliance/business/governance/sharing/model/hints.js';
 import {
   AgreementInput,
   AgreementView,
@@ -14,6 +14,7 @@ import {
   PartnerInput,
   PartnerView,
 } from '#appliance/business/governance/sharing/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { REQUEST_STATES } from '../../recording/recordings/model/access-request.js';
 import { CONSENT_MANAGERS, SHARING_APPROVERS, SHARING_MANAGERS, SHARING_READERS } from './model/roles.js';
@@ -28,7 +29,7 @@ const Recording = Type.Object({
 
 export type SharedRecordingView = Frozen<Static<typeof Recording>>;
 
-const reason = text(500, 'Enter a reason of at most 500 characters.');
+const reason = text(500, requestHints.reason500.en);
 const partnerId = Type.Object({ partnerId: id });
 const agreementId = Type.Object({ agreementId: id });
 const consentId = Type.Object({ consentId: id });
@@ -86,7 +87,7 @@ export const SHARING_API = {
     summary: "Add the partner's signature, as base64",
     access: SHARING_MANAGERS,
     params: agreementId,
-    body: Type.Object({ signature: text(1400, FIXES.signature) }, strict),
+    body: Type.Object({ signature: text(1400, sharingHints.signature.en) }, strict),
     response: Done,
   },
   'POST /api/sharing/agreements/:agreementId/revoke': {

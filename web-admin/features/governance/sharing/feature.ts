@@ -1,3 +1,4 @@
+import { sharingErrors } from '#appliance/business/governance/sharing/errors.js';
 import { isUnsigned, signApproved } from '#appliance/business/governance/sharing/index.js';
 import type { Feature } from '#web-admin/feature.js';
 import { SHARING_API } from './api.js';
@@ -10,7 +11,7 @@ export const sharing: Feature = {
   api: SHARING_API,
   setUp: addSharingRoutes,
   messages,
-  errorStatus: { SHARING_AGREEMENT_ENDED: 409, SHARING_PARTNER_IN_USE: 409 },
+  errors: [sharingErrors],
   approvals: {
     sharingAgreement: {
       ...SHARING_APPROVALS.sharingAgreement,

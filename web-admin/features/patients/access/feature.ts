@@ -1,3 +1,4 @@
+import { accessErrors } from '#appliance/business/patients/access/errors.js';
 import type { Feature } from '#web-admin/feature.js';
 import { PATIENT_ACCESS_API } from './api.js';
 import { messages } from './messages.js';
@@ -7,10 +8,5 @@ export const patientAccess: Feature = {
   api: PATIENT_ACCESS_API,
   setUp: addPatientAccessRoutes,
   messages,
-  errorStatus: {
-    PATIENT_ANONYMOUS_CHAT: 403,
-    PATIENT_CLINICS_NOT_MAPPED: 403,
-    PATIENT_OTHER_DEPARTMENT: 403,
-    PATIENT_OTHER_TRANSCRIPT: 403,
-  },
+  errors: [accessErrors],
 };

@@ -32,6 +32,8 @@ import {
   CONSENT_VIEWERS,
   SIGNING_VIEWERS,
 } from '#appliance/business/patients/consents/model/roles.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { hints } from './messages.js';
 
 const CONTENT_READERS = [...CONSENT_OFFICERS, 'clinician'] as const;
 const BASE64_LENGTH_MAX = 4 * Math.ceil(VERIFIED_BYTES_MAX / 3);
@@ -41,15 +43,15 @@ const ById = Type.Object({ id: key });
 const OfCall = Type.Object({ callId: key, patientRef: key });
 const Bilingual = Type.Object({ zh: Type.String(), en: Type.String() });
 const Staff = Type.Object({ accountId: Type.String(), name: Type.String() });
-const State = Type.Enum(CONSENT_STATES, { description: 'Choose a state of a consent form.' });
+const State = Type.Enum(CONSENT_STATES, { description: hints.formState.en });
 const DocumentKind = Type.Enum(DOCUMENT_KINDS);
-const patientId = text(64, 'Enter the whole patient ID or ID number.');
+const patientId = text(64, hints.wholePatientId.en);
 const Reason = Type.Object(
   {
     reason: Type.String({
       pattern: '\\S',
       maxLength: 500,
-      description: 'Enter a reason of at most 500 characters.',
+      description: requestHints.reason500.en,
     }),
   },
   strict,
@@ -160,9 +162,7 @@ export const CONSENTS_API = {
       {
         state: Type.Optional(State),
         patientId: Type.Optional(patientId),
-        beforeWallMs: Type.Optional(
-          Type.Integer({ minimum: 0, description: 'Give the time of the last form of the previous page.' }),
-        ),
+        beforeWallMs: Type.Optional(Type.Integer({ minimum: 0, description: hints.formCursor.en })),
       },
       strict,
     ),
@@ -175,7 +175,7 @@ export const CONSENTS_API = {
       {
         ...ConsentDraft.properties,
         patientId,
-        patientName: text(100, "Enter the patient's name as the HIS has it."),
+        patientName: text(100, hints.patientName.en),
       },
       strict,
     ),
@@ -248,11 +248,9 @@ export const CONSENTS_API = {
     params: ById,
     body: Type.Object(
       {
-        code: Type.Optional(
-          Type.String({ pattern: '^\\d{6}$', description: 'Enter the six digits from your authenticator.' }),
-        ),
+        code: Type.Optional(Type.String({ pattern: '^\\d{6}$', description: hints.authenticatorDigits.en })),
         passkey: Type.Optional(
-          Type.Unsafe<object>({ type: 'object', description: 'Give the response of your passkey.' }),
+          Type.Unsafe<object>({ type: 'object', description: hints.passkeyResponse.en }),
         ),
       },
       strict,
@@ -277,7 +275,7 @@ export const CONSENTS_API = {
     summary: 'Verify the signature and the time stamp of a PDF',
     access: CONSENT_VIEWERS,
     bodyBytesMax: BASE64_LENGTH_MAX + 1024,
-    body: Type.Object({ base64: text(BASE64_LENGTH_MAX, 'Choose a PDF file of at most 2 MB.') }, strict),
+    body: Type.Object({ base64: text(BASE64_LENGTH_MAX, hints.pdfFile.en) }, strict),
     response: frozen(
       Type.Object({
         verification: Type.Object({

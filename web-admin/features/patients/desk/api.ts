@@ -3,17 +3,20 @@ import Type from 'typebox';
 import { AGENT_ROLES, OUTCOME_READERS } from '#appliance/business/base/model/roles.js';
 import { filled, flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { BookingCount, DeskView, Visit } from '#appliance/business/patients/desk/schemas.js';
+import { hisHints } from '#appliance/business/patients/his/model/hints.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { CHANGE_OUTCOMES } from '#cluster/contracts/desk.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { callParams } from '../../telephony/calls/api.js';
+import { hints } from './messages.js';
 
-const reference = text(64, 'Enter a reference from the patient card.');
+const reference = text(64, requestHints.cardReference.en);
 const patientParams = Type.Object({ ...callParams.properties, patientRef: reference }, strict);
-const requestKey = text(64, 'Use a new UUID for each request, and the same one to repeat it.');
-const day = Type.String({ pattern: '^\\d{4}-\\d\\d-\\d\\d$', description: 'Enter a date as YYYY-MM-DD.' });
-const clinicName = Type.Optional(text(200, 'Choose a department or a doctor from the list.'));
+const requestKey = text(64, hints.requestKey.en);
+const day = Type.String({ pattern: '^\\d{4}-\\d\\d-\\d\\d$', description: requestHints.day.en });
+const clinicName = Type.Optional(text(200, hints.departmentOrDoctor.en));
 const fromWallMs = Type.Optional(
-  Type.Integer({ minimum: 0, maximum: 2 ** 45, description: 'Enter a time in milliseconds since 1970.' }),
+  Type.Integer({ minimum: 0, maximum: 2 ** 45, description: hints.epochTime.en }),
 );
 
 export const DESK_API = {
@@ -44,7 +47,7 @@ export const DESK_API = {
     params: callParams,
     body: Type.Object(
       {
-        answer: filled(40, 'Enter the date of birth, or the last six characters of the ID number.'),
+        answer: filled(40, hints.identityAnswer.en),
         isRelative: flag,
       },
       strict,
@@ -60,9 +63,9 @@ export const DESK_API = {
     body: Type.Object(
       {
         requestKey,
-        name: filled(50, 'Enter the name as it is on the ID card.'),
-        idNumber: filled(40, 'Read the 18 characters back to the caller.'),
-        phone: Type.Optional(filled(40, 'Enter a mobile number, or a number with its area code.')),
+        name: filled(50, hisHints.nameOnCard.en),
+        idNumber: filled(40, hisHints.idNumber.en),
+        phone: Type.Optional(filled(40, hisHints.phoneNumber.en)),
         isRelative: flag,
       },
       strict,
@@ -83,7 +86,7 @@ export const DESK_API = {
         moved: Type.Optional(
           Type.Object(
             { patientRef: reference, appointmentRef: reference },
-            { ...strict, description: 'Choose a slot or an appointment.' },
+            { ...strict, description: hints.slotOrAppointment.en },
           ),
         ),
       },
@@ -99,7 +102,7 @@ export const DESK_API = {
     body: Type.Object(
       {
         requestKey,
-        slotRef: Type.Optional(text(4096, 'Choose a slot or an appointment.')),
+        slotRef: Type.Optional(text(4096, hints.slotOrAppointment.en)),
         appointmentRef: Type.Optional(reference),
       },
       strict,

@@ -7,5 +7,4 @@ export const desk: Feature = {
   api: DESK_API,
   setUp: addDeskRoutes,
   messages,
-  errorStatus: { DESK_NOT_CONFIRMED: 403, DESK_ATTEMPTS_USED: 429 },
 };

@@ -8,6 +8,7 @@ import {
 import type { ConfirmedPatient } from '#appliance/business/patients/access/model/purposes.js';
 import { countBookings } from '#appliance/business/patients/desk/index.js';
 import type { DeskView, Visit } from '#appliance/business/patients/desk/schemas.js';
+import { hisHints } from '#appliance/business/patients/his/model/hints.js';
 import { dayOf } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
@@ -19,6 +20,7 @@ import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.j
 import { callPatientsOf, getAnsweredCall } from '../screen-pop/call-access.js';
 import { summaryOf } from '../screen-pop/model/mask-patient.js';
 import { fillInDisposition } from './disposition.js';
+import { hints } from './messages.js';
 
 const SEARCH_DAYS = 14;
 
@@ -75,15 +77,10 @@ function addIdentityRoutes(routes: RouteRegistry, parts: RouteParts, callers: Ca
     const { account } = session;
     const call = await getAnsweredCall(parts, account, callId);
     const { isRelative, phone = call.number, ...request } = body;
-    if (phone === '')
-      throw badField(
-        'phone',
-        'the contact has no number',
-        'Enter a mobile number, or a number with its area code.',
-      );
+    if (phone === '') throw badField('phone', 'the contact has no number', hisHints.phoneNumber.en);
     // A mistyped number must not use up the limit.
     if (!isValidResidentId(findResidentId(body.idNumber) ?? ''))
-      throw badField('idNumber', 'the ID number is invalid', 'Read the 18 characters back to the caller.');
+      throw badField('idNumber', 'the ID number is invalid', hisHints.idNumber.en);
     return { outcome: await callers.register(call, { ...request, phone }, isRelative) };
   });
   routes.add('POST /api/calls/:callId/desk/patients/:patientRef/number', async ({ params, session }) => {
@@ -110,7 +107,7 @@ function addChangeRoutes(routes: RouteRegistry, parts: RouteParts, callers: Call
       const { callId, patientRef } = params;
       const call = await getAnsweredCall(parts, session.account, callId);
       if (body.slotRef === undefined && body.appointmentRef === undefined)
-        throw badField('slotRef', 'there is nothing to change', 'Choose a slot or an appointment.');
+        throw badField('slotRef', 'there is nothing to change', hints.slotOrAppointment.en);
       const confirmed = await callers.get(call, patientRef);
       const change =
         body.slotRef === undefined ? 'cancel' : body.appointmentRef === undefined ? 'book' : 'move';

@@ -7,6 +7,7 @@ import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { CONFIG_BYTES_MAX, Done, IdParams, type Endpoint } from '#web-admin/http/endpoint.js';
 import { FULL_MESSAGE_READERS, INTERFACE_VIEWERS, MASKED_MESSAGE_READERS } from './model/roles.js';
 import { HIS_REVIEW_API } from './review-api.js';
+import { hints } from './messages.js';
 
 const Interfaces = frozen(
   Type.Object({
@@ -99,9 +100,9 @@ export type NodeTest = Static<typeof NodeTest>;
 const config = Type.Unsafe<object>({
   type: 'object',
   additionalProperties: true,
-  description: 'Give the interface as an object, as GET /api/his/interfaces returns it.',
+  description: hints.interfaceObject.en,
 });
-const interfaceId = text(32, 'Use the ID of an interface.');
+const interfaceId = text(32, hints.interfaceId.en);
 const MessageParams = Type.Object({ id: Type.Integer({ minimum: 0 }) });
 
 const FilePosition = Type.Object(
@@ -111,7 +112,7 @@ const FilePosition = Type.Object(
     isSkipping: Type.Optional(Type.Boolean()),
     batchMessages: Type.Optional(Type.Integer({ minimum: 0 })),
   },
-  { ...strict, description: 'Give offset 0 and line 1 at first, and then "next" of the previous response.' },
+  { ...strict, description: hints.fileOffset.en },
 );
 
 export const HIS_API = {
@@ -131,7 +132,7 @@ export const HIS_API = {
         config,
         version: Type.Integer({
           minimum: 0,
-          description: 'Give the version of the list that you have edited.',
+          description: hints.listVersion.en,
         }),
       },
       strict,
@@ -151,13 +152,10 @@ export const HIS_API = {
     bodyBytesMax: SLICE_BASE64_LENGTH + 1000,
     body: Type.Object(
       {
-        exportedWallMs: Type.Integer({ minimum: 1, description: 'Give the time at which the export began.' }),
+        exportedWallMs: Type.Integer({ minimum: 1, description: hints.exportTime.en }),
         position: FilePosition,
-        base64: text(
-          SLICE_BASE64_LENGTH,
-          'Give 1 MiB of the file from the offset, or all the rest, in base64.',
-        ),
-        isLast: Type.Boolean({ description: 'Say whether the slice reaches the end of the file.' }),
+        base64: text(SLICE_BASE64_LENGTH, hints.fileSlice.en),
+        isLast: Type.Boolean({ description: hints.lastSlice.en }),
       },
       strict,
     ),
@@ -211,7 +209,7 @@ export const HIS_API = {
         reason: Type.String({
           pattern: '\\S',
           maxLength: 200,
-          description: 'Enter the reason, without patient data.',
+          description: hints.reasonWithoutPatient.en,
         }),
       },
       strict,

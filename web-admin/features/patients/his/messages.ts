@@ -1,9 +1,697 @@
-import { en } from './messages.en.js';
-import { zh } from './messages.zh.js';
-import { HIS_FIXES } from './model/fixes-zh.js';
+/** Texts for the HIS interfaces. */
+import type { TextTable } from '#cluster/base/text-table.js';
 
-export const messages = { en, zh, fixes: HIS_FIXES };
+export const messages = {
+  'nav.interfaces': { en: 'HIS interfaces', zh: 'HIS 接口' },
+  'interfaces.help': {
+    en: "Connections to the hospital's systems. If one fails, calls are answered as usual and the IVR offers an agent.",
+    zh: '与医院信息系统的连接。接口故障时来电照常接听，IVR 会转人工坐席。',
+  },
+  'interfaces.patients': { en: 'Patients in the index: {count}.', zh: '患者索引中有 {count} 名患者。' },
+  'interfaces.list': { en: 'Interfaces', zh: '接口' },
+  'interfaces.interface': { en: 'Interface', zh: '接口' },
+  'interfaces.none': {
+    en: 'No interface is configured. Self-service and screen pop need at least one.',
+    zh: '尚未配置接口。自助服务和来电弹屏至少需要一个接口。',
+  },
+  'interfaces.add': { en: 'Add interface', zh: '新增接口' },
+  'interfaces.enable': { en: 'Enable', zh: '启用' },
+  'interfaces.enableSure': { en: 'Enable this interface on all nodes?', zh: '在所有节点上启用该接口？' },
+  'interfaces.disable': { en: 'Disable', zh: '停用' },
+  'interfaces.disableSure': {
+    en: 'Disable this interface? It will neither send nor receive messages.',
+    zh: '停用该接口？停用后不再收发消息。',
+  },
+  'interfaces.deleteSure': {
+    en: 'Delete this interface and its secrets? Its unsent writes will not be delivered.',
+    zh: '删除该接口及其密钥？尚未发出的回写将无法送达。',
+  },
+  'interfaces.test': { en: 'Test', zh: '测试连接' },
+  'interfaces.testPassed': {
+    en: 'Node {node}: passed in {ms} ms',
+    zh: '节点 {node}：测试通过，用时 {ms} 毫秒',
+  },
+  'interfaces.testFailed': {
+    en: 'Node {node}: failed after {ms} ms',
+    zh: '节点 {node}：测试失败，用时 {ms} 毫秒',
+  },
+  'interfaces.testNoNode': {
+    en: 'Node {node}: not tested, because its business process did not answer',
+    zh: '节点 {node}：业务服务无响应，未测试',
+  },
+  'interfaces.health': { en: 'Health', zh: '运行状态' },
+  'interfaces.noAnswer': { en: "The node's business process does not answer", zh: '该节点的业务服务无响应' },
+  'interfaces.inbound': { en: 'Inbound', zh: '接收' },
+  'interfaces.outbound': { en: 'Outbound', zh: '发送' },
+  'interfaces.received': {
+    en: '{received} received, {refused} refused',
+    zh: '已接收 {received}，拒收 {refused}',
+  },
+  'interfaces.sent': { en: '{sent} sent, {failed} failed', zh: '已发送 {sent}，失败 {failed}' },
+  'interfaces.last': { en: 'Last: {time}', zh: '最近：{time}' },
+  'interfaces.backlog': {
+    en: 'Backlog: {waiting} · Dead letters: {dead}',
+    zh: '积压 {waiting} · 死信 {dead}',
+  },
+  'interfaces.allIndexed': { en: 'Waiting to be indexed: 0', zh: '待写入索引：0' },
+  'interfaces.unindexed': {
+    en: 'Waiting to be indexed: {count}, since {time}',
+    zh: '待写入索引：{count}，最早 {time}',
+  },
+  'interfaces.idTaken': {
+    en: 'Another interface has this ID. Choose a different one.',
+    zh: '该 ID 已被其他接口使用，请换一个。',
+  },
+  'interfaces.secretStored': {
+    en: 'Stored. Leave it empty to keep it, unless you change an address.',
+    zh: '已保存。留空则沿用；修改地址后须重新填写。',
+  },
+  'interfaces.secretRemove': { en: 'Remove', zh: '清除' },
+  'interfaces.certificates': { en: 'TLS certificates', zh: 'TLS 证书' },
+  'interfaces.requests': { en: 'Requests', zh: '请求' },
+  'interfaces.requestsHelp': {
+    en: 'An IVR flow can send only the requests listed here. It receives the named members of the JSON response.',
+    zh: 'IVR 流程只能发送此处列出的请求，并取得 JSON 响应中指定的字段。',
+  },
+  'interfaces.addRequest': { en: 'Add request', zh: '新增请求' },
+  'interfaces.operations': { en: 'Operations', zh: '服务' },
+  'interfaces.addOperation': { en: 'Add operation', zh: '新增服务' },
+  'interfaces.presetUntested': {
+    en: "The WS/T 846 preset has not been tested against a real platform. Compare every template with your platform's specification. Operations other than the patient query need your own template.",
+    zh: 'WS/T 846 预设未经真实平台测试，请对照本院平台的接口文档逐项核对。患者查询以外的服务需自行填写模板。',
+  },
+  'interfaces.xpathOf': { en: 'XPath: {field}', zh: 'XPath：{field}' },
+  'interfaces.optionalXpathOf': { en: 'XPath: {field} (optional)', zh: 'XPath：{field}（可选）' },
+  'interfaces.codesOf': { en: 'Status codes for “{status}”', zh: '“{status}”对应的状态码' },
+
+  'interfaceKind.hl7': { en: 'HL7 v2 (MLLP)', zh: 'HL7 v2（MLLP）' },
+  'interfaceKind.fhir': { en: 'FHIR R4', zh: 'FHIR R4' },
+  'interfaceKind.soap': { en: 'SOAP / XML platform', zh: '集成平台（SOAP / XML）' },
+  'interfaceKind.http': { en: 'HTTP / JSON for IVR flows', zh: 'HTTP / JSON（供 IVR 调用）' },
+
+  'interfaceUse.patients': { en: 'Patient query', zh: '患者查询' },
+  'interfaceUse.appointments': { en: 'Appointment query', zh: '预约查询' },
+  'interfaceUse.slots': { en: 'Free slots', zh: '号源查询' },
+  'interfaceUse.booking': { en: 'Book, confirm and cancel', zh: '预约、确认与取消' },
+  'interfaceUse.registration': { en: 'Register first-time patients', zh: '初诊建档' },
+  'interfaceUse.reports': { en: 'Reports', zh: '检查检验报告' },
+  'interfaceUse.medication': { en: 'Medication', zh: '用药信息' },
+  'interfaceUse.questionnaires': { en: 'Follow-up answers', zh: '随访问卷回写' },
+  'interfaceUse.encounters': { en: 'Discharges and visits for follow-up', zh: '获取出院和就诊记录（随访）' },
+  'interfaceUse.callNotes': { en: 'Call notes', zh: '通话小结回写' },
+
+  'interfaceHealth.up': { en: 'Up', zh: '正常' },
+  'interfaceHealth.degraded': { en: 'Last request failed', zh: '最近一次请求失败' },
+  'interfaceHealth.down': {
+    en: 'Down: circuit breaker open, or not listening',
+    zh: '故障：已熔断或未能监听',
+  },
+  'interfaceHealth.unknown': { en: 'No traffic yet', zh: '尚无消息' },
+  'interfaceHealth.disabled': { en: 'Disabled', zh: '已停用' },
+  'interfaceHealth.standby': { en: 'Standby', zh: '待命' },
+
+  'interfaceCause.outbound': {
+    en: 'Enter the address of another machine: Wardline does not connect to its own hosts. The administrator with root access can allow a local service with "outboundExceptions" in site.json.',
+    zh: '请填写其他主机的地址：出站地址规则禁止连接 Wardline 自身的主机。如需使用本机服务，请联系有 root 权限的管理员在 site.json 的 outboundExceptions 中添加例外。',
+  },
+  'interfaceCause.name': {
+    en: "The host name cannot be resolved. Check its spelling and the node's DNS settings.",
+    zh: '无法解析主机名。请检查拼写和节点的 DNS 设置。',
+  },
+  'interfaceCause.refused': {
+    en: 'The connection was refused. Check the address and the port, and whether the service is running.',
+    zh: '连接被拒绝。请检查地址、端口以及对方服务是否已启动。',
+  },
+  'interfaceCause.network': {
+    en: "The host cannot be reached. Check the route, and whether the firewall allows this node's own address.",
+    zh: '无法连通对方主机。请检查路由，以及防火墙是否放行本节点的地址。',
+  },
+  'interfaceCause.port': {
+    en: 'The port is in use. Choose another one.',
+    zh: '端口已被占用，请改用其他端口。',
+  },
+  'interfaceCause.clientCertificate': {
+    en: "The server did not accept Wardline's certificate. Enter a certificate and key that it trusts.",
+    zh: '对方不接受本系统的证书。请填写对方信任的证书和私钥。',
+  },
+  'interfaceCause.certificateName': {
+    en: "The server's certificate is for another name. Use the host name in the certificate.",
+    zh: '对方证书与所填主机名不符。请使用证书中的主机名。',
+  },
+  'interfaceCause.certificateExpired': {
+    en: "The server's certificate has expired or is not valid yet. Have it renewed, and check the node's clock.",
+    zh: '对方证书已过期或尚未生效。请联系对方更新，并检查节点时钟。',
+  },
+  'interfaceCause.certificate': {
+    en: "The server's certificate is not trusted. Paste the certificate of its CA.",
+    zh: '对方证书不受信任。请粘贴其 CA 证书。',
+  },
+  'interfaceCause.tls': {
+    en: 'The TLS handshake failed. Check whether this port uses TLS 1.2 or later.',
+    zh: 'TLS 握手失败。请确认该端口是否使用 TLS 1.2 及以上版本。',
+  },
+  'interfaceCause.timeout': {
+    en: 'No response arrived in time. Check the load of the other system, or raise the deadline.',
+    zh: '对方未及时响应。请检查对方系统负载，或延长超时时间。',
+  },
+  'interfaceCause.closed': {
+    en: "The other system closed the connection. Check whether it expects TLS and allows this node's address.",
+    zh: '对方关闭了连接。请确认对方是否要求 TLS、是否允许本节点的地址。',
+  },
+  'interfaceCause.unavailable': {
+    en: 'The other system reports an error or overload. Ask its administrator to check it.',
+    zh: '对方系统报告故障或过载，请联系其管理员排查。',
+  },
+  'interfaceCause.login': {
+    en: 'Authentication failed. Check the credentials, and for OAuth2 the token URL and the scopes.',
+    zh: '认证失败。请检查凭据；使用 OAuth2 时还需检查令牌地址和授权范围。',
+  },
+  'interfaceCause.permission': {
+    en: 'Access was denied. Ask for permission for this client, or check the scopes.',
+    zh: '对方拒绝访问。请为本客户端申请权限，或检查授权范围。',
+  },
+  'interfaceCause.address': {
+    en: 'The server has nothing at this address, or redirects it. Enter the exact URL of the service.',
+    zh: '该地址不存在或被重定向。请填写服务的准确 URL。',
+  },
+  'interfaceCause.version': {
+    en: 'The server uses another version of the protocol. Check the URL and the protocol settings.',
+    zh: '对方使用的协议版本不同。请检查 URL 和协议设置。',
+  },
+  'interfaceCause.mapping': {
+    en: 'The response does not fit the mapping. Compare the settings with the message in the log.',
+    zh: '响应与字段映射不符。请对照消息日志检查设置。',
+  },
+  'interfaceCause.response': {
+    en: 'The response is not what the protocol requires. Check the address, and look at the message in the log.',
+    zh: '响应不符合协议要求。请检查地址，并查看消息日志。',
+  },
+
+  'interfaceField.name': { en: 'Name', zh: '名称' },
+  'interfaceField.id': { en: 'ID', zh: 'ID' },
+  'interfaceField.uses': { en: 'Used for', zh: '用途' },
+  'interfaceHelp.uses': {
+    en: 'What Wardline asks of this interface. Only one enabled interface can have each use.',
+    zh: '本系统通过该接口发起的请求。每种用途只能由一个已启用的接口承担。',
+  },
+  'interfaceField.deadlineMs': { en: 'Deadline (ms)', zh: '超时（毫秒）' },
+  'interfaceField.isEnabled': { en: 'Enabled', zh: '启用' },
+  'interfaceField.url': { en: 'URL', zh: '服务地址（URL）' },
+  'interfaceHelp.url': {
+    en: 'With http://, patient data and credentials are sent unencrypted.',
+    zh: '使用 http:// 时，患者信息和凭据将以明文传输。',
+  },
+  'interfaceField.charset': { en: 'Character set', zh: '字符集' },
+  'interfaceField.caCertificate': {
+    en: 'CA of the other system (PEM, optional)',
+    zh: '对方的 CA 证书（PEM，可选）',
+  },
+  'interfaceField.certificate': {
+    en: "Wardline's certificate (PEM, optional)",
+    zh: '本系统的证书（PEM，可选）',
+  },
+  'interfaceField.secrets.privateKey': {
+    en: 'Private key of that certificate (PEM)',
+    zh: '该证书的私钥（PEM）',
+  },
+  'interfaceField.secrets.clientSecret': { en: 'Client secret', zh: '客户端密钥' },
+  'interfaceField.secrets.authorization': {
+    en: 'Authorization header (optional)',
+    zh: 'Authorization 请求头（可选）',
+  },
+  'interfaceField.secrets.password': { en: 'Password (optional)', zh: '密码（可选）' },
+  'interfaceField.assigningAuthority': {
+    en: 'Assigning authority, PID-3.4 (optional)',
+    zh: '患者 ID 分配机构，PID-3.4（可选）',
+  },
+  'interfaceField.patientIdType': { en: 'ID type, PID-3.5 (optional)', zh: '标识类型，PID-3.5（可选）' },
+  'interfaceField.inbound': { en: 'Receive messages', zh: '接收消息' },
+  'interfaceField.inbound.port': { en: 'Listening port', zh: '监听端口' },
+  'interfaceField.inbound.sources': { en: 'Allowed senders', zh: '允许的来源地址' },
+  'interfaceHelp.inbound.sources': {
+    en: 'IPv4 addresses or networks, such as 10.20.0.0/24.',
+    zh: 'IPv4 地址或网段，例如 10.20.0.0/24。',
+  },
+  'interfaceField.inbound.isTls': { en: 'Accept only TLS', zh: '仅接受 TLS' },
+  'interfaceHelp.inbound.isTls': {
+    en: "Needs Wardline's certificate and key, below.",
+    zh: '需在下方填写本系统的证书和私钥。',
+  },
+  'interfaceField.inbound.needsClientCertificate': {
+    en: 'Require a client certificate',
+    zh: '要求客户端证书',
+  },
+  'interfaceField.outbound': { en: 'Send messages', zh: '发送消息' },
+  'interfaceField.outbound.host': { en: 'Host', zh: '对方主机' },
+  'interfaceField.outbound.port': { en: 'Port', zh: '对方端口' },
+  'interfaceField.outbound.isTls': { en: 'TLS', zh: 'TLS' },
+  'interfaceField.outbound.sendingApplication': { en: 'Sending application, MSH-3', zh: '发送方应用，MSH-3' },
+  'interfaceField.outbound.sendingFacility': {
+    en: 'Sending facility, MSH-4 (optional)',
+    zh: '发送方机构，MSH-4（可选）',
+  },
+  'interfaceField.outbound.receivingApplication': {
+    en: 'Receiving application, MSH-5 (optional)',
+    zh: '接收方应用，MSH-5（可选）',
+  },
+  'interfaceField.outbound.receivingFacility': {
+    en: 'Receiving facility, MSH-6 (optional)',
+    zh: '接收方机构，MSH-6（可选）',
+  },
+  'interfaceField.patientIdSystem': {
+    en: 'Identifier system of the patient ID',
+    zh: '患者 ID 的标识体系（system）',
+  },
+  'interfaceHelp.patientIdSystem': {
+    en: "Leave it empty only if the ID of the Patient resource is the hospital's patient ID.",
+    zh: '仅当 Patient 资源的 id 就是本院患者 ID 时才可留空。',
+  },
+  'interfaceField.idNumberSystem': {
+    en: 'Identifier system of the ID card number',
+    zh: '身份证号的标识体系（system）',
+  },
+  'interfaceField.updatesSlots': { en: 'Wardline updates slots', zh: '由本系统更新号源状态' },
+  'interfaceHelp.updatesSlots': {
+    en: 'Turn this on if the server does not mark a booked slot as busy by itself. Otherwise a slot can be booked twice.',
+    zh: '若对方不会自动占用已预约的号源，请开启，否则同一号源可能被重复预约。',
+  },
+  'interfaceField.oauth': { en: 'OAuth2 client credentials', zh: 'OAuth2 客户端凭据' },
+  'interfaceField.oauth.tokenUrl': { en: 'Token URL', zh: '令牌地址' },
+  'interfaceField.oauth.scope': { en: 'Scopes (optional)', zh: '授权范围（scope，可选）' },
+  'interfaceField.oauth.clientId': { en: 'Client ID', zh: '客户端 ID' },
+  'interfaceField.oauth.isSecretInBody': {
+    en: 'Send the secret in the request body',
+    zh: '在请求体中发送密钥',
+  },
+  'interfaceField.protocol': { en: 'Protocol', zh: '协议' },
+  'interfaceField.soapAction': { en: 'SOAPAction (optional)', zh: 'SOAPAction（可选）' },
+  'interfaceField.username': { en: 'User name for HTTP Basic (optional)', zh: 'HTTP Basic 用户名（可选）' },
+  'interfaceField.envelope': { en: 'Envelope', zh: '报文外层模板' },
+  'interfaceHelp.envelope': {
+    en: "The placeholder “message” inserts an operation's message as escaped text. “messageXml” inserts it as XML, also inside CDATA.",
+    zh: '占位符 message 以转义文本插入服务报文；messageXml 以 XML 原样插入，也可用于 CDATA 内。',
+  },
+  'interfaceField.payloadPath': { en: 'XPath: nested XML (optional)', zh: 'XPath：内嵌 XML（可选）' },
+  'interfaceHelp.payloadPath': {
+    en: 'The element whose text or CDATA is the actual response.',
+    zh: '以文本或 CDATA 形式包含实际响应的元素。',
+  },
+  'interfaceField.resultPath': { en: 'XPath: result code', zh: 'XPath：结果码' },
+  'interfaceHelp.resultPath': {
+    en: 'Write element names without a namespace prefix.',
+    zh: '元素名不要带命名空间前缀。',
+  },
+  'interfaceField.successCodes': { en: 'Result codes for success', zh: '表示成功的结果码' },
+  'interfaceField.emptyCodes': {
+    en: 'Result codes for “nothing found” (optional)',
+    zh: '表示“无记录”的结果码（可选）',
+  },
+  'interfaceField.operations.action': { en: 'Service name', zh: '服务名' },
+  'interfaceField.operations.template': { en: 'Message template', zh: '报文模板' },
+  'interfaceField.operations.itemsPath': { en: 'XPath: records', zh: 'XPath：记录列表' },
+  'interfaceHelp.operations.itemsPath': {
+    en: 'Selects one element for each record. The expressions below are relative to it.',
+    zh: '每条记录对应一个元素；下列表达式均相对于该元素。',
+  },
+  'interfaceField.requests.id': { en: 'Request ID', zh: '请求 ID' },
+  'interfaceField.requests.method': { en: 'Method', zh: '方法' },
+  'interfaceField.requests.path': { en: 'Path', zh: '路径' },
+  'interfaceField.requests.results': { en: 'Results', zh: '返回字段' },
+  'interfaceField.requests.needsIdentity': { en: 'Identity check', zh: '需核验身份' },
+
+  'soapOperation.test': { en: 'Connection test', zh: '连接测试' },
+  'soapOperation.findPatients': { en: 'Find patients by phone number', zh: '按电话号码查询患者' },
+  'soapOperation.listAppointments': { en: 'List appointments', zh: '查询预约' },
+  'soapOperation.listSlots': { en: 'List free slots', zh: '查询可用号源' },
+  'soapOperation.book': { en: 'Book a slot', zh: '预约挂号' },
+  'soapOperation.confirm': { en: 'Confirm an appointment', zh: '确认预约' },
+  'soapOperation.cancel': { en: 'Cancel an appointment', zh: '取消预约' },
+  'soapOperation.register': { en: 'Register a patient', zh: '患者建档' },
+  'soapOperation.listReports': { en: 'List reports', zh: '查询报告' },
+  'soapOperation.listMedication': { en: 'List medication', zh: '查询用药' },
+  'soapOperation.sendCallNote': { en: 'Send a call note', zh: '回写通话小结' },
+
+  'soapField.id': { en: 'ID', zh: 'ID' },
+  'soapField.name': { en: 'name', zh: '名称或姓名' },
+  'soapField.phones': { en: 'phone numbers', zh: '电话号码' },
+  'soapField.birthDate': { en: 'date of birth', zh: '出生日期' },
+  'soapField.deceased': { en: 'death indicator', zh: '死亡标志' },
+  'soapField.deathDate': { en: 'date of death', zh: '死亡日期' },
+  'soapField.patientId': { en: 'patient ID, for checking', zh: '患者 ID（用于核对）' },
+  'soapField.patientName': { en: 'patient name, for checking', zh: '患者姓名（用于核对）' },
+  'soapField.sex': { en: 'sex', zh: '性别' },
+  'soapField.idNumber': { en: 'ID card number', zh: '身份证号' },
+  'soapField.start': { en: 'start time', zh: '开始时间' },
+  'soapField.end': { en: 'end time', zh: '结束时间' },
+  'soapField.time': { en: 'time', zh: '时间' },
+  'soapField.status': { en: 'status code', zh: '状态码' },
+  'soapField.departmentCode': { en: 'department code', zh: '科室代码' },
+  'soapField.departmentName': { en: 'department name', zh: '科室名称' },
+  'soapField.doctor': { en: 'doctor', zh: '医生' },
+  'soapField.location': { en: 'location', zh: '就诊地点' },
+  'soapField.text': { en: 'findings or instructions', zh: '报告结论或用法' },
+
+  'soapStatus.booked': { en: 'booked', zh: '已预约' },
+  'soapStatus.confirmed': { en: 'confirmed', zh: '已确认' },
+  'soapStatus.cancelled': { en: 'cancelled', zh: '已取消' },
+  'soapStatus.noShow': { en: 'no-show', zh: '爽约' },
+  'soapStatus.fulfilled': { en: 'attended', zh: '已就诊' },
+  'soapStatus.pending': { en: 'pending', zh: '未出报告' },
+  'soapStatus.preliminary': { en: 'preliminary', zh: '初步报告' },
+  'soapStatus.corrected': { en: 'corrected', zh: '已更正' },
+  'soapStatus.withdrawn': { en: 'withdrawn', zh: '已撤回' },
+  'soapStatus.final': { en: 'final', zh: '正式报告' },
+  'soapStatus.active': { en: 'active', zh: '使用中' },
+  'soapStatus.stopped': { en: 'stopped', zh: '已停用' },
+  'soapStatus.ignored': { en: 'ignore the record', zh: '忽略该记录' },
+
+  'bulk.title': { en: 'Bulk load', zh: '批量导入' },
+  'bulk.help': {
+    en: 'Load an HL7 batch file through an HL7 interface, or Patient resources in NDJSON through a FHIR interface. The rules for live messages apply. Keep this page open until the load ends; loading a file again is safe.',
+    zh: '通过 HL7 接口导入 HL7 批量文件，或通过 FHIR 接口导入 NDJSON 格式的 Patient 资源，规则与实时消息相同。导入结束前请勿离开本页面；同一文件可以重复导入。',
+  },
+  'bulk.noInterface': {
+    en: 'Add an HL7 or FHIR interface first. Its settings say how a file is read.',
+    zh: '请先新增 HL7 或 FHIR 接口，文件将按该接口的设置解析。',
+  },
+  'bulk.exported': { en: 'Start of the export ({zone})', zh: '导出开始时间（{zone}）' },
+  'bulk.exportedHelp': {
+    en: 'The file overwrites no change made after this time. If in doubt, enter an earlier time.',
+    zh: '文件不会覆盖此时间之后的变更。如不确定，请填写较早的时间。',
+  },
+  'bulk.choose': { en: 'Choose a file', zh: '选择文件' },
+  'bulk.empty': { en: 'This file is empty.', zh: '该文件为空。' },
+  'bulk.start': { en: 'Load', zh: '开始导入' },
+  'bulk.continue': { en: 'Continue', zh: '继续导入' },
+  'bulk.running': {
+    en: 'Loading. Records stored: {stored}. Problems: {problems}.',
+    zh: '正在导入：已保存 {stored} 条，问题 {problems} 条。',
+  },
+  'bulk.paused': {
+    en: 'Paused before the end of the file. Records stored: {stored}. Problems: {problems}. Check them before you continue.',
+    zh: '已暂停，文件尚未导入完：已保存 {stored} 条，问题 {problems} 条。请检查后继续。',
+  },
+  'bulk.done': {
+    en: 'Finished. Records stored: {stored}. Problems: {problems}.',
+    zh: '导入完成：已保存 {stored} 条，问题 {problems} 条。',
+  },
+  'bulk.outcome': { en: 'Outcome', zh: '处理结果' },
+  'bulk.held': { en: 'Patient in doubt: in the review list', zh: '患者身份存疑，已列入待核对消息' },
+  'bulk.refused': { en: 'Not loaded', zh: '未导入' },
+  'bulk.download': { en: 'Download the problems', zh: '下载问题清单' },
+  'audit.hisFileLoaded': { en: 'Loaded part of a patient file', zh: '批量导入患者文件（分段）' },
+  'auditDetail.fromLine': { en: 'From line {value}', zh: '起始行：{value}' },
+  'auditDetail.recordsStored': { en: 'Stored: {value}', zh: '已保存：{value}' },
+  'auditDetail.recordsRefused': { en: 'Problems: {value}', zh: '问题：{value}' },
+  'outbox.title': { en: 'Backlog and dead letters', zh: '积压与死信' },
+  'outbox.help': {
+    en: 'Writes that the HIS has not confirmed. Call notes are retried for 24 hours. A write with an unknown outcome is never repeated automatically.',
+    zh: 'HIS 尚未确认的回写。通话小结会在 24 小时内自动重试；结果未知的回写不会自动重发。',
+  },
+  'outbox.none': { en: 'No write is waiting.', zh: '没有待处理的回写。' },
+  'outbox.ids': { en: 'Call ID and write ID', zh: '通话 ID 与回写 ID' },
+  'outbox.attempts': { en: 'Attempts', zh: '尝试次数' },
+  'outbox.replay': { en: 'Replay', zh: '重发' },
+  'outbox.replayAll': { en: 'Replay {count} undelivered writes', zh: '重发 {count} 条未送达的回写' },
+  'outbox.replaySure': { en: 'Send to the HIS now?', zh: '立即向 HIS 发送？' },
+  'outbox.replayUnknownSure': {
+    en: 'The HIS may already have applied this write. Have you checked that it has not?',
+    zh: 'HIS 可能已执行该回写。是否已在 HIS 中核实其未生效？',
+  },
+  'outbox.discard': { en: 'Discard', zh: '丢弃' },
+  'outbox.discardSure': {
+    en: 'Discard this write? It will not be sent again.',
+    zh: '丢弃该回写？之后将不再发送。',
+  },
+  'outbox.truncated': { en: 'Only the newest {count} are shown.', zh: '仅显示最新的 {count} 条。' },
+  'outboxKind.book': { en: 'Booking', zh: '预约挂号' },
+  'outboxKind.confirm': { en: 'Confirmation', zh: '确认预约' },
+  'outboxKind.cancel': { en: 'Cancellation', zh: '取消预约' },
+  'outboxKind.register': { en: 'Registration', zh: '建档' },
+  'outboxKind.questionnaire': { en: 'Follow-up answers', zh: '随访问卷' },
+  'outboxKind.callNote': { en: 'Call note', zh: '通话小结' },
+  'outboxKind.http': { en: 'HTTP request', zh: 'HTTP 请求' },
+  'outboxState.waiting': { en: 'Next attempt at {time}', zh: '将于 {time} 重试' },
+  'outboxState.sending': { en: 'Sending', zh: '发送中' },
+  'outboxState.dead': { en: 'Dead letter: not delivered', zh: '死信：未送达' },
+  'outboxState.unknown': { en: 'Dead letter: outcome unknown', zh: '死信：结果未知' },
+
+  'hisReview.title': { en: 'Review list', zh: '待核对消息' },
+  'hisReview.help': {
+    en: "These messages are on no patient's card. Correct the cause and replay them, or have a compliance officer decide which patient is meant. They are kept for 90 days.",
+    zh: '这些消息未写入任何患者卡片。请排除原因后重新处理，或由合规专员核对其所属患者。消息保留 90 天。',
+  },
+  'hisReview.none': { en: 'No message is waiting for review.', zh: '没有待核对的消息。' },
+  'hisReview.truncated': {
+    en: '{shown} of {count} messages are shown.',
+    zh: '共 {count} 条，当前显示 {shown} 条。',
+  },
+  'hisReview.replay': { en: 'Replay', zh: '重新处理' },
+  'hisReview.replayAll': { en: 'Replay all ({count})', zh: '全部重新处理（{count}）' },
+  'hisReview.replayed': {
+    en: 'Stored: {stored}. Still refused: {refused}.',
+    zh: '已保存 {stored} 条，仍被拒绝 {refused} 条。',
+  },
+  'hisReview.discardSure': {
+    en: 'Discard this message? Its content will not reach any card.',
+    zh: '确定丢弃这条消息？其内容不会写入任何患者卡片。',
+  },
+  'hisReview.notKept': {
+    en: 'This entry cannot be replayed. Have it corrected in the other system, and discard it.',
+    zh: '此条无法重新处理。请在对方系统中更正后将其丢弃。',
+  },
+  'hisReview.resolve': { en: 'Resolve', zh: '核对' },
+  'hisReview.field': { en: 'Field', zh: '字段' },
+  'hisReview.stated': { en: 'In the message', zh: '消息中的值' },
+  'hisReview.stored': { en: 'On the card when it was refused', zh: '拒收时卡片上的值' },
+  'hisReview.decision': {
+    en: 'Check in the HIS which patient is meant',
+    zh: '请在 HIS 中核实消息所属的患者',
+  },
+  'hisReview.store': { en: 'Store the message', zh: '保存消息' },
+  'hisReview.replaceWarning': {
+    en: "The card's details, appointments, reports and medication are deleted. Calls, notes, tickets and consent forms stay linked to this patient ID.",
+    zh: '卡片上的基本信息、预约、报告和用药将被删除。通话、小结、工单和知情同意书仍关联此患者 ID。',
+  },
+  'hisReviewAction.assign': { en: 'The patient whose ID I enter', zh: '属于我指定 ID 的患者' },
+  'hisReviewAction.confirm': {
+    en: 'The patient on the card: both are the same person',
+    zh: '属于卡片上的患者：两者是同一人',
+  },
+  'hisReviewAction.replace': {
+    en: 'The ID is right, but the card shows another person: replace the card',
+    zh: 'ID 正确，但卡片上是另一个人：替换卡片',
+  },
+  'hisReviewReason.ambiguous': { en: 'Patient is ambiguous', zh: '无法确定患者' },
+  'hisReviewReason.authority': { en: 'Another assigning authority', zh: '分配机构不一致' },
+  'hisReviewReason.name': { en: 'Name differs', zh: '姓名不一致' },
+  'hisReviewReason.sex': { en: 'Sex differs', zh: '性别不一致' },
+  'hisReviewReason.birthDate': { en: 'Date of birth differs', zh: '出生日期不一致' },
+  'hisReviewReason.idNumber': { en: 'Resident ID differs', zh: '身份证号不一致' },
+  'hisReviewReason.invalid': { en: 'Invalid message', zh: '消息格式有误' },
+  'hisReviewReason.unapplied': { en: 'Acknowledged, but not indexed', zh: '已应答，未写入索引' },
+  'hisReviewReason.unsupported': { en: 'Unsupported message', zh: '不支持的消息' },
+  'hisInputs.question': {
+    en: "Which authority assigns the hospital's patient IDs? Choose it below, then replay any messages in the review list.",
+    zh: '哪个机构分配本院的患者 ID？请在下方选择，然后重新处理待核对消息。',
+  },
+  'hisInputs.authorities': { en: 'Authorities seen in 30 days', zh: '近 30 天出现的分配机构' },
+  'hisInputs.noAuthority': { en: 'No authority', zh: '未注明机构' },
+  'hisInputs.choose': { en: 'Choose', zh: '设为本院' },
+  'hisInputs.chosen': { en: "The hospital's", zh: '本院' },
+  'hisInputs.chooseSure': {
+    en: 'Use the IDs of {name} as patient IDs?',
+    zh: '确定将 {name} 的 ID 用作患者 ID？',
+  },
+  'hisInputs.chooseEffect': {
+    en: 'Messages without such an ID will be refused.',
+    zh: '不含此类 ID 的消息将被拒收。',
+  },
+  'hisInputs.unusable': { en: 'Unusable values in 30 days', zh: '近 30 天无法使用的值' },
+  'hisValue.id': { en: 'Patient ID', zh: '患者 ID' },
+  'hisValue.authority': { en: 'Assigning authority', zh: '分配机构' },
+  'hisValue.name': { en: 'Name', zh: '姓名' },
+  'hisValue.sex': { en: 'Sex', zh: '性别' },
+  'hisValue.birthDate': { en: 'Date of birth', zh: '出生日期' },
+  'hisValue.idNumber': { en: 'Resident ID', zh: '身份证号' },
+  'hisValue.phone': { en: 'Phone number', zh: '电话号码' },
+  'hisValue.death': { en: 'Death indicator or date', zh: '死亡标志或日期' },
+  'hisValue.attachment': { en: 'Attachment, not stored', zh: '附件（未保存）' },
+  'hisValue.longText': { en: 'Report text, cut off', zh: '报告正文（已截断）' },
+  'hisValue.noOrder': { en: 'Result without an order', zh: '无对应医嘱的结果' },
+  'hisValue.doctor': { en: 'Doctor not certain', zh: '无法确定医生' },
+  'hisValue.entry': { en: 'Record left out of a response', zh: '响应中被跳过的记录' },
+  'hisValue.reference': { en: 'Referenced resource not readable', zh: '无法读取的引用资源' },
+
+  'messageLog.title': { en: 'Message log', zh: '消息日志' },
+  'messageLog.none': { en: 'No message matches.', zh: '没有符合条件的消息。' },
+  'messageLog.allInterfaces': { en: 'All interfaces', zh: '全部接口' },
+  'messageLog.onlyProblems': { en: 'Only problems', zh: '仅显示异常' },
+  'messageLog.direction': { en: 'Direction', zh: '方向' },
+  'messageLog.duration': { en: 'Duration (ms)', zh: '耗时（毫秒）' },
+  'messageLog.request': { en: 'Message', zh: '消息' },
+  'messageLog.response': { en: 'Response', zh: '响应' },
+  'messageLog.masked': {
+    en: 'Values are masked. A compliance officer can show them. This view is recorded in the audit log.',
+    zh: '字段值已脱敏，合规专员可查看原文。本次查看已记入审计日志。',
+  },
+  'messageLog.revealed': {
+    en: 'This message contains patient data. The view and its reason are recorded in the audit log.',
+    zh: '该消息含患者信息。本次查看及其理由已记入审计日志。',
+  },
+  'messageLog.reason': { en: 'Reason', zh: '理由' },
+  'messageLog.reveal': { en: 'Show patient data', zh: '查看原文' },
+  'messageOutcome.ok': { en: 'OK', zh: '成功' },
+  'messageOutcome.duplicate': { en: 'Duplicate', zh: '重复' },
+  'messageOutcome.held': { en: 'Held for review', zh: '转待核对' },
+  'messageOutcome.refused': { en: 'Refused', zh: '被拒绝' },
+  'messageOutcome.notSent': { en: 'Not sent', zh: '未发出' },
+  'messageOutcome.unknown': { en: 'No valid response', zh: '无有效响应' },
+
+  'alarm.business.hisInterfaceDown': {
+    en: 'A HIS interface is down on node {node}',
+    zh: '节点 {node} 的 HIS 接口故障',
+  },
+  'alarm.business.hisInterfaceDown.next': {
+    en: 'The IVR offers an agent instead. Open “HIS interfaces” and test the interface to find the cause.',
+    zh: 'IVR 将转人工坐席。请在“接入管理 → HIS 接口”页面测试该接口以查明原因。',
+  },
+  'alarm.business.hisReview': {
+    en: 'Messages from the HIS are held for review, usually because their patient is in doubt',
+    zh: '有 HIS 消息待核对，通常是因为患者身份存疑',
+  },
+  'alarm.business.hisReview.next': {
+    en: 'Cards may lack reports or updates. Open the review list under “HIS interfaces”.',
+    zh: '患者卡片可能缺少报告或更新。请在“接入管理 → HIS 接口”页面处理待核对消息。',
+  },
+  'alarm.business.hisUnindexed': {
+    en: 'Messages from the HIS have been waiting to be indexed for more than a minute',
+    zh: 'HIS 消息等待写入索引已超过 1 分钟',
+  },
+  'alarm.business.hisUnindexed.next': {
+    en: 'They are safe, but reminders, notices and self-service wait for them. Check the store and the load on the Nodes page.',
+    zh: '消息不会丢失，但提醒、通知和自助服务须等其写入后才能继续。请在“节点”页面检查数据库和负载。',
+  },
+  'alarm.business.hisBacklog': {
+    en: 'Writes to the HIS have been waiting for more than 15 minutes',
+    zh: 'HIS 回写已积压超过 15 分钟',
+  },
+  'alarm.business.hisBacklog.next': {
+    en: 'They are retried automatically. Open “HIS interfaces” to see why they fail.',
+    zh: '系统会自动重试。请在“接入管理 → HIS 接口”页面查看失败原因。',
+  },
+  'alarm.business.hisDeadLetters': {
+    en: 'Writes to the HIS have failed or have an unknown outcome',
+    zh: '有 HIS 回写失败或结果未知',
+  },
+  'alarm.business.hisDeadLetters.next': {
+    en: 'Check each one in the HIS, then replay or discard it under “HIS interfaces”.',
+    zh: '请在 HIS 中逐条核实，然后在“接入管理 → HIS 接口”页面重发或丢弃。',
+  },
+  'alarm.business.hisMessagesRefused': {
+    en: 'Node {node} has refused messages from the HIS within the last hour',
+    zh: '节点 {node} 在最近一小时内拒收了 HIS 消息',
+  },
+  'alarm.business.hisMessagesRefused.next': {
+    en: 'Patient data may be out of date. Find the reason in the review list or the message log under “HIS interfaces”.',
+    zh: '患者信息可能未更新。请在“HIS 接口”的消息日志中查明原因，并请对方重发。',
+  },
+  'alarm.business.businessNoStore': {
+    en: 'The business process of node {node} cannot use the store; self-service is unavailable',
+    zh: '节点 {node} 的业务服务无法使用数据库，自助服务不可用',
+  },
+  'alarm.business.businessNoStore.next': {
+    en: 'Calls are answered as usual. Check the quorum and the site data key of this node.',
+    zh: '来电照常接听。请检查数据库仲裁状态和该节点的站点数据密钥。',
+  },
+
+  'operationStep.interfacesBefore': {
+    en: 'Test the HIS interfaces before the upgrade',
+    zh: '升级前测试 HIS 接口',
+  },
+  'operationStep.interfacesAfter': {
+    en: 'Test the HIS interfaces after the upgrade',
+    zh: '升级后测试 HIS 接口',
+  },
+  'finding.interfacesWorking': { en: 'Working: {value}', zh: '正常：{value}' },
+  'finding.interfacesFailing': { en: 'Failing: {value}', zh: '故障：{value}' },
+  'finding.interfacesUntested': {
+    en: 'Nodes whose business process did not answer: {value}',
+    zh: '业务服务无响应的节点：{value}',
+  },
+
+  'audit.outboundRefused': {
+    en: 'Used an address that the outbound address rule forbids',
+    zh: '使用出站地址规则禁止的地址',
+  },
+  'audit.callerNotIdentified': {
+    en: 'Self-service without an identity check',
+    zh: '未经身份核验使用自助服务',
+  },
+  'audit.callerCodeNotSent': {
+    en: 'Self-service that needs an SMS code, which could not be sent',
+    zh: '自助服务需要短信验证码，但无法发送',
+  },
+  'audit.callerCodeFailed': {
+    en: 'Self-service with a wrong or expired SMS code',
+    zh: '自助服务的短信验证码错误或已过期',
+  },
+  'approvalAction.hisDestination': {
+    en: 'Exchange patient data through the HIS interface {subject}',
+    zh: '通过 HIS 接口收发患者数据：{subject}',
+  },
+  'audit.interfaceSaved': { en: 'Saved a HIS interface', zh: '保存 HIS 接口' },
+  'audit.interfaceDeleted': { en: 'Deleted a HIS interface', zh: '删除 HIS 接口' },
+  'audit.interfaceTested': { en: 'Tested a HIS interface', zh: '测试 HIS 接口' },
+  'audit.hisReviewReplayed': { en: 'Replayed a held HIS message', zh: '重新处理待核对的 HIS 消息' },
+  'audit.hisReviewDiscarded': { en: 'Discarded a held HIS message', zh: '丢弃待核对的 HIS 消息' },
+  'audit.hisReviewConfirmed': {
+    en: 'Confirmed the patient of a held HIS message',
+    zh: '确认待核对 HIS 消息的患者',
+  },
+  'audit.hisReviewAssigned': {
+    en: 'Assigned a held HIS message to a patient',
+    zh: '为待核对 HIS 消息指定患者',
+  },
+  'audit.hisReviewReplaced': {
+    en: 'Replaced a patient card from a held HIS message',
+    zh: '按待核对 HIS 消息替换患者卡片',
+  },
+  'audit.hisMessageOpened': { en: 'Opened a masked HIS message', zh: '查看脱敏的 HIS 消息' },
+  'audit.hisMessageRevealed': { en: 'Viewed the patient data of a HIS message', zh: '查看 HIS 消息原文' },
+  'audit.hisWriteReplayed': { en: 'Replayed a write to the HIS', zh: '重发 HIS 回写' },
+  'audit.hisWriteDiscarded': { en: 'Discarded a write to the HIS', zh: '丢弃 HIS 回写' },
+  'auditDetail.interfaceKind': { en: 'Protocol: {value}', zh: '协议：{value}' },
+  'auditDetail.interfaceUses': { en: 'Used for: {value}', zh: '用途：{value}' },
+} satisfies TextTable;
+
+export const hints = {
+  interfaceObject: {
+    en: 'Give the interface as an object, as GET /api/his/interfaces returns it.',
+    zh: '请以对象形式给出接口配置，格式同 GET /api/his/interfaces。',
+  },
+  listVersion: { en: 'Give the version of the list that you have edited.', zh: '请给出所编辑列表的版本号。' },
+  interfaceId: { en: 'Use the ID of an interface.', zh: '请使用已有接口的 ID。' },
+  reasonWithoutPatient: {
+    en: 'Enter the reason, without patient data.',
+    zh: '请填写理由，不要包含患者信息。',
+  },
+  decision: { en: 'Choose a decision.', zh: '请选择处理方式。' },
+  fileOffset: {
+    en: 'Give offset 0 and line 1 at first, and then "next" of the previous response.',
+    zh: '首次请填写 offset 0 和 line 1，之后填写上一个响应中的 next。',
+  },
+  exportTime: { en: 'Give the time at which the export began.', zh: '请填写导出开始时间。' },
+  fileSlice: {
+    en: 'Give 1 MiB of the file from the offset, or all the rest, in base64.',
+    zh: '请以 base64 提供从 offset 起的 1 MiB 内容，或剩余的全部内容。',
+  },
+  lastSlice: {
+    en: 'Say whether the slice reaches the end of the file.',
+    zh: '请说明该分段是否到达文件末尾。',
+  },
+} as const satisfies TextTable;
 
 declare module '#web-admin/ui/messages.js' {
-  interface Messages extends Readonly<typeof zh> {}
+  interface Messages extends Readonly<typeof messages> {}
 }

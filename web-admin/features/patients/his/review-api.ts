@@ -1,8 +1,10 @@
 /** API contract for the review list, and for the counts of what the interfaces have received. */
 import Type from 'typebox';
 import { frozen, strict, text } from '#appliance/business/base/schemas.js';
+import { hisHints } from '#appliance/business/patients/his/model/hints.js';
 import { Done, IdParams, type Endpoint } from '#web-admin/http/endpoint.js';
 import { FULL_MESSAGE_READERS, INTERFACE_VIEWERS, MASKED_MESSAGE_READERS } from './model/roles.js';
+import { hints } from './messages.js';
 
 const Entry = Type.Object({
   id: Type.String(),
@@ -62,10 +64,8 @@ const Identity = Type.Optional(
 const reason = Type.String({
   pattern: '\\S',
   maxLength: 200,
-  description: 'Enter the reason, without patient data.',
+  description: hints.reasonWithoutPatient.en,
 });
-
-export const PATIENT_ID_FIX = "Enter the hospital's ID of the right patient.";
 
 export const HIS_REVIEW_API = {
   'GET /api/his/input-counts': {
@@ -91,8 +91,8 @@ export const HIS_REVIEW_API = {
     params: IdParams,
     body: Type.Object(
       {
-        action: Type.Enum(['confirm', 'assign', 'replace'], { description: 'Choose a decision.' }),
-        patientId: Type.Optional(text(200, PATIENT_ID_FIX)),
+        action: Type.Enum(['confirm', 'assign', 'replace'], { description: hints.decision.en }),
+        patientId: Type.Optional(text(200, hisHints.rightPatient.en)),
         reason,
       },
       strict,

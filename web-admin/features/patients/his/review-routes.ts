@@ -1,9 +1,9 @@
 /** Routes for the review list. Only a role that may read a message can say which patient it is about. */
 import { admit } from '#appliance/business/patients/access/index.js';
+import { hisHints } from '#appliance/business/patients/his/model/hints.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { plainText } from '#cluster/base/written-text.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { PATIENT_ID_FIX } from './review-api.js';
 
 export function addReviewRoutes(routes: RouteRegistry, { commands, context, identity }: RouteParts): void {
   routes.add('GET /api/his/input-counts', async () => (await commands.ask('business', 'inputCounts')).counts);
@@ -18,7 +18,8 @@ export function addReviewRoutes(routes: RouteRegistry, { commands, context, iden
   routes.add('POST /api/his/reviews/:id/resolve', async ({ params: { id }, body, session: { account } }) => {
     const { action, reason } = body;
     const patientId = plainText(body.patientId ?? '');
-    if (action === 'assign' && patientId === '') throw badField('patientId', 'is missing', PATIENT_ID_FIX);
+    if (action === 'assign' && patientId === '')
+      throw badField('patientId', 'is missing', hisHints.rightPatient.en);
     const { patientRefs } = await admit(context, 'maintainIndex', { actor: account })('resolveReview', {
       id,
       action,

@@ -16,15 +16,18 @@ import {
   ARTICLE_LIMITS,
   ARTICLE_READERS,
 } from '#appliance/business/patients/knowledge/model/articles.js';
+import { knowledgeHints } from '#appliance/business/patients/knowledge/model/hints.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { hints } from './messages.js';
 
 const versionId = Type.Integer({
   minimum: 1,
   maximum: Number.MAX_SAFE_INTEGER,
-  description: "Use the ID of one of the article's versions.",
+  description: hints.versionId.en,
 });
 const articleId = Type.String({
   pattern: '^[a-z0-9-]{1,40}$',
-  description: 'Use an article ID of at most 40 characters from a-z, 0-9 and "-".',
+  description: hints.articleId.en,
 });
 const articleParams = Type.Object({ articleId }, strict);
 
@@ -45,7 +48,7 @@ export const KNOWLEDGE_API = {
     summary: "Suggest up to three published articles for a caller's intent or words",
     access: ARTICLE_READERS,
     priority: 'interactive',
-    body: Type.Object({ text: text(500, 'Enter at most 500 characters of the conversation.') }, strict),
+    body: Type.Object({ text: text(500, hints.conversation.en) }, strict),
     response: frozen(Type.Object({ articles: Type.Array(ArticleSummary) })),
   },
   'POST /api/articles/import': {
@@ -55,11 +58,8 @@ export const KNOWLEDGE_API = {
     bodyBytesMax: Math.ceil(1.4 * ARTICLE_LIMITS.fileBytes),
     body: Type.Object(
       {
-        name: text(255, 'Choose a .md, .html, .docx or .csv file of at most 5 MB.'),
-        base64: text(
-          4 * Math.ceil(ARTICLE_LIMITS.fileBytes / 3),
-          'Choose a .md, .html, .docx or .csv file of at most 5 MB.',
-        ),
+        name: text(255, knowledgeHints.importFile.en),
+        base64: text(4 * Math.ceil(ARTICLE_LIMITS.fileBytes / 3), knowledgeHints.importFile.en),
         category,
         submit: Type.Optional(flag),
       },
@@ -102,9 +102,9 @@ export const KNOWLEDGE_API = {
     body: Type.Object(
       {
         action: Type.Enum([...ACTIONS], {
-          description: 'Choose submit, approve, reject, discard or withdraw.',
+          description: hints.reviewAction.en,
         }),
-        comment: Type.Optional(text(500, 'Give a reason of at most 500 characters.')),
+        comment: Type.Optional(text(500, requestHints.reason.en)),
       },
       strict,
     ),

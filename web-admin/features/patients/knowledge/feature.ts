@@ -1,3 +1,4 @@
+import { articleErrors } from '#appliance/business/patients/knowledge/errors.js';
 import type { Feature } from '#web-admin/feature.js';
 import { KNOWLEDGE_API } from './api.js';
 import { messages } from './messages.js';
@@ -7,11 +8,5 @@ export const knowledge: Feature = {
   api: KNOWLEDGE_API,
   setUp: addKnowledgeRoutes,
   messages,
-  errorStatus: {
-    ARTICLE_NOT_FOUND: 404,
-    ARTICLE_CONFLICT: 409,
-    ARTICLE_OWN_VERSION: 403,
-    ARTICLE_NEEDS_PHARMACIST: 403,
-  },
-  errorFields: { ARTICLE_BAD_TEXT: 'html', ARTICLE_EXPIRED: 'expiresOn' },
+  errors: [articleErrors],
 };

@@ -1,9 +1,172 @@
-import { en } from './messages.en.js';
-import { zh } from './messages.zh.js';
-import { KNOWLEDGE_FIXES } from './model/fixes-zh.js';
+/** Texts for the knowledge base. */
+import type { TextTable } from '#cluster/base/text-table.js';
 
-export const messages = { en, zh, fixes: KNOWLEDGE_FIXES };
+export const messages = {
+  'nav.knowledge': { en: 'Knowledge base', zh: '知识库' },
+  'article.search': { en: 'Search the knowledge base', zh: '搜索知识库' },
+  'article.searchHelp': { en: 'Words, pinyin or initials', zh: '关键词、拼音或首字母' },
+  'article.results': { en: 'Articles', zh: '文章列表' },
+  'article.suggested': { en: 'Suggested for this call', zh: '根据本次通话推荐' },
+  'article.back': { en: 'Back', zh: '返回' },
+  'article.noMatch': {
+    en: 'No article was found. Try a shorter word or a synonym.',
+    zh: '没有找到文章。请换用更短的词或同义词。',
+  },
+  'article.nonePublished': {
+    en: 'No article is published yet. A supervisor can write or import some on the Knowledge base page.',
+    zh: '还没有已发布的文章。坐席主管可在“知识库”页面编写或导入。',
+  },
+  'article.none': { en: 'There are no articles in this list.', zh: '此列表中没有文章。' },
+  'article.choose': { en: 'Choose an article from the list.', zh: '请从左侧选择文章。' },
+  'article.allCategories': { en: 'All categories', zh: '全部分类' },
+  'article.new': { en: 'New article', zh: '新建文章' },
+  'article.editing': { en: 'Edit article', zh: '编辑文章' },
+  'article.restore': { en: 'Edit from this version', zh: '基于此版本编辑' },
+  'article.category': { en: 'Category', zh: '分类' },
+  'article.keywords': { en: 'Keywords', zh: '关键词' },
+  'article.keywordsHelp': {
+    en: 'Words that callers use, separated by spaces; used for search and suggestions',
+    zh: '来电者的常用说法，以空格分隔；用于搜索和自动推荐',
+  },
+  'article.keywordList': { en: 'Keywords: {keywords}', zh: '关键词：{keywords}' },
+  'article.expiresOn': { en: 'Valid until (optional)', zh: '有效期至（可选）' },
+  'article.text': { en: 'Article text', zh: '正文' },
+  'article.textRequired': { en: 'Enter the text of the article.', zh: '请填写正文。' },
+  'article.public': { en: 'Public', zh: '对外公开' },
+  'article.isPublic': {
+    en: 'Public: the chat bot may show this article to anyone',
+    zh: '对外公开：在线咨询机器人可向任何人展示本文',
+  },
+  'article.publicHelp': {
+    en: 'Write it for patients, with no internal instructions. The bot finds it by title and keywords.',
+    zh: '请面向患者撰写，不要包含内部口径。机器人按标题和关键词匹配。',
+  },
+  'article.isMedication': {
+    en: 'Contains medication advice, which a pharmacist must approve',
+    zh: '包含用药建议，须由药师审核',
+  },
+  'article.medicationHelp': {
+    en: 'An article that states a dosage is marked automatically. Only a pharmacist can remove the mark.',
+    zh: '写有剂量的文章会自动标记。只有药师可以取消此标记。',
+  },
+  'article.medication': { en: 'Medication', zh: '用药' },
+  'article.saveDraft': { en: 'Save draft', zh: '保存草稿' },
+  'article.cancel': { en: 'Cancel', zh: '取消' },
+  'article.cancelSure': { en: 'Discard your unsaved changes?', zh: '确定放弃未保存的修改？' },
+  'article.conflict': {
+    en: '{name} has saved version {number} in the meantime',
+    zh: '{name} 已在此期间保存了第 {number} 版',
+  },
+  'article.conflictHelp': {
+    en: 'Your text is still in the editor, and is not saved yet. Copy what you need from below, then save again. Their version stays in the history.',
+    zh: '您的内容尚未保存，仍在编辑器中。请合并下方的修改后再次保存。对方的版本会保留在历史版本中。',
+  },
+  'article.theirs': { en: 'Their version', zh: '对方的版本' },
+  'article.versions': { en: 'Versions', zh: '历史版本' },
+  'article.version': { en: 'Version {number}', zh: '第 {number} 版' },
+  'article.hasNewer': {
+    en: 'Version {number} by {name} is not published yet.',
+    zh: '{name} 保存的第 {number} 版尚未发布。',
+  },
+  'article.savedBy': { en: 'Written by {name} on {date}', zh: '{name} 编写于 {date}' },
+  'article.approvedBy': { en: 'Approved by {name}', zh: '{name} 审核' },
+  'article.expired': { en: 'Expired', zh: '已过期' },
+  'article.rejected': { en: 'Rejected', zh: '已退回' },
+  'article.rejectedBy': { en: 'Rejected by {name}: {reason}', zh: '{name} 已退回：{reason}' },
+  'article.reason': { en: 'Reason', zh: '退回原因' },
+  'articleState.draft': { en: 'Draft', zh: '草稿' },
+  'articleState.review': { en: 'In review', zh: '待审核' },
+  'articleState.published': { en: 'Published', zh: '已发布' },
+  'articleState.superseded': { en: 'Superseded', zh: '已被取代' },
+  'articleState.withdrawn': { en: 'Withdrawn', zh: '已下架' },
+  'articleState.discarded': { en: 'Discarded', zh: '已作废' },
+  'articleList.published': { en: 'Published', zh: '已发布' },
+  'articleList.review': { en: 'In review', zh: '待审核' },
+  'articleList.draft': { en: 'Drafts', zh: '草稿' },
+  'articleList.expiring': { en: 'Expiring', zh: '临期或过期' },
+  'articleList.archived': { en: 'Archived', zh: '已归档' },
+  'articleAction.submit': { en: 'Submit for review', zh: '提交审核' },
+  'articleAction.approve': { en: 'Approve and publish', zh: '通过并发布' },
+  'articleAction.reject': { en: 'Reject', zh: '退回' },
+  'articleAction.discard': { en: 'Discard', zh: '作废' },
+  'articleAction.withdraw': { en: 'Withdraw', zh: '下架' },
+  'articleSure.discard': {
+    en: 'Discard this version? It stays in the history.',
+    zh: '确定作废此版本？它仍保留在历史版本中。',
+  },
+  'articleSure.withdraw': {
+    en: 'Withdraw the article? Agents will no longer see it.',
+    zh: '确定下架？坐席将无法再看到此文章。',
+  },
+  'articleDone.submit': { en: 'Submitted. Another person must review it.', zh: '已提交，须由另一人审核。' },
+  'articleDone.approve': { en: 'The article is published.', zh: '已发布。' },
+  'articleDone.reject': { en: 'The version is a draft again.', zh: '已退回作者。' },
+  'articleDone.discard': { en: 'The version is discarded.', zh: '已作废。' },
+  'articleDone.withdraw': { en: 'The article is withdrawn.', zh: '已下架。' },
+  'articleImport.categoryFirst': { en: 'Enter a category first', zh: '请先填写分类' },
+  'articleImport.submit': {
+    en: 'Submit the articles for review instead of saving drafts',
+    zh: '导入后直接提交审核（否则保存为草稿）',
+  },
+  'articleImport.choose': {
+    en: 'Click to choose files, or drop them here',
+    zh: '点击选择文件，或拖放到此处',
+  },
+  'articleImport.busy': { en: 'Importing…', zh: '正在导入…' },
+  'articleImport.help': {
+    en: 'Markdown, HTML, Word (.docx) or CSV, up to 5 MB each, without images. A CSV file has up to 200 articles, with the columns title and text, and optionally category, keywords, isMedication and expiresOn.',
+    zh: '支持 Markdown、HTML、Word（.docx）和 CSV，每个文件不超过 5 MB，不导入图片。CSV 每行一篇，最多 200 篇；必填列为 title 和 text，可选列为 category、keywords、isMedication 和 expiresOn。',
+  },
+  'articleImport.badSize': { en: 'The file is empty or larger than 5 MB.', zh: '文件为空或超过 5 MB。' },
+  'articleImport.added': { en: 'Articles imported: {count}.', zh: '已导入 {count} 篇。' },
+  'articleImport.existing': {
+    en: 'Already imported from this file: {count}.',
+    zh: '{count} 篇此前已从该文件导入，未重复添加。',
+  },
+  'articleImport.images': {
+    en: 'Images removed: {count}. Check that the text is complete.',
+    zh: '已移除 {count} 张图片，请检查正文是否完整。',
+  },
+  'richText.tools': { en: 'Formatting', zh: '格式' },
+  'richText.heading': { en: 'Heading', zh: '一级标题' },
+  'richText.subheading': { en: 'Subheading', zh: '二级标题' },
+  'richText.bold': { en: 'Bold', zh: '加粗' },
+  'richText.italic': { en: 'Italic', zh: '斜体' },
+  'richText.underline': { en: 'Underline', zh: '下划线' },
+  'richText.bullets': { en: 'Bulleted list', zh: '项目符号' },
+  'richText.numbers': { en: 'Numbered list', zh: '编号' },
+  'richText.table': { en: 'Insert table', zh: '插入表格' },
+  'richText.addRow': { en: 'Add row', zh: '添加行' },
+  'richText.addColumn': { en: 'Add column', zh: '添加列' },
+  'richText.deleteRow': { en: 'Delete row', zh: '删除行' },
+  'richText.deleteColumn': { en: 'Delete column', zh: '删除列' },
+  'richText.undo': { en: 'Undo', zh: '撤销' },
+  'richText.redo': { en: 'Redo', zh: '重做' },
+  'audit.articleSaved': { en: 'Article draft saved', zh: '保存知识库草稿' },
+  'audit.articleSubmitted': { en: 'Article submitted for review', zh: '提交知识库文章审核' },
+  'audit.articlePublished': { en: 'Article published', zh: '发布知识库文章' },
+  'audit.articleRejected': { en: 'Article rejected', zh: '退回知识库文章' },
+  'audit.articleDiscarded': { en: 'Article draft discarded', zh: '作废知识库草稿' },
+  'audit.articleWithdrawn': { en: 'Article withdrawn', zh: '下架知识库文章' },
+  'audit.articlesImported': { en: 'Articles imported', zh: '导入知识库文章' },
+  'auditDetail.articleId': { en: 'Article ID: {value}', zh: '文章编号：{value}' },
+  'auditDetail.articleVersion': { en: 'Version: {value}', zh: '版本：{value}' },
+  'auditDetail.articleCount': { en: 'Articles: {value}', zh: '文章数：{value}' },
+} satisfies TextTable;
+
+export const hints = {
+  versionId: { en: "Use the ID of one of the article's versions.", zh: '请使用该文章某个版本的编号。' },
+  articleId: {
+    en: 'Use an article ID of at most 40 characters from a-z, 0-9 and "-".',
+    zh: '文章编号不超过 40 位，只能用 a-z、0-9 和“-”。',
+  },
+  conversation: { en: 'Enter at most 500 characters of the conversation.', zh: '通话内容不超过 500 个字。' },
+  reviewAction: {
+    en: 'Choose submit, approve, reject, discard or withdraw.',
+    zh: '请选择提交、通过、退回、作废或下架。',
+  },
+} as const satisfies TextTable;
 
 declare module '#web-admin/ui/messages.js' {
-  interface Messages extends Readonly<typeof zh> {}
+  interface Messages extends Readonly<typeof messages> {}
 }

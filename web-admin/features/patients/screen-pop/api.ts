@@ -8,11 +8,13 @@ import {
   NoteView,
   RiskWarning,
 } from '#appliance/business/patients/screen-pop/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { callParams, contactParams } from '../../telephony/calls/api.js';
 import { ACCESS_STATES, PURPOSES } from './model/record-grants.js';
+import { hints } from './messages.js';
 
-const reference = text(64, 'Enter a reference from the patient card.');
+const reference = text(64, requestHints.cardReference.en);
 const patientParams = Type.Object({ ...callParams.properties, patientRef: reference }, strict);
 
 const PatientSummary = Type.Object({
@@ -106,7 +108,7 @@ export const SCREEN_POP_API = {
     access: AGENT_ROLES,
     priority: 'interactive',
     params: callParams,
-    body: Type.Object({ identifier: text(40, 'Enter the complete patient ID or ID card number.') }, strict),
+    body: Type.Object({ identifier: text(40, hints.completePatientId.en) }, strict),
     response: Type.Object({ found: nullable(PopView) }),
   },
   'GET /api/contacts/:contactId/notes': {
@@ -141,14 +143,14 @@ export const SCREEN_POP_API = {
     params: Type.Object(
       {
         ...callParams.properties,
-        draftId: Type.String({ pattern: '^[a-f0-9-]{1,36}$', description: 'Use a new UUID for each note.' }),
+        draftId: Type.String({ pattern: '^[a-f0-9-]{1,36}$', description: hints.noteKey.en }),
       },
       strict,
     ),
     body: Type.Object(
       {
-        patientRef: text(64, 'Enter a reference from the patient card.', 0),
-        text: text(4000, 'Enter a note of at most 4000 characters.', 0),
+        patientRef: text(64, requestHints.cardReference.en, 0),
+        text: text(4000, hints.note4000.en, 0),
         isOpen: flag,
       },
       strict,
@@ -160,7 +162,7 @@ export const SCREEN_POP_API = {
     access: AGENT_ROLES,
     priority: 'interactive',
     params: patientParams,
-    body: Type.Object({ text: text(4000, 'Enter a note of at most 4000 characters.') }, strict),
+    body: Type.Object({ text: text(4000, hints.note4000.en) }, strict),
     response: NoteView,
   },
   'POST /api/calls/:callId/patients/:patientRef/access': {
@@ -170,7 +172,7 @@ export const SCREEN_POP_API = {
     params: patientParams,
     body: Type.Object(
       {
-        purpose: Type.Enum([...PURPOSES], { description: 'Choose a purpose.' }),
+        purpose: Type.Enum([...PURPOSES], { description: hints.purpose.en }),
         breakGlass: Type.Optional(flag),
       },
       strict,

@@ -8,6 +8,5 @@ export const screenPop: Feature = {
   api: SCREEN_POP_API,
   setUp: addScreenPopRoutes,
   messages,
-  errorStatus: { PATIENT_NOT_SERVED: 404, PATIENT_NO_GRANT: 403, PATIENT_SEARCH_LIMIT: 429 },
   approvals: RECORD_APPROVALS,
 };

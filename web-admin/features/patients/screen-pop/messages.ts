@@ -1,8 +1,210 @@
-import { en } from './messages.en.js';
-import { zh } from './messages.zh.js';
+/** Texts for the screen pop. */
+import type { TextTable } from '#cluster/base/text-table.js';
 
-export const messages = { en, zh };
+export const messages = {
+  'patient.idle': {
+    en: 'The patient appears here when your phone rings.',
+    zh: '来电振铃时在此显示患者信息。',
+  },
+  'patient.age': { en: 'age {age}', zh: '{age} 岁' },
+  'patient.noName': { en: 'Name unknown', zh: '姓名不详' },
+  'patient.deceased': { en: 'Deceased', zh: '已故' },
+  'patient.deceasedHint': {
+    en: 'The HIS has recorded the death of this patient. You may be speaking to a relative.',
+    zh: 'HIS 已登记该患者死亡，对方可能是家属。',
+  },
+  'patient.verified': { en: 'Identity verified', zh: '已通过身份验证' },
+  'patient.matched': { en: 'Caller ID and details match', zh: '来电号码与信息匹配' },
+  'patient.notVerified': { en: 'Identity not verified', zh: '身份未验证' },
+  'patient.id': { en: 'Patient ID', zh: '患者编号' },
+  'patient.idNumber': { en: 'ID card', zh: '身份证' },
+  'patient.asOfUnknown': { en: 'Age of data unknown', zh: '数据更新时间不详' },
+  'patient.asOfNow': { en: 'Updated just now', zh: '刚刚更新' },
+  'patient.asOfMinutes': { en: 'Updated {count} min ago', zh: '{count} 分钟前更新' },
+  'patient.asOfHours': { en: 'Updated {count} hours ago', zh: '{count} 小时前更新' },
+  'patient.asOfDays': { en: 'Updated {count} days ago', zh: '{count} 天前更新' },
+  'patient.appointments': { en: 'Appointments', zh: '预约' },
+  'patient.reports': { en: 'Reports', zh: '检查检验报告' },
+  'patient.contacts': { en: 'Earlier contacts', zh: '历史联系记录' },
+  'patient.noContacts': { en: 'No earlier contacts.', zh: '没有历史联系记录。' },
+  'patient.contactsIdle': {
+    en: 'Earlier calls, chats, SMS and notes appear here when a call arrives.',
+    zh: '来电时显示以往的通话、在线咨询、短信和小结。',
+  },
+  'patient.calledUs': { en: 'Inbound', zh: '呼入' },
+  'patient.weCalled': { en: 'Outbound', zh: '呼出' },
+  'patient.showAll': { en: 'Show all {count}', zh: '显示全部 {count} 条' },
+  'patient.record': { en: 'Medical record', zh: '病历（用药记录）' },
+  'patient.noFindings': {
+    en: 'The HIS has sent no findings for this report.',
+    zh: 'HIS 未提供此报告的内容。',
+  },
+  'patient.noMedication': {
+    en: 'The HIS has sent no medication for this patient.',
+    zh: 'HIS 未提供该患者的用药记录。',
+  },
+  'patient.several': {
+    en: '{count} patients match. Ask the caller whom the call is about.',
+    zh: '匹配到 {count} 位患者，请向来电人确认。',
+  },
+  'patient.asking': { en: 'Asking the HIS…', zh: '正在查询 HIS…' },
+  'patient.noMatch': { en: 'No matching patient.', zh: '未匹配到患者。' },
+  'patient.hisDown': {
+    en: 'The HIS is not responding. This is cached data and may be out of date.',
+    zh: 'HIS 无响应。以下为缓存数据，可能已过时。',
+  },
+  'patient.hisDownNoMatch': {
+    en: 'The HIS is not responding, and no cached patient has this number.',
+    zh: 'HIS 无响应，缓存中也没有登记此号码的患者。',
+  },
+  'patient.unavailable': {
+    en: 'Patient data is not available at the moment. The call is not affected.',
+    zh: '暂时无法获取患者信息，通话不受影响。',
+  },
+  'patient.someoneElse': { en: 'Another patient? Search by ID', zh: '不是这位患者？按编号查找' },
+  'patient.identifier': { en: 'Patient ID or ID card number', zh: '患者编号或身份证号' },
+  'patient.searchLater': {
+    en: 'After you answer, you can search by patient ID or ID card number.',
+    zh: '接听后可按患者编号或身份证号查找。',
+  },
+  'patient.searchHelp': {
+    en: 'Enter the complete number. Searches are limited and recorded in the audit log.',
+    zh: '请输入完整号码。查找次数有限，并会记入审计日志。',
+  },
+  'patient.notFound': {
+    en: 'No patient has this ID. Read it back to the caller.',
+    zh: '未找到该患者，请与来电人核对号码。',
+  },
+  'patient.noInterface': {
+    en: 'No HIS interface is configured, so no patient can be shown.',
+    zh: '尚未配置 HIS 接口，无法显示患者信息。',
+  },
+  'patientSex.female': { en: 'Female', zh: '女' },
+  'patientSex.male': { en: 'Male', zh: '男' },
+  'patientSex.other': { en: 'Other', zh: '其他' },
+  'appointmentStatus.requested': { en: 'Waitlisted or pending', zh: '候补或待排期' },
+  'appointmentStatus.booked': { en: 'Booked', zh: '已预约' },
+  'appointmentStatus.confirmed': { en: 'Confirmed', zh: '已确认' },
+  'appointmentStatus.cancelled': { en: 'Cancelled', zh: '已取消' },
+  'appointmentStatus.noShow': { en: 'No-show', zh: '爽约' },
+  'appointmentStatus.fulfilled': { en: 'Attended', zh: '已就诊' },
+  'reportStatus.pending': { en: 'Not ready', zh: '未出' },
+  'reportStatus.preliminary': { en: 'Preliminary', zh: '初步报告' },
+  'reportStatus.final': { en: 'Ready', zh: '已出' },
+  'reportStatus.corrected': { en: 'Corrected', zh: '已更正' },
+  'reportStatus.withdrawn': { en: 'Withdrawn', zh: '已撤回' },
+  'reportStatus.cancelled': { en: 'Cancelled', zh: '已取消' },
+  'medicationStatus.active': { en: 'Active', zh: '在用' },
+  'medicationStatus.stopped': { en: 'Stopped', zh: '已停用' },
+  'recordAccess.none': {
+    en: 'Opening reports and the record needs approval.',
+    zh: '查看报告和病历需要审批。',
+  },
+  'recordAccess.pending': { en: 'Waiting for approval until {time}.', zh: '等待审批，{time} 前有效。' },
+  'recordAccess.refused': { en: 'Your request was rejected.', zh: '申请已被驳回。' },
+  'recordAccess.granted': { en: 'Access granted until {time}.', zh: '已授权，{time} 前有效。' },
+  'recordAccess.title': { en: 'Request access to reports and the medical record', zh: '申请查看报告和病历' },
+  'recordAccess.help': {
+    en: 'A duty manager, compliance officer or security administrator must approve. Access then lasts {minutes} minutes, for this patient only and only while you serve the call.',
+    zh: '须由值班主任、合规专员或安全管理员批准。批准后 {minutes} 分钟内有效，仅限该患者，且仅在处理其通话期间可用。',
+  },
+  'recordAccess.purpose': { en: 'Purpose', zh: '用途' },
+  'recordAccess.breakGlass': {
+    en: 'Break glass: this is urgent and cannot wait for approval',
+    zh: '紧急调阅：情况紧急，无法等待审批',
+  },
+  'recordAccess.breakGlassWarning': {
+    en: 'This raises an alarm, and a security administrator will review your access.',
+    zh: '此操作会触发告警，安全管理员将复核本次调阅。',
+  },
+  'recordAccess.breakGlassConfirm': { en: 'Break glass and open', zh: '紧急调阅并打开' },
+  'recordAccess.audited': { en: 'This view is recorded in the audit log.', zh: '本次查看已记入审计日志。' },
+  'recordPurpose.resultQuery': { en: 'The patient asks about a result', zh: '患者咨询检查结果' },
+  'recordPurpose.medicationQuery': { en: 'The patient asks about medication', zh: '患者咨询用药' },
+  'recordPurpose.complaint': { en: 'Handling a complaint', zh: '处理投诉' },
+  'recordPurpose.urgentCare': { en: 'Urgent care', zh: '紧急救治' },
+  'approvalAction.patientRecord': {
+    en: 'Open the reports and medical record of the patient of call {subject}',
+    zh: '查看通话 {subject} 的患者的报告和病历',
+  },
+  'breakGlass.usedForRecord': {
+    en: '{name} broke glass for the patient of call {callId} at {time}',
+    zh: '{name} 于 {time} 紧急调阅了通话 {callId} 的患者的报告和病历',
+  },
+  'callNote.title': { en: 'Call note', zh: '通话小结' },
+  'callNote.help': {
+    en: 'Saved as you type, and shown in the history of this caller.',
+    zh: '输入内容自动保存，并显示在来电者的历史记录中。',
+  },
+  'callNote.save': { en: 'Send to HIS', zh: '回写 HIS' },
+  'callNote.unsent': { en: 'Note about {name} not sent to the HIS', zh: '关于{name}的小结尚未回写 HIS' },
+  'callNote.earlier': { en: 'Note on an earlier call', zh: '上一通电话的小结' },
+  'callNote.idle': { en: 'You can take notes here once you answer a call.', zh: '接听后可在此记录小结。' },
+  'callNote.keep': { en: 'Keep without sending', zh: '不回写，仅保留' },
+  'callNote.stored': { en: 'Saved', zh: '已保存' },
+  'callNote.storing': { en: 'Saving…', zh: '正在保存…' },
+  'callNote.retrying': {
+    en: 'Not saved yet; retrying. Keep this page open.',
+    zh: '尚未保存，正在重试。请勿关闭页面。',
+  },
+  'callNote.notStored': { en: 'Not saved: {reason}', zh: '未保存：{reason}' },
+  'callNote.saved': {
+    en: 'The note is saved and will be sent to the HIS.',
+    zh: '小结已保存，将回写到 HIS。',
+  },
+  'callNote.discard': { en: 'Discard', zh: '放弃' },
+  'callNote.discardSure': { en: 'Discard this note?', zh: '确定放弃这条小结？' },
+  'callNote.ofThisCall': { en: 'Notes of this call', zh: '本次通话的小结' },
+  'noteDelivery.unsent': { en: 'Not sent to the HIS', zh: '未回写 HIS' },
+  'noteDelivery.waiting': { en: 'Waiting to be sent to the HIS', zh: '等待回写 HIS' },
+  'noteDelivery.sending': { en: 'Being sent to the HIS', zh: '正在回写 HIS' },
+  'noteDelivery.done': { en: 'Received by the HIS', zh: '已回写 HIS' },
+  'noteDelivery.dead': {
+    en: 'Not received by the HIS; an administrator can send it again',
+    zh: '回写 HIS 失败，管理员可重发',
+  },
+  'noteDelivery.unknown': {
+    en: 'Not confirmed by the HIS; an administrator must check',
+    zh: 'HIS 未确认，须由管理员核实',
+  },
+  'noteDelivery.discarded': { en: 'Not sent; discarded by an administrator', zh: '未回写，管理员已放弃' },
+  'noteDelivery.noInterface': {
+    en: 'Saved in Wardline only; no HIS interface takes call notes',
+    zh: '仅保存在 Wardline：未配置接收小结的 HIS 接口',
+  },
+  'audit.patientViewed': { en: 'Patient card viewed', zh: '查看患者卡片' },
+  'audit.patientDenied': { en: 'Patient data refused', zh: '拒绝访问患者信息' },
+  'audit.patientSearched': { en: 'Patient searched by ID', zh: '按编号查找患者' },
+  'audit.patientAccessRequested': { en: 'Access to a medical record requested', zh: '申请查看报告和病历' },
+  'audit.patientReportOpened': { en: 'Report opened', zh: '查看报告' },
+  'audit.patientRecordOpened': { en: 'Medical record opened', zh: '查看病历' },
+  'audit.callNoteStarted': { en: 'Call note started', zh: '开始记录通话小结' },
+  'audit.callNoteWritten': { en: 'Call note written', zh: '提交通话小结' },
+  'audit.callNotesViewed': { en: 'Call notes viewed', zh: '查看通话小结' },
+  'auditDetail.patient': { en: 'Patient reference: {value}', zh: '患者引用编号：{value}' },
+  'auditDetail.candidates': { en: 'Other candidates: {value}', zh: '其他候选患者：{value}' },
+  'auditDetail.reportRef': { en: 'Report reference: {value}', zh: '报告引用编号：{value}' },
+  'refusal.searchLimit': { en: 'The search limit was reached', zh: '查找次数已达上限' },
+  'refusal.noPatient': { en: 'No patient was found', zh: '未找到患者' },
+  'callNote.ofContact': { en: 'Notes', zh: '通话备注' },
+  'callNote.noneOfContact': { en: 'No notes', zh: '没有备注' },
+  'callNote.withheld': {
+    en: 'Hidden notes: {count}. Notes are patient data, and are shown while you are on a call with this caller.',
+    zh: '有 {count} 条备注未显示。备注属于患者数据，仅在您接听该来电人的电话时可见。',
+  },
+  'patient.withheld': { en: 'Another department', zh: '其他科室' },
+} satisfies TextTable;
+
+export const hints = {
+  noteKey: { en: 'Use a new UUID for each note.', zh: '每条小结请使用新的 UUID。' },
+  completePatientId: {
+    en: 'Enter the complete patient ID or ID card number.',
+    zh: '请填写完整的患者编号或身份证号。',
+  },
+  note4000: { en: 'Enter a note of at most 4000 characters.', zh: '请填写通话小结，最多 4000 个字符。' },
+  purpose: { en: 'Choose a purpose.', zh: '请选择用途。' },
+} as const satisfies TextTable;
 
 declare module '#web-admin/ui/messages.js' {
-  interface Messages extends Readonly<typeof zh> {}
+  interface Messages extends Readonly<typeof messages> {}
 }

@@ -2,10 +2,13 @@
 import Type, { type Static } from 'typebox';
 import { frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
 import { KeywordQuality } from '#appliance/business/patients/speech/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import { SPEECH_PRIORITIES } from '#cluster/contracts/speech.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { SPEECH_VIEWERS } from './model/roles.js';
 import { TranscriptLineView } from '../../recording/recordings/api.js';
+import { hints } from './messages.js';
 
 const count = (description: string) => Type.Number({ description });
 
@@ -66,11 +69,8 @@ export const SPEECH_API = {
     // The other roles that take calls can link any agent to their own account.
     access: ['agent'],
     priority: 'interactive',
-    params: Type.Object({ callId: text(64, 'Enter a call ID.') }, strict),
-    query: Type.Object(
-      { after: Type.Optional(text(128, 'Use the cursor of the previous response.')) },
-      strict,
-    ),
+    params: Type.Object({ callId: text(64, requestHints.callId.en) }, strict),
+    query: Type.Object({ after: Type.Optional(text(128, hints.cursor.en)) }, strict),
     response: frozen(LiveTranscriptView),
   },
   'GET /api/speech': {
@@ -88,7 +88,7 @@ export const SPEECH_API = {
           minimum: 1,
           maximum: 90,
           default: 7,
-          description: 'Enter a whole number from 1 to 90.',
+          description: fillHint(requestHints.numberRange, { min: 1, max: 90 }),
         }),
       },
       strict,

@@ -1,8 +1,188 @@
-import { en } from './messages.en.js';
-import { zh } from './messages.zh.js';
+/** Texts for transcripts, the keyword alert and Reports → Speech. */
+import type { TextTable } from '#cluster/base/text-table.js';
 
-export const messages = { en, zh };
+export const messages = {
+  'transcript.title': { en: 'Transcript', zh: '实时转写' },
+  'transcript.stored': { en: 'Transcript', zh: '通话转写' },
+  'transcript.caller': { en: 'Caller', zh: '来电人' },
+  'transcript.agent': { en: 'Agent', zh: '坐席' },
+  'transcript.mayErr': {
+    en: 'Automatic; check it against the audio',
+    zh: '机器识别，可能有误，请以录音为准',
+  },
+  'transcript.seek': { en: 'Play from this line', zh: '从这句开始播放' },
+  'transcript.skipped': {
+    en: '(Not recognised: the recogniser was overloaded or failed)',
+    zh: '（这句话未能识别：识别服务繁忙或出错）',
+  },
+  'transcript.mark.emergency': { en: 'Emergency keyword', zh: '急症关键词' },
+  'transcript.mark.intent': { en: 'Intent keyword', zh: '意图关键词' },
+  'transcript.mark.negated': {
+    en: 'Negated keyword, which raises no alert',
+    zh: '被否定的关键词，不会触发告警',
+  },
+  'transcript.incomplete': {
+    en: 'Part of the transcript is damaged or cannot be read at the moment.',
+    zh: '部分转写内容已损坏或暂时无法读取。',
+  },
+  'transcript.off': { en: 'Speech recognition is off', zh: '未启用语音识别' },
+  'transcript.hidden': {
+    en: 'Needs a confirmed account with the Agent role',
+    zh: '须使用已确认且具有坐席角色的账号',
+  },
+  'transcript.noCall': {
+    en: 'The conversation appears here once you answer.',
+    zh: '接听后，这里会显示双方的对话。',
+  },
+  'transcript.listening': {
+    en: 'Each sentence appears here when it ends.',
+    zh: '每说完一句，文字就会显示在这里。',
+  },
+  'transcript.unavailable': {
+    en: 'Speech recognition is unavailable, so there are no keyword alerts. In an emergency, press F2.',
+    zh: '语音识别暂不可用，不会有关键词提醒。遇到急症请按 F2。',
+  },
+  'transcript.paused': {
+    en: 'Recording is paused. Nothing is shown or stored.',
+    zh: '录音已暂停，这段对话不显示也不保存。',
+  },
+  'transcript.notStored': {
+    en: 'This call is not being recorded, so the transcript is not stored.',
+    zh: '本次通话未录音，转写内容不会保存。',
+  },
+  'transcript.suggested': { en: 'Suggested: {name}', zh: '建议小结：{name}' },
+  'keywordAlert.heard': { en: 'Emergency keyword: {phrase}', zh: '检测到急症关键词：{phrase}' },
+  'keywordAlert.unsure': {
+    en: 'Possible emergency ({phrase}): ask the caller',
+    zh: '可能是急症（{phrase}），请向来电者确认',
+  },
+  'keywordAlert.escalate': { en: 'Escalate', zh: '转为急救' },
+  'keywordAlert.handled': { en: 'Handled', zh: '已自行处理' },
+  'keywordAlert.falseAlarm': { en: 'False alarm', zh: '误报' },
+  'keywordAlert.escalateKey': { en: 'Keyword alert: escalate', zh: '关键词提醒：转为急救' },
+  'keywordAlert.handledKey': { en: 'Keyword alert: handled', zh: '关键词提醒：已自行处理' },
+  'keywordAlert.falseAlarmKey': { en: 'Keyword alert: false alarm', zh: '关键词提醒：误报' },
+  'keywordAlert.escalateDone': {
+    en: 'The call is now an emergency. Stay on the line.',
+    zh: '已转为急救，请勿挂机。',
+  },
+  'keywordAlert.handledDone': { en: 'The alert is closed.', zh: '提醒已关闭。' },
+  'keywordAlert.falseAlarmDone': { en: 'Marked as a false alarm.', zh: '已标记为误报。' },
+  'keywordAlert.cannotEscalate': {
+    en: 'The call cannot be escalated now. If it is on hold or being transferred, resume it and try again.',
+    zh: '现在无法转为急救。如果通话处于保持或转接状态，请先恢复通话再试。',
+  },
+  'keywordAlert.gone': { en: 'The alert has already been dealt with.', zh: '该提醒已被处理。' },
+  'nav.speech': { en: 'Speech', zh: '语音识别' },
+  'speech.offTitle': { en: 'Speech recognition is not enabled', zh: '尚未启用语音识别' },
+  'speech.offHow': {
+    en: 'Keys and typed symptoms work without it. For spoken emergency keywords, spoken menus and transcripts, run this on every node:',
+    zh: '按键和文字分诊均可正常使用。如需急症关键词识别、语音导航和通话转写，请在每个节点上运行：',
+  },
+  'speech.offMore': {
+    en: 'Recognition runs on the premises, and no audio leaves the hospital. To install a model offline or to use your own FunASR server, see "Speech recognition" in the administrator guide.',
+    zh: '识别在院内完成，音频不会离开医院。离线安装模型或接入本院 FunASR 服务器的方法，见管理员手册的“语音识别”一章。',
+  },
+  'speech.state.ready': { en: 'Running', zh: '运行中' },
+  'speech.state.loading': { en: 'Loading the model', zh: '正在加载模型' },
+  'speech.state.failed': { en: 'Failed', zh: '故障' },
+  'speech.state.off': { en: 'Not enabled', zh: '未启用' },
+  'speech.state.unknown': { en: 'Unknown', zh: '未知' },
+  'speech.failedHelp': {
+    en: 'Calls on this node are not recognised. Keys still work.',
+    zh: '该节点上的通话不做识别，按键不受影响。',
+  },
+  'speech.nodeOff': {
+    en: 'Calls that this node handles are not recognised. Run {command} on it.',
+    zh: '该节点接管的通话不做识别。请在该节点上运行 {command}。',
+  },
+  'speech.nodeUnknown': {
+    en: 'Call control on this node is not responding.',
+    zh: '该节点的呼叫控制没有响应。',
+  },
+  'speech.engine.local': { en: 'Local model: {model}', zh: '本机模型：{model}' },
+  'speech.engine.funasr': { en: 'FunASR server: {model}', zh: 'FunASR 服务器：{model}' },
+  'speech.usage': {
+    en: 'Load {load}% · {backlog} waiting · Memory {memory}',
+    zh: '负载 {load}% · 待识别 {backlog} 句 · 内存 {memory}',
+  },
+  'speech.priority': { en: 'By priority', zh: '按优先级' },
+  'speech.priority.waiting': { en: 'IVR, queue', zh: 'IVR 和排队' },
+  'speech.priority.caller': { en: 'Callers', zh: '通话中的来电人' },
+  'speech.priority.agent': { en: 'Agents', zh: '坐席' },
+  'speech.streams': { en: 'Streams', zh: '路数' },
+  'speech.recognised': { en: 'Heard', zh: '已识别' },
+  'speech.skipped': { en: 'Skipped', zh: '已跳过' },
+  'speech.since': { en: 'Utterances since {time}', zh: '句数自 {time} 起累计' },
+  'speech.keywords': { en: 'Emergency keywords', zh: '急症关键词' },
+  'speech.period': { en: 'Period', zh: '统计时段' },
+  'speech.days': { en: '{days} days', zh: '{days} 天' },
+  'speech.hits': { en: 'Hits', zh: '命中' },
+  'speech.otherHits': { en: 'Not marked as false', zh: '未标记为误报' },
+  'speech.falseAlarms': { en: 'False alarms', zh: '误报' },
+  'speech.answerMedian': { en: 'Answer time (median)', zh: '接听用时（中位数）' },
+  'speech.answerP95': { en: 'Answer time (p95)', zh: '接听用时（P95）' },
+  'speech.routed': { en: 'Routed to a department', zh: '按语音转到科室的来电' },
+  'speech.tooLate': { en: 'Heard after hang-up', zh: '挂机后才识别出' },
+  'speech.median': { en: 'Median', zh: '中位数' },
+  'speech.p95': { en: 'p95', zh: 'P95' },
+  'speech.hitsChart': { en: 'Hits per day', zh: '每日命中次数' },
+  'speech.answerChart': {
+    en: 'From keyword to emergency agent (seconds)',
+    zh: '从关键词到急救坐席接听（秒）',
+  },
+  'speech.phrase': { en: 'Keyword', zh: '关键词' },
+  'speech.place': { en: 'Where', zh: '命中位置' },
+  'speechPlace.ivr': { en: 'IVR', zh: 'IVR' },
+  'speechPlace.queue': { en: 'Queue', zh: '排队中' },
+  'speechPlace.conversation': { en: 'Conversation', zh: '通话中' },
+  'speech.noHits': {
+    en: 'No emergency keyword was heard in this period.',
+    zh: '该时段内没有识别到急症关键词。',
+  },
+  'speech.qualityHelp': {
+    en: 'Agents and supervisors mark false alarms. Answer time covers the calls that became emergencies and were then answered. Missed keywords cannot be counted; review recordings to find them.',
+    zh: '误报由坐席或主管标记。接听用时只统计转为急救后被接听的来电。漏报无法自动统计，请抽听录音核查。',
+  },
+  'speech.history': { en: 'Last 24 hours', zh: '最近 24 小时' },
+  'speech.loadChart': { en: 'Peak load (%)', zh: '峰值负载（%）' },
+  'speech.skippedChart': { en: 'Skipped utterances', zh: '跳过的句数' },
+  'speech.nothingSkipped': { en: 'Nothing was skipped.', zh: '没有跳过任何语句。' },
+  'speech.historyHelp': {
+    en: 'Under overload, agents are skipped first, then callers in a conversation, and callers in the IVR or a queue last. A skipped utterance is not checked for keywords. The charts start again when the panel restarts.',
+    zh: '过载时先跳过坐席的话，再跳过通话中来电人的话，IVR 和排队中的来电人最优先。跳过的语句不做关键词检测。管理面板重启后图表重新开始记录。',
+  },
+  'alarm.speechUnavailable': {
+    en: 'Speech recognition is unavailable on node {node}',
+    zh: '节点 {node} 的语音识别不可用',
+  },
+  'alarm.speechUnavailable.next': {
+    en: 'Calls and keys still work, but spoken emergency keywords are not heard. The Speech page shows the reason.',
+    zh: '通话和按键不受影响，但无法识别急症关键词。请在“报表 → 语音识别”页面查看原因。',
+  },
+  'alarm.speechMissing': {
+    en: 'Speech recognition is not enabled on node {node}, but is on its partner',
+    zh: '节点 {node} 未启用语音识别，而其伙伴节点已启用',
+  },
+  'alarm.speechMissing.next': {
+    en: 'Spoken emergency keywords are not heard on this node. Run wardline speech install on it.',
+    zh: '该节点上的通话无法识别急症关键词。请在该节点上运行 wardline speech install。',
+  },
+  'alarm.speechOverloaded': {
+    en: 'Speech recognition on node {node} is overloaded, and has skipped utterances in the last 10 minutes',
+    zh: '节点 {node} 的语音识别过载，最近 10 分钟内跳过了部分语句',
+  },
+  'alarm.speechOverloaded.next': {
+    en: 'The Speech page shows what was skipped. If it recurs, add CPU cores or use a FunASR server.',
+    zh: '请在“报表 → 语音识别”页面查看跳过了哪些语句。如果反复出现，请增加 CPU 核数或改用 FunASR 服务器。',
+  },
+  'audit.transcriptViewed': { en: 'Live transcript viewed', zh: '查看实时转写' },
+} satisfies TextTable;
+
+export const hints = {
+  cursor: { en: 'Use the cursor of the previous response.', zh: '请使用上一次响应返回的游标。' },
+} as const satisfies TextTable;
 
 declare module '#web-admin/ui/messages.js' {
-  interface Messages extends Readonly<typeof zh> {}
+  interface Messages extends Readonly<typeof messages> {}
 }

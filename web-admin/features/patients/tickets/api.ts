@@ -4,7 +4,6 @@ import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
 import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import {
   Assignee,
-  FROM_LIST,
   requestKey,
   SlaTargets,
   TicketChange,
@@ -15,27 +14,26 @@ import {
 } from '#appliance/business/patients/tickets/schemas.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { callParams, contactParams } from '../../telephony/calls/api.js';
-import {
-  ATTACHMENT_BYTES_MAX,
-  SIZE_FIX,
-  TYPE_FIX,
-} from '#appliance/business/patients/tickets/model/attachment-types.js';
+import { ATTACHMENT_BYTES_MAX } from '#appliance/business/patients/tickets/model/attachment-types.js';
+import { ticketHints } from '#appliance/business/patients/tickets/model/hints.js';
 import {
   SLA_EDITORS,
   TEXT_LENGTH_MAX,
   TICKET_READERS,
 } from '#appliance/business/patients/tickets/model/ticket-rules.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { hints } from './messages.js';
 
 /** Above the size limit, so that a slightly larger file gets an error that names the field. */
 const UPLOAD_BYTES_MAX = 2 * ATTACHMENT_BYTES_MAX;
 
 const sha256 = Type.String({
   pattern: '^[0-9a-f]{64}$',
-  description: 'Enter the SHA-256 hash in hexadecimal.',
+  description: requestHints.sha256.en,
 });
-const ticketParams = Type.Object({ ticketId: text(100, FROM_LIST) }, strict);
+const ticketParams = Type.Object({ ticketId: text(100, requestHints.listedValue.en) }, strict);
 const attachmentParams = Type.Object({ ...ticketParams.properties, sha256 }, strict);
-const comment = text(TEXT_LENGTH_MAX, 'Enter a text of at most 4000 characters.');
+const comment = text(TEXT_LENGTH_MAX, ticketHints.text.en);
 
 export const DialResult = Type.Object({
   outcome: Type.String({ description: 'done, or why nothing was dialled' }),
@@ -75,7 +73,7 @@ export const TICKETS_API = {
       {
         revision: Type.Integer({
           minimum: 1,
-          description: 'Send the revision of the ticket that you have read.',
+          description: hints.revision.en,
         }),
         change: TicketChange,
       },
@@ -107,7 +105,13 @@ export const TICKETS_API = {
     summary: 'Attach a file, which is encrypted and copied to the other nodes',
     access: AGENT_ROLES,
     params: ticketParams,
-    body: Type.Object({ name: text(200, TYPE_FIX), base64: Type.String({ description: SIZE_FIX }) }, strict),
+    body: Type.Object(
+      {
+        name: text(200, ticketHints.attachmentType.en),
+        base64: Type.String({ description: ticketHints.attachmentSize.en }),
+      },
+      strict,
+    ),
     bodyBytesMax: UPLOAD_BYTES_MAX,
     response: Done,
   },
@@ -163,7 +167,7 @@ export const TICKETS_API = {
   'POST /api/peer/attachments': {
     summary: 'Store a copy of an encrypted attachment (node to node)',
     access: 'peer',
-    body: Type.Object({ base64: Type.String({ description: SIZE_FIX }) }, strict),
+    body: Type.Object({ base64: Type.String({ description: ticketHints.attachmentSize.en }) }, strict),
     bodyBytesMax: UPLOAD_BYTES_MAX,
     response: Done,
   },

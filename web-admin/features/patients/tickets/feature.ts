@@ -1,3 +1,4 @@
+import { ticketErrors } from '#appliance/business/patients/tickets/errors.js';
 import type { Feature } from '#web-admin/feature.js';
 import { TICKETS_API } from './api.js';
 import { AttachmentFiles } from './attachment-files.js';
@@ -8,6 +9,6 @@ export const tickets: Feature = {
   api: TICKETS_API,
   setUp: addTicketRoutes,
   messages,
+  errors: [ticketErrors],
   backedUpFiles: (parts) => [new AttachmentFiles(parts).forBackup()],
-  errorStatus: { TICKET_CHANGED: 409, TICKET_NOT_FOUND: 404 },
 };

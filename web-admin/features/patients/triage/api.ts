@@ -1,7 +1,7 @@
 /** API contract for the clinical review of triage. */
 import Type from 'typebox';
 import { frozen, strict, text } from '#appliance/business/base/schemas.js';
-import { DIGEST_FIX } from '#appliance/business/patients/triage/model/limits.js';
+import { triageHints } from '#appliance/business/patients/triage/model/hints.js';
 import {
   NewExample,
   TriageApproval,
@@ -52,7 +52,7 @@ export const TRIAGE_API = {
   'POST /api/triage/versions': {
     summary: 'Approve the draft and put it in force; audited',
     access: ['clinician'],
-    body: Type.Object({ digest: text(64, DIGEST_FIX) }, strict),
+    body: Type.Object({ digest: text(64, triageHints.draftChanged.en) }, strict),
     response: Type.Object({ version: Type.Integer() }),
   },
 } as const satisfies Record<string, Endpoint>;

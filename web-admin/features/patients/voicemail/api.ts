@@ -3,14 +3,16 @@ import Type from 'typebox';
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
 import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { MissedCall, VoicemailView } from '#appliance/business/patients/voicemail/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { RequestView } from '../../recording/recordings/api.js';
 import { DialResult } from '../tickets/api.js';
 import { GRANT_SIGNERS, VOICEMAIL_VIEWERS } from './model/roles.js';
 import { RENEWAL_REASONS } from './model/standing-grant.js';
+import { hints } from './messages.js';
 
-const params = Type.Object({ callId: text(64, 'Enter a call ID.') }, strict);
-const listed = text(64, 'Choose one of the listed values.');
+const params = Type.Object({ callId: text(64, requestHints.callId.en) }, strict);
+const listed = text(64, requestHints.listedValue.en);
 
 export const VOICEMAIL_API = {
   'GET /api/voicemails': {
@@ -72,7 +74,7 @@ export const VOICEMAIL_API = {
           minItems: 1,
           maxItems: 300,
           uniqueItems: true,
-          description: 'Choose 1 to 300 members of the department.',
+          description: hints.members.en,
         }),
       },
       strict,

@@ -24,6 +24,7 @@ import {
   planGrantRequest,
   type StandingGrant,
 } from './model/standing-grant.js';
+import { hints } from './messages.js';
 
 /** Returns the message as a WAV file, with the caller on both channels. */
 async function readMessage(parts: RouteParts, terms: AccessTerms): Promise<Buffer> {
@@ -129,11 +130,7 @@ export function addGrantRoutes(routes: RouteRegistry, parts: RouteParts): void {
     checkKnownDepartment(parts.live.directory, mailbox);
     const memberIds = new Set(membersOf(mailbox).map(({ accountId }) => accountId));
     if (!listenerIds.every((id) => memberIds.has(id)))
-      throw badField(
-        'listenerIds',
-        'an account takes no calls in the department',
-        'Choose 1 to 300 members of the department.',
-      );
+      throw badField('listenerIds', 'an account takes no calls in the department', hints.members.en);
     const terms = { grantId: nextId(), siteId, requesterId, mailbox, listenerIds };
     const record = planGrantRequest(terms, Math.floor(clock.wallMs()));
     const view = await requestViewer(parts, session.account);

@@ -7,22 +7,29 @@ import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { accountName, newPassword } from '../login/api.js';
 import { AccountView } from '#web-admin/auth/session-view.js';
 import { CONFIRMER_ROLES } from '#appliance/business/base/model/roles.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
+import { configHints } from '#cluster/schema/hints.js';
+import { hints } from './messages.js';
 
 const accountFields = {
-  displayName: text(64, 'Enter a display name of at most 64 characters.'),
-  roles: Type.Array(Type.Enum([...ROLES], { description: `Use ${ROLES.join(', ')}.` }), {
-    minItems: 1,
-    maxItems: ROLES.length,
-    uniqueItems: true,
-    description: 'List at least one role.',
-  }),
-  departments: Type.Array(text(64, 'Enter a department ID.'), {
+  displayName: text(64, requestHints.displayName.en),
+  roles: Type.Array(
+    Type.Enum([...ROLES], { description: fillHint(requestHints.use, { choices: ROLES.join(', ') }) }),
+    {
+      minItems: 1,
+      maxItems: ROLES.length,
+      uniqueItems: true,
+      description: configHints.roles.en,
+    },
+  ),
+  departments: Type.Array(text(64, requestHints.department.en), {
     maxItems: 200,
-    description: 'List department IDs.',
+    description: configHints.departmentIdList.en,
   }),
 };
 
-const accountParams = Type.Object({ accountId: text(40, 'Enter an account ID.') }, strict);
+const accountParams = Type.Object({ accountId: text(40, requestHints.accountId.en) }, strict);
 
 export const ApprovalView = Type.Object({
   approvalId: Type.String(),
@@ -91,7 +98,7 @@ export const ACCOUNTS_API = {
     params: accountParams,
     body: Type.Object(
       {
-        revision: Type.Integer({ minimum: 1, description: 'Enter the revision that you last read.' }),
+        revision: Type.Integer({ minimum: 1, description: requestHints.revision.en }),
         ...Type.Partial(Type.Object(accountFields)).properties,
         isDisabled: Type.Optional(flag),
         /** Replaces the password and 2FA with an enrolment code, and ends the account's confirmation. */
@@ -137,10 +144,7 @@ export const ACCOUNTS_API = {
     summary: "Vouch for another person's account; its roles take effect when a second person has done so",
     access: CONFIRMER_ROLES,
     params: accountParams,
-    body: Type.Object(
-      { checkCode: text(20, 'Enter the check code that the owner sees after logging in.') },
-      strict,
-    ),
+    body: Type.Object({ checkCode: text(20, hints.checkCode.en) }, strict),
     response: AccountView,
   },
 } as const satisfies Record<string, Endpoint>;

@@ -2,10 +2,12 @@
 import Type, { type Static } from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { Done, VIEWERS_AND_API_CLIENTS, type Endpoint } from '#web-admin/http/endpoint.js';
 import { ALERT_ACKNOWLEDGERS, CHANNEL_VIEWERS } from './model/roles.js';
+import { hints } from './messages.js';
 
-const Severity = Type.Enum(['critical', 'warning'], { description: 'Choose critical or warning.' });
+const Severity = Type.Enum(['critical', 'warning'], { description: hints.severity.en });
 
 /** Why a message was not accepted. `kind` has a text `alertProblem.<kind>`. */
 const ProblemView = Type.Object({
@@ -44,13 +46,13 @@ const address = (description: string) =>
   Type.String({ pattern: '^[\\w.+=-]+@[A-Za-z0-9.-]+$', maxLength: 200, description });
 
 const COMMON_FIELDS = {
-  name: Type.String({ pattern: '\\S', maxLength: 60, description: 'Enter a name for the channel.' }),
+  name: Type.String({ pattern: '\\S', maxLength: 60, description: hints.channelName.en }),
   kind: Type.Enum(['email', 'sms', 'webhook', 'wecom', 'dingtalk'], {
-    description: 'Choose a channel type.',
+    description: hints.channelType.en,
   }),
-  language: Type.Enum(['zh', 'en'], { description: 'Choose the language of the messages.' }),
+  language: Type.Enum(['zh', 'en'], { description: hints.channelLanguage.en }),
   severity: Severity,
-  isEnabled: Type.Boolean({ description: 'Choose whether the channel is enabled.' }),
+  isEnabled: Type.Boolean({ description: hints.channelEnabled.en }),
 };
 
 const PUBLIC_SETTINGS = {
@@ -58,45 +60,37 @@ const PUBLIC_SETTINGS = {
     Type.String({
       pattern: '^[A-Za-z0-9.-]+$',
       maxLength: 253,
-      description: "Enter the mail server's host name or IP address, without a port.",
+      description: hints.mailHost.en,
     }),
   ),
-  port: Type.Optional(
-    Type.Integer({ minimum: 1, maximum: 65_535, description: "Enter the mail server's port, such as 587." }),
-  ),
-  security: Type.Optional(
-    Type.Enum(['starttls', 'tls', 'none'], { description: 'Choose STARTTLS, TLS or no encryption.' }),
-  ),
-  username: Type.Optional(text(200, 'Enter the user name for the mail server, or leave it empty.')),
-  from: Type.Optional(address("Enter the sender's e-mail address.")),
+  port: Type.Optional(Type.Integer({ minimum: 1, maximum: 65_535, description: hints.mailPort.en })),
+  security: Type.Optional(Type.Enum(['starttls', 'tls', 'none'], { description: hints.mailEncryption.en })),
+  username: Type.Optional(text(200, hints.mailUser.en)),
+  from: Type.Optional(address(hints.mailSender.en)),
   to: Type.Optional(
-    Type.Array(address('Enter 1 to 20 e-mail addresses.'), {
+    Type.Array(address(requestHints.mailRecipients.en), {
       minItems: 1,
       maxItems: 20,
-      description: 'Enter 1 to 20 e-mail addresses.',
+      description: requestHints.mailRecipients.en,
     }),
   ),
   numbers: Type.Optional(
-    Type.Array(Type.String({ pattern: '^\\+?\\d{8,15}$', description: 'Enter 1 to 20 mobile numbers.' }), {
+    Type.Array(Type.String({ pattern: '^\\+?\\d{8,15}$', description: hints.mobileNumbers.en }), {
       minItems: 1,
       maxItems: 20,
-      description: 'Enter 1 to 20 mobile numbers.',
+      description: hints.mobileNumbers.en,
     }),
   ),
-  caCertificate: Type.Optional(text(8000, 'Paste a certificate in PEM format, or leave it empty.')),
+  caCertificate: Type.Optional(text(8000, requestHints.optionalCertificate.en)),
 };
 
 export const ChannelInput = Type.Object(
   {
     ...COMMON_FIELDS,
     ...PUBLIC_SETTINGS,
-    password: Type.Optional(text(200, 'Enter the password for this mail server and user name.')),
-    url: Type.Optional(
-      text(1000, 'Enter an address that starts with https:// or http://, without a user name.'),
-    ),
-    secret: Type.Optional(
-      text(200, 'Enter a signing secret of at least 16 characters, the same as at the receiver.', 16),
-    ),
+    password: Type.Optional(text(200, hints.mailPassword.en)),
+    url: Type.Optional(text(1000, hints.webhookUrl.en)),
+    secret: Type.Optional(text(200, hints.webhookSecret.en, 16)),
   },
   strict,
 );
@@ -124,7 +118,7 @@ export type ChannelView = Static<typeof ChannelView>;
 
 const AlertQuery = Type.Object(
   {
-    text: Type.Optional(text(100, 'Enter up to 100 characters to search for.')),
+    text: Type.Optional(text(100, hints.searchText.en)),
     severity: Type.Optional(Severity),
     from: Type.Optional(Type.Integer({ minimum: 0 })),
     to: Type.Optional(Type.Integer({ minimum: 0 })),
@@ -167,7 +161,7 @@ export const ALERTS_API = {
     access: ALERT_ACKNOWLEDGERS,
     priority: 'essential',
     params: Type.Object({ alertId: Type.String({ maxLength: 64 }) }),
-    body: Type.Object({ note: Type.Optional(text(200, 'Enter a note of up to 200 characters.', 0)) }, strict),
+    body: Type.Object({ note: Type.Optional(text(200, hints.note200.en, 0)) }, strict),
     response: Done,
   },
   'GET /api/alert-channels': {

@@ -7,6 +7,7 @@ import { trustsNewCa } from '#cluster/outbound/new-ca.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
 import { ChannelInput, type ChannelSummary } from './api.js';
+import { hints } from './messages.js';
 
 export interface Channel extends ChannelSummary {
   /** The encrypted `ChannelInput`. */
@@ -47,7 +48,7 @@ function checkChannel(input: ChannelInput): void {
     problems.push({
       path: 'security',
       problem: 'the password would be sent in clear',
-      fix: 'Choose STARTTLS or TLS to log in, or remove the user name.',
+      fix: hints.loginNeedsTls.en,
     });
   if (problems.length === 0) return;
   const details = { problem: `wrong: ${problems.map(({ path }) => path).join(', ')}`, problems };

@@ -9,11 +9,16 @@ import {
   text,
   type Frozen,
 } from '#appliance/business/base/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
+import { hints } from './messages.js';
 
-const outcome = Type.Enum(['done', 'refused', 'failed'], { description: 'Use done, refused, failed.' });
-const time = Type.Integer({ minimum: 0, description: 'Enter a Unix time in milliseconds.' });
-const logId = text(64, 'Enter the ID of an audit log.');
+const outcome = Type.Enum(['done', 'refused', 'failed'], {
+  description: fillHint(requestHints.use, { choices: 'done, refused, failed' }),
+});
+const time = Type.Integer({ minimum: 0, description: requestHints.unixTime.en });
+const logId = text(64, hints.logId.en);
 
 const AuditEntryView = Type.Object({
   entryId: Type.String(),
@@ -93,21 +98,21 @@ export const AUDIT_API = {
       {
         from: Type.Optional(time),
         to: Type.Optional(time),
-        actor: Type.Optional(text(64, 'Enter an account ID.')),
-        action: Type.Optional(text(64, 'Enter an action, such as login.')),
-        subject: Type.Optional(text(200, 'Enter the target exactly as it is listed.')),
+        actor: Type.Optional(text(64, requestHints.accountId.en)),
+        action: Type.Optional(text(64, hints.action.en)),
+        subject: Type.Optional(text(200, hints.target.en)),
         outcome: Type.Optional(outcome),
         before: Type.Optional(
           Type.String({
             pattern: '^\\d{1,16}:-?\\d{1,16}:.{0,64}$',
-            description: 'Enter wallMs:index:logId of the last entry received.',
+            description: hints.entryCursor.en,
           }),
         ),
         limit: Type.Integer({
           minimum: 1,
           maximum: 500,
           default: 100,
-          description: 'Enter a number from 1 to 500.',
+          description: requestHints.upTo500.en,
         }),
       },
       strict,
@@ -126,7 +131,7 @@ export const AUDIT_API = {
     summary:
       "List who has accessed a call's recording or monitored it live; an empty list is proven only if the report is complete",
     access: AUDIT_READERS,
-    params: Type.Object({ callId: text(64, 'Enter a call ID.') }, strict),
+    params: Type.Object({ callId: text(64, requestHints.callId.en) }, strict),
     response: frozen(
       Type.Object({
         accesses: Type.Array(AuditEntryView),
@@ -162,7 +167,7 @@ export const AUDIT_API = {
     summary: 'Acknowledge the damage to a log, which ends its alarm',
     access: ['auditAdministrator'],
     params: Type.Object({ logId }, strict),
-    body: Type.Object({ reason: text(500, 'Enter a reason of at most 500 characters.') }, strict),
+    body: Type.Object({ reason: text(500, requestHints.reason500.en) }, strict),
     response: Done,
   },
   'POST /api/peer/audit': {
@@ -170,7 +175,7 @@ export const AUDIT_API = {
     access: 'peer',
     body: Type.Object(
       {
-        method: text(40, 'Enter the method name.'),
+        method: text(40, requestHints.methodName.en),
         params: opaqueObject<Readonly<Record<string, unknown>>>(),
       },
       strict,

@@ -3,11 +3,13 @@
  */
 import Type, { type Static, type TSchema } from 'typebox';
 import { frozen, nullable, strict } from '#appliance/business/base/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { hints } from './messages.js';
 
 export const version = Type.Integer({
   minimum: 1,
   maximum: 1e9,
-  description: 'Enter a version number.',
+  description: requestHints.versionNumber.en,
 });
 
 /** The version that the client expects to be active, so that two users cannot overwrite each other's activation. */
@@ -17,7 +19,7 @@ export const insteadOf = Type.Object(
       Type.Integer({
         minimum: 0,
         maximum: 1e9,
-        description: 'Enter the active version number (0 if there is none), or leave it empty.',
+        description: hints.activeVersion.en,
       }),
     ),
   },

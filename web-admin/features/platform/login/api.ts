@@ -2,23 +2,26 @@
 import Type from 'typebox';
 import { DEMO_ROLES } from '#appliance/business/base/model/roles.js';
 import { opaqueObject, strict, text } from '#appliance/business/base/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { SessionView } from '#web-admin/auth/session-view.js';
+import { hints } from './messages.js';
 
 const name = Type.String({
   pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{1,31}$',
-  description: 'Enter 2 to 32 letters, digits, ".", "_" or "-", starting with a letter or digit.',
+  description: configHints.accountName.en,
 });
-export const newPassword = text(128, 'Enter a password of 12 to 128 characters.', 12);
+export const newPassword = text(128, configHints.newPassword.en, 12);
 const totpCode = Type.String({
   pattern: '^\\d{6}$',
-  description: 'Enter the six-digit code from your authenticator app.',
+  description: hints.authenticatorCode.en,
 });
 const passkeyAnswer = Type.Object(
   {
     response: Type.Unsafe<object>({
       type: 'object',
-      description: 'Send the WebAuthn response from the browser.',
+      description: hints.webAuthnResponse.en,
     }),
   },
   strict,
@@ -29,10 +32,7 @@ export const SESSION_API = {
   'POST /api/session': {
     summary: 'Log in with username and password',
     access: 'public',
-    body: Type.Object(
-      { name: text(64, 'Enter your username.'), password: text(128, 'Enter your password.') },
-      strict,
-    ),
+    body: Type.Object({ name: text(64, hints.username.en), password: text(128, hints.password.en) }, strict),
     response: SessionView,
   },
   'POST /api/session/first': {
@@ -40,9 +40,9 @@ export const SESSION_API = {
     access: 'public',
     body: Type.Object(
       {
-        code: text(40, 'Enter the one-time code that the console has shown.'),
+        code: text(40, hints.setupCode.en),
         name,
-        displayName: text(64, 'Enter a display name of at most 64 characters.'),
+        displayName: text(64, requestHints.displayName.en),
         password: newPassword,
       },
       strict,
@@ -54,8 +54,8 @@ export const SESSION_API = {
     access: 'public',
     body: Type.Object(
       {
-        name: text(64, 'Enter your username.'),
-        code: text(40, 'Enter the enrolment code that the security administrator gave you.'),
+        name: text(64, hints.username.en),
+        code: text(40, hints.enrolmentCode.en),
         password: Type.Optional(newPassword),
       },
       strict,
@@ -65,10 +65,7 @@ export const SESSION_API = {
   'POST /api/session/demo': {
     summary: 'Log in to a demo account (lab only; 404 in production)',
     access: 'public',
-    body: Type.Object(
-      { role: Type.Enum(DEMO_ROLES, { description: 'Choose one of the demo accounts.' }) },
-      strict,
-    ),
+    body: Type.Object({ role: Type.Enum(DEMO_ROLES, { description: hints.demoAccount.en }) }, strict),
     response: SessionView,
   },
   'POST /api/session/sso': {
@@ -84,7 +81,7 @@ export const SESSION_API = {
         query: Type.String({
           pattern: '^\\?[!-~]+$',
           maxLength: 4096,
-          description: 'Send the query string of the redirect URL, starting with "?".',
+          description: hints.redirectQuery.en,
         }),
       },
       strict,
@@ -128,7 +125,7 @@ export const SESSION_API = {
   'POST /api/session/password': {
     summary: 'Change your password and end your other sessions',
     access: 'anyone',
-    body: Type.Object({ old: text(128, 'Enter your current password.'), password: newPassword }, strict),
+    body: Type.Object({ old: text(128, hints.currentPassword.en), password: newPassword }, strict),
     response: Done,
   },
   'POST /api/passkeys/options': {
@@ -140,7 +137,7 @@ export const SESSION_API = {
     summary: 'Add a passkey',
     access: 'owner',
     body: Type.Object(
-      { name: text(40, 'Enter a name for the passkey.'), response: passkeyAnswer.properties.response },
+      { name: text(40, hints.passkeyName.en), response: passkeyAnswer.properties.response },
       strict,
     ),
     response: Done,
@@ -149,7 +146,7 @@ export const SESSION_API = {
   'POST /api/passkeys/remove': {
     summary: 'Remove a passkey',
     access: 'owner',
-    body: Type.Object({ id: text(2000, "Enter the ID of one of the account's passkeys.") }, strict),
+    body: Type.Object({ id: text(2000, hints.passkeyId.en) }, strict),
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;

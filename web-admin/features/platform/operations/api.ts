@@ -3,8 +3,10 @@ import Type from 'typebox';
 import { frozen, strict, text } from '#appliance/business/base/schemas.js';
 import type { Operation } from '#ops/runner/plan.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { OPERATION_READERS } from './model/roles.js';
+import { hints } from './messages.js';
 
 const wallMs = Type.Number({ description: 'Unix time in milliseconds.' });
 const anyFields = (description: string) => Type.Object({}, { additionalProperties: true, description });
@@ -37,8 +39,8 @@ export const OperationView = Type.Unsafe<Omit<Operation, 'proof'>>(
   }),
 );
 
-const id = text(64, 'Use an ID from the list of operations.');
-const kind = text(40, 'Use the kind of an operation, such as healthCheck.');
+const id = text(64, hints.operationId.en);
+const kind = text(40, requestHints.operationKind.en);
 const params = Type.Object({ operationId: id }, strict);
 
 export const OPERATIONS_API = {
@@ -56,13 +58,9 @@ export const OPERATIONS_API = {
     body: Type.Object(
       {
         kind,
-        params: Type.Record(
-          Type.String(),
-          Type.String({ maxLength: 500, description: 'Use a short text.' }),
-          {
-            description: 'Give the parameters as an object of texts.',
-          },
-        ),
+        params: Type.Record(Type.String(), Type.String({ maxLength: 500, description: hints.shortText.en }), {
+          description: hints.parameters.en,
+        }),
       },
       strict,
     ),
@@ -87,7 +85,10 @@ export const OPERATIONS_API = {
     isJob: true,
     access: OPERATION_READERS,
     params,
-    query: Type.Object({ language: Type.Enum(['zh', 'en'], { description: 'Use "zh" or "en".' }) }, strict),
+    query: Type.Object(
+      { language: Type.Enum(['zh', 'en'], { description: requestHints.language.en }) },
+      strict,
+    ),
     response: Type.String(),
     produces: 'application/pdf',
   },

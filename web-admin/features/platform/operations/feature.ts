@@ -7,5 +7,4 @@ export const operations: Feature = {
   api: OPERATIONS_API,
   setUp: addOperationRoutes,
   messages,
-  errorStatus: { OPERATION_UNKNOWN: 404, OPERATION_IN_PROGRESS: 409, OPERATION_NOT_ABORTABLE: 409 },
 };

@@ -7,5 +7,4 @@ export const seals: Feature = {
   api: SEALS_API,
   setUp: addSealRoutes,
   messages,
-  errorStatus: { SEAL_KEYS_DIFFER: 409, SEAL_NOT_REPAIRED: 409 },
 };

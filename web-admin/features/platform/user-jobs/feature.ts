@@ -7,5 +7,4 @@ export const userJobs: Feature = {
   api: USER_JOBS_API,
   setUp: addUserJobRoutes,
   messages,
-  errorStatus: { PANEL_JOB_CANCELLED: 409, PANEL_TOO_MANY_JOBS: 429 },
 };

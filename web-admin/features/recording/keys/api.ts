@@ -2,30 +2,35 @@
 import Type, { type Static } from 'typebox';
 import { frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
 import { RETENTION_CLASSES } from '#cluster/base/recording-policy.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import { ENDORSER_ROLES, KEY_HOLDER_ROLES, KEY_READER_ROLES } from '#web-admin/auth/model/key-roles.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
+import { hints } from './messages.js';
 
-const SIGN = 'Sign with an approval key.';
-const credentialId = text(1024, 'Enter the ID of an approval key.');
-const vaultId = text(8, 'Enter the ID of a key vault.');
+const credentialId = text(1024, hints.approvalKeyId.en);
+const vaultId = text(8, hints.vaultId.en);
 
 export const RetentionClassField = Type.Enum([...RETENTION_CLASSES], {
-  description: `Use ${RETENTION_CLASSES.join(', ')}.`,
+  description: fillHint(requestHints.use, { choices: RETENTION_CLASSES.join(', ') }),
 });
 
 /** A signature by an approval key (`Approval` in cluster/contracts/key-vault.ts). */
 export const ApprovalField = Type.Object(
   {
     credentialId,
-    signature: text(2048, SIGN),
+    signature: text(2048, hints.approvalSignature.en),
     assertion: Type.Optional(
       Type.Object(
-        { authenticatorData: text(2048, SIGN), clientDataJSON: text(4096, SIGN) },
-        { ...strict, description: SIGN },
+        {
+          authenticatorData: text(2048, hints.approvalSignature.en),
+          clientDataJSON: text(4096, hints.approvalSignature.en),
+        },
+        { ...strict, description: hints.approvalSignature.en },
       ),
     ),
   },
-  { ...strict, description: SIGN },
+  { ...strict, description: hints.approvalSignature.en },
 );
 
 const ApprovalKeyView = Type.Object({
@@ -103,7 +108,9 @@ export const KEYS_API = {
     params: Type.Object(
       {
         vaultId,
-        kind: Type.Enum([...CERTIFICATE_KINDS], { description: `Use ${CERTIFICATE_KINDS.join(', ')}.` }),
+        kind: Type.Enum([...CERTIFICATE_KINDS], {
+          description: fillHint(requestHints.use, { choices: CERTIFICATE_KINDS.join(', ') }),
+        }),
       },
       strict,
     ),
@@ -125,9 +132,11 @@ export const KEYS_API = {
     access: KEY_HOLDER_ROLES,
     body: Type.Object(
       {
-        kind: Type.Enum(['browserKey', 'passkey'], { description: 'Use browserKey, passkey.' }),
-        key: text(1024, 'Enter a P-256 public key (SPKI, base64url), or the ID of one of your passkeys.'),
-        label: text(64, 'Enter a name of at most 64 characters.'),
+        kind: Type.Enum(['browserKey', 'passkey'], {
+          description: fillHint(requestHints.use, { choices: 'browserKey, passkey' }),
+        }),
+        key: text(1024, hints.approvalPublicKey.en),
+        label: text(64, requestHints.name64.en),
       },
       strict,
     ),

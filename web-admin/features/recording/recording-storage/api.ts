@@ -1,39 +1,34 @@
 /** API contract for the storage of call recordings: disk usage, replication and S3. */
 import Type, { type Static } from 'typebox';
 import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { STORAGE_EDITORS, STORAGE_VIEWERS } from './model/roles.js';
+import { hints } from './messages.js';
 
 const matching = (pattern: string, maxLength: number, description: string) =>
   Type.String({ pattern, maxLength, description });
 
 const S3_FIELDS = {
-  endpoint: matching(
-    '^https?://[^/?#@\\s]+/?$',
-    300,
-    'Enter an address without a path, such as https://s3.example.org:9000.',
-  ),
-  region: matching('^[\\w-]+$', 64, 'Enter a region, such as us-east-1.'),
-  bucket: matching(
-    '^[a-z0-9][a-z0-9.-]+[a-z0-9]$',
-    63,
-    'Enter a bucket name of 3 to 63 lower-case letters, digits, dots or hyphens.',
-  ),
-  accessKeyId: matching('^[!-~]+$', 128, 'Enter the access key ID, without spaces.'),
+  endpoint: matching('^https?://[^/?#@\\s]+/?$', 300, requestHints.s3Endpoint.en),
+  region: matching('^[\\w-]+$', 64, hints.s3Region.en),
+  bucket: matching('^[a-z0-9][a-z0-9.-]+[a-z0-9]$', 63, hints.s3Bucket.en),
+  accessKeyId: matching('^[!-~]+$', 128, hints.s3AccessKey.en),
   caCertificate: Type.Optional(
-    matching('-----BEGIN CERTIFICATE-----', 8000, 'Paste a certificate in PEM format, or leave it empty.'),
+    matching('-----BEGIN CERTIFICATE-----', 8000, requestHints.optionalCertificate.en),
   ),
   ageDays: Type.Integer({
     minimum: 1,
     maximum: 36_500,
-    description: 'Enter a number of days from 1 to 36500.',
+    description: configHints.tieringDays.en,
   }),
 };
 
 const S3Input = Type.Object(
   {
     ...S3_FIELDS,
-    secretAccessKey: Type.Optional(text(256, 'Enter the secret access key, or leave it empty to keep it.')),
+    secretAccessKey: Type.Optional(text(256, hints.s3Secret.en)),
   },
   strict,
 );

@@ -7,5 +7,4 @@ export const recordingStorage: Feature = {
   api: RECORDING_STORAGE_API,
   setUp: addRecordingStorageRoutes,
   messages,
-  errorStatus: { RECORDING_S3_IN_USE: 409 },
 };

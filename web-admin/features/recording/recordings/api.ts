@@ -1,30 +1,33 @@
 /** API contract for finding, requesting, playing and exporting call recordings. */
 import Type, { type Static } from 'typebox';
 import { flag, frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { MARK_KINDS } from '#cluster/contracts/transcript.js';
 import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.js';
 import { APPROVER_ROLES, REQUEST_READER_ROLES, REQUEST_STATES } from './model/access-request.js';
 import { ApprovalField } from '../keys/api.js';
+import { hints } from './messages.js';
 
 const INVOLVED_ROLES = [...REQUEST_READER_ROLES, 'supervisor'] as const;
 
 const wallMs = Type.Integer({
   minimum: 0,
   maximum: 8e12,
-  description: 'Enter a Unix time in milliseconds.',
+  description: requestHints.unixTime.en,
 });
-const callId = text(64, 'Enter a call ID.');
-const department = text(64, 'Enter a department ID.');
+const callId = text(64, requestHints.callId.en);
+const department = text(64, requestHints.department.en);
 const limit = Type.Integer({
   minimum: 1,
   maximum: 500,
   default: 100,
-  description: 'Enter a number from 1 to 500.',
+  description: requestHints.upTo500.en,
 });
 const callParams = Type.Object({ callId }, strict);
-const requestParams = Type.Object({ requestId: text(64, 'Enter an approval ID.') }, strict);
-const playbackParams = Type.Object({ playbackId: text(64, 'Enter a playback ID.') }, strict);
+const requestParams = Type.Object({ requestId: text(64, requestHints.approvalId.en) }, strict);
+const playbackParams = Type.Object({ playbackId: text(64, hints.playbackId.en) }, strict);
 const Action = Type.Enum(['play', 'export']);
 
 const GrantView = Type.Object(
@@ -167,10 +170,10 @@ export const RECORDINGS_API = {
         number: Type.Optional(
           Type.String({
             pattern: '^\\+?[\\d ()./-]{1,32}$',
-            description: 'Enter the phone number, or at least its last four digits.',
+            description: requestHints.numberSearch.en,
           }),
         ),
-        agent: Type.Optional(text(64, 'Enter an agent number.')),
+        agent: Type.Optional(text(64, requestHints.agentNumber.en)),
         department: Type.Optional(department),
         emergency: Type.Optional(flag),
         beforeMs: Type.Optional(wallMs),
@@ -204,7 +207,7 @@ export const RECORDINGS_API = {
             minItems: 1,
             maxItems: 100,
             uniqueItems: true,
-            description: 'List 1 to 100 call IDs.',
+            description: hints.callIds.en,
           }),
         ),
         from: Type.Optional(wallMs),
@@ -213,16 +216,16 @@ export const RECORDINGS_API = {
         reason: Type.String({
           pattern: '\\S',
           maxLength: 500,
-          description: 'Enter a reason of at most 500 characters.',
+          description: requestHints.reason500.en,
         }),
-        caseNumber: Type.Optional(text(100, 'Enter a case number of at most 100 characters.')),
+        caseNumber: Type.Optional(text(100, requestHints.caseNumber.en)),
         export: Type.Optional(flag),
         breakGlass: Type.Optional(flag),
         hours: Type.Integer({
           minimum: 1,
           maximum: 168,
           default: 24,
-          description: 'Enter a whole number of hours from 1 to 168.',
+          description: requestHints.approvalHours.en,
         }),
       },
       strict,
@@ -234,7 +237,9 @@ export const RECORDINGS_API = {
     access: INVOLVED_ROLES,
     query: Type.Object(
       {
-        whose: Type.Optional(Type.Enum(['own', 'all'], { description: 'Use own, all.' })),
+        whose: Type.Optional(
+          Type.Enum(['own', 'all'], { description: fillHint(requestHints.use, { choices: 'own, all' }) }),
+        ),
         before: Type.Optional(wallMs),
         limit,
       },
@@ -250,10 +255,10 @@ export const RECORDINGS_API = {
     body: Type.Object(
       {
         decision: Type.Enum(['sign', 'approve', 'refuse', 'withdraw', 'revoke'], {
-          description: 'Use sign, approve, refuse, withdraw, revoke.',
+          description: fillHint(requestHints.use, { choices: 'sign, approve, refuse, withdraw, revoke' }),
         }),
         approval: Type.Optional(ApprovalField),
-        note: Type.Optional(text(500, 'Enter a note of at most 500 characters.', 0)),
+        note: Type.Optional(text(500, requestHints.note500.en, 0)),
       },
       strict,
     ),
@@ -268,7 +273,7 @@ export const RECORDINGS_API = {
     summary: "Review another user's break-glass access, which clears its alarm",
     access: APPROVER_ROLES,
     params: requestParams,
-    body: Type.Object({ note: text(500, 'Enter a note of at most 500 characters.') }, strict),
+    body: Type.Object({ note: text(500, requestHints.note500.en) }, strict),
     response: Done,
   },
   'GET /api/recording-policies': {
@@ -287,9 +292,11 @@ export const RECORDINGS_API = {
     params: callParams,
     body: Type.Object(
       {
-        action: Type.Enum(['play', 'export'], { description: 'Use play, export.' }),
-        requestId: Type.Optional(text(64, 'Enter an approval ID.')),
-        recipientKey: Type.Optional(text(100_000, "Paste the recipient's armoured OpenPGP public key.")),
+        action: Type.Enum(['play', 'export'], {
+          description: fillHint(requestHints.use, { choices: 'play, export' }),
+        }),
+        requestId: Type.Optional(text(64, requestHints.approvalId.en)),
+        recipientKey: Type.Optional(text(100_000, hints.recipientKey.en)),
       },
       strict,
     ),
@@ -315,7 +322,7 @@ export const RECORDINGS_API = {
     access: REQUESTER_ROLES,
     params: playbackParams,
     query: Type.Object(
-      { first: Type.Integer({ minimum: 0, default: 0, description: 'Enter the number of peaks received.' }) },
+      { first: Type.Integer({ minimum: 0, default: 0, description: hints.peakCount.en }) },
       strict,
     ),
     response: frozen(

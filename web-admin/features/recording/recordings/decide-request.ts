@@ -9,6 +9,7 @@ import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { auditRefusal } from '../keys/audit-refusal.js';
 import { enforce, findRequest } from './access-rules.js';
 import { requestsIn, stateOf, type AccessRequest } from './model/access-request.js';
+import { hints } from './messages.js';
 
 type Decided = Body<'POST /api/recording-requests/:requestId/decision'>;
 
@@ -129,7 +130,7 @@ function planDecision(request: AccessRequest, by: string, body: Decided, nowWall
   if (decision === 'revoke') return { ...revise({ revokedBy: by }), state: 'withdrawn', decisionNote };
   if (decision === 'withdraw') return { ...revise({}), ...decided, state: 'withdrawn' };
   if (decision === 'refuse') return { ...revise({}), ...decided, state: 'refused' };
-  if (signed === undefined) throw badField('approval', 'it is missing', 'Send the signature over the grant.');
+  if (signed === undefined) throw badField('approval', 'it is missing', hints.grantSignature.en);
   if (decision === 'approve') {
     const both = { ...signed, cosignature: requesterSignature };
     return { ...revise({ approval: JSON.stringify(both) }), ...decided, state: 'approved' };

@@ -7,10 +7,4 @@ export const recordings: Feature = {
   api: RECORDINGS_API,
   setUp: addRecordingRoutes,
   messages,
-  errorFields: {
-    EXPORT_KEY_INVALID: 'recipientKey',
-    EXPORT_KEY_PRIVATE: 'recipientKey',
-    EXPORT_KEY_EXPIRED: 'recipientKey',
-    EXPORT_KEY_UNUSABLE: 'recipientKey',
-  },
 };

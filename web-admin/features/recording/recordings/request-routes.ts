@@ -1,6 +1,7 @@
 /** Routes that create, list and decide requests for recordings. */
 import { HOUR_MS } from '#cluster/base/durations.js';
 import { badField } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { BREAK_GLASS_LIFETIME_MS_MAX, type Grant } from '#cluster/contracts/key-vault.js';
 import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import type { Body } from '#web-admin/http/contract.js';
@@ -10,6 +11,7 @@ import { decideRequest, saveRequest } from './decide-request.js';
 import { covers, KINDS } from './model/access-request.js';
 import type { Recording } from './recording-index.js';
 import { listRequests } from './request-store.js';
+import { hints } from './messages.js';
 
 /** The calls are listed in the grant, which the panels exchange continuously while it is recent. */
 const LISTED_CALLS_MAX = 500;
@@ -35,7 +37,7 @@ async function scopeOfCall(
   const recording = await getVisible(parts, account, callId);
   const range = { callIds: [callId], fromWallMs: from, toWallMs: to };
   if (!covers(range, recording))
-    throw badField('from', 'the range is outside the recording', 'Choose a range within the recording.');
+    throw badField('from', 'the range is outside the recording', hints.rangeInRecording.en);
   return { range, departments: recording.departments, recordedWallMs: recording.startedWallMs };
 }
 
@@ -52,16 +54,16 @@ async function scopeOfCalls(parts: RouteParts, account: AccountRecord, callIds: 
 async function scopeOfRange(parts: RouteParts, account: AccountRecord, asked: Asked): Promise<Scope> {
   const { from, department } = asked;
   if (from === undefined || asked.to === undefined || asked.breakGlass === true)
-    throw badField('callId', 'no recording was named', 'Enter a call ID.');
+    throw badField('callId', 'no recording was named', requestHints.callId.en);
   // A grant must not include calls that have not happened yet.
   const to = Math.min(asked.to, Math.floor(parts.clock.wallMs()));
   const limit = department === undefined ? 1 : LISTED_CALLS_MAX + 1;
   const found = await findVisible(parts, account, { from, to, department, limit });
   if (found.length === 0 || from >= to)
-    throw badField('from', 'the range has no recordings', 'Choose a range that contains recordings.');
+    throw badField('from', 'the range has no recordings', hints.emptyRange.en);
   if (department === undefined) return { range: { fromWallMs: from, toWallMs: to }, departments: [] };
   if (found.length > LISTED_CALLS_MAX)
-    throw badField('from', 'the range has too many calls', 'Choose a range with at most 500 recordings.');
+    throw badField('from', 'the range has too many calls', hints.rangeTooLarge.en);
   const callIds = found.map(({ callId }) => callId);
   return { range: { callIds, fromWallMs: from, toWallMs: to }, departments: [department] };
 }
@@ -78,13 +80,17 @@ function checkFields(asked: Asked): void {
     callIds !== undefined &&
     ((callId ?? from ?? to ?? asked.department) !== undefined || breakGlass === true)
   )
-    throw badField('callIds', 'it cannot be combined with another scope or with break-glass', 'Remove it.');
+    throw badField(
+      'callIds',
+      'it cannot be combined with another scope or with break-glass',
+      requestHints.remove.en,
+    );
   if (from !== undefined && to !== undefined && from >= to)
-    throw badField('to', 'the range is empty', 'Enter an end that is after the start.');
+    throw badField('to', 'the range is empty', hints.endAfterStart.en);
   if (breakGlass === true && isExport === true)
-    throw badField('export', 'break-glass access cannot export', 'Remove it.');
+    throw badField('export', 'break-glass access cannot export', requestHints.remove.en);
   if (breakGlass !== true && caseNumber.trim() === '')
-    throw badField('caseNumber', 'it is missing', 'Enter a case number of at most 100 characters.');
+    throw badField('caseNumber', 'it is missing', requestHints.caseNumber.en);
 }
 
 function actionOf(asked: Asked): 'request' | 'requestExport' | 'breakGlass' {

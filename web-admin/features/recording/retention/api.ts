@@ -2,18 +2,21 @@
 import Type, { type Static } from 'typebox';
 import { frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
 import { RECORDING_CODECS } from '#cluster/base/recording-policy.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { RETENTION_APPROVER_ROLES } from '#web-admin/auth/model/key-roles.js';
 import { ApprovalField, RetentionClassField } from '../keys/api.js';
 import { CERTIFICATE_FILES, RETENTION_READER_ROLES } from './model/retention-rules.js';
+import { hints } from './messages.js';
 
-const wallMs = Type.Integer({ minimum: 0, maximum: 8e12, description: 'Enter a Unix time in milliseconds.' });
-const callId = text(64, 'Enter a call ID.');
-const reason = text(500, 'Enter a reason of at most 500 characters.');
+const wallMs = Type.Integer({ minimum: 0, maximum: 8e12, description: requestHints.unixTime.en });
+const callId = text(64, requestHints.callId.en);
+const reason = text(500, requestHints.reason500.en);
 const years = Type.Integer({
   minimum: 2,
   maximum: 100,
-  description: 'Enter a number of years from 2 to 100.',
+  description: hints.years.en,
 });
 const yearsByClass = { emergency: years, outpatient: years, inpatient: years };
 
@@ -33,7 +36,9 @@ const PeriodsView = Type.Object({
 });
 export type PeriodsView = Frozen<Static<typeof PeriodsView>>;
 
-const codec = Type.Enum([...RECORDING_CODECS], { description: `Use ${RECORDING_CODECS.join(', ')}.` });
+const codec = Type.Enum([...RECORDING_CODECS], {
+  description: fillHint(requestHints.use, { choices: RECORDING_CODECS.join(', ') }),
+});
 const codecsByClass = { emergency: codec, outpatient: codec, inpatient: codec };
 
 const CodecsView = Type.Object({
@@ -144,7 +149,7 @@ export const RETENTION_API = {
         fromWallMs: Type.Optional(wallMs),
         toWallMs: Type.Optional(wallMs),
         reason,
-        caseNumber: text(100, 'Enter a case number of at most 100 characters.'),
+        caseNumber: text(100, requestHints.caseNumber.en),
       },
       strict,
     ),
@@ -194,8 +199,10 @@ export const RETENTION_API = {
     access: RETENTION_READER_ROLES,
     params: Type.Object(
       {
-        fingerprint: text(64, 'Enter the fingerprint of a destroyed key.'),
-        file: Type.Enum([...CERTIFICATE_FILES], { description: `Use ${CERTIFICATE_FILES.join(', ')}.` }),
+        fingerprint: text(64, hints.destroyedKey.en),
+        file: Type.Enum([...CERTIFICATE_FILES], {
+          description: fillHint(requestHints.use, { choices: CERTIFICATE_FILES.join(', ') }),
+        }),
       },
       strict,
     ),

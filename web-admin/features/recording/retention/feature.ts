@@ -5,11 +5,13 @@ import { Holds } from './holds.js';
 import { messages } from './messages.js';
 import { RETENTION_APPROVALS } from './model/approvals.js';
 import { addRetentionRoutes } from './routes.js';
+import { retentionErrors } from './errors.js';
 
 export const retention: Feature = {
   api: RETENTION_API,
   setUp: addRetentionRoutes,
   messages,
+  errors: [retentionErrors],
   approvals: {
     confirmDate: CONFIRM_DATE,
     releaseHold: {

@@ -2,19 +2,22 @@
 import Type, { type Static } from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { backupHints } from '#ops/backup/hints.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { OPERATION_READERS } from '../../platform/operations/model/roles.js';
 import { KIT_ROLES } from './model/roles.js';
+import { hints } from './messages.js';
 
 const Schedule = Type.Object(
   {
-    every: Type.Enum(['never', 'day'], { description: 'Use never or day.' }),
-    time: Type.String({ pattern: '^([01]\\d|2[0-3]):[0-5]\\d$', description: 'Enter a time such as 03:00.' }),
-    keepDays: Type.Integer({ minimum: 1, maximum: 90, description: 'Enter a number of days from 1 to 90.' }),
+    every: Type.Enum(['never', 'day'], { description: hints.schedule.en }),
+    time: Type.String({ pattern: '^([01]\\d|2[0-3]):[0-5]\\d$', description: requestHints.scheduleTime.en }),
+    keepDays: Type.Integer({ minimum: 1, maximum: 90, description: hints.keptDays.en }),
     keepMonths: Type.Integer({
       minimum: 0,
       maximum: 36,
-      description: 'Enter a number of months from 0 to 36.',
+      description: hints.keptMonths.en,
     }),
   },
   strict,
@@ -43,10 +46,9 @@ const BackupsView = frozen(
 );
 export type BackupsView = Static<typeof BackupsView>;
 
-const optionalText = (lengthMax: number) =>
-  Type.Optional(text(lengthMax, 'Check the value, which is empty or too long.'));
+const optionalText = (lengthMax: number) => Type.Optional(text(lengthMax, hints.targetValue.en));
 const locationFields = {
-  kind: Type.Enum(['folder', 's3'], { description: 'Use folder or s3.' }),
+  kind: Type.Enum(['folder', 's3'], { description: backupHints.targetKind.en }),
   folder: optionalText(300),
   endpoint: optionalText(300),
   region: optionalText(64),
@@ -114,9 +116,9 @@ export type TargetView = Static<typeof TargetView>;
 
 const Started = Type.Object({ operationId: Type.String() });
 const id = (description: string) => Type.String({ pattern: '^[0-9a-z][0-9a-z-]{0,63}$', description });
-const backup = Type.Object({ backupId: id('Use an ID from the list of backups.') }, strict);
-const upload = Type.Object({ uploadId: id('Use a random UUID in lower case.') }, strict);
-const passphrase = text(200, 'Enter the passphrase.');
+const backup = Type.Object({ backupId: id(hints.backupId.en) }, strict);
+const upload = Type.Object({ uploadId: id(hints.randomUuid.en) }, strict);
+const passphrase = text(200, hints.passphrase.en);
 /** A chunk of 512 KiB in base64, or a kit with the configuration of a large hospital. */
 const FILE_BYTES_MAX = 2 * 1024 * 1024;
 
@@ -154,8 +156,8 @@ export const BACKUPS_API = {
     bodyBytesMax: FILE_BYTES_MAX,
     body: Type.Object(
       {
-        offset: Type.Integer({ minimum: 0, description: 'Give the position of the chunk in the file.' }),
-        base64: text(FILE_BYTES_MAX, 'Give the chunk in base64.', 0),
+        offset: Type.Integer({ minimum: 0, description: requestHints.chunkOffset.en }),
+        base64: text(FILE_BYTES_MAX, requestHints.chunk.en, 0),
       },
       strict,
     ),
@@ -223,10 +225,7 @@ export const BACKUPS_API = {
     summary: "Import the keys of an earlier installation's recovery kit, so that its backups can be restored",
     access: KIT_ROLES,
     bodyBytesMax: FILE_BYTES_MAX,
-    body: Type.Object(
-      { kit: text(FILE_BYTES_MAX, 'Choose the file of the recovery kit.'), passphrase },
-      strict,
-    ),
+    body: Type.Object({ kit: text(FILE_BYTES_MAX, hints.kitFile.en), passphrase }, strict),
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;

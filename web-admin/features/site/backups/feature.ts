@@ -8,7 +8,6 @@ export const backups: Feature = {
   api: BACKUPS_API,
   setUp: addBackupRoutes,
   messages,
-  errorFields: { KIT_DAMAGED: 'kit', KIT_WEAK_PASSPHRASE: 'passphrase', KIT_WRONG_PASSPHRASE: 'passphrase' },
   approvals: {
     restore: { ...BACKUP_APPROVALS.restore, isKnown: hasBackup, execute: startApproved('restore') },
     rebuild: { ...BACKUP_APPROVALS.rebuild, isKnown: hasTargetBackup, execute: startApproved('rebuild') },

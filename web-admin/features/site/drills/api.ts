@@ -2,19 +2,21 @@
 import Type, { type Static } from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { OPERATION_READERS } from '../../platform/operations/model/roles.js';
 import { PERIODS } from './model/drill-schedule.js';
+import { hints } from './messages.js';
 
 const Schedule = Type.Object(
   {
-    every: Type.Enum([...PERIODS], { description: 'Use never, day, week or month.' }),
+    every: Type.Enum([...PERIODS], { description: hints.schedule.en }),
     day: Type.Integer({
       minimum: 1,
       maximum: 28,
-      description: 'Enter a day of the week from 1 (Monday) to 7, or a day of the month from 1 to 28.',
+      description: hints.scheduleDay.en,
     }),
-    time: Type.String({ pattern: '^([01]\\d|2[0-3]):[0-5]\\d$', description: 'Enter a time such as 03:00.' }),
+    time: Type.String({ pattern: '^([01]\\d|2[0-3]):[0-5]\\d$', description: requestHints.scheduleTime.en }),
   },
   strict,
 );
@@ -39,7 +41,7 @@ const DrillView = frozen(
 );
 export type DrillView = Static<typeof DrillView>;
 
-const params = Type.Object({ kind: text(40, 'Use the kind of an operation, such as healthCheck.') }, strict);
+const params = Type.Object({ kind: text(40, requestHints.operationKind.en) }, strict);
 
 export const DRILLS_API = {
   'GET /api/drills': {
@@ -51,7 +53,7 @@ export const DRILLS_API = {
     summary: 'Start a drill',
     access: OPERATOR_ROLES,
     params,
-    body: Type.Object({ node: Type.Optional(text(8, 'Enter a node ID.')) }, strict),
+    body: Type.Object({ node: Type.Optional(text(8, requestHints.nodeId.en)) }, strict),
     response: Type.Object({ operationId: Type.String() }),
   },
   'PUT /api/drills/:kind/schedule': {

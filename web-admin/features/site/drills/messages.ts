@@ -1,8 +1,236 @@
-import { en } from './messages.en.js';
-import { zh } from './messages.zh.js';
+/** Texts for drills. */
+import type { TextTable } from '#cluster/base/text-table.js';
 
-export const messages = { en, zh };
+export const messages = {
+  'nav.drills': { en: 'Drills', zh: '演练' },
+  'drill.healthCheck': { en: 'Health check', zh: '健康检查' },
+  'drill.healthCheck.help': {
+    en: 'Checks services, certificates, replication and key vaults, and places a test call through each node. It takes less than a minute and does not affect calls.',
+    zh: '检查服务、证书、数据复制和密钥库，并通过每个节点拨测一次。耗时不到一分钟，不影响通话。',
+  },
+  'drill.shadow': { en: 'Shadow drill', zh: '影子演练' },
+  'drill.shadow.help': {
+    en: 'Restores the latest data into an isolated copy at the DR site, promotes the copy, places and records calls in it, and measures RTO and RPO. It takes about a minute and does not affect calls.',
+    zh: '在灾备站点将最新数据恢复到隔离副本，对副本执行灾备切换，拨打并录制测试通话，测量 RTO 和 RPO。耗时约一分钟，不影响通话。',
+  },
+  'drill.nodeFailover': { en: 'Node failover', zh: '节点切换' },
+  'drill.nodeFailover.help': {
+    en: 'Moves the calls of a node to its partner, restarts its services, tests it and fails back. Calls continue, but the site has no redundancy for about two minutes.',
+    zh: '将一个节点的通话切换到对端节点，重启其服务，自检后回切。通话不中断，但站点约有两分钟没有冗余。',
+  },
+  'drill.fullSite': { en: 'Full site', zh: '整站演练' },
+  'drill.fullSite.help': {
+    en: 'Really promotes the DR site and fails back. Calls in progress continue, and agents take new calls on the DR line for a few minutes. It needs two people, so its schedule only reminds you.',
+    zh: '真实切换到灾备站点后再回切。进行中的通话不受影响，坐席在几分钟内通过灾备线路接听新来电。需双人确认，因此定时计划仅用于提醒。',
+  },
+  'alarm.drillAnnounced': {
+    en: 'A full-site drill is running: the service moves to the DR site and back',
+    zh: '正在进行整站演练：业务将切换到灾备站点后回切',
+  },
+  'alarm.drillAnnounced.next': {
+    en: 'Keep answering calls; some arrive on the DR line. Alarms about fenced nodes are expected. To stop it, abort it under Recovery → Drills.',
+    zh: '请照常接听，部分来电将从灾备线路呼入。节点被隔离的告警属正常现象。如需停止，请在“容灾恢复 → 演练”页面中止。',
+  },
+  'drills.run': { en: 'Run drill', zh: '发起演练' },
+  'drills.start': { en: 'Start', zh: '开始演练' },
+  'drills.chooseNode': { en: 'Node to fail over', zh: '要切换的节点' },
+  'drills.last': { en: 'Last drill: {time}', zh: '上次演练：{time}' },
+  'drills.next': { en: 'next on {time}', zh: '下次 {time}' },
+  'drills.neverRun': { en: 'This drill has not been run yet.', zh: '尚未执行过此演练。' },
+  'drills.chart': { en: 'Duration and result of recent drills', zh: '近期演练的耗时与结果' },
+  'drills.history': { en: 'History and reports', zh: '历史记录与报告' },
+  'drills.noHistory': {
+    en: 'No drill has been run yet. Start with a health check.',
+    zh: '尚无演练记录。建议先执行一次健康检查。',
+  },
+  'drills.running': { en: 'In progress: {title}', zh: '正在执行：{title}' },
+  'drills.showProgress': { en: 'Show progress', zh: '查看进度' },
+  'drills.operation': { en: 'Operation', zh: '操作' },
+  'drills.report': { en: 'Signed report', zh: '签名报告' },
+  'drills.latest': { en: 'Latest', zh: '最新记录' },
+  'drills.older': { en: 'Older', zh: '更早记录' },
+  'drills.editSchedule': { en: 'Schedule', zh: '设置计划' },
+  'drills.scheduleOf': { en: 'Schedule: {drill}', zh: '演练计划：{drill}' },
+  'drills.scheduleHelp': {
+    en: 'A drill that cannot start within an hour of its time is skipped, and raises an alarm. A drill for one node takes the nodes in turn.',
+    zh: '到点后一小时内未能开始的演练将被跳过并产生告警。针对单个节点的演练会轮流选择节点。',
+  },
+  'drills.scheduleUnknown': {
+    en: 'The schedule cannot be read while the store is unavailable.',
+    zh: '数据库不可用，暂时无法读取演练计划。',
+  },
+  'drills.every.never': { en: 'Off', zh: '不定时' },
+  'drills.every.day': { en: 'Daily', zh: '每天' },
+  'drills.every.week': { en: 'Weekly', zh: '每周' },
+  'drills.every.month': { en: 'Monthly', zh: '每月' },
+  'drills.schedule.never': { en: 'Not scheduled', zh: '未设置定时演练' },
+  'drills.schedule.day': { en: 'Daily at {time}', zh: '每天 {time}' },
+  'drills.schedule.week': { en: 'Every {day} at {time}', zh: '每{day} {time}' },
+  'drills.schedule.month': { en: 'Monthly on {day} at {time}', zh: '每月 {day} {time}' },
+  'drills.dayOfMonth': { en: 'day {day}', zh: '{day} 日' },
+  'drills.day': { en: 'Day', zh: '日期' },
+  'drills.time': { en: 'Time ({zone})', zh: '时间（{zone}）' },
+  'operationKind.healthCheck': { en: 'Health check', zh: '健康检查' },
+  'operationKind.shadow': { en: 'Shadow drill', zh: '影子演练' },
+  'operationKind.nodeFailover': { en: 'Failover of node {node}', zh: '节点 {node} 切换演练' },
+  'operationStep.checkServices': { en: 'Check the services of node {node}', zh: '检查节点 {node} 的服务' },
+  'operationStep.checkCertificates': { en: 'Check the certificates', zh: '检查证书' },
+  'operationStep.checkStore': {
+    en: 'Measure the replication of the store to node {node}',
+    zh: '测量数据库到节点 {node} 的复制延迟',
+  },
+  'operationStep.checkRecordings': { en: 'Check the replication of recordings', zh: '检查录音复制' },
+  'operationStep.checkVaults': { en: 'Check the tokens of the key vaults', zh: '检查密钥库令牌' },
+  'operationStep.checkCalls': { en: 'Place a test call through node {node}', zh: '通过节点 {node} 拨测' },
+  'operationStep.checkDrRoom': {
+    en: 'Check the role and the disk space of DR node {node}',
+    zh: '检查灾备节点 {node} 的状态和磁盘空间',
+  },
+  'operationStep.checkDrMedia': {
+    en: 'Test the media relay of DR node {node}',
+    zh: '测试灾备节点 {node} 的媒体转发',
+  },
+  'operationStep.checkDrToken': {
+    en: "Check the token of the DR site's key vault",
+    zh: '检查灾备站点密钥库的令牌',
+  },
+  'operationStep.readProduction': { en: 'Count the records in production', zh: '统计生产数据' },
+  'operationStep.measureRpo': { en: 'Measure the RPO', zh: '测量 RPO' },
+  'operationStep.createInstance': { en: 'Create an isolated instance', zh: '创建隔离实例' },
+  'operationStep.restoreCopy': {
+    en: "Restore a backup of the DR node's store into it",
+    zh: '将灾备节点的数据库备份恢复到隔离实例',
+  },
+  'operationStep.compareCopy': { en: 'Compare the copy with production', zh: '比对副本与生产数据' },
+  'operationStep.startInstance': { en: 'Start the services of the instance', zh: '启动隔离实例的服务' },
+  'operationStep.fenceSiteInCopy': { en: 'Promote the instance', zh: '对隔离实例执行灾备切换' },
+  'operationStep.recoverStoreInCopy': { en: "Recover the instance's store", zh: '恢复隔离实例的数据库服务' },
+  'operationStep.openCallsInCopy': { en: 'Open call handling in the instance', zh: '开放隔离实例的呼叫处理' },
+  'operationStep.placeSiteTestCallInCopy': {
+    en: 'Place a test call over a simulated trunk',
+    zh: '经模拟中继拨测',
+  },
+  'operationStep.placeQueueCall': { en: 'Call a simulated agent through a queue', zh: '经队列呼叫模拟坐席' },
+  'operationStep.placeEmergencyCall': {
+    en: 'Place and record a simulated emergency call',
+    zh: '拨打模拟急救电话并录音',
+  },
+  'operationStep.decryptRecording': {
+    en: 'Decrypt the recording with the drill key in the DR token',
+    zh: '用灾备令牌中的演练密钥解密录音',
+  },
+  'operationStep.removeInstance': {
+    en: 'Stop the instance and delete its data',
+    zh: '停止隔离实例并删除其数据',
+  },
+  'operationStep.checkReady': { en: 'Check that all nodes are healthy', zh: '确认所有节点状态正常' },
+  'operationStep.moveCallsAway': {
+    en: 'Move the calls of node {node} to its partner',
+    zh: '将节点 {node} 的通话切换到对端节点',
+  },
+  'operationStep.restartService': {
+    en: 'Restart {name} on node {node}',
+    zh: '重启节点 {node} 的 {name} 服务',
+  },
+  'operationStep.selfTestNode': { en: 'Run the self-test of node {node}', zh: '节点 {node} 自检' },
+  'operationStep.moveCallsBack': { en: 'Fail back to node {node}', zh: '回切到节点 {node}' },
+  'operationStep.countLostCalls': { en: 'Check that no call was lost', zh: '确认没有通话中断' },
+  'finding.servicesUp': { en: 'Services up: {value}', zh: '正常服务：{value} 个' },
+  'finding.certificates': { en: 'Certificates: {value}', zh: '证书：{value} 张' },
+  'finding.firstExpiryWallMs': { en: 'First expiry: {value}', zh: '最早到期：{value}' },
+  'finding.storeLagMs': {
+    en: 'A write was readable there within {value}',
+    zh: '写入后 {value}内可在该节点读到',
+  },
+  'finding.partsWaiting': { en: 'Parts waiting to be copied: {value}', zh: '待复制分段：{value} 个' },
+  'finding.recordingLagMs': { en: 'Longest wait: {value}', zh: '最长等待：{value}' },
+  'finding.vaultsUnsealed': { en: 'Vaults unsealed: {value}', zh: '已解封的密钥库：{value} 个' },
+  'finding.hasTwoWayAudio': {
+    en: 'Two-way audio through the media relay: {value}',
+    zh: '媒体转发双向语音正常：{value}',
+  },
+  'finding.isTrunkTested': { en: 'Tested over a trunk: {value}', zh: '经中继拨测：{value}' },
+  'finding.testedTrunk': { en: 'Two-way audio over the trunk {value}', zh: '经中继 {value} 双向语音正常' },
+  'finding.testCallMs': { en: 'The call returned after {value}', zh: '回环耗时 {value}' },
+  'finding.freeMib': { en: 'Usable disk space: {value} MiB', zh: '可用磁盘空间：{value} MiB' },
+  'finding.neededMib': { en: 'Needed: {value} MiB', zh: '需要：{value} MiB' },
+  'finding.countedSinceWallMs': { en: 'Counted since {value}', zh: '统计起点：{value}' },
+  'finding.callRecords': { en: 'CDRs: {value}', zh: '通话记录：{value} 条' },
+  'finding.recordingParts': { en: 'Recording parts: {value}', zh: '录音分段：{value} 个' },
+  'finding.auditEntries': { en: 'Audit entries: {value}', zh: '审计记录：{value} 条' },
+  'finding.configDigest': {
+    en: 'Digest of configuration and accounts: {value}',
+    zh: '配置与账号摘要：{value}',
+  },
+  'finding.journalLagMs': {
+    en: 'Oldest record waiting at the primary site: {value}',
+    zh: '主站点待写入记录最长等待：{value}',
+  },
+  'finding.rpoMs.measureRpo': {
+    en: 'RPO of the store and the CDRs, at most: {value}',
+    zh: '数据库和通话记录的 RPO 不超过 {value}',
+  },
+  'finding.rtoMs.placeQueueCall': {
+    en: 'RTO, from the start of the restore until the agent answered: {value}',
+    zh: 'RTO（从开始恢复到坐席接听）：{value}',
+  },
+  'finding.hasRouteOut': { en: 'Route to any network: {value}', zh: '可访问外部网络：{value}' },
+  'finding.departments': { en: 'Departments: {value}', zh: '科室：{value} 个' },
+  'finding.numberRules': { en: 'Number rules: {value}', zh: '号码规则：{value} 条' },
+  'finding.dialled': { en: 'Dialled: {value}', zh: '被叫号码：{value}' },
+  'finding.department': { en: 'Department: {value}', zh: '科室：{value}' },
+  'finding.hasCallRecord': { en: 'CDR stored: {value}', zh: '已写入通话记录：{value}' },
+  'finding.decryptedMs': { en: 'Audio with both parties: {value}', zh: '含双方语音的录音：{value}' },
+  'finding.drillKey': { en: 'Drill key: {value}', zh: '演练密钥：{value}' },
+  'finding.callsOnNode': { en: 'Calls on the node: {value}', zh: '该节点当前通话：{value} 路' },
+  'finding.panelInstance': { en: 'Panel instance: {value}', zh: '管理面板实例：{value}' },
+  'finding.callsMoved': { en: 'Calls moved: {value}', zh: '已切换通话：{value} 路' },
+  'finding.callsLost': { en: 'Calls lost: {value}', zh: '中断通话：{value} 路' },
+  'finding.takeoverMs': { en: 'Call control took over in {value}', zh: '呼叫控制接管耗时 {value}' },
+  'audit.drillScheduled': { en: 'Drill schedule changed', zh: '修改演练计划' },
+  'auditDetail.drillSchedule': { en: 'Period, day and time: {value}', zh: '周期、日期和时间：{value}' },
+  'alarm.drillFailed': { en: 'The last drill failed: {drill}', zh: '最近一次演练失败：{drill}' },
+  'alarm.drillFailed.next': {
+    en: 'Open the drill under Recovery → Drills, repair what it found, and repeat it.',
+    zh: '请在“容灾恢复 → 演练”页查看失败原因，排除故障后重新演练。',
+  },
+  'alarm.drillOverdue': { en: 'A scheduled drill is overdue: {drill}', zh: '定时演练已逾期：{drill}' },
+  'alarm.drillOverdue.next': {
+    en: 'Run the drill under Recovery → Drills.',
+    zh: '请在“容灾恢复 → 演练”页执行该演练。',
+  },
+  'fault.service': { en: '{role} ({name})', zh: '{role}（{name}）' },
+  'fault.not-responding': { en: 'not responding', zh: '无响应' },
+  'fault.partner-link': { en: 'no link to its partner', zh: '与对端节点的连接中断' },
+  'fault.call-replication': { en: 'calls not replicated to its partner', zh: '通话状态未复制到对端节点' },
+  'fault.isolated': { en: 'isolated', zh: '孤岛运行' },
+  'fault.fenced': { en: 'fenced', zh: '已隔离' },
+  'fault.draining': { en: 'draining', zh: '已暂停接入' },
+  'fault.service-address': { en: 'its service address has not moved', zh: '虚拟IP未切换' },
+  'fault.no-takeover-report': { en: 'it has not reported the takeover', zh: '未报告接管结果' },
+  'fault.sealed': { en: 'sealed', zh: '已封存' },
+  'fault.uninitialised': { en: 'not initialised', zh: '未初始化' },
+  'fault.tokenMissing': { en: 'token missing', zh: '令牌缺失' },
+  'fault.wrongPin': { en: 'wrong PIN', zh: 'PIN 错误' },
+  'fault.vaultKeyMissing': { en: 'a key is missing', zh: '缺少密钥' },
+  'fault.vaultJournalFailed': { en: 'it cannot write its journal', zh: '操作日志不可用' },
+  'fault.wrong-key': { en: 'its token returned a wrong key', zh: '令牌返回了错误的密钥' },
+
+  'todo.drill': { en: 'Run the overdue drill: {drill}', zh: '补做逾期演练：{drill}' },
+  'drills.first': {
+    en: 'first on {time}, because scheduled drills begin 24 hours after installation',
+    zh: '首次 {time}（定时演练在安装满 24 小时后开始）',
+  },
+} satisfies TextTable;
+
+export const hints = {
+  schedule: { en: 'Use never, day, week or month.', zh: '请选择不定时、每天、每周或每月。' },
+  scheduleDay: {
+    en: 'Enter a day of the week from 1 (Monday) to 7, or a day of the month from 1 to 28.',
+    zh: '每周演练请填写 1（周一）至 7，每月演练请填写 1 至 28。',
+  },
+} as const satisfies TextTable;
 
 declare module '#web-admin/ui/messages.js' {
-  interface Messages extends Readonly<typeof zh> {}
+  interface Messages extends Readonly<typeof messages> {}
 }

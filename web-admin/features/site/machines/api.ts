@@ -2,11 +2,13 @@
 import Type, { type Static } from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { Done, VIEWERS, type Endpoint } from '#web-admin/http/endpoint.js';
 import { RESOURCES } from './model/forecast.js';
+import { hints } from './messages.js';
 
 const wallMs = Type.Number({ description: 'Unix time in milliseconds.' });
-const node = text(8, 'Enter a node ID.');
+const node = text(8, requestHints.nodeId.en);
 const params = Type.Object({ node }, strict);
 
 const Capacity = Type.Object({
@@ -63,7 +65,7 @@ const Failback = Type.Object(
     afterMinutes: Type.Integer({
       minimum: 0,
       maximum: 1440,
-      description: 'Enter a number of minutes from 1 to 1440, or 0 to fail back only by hand.',
+      description: hints.failbackMinutes.en,
     }),
   },
   strict,
@@ -81,7 +83,7 @@ export const MACHINES_API = {
     access: OPERATOR_ROLES,
     params,
     query: Type.Object(
-      { range: Type.Enum(['hour', 'day', 'month'], { description: 'Use hour, day or month.' }) },
+      { range: Type.Enum(['hour', 'day', 'month'], { description: hints.interval.en }) },
       strict,
     ),
     response: frozen(Type.Array(Sample)),
@@ -89,7 +91,7 @@ export const MACHINES_API = {
   'GET /api/nodes/:node/services/:service/log': {
     summary: "Get the end of a service's log, without secrets and patient data",
     access: OPERATOR_ROLES,
-    params: Type.Object({ node, service: text(32, 'Enter the name of a service.') }, strict),
+    params: Type.Object({ node, service: text(32, hints.serviceName.en) }, strict),
     response: Type.Object({ text: Type.String() }),
   },
   'GET /api/nodes/:node/support-bundle': {
@@ -112,7 +114,7 @@ export const MACHINES_API = {
     params,
     body: Type.Object(
       {
-        scope: Type.Enum(['services', 'reboot'], { description: 'Use services or reboot.' }),
+        scope: Type.Enum(['services', 'reboot'], { description: hints.restartScope.en }),
         acceptsRisks: Type.Optional(flag),
       },
       strict,

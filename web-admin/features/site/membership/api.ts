@@ -5,6 +5,7 @@ import { INVITATION_KINDS } from '#cluster/contracts/membership.js';
 import { LocationSchema, SiteNodeSchema } from '#firmware-config/schema/site.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
+import { hints } from './messages.js';
 
 const HostView = Type.Object({
   id: Type.String(),
@@ -34,7 +35,7 @@ const MembershipView = Type.Object({
 export type MembershipView = Static<typeof MembershipView>;
 
 const node = SiteNodeSchema.properties;
-const params = Type.Object({ invitationId: text(64, 'Use the ID of a join token.') });
+const params = Type.Object({ invitationId: text(64, hints.tokenId.en) });
 
 export const MEMBERSHIP_API = {
   'GET /api/membership': {
@@ -47,7 +48,7 @@ export const MEMBERSHIP_API = {
     access: OPERATOR_ROLES,
     body: Type.Object(
       {
-        kind: Type.Enum(INVITATION_KINDS, { description: 'Choose the purpose of the machine.' }),
+        kind: Type.Enum(INVITATION_KINDS, { description: hints.purpose.en }),
         hostId: node.id,
         address: Type.Optional(node.address),
         serviceAddress: node.serviceAddress,
@@ -75,7 +76,7 @@ export const MEMBERSHIP_API = {
     params,
     body: Type.Object(
       {
-        words: text(100, 'Enter the verification words.'),
+        words: text(100, hints.verificationWords.en),
         mayInterrupt: Type.Optional(flag),
       },
       strict,

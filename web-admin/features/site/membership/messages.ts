@@ -1,9 +1,111 @@
-import { en } from './messages.en.js';
-import { zh } from './messages.zh.js';
-import { MEMBERSHIP_FIXES } from './model/fixes-zh.js';
+/** Texts for adding and replacing machines. */
+import type { TextTable } from '#cluster/base/text-table.js';
 
-export const messages = { en, zh, fixes: MEMBERSHIP_FIXES };
+export const messages = {
+  'membership.title': { en: 'Add or replace a machine', zh: '添加或更换主机' },
+  'membership.unmanaged': {
+    en: 'This site was not installed with "wardline init", so machines cannot join it. For a demo with more nodes, stop it and run "npm start -- --layout two-two-one" (not in single mode). To try joining, install the package on two machines: see docs/administrator/installation.md.',
+    zh: '本站点不是用“wardline init”安装的，无法在此加入主机。如需更多节点的演示，请停止后运行“npm start -- --layout two-two-one”（单节点模式除外）。如需体验加入主机，请在两台主机上安装软件包，见 docs/administrator/installation.zh-CN.md。',
+  },
+  'membership.empty': {
+    en: 'Install the package on the new machine, then create a join token for it here.',
+    zh: '请先在新主机上安装软件包，再在此为其生成加入令牌。',
+  },
+  'membership.invite': { en: 'Create a join token', zh: '生成加入令牌' },
+  'membership.kind': { en: 'Purpose of the machine', zh: '主机用途' },
+  'membership.kind.node': { en: 'Partner node', zh: '对端节点' },
+  'membership.kind.dr': { en: 'DR node', zh: '灾备节点' },
+  'membership.kind.witness': { en: 'Witness', zh: '仲裁节点' },
+  'membership.kind.vault': { en: 'Vault host at the hospital', zh: '院内密钥库主机' },
+  'membership.kind.drVault': { en: 'Vault host at the DR site', zh: '灾备站点密钥库主机' },
+  'membership.kind.replacement': { en: 'Replacement for a dead machine', zh: '更换故障主机' },
+  'membership.hostId': { en: 'Name, such as b', zh: '名称（如 b）' },
+  'membership.replaced': { en: 'Machine to replace', zh: '要更换的主机' },
+  'membership.replacementHint': {
+    en: 'Give the new machine the same IP address. The old machine is revoked for good. Keys in a vault on it do not move to the new one.',
+    zh: '新主机须使用相同的 IP 地址。旧主机将被永久吊销，其密钥库中的密钥不会转移到新主机。',
+  },
+  'membership.address': { en: "The machine's IP address", zh: '主机 IP 地址' },
+  'membership.serviceAddress': {
+    en: 'Its service address (an unused IP address)',
+    zh: '其虚拟IP（未被占用的地址）',
+  },
+  'membership.partnerServiceAddress': {
+    en: 'New service address for node {node}',
+    zh: '节点 {node} 的新虚拟IP',
+  },
+  'membership.partnerHint': {
+    en: "A pair cannot use a node's own address. Phones, carriers and browsers must then use the new one.",
+    zh: '双机不能使用节点自身地址提供服务。此后话机、运营商和浏览器都须改用新地址。',
+  },
+  'membership.subnet': {
+    en: 'Subnet of that location, such as 10.78.0.0/24',
+    zh: '该站点的子网（如 10.78.0.0/24）',
+  },
+  'membership.gateway': { en: 'Gateway of that location', zh: '该站点的网关' },
+  'membership.command': {
+    en: "Run this as root on the new machine. It asks for the site's join key. The token is shown only once.",
+    zh: '请以 root 身份在新主机上运行此命令，并按提示输入站点加入密钥。令牌只显示一次。',
+  },
+  'membership.state.issued': {
+    en: 'Waiting for the machine until {time}',
+    zh: '等待主机连接，{time} 前有效',
+  },
+  'membership.state.waiting': { en: 'Waiting to be admitted until {time}', zh: '等待准入，{time} 前有效' },
+  'membership.state.admitted': { en: 'Being admitted', zh: '正在准入' },
+  'membership.state.released': { en: 'Admitted', zh: '已准入' },
+  'membership.words': { en: 'Verification words', zh: '校验词' },
+  'membership.admit': { en: 'Admit', zh: '准入' },
+  'membership.withdraw': { en: 'Withdraw', zh: '撤销' },
+  'membership.admitTitle': { en: 'Admit {node}', zh: '准入 {node}' },
+  'membership.admitHint': {
+    en: "Continue only if the machine's console shows the same words. The site's services restart, so new calls may fail for some seconds, and a vault without a stored PIN is sealed.",
+    zh: '请确认新主机控制台显示的校验词与此相同。站点各服务将重启，数秒内新呼叫可能失败；未保存 PIN 的密钥库将被封存。',
+  },
+  'membership.mayInterrupt': {
+    en: 'Do not wait until there are no calls; calls in progress may be dropped',
+    zh: '不等待通话结束（进行中的通话可能中断）',
+  },
+  'membership.reloadHint': {
+    en: "The panel's certificate changes during this operation. If the progress stops, reload the page.",
+    zh: '此操作会更换管理面板的证书。如进度停止更新，请刷新页面。',
+  },
+  'operationKind.admit': { en: 'Admission of {node}', zh: '准入 {node}' },
+  'operationStep.checkAdmission': {
+    en: 'Check the versions and the other machines',
+    zh: '检查版本及其他主机',
+  },
+  'operationStep.waitForIdle': { en: 'Wait until there are no calls', zh: '等待通话结束' },
+  'operationStep.configureHost': {
+    en: 'Apply the new site config on {node}',
+    zh: '在 {node} 上应用新的站点配置',
+  },
+  'operationStep.startHost': { en: 'Configure and start {node}', zh: '配置并启动 {node}' },
+  'operationStep.synchronise': { en: 'Synchronise the store to {node}', zh: '向 {node} 同步数据库' },
+  'operationStep.selfTestHost': { en: 'Place a self-test call on {node}', zh: '在 {node} 上进行自检呼叫' },
+  'operationStep.enterService': { en: 'Put {node} into service', zh: '将 {node} 投入服务' },
+  'finding.release': { en: 'Release: {value}', zh: '版本：{value}' },
+  'finding.absentHost': {
+    en: '{value} does not respond, and is updated when it returns',
+    zh: '{value} 无响应，将在恢复后自动更新',
+  },
+  'audit.joinTokenCreated': { en: 'Created a join token', zh: '生成加入令牌' },
+  'audit.joinTokenWithdrawn': { en: 'Withdrew a join token', zh: '撤销加入令牌' },
+  'auditDetail.joinKind': { en: 'Purpose: {value}', zh: '用途：{value}' },
+  'auditDetail.joinAddress': { en: 'Address: {value}', zh: '地址：{value}' },
+  'auditDetail.joinId': { en: 'Token: {value}', zh: '令牌：{value}' },
+  'auditDetail.joinWords': { en: 'Verification words: {value}', zh: '校验词：{value}' },
+  'auditDetail.joinHosts': { en: 'Existing machines: {value}', zh: '现有主机：{value}' },
+  'auditDetail.joinRole': { en: 'Role: {value}', zh: '角色：{value}' },
+  'auditDetail.mayInterrupt': { en: 'May interrupt calls: {value}', zh: '允许中断通话：{value}' },
+} satisfies TextTable;
+
+export const hints = {
+  purpose: { en: 'Choose the purpose of the machine.', zh: '请选择主机用途。' },
+  tokenId: { en: 'Use the ID of a join token.', zh: '请使用加入令牌的编号。' },
+  verificationWords: { en: 'Enter the verification words.', zh: '请填写校验词。' },
+} as const satisfies TextTable;
 
 declare module '#web-admin/ui/messages.js' {
-  interface Messages extends Readonly<typeof zh> {}
+  interface Messages extends Readonly<typeof messages> {}
 }

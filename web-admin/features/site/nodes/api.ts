@@ -3,10 +3,14 @@ import Type from 'typebox';
 import { flag, opaqueObject, strict, text } from '#appliance/business/base/schemas.js';
 import { RESTARTABLE } from '#firmware-config/schema/restartable.js';
 import { DirectoryView } from '#appliance/business/base/directory.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
+import { configHints } from '#cluster/schema/hints.js';
 import type { NodeSnapshot } from '#web-admin/site-state/node-snapshot.js';
 import { SiteSnapshotView } from '#web-admin/site-state/site-snapshot.js';
 import { PanelStatusView } from '#web-admin/site-state/panel-status.js';
 import { CONFIG_BYTES_MAX, Done, LIVE_VIEWERS, type Endpoint } from '#web-admin/http/endpoint.js';
+import { hints } from './messages.js';
 
 export const SITE_API = {
   'GET /api/status': {
@@ -32,10 +36,8 @@ export const SITE_API = {
     priority: 'essential',
     query: Type.Object(
       {
-        format: Type.Optional(
-          Type.Enum(['full', 'compact'], { description: 'Choose one of the listed values.' }),
-        ),
-        view: Type.Optional(Type.Enum(['site', 'seat'], { description: 'Choose one of the listed values.' })),
+        format: Type.Optional(Type.Enum(['full', 'compact'], { description: requestHints.listedValue.en })),
+        view: Type.Optional(Type.Enum(['site', 'seat'], { description: requestHints.listedValue.en })),
       },
       strict,
     ),
@@ -54,14 +56,14 @@ export const SITE_API = {
     summary: "Move a node's service address to its partner without packet loss",
     access: ['operations', 'systemAdministrator'],
     priority: 'essential',
-    params: Type.Object({ homeNodeId: text(8, 'Enter the home node of the address.') }, strict),
+    params: Type.Object({ homeNodeId: text(8, hints.homeNode.en) }, strict),
     response: Done,
   },
   'POST /api/nodes/:node/drain': {
     summary: 'Drain a node (it accepts only emergency calls) or end the drain',
     access: ['operations', 'systemAdministrator'],
     priority: 'essential',
-    params: Type.Object({ node: text(8, 'Enter a node ID.') }, strict),
+    params: Type.Object({ node: text(8, requestHints.nodeId.en) }, strict),
     body: Type.Object({ isDraining: flag }, strict),
     response: Done,
   },
@@ -71,9 +73,9 @@ export const SITE_API = {
     priority: 'essential',
     params: Type.Object(
       {
-        node: text(8, 'Enter a node ID.'),
+        node: text(8, requestHints.nodeId.en),
         service: Type.Enum([...RESTARTABLE], {
-          description: `Use one of ${RESTARTABLE.join(', ')}.`,
+          description: fillHint(configHints.useOneOf, { choices: RESTARTABLE.join(', ') }),
         }),
       },
       strict,
@@ -94,7 +96,7 @@ export const SITE_API = {
     body: Type.Object(
       {
         service: Type.Enum(['calls', 'business', 'node', 'host', 'shadow', 'admin']),
-        method: text(40, 'Enter the method name.'),
+        method: text(40, requestHints.methodName.en),
         params: Type.Unsafe<Readonly<Record<string, unknown>>>({
           type: 'object',
           additionalProperties: true,

@@ -8,12 +8,6 @@ export const nodes: Feature = {
   api: SITE_API,
   setUp: addSiteRoutes,
   messages,
-  errorStatus: {
-    NODE_UNKNOWN_ADDRESS: 404,
-    NODE_MOVE_NOT_POSSIBLE: 409,
-    NODE_NOT_IDLE: 409,
-    NODE_RESTART_UNSAFE: 409,
-  },
   approvals: {
     endIsolation: {
       ...NODE_APPROVALS.endIsolation,

@@ -5,6 +5,7 @@ import { HELD_KINDS } from '#cluster/dr/held-work.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { OPERATION_READERS } from '../../platform/operations/model/roles.js';
+import { hints } from './messages.js';
 
 const PrimaryNodeView = Type.Object({
   nodeId: Type.String(),
@@ -72,8 +73,8 @@ export const PROMOTION_API = {
     priority: 'essential',
     body: Type.Object(
       {
-        kind: Type.Enum(HELD_KINDS, { description: `Choose one of ${HELD_KINDS.join(', ')}.` }),
-        decision: Type.Enum(['release', 'dismiss'], { description: 'Choose release or dismiss.' }),
+        kind: Type.Enum(HELD_KINDS, { description: hints.heldKind.en }),
+        decision: Type.Enum(['release', 'dismiss'], { description: hints.heldDecision.en }),
       },
       strict,
     ),

@@ -3,7 +3,9 @@ import Type, { type Static } from 'typebox';
 import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { PACKAGE_CHUNK_LENGTH_MAX } from '#cluster/contracts/upgrade.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
+import { hints } from './messages.js';
 
 const UpgradeView = frozen(
   Type.Object({
@@ -46,8 +48,8 @@ export const UPGRADE_API = {
     bodyBytesMax: PACKAGE_CHUNK_LENGTH_MAX + 100,
     body: Type.Object(
       {
-        offset: Type.Integer({ minimum: 0, description: 'Give the position of the chunk in the file.' }),
-        base64: text(PACKAGE_CHUNK_LENGTH_MAX, 'Give the chunk in base64.', 0),
+        offset: Type.Integer({ minimum: 0, description: requestHints.chunkOffset.en }),
+        base64: text(PACKAGE_CHUNK_LENGTH_MAX, requestHints.chunk.en, 0),
       },
       strict,
     ),
@@ -63,7 +65,7 @@ export const UPGRADE_API = {
     access: OPERATOR_ROLES,
     body: Type.Object(
       {
-        version: text(64, 'Enter the version of the uploaded package.'),
+        version: text(64, hints.packageVersion.en),
         acceptsInterruption: Type.Optional(flag),
       },
       strict,

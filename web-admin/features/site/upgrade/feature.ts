@@ -8,12 +8,6 @@ export const upgrade: Feature = {
   api: UPGRADE_API,
   setUp: addUpgradeRoutes,
   messages,
-  errorStatus: {
-    UPGRADE_HOST_DOWN: 409,
-    UPGRADE_MIXED_RELEASES: 409,
-    UPGRADE_SITE_UNHEALTHY: 409,
-    UPGRADE_NO_DRILL: 409,
-  },
   approvals: {
     upgradeOverride: { ...UPGRADE_APPROVALS.upgradeOverride, execute: startApprovedUpgrade },
   },

@@ -5,26 +5,33 @@ import { AgentSchema } from '#cluster/schema/telephony.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { AGENT_MANAGERS } from '#appliance/business/base/model/supervised.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { configHints } from '#cluster/schema/hints.js';
+import { hints } from './messages.js';
 
 const SEAT_ROLES = ['agent', 'supervisor', 'dutyManager'] as const;
 
-const ids = (what: string) =>
-  Type.Array(text(64, `Enter a ${what} ID.`), {
-    maxItems: 200,
-    uniqueItems: true,
-    description: `List ${what} IDs.`,
-  });
+const departmentIds = Type.Array(text(64, requestHints.department.en), {
+  maxItems: 200,
+  uniqueItems: true,
+  description: configHints.departmentIdList.en,
+});
+const skillIds = Type.Array(text(64, hints.skill.en), {
+  maxItems: 200,
+  uniqueItems: true,
+  description: hints.skillIdList.en,
+});
 const code = Type.String({
   pattern: '^\\d{0,16}$',
-  description: 'Enter a code from the list, or leave it empty.',
+  description: requestHints.optionalCode.en,
 });
-const pin = Type.String({ pattern: '^\\d{4,16}$', description: 'Enter a PIN of 4 to 16 digits.' });
-const seatId = text(64, 'Enter a seat ID.');
+const pin = Type.String({ pattern: '^\\d{4,16}$', description: hints.pin.en });
+const seatId = text(64, requestHints.seat.en);
 /** The revision that the client last saw. Without it, the change is applied unconditionally. */
-const revision = Type.Optional(text(64, 'Enter the revision that you last read, or leave it empty.'));
+const revision = Type.Optional(text(64, requestHints.optionalRevision.en));
 const agentParams = Type.Object(
   {
-    agentId: Type.String({ pattern: '^\\d{1,16}$', description: 'Enter 1 to 16 digits, such as 1001.' }),
+    agentId: Type.String({ pattern: '^\\d{1,16}$', description: hints.loginDigits.en }),
   },
   strict,
 );
@@ -37,16 +44,16 @@ const SeatCommand = Type.Union(
     Type.Object({ kind: Type.Literal('notReady'), reason: code }, strict),
     Type.Object({ kind: Type.Literal('disposition'), code }, strict),
   ],
-  { description: 'Enter a command such as {"kind": "ready"}.' },
+  { description: hints.seatCommand.en },
 );
 
-const callId = text(200, 'Enter the ID of a call at your seat.');
+const callId = text(200, hints.ownCallId.en);
 const to = Type.Union(
   [
     Type.Object({ number: Type.String({ pattern: '^\\+?\\d{1,20}$' }) }, strict),
-    Type.Object({ departmentId: text(64, 'Enter a department ID.') }, strict),
+    Type.Object({ departmentId: text(64, requestHints.department.en) }, strict),
   ],
-  { description: 'Enter a destination such as {"number": "8002"} or {"departmentId": "pharmacy"}.' },
+  { description: hints.destination.en },
 );
 
 /** See `PhoneCommand` in cluster/contracts/phone-control.ts. */
@@ -62,7 +69,7 @@ const PhoneCommand = Type.Union(
     Type.Object({ action: Type.Enum(['transfer', 'consult']), callId, to }, strict),
     Type.Object({ action: Type.Literal('dial'), to }, strict),
   ],
-  { description: 'Enter a command such as {"action": "dial", "to": {"number": "8002"}}.' },
+  { description: hints.callCommand.en },
 );
 
 export const STAFF_API = {
@@ -72,11 +79,11 @@ export const STAFF_API = {
     params: agentParams,
     body: Type.Object(
       {
-        name: text(64, 'Enter a name of at most 64 characters.'),
+        name: text(64, requestHints.name64.en),
         pin: Type.Optional(pin),
-        departments: ids('department'),
-        skills: ids('skill'),
-        language: Type.Enum(['zh', 'en'], { description: 'Use "zh" or "en".' }),
+        departments: departmentIds,
+        skills: skillIds,
+        language: Type.Enum(['zh', 'en'], { description: requestHints.language.en }),
         revision,
         /** If true, the request is rejected when an agent with this number already exists. */
         isNew: Type.Optional(flag),
@@ -99,8 +106,8 @@ export const STAFF_API = {
     params: Type.Object({ seatId }, strict),
     body: Type.Object(
       {
-        departments: ids('department'),
-        skills: ids('skill'),
+        departments: departmentIds,
+        skills: skillIds,
         takesEmergencies: flag,
         revision,
       },

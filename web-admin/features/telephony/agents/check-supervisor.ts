@@ -5,6 +5,7 @@ import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { isOperator, mayManageAgent } from '#appliance/business/base/model/supervised.js';
+import { hints } from './messages.js';
 
 interface AgentChange {
   readonly departments: readonly string[];
@@ -49,20 +50,12 @@ export async function checkSupervisor(
     throw panelErrors.PANEL_OTHER_DEPARTMENT({ agentId });
   }
   if (change !== undefined && !mayManageAgent(account, change.departments))
-    throw badField(
-      'departments',
-      'a department is not yours, or none is given',
-      'Choose one or more of your own departments.',
-    );
+    throw badField('departments', 'a department is not yours, or none is given', hints.ownDepartments.en);
   if (
     change?.account !== undefined &&
     change.account !== known?.account &&
     !mayLink(parts, account, change.account)
   )
-    throw badField(
-      'account',
-      'the account cannot be linked',
-      'Enter the username of an agent account in your own departments.',
-    );
+    throw badField('account', 'the account cannot be linked', hints.agentAccountName.en);
   return known?.revision;
 }

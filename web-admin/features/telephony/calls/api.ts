@@ -2,24 +2,26 @@
 import Type, { type Static } from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { REVEALER_ROLES } from '#web-admin/auth/model/mask-numbers.js';
 import { CALL_READERS } from './model/roles.js';
+import { hints } from './messages.js';
 
 const CALL_ROLES = [...CALL_READERS, 'integration'] as const;
 
-const wallMs = Type.Integer({ minimum: 0, description: 'Enter a Unix time in milliseconds.' });
+const wallMs = Type.Integer({ minimum: 0, description: requestHints.unixTime.en });
 const callFilter = {
   from: wallMs,
   to: wallMs,
   number: Type.Optional(
     Type.String({
       pattern: '^[+＋]?[\\d０-９ ()（）./－-]{1,32}$',
-      description: 'Enter the phone number, or at least its last four digits.',
+      description: requestHints.numberSearch.en,
     }),
   ),
-  department: Type.Optional(text(64, 'Enter a department ID.')),
-  agent: Type.Optional(text(64, 'Choose one of the listed values.')),
+  department: Type.Optional(text(64, requestHints.department.en)),
+  agent: Type.Optional(text(64, requestHints.listedValue.en)),
   emergency: Type.Optional(flag),
   open: Type.Optional(flag),
 };
@@ -27,22 +29,19 @@ export const CallSearch = Type.Object(
   {
     ...callFilter,
     beforeMs: Type.Optional(wallMs),
-    beforeId: Type.Optional(text(40, 'Enter a call ID.')),
+    beforeId: Type.Optional(text(40, requestHints.callId.en)),
     limit: Type.Integer({
       minimum: 1,
       maximum: 500,
       default: 100,
-      description: 'Enter a number from 1 to 500.',
+      description: requestHints.upTo500.en,
     }),
   },
   strict,
 );
 export type CallSearch = Static<typeof CallSearch>;
-export const contactParams = Type.Object(
-  { contactId: text(40, 'Enter the ID of a call or a conversation.') },
-  strict,
-);
-export const callParams = Type.Object({ callId: text(40, 'Enter a call ID.') }, strict);
+export const contactParams = Type.Object({ contactId: text(40, hints.contactId.en) }, strict);
+export const callParams = Type.Object({ callId: text(40, requestHints.callId.en) }, strict);
 
 const CdrView = Type.Object({
   callId: Type.String(),
@@ -188,13 +187,13 @@ export const CALLS_API = {
     params: callParams,
     body: Type.Object(
       {
-        text: text(500, 'Enter what the caller says, in at most 500 characters.'),
+        text: text(500, hints.callerWords.en),
         /** Supplied by speech recognisers. */
         confidence: Type.Optional(
           Type.Number({
             minimum: 0,
             maximum: 1,
-            description: 'Enter the recognition confidence from 0 to 1, or leave it empty.',
+            description: hints.confidence.en,
           }),
         ),
       },
@@ -246,9 +245,9 @@ export const CALLS_API = {
       {
         number: Type.String({
           pattern: '^\\+\\d{3,20}$',
-          description: 'Enter one of the configured test call numbers.',
+          description: hints.testCallNumber.en,
         }),
-        trunk: text(64, 'Enter a trunk ID.'),
+        trunk: text(64, requestHints.trunk.en),
       },
       strict,
     ),

@@ -7,5 +7,4 @@ export const calls: Feature = {
   api: CALLS_API,
   setUp: addCallRoutes,
   messages,
-  errorStatus: { CALLS_NO_SUCH_CALL: 404, CALLS_TEST_IN_PROGRESS: 409 },
 };

@@ -5,6 +5,7 @@ import { maskNumber, searchKindOf } from '#cluster/base/masks.js';
 import { badField } from '#cluster/base/request-errors.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
+import { hints } from './messages.js';
 
 /**
  * Normalises a searched number. A search that tests masked digits is audited.
@@ -16,7 +17,7 @@ export function digitsToFind(parts: RouteParts, account: AccountRecord, typed: s
   const kind = searchKindOf(digits);
   if (kind === 'partial') {
     const problem = 'it is an incomplete number';
-    const fix = 'Enter the whole phone number, or only its last four digits.';
+    const fix = hints.wholeOrLastFour.en;
     throw badField('number', problem, fix);
   }
   if (kind === 'whole') auditNumberSearch(parts, account, digits);

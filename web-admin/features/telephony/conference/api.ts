@@ -5,7 +5,10 @@ import { strict, text } from '#appliance/business/base/schemas.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { callParams } from '../calls/api.js';
 import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import { MONITOR_MODES } from './model/conference-rules.js';
+import { hints } from './messages.js';
 
 const Ringing = Type.Object({ guestId: Type.String() });
 
@@ -19,7 +22,7 @@ export const CONFERENCE_API = {
       {
         number: Type.String({
           pattern: '^\\+?\\d{2,20}$',
-          description: 'Enter an extension or a phone number, such as 8012 or 13800138000.',
+          description: hints.guestNumber.en,
         }),
       },
       strict,
@@ -37,7 +40,7 @@ export const CONFERENCE_API = {
     summary: "Hang up a participant of the agent's own call",
     access: AGENT_ROLES,
     priority: 'essential',
-    params: Type.Object({ ...callParams.properties, guestId: text(64, 'Enter a guest ID.') }, strict),
+    params: Type.Object({ ...callParams.properties, guestId: text(64, hints.guestId.en) }, strict),
     response: Done,
   },
   'PUT /api/calls/:callId/monitor': {
@@ -47,11 +50,11 @@ export const CONFERENCE_API = {
     params: callParams,
     body: Type.Object(
       {
-        agentSeatId: text(64, 'Enter the ID of the seat whose agent is monitored.'),
-        mode: Type.Enum(MONITOR_MODES, { description: 'Use "listen", "whisper" or "barge".' }),
-        seatId: Type.Optional(
-          text(64, 'Enter the ID of the seat that should ring, or omit it for your own.'),
-        ),
+        agentSeatId: text(64, hints.monitoredSeat.en),
+        mode: Type.Enum(MONITOR_MODES, {
+          description: fillHint(requestHints.use, { choices: '"listen", "whisper" or "barge"' }),
+        }),
+        seatId: Type.Optional(text(64, hints.ringingSeat.en)),
       },
       strict,
     ),

@@ -2,12 +2,14 @@
 import Type, { type Static } from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { opaqueObject, strict } from '#appliance/business/base/schemas.js';
+import { configHints } from '#cluster/schema/hints.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { Applied } from '../phones/api.js';
+import { hints } from './messages.js';
 
 /** A hospital with the maximum number of phones and agents needs about half of it. */
 const FILE_BYTES_MAX = 4 * 1024 * 1024;
-const description = 'Choose a file that was exported from the Settings page.';
+const description = hints.exportedFile.en;
 
 /** Call control validates the content and reports the path and fix of each problem. */
 const part = Type.Unsafe<Record<string, unknown>>({ type: 'object', description });
@@ -34,7 +36,7 @@ const ConfigFile = Type.Object(
 export type ConfigFile = Static<typeof ConfigFile>;
 
 const passphrase = Type.Optional(
-  Type.String({ minLength: 12, maxLength: 128, description: 'Enter a password of 12 to 128 characters.' }),
+  Type.String({ minLength: 12, maxLength: 128, description: configHints.newPassword.en }),
 );
 
 export const CONFIG_FILE_API = {

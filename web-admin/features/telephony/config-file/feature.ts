@@ -7,5 +7,4 @@ export const configFile: Feature = {
   api: CONFIG_FILE_API,
   setUp: addConfigFileRoutes,
   messages,
-  errorFields: { CONFIG_FILE_WRONG_PASSPHRASE: 'passphrase' },
 };

@@ -5,28 +5,32 @@ import type { Flows } from '#cluster/rules/flows/model/flow-types.js';
 import { id } from '#cluster/schema/fields.js';
 import { FlowsConfigSchema } from '#cluster/schema/flows.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { CONFIG_BYTES_MAX, Done, VIEWERS, type Endpoint } from '#web-admin/http/endpoint.js';
 import { insteadOf, version, versionsOf, VersionView } from '../../platform/config-versions/api.js';
 import { FLOW_READERS } from './model/roles.js';
+import { hints } from './messages.js';
 
 const FlowsView = Type.Unsafe<Flows>(FlowsConfigSchema);
 
 /** Only the outline is checked, because a draft may be incomplete. */
 const FlowsDraft = Type.Object(
   {
-    basedOn: Type.Integer({ minimum: 0, maximum: 1e9, description: 'Enter a version number.' }),
+    basedOn: Type.Integer({ minimum: 0, maximum: 1e9, description: requestHints.versionNumber.en }),
     config: Type.Unsafe<Flows>(
       Type.Object(
         {
           flows: Type.Array(
             Type.Object({
-              id: id('the flow'),
+              id: id(configHints.flowId.en),
               names: Type.Object({ zh: Type.String(), en: Type.String() }),
               steps: Type.Array(Type.Object({ id: Type.String(), kind: Type.String() })),
             }),
           ),
         },
-        { description: 'Provide a flows config.' },
+        { description: hints.flowsConfig.en },
       ),
     ),
   },
@@ -92,9 +96,15 @@ export const FLOWS_API = {
   'GET /api/flows/:flowId/counts': {
     summary: 'Count the calls that reached and left each step of a flow, across all versions',
     access: FLOW_READERS,
-    params: Type.Object({ flowId: id('the flow') }, strict),
+    params: Type.Object({ flowId: id(configHints.flowId.en) }, strict),
     query: Type.Object(
-      { days: Type.Integer({ minimum: 1, maximum: 30, description: 'Enter a whole number from 1 to 30.' }) },
+      {
+        days: Type.Integer({
+          minimum: 1,
+          maximum: 30,
+          description: fillHint(requestHints.numberRange, { min: 1, max: 30 }),
+        }),
+      },
       strict,
     ),
     response: FlowCounts,
@@ -118,7 +128,7 @@ export const FLOWS_API = {
     access: OPERATOR_ROLES,
     bodyBytesMax: CONFIG_BYTES_MAX,
     body: Type.Object(
-      { config: Type.Unsafe<object>({ type: 'object', description: 'Provide a flows config.' }) },
+      { config: Type.Unsafe<object>({ type: 'object', description: hints.flowsConfig.en }) },
       strict,
     ),
     response: VersionView,

@@ -5,15 +5,17 @@ import { DeviceOptionsSchema, PhoneInputSchema, TrunkInputSchema } from '#cluste
 import { address, flag } from '#cluster/schema/fields.js';
 import { SeatSchema } from '#cluster/schema/telephony.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { CONFIG_BYTES_MAX, Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { version, VersionView } from '../../platform/config-versions/api.js';
 import { DEVICE_READERS } from './model/roles.js';
+import { hints } from './messages.js';
 
-const phoneParams = Type.Object({ id: text(64, 'Enter a seat ID.') }, strict);
-const trunkParams = Type.Object({ id: text(64, 'Enter a trunk ID.') }, strict);
+const phoneParams = Type.Object({ id: text(64, requestHints.seat.en) }, strict);
+const trunkParams = Type.Object({ id: text(64, requestHints.trunk.en) }, strict);
 /** The revision that the client last saw. Without it, the change is applied unconditionally. */
-const revision = Type.Optional(text(64, 'Enter the revision that you last read, or leave it empty.'));
-const csv = Type.Object({ csv: text(CONFIG_BYTES_MAX, 'Provide the text of a CSV file.') }, strict);
+const revision = Type.Optional(text(64, requestHints.optionalRevision.en));
+const csv = Type.Object({ csv: text(CONFIG_BYTES_MAX, hints.csvText.en) }, strict);
 
 const listed = { revision: Type.String(), hasPassword: Type.Boolean() };
 const PhoneView = Type.Object({
@@ -82,7 +84,7 @@ const DeviceRequest = Type.Object({
 });
 export type DeviceRequest = Static<typeof DeviceRequest>;
 
-const file = text(200, 'Enter a file name.');
+const file = text(200, hints.fileName.en);
 const provisioning = {
   access: 'public',
   produces: 'text/plain',
@@ -125,7 +127,7 @@ export const DEVICES_API = {
         networks: Type.Array(TrunkInputSchema.properties.allowedSources.items, {
           minItems: 1,
           maxItems: 512,
-          description: 'List the networks to admit.',
+          description: hints.admittedNetworks.en,
         }),
       },
       strict,
@@ -200,7 +202,7 @@ export const DEVICES_API = {
     summary: "Let the device at this IP address fetch the phone's configuration during the next 30 minutes",
     access: OPERATOR_ROLES,
     params: phoneParams,
-    body: Type.Object({ address: address("the phone's address") }, strict),
+    body: Type.Object({ address: address(hints.phoneAddress.en) }, strict),
     response: Done,
   },
   'POST /api/devices/import/phones': {

@@ -1,9 +1,278 @@
-import { en } from './messages.en.js';
-import { zh } from './messages.zh.js';
-import { PHONES_FIXES } from './model/fixes-zh.js';
+/** Texts for phones, provisioning, and what they share with trunks. */
+import type { TextTable } from '#cluster/base/text-table.js';
 
-export const messages = { en, zh, fixes: PHONES_FIXES };
+export const messages = {
+  'nav.phones': { en: 'Phones', zh: '话机' },
+  'devices.saved': { en: 'Saved and applied on every node.', zh: '已保存，并已在所有节点生效。' },
+  'devices.pending': {
+    en: 'Saved. Not confirmed yet by node {nodes}, which applies it as soon as it can.',
+    zh: '已保存。节点 {nodes} 尚未确认，恢复后会自动生效。',
+  },
+  'devices.kept': { en: 'Leave blank to keep', zh: '留空则不修改' },
+  'devices.test': { en: 'Test', zh: '测试' },
+  'devices.answered': {
+    en: 'Node {node}: SIP {status} after {ms} ms',
+    zh: '节点 {node}：{ms} 毫秒后收到 SIP {status}',
+  },
+  'devices.noAnswer': {
+    en: 'Node {node}: unreachable (SIP {status}). Check the address, transport, certificate and firewall.',
+    zh: '节点 {node}：不可达（SIP {status}）。请检查地址、传输协议、证书和防火墙。',
+  },
+  'devices.notRegistered': {
+    en: 'The phone is not registered with any node. Check its power, network and password.',
+    zh: '话机未在任何节点注册。请检查电源、网络和密码。',
+  },
+
+  'phone.add': { en: 'Add phone', zh: '新增话机' },
+  'phone.none': {
+    en: 'No phones yet. Add one, or import a CSV file.',
+    zh: '暂无话机。请新增话机或导入 CSV 文件。',
+  },
+  'phone.search': { en: 'Extension, location or MAC', zh: '分机号、位置或 MAC' },
+  'phone.label': { en: 'Location', zh: '位置' },
+  'phone.mac': { en: 'MAC address', zh: 'MAC 地址' },
+  'phone.macHelp': { en: 'Only for automatic provisioning', zh: '仅用于自动配置' },
+  'phone.macChangeHelp': { en: 'A new address also generates a new password', zh: '更换后会同时生成新密码' },
+  'phone.vendor': { en: 'Vendor', zh: '厂商' },
+  'phone.user': { en: 'SIP user', zh: 'SIP 用户名' },
+  'phone.userHelp': { en: 'Same as the extension', zh: '与分机号相同' },
+  'phone.password': { en: 'SIP password', zh: 'SIP 密码' },
+  'phone.generated': { en: 'Generated if blank', zh: '留空则自动生成' },
+  'phone.encryption': { en: 'Encryption', zh: '加密' },
+  'phone.dispatchNode': { en: 'Preferred node', zh: '首选节点' },
+  'phone.automatic': { en: 'Automatic', zh: '自动' },
+  'phone.allowExternalCalls': { en: 'May call external numbers', zh: '允许拨打外线' },
+  'phone.dutiesHelp': {
+    en: 'Departments, skills and emergency calls are set under Team → Agents.',
+    zh: '科室、技能和急救来电请在“团队 → 分机与坐席”页设置。',
+  },
+  'phone.registeredAt': { en: 'Registered at', zh: '注册节点' },
+  'phone.notRegistered': { en: 'Not registered', zh: '未注册' },
+  'phone.device': { en: 'Device', zh: '设备' },
+  'phone.manual': { en: 'Configured by hand', zh: '手动配置' },
+  'phone.resync': { en: 'Resync', zh: '同步配置' },
+  'phone.credentials': { en: 'Credentials', zh: '注册信息' },
+  'phone.credentialsOf': { en: 'Credentials of {extension}', zh: '分机 {extension} 的注册信息' },
+  'phone.hashOnly': { en: 'Unknown: only its hash is stored', zh: '未知：系统只保存了哈希值' },
+  'phone.servers': { en: 'SIP servers', zh: 'SIP 服务器' },
+  'phone.drServers': { en: 'DR site (second line)', zh: '灾备站点（第二线路）' },
+  'phone.ownUrl': { en: 'This device’s provisioning URL (secret)', zh: '本设备专用配置地址（保密）' },
+  'phone.byHand': {
+    en: 'Enter these settings in the phone. Register with all servers at the same time.',
+    zh: '请在话机上填写以上信息，并同时向所有服务器注册。',
+  },
+  'phone.nextStep': {
+    en: 'Plug in the phone and approve it under Provisioning, or enter its URL in the phone.',
+    zh: '请接通话机并在“自动配置”中批准，或在话机上填写其专用配置地址。',
+  },
+  'phone.reset': { en: 'New password', zh: '重置密码' },
+  'phone.resetSure': {
+    en: 'Generate a new password? A provisioned phone fetches it; any other must be updated by hand.',
+    zh: '确定生成新密码？自动配置的话机会自行获取，其他话机须手动修改。',
+  },
+  'phone.revoke': { en: 'Revoke device', zh: '吊销设备' },
+  'phone.revokeSure': {
+    en: 'Revoke this device, for example because it is lost? It cannot register or call until it is approved again.',
+    zh: '确定吊销该设备（例如已丢失）？再次批准前，它无法注册或拨打电话。',
+  },
+  'phoneMedia.srtp': { en: 'TLS and SRTP', zh: 'TLS 和 SRTP' },
+  'phoneMedia.rtp': { en: 'None', zh: '不加密' },
+
+  'provisioning.title': { en: 'Provisioning', zh: '自动配置' },
+  'provisioning.waiting': { en: 'Devices waiting for approval', zh: '待批准的设备' },
+  'provisioning.none': {
+    en: 'No device is waiting. A phone appears here when it asks for its configuration.',
+    zh: '暂无待批准的设备。话机请求配置后会显示在这里。',
+  },
+  'provisioning.address': { en: 'IP address', zh: 'IP 地址' },
+  'provisioning.userAgent': { en: 'Reported model', zh: '上报的型号' },
+  'provisioning.seen': { en: 'Last request', zh: '最近请求' },
+  'provisioning.approve': { en: 'Approve', zh: '批准' },
+  'provisioning.approveSure': {
+    en: 'Does the phone’s own status screen show {address}? That address will receive the password of {extension}.',
+    zh: '话机状态页显示的地址是否为 {address}？该地址将获得分机 {extension} 的密码。',
+  },
+  'provisioning.approved': {
+    en: 'Approved. Restart the phone within 30 minutes.',
+    zh: '已批准。请在 30 分钟内重启话机。',
+  },
+  'provisioning.howTo': {
+    en: 'Setting up Yealink, Fanvil, Grandstream and Poly phones',
+    zh: '配置亿联、方位、潮流和 Poly 话机',
+  },
+  'provisioning.step1': {
+    en: 'On the DHCP server of the voice VLAN, set option 42 to a time server, and option 66 to this URL with the panel’s host name or a VIP:',
+    zh: '在语音 VLAN 的 DHCP 服务器上，将选项 42 设为时间服务器，将选项 66 设为以下地址（主机须为管理面板的域名或虚拟IP）：',
+  },
+  'provisioning.step2': {
+    en: 'Make sure that the phones trust the panel’s certificate. Most reject a self-signed one.',
+    zh: '确认话机信任管理面板的证书。多数话机不接受自签名证书。',
+  },
+  'provisioning.step3': {
+    en: 'Plug in the phone. When it appears above, compare the IP address with its status screen and approve it.',
+    zh: '接通话机。它出现在上表后，请与话机状态页核对 IP 地址，然后批准。',
+  },
+  'provisioning.step4': {
+    en: 'Restart the phone. It fetches its settings, and from then on uses its own secret URL.',
+    zh: '重启话机。话机获取配置后，将改用其专用的保密地址。',
+  },
+  'provisioning.untested': {
+    en: 'These configurations have not been tested on physical phones. Try one phone of each model first.',
+    zh: '这些配置尚未在实体话机上测试。请先对每种型号试用一部。',
+  },
+  'provisioningState.provisioned': { en: 'Provisioned', zh: '已配置' },
+  'provisioningState.approved': { en: 'Approved: restart the phone', zh: '已批准，请重启话机' },
+  'provisioningState.waiting': { en: 'Waiting for approval', zh: '待批准' },
+  'provisioningState.notSeen': { en: 'Not seen yet', zh: '尚未请求' },
+
+  'csv.import': { en: 'Import CSV', zh: '导入 CSV' },
+  'csv.help': {
+    en: 'The first line names the columns; optional ones may be left out. Separate several values in a cell with spaces. If any line is invalid, nothing is imported.',
+    zh: '首行为列名，可选列可以省略。同一单元格内的多个值用空格分隔。只要有一行无效，就不会导入任何内容。',
+  },
+  'csv.sample': { en: 'Download sample', zh: '下载模板' },
+  'csv.column': { en: 'Column', zh: '列' },
+  'csv.imported': { en: 'Phones imported: {count}', zh: '已导入 {count} 部话机' },
+  'csv.passwords': { en: 'Download passwords', zh: '下载密码清单' },
+
+  'deviceOptions.title': { en: 'Networks and policy', zh: '网络与策略' },
+  'deviceOptions.phoneNetworks': { en: 'Phone networks', zh: '话机网段' },
+  'deviceOptions.phoneNetworksHelp': {
+    en: 'The firewall admits audio only from these, such as 10.20.0.0/22. If empty: the subnets of the nodes.',
+    zh: '防火墙只接收来自这些网段的语音，如 10.20.0.0/22。留空则为节点所在的子网。',
+  },
+  'deviceOptions.unpinned': { en: 'Unpinned networks', zh: '不校验源地址的网段' },
+  'deviceOptions.unpinnedHelp': {
+    en: 'For devices that send audio from another address or port than their SDP gives.',
+    zh: '适用于语音的源地址或端口与 SDP 不一致的设备。',
+  },
+  'deviceOptions.emergencyNumber': { en: 'External emergency number', zh: '外部急救号码' },
+  'deviceOptions.emergencyHelp': {
+    en: 'Rings when no agent answers an emergency',
+    zh: '急救来电无人接听时转接',
+  },
+  'deviceOptions.emergencyTrunks': { en: 'Its trunks, in order', zh: '所用中继（按顺序）' },
+  'deviceOptions.emergencyDeclined': {
+    en: 'Use no external number: unanswered emergency callers keep waiting for an agent',
+    zh: '不使用外部号码：无人接听的急救来电继续排队等待坐席',
+  },
+  'deviceOptions.askNetworks': {
+    en: 'Which networks are the phones in? Until you enter them, only phones in the subnets of the nodes can be heard.',
+    zh: '话机位于哪些网段？填写之前，只有节点所在子网内的话机能正常通话。',
+  },
+  'deviceOptions.askExternal': {
+    en: 'No external number rings when no agent answers an emergency call. Enter one, or decline it, before going live.',
+    zh: '急救来电无人接听时，目前不会呼叫任何外部号码。上线前请填写该号码，或确认不使用。',
+  },
+  'deviceOptions.policyHelp': {
+    en: 'Unencrypted registrations and calls are then rejected. Emergency calls are always accepted.',
+    zh: '启用后将拒绝未加密的注册和呼叫。急救呼叫始终放行。',
+  },
+  'deviceOptions.caUrl': { en: 'CA certificate URL for Yealink phones', zh: '亿联话机的 CA 证书地址' },
+  'deviceOptions.caUrlHelp': {
+    en: 'If empty, provisioned Yealink phones accept any certificate.',
+    zh: '留空时，自动配置的亿联话机会接受任何证书。',
+  },
+  'requireEncryption.phones': { en: 'Require TLS and SRTP for phones', zh: '话机必须使用 TLS 和 SRTP' },
+  'requireEncryption.trunks': { en: 'Require TLS and SRTP for trunks', zh: '中继必须使用 TLS 和 SRTP' },
+
+  'deviceHistory.compare': { en: 'Compare', zh: '对比' },
+  'deviceHistory.changes': {
+    en: 'What restoring version {version} would change',
+    zh: '恢复到版本 {version} 的变化',
+  },
+  'deviceHistory.same': { en: 'No differences, apart from any passwords', zh: '除密码外没有差异' },
+  'deviceHistory.secrets': {
+    en: 'Passwords are not shown. Existing phones keep theirs; trunks and deleted phones get those of that version.',
+    zh: '密码不予显示。现有话机保留当前密码；中继和已删除的话机恢复为该版本的密码。',
+  },
+  'deviceDifference.added': { en: 'Added', zh: '新增' },
+  'deviceDifference.removed': { en: 'Deleted', zh: '删除' },
+  'deviceDifference.changed': { en: 'Changed', zh: '修改' },
+
+  'admission.phoneNetworks': {
+    en: 'Add {network} to the phone networks, for {parties}',
+    zh: '将 {network} 加入话机网段（话机 {parties}）',
+  },
+  'admission.unpinnedNetworks': {
+    en: 'Add {network} to the unpinned networks, for {parties} behind NAT',
+    zh: '将 {network} 加入不校验源地址的网段（NAT 之后的话机 {parties}）',
+  },
+  'admission.mediaNetworks': {
+    en: 'Add {network} to the media addresses of trunk {parties}',
+    zh: '将 {network} 加入中继 {parties} 的媒体地址',
+  },
+  'admission.admit': { en: 'Admit this audio', zh: '放行以上语音' },
+
+  'alarm.audioBlocked': {
+    en: 'Some phones or trunks cannot be heard: their audio is not admitted',
+    zh: '部分话机或中继单通：其语音未被放行',
+  },
+  'alarm.audioBlocked.next': {
+    en: 'If the addresses are the hospital’s or its carrier’s, admit them under Overview or Phones. If a phone’s address is unknown, give that phone a new password and tell the security administrator.',
+    zh: '如地址属于本院或运营商，请在“总览”或“话机”页放行。如话机的地址来源不明，请更换该话机的密码并通知安全管理员。',
+  },
+  'alarm.calls.devicesNotApplied': {
+    en: 'Node {node} does not use the latest phones and trunks',
+    zh: '节点 {node} 未应用最新的话机和中继配置',
+  },
+  'alarm.calls.devicesNotApplied.next': {
+    en: 'Correct the cause shown below, or restore an earlier version under Connections → Phones.',
+    zh: '请排除下方所示的原因，或在“接入管理 → 话机”页恢复较早的版本。',
+  },
+  'alarm.mediaNetworksNotApplied': {
+    en: 'The firewall of node {node} cannot be updated, so new trunks and phone networks may have no audio',
+    zh: '节点 {node} 的防火墙无法更新，新增的中继和话机网段可能没有声音',
+  },
+  'alarm.mediaNetworksNotApplied.next': {
+    en: 'Check the services wardline-host and wardline-packet-filter on that node.',
+    zh: '请检查该节点的 wardline-host 和 wardline-packet-filter 服务。',
+  },
+
+  'audit.phoneAdded': { en: 'Phone added', zh: '新增话机' },
+  'audit.phoneChanged': { en: 'Phone edited', zh: '修改话机' },
+  'audit.phoneRemoved': { en: 'Phone deleted', zh: '删除话机' },
+  'audit.phonesImported': { en: 'Phones imported', zh: '导入话机' },
+  'audit.phonePasswordShown': { en: 'Phone password viewed', zh: '查看话机密码' },
+  'audit.phonePasswordReset': { en: 'Phone password reset', zh: '重置话机密码' },
+  'audit.phoneRevoked': { en: 'Device revoked', zh: '吊销设备' },
+  'audit.phoneApproved': { en: 'Device approved', zh: '批准设备' },
+  'audit.phoneProvisioned': { en: 'Configuration sent to a device', zh: '向设备下发配置' },
+  'audit.phoneResynced': { en: 'Phone resynchronised', zh: '同步话机配置' },
+  'audit.trunkAdded': { en: 'Trunk added', zh: '新增中继' },
+  'audit.trunkChanged': { en: 'Trunk edited', zh: '修改中继' },
+  'audit.trunkRemoved': { en: 'Trunk deleted', zh: '删除中继' },
+  'audit.trunksImported': { en: 'Trunks imported', zh: '导入中继' },
+  'audit.deviceOptionsChanged': { en: 'Networks and policy changed', zh: '修改网络与策略' },
+  'audit.externalNumberSet': {
+    en: 'Networks and policy changed: external emergency number set',
+    zh: '修改网络与策略：设置外部急救号码',
+  },
+  'audit.externalNumberDeclined': {
+    en: 'Networks and policy changed: external emergency number declined',
+    zh: '修改网络与策略：确认不使用外部急救号码',
+  },
+  'audit.externalNumberRemoved': {
+    en: 'Networks and policy changed: external emergency number removed',
+    zh: '修改网络与策略：清除外部急救号码',
+  },
+  'audit.audioAdmitted': { en: 'Blocked audio admitted', zh: '放行被拦截的语音' },
+  'audit.devicesRestored': { en: 'Phones and trunks restored', zh: '恢复话机和中继配置' },
+  'auditDetail.deviceVersion': { en: 'Version {value}', zh: '版本 {value}' },
+  'auditDetail.mac': { en: 'MAC {value}', zh: 'MAC {value}' },
+  'auditDetail.deviceAddress': { en: 'Device address {value}', zh: '设备地址 {value}' },
+} satisfies TextTable;
+
+export const hints = {
+  phoneAddress: {
+    en: "Enter the phone's address as an IPv4 address such as 10.77.0.1.",
+    zh: '请填写话机的 IPv4 地址，如 10.77.0.1。',
+  },
+  admittedNetworks: { en: 'List the networks to admit.', zh: '请列出要放行的地址或网段。' },
+  csvText: { en: 'Provide the text of a CSV file.', zh: '请提供 CSV 文件的内容。' },
+  fileName: { en: 'Enter a file name.', zh: '请填写文件名。' },
+} as const satisfies TextTable;
 
 declare module '#web-admin/ui/messages.js' {
-  interface Messages extends Readonly<typeof zh> {}
+  interface Messages extends Readonly<typeof messages> {}
 }

@@ -2,8 +2,10 @@
 import Type, { type Static } from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { Done, VIEWERS, type Endpoint } from '#web-admin/http/endpoint.js';
 import { SPOKEN_LANGUAGES, TEXT_LENGTH_MAX } from './model/custom-prompt.js';
+import { hints } from './messages.js';
 
 export const PromptView = Type.Object({
   language: Type.String(),
@@ -28,12 +30,12 @@ const ReadingView = Type.Object({
 });
 export type ReadingView = Static<typeof ReadingView>;
 
-const PromptText = text(TEXT_LENGTH_MAX, 'Enter a text of at most 300 characters.');
+const PromptText = text(TEXT_LENGTH_MAX, hints.text.en);
 
 const params = Type.Object(
   {
-    language: Type.String({ pattern: '^[A-Za-z0-9-]{1,10}$', description: 'Enter a language or "music".' }),
-    name: Type.String({ pattern: '^[A-Za-z0-9-]{1,64}$', description: 'Enter a prompt name.' }),
+    language: Type.String({ pattern: '^[A-Za-z0-9-]{1,10}$', description: hints.promptLanguage.en }),
+    name: Type.String({ pattern: '^[A-Za-z0-9-]{1,64}$', description: hints.promptName.en }),
   },
   strict,
 );
@@ -56,7 +58,7 @@ export const PROMPTS_API = {
     params,
     consumes: 'audio/wav',
     bodyBytesMax: WAV_BYTES_MAX,
-    body: Type.Unsafe<Uint8Array>({ description: 'Send the file as audio/wav.' }),
+    body: Type.Unsafe<Uint8Array>({ description: hints.wavFile.en }),
     response: Done,
   },
   'PUT /api/prompts/:language/:name': {
@@ -76,7 +78,7 @@ export const PROMPTS_API = {
     summary: 'Speak a text without saving it, and list its readings',
     access: OPERATOR_ROLES,
     body: Type.Object(
-      { language: Type.Enum(SPOKEN_LANGUAGES, { description: 'Use zh-CN or en.' }), text: PromptText },
+      { language: Type.Enum(SPOKEN_LANGUAGES, { description: hints.voiceLanguage.en }), text: PromptText },
       strict,
     ),
     response: Type.Object({ base64: Type.String(), readings: Type.Array(ReadingView) }),
@@ -94,7 +96,7 @@ export const PROMPTS_API = {
       {
         sha256: Type.String({
           pattern: '^[0-9a-f]{64}$',
-          description: 'Enter the SHA-256 hash in hexadecimal.',
+          description: requestHints.sha256.en,
         }),
       },
       strict,

@@ -1,14 +1,15 @@
 /** Routes for prompts and custom recordings. */
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
 import { findSpokenLanguage, isCustomPrompt } from './model/custom-prompt.js';
+import { hints } from './messages.js';
 
 function badText(problem: string, fix: string): Error {
   return badField('text', problem, fix);
 }
 
-const nothingToSay = (): Error =>
-  badText('the text has no words', 'Enter words in the language of the prompt.');
+const nothingToSay = (): Error => badText('the text has no words', hints.wrongLanguage.en);
 
 export function addPromptRoutes(routes: RouteRegistry, { prompts, identity }: RouteParts): void {
   routes.add('GET /api/prompts', async () => [...(await prompts.list())]);
@@ -40,7 +41,10 @@ export function addPromptRoutes(routes: RouteRegistry, { prompts, identity }: Ro
     if (wav === undefined) throw nothingToSay();
     const unreadable = readings.flatMap(({ source, isUnreadable }) => (isUnreadable ? source : []));
     if (unreadable.length > 0)
-      throw badText('part of the text cannot be spoken', `Replace these characters: ${unreadable.join(' ')}`);
+      throw badText(
+        'part of the text cannot be spoken',
+        fillHint(hints.unspeakable, { characters: unreadable.join(' ') }),
+      );
     const { accountId, name } = session.account;
     await prompts.replace(params, wav, name, text);
     identity.audit(accountId, 'promptTyped', subject, 'done', {});

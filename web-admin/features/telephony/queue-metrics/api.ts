@@ -2,7 +2,10 @@
 import Type, { type Static } from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { frozen, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import { Done, LIVE_VIEWERS, type Endpoint } from '#web-admin/http/endpoint.js';
+import { hints } from './messages.js';
 
 const count = (description: string) => Type.Integer({ description });
 
@@ -19,9 +22,9 @@ const Counts = Type.Object({
 
 const Target = Type.Object(
   {
-    percent: Type.Integer({ minimum: 1, maximum: 100, description: 'Enter a whole number from 1 to 100.' }),
-    seconds: Type.Integer({ minimum: 1, maximum: 600, description: 'Enter 1 to 600 seconds.' }),
-    revision: Type.Integer({ minimum: 0, description: 'Enter the revision that you last read.' }),
+    percent: Type.Integer({ minimum: 1, maximum: 100, description: requestHints.wholeUpTo100.en }),
+    seconds: Type.Integer({ minimum: 1, maximum: 600, description: hints.seconds.en }),
+    revision: Type.Integer({ minimum: 0, description: requestHints.revision.en }),
   },
   strict,
 );
@@ -45,7 +48,11 @@ export const QUEUE_METRICS_API = {
     summary: "Get today's counts of each queue, at most 10 s old",
     access: LIVE_VIEWERS,
     query: Type.Object(
-      { departments: Type.Optional(Type.Enum(['own', 'all'], { description: 'Use own, all.' })) },
+      {
+        departments: Type.Optional(
+          Type.Enum(['own', 'all'], { description: fillHint(requestHints.use, { choices: 'own, all' }) }),
+        ),
+      },
       strict,
     ),
     response: frozen(TodayView),
@@ -53,7 +60,7 @@ export const QUEUE_METRICS_API = {
   'POST /api/queue-metrics/targets/:department': {
     summary: "Set a department's service level target",
     access: OPERATOR_ROLES,
-    params: Type.Object({ department: text(64, 'Enter a department ID.') }, strict),
+    params: Type.Object({ department: text(64, requestHints.department.en) }, strict),
     body: Target,
     response: Done,
   },

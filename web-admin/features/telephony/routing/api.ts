@@ -5,9 +5,10 @@ import { RoutingConfigSchema } from '#cluster/schema/routing.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { CONFIG_BYTES_MAX, type Endpoint } from '#web-admin/http/endpoint.js';
 import { insteadOf, version, versionsOf, VersionView } from '../../platform/config-versions/api.js';
+import { hints } from './messages.js';
 
 /** A routing configuration. Call control validates its content and reports the path and fix of each problem. */
-const config = Type.Unsafe<object>({ type: 'object', description: 'Provide a routing config.' });
+const config = Type.Unsafe<object>({ type: 'object', description: hints.routingConfig.en });
 
 const RoutingResponse = versionsOf(RoutingConfigSchema);
 export type RoutingResponse = Static<typeof RoutingResponse>;

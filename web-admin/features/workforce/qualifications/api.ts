@@ -21,11 +21,14 @@ import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.js';
 import { ATTACHMENT_BYTES_MAX } from '#appliance/business/patients/tickets/model/attachment-types.js';
+import { qualificationHints } from '#appliance/business/workforce/qualifications/model/hints.js';
 import {
   POLICY_EDITORS,
   QUALIFICATION_READERS,
   VERIFIERS,
 } from '#appliance/business/workforce/qualifications/model/roles.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { hints } from './messages.js';
 
 const agentParams = Type.Object({ agentId: id }, strict);
 const licenceParams = Type.Object({ licenceId: id }, strict);
@@ -105,8 +108,8 @@ export const QUALIFICATIONS_API = {
     params: overrideParams,
     body: Type.Object(
       {
-        hours: Type.Integer({ minimum: 1, maximum: OVERRIDE_HOURS_MAX, description: 'Enter 1 to 72 hours.' }),
-        reason: filled(500, 'Give a reason of at most 500 characters.'),
+        hours: Type.Integer({ minimum: 1, maximum: OVERRIDE_HOURS_MAX, description: hints.checkHours.en }),
+        reason: filled(500, requestHints.reason.en),
       },
       strict,
     ),
@@ -137,7 +140,10 @@ export const QUALIFICATIONS_API = {
     access: AGENT_ROLES,
     params: courseParams,
     body: Type.Object(
-      { revision, answers: Type.Array(optionIndex, { maxItems: 50, description: 'Answer every question.' }) },
+      {
+        revision,
+        answers: Type.Array(optionIndex, { maxItems: 50, description: qualificationHints.allAnswers.en }),
+      },
       strict,
     ),
     response: Type.Object({ percent: Type.Integer(), isPassed: Type.Boolean() }),

@@ -1,3 +1,4 @@
+import { qualificationErrors } from '#appliance/business/workforce/qualifications/errors.js';
 import { retireQualifications } from '#appliance/business/workforce/qualifications/index.js';
 import type { Feature } from '#web-admin/feature.js';
 import { QUALIFICATIONS_API } from './api.js';
@@ -8,6 +9,6 @@ export const qualifications: Feature = {
   api: QUALIFICATIONS_API,
   setUp: addQualificationRoutes,
   messages,
-  errorStatus: { QUALIFICATION_SECOND_PERSON: 403, QUIZ_ATTEMPTS_USED: 429 },
+  errors: [qualificationErrors],
   onAgentRemoved: ({ context }, agentId) => retireQualifications(context, agentId),
 };

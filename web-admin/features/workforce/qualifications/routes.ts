@@ -23,6 +23,7 @@ import {
   type QualificationContext,
 } from '#appliance/business/workforce/qualifications/index.js';
 import { badField } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { assertSecondPerson } from '#web-admin/auth/approvals.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
@@ -151,11 +152,7 @@ function addSettingRoutes(routes: RouteRegistry, parts: RouteParts, context: Qua
   routes.add('PUT /api/qualifications/registry', async ({ body, session: { account } }) => {
     const { url } = body;
     if (url !== '' && !URL.canParse(url))
-      throw badField(
-        'url',
-        'it is not an address',
-        'Enter an http or https address without a password, or leave it empty.',
-      );
+      throw badField('url', 'it is not an address', requestHints.feedUrl.en);
     await checkDestinations(parts, account, { url });
     await saveRegistry(context, body);
     audit(account.accountId, 'licenceRegistrySaved', url === '' ? '' : new URL(url).origin, 'done', {});

@@ -12,15 +12,17 @@ import {
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.js';
 import { REVIEW_READERS } from '#appliance/business/workforce/quality/model/review-form.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { hints } from './messages.js';
 
 const wallMs = Type.Integer({
   minimum: 0,
   maximum: 8.64e15,
-  description: 'Enter a Unix time in milliseconds.',
+  description: requestHints.unixTime.en,
 });
-const department = text(64, 'Enter a department ID.');
-const agent = text(16, 'Enter an agent number.');
-const callParams = Type.Object({ callId: text(64, 'Enter a call ID.') }, strict);
+const department = text(64, requestHints.department.en);
+const agent = text(16, requestHints.agentNumber.en);
+const callParams = Type.Object({ callId: text(64, requestHints.callId.en) }, strict);
 const departmentParams = Type.Object({ department }, strict);
 
 export const QUALITY_API = {
@@ -46,7 +48,7 @@ export const QUALITY_API = {
         to: wallMs,
         department: Type.Optional(department),
         agent: Type.Optional(agent),
-        count: Type.Integer({ minimum: 1, maximum: 50, description: 'Enter 1 to 50 calls.' }),
+        count: Type.Integer({ minimum: 1, maximum: 50, description: hints.sampleSize.en }),
       },
       strict,
     ),

@@ -1,7 +1,7 @@
 /** API contract for reports, their exports and their schedules. */
 import Type from 'typebox';
 import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
-import { CURSOR_FIX } from '#appliance/business/workforce/reports/model/hints.js';
+import { reportHints } from '#appliance/business/workforce/reports/model/hints.js';
 import {
   ContactView,
   DRILL,
@@ -16,9 +16,10 @@ import {
 } from '#appliance/business/workforce/reports/schemas.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { REPORT_READERS } from '#appliance/business/workforce/reports/model/roles.js';
+import { hints } from './messages.js';
 
 const READERS_AND_API_CLIENTS = [...REPORT_READERS, 'integration'] as const;
-const ofSchedule = Type.Object({ scheduleId: text(64, 'Choose a schedule from the list.') }, strict);
+const ofSchedule = Type.Object({ scheduleId: text(64, hints.schedule.en) }, strict);
 const file = { response: Type.String(), produces: 'application/octet-stream' } as const;
 
 export const REPORTS_API = {
@@ -31,7 +32,7 @@ export const REPORTS_API = {
   'GET /api/reports/contacts': {
     summary: 'List the contacts behind a figure, newest first',
     access: READERS_AND_API_CLIENTS,
-    query: Type.Object({ ...DRILL, cursor: Type.Optional(text(400, CURSOR_FIX)) }, strict),
+    query: Type.Object({ ...DRILL, cursor: Type.Optional(text(400, reportHints.cursor.en)) }, strict),
     response: frozen(Type.Object({ contacts: Type.Array(ContactView), cursor: nullable(Type.String()) })),
   },
   'POST /api/reports/export': {
@@ -46,7 +47,7 @@ export const REPORTS_API = {
     isJob: true,
     access: READERS_AND_API_CLIENTS,
     body: Type.Object(
-      { ...DRILL, format: Type.Enum(['xlsx', 'csv'], { description: 'Choose xlsx or csv.' }), language },
+      { ...DRILL, format: Type.Enum(['xlsx', 'csv'], { description: hints.tableFormat.en }), language },
       strict,
     ),
     ...file,

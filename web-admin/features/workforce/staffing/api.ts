@@ -2,7 +2,7 @@
 import Type from 'typebox';
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
 import { flag, frozen, strict, text } from '#appliance/business/base/schemas.js';
-import { FROM_LIST, MONDAY_FIX } from '#appliance/business/workforce/staffing/model/hints.js';
+import { staffingHints } from '#appliance/business/workforce/staffing/model/hints.js';
 import {
   AdherenceView,
   availability,
@@ -17,9 +17,11 @@ import {
 } from '#appliance/business/workforce/staffing/schemas.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { PLANNERS, RULE_EDITORS } from '#appliance/business/workforce/staffing/model/roles.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { hints } from './messages.js';
 
-const week = text(10, MONDAY_FIX);
-const agentId = text(16, FROM_LIST);
+const week = text(10, staffingHints.monday.en);
+const agentId = text(16, requestHints.listedValue.en);
 const weekParams = Type.Object({ week }, strict);
 
 export const STAFFING_API = {
@@ -43,7 +45,12 @@ export const STAFFING_API = {
     access: PLANNERS,
     params: weekParams,
     body: Type.Object(
-      { revision, source: Type.Enum(['proposal', 'previousWeek', 'published'], { description: FROM_LIST }) },
+      {
+        revision,
+        source: Type.Enum(['proposal', 'previousWeek', 'published'], {
+          description: requestHints.listedValue.en,
+        }),
+      },
       strict,
     ),
     response: Done,
@@ -57,7 +64,7 @@ export const STAFFING_API = {
         revision,
         shifts: Type.Array(Type.Object(shift, strict), {
           maxItems: 21,
-          description: 'List at most 21 shifts.',
+          description: hints.shifts.en,
         }),
       },
       strict,

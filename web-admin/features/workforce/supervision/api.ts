@@ -4,8 +4,10 @@ import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
 import { strict, text } from '#appliance/business/base/schemas.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { hints } from './messages.js';
 
-const agentParams = Type.Object({ agentId: text(16, 'Enter an agent number.') }, strict);
+const agentParams = Type.Object({ agentId: text(16, requestHints.agentNumber.en) }, strict);
 
 export const SUPERVISION_API = {
   'POST /api/supervision/agents/:agentId/state': {
@@ -16,12 +18,12 @@ export const SUPERVISION_API = {
     body: Type.Object(
       {
         state: Type.Enum(['ready', 'notReady', 'loggedOut'], {
-          description: 'Use ready, notReady or loggedOut.',
+          description: hints.agentState.en,
         }),
         reason: Type.Optional(
           Type.String({
             pattern: '^\\d{1,16}$',
-            description: 'Enter a code from the list, or leave it empty.',
+            description: requestHints.optionalCode.en,
           }),
         ),
       },

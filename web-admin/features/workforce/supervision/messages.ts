@@ -1,9 +1,59 @@
-import { en } from './messages.en.js';
-import { zh } from './messages.zh.js';
-import { SUPERVISION_FIXES } from './model/fixes-zh.js';
+/** Texts for the supervisor console and requests for help. */
+import type { TextTable } from '#cluster/base/text-table.js';
 
-export const messages = { en, zh, fixes: SUPERVISION_FIXES };
+export const messages = {
+  'nav.supervisor': { en: 'Console', zh: '主管工作台' },
+  'console.title': { en: 'Supervisor console', zh: '主管工作台' },
+  'console.oldest': { en: 'Oldest waiting', zh: '当前最长等待' },
+  'console.duties': { en: 'Departments and skills', zh: '科室与技能' },
+  'console.call': { en: 'Call', zh: '当前通话' },
+  'console.force': { en: 'Set state', zh: '强制状态' },
+  'console.forced': { en: '{name} has been set to “{state}”', zh: '已将 {name} 设为“{state}”' },
+  'console.forcedAfterCall': {
+    en: '{name} will be set to “{state}” after this call',
+    zh: '{name} 将在本次通话结束后设为“{state}”',
+  },
+  'console.missedCalls': { en: 'Missed calls', zh: '多次未接' },
+  'console.noAgents': {
+    en: 'Your departments have no agents yet. Select Add agent.',
+    zh: '您的科室还没有坐席。请点击“新增坐席”。',
+  },
+  'console.noDepartments': {
+    en: 'Your account has no departments. Ask the security administrator to assign them under Users.',
+    zh: '您的账号尚未分配科室。请联系安全管理员在“系统 → 账号管理”页面分配。',
+  },
+
+  'help.ask': { en: 'Ask for help', zh: '求助主管' },
+  'help.cancel': { en: 'Cancel help', zh: '取消求助' },
+  'help.waiting': { en: 'Waiting for a supervisor', zh: '等待主管响应' },
+  'help.asks': { en: 'Help requested: {name}', zh: '坐席求助：{name}' },
+  'help.open': { en: 'Open the supervisor console', zh: '打开主管工作台' },
+  'help.acknowledge': { en: 'Acknowledge', zh: '响应' },
+  'help.acknowledgedBy': { en: 'Acknowledged by {name}', zh: '{name} 已响应' },
+
+  'audit.agentStateForced': { en: 'Agent state forced', zh: '强制坐席状态' },
+  'audit.helpRequested': { en: 'Help requested', zh: '坐席求助' },
+  'audit.helpCancelled': { en: 'Help request cancelled', zh: '取消求助' },
+  'audit.helpAcknowledged': { en: 'Help request acknowledged', zh: '响应求助' },
+  'auditDetail.forcedState': { en: 'State: {value}', zh: '状态：{value}' },
+  'emergencyAlert.ownHold': {
+    en: 'Your emergency caller is still on hold. Return to the call now.',
+    zh: '您的急救来电仍处于保持状态，请立即恢复通话。',
+  },
+  'emergencyAlert.held': {
+    en: 'Ext. {seat} has kept an emergency caller on hold for over a minute. Check with the agent.',
+    zh: '分机 {seat} 已将急救来电保持超过一分钟，请向坐席确认。',
+  },
+  'emergencyAlert.unanswered': {
+    en: 'Nobody is answering an emergency call. Get someone to an emergency phone now.',
+    zh: '有急救来电无人接听，请立即安排人员到急救话机接听。',
+  },
+} satisfies TextTable;
+
+export const hints = {
+  agentState: { en: 'Use ready, notReady or loggedOut.', zh: '请选择示闲、示忙或签出。' },
+} as const satisfies TextTable;
 
 declare module '#web-admin/ui/messages.js' {
-  interface Messages extends Readonly<typeof zh> {}
+  interface Messages extends Readonly<typeof messages> {}
 }

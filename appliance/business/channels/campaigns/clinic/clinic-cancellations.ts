@@ -5,6 +5,7 @@ import type { Handlers, ParamsOf } from '#cluster/base/contract.js';
 import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { badField } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { CampaignSettings, CancelledSession } from '#cluster/contracts/campaigns.js';
 import type {
   ClinicContract,
@@ -37,6 +38,7 @@ import {
   restartNotice,
   writeNoticeSms,
 } from './clinic-rules.js';
+import { campaignHints } from '../model/hints.js';
 
 /** An appointment in the session. Its contact has no key yet, because that depends on the campaign. */
 interface Affected extends Omit<Contact, 'key'> {
@@ -51,7 +53,6 @@ const ENROL_INTERVAL_MS = MINUTE_MS;
 const CHANGE_MARGIN_MS = 30_000;
 const OFFERS_MAX = 3;
 const OFFER_PERIOD_MS = 14 * DAY_MS;
-const LISTED_FIX = 'Choose one of the listed values.';
 const PART_NAMES = { morning: '上午', afternoon: '下午', wholeDay: '全天' };
 /** The channel in the ID of every recipient. */
 const ID_CHANNELS = ['sms'] as const;
@@ -132,8 +133,7 @@ export class ClinicCancellations {
   /** @throws PANEL_BAD_REQUEST, HIS_NO_INTERFACE */
   async #getPeriod(day: string, part: SessionChoice['part']) {
     const { his, timeZone, nowWallMs } = this.#parts;
-    const refuse = (): Error =>
-      badField('day', 'is not a coming day', 'Choose a session that has not ended.');
+    const refuse = (): Error => badField('day', 'is not a coming day', campaignHints.sessionEnded.en);
     if (!isDay(day)) throw refuse();
     if (!(await his.isReady())) throw businessErrors.HIS_NO_INTERFACE({ use: 'patients' });
     const { from, to } = periodOf([day, day], timeZone);
@@ -174,7 +174,11 @@ export class ClinicCancellations {
       (one) => one.departmentCode === departmentCode && one.doctor === doctor,
     );
     if (named.length > 1)
-      throw badField('doctorId', 'is missing, and several doctors have this name', LISTED_FIX);
+      throw badField(
+        'doctorId',
+        'is missing, and several doctors have this name',
+        requestHints.listedValue.en,
+      );
     return named[0]?.doctorId ?? '';
   }
 
@@ -343,20 +347,16 @@ export class ClinicCancellations {
     const { chosen = [], includesCancelled, waitMinutes, callsAtNight, departmentId, owner, by } = request;
     const prepared = await this.#prepare(request.session);
     if (prepared.affected.length === 0)
-      throw badField('doctor', 'has no appointments in this session', LISTED_FIX);
+      throw badField('doctor', 'has no appointments in this session', requestHints.listedValue.en);
     if (chosen.some((one) => !prepared.affected.some(({ choice }) => choice === one)))
       throw badField(
         'chosen',
         'has a chosen patient who is no longer in the list',
-        'List the patients again, because the HIS has changed their appointments.',
+        campaignHints.appointmentsChanged.en,
       );
     const meant = prepared.affected.filter(({ choice }) => choice === null || chosen.includes(choice));
     if (meant.length === 0)
-      throw badField(
-        'chosen',
-        'is empty, and the doctor is unknown',
-        'Select the patients of the doctor whose session is cancelled.',
-      );
+      throw badField('chosen', 'is empty, and the doctor is unknown', campaignHints.otherDoctor.en);
     const affected = meant.filter(
       ({ appointment, choice }) => includesCancelled || choice !== null || isOpen(appointment),
     );
@@ -376,11 +376,7 @@ export class ClinicCancellations {
       recipients.planAdd(id, ID_CHANNELS, this.#contactsOf(id, affected)),
     ]);
     if ((await store.read(['SELECT 1 FROM campaigns WHERE id = ?', id])).length === 0)
-      throw badField(
-        'doctor',
-        'has a cancelled session at this time',
-        'Choose a session that is not cancelled yet.',
-      );
+      throw badField('doctor', 'has a cancelled session at this time', campaignHints.sessionCancelled.en);
     this.#onStarted();
     return id;
   }

@@ -1,6 +1,7 @@
 /** Follows a questionnaire's branches and adds up its scores. Every channel uses this. Pure. */
 import type { Plan, Question } from '../schemas.js';
 import { ANSWER_LEVELS, type AnswerLevel } from './codes.js';
+import { followUpHints } from './hints.js';
 
 /** The `next` of an option that ends the questionnaire. */
 export const END = 'end';
@@ -67,33 +68,26 @@ export function progressOf(
   return { next, lines, score, level: ANSWER_LEVELS.findLast((one) => levels.includes(one)) ?? 'normal' };
 }
 
-export const PLAN_FIXES = {
-  criteria: 'Enter at least one HIS department or diagnosis code.',
-  id: 'Give each question its own ID, other than "end" and "score".',
-  options: 'Give at least two options, or none for free text.',
-  next: 'Choose a later question, or the end.',
-  score: 'Enter a score that the answers can reach.',
-};
-
 /** Finds the first breach of the rules that involve several fields. */
 export function findPlanProblem(plan: Plan): { readonly path: string; readonly fix: string } | undefined {
   const { hisDepartments, diagnoses, questions, worryingScore = 0 } = plan;
   if (hisDepartments.length + diagnoses.length === 0)
-    return { path: 'hisDepartments', fix: PLAN_FIXES.criteria };
+    return { path: 'hisDepartments', fix: followUpHints.criteria.en };
   const ids = questions.map(({ id }) => id);
   // The highest score from each question to the end. Branches lead forward, so it is computed backward.
   const reachable = new Map([[END, 0]]);
   for (const [at, { id, options }] of [...questions.entries()].toReversed()) {
     const path = `questions.${String(at)}`;
-    if (reachable.has(id) || id === 'score') return { path: `${path}.id`, fix: PLAN_FIXES.id };
-    if (options.length === 1) return { path: `${path}.options`, fix: PLAN_FIXES.options };
+    if (reachable.has(id) || id === 'score') return { path: `${path}.id`, fix: followUpHints.questionId.en };
+    if (options.length === 1) return { path: `${path}.options`, fix: followUpHints.twoOptions.en };
     const wrong = options.findIndex(({ next = END }) => !reachable.has(next));
-    if (wrong >= 0) return { path: `${path}.options.${String(wrong)}.next`, fix: PLAN_FIXES.next };
+    if (wrong >= 0)
+      return { path: `${path}.options.${String(wrong)}.next`, fix: followUpHints.laterQuestion.en };
     const from = (next = ids[at + 1] ?? END): number => reachable.get(next) ?? 0;
     const scores = options.map(({ score, next }) => score + from(next));
     reachable.set(id, options.length === 0 ? from() : Math.max(...scores));
   }
   if (worryingScore > (reachable.get(ids[0] ?? END) ?? 0))
-    return { path: 'worryingScore', fix: PLAN_FIXES.score };
+    return { path: 'worryingScore', fix: followUpHints.reachableScore.en };
   return undefined;
 }

@@ -5,7 +5,3 @@ export const DEFAULT_LIMIT = 3;
 export const LIMIT_MAX = 10;
 export const REPLY_LENGTH_MAX = 600;
 export const CANNED_REPLIES_MAX = 100;
-
-export const TARGET_FIX = 'Choose a department or an agent.';
-export const DISPOSITION_FIX = 'Choose one of the disposition codes.';
-export const SCOPE_FIX = 'Choose a department, or none for the whole hospital.';

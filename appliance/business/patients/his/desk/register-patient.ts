@@ -13,6 +13,7 @@ import type { NewPatient } from '#cluster/contracts/patient.js';
 import type { Deadline } from '../../../base/deadline.js';
 import type { IndexKeys } from '../patients/index-keys.js';
 import type { DeskParts } from './appointment-desk.js';
+import { hisHints } from '../model/hints.js';
 
 type Request = ParamsOf<DeskContract['registerPatient']>;
 
@@ -21,15 +22,11 @@ function parsePatient(keys: IndexKeys, request: Request): NewPatient {
   const name = plainText(request.name).trim();
   const idNumber = findResidentId(request.idNumber) ?? '';
   const birthDate = findDate(idNumber.slice(6, 14));
-  if (name === '') throw badField('name', 'the name is empty', 'Enter the name as it is on the ID card.');
+  if (name === '') throw badField('name', 'the name is empty', hisHints.nameOnCard.en);
   if (!isValidResidentId(idNumber) || birthDate === undefined)
-    throw badField('idNumber', 'the ID number is invalid', 'Read the 18 characters back to the caller.');
+    throw badField('idNumber', 'the ID number is invalid', hisHints.idNumber.en);
   if (keys.findPhoneKey(request.phone) === undefined)
-    throw badField(
-      'phone',
-      'the number is invalid',
-      'Enter a mobile number, or a number with its area code.',
-    );
+    throw badField('phone', 'the number is invalid', hisHints.phoneNumber.en);
   const sex = Number(idNumber[16]) % 2 === 0 ? 'female' : 'male';
   return { name, idNumber, birthDate, sex, phone: keys.nationalForm(request.phone) };
 }

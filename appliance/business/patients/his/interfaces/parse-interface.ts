@@ -1,9 +1,13 @@
 /** Validates the config of one interface, on its own and against the others. */
 import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import { InterfaceSchema, type InterfaceConfig } from '#cluster/schema/interfaces.js';
 import { checkAgainstSchema } from '#cluster/schema/check-schema.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 import { checkSoap } from '../soap/check-soap.js';
+import { hisHints } from '../model/hints.js';
 
 /** Returns every URL and host in a config. */
 function addressesOf(value: unknown): readonly string[] {
@@ -33,7 +37,7 @@ function checkCertificates({ certificate, caCertificate, secrets }: InterfaceCon
       problems.push({
         path,
         problem: 'cannot be read',
-        fix: 'Paste it in PEM format, without a passphrase.',
+        fix: hisHints.pemWithoutPassphrase.en,
       });
       return undefined;
     }
@@ -45,7 +49,7 @@ function checkCertificates({ certificate, caCertificate, secrets }: InterfaceCon
     problems.push({
       path: 'secrets.privateKey',
       problem: key === undefined ? 'is missing' : 'does not belong to the certificate',
-      fix: 'Paste the private key of the certificate.',
+      fix: hisHints.privateKey.en,
     });
   return problems;
 }
@@ -63,22 +67,20 @@ function checkAgainstOthers(config: InterfaceConfig, others: readonly InterfaceC
       problems.push({
         path: 'uses',
         problem: `the interface "${other.id}" is already used for ${shared.join(', ')}`,
-        fix: 'Remove the use from one of the two interfaces.',
+        fix: hisHints.sharedUse.en,
       });
     if (portOf(config) !== undefined && portOf(config) === portOf(other))
       problems.push({
         path: 'inbound.port',
         problem: `the interface "${other.id}" already listens on this port`,
-        fix: 'Choose another port.',
+        fix: hisHints.anotherPort.en,
       });
     return problems;
   });
 }
 
 function checkUrl(path: string, url: string): Problem[] {
-  return URL.canParse(url)
-    ? []
-    : [{ path, problem: 'is not a valid URL', fix: 'Check the host name and the port.' }];
+  return URL.canParse(url) ? [] : [{ path, problem: 'is not a valid URL', fix: requestHints.hostAndPort.en }];
 }
 
 /** A path needs no approval, so it must stay below the approved URL. */
@@ -88,7 +90,7 @@ function checkRequestPath({ path }: { readonly path: string }, index: number): P
     {
       path: `requests[${String(index)}].path`,
       problem: 'leads out of the URL',
-      fix: 'Enter a path without "..".',
+      fix: hisHints.pathWithoutParent.en,
     },
   ];
 }
@@ -99,7 +101,7 @@ function checkKind(config: InterfaceConfig): Problem[] {
       {
         path: 'uses',
         problem: 'only a FHIR interface can be asked for encounters',
-        fix: 'Remove this use.',
+        fix: hisHints.removeUse.en,
       },
     ];
   if (config.kind === 'http')
@@ -109,13 +111,9 @@ function checkKind(config: InterfaceConfig): Problem[] {
     return [...checkUrl('url', config.url), ...checkUrl('oauth.tokenUrl', config.oauth.tokenUrl)];
   if (config.kind !== 'hl7') return checkUrl('url', config.url);
   if (config.inbound === undefined && config.outbound === undefined)
-    return [
-      { path: 'inbound', problem: 'is missing', fix: 'Configure inbound or outbound messages, or both.' },
-    ];
+    return [{ path: 'inbound', problem: 'is missing', fix: hisHints.direction.en }];
   if (config.inbound?.isTls === true && config.certificate === undefined)
-    return [
-      { path: 'certificate', problem: 'is missing', fix: 'A TLS listener needs a certificate and its key.' },
-    ];
+    return [{ path: 'certificate', problem: 'is missing', fix: hisHints.listenerCertificate.en }];
   if (config.inbound?.needsClientCertificate === true && config.caCertificate === undefined)
     return [
       {
@@ -137,7 +135,9 @@ export function parseInterface(input: unknown, saved: readonly InterfaceConfig[]
   const schema = InterfaceSchema.anyOf.find((form) => form.properties.kind.const === kind);
   if (schema === undefined) {
     const kinds = InterfaceSchema.anyOf.map((form) => form.properties.kind.const).join(', ');
-    throw invalidConfig('interface', [{ path: 'kind', problem: 'is unknown', fix: `Use one of ${kinds}.` }]);
+    throw invalidConfig('interface', [
+      { path: 'kind', problem: 'is unknown', fix: fillHint(configHints.useOneOf, { choices: kinds }) },
+    ]);
   }
   const checked = checkAgainstSchema(schema, input);
   if (checked.problems.length > 0) throw invalidConfig('interface', checked.problems);

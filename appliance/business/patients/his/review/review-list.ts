@@ -13,6 +13,7 @@ import type { IndexIngest, Submission } from '../patients/index-ingest.js';
 import type { IndexKeys } from '../patients/index-keys.js';
 import { patientIdOf, type IndexChange } from '../patients/index-writer.js';
 import { planClose, ReviewStore, type HeldMessage } from './review-store.js';
+import { hisHints } from '../model/hints.js';
 
 type Decision = ParamsOf<HisReviewContract['resolveReview']>;
 
@@ -24,10 +25,10 @@ interface Parts {
 }
 
 const FIXES = {
-  patientId: "Enter the hospital's ID of the right patient.",
-  resend: 'Discard the message, and have it sent again.',
-  cause: 'Correct the cause that the list shows, or open the message again to resolve it.',
-  replay: 'A message with several patients can only be replayed.',
+  patientId: hisHints.rightPatient.en,
+  resend: hisHints.discardMessage.en,
+  cause: hisHints.correctCause.en,
+  replay: hisHints.severalPatients.en,
 };
 
 function stillRefused(problem: string, fix: keyof typeof FIXES): Error {

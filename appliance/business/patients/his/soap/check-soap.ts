@@ -1,4 +1,7 @@
 /** Checks the templates and XPath expressions of a SOAP interface before it is saved. */
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { Timestamps } from '../../../base/hl7/timestamp.js';
 import { COMMON_PLACEHOLDERS, SOAP_OPERATIONS } from '#cluster/schema/soap-operations.js';
 import type { InterfaceUse } from '#cluster/schema/interfaces.js';
@@ -6,6 +9,7 @@ import type { Problem } from '#cluster/schema/problems.js';
 import type { SoapConfig, SoapOperation } from './soap-client.js';
 import { listPlaceholders, renderRequest } from './template.js';
 import { parseXml, selectNodes, selectText } from './xml.js';
+import { hisHints } from '../model/hints.js';
 
 /** The operations that each use needs. Booking needs at least one of its three. */
 const OPERATIONS_OF_USE: Readonly<Record<InterfaceUse, readonly SoapOperation['name'][]>> = {
@@ -44,7 +48,7 @@ function checkXPath(
     {
       path,
       problem: 'is not a valid XPath expression',
-      fix: 'Enter an XPath 1.0 expression without namespace prefixes.',
+      fix: hisHints.xpathWithoutPrefixes.en,
     },
   ];
 }
@@ -57,11 +61,11 @@ function checkTemplate(path: string, template: string, own: readonly string[], r
       {
         path,
         problem: `has the unknown placeholder "${unknown}"`,
-        fix: `Use only these placeholders: ${allowed.join(', ')}.`,
+        fix: fillHint(hisHints.allowedPlaceholders, { placeholders: allowed.join(', ') }),
       },
     ];
   if (isAccepted(() => parseXml(rendered))) return [];
-  return [{ path, problem: 'is not well-formed XML', fix: 'Enter well-formed XML without a DOCTYPE.' }];
+  return [{ path, problem: 'is not well-formed XML', fix: hisHints.wellFormedXml.en }];
 }
 
 function checkNames(path: string, given: object, allowed: readonly string[]): Problem[] {
@@ -70,7 +74,7 @@ function checkNames(path: string, given: object, allowed: readonly string[]): Pr
     .map((name) => ({
       path: `${path}.${name}`,
       problem: 'does not exist in this operation',
-      fix: 'Remove it.',
+      fix: requestHints.remove.en,
     }));
 }
 
@@ -88,12 +92,12 @@ function checkOperation(path: string, operation: SoapOperation, rendered: string
     ...missing.map((field) => ({
       path: `${path}.${field}`,
       problem: 'is missing',
-      fix: 'Enter an XPath 1.0 expression.',
+      fix: configHints.xpath.en,
     })),
     ...unmapped.map((status) => ({
       path: `${path}.statuses.${status}`,
       problem: 'is missing',
-      fix: 'Enter codes, separated by commas.',
+      fix: configHints.codes.en,
     })),
     ...checkNames(`${path}.fields`, fields, [...requiredFields, ...optionalFields]),
     ...checkNames(`${path}.statuses`, statuses, statusNames),
@@ -116,7 +120,7 @@ export function checkSoap(config: SoapConfig): readonly Problem[] {
         {
           path: 'envelope',
           problem: 'does not contain the message',
-          fix: 'Insert {{message}} or {{messageXml}}.',
+          fix: hisHints.insertMessage.en,
         },
       ];
   // A message that is inserted as XML may consist of several elements, or use the prefixes of the envelope.
@@ -132,7 +136,7 @@ export function checkSoap(config: SoapConfig): readonly Problem[] {
       problems.push({
         path: `${path}.name`,
         problem: 'is listed twice',
-        fix: 'List each operation at most once.',
+        fix: hisHints.operationOnce.en,
       });
     problems.push(
       ...checkOperation(path, operation, render(isInline ? envelope : '{{messageXml}}', operation.template)),
@@ -142,7 +146,7 @@ export function checkSoap(config: SoapConfig): readonly Problem[] {
     problems.push({
       path: 'operations',
       problem: 'has no connection test',
-      fix: 'Add the connection test, with a query that changes nothing.',
+      fix: hisHints.connectionTest.en,
     });
   const unserved = config.uses.filter(
     (use) => !operations.some(({ name }) => OPERATIONS_OF_USE[use].includes(name)),
@@ -151,7 +155,7 @@ export function checkSoap(config: SoapConfig): readonly Problem[] {
     problems.push({
       path: 'uses',
       problem: `no operation serves ${unserved.join(', ')}`,
-      fix: 'Add an operation for each use, or remove the use.',
+      fix: hisHints.operationForUse.en,
     });
   return problems;
 }

@@ -4,9 +4,6 @@
 export const ATTACHMENT_BYTES_MAX = 5 * 1024 * 1024;
 export const ATTACHMENTS_MAX = 20;
 
-export const SIZE_FIX = 'Attach a file of at most 5 MB.';
-export const TYPE_FIX = 'Attach a PDF, JPEG, PNG, DOCX, XLSX, TXT, MP3 or WAV file without macros.';
-
 /** The names of the members of a ZIP archive are not compressed. */
 function isOfficeDocument(content: string): boolean {
   return (

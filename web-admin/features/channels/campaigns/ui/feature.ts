@@ -1,13 +1,11 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { CAMPAIGN_APPROVALS } from '../model/approvals.ts';
 import { CAMPAIGN_VIEWERS, BROADCAST_MANAGERS, REMINDER_MANAGERS } from '../model/roles.ts';
 import { UnattendedTodo } from './todo.tsx';
 
 export const campaigns: UiFeature = {
-  messages,
   approvals: CAMPAIGN_APPROVALS,
   outcomeCharts: [{ position: 20, component: lazyPage(() => import('./no-show-outcomes.tsx')) }],
   pages: [

@@ -1,10 +1,8 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { CHAT_VIEWERS } from '../model/roles.ts';
 
 export const chat: UiFeature = {
-  messages,
   pages: [
     {
       route: 'web-chat',

@@ -1,11 +1,9 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { CAMPAIGN_VIEWERS, REMINDER_MANAGERS } from '../../campaigns/model/roles.ts';
-import { messages } from '../messages.ts';
 import { UnreachableTodo } from './unreachable-todo.tsx';
 
 export const clinicCancellations: UiFeature = {
-  messages,
   pages: [
     {
       route: 'clinic-cancellations',

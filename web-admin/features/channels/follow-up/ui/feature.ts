@@ -2,11 +2,9 @@ import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
 import { PLAN_MANAGERS } from '#appliance/business/channels/follow-up/model/roles.ts';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { CallsTodo, PlansTodo } from './todo.tsx';
 
 export const followUp: UiFeature = {
-  messages,
   outcomeCharts: [{ position: 30, component: lazyPage(() => import('./follow-up-outcomes.tsx')) }],
   pages: [
     {

@@ -1,12 +1,10 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { SMS_APPROVALS } from '../model/approvals.ts';
 import { SMS_VIEWERS } from '../model/roles.ts';
 import { SmsTodo } from './todo.tsx';
 
 export const sms: UiFeature = {
-  messages,
   approvals: SMS_APPROVALS,
   pages: [
     {

@@ -1,10 +1,8 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { SURVEY_VIEWERS, RESULT_READERS } from '../model/roles.ts';
 
 export const surveys: UiFeature = {
-  messages,
   contactParts: [
     {
       title: 'surveys.ofContact',

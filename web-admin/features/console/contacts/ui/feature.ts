@@ -1,10 +1,8 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { CALL_READERS } from '../../../telephony/calls/model/roles.ts';
-import { messages } from '../messages.ts';
 
 export const contacts: UiFeature = {
-  messages,
   pages: [
     {
       route: 'contacts',

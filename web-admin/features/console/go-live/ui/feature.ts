@@ -1,10 +1,8 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { OPERATION_READERS } from '../../../platform/operations/model/roles.ts';
-import { messages } from '../messages.ts';
 
 export const goLive: UiFeature = {
-  messages,
   pages: [
     {
       route: 'go-live',

@@ -1,10 +1,8 @@
 import { OUTCOME_READERS } from '#appliance/business/base/model/roles.ts';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 
 export const outcomes: UiFeature = {
-  messages,
   pages: [
     {
       route: 'outcomes',

@@ -1,11 +1,9 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
-import { messages } from '../messages.ts';
 import { OverviewBadge } from './menu-badge.tsx';
 import { OverviewPage } from './overview-page.tsx';
 import { WallPage } from './wall-page.tsx';
 
 export const overview: UiFeature = {
-  messages,
   screens: { wall: WallPage },
   pages: [
     {

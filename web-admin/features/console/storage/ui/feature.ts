@@ -1,10 +1,8 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { STORAGE_VIEWERS } from '../../../recording/recording-storage/model/roles.ts';
-import { messages } from '../messages.ts';
 
 export const storage: UiFeature = {
-  messages,
   pages: [
     {
       route: 'storage',

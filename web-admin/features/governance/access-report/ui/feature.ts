@@ -1,10 +1,8 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { AUDIT_READERS } from '#appliance/business/base/model/roles.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 
 export const accessReport: UiFeature = {
-  messages,
   pages: [
     {
       route: 'access-report',

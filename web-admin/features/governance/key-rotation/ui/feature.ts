@@ -1,11 +1,9 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { ROTATION_APPROVALS } from '../model/approvals.ts';
 import { ROTATION_ROLES } from '../model/roles.ts';
 
 export const keyRotation: UiFeature = {
-  messages,
   approvals: ROTATION_APPROVALS,
   pages: [
     {

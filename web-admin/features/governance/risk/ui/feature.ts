@@ -1,10 +1,8 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { RISK_VIEWERS } from '../model/roles.ts';
 
 export const risk: UiFeature = {
-  messages,
   pages: [
     {
       route: 'risk',

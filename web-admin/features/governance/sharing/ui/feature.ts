@@ -1,11 +1,9 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { SHARING_APPROVALS } from '../model/approvals.ts';
 import { SHARING_READERS } from '../model/roles.ts';
 
 export const sharing: UiFeature = {
-  messages,
   approvals: SHARING_APPROVALS,
   pages: [
     {

@@ -1,11 +1,9 @@
 import { CLINIC_MAP_READERS } from '#appliance/business/patients/access/model/roles.ts';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { ClinicsTodo } from './todo.tsx';
 
 export const patientAccess: UiFeature = {
-  messages,
   pages: [
     {
       route: 'clinics',

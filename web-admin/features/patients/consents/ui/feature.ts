@@ -1,10 +1,8 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { CONSENT_VIEWERS } from '#appliance/business/patients/consents/model/roles.ts';
 
 export const consents: UiFeature = {
-  messages,
   pages: [
     {
       route: 'consents',

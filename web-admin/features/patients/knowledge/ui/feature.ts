@@ -1,10 +1,8 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { ARTICLE_READERS, ARTICLE_EDITORS } from '#appliance/business/patients/knowledge/model/articles.ts';
 
 export const knowledge: UiFeature = {
-  messages,
   pages: [
     {
       route: 'knowledge',

@@ -1,11 +1,9 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
-import { messages } from '../messages.ts';
 import { RECORD_APPROVALS } from '../model/approvals.ts';
 
 export const screenPop: UiFeature = {
-  messages,
   contactParts: [
     {
       title: 'callNote.ofContact',

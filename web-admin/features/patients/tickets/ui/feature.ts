@@ -1,13 +1,11 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { TICKET_READERS, SLA_EDITORS } from '#appliance/business/patients/tickets/model/ticket-rules.ts';
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
 import { TicketTodos } from './todo.tsx';
 import { ticketFinder } from './finder.ts';
 
 export const tickets: UiFeature = {
-  messages,
   contactParts: [
     {
       title: 'nav.tickets',

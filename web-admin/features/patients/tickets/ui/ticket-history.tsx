@@ -5,8 +5,8 @@ import { useRef, type ReactNode } from 'react';
 import {
   ATTACHMENT_BYTES_MAX,
   ATTACHMENT_EXTENSIONS,
-  SIZE_FIX,
 } from '#appliance/business/patients/tickets/model/attachment-types.ts';
+import { ticketHints } from '#appliance/business/patients/tickets/model/hints.ts';
 import type { TicketEvent, TicketView } from '#appliance/business/patients/tickets/schemas.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, download } from '#web-admin/ui/api.ts';
@@ -41,7 +41,8 @@ export function Attachments({
     send(work, () => void reload());
   };
   const attach = (file: File): void => {
-    if (file.size > ATTACHMENT_BYTES_MAX) void message.error(fixText(language, SIZE_FIX));
+    if (file.size > ATTACHMENT_BYTES_MAX)
+      void message.error(fixText(language, ticketHints.attachmentSize.en));
     else
       change(async () =>
         callApi('POST /api/tickets/:ticketId/attachments', {

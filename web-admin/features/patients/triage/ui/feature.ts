@@ -1,10 +1,8 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { ApprovalStrip } from './approval-notice.tsx';
 
 export const triage: UiFeature = {
-  messages,
   pages: [
     {
       route: 'triage',

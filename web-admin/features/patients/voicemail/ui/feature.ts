@@ -1,10 +1,8 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { VOICEMAIL_VIEWERS } from '../model/roles.ts';
 
 export const voicemail: UiFeature = {
-  messages,
   pages: [
     {
       route: 'voicemail',

@@ -1,11 +1,9 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { ACCOUNT_APPROVALS } from '../model/approvals.ts';
 import { AccountStrips } from './account-strips.tsx';
 
 export const accounts: UiFeature = {
-  messages,
   approvals: ACCOUNT_APPROVALS,
   pages: [
     {

@@ -1,10 +1,8 @@
 import { type UiFeature, SITE_STAFF } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { AlarmTodos } from './todo.tsx';
 
 export const alerts: UiFeature = {
-  messages,
   pages: [
     {
       route: 'alerts',

@@ -1,5 +1,4 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
-import { messages } from '../messages.ts';
 import { Gate } from './gate.tsx';
 
-export const login: UiFeature = { messages, screens: { gate: Gate } };
+export const login: UiFeature = { screens: { gate: Gate } };

@@ -1,10 +1,8 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { SEAL_READERS } from '../model/roles.ts';
 
 export const seals: UiFeature = {
-  messages,
   pages: [
     {
       route: 'integrity',

@@ -1,5 +1,4 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
-import { messages } from '../messages.ts';
 import { JobTray } from './job-tray.tsx';
 
-export const userJobs: UiFeature = { messages, strips: [JobTray] };
+export const userJobs: UiFeature = { strips: [JobTray] };

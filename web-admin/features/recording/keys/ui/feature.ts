@@ -1,10 +1,8 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { KEY_READER_ROLES } from '#web-admin/auth/model/key-roles.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 
 export const keys: UiFeature = {
-  messages,
   pages: [
     {
       route: 'keys',

@@ -2,6 +2,7 @@
 import { Readable } from 'node:stream';
 import type { FastifyReply } from 'fastify';
 import { badField } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
 import type { PlaybackView } from '../api.js';
@@ -80,7 +81,8 @@ export function addPlaybackRoutes(routes: RouteRegistry, parts: RouteParts): voi
     const { recipientKey: key, ...rest } = body;
     const asked = { ...rest, callId: params.callId };
     if (key === undefined) return viewOf(await sessions.open(session, asked));
-    if (body.action !== 'export') throw badField('recipientKey', 'only an export has one', 'Remove it.');
+    if (body.action !== 'export')
+      throw badField('recipientKey', 'only an export has one', requestHints.remove.en);
     const fingerprint = await (await loadExport()).checkRecipientKey(key, clock.wallMs());
     return viewOf(await sessions.open(session, { ...asked, recipient: { key, fingerprint } }));
   });

@@ -1,11 +1,9 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { RecordingsBadge } from './menu-badge.tsx';
 
 export const recordings: UiFeature = {
-  messages,
   contactParts: [
     {
       title: 'callAudio.ofContact',

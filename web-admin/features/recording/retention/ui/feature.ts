@@ -1,11 +1,9 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { RETENTION_APPROVALS } from '../model/approvals.ts';
 import { RETENTION_READER_ROLES } from '../model/retention-rules.ts';
 
 export const retention: UiFeature = {
-  messages,
   approvals: RETENTION_APPROVALS,
   pages: [
     {

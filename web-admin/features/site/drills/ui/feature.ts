@@ -2,11 +2,9 @@ import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { OPERATION_READERS } from '../../../platform/operations/model/roles.ts';
-import { messages } from '../messages.ts';
 import { DrillTodos } from './todo.tsx';
 
 export const drills: UiFeature = {
-  messages,
   pages: [
     {
       route: 'drills',

@@ -1,10 +1,8 @@
 import { type UiFeature, SITE_OPERATORS } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { NODE_APPROVALS } from '../model/approvals.ts';
 
 export const nodes: UiFeature = {
-  messages,
   approvals: NODE_APPROVALS,
   pages: [
     {

@@ -3,11 +3,9 @@ import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { hasRole } from '#web-admin/ui/site-context.ts';
 import { OPERATION_READERS } from '../../../platform/operations/model/roles.ts';
-import { messages } from '../messages.ts';
 import { PROMOTION_APPROVALS } from '../model/approvals.ts';
 
 export const promotion: UiFeature = {
-  messages,
   approvals: PROMOTION_APPROVALS,
   pages: [
     {

@@ -1,11 +1,9 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { UPGRADE_APPROVALS } from '../model/approvals.ts';
 
 export const upgrade: UiFeature = {
-  messages,
   approvals: UPGRADE_APPROVALS,
   pages: [
     {

@@ -1,10 +1,8 @@
 import { type UiFeature, CALL_MANAGERS } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { AGENT_MANAGERS } from '#appliance/business/base/model/supervised.ts';
-import { messages } from '../messages.ts';
 
 export const agents: UiFeature = {
-  messages,
   pages: [
     {
       route: 'agents',

@@ -1,10 +1,8 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { FLOW_READERS } from '../model/roles.ts';
 
 export const flows: UiFeature = {
-  messages,
   pages: [
     {
       route: 'flows',

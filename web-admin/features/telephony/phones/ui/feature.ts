@@ -2,11 +2,9 @@ import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';
-import { messages } from '../messages.ts';
 import { DEVICE_READERS } from '../model/roles.ts';
 
 export const phones: UiFeature = {
-  messages,
   pages: [
     {
       route: 'phones',

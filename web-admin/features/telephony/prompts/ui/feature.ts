@@ -1,10 +1,8 @@
 import { type UiFeature, CALL_MANAGERS } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
-import { messages } from '../messages.ts';
 
 export const prompts: UiFeature = {
-  messages,
   pages: [
     {
       route: 'prompts',

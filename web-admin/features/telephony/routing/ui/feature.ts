@@ -1,11 +1,9 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { PremiumTodo } from './premium.tsx';
 
 export const routing: UiFeature = {
-  messages,
   pages: [
     {
       route: 'routing',

@@ -1,12 +1,10 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { QUALIFICATION_READERS } from '#appliance/business/workforce/qualifications/model/roles.ts';
 import { QualificationStrip } from './notices.tsx';
 import { LicenceTodos } from './todo.tsx';
 
 export const qualifications: UiFeature = {
-  messages,
   pages: [
     {
       route: 'qualifications',

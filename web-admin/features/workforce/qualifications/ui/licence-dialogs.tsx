@@ -3,7 +3,7 @@ import { DownloadOutlined, UploadOutlined } from '@ant-design/icons';
 import { Alert, Button, Form, Modal, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { ATTACHMENT_BYTES_MAX } from '#appliance/business/patients/tickets/model/attachment-types.ts';
-import { FILE_FIX } from '#appliance/business/workforce/qualifications/model/hints.ts';
+import { qualificationHints } from '#appliance/business/workforce/qualifications/model/hints.ts';
 import { VERIFIERS } from '#appliance/business/workforce/qualifications/model/roles.ts';
 import type { LicenceView } from '#appliance/business/workforce/qualifications/schemas.ts';
 import { dayOf } from '#cluster/base/calendar.ts';
@@ -64,7 +64,7 @@ export function UploadDialog({ agentId, close }: DialogProps): ReactNode {
   const checkFile = (_: unknown, file: File | undefined): Promise<void> =>
     file !== undefined && file.size <= ATTACHMENT_BYTES_MAX
       ? Promise.resolve()
-      : Promise.reject(new Error(fixText(language, FILE_FIX)));
+      : Promise.reject(new Error(fixText(language, qualificationHints.licenceFile.en)));
   return (
     <FormFrame<UploadValues>
       title={t('licence.upload')}

@@ -1,10 +1,8 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { REPORT_READERS } from '#appliance/business/workforce/reports/model/roles.ts';
 
 export const reports: UiFeature = {
-  messages,
   pages: [
     {
       route: 'reports',

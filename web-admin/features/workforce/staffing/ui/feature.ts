@@ -1,11 +1,9 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
-import { messages } from '../messages.ts';
 import { PLANNERS } from '#appliance/business/workforce/staffing/model/roles.ts';
 
 export const staffing: UiFeature = {
-  messages,
   pages: [
     {
       route: 'my-shifts',

@@ -2,12 +2,10 @@ import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { EmergencyAlerts } from './emergency-alerts.tsx';
-import { messages } from '../messages.ts';
 import { HelpStrip } from './help.tsx';
 import { KeywordAlerts } from './keyword-alerts.tsx';
 
 export const supervision: UiFeature = {
-  messages,
   pages: [
     {
       route: 'supervisor',

@@ -1,0 +1,81 @@
+/** The validation hints of the campaign service. */
+import type { TextTable } from '#cluster/base/text-table.js';
+
+export const campaignHints = {
+  patientMismatch: {
+    en: 'Check the patient ID and the name in the HIS.',
+    zh: '患者 ID 与姓名不符，请在 HIS 中核对。',
+  },
+  timeFormat: { en: 'Write it as 09:30.', zh: '请按 09:30 的格式填写时间。' },
+  dateFormat: { en: 'Write it as 2027-03-15.', zh: '请按 2027-03-15 的格式填写日期。' },
+  channels: {
+    en: 'Choose at least one channel. A broadcast uses SMS and automated calls.',
+    zh: '请至少选择一个渠道。区域通知可使用短信和自动外呼。',
+  },
+  callingDepartment: { en: 'Choose the department whose agents call.', zh: '请选择负责外呼的科室。' },
+  csvFile: { en: 'Choose a CSV file of at most 2 MB.', zh: '请选择 CSV 文件，最大 2 MB。' },
+  content: { en: 'Enter what the patient is told.', zh: '请填写外呼话术。' },
+  answerOnlyInReminder: {
+    en: 'Ask for an answer only in a reminder of an appointment.',
+    zh: '只有预约提醒可以请患者答复。',
+  },
+  differentTimes: { en: 'Enter two different times, or neither.', zh: '请填写两个不同的时间，或都留空。' },
+  reminderLead: {
+    en: 'Remind the patient at least one hour before the appointment.',
+    zh: '请至少提前 1 小时提醒。',
+  },
+  urgentOnlyBroadcast: { en: 'Mark only a broadcast as urgent.', zh: '只有区域通知可以设为紧急。' },
+  noRegion: { en: 'Choose at least one region.', zh: '请至少选择一个区域。' },
+  ageOrder: { en: 'Enter an age that is not below the minimum.', zh: '最大年龄不能小于最小年龄。' },
+  unknownVariable: {
+    en: 'Remove the variable {variable}, which has no value here.',
+    zh: '请删除变量 {variable}，此类任务不提供该变量。',
+  },
+  messageLength: {
+    en: 'Enter a text that makes a message of at most 670 characters.',
+    zh: '请填写内容，整条短信最多 670 个字符。',
+  },
+  templateVariables: {
+    en: 'Choose a template whose variables all have a value in this kind of campaign.',
+    zh: '该模板含有此类任务不提供的变量，请改选其他模板。',
+  },
+  spokenTooLong: {
+    en: 'Shorten the text, which is too long to be spoken with its values.',
+    zh: '代入变量后话术过长，请缩短。',
+  },
+  copyBroadcast: {
+    en: 'Copy the broadcast instead, and have the copy approved.',
+    zh: '区域通知不能修改，请复制后重新提交审批。',
+  },
+  valueTooLong: { en: 'Shorten it to 64 characters.', zh: '请缩短到 64 个字符以内。' },
+  valueMissing: { en: 'Fill it in, because the message uses it.', zh: '通知内容用到此列，请填写。' },
+  appointmentColumns: {
+    en: 'Give patientId, appointmentId, date and time together.',
+    zh: 'patientId、appointmentId、date 和 time 须同时填写。',
+  },
+  pastVisit: {
+    en: 'Enter the date of the coming visit, or leave it empty.',
+    zh: '该日期已过。请填写即将就诊的日期，或留空。',
+  },
+  repeatedLine: {
+    en: 'Remove this line, which repeats line {line}.',
+    zh: '此行与第 {line} 行重复，请删除。',
+  },
+  sessionEnded: { en: 'Choose a session that has not ended.', zh: '请选择尚未结束的门诊。' },
+  sessionCancelled: {
+    en: 'Choose a session that is not cancelled yet.',
+    zh: '该时段已发布停诊通知，请选择其他时段。',
+  },
+  appointmentsChanged: {
+    en: 'List the patients again, because the HIS has changed their appointments.',
+    zh: 'HIS 中的预约已变更，请重新查看患者名单。',
+  },
+  otherDoctor: {
+    en: 'Select the patients of the doctor whose session is cancelled.',
+    zh: '请勾选停诊医生的患者。',
+  },
+  cancellationNotice: {
+    en: 'Use the page Clinic cancellations, whose notices cannot be edited.',
+    zh: '请使用“停诊通知”页面；已发布的停诊通知不能修改。',
+  },
+} as const satisfies TextTable;

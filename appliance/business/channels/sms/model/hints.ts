@@ -1,0 +1,20 @@
+/** The validation hints of the SMS service. */
+import type { TextTable } from '#cluster/base/text-table.js';
+
+export const smsHints = {
+  gatewayField: {
+    en: 'This gateway needs it. Enter the value from the provider.',
+    zh: '此网关需要该项，请填写服务商提供的值。',
+  },
+  gatewayPlaceholders: {
+    en: 'Use {number} and {text} in the URL or the body. The others are {id}, {account}, {secret}, {sender} and {token}.',
+    zh: '地址或请求体中须有 {number} 和 {text}；还可使用 {id}、{account}、{secret}、{sender} 和 {token}。',
+  },
+  allVariables: { en: 'Give a value for each variable of the template.', zh: '请为模板的每个变量填写内容。' },
+  messageTooLong: { en: 'Shorten the message to 670 characters.', zh: '请将短信缩短到 670 个字符以内。' },
+  codeTemplate: { en: 'Use {code}, and no other variable.', zh: '请使用 {code}，且不含其他变量。' },
+  changeTemplate: {
+    en: 'Use no other variables than {date}, {time} and {change}.',
+    zh: '只能使用变量 {date}、{time} 和 {change}。',
+  },
+} as const satisfies TextTable;

@@ -1,0 +1,15 @@
+/** The validation hints of the survey service. */
+import type { TextTable } from '#cluster/base/text-table.js';
+
+export const surveyHints = {
+  firstIsRating: {
+    en: 'Make the first question a rating. Its answer is the score.',
+    zh: '第一题须为评分题，其答案即满意度得分。',
+  },
+  keypadPrompt: {
+    en: 'A keypad survey uses this questionnaire. Choose a prompt for its first question.',
+    zh: '此问卷用于按键评价，请为第一题选择提示音。',
+  },
+  oneRule: { en: 'Keep one rule for each channel and department.', zh: '同一调查方式和科室只能有一条规则。' },
+  httpsOutside: { en: 'Use an https address for an outside service.', zh: '院外服务须使用 https 地址。' },
+} as const satisfies TextTable;

@@ -1,0 +1,10 @@
+/** The validation hints of the patient access service. */
+import type { TextTable } from '#cluster/base/text-table.js';
+
+export const accessHints = {
+  hisCode: { en: 'Enter the code that the HIS sends.', zh: '请填写 HIS 发送的科室代码。' },
+  name200: { en: 'Enter a name of at most 200 characters.', zh: '请填写不超过 200 个字符的名称。' },
+  clinics: { en: 'List at most 2,000 clinics.', zh: '最多可列出 2000 个门诊科室或病区。' },
+  codeOnce: { en: 'List each code once.', zh: '每个代码只能出现一次。' },
+  editedVersion: { en: 'Send the version that you have edited.', zh: '请提交您所编辑的版本号。' },
+} as const satisfies TextTable;

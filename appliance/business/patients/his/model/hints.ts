@@ -1,0 +1,69 @@
+/** The validation hints of the HIS interface service. */
+import type { TextTable } from '#cluster/base/text-table.js';
+
+export const hisHints = {
+  phoneNumber: {
+    en: 'Enter a mobile number, or a number with its area code.',
+    zh: '请填写手机号，或带区号的固定电话。',
+  },
+  nameOnCard: { en: 'Enter the name as it is on the ID card.', zh: '请填写身份证上的姓名。' },
+  idNumber: { en: 'Read the 18 characters back to the caller.', zh: '请与来电人核对 18 位身份证号。' },
+  rightPatient: { en: "Enter the hospital's ID of the right patient.", zh: '请填写正确患者的院内患者 ID。' },
+  discardMessage: {
+    en: 'Discard the message, and have it sent again.',
+    zh: '请丢弃此消息，并让对方系统重新发送。',
+  },
+  correctCause: {
+    en: 'Correct the cause that the list shows, or open the message again to resolve it.',
+    zh: '请排除列表中显示的原因，或重新打开消息进行核对。',
+  },
+  severalPatients: {
+    en: 'A message with several patients can only be replayed.',
+    zh: '涉及多位患者的消息只能重新处理。',
+  },
+  xpathWithoutPrefixes: {
+    en: 'Enter an XPath 1.0 expression without namespace prefixes.',
+    zh: '请填写有效的 XPath 1.0 表达式，不要带命名空间前缀。',
+  },
+  wellFormedXml: {
+    en: 'Enter well-formed XML without a DOCTYPE.',
+    zh: '请填写格式正确的 XML，不能含 DOCTYPE。',
+  },
+  allowedPlaceholders: {
+    en: 'Use only these placeholders: {placeholders}.',
+    zh: '只能使用以下占位符：{placeholders}。',
+  },
+  insertMessage: {
+    en: 'Insert {{message}} or {{messageXml}}.',
+    zh: '请插入 {{message}} 或 {{messageXml}}。',
+  },
+  operationOnce: { en: 'List each operation at most once.', zh: '每个服务只能添加一次。' },
+  connectionTest: {
+    en: 'Add the connection test, with a query that changes nothing.',
+    zh: '请添加“连接测试”服务，并使用不会修改数据的查询。',
+  },
+  pathWithoutParent: { en: 'Enter a path without "..".', zh: '请填写不含“..”的路径。' },
+  operationForUse: {
+    en: 'Add an operation for each use, or remove the use.',
+    zh: '请为每种用途添加对应的服务，或去掉该用途。',
+  },
+  pemWithoutPassphrase: {
+    en: 'Paste it in PEM format, without a passphrase.',
+    zh: '请粘贴 PEM 格式的内容，且不能带口令。',
+  },
+  privateKey: { en: 'Paste the private key of the certificate.', zh: '请粘贴与该证书配对的私钥。' },
+  removeUse: { en: 'Remove this use.', zh: '只有 FHIR 接口能获取出院和就诊记录，请去掉该用途。' },
+  sharedUse: {
+    en: 'Remove the use from one of the two interfaces.',
+    zh: '该用途已由另一个接口承担，请从其中一个接口去掉。',
+  },
+  anotherPort: { en: 'Choose another port.', zh: '该端口已被其他接口使用，请换一个。' },
+  direction: {
+    en: 'Configure inbound or outbound messages, or both.',
+    zh: '请至少开启“接收消息”或“发送消息”之一。',
+  },
+  listenerCertificate: {
+    en: 'A TLS listener needs a certificate and its key.',
+    zh: '以 TLS 接收消息需要填写本系统的证书和私钥。',
+  },
+} as const satisfies TextTable;

@@ -1,0 +1,23 @@
+/** The validation hints of the knowledge base service. */
+import type { TextTable } from '#cluster/base/text-table.js';
+
+export const knowledgeHints = {
+  category: { en: 'Enter a category of at most 40 characters.', zh: '请填写分类，不超过 40 个字。' },
+  keywords: { en: 'Enter keywords of at most 200 characters in total.', zh: '关键词总共不超过 200 个字。' },
+  text: {
+    en: 'Enter the text of the article, and split it if it is very long.',
+    zh: '请填写正文；内容过长时请拆分为多篇。',
+  },
+  expiry: {
+    en: 'Enter a date from today onwards, or leave it empty.',
+    zh: '请填写今天或以后的日期（如 2030-12-31），或留空。',
+  },
+  search: { en: 'Enter at most 100 characters to search for.', zh: '搜索内容不超过 100 个字。' },
+  articleList: { en: 'Choose one of the article lists.', zh: '请选择文章列表。' },
+  page: { en: 'Enter a page number.', zh: '请填写页码。' },
+  importFile: {
+    en: 'Choose a .md, .html, .docx or .csv file of at most 5 MB.',
+    zh: '请选择不超过 5 MB 且未损坏的 .md、.html、.docx 或 .csv 文件。',
+  },
+  importLimit: { en: 'Import at most 200 articles per file.', zh: '每个文件最多导入 200 篇文章。' },
+} as const satisfies TextTable;

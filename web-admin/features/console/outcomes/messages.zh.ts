@@ -1,3 +1,0 @@
-export const zh = {
-  'nav.outcomes': '服务成效',
-};

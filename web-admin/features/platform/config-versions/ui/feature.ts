@@ -1,4 +1,0 @@
-import type { UiFeature } from '#web-admin/ui/feature.ts';
-import { messages } from '../messages.ts';
-
-export const configVersions: UiFeature = { messages };
