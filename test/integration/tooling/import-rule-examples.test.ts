@@ -233,6 +233,8 @@ const VIOLATIONS: readonly Violation[] = [
   { rule: 'no-import-of-tooling', from: 'web-admin/server.ts', to: 'ops/tooling/lab/shuttle-main.ts' },
   { rule: 'no-import-of-tooling', from: 'ops/drill/plan-drill.ts', to: 'ops/tooling/setup/runner.mjs' },
   { rule: 'tooling-in-one-place', from: 'ops/drill/seed-main.ts', to: 'cluster/base/clock.ts' },
+  // The check starts at `from`, so the lab is the only importer that it sees.
+  { rule: 'tooling-in-one-place', from: 'ops/tooling/lab/shuttle-main.ts', to: 'ops/drill/plan-drill.ts' },
   {
     rule: 'firmware-config-unlisted-folder',
     from: 'firmware-config/triage/signs.ts',
@@ -623,7 +625,7 @@ const VIOLATIONS: readonly Violation[] = [
 /** Imports that resemble the violations above but are allowed. */
 const ALLOWED: readonly Omit<Violation, 'rule'>[] = [
   { from: 'cluster/audit/verify-chain.ts', to: 'cluster/audit/append-entry.ts', how: 'type' },
-  { from: 'ops/drill/plan-drill.ts', to: 'typescript', how: 'type' },
+  { from: 'ops/cli/main.ts', to: 'typescript', how: 'type' },
   {
     from: 'appliance/call-control/calls/model/effects.ts',
     to: 'firmware-config/schema/site.ts',
