@@ -541,7 +541,10 @@ module.exports = {
       name: 'shell-imports-no-list',
       comment: 'Importing a list of features imports them all. Take what you need as a parameter.',
       severity: 'error',
-      from: { path: '^web-admin/', pathNot: '^web-admin/(main|server|http/error-responses|ui/main)[.]tsx?$' },
+      from: {
+        path: '^web-admin/',
+        pathNot: '^web-admin/(main|server|start-features|http/error-responses|ui/main)[.]tsx?$',
+      },
       to: { path: PANEL_WIRING },
     },
     {
