@@ -34,7 +34,8 @@ async function open(t: TestContext, hasBusiness = false) {
   };
   /** Saves the chat settings as the page does. Returns the code of the error, if there is one. */
   const editChat = async (change: object): Promise<string | undefined> => {
-    const { settings, version } = (await send('operations', 'chat/settings')).json();
+    const read = await send('operations', 'chat/settings');
+    const { settings, version } = read.json<{ settings: object; version: number }>();
     const response = await send('operations', 'chat/settings', { ...settings, ...change, version });
     return response.json<{ error?: ErrorBody }>().error?.code;
   };

@@ -1,5 +1,6 @@
 /** What the staff of one department can learn of, send to and write about the patients of another. */
 import { EXAMPLE_PLANS } from '#appliance/business/channels/follow-up/model/examples.js';
+import { ConsentStore } from '#appliance/business/patients/consents/consent-store.js';
 import { dayOf } from '#cluster/base/calendar.js';
 import type { CallTask } from '#cluster/contracts/campaigns.js';
 import type { StorePort } from '#cluster/store/store-port.js';
@@ -13,6 +14,8 @@ import {
 import { assert, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 import type { PopView } from '#web-admin/features/patients/screen-pop/api.js';
+import { exampleConsent } from '#test/support/business/example-consent.js';
+import { connector } from '#test/support/loopback-connector.js';
 
 const COMMON = {
   name: '提醒',
@@ -391,9 +394,18 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
     await scene.talk('c1', 'inbound', '13700000009');
     await agent('calls/c1/patient/search', { identifier: PSYCHIATRIC.id });
     assert.equal(await read('c1'), { clinics: [''], earlier: 0, transcript: 'PATIENT_OTHER_TRANSCRIPT' });
-    await agent(`calls/c1/patients/${patientRef}/consents`);
-    assert.ok('accountId' in scene.panel.commands.at(-1)!.params, "only the agent's own forms are listed");
+    const forms = new ConsentStore({
+      ...scene.nodes.site.a.admin,
+      nodeId: 'a',
+      isServing: () => true,
+      connector,
+    });
+    await store.execute([forms.planAdd({ ...exampleConsent(scene.nodes.nowWallMs), patientRef })], 10_000);
+    const countForms = async (callId: string): Promise<number> =>
+      (await agent<unknown[]>(`calls/${callId}/patients/${patientRef}/consents`)).length;
+    assert.is(await countForms('c1'), 0, "only the agent's own forms are listed");
     await scene.talk('c2', 'inbound', PSYCHIATRIC.phones[0]);
+    assert.is(await countForms('c2'), 1);
     assert.is(
       await agent(`calls/c2/patients/${patientRef}/consents/f1/withdraw`, { reason: 'asked' }),
       'DESK_NOT_CONFIRMED',
