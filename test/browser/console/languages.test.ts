@@ -14,10 +14,10 @@ spec("the panel's languages", { deadlineMs: 60_000 }, (it) => {
       .filter((name) => name.endsWith('.js'))
       .map((name) => readFileSync(join(ASSETS, name), 'utf8'))
       .join('');
-    // Short texts, such as "Name", also occur as code.
+    // Short texts, such as "Name", also occur as code. Errors and causes may repeat a hint, which a script may have.
     const isSentence = (text: string): boolean => text.length > 60;
     const sentences = Object.entries(en)
-      .filter(([key, text]) => !key.startsWith('error.') && isSentence(text))
+      .filter(([key, text]) => !/^(error|interfaceCause)\./.test(key) && isSentence(text))
       .flatMap(([key, text]) => [text, zh[key as keyof typeof zh]]);
     assert.ok(sentences.length > 100);
     assert.equal(
@@ -27,7 +27,7 @@ spec("the panel's languages", { deadlineMs: 60_000 }, (it) => {
   });
 
   it('are fetched when they are chosen, and a failed switch can be repeated', async (t) => {
-    const pages = await PagesBrowser.open({ roles: ['operator'] });
+    const pages = await PagesBrowser.open({ roles: ['operations'] });
     t.defer(() => pages.close());
     const { page } = pages;
     const fetched: string[] = [];
