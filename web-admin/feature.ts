@@ -8,56 +8,83 @@ import type { ImmutableFiles } from '#ops/backup/target/immutable-files-port.js'
 import type { ApprovalKind, ApprovalRule } from './auth/model/approval-actions.js';
 import type { RiskWarning } from '#appliance/business/patients/screen-pop/schemas.js';
 import type { UpgradeCheck } from '#ops/upgrade/upgrade-check-port.js';
-import type { Endpoint } from './http/endpoint.js';
-import type { RouteParts, RouteRegistry } from './http/route-registry.js';
+import type { Route } from './http/route.js';
+import type { RouteParts } from './http/route-registry.js';
 
-type Api = Readonly<Record<string, Endpoint>>;
+type Needs = readonly (keyof RouteParts)[];
 
-export interface Feature extends Hooks {
-  /** The endpoints, keyed by method and path. A function receives the approval kinds of all features. */
-  readonly api?: Api | ((approvalKinds: ApprovalKind[]) => Api);
-  /** Adds the route handlers, jobs, alarms, metrics and operations. Features are set up in no particular order. */
-  readonly setUp?: (routes: RouteRegistry, parts: RouteParts) => void;
+export type PartsOf<Names extends Needs> = Pick<RouteParts, Names[number]>;
+
+/** Keyed by method and path. */
+type Routes<Parts, State> = Readonly<Record<string, Route<Parts, State>>>;
+
+interface Manifest<Parts, State> {
+  /** A function receives the approval kinds of all features. */
+  readonly routes?: NoInfer<Routes<Parts, State> | ((approvalKinds: ApprovalKind[]) => Routes<Parts, State>)>;
+  /**
+   * Adds the jobs, alarms, metrics and operations, and returns the state that the handlers share. Features are set up in
+   * no particular order.
+   */
+  readonly setUp?: (parts: Parts) => State;
+  /** Runs before any `setUp`, and must not call the hooks of other features. */
+  readonly hooks?: (parts: Parts) => Hooks;
   readonly messages?: TextTable;
   /** The catalogues of the feature and of its service. */
   readonly errors?: readonly ErrorCatalogue[];
   /** The actions that need two-person approval. */
-  readonly approvals?: Readonly<Partial<Record<ApprovalKind, ApprovalAction>>>;
+  readonly approvals?: Readonly<Partial<Record<ApprovalKind, ApprovalAction<Parts>>>>;
+}
+
+export interface Feature extends Manifest<RouteParts, unknown> {
+  readonly needs: Needs;
+}
+
+/** @param needs The parts that the feature's routes, hooks and `setUp` receive. They get no others. */
+export function defineFeature<const Names extends Needs, State>(
+  needs: Names,
+  manifest: Manifest<PartsOf<NoInfer<Names>>, State>,
+): Feature {
+  return { ...manifest, needs } as Feature;
 }
 
 /** The points at which a feature takes part in the work of a feature below it. */
-interface Hooks {
+export interface Hooks {
   /** Each entry needs the texts `operationStep.<name>Before` and `operationStep.<name>After`. */
-  readonly upgradeChecks?: Readonly<Record<string, (parts: RouteParts) => UpgradeCheck>>;
+  readonly upgradeChecks?: Readonly<Record<string, UpgradeCheck>>;
   /** The feature's files that are copied to the backup target, and return in a rebuild. */
-  readonly backedUpFiles?: (parts: RouteParts) => readonly ImmutableFiles[];
-  readonly onAccountChanged?: (parts: RouteParts, saved: AccountRecord, by: string) => Promise<void>;
-  readonly onAgentRemoved?: (parts: RouteParts, agentId: string) => Promise<void>;
+  readonly backedUpFiles?: () => readonly ImmutableFiles[];
+  readonly onAccountChanged?: (saved: AccountRecord, by: string) => Promise<void>;
+  readonly onAgentRemoved?: (agentId: string) => Promise<void>;
   /** Runs before the approval of a recording request is saved. If it rejects, the request stays pending. */
-  readonly onGrantApproved?: (parts: RouteParts, grant: Grant, request: ApprovalRecord) => Promise<void>;
+  readonly onGrantApproved?: (grant: Grant, request: ApprovalRecord) => Promise<void>;
   /** Returns the screen pop's warning about a calling number. One feature provides it. Must not reject. */
-  readonly findCallerWarning?: (parts: RouteParts, number: string) => Promise<RiskWarning | undefined>;
+  readonly findCallerWarning?: (number: string) => Promise<RiskWarning | undefined>;
   /** Returns the conversation if the agent is handling it, which opens its screen pop. One feature provides it. */
   readonly findHandledConversation?: (
-    parts: RouteParts,
     conversationId: string,
     agentId: string | undefined,
   ) => Promise<Conversation | undefined>;
 }
 
-export interface ApprovalAction extends ApprovalRule {
+export interface ApprovalAction<Parts> extends ApprovalRule {
   /** Validates the subject before the request is accepted. */
-  readonly isKnown?: (parts: RouteParts, subject: string) => boolean | Promise<boolean>;
+  readonly isKnown?: (parts: Parts, subject: string) => boolean | Promise<boolean>;
   /**
    * Executes the approved action. If it rejects, the request can be approved again. If absent, staff perform the action
    * by hand and the approval is their authorisation.
    */
   readonly execute?: (
-    parts: RouteParts,
+    parts: Parts,
     subject: string,
     requesterId: string,
     approverId: string,
   ) => Promise<unknown>;
+}
+
+/** An `ApprovalAction` that has been given the parts of its feature. */
+export interface BoundAction extends ApprovalRule {
+  readonly isKnown?: (subject: string) => boolean | Promise<boolean>;
+  readonly execute?: (subject: string, requesterId: string, approverId: string) => Promise<unknown>;
 }
 
 /** A sample without a value is omitted. Samples with the same labels are added up. */

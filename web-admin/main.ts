@@ -547,7 +547,7 @@ async function main(): Promise<void> {
     {
       status,
       identity,
-      audit,
+      auditLog: audit,
       live,
       commands,
       peers,

@@ -1,9 +1,8 @@
-/** What the features declare, combined. The features receive it through `RouteParts` and never import this file. */
+/** What the features declare, combined. The features never import this file. */
 import { combineApprovals, type ApprovalKind } from './auth/model/approval-actions.js';
 import { SHARED_CATALOGUES } from './error-catalogues.js';
 import type { Feature } from './feature.js';
 import * as features from './features/index.js';
-import type { Contract } from './http/contract.js';
 import { shellMessages, type Translations } from './ui/messages.js';
 
 export const FEATURES: readonly Feature[] = Object.values(features);
@@ -34,7 +33,6 @@ export const MESSAGES = { zh: messagesIn('zh'), en: messagesIn('en') } as Transl
 export const APPROVAL_ACTIONS = combineApprovals(FEATURES);
 export const APPROVAL_KINDS = [...APPROVAL_ACTIONS.keys()] as ApprovalKind[];
 
-/** The server registers no API route that is not listed here. */
-export const CONTRACT = combine(({ api }) =>
-  typeof api === 'function' ? api(APPROVAL_KINDS) : api,
-) as Readonly<Contract>;
+export function routesOf({ routes = {} }: Feature) {
+  return typeof routes === 'function' ? routes(APPROVAL_KINDS) : routes;
+}

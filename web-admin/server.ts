@@ -30,10 +30,11 @@ import { panelErrors } from './errors.js';
 import { serviceContextOf } from './http/service-context.js';
 import { renderPage } from './http/status-page.js';
 import { describePanel, type PanelNode, type PanelStatus } from './site-state/panel-status.js';
-import { RouteRegistry, type PanelDependencies, type RouteParts } from './http/route-registry.js';
+import type { PanelDependencies } from './http/route-registry.js';
 import { UserJobs } from './jobs/user-jobs.js';
 import { Workers } from './jobs/workers.js';
-import { CONTRACT, FEATURES, MESSAGES } from './manifests.js';
+import { startFeatures } from './start-features.js';
+import { FEATURES, MESSAGES } from './manifests.js';
 
 export interface PanelOptions {
   readonly node: PanelNode;
@@ -244,26 +245,25 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     });
     const overload = new Overload(deps.clock, options.settings.node);
     deps.live.addAlarms(() => overload.alarms);
-    const parts: RouteParts = {
+    const workers = new Workers(deps.clock);
+    const onClose = (stop: () => void): void => void scope.addHook('onClose', stop);
+    onClose(() => {
+      workers.endSpare();
+    });
+    startFeatures(scope, FEATURES, {
       ...deps,
       context: serviceContextOf(deps, options.settings.zone),
-      workers: new Workers(deps.clock),
+      workers,
       userJobs: new UserJobs(deps.identity),
       overload,
       settings: options.settings,
       listenAddress: options.listenAddress,
       tls: options.tls,
-      features: FEATURES,
+      onClose,
       messages: MESSAGES,
       metricSources: new Set([() => overload.metrics]),
       readStatus,
-    };
-    const routes = new RouteRegistry(scope, CONTRACT, parts);
-    routes.onClose(() => {
-      parts.workers.endSpare();
     });
-    for (const { setUp } of FEATURES) setUp?.(routes, parts);
-    routes.close();
     await scope.register(addApiReference);
   };
   // Skip encapsulation, so that 404 responses also get the plugins' headers.

@@ -24,7 +24,7 @@ export interface Schema<T = unknown> {
   readonly valueType?: T;
 }
 
-interface Optional<T = unknown> {
+export interface Optional<T = unknown> {
   readonly optional: Schema<T>;
 }
 

@@ -26,7 +26,7 @@ export interface Freshness {
 }
 
 /** The HIS, the store or the configuration does not allow an answer. Nothing was changed. */
-interface Unavailable {
+export interface Unavailable {
   readonly outcome: 'unavailable';
 }
 

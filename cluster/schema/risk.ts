@@ -34,7 +34,7 @@ export const INTERNATIONAL = 'international';
 /** The department ID of cases and review tasks. Unless it exists, only the roles that see all departments see them. */
 export const RISK_DEPARTMENT = 'risk';
 
-interface Texts {
+export interface Texts {
   readonly zh: string;
   readonly en: string;
 }

@@ -29,9 +29,9 @@ export interface Endpoint {
   readonly access: Access;
   /** Default: `routine` for a list of roles, and otherwise `essential`. */
   readonly priority?: Priority;
-  readonly params?: TSchema;
-  readonly query?: TSchema;
-  readonly body?: TSchema;
+  readonly params?: TSchema | undefined;
+  readonly query?: TSchema | undefined;
+  readonly body?: TSchema | undefined;
   readonly response: TSchema;
   /**
    * The response comes from another process, possibly of another release, and is sent unchanged. The schema serialiser
@@ -48,10 +48,7 @@ export interface Endpoint {
   readonly produces?: string;
 }
 
-export type PartOf<
-  E extends Endpoint,
-  Part extends 'params' | 'query' | 'body' | 'response',
-> = E[Part] extends TSchema ? Static<E[Part]> : undefined;
+export type ValueOf<Schema> = Schema extends TSchema ? Static<Schema> : undefined;
 
 /** Size limit of a configuration upload. The routing or settings of a large hospital need about a tenth of it. */
 export const CONFIG_BYTES_MAX = 512 * 1024;

@@ -1,4 +1,4 @@
-/** Registers the contract's routes on the server, each with its schemas, access rule and handler. */
+/** Registers the features' routes on the server, each with its schemas, access rule and handler. */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import Type from 'typebox';
 import type { ServiceContext } from '#appliance/business/base/context.js';
@@ -17,7 +17,6 @@ import type { PromptFiles } from '#ops/backup/backup-file.js';
 import type { BackupHost } from '#ops/backup/backup-host.js';
 import { securityOf } from './access.js';
 import { findShapeProblem } from './body-shape.js';
-import type { ApiResponse, Body, ContractKey, Params, Query, Contract } from './contract.js';
 import { ErrorResponse, type Access, type Endpoint, type Priority } from './endpoint.js';
 import { priorityOf, type Overload } from './overload.js';
 import type { SettingsView } from '../site-state/settings-view.js';
@@ -29,8 +28,9 @@ import type { PanelStatus } from '../site-state/panel-status.js';
 import type { Archives, Vaults } from '../site-state/service-group.js';
 import type { StatusSourcePort } from '../site-state/status-source.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
-import type { Feature, Metric } from '../feature.js';
-import type { UserJob, UserJobs } from '../jobs/user-jobs.js';
+import type { Route, RouteRequest } from './route.js';
+import type { BoundAction, Hooks, Metric } from '../feature.js';
+import type { UserJobs } from '../jobs/user-jobs.js';
 import type { Workers } from '../jobs/workers.js';
 import type { Translations } from '../ui/messages.js';
 
@@ -38,7 +38,8 @@ import type { Translations } from '../ui/messages.js';
 export interface PanelDependencies {
   readonly status: StatusSourcePort;
   readonly identity: Identity;
-  readonly audit: AuditPort;
+  /** For searching and proving entries. A handler writes one with `audit`. */
+  readonly auditLog: AuditPort;
   readonly live: LiveMonitor;
   readonly commands: CommandsPort;
   readonly peers: PeersPort & PeerRequests;
@@ -70,7 +71,7 @@ export interface PanelDependencies {
    * @throws PKI_UNREADABLE
    */
   readonly credentials: () => Promise<Credentials>;
-  /** Adds a scheduled task. Call it while the routes are being added. */
+  /** Adds a scheduled task. Call it in `setUp`. */
   readonly schedule: (job: Job) => void;
   /** True on the one node that currently runs the site's singleton tasks. */
   readonly isTaskRunner: () => boolean;
@@ -79,7 +80,7 @@ export interface PanelDependencies {
   readonly log: Log;
 }
 
-/** The dependencies of route handlers. */
+/** Everything that a feature can ask for in its manifest. */
 export interface RouteParts extends PanelDependencies {
   /** For the services in appliance/business. */
   readonly context: ServiceContext;
@@ -90,33 +91,17 @@ export interface RouteParts extends PanelDependencies {
   readonly settings: SettingsView;
   readonly listenAddress?: string | undefined;
   readonly tls?: { readonly key: string; readonly cert: string } | undefined;
-  /** The manifests, through which a feature calls the hooks of the features above it. */
-  readonly features: readonly Feature[];
+  /** Through these a feature calls the features above it. */
+  readonly hooks: readonly Hooks[];
+  /** The two-person actions of all features by kind. Each runs with the parts of its own feature. */
+  readonly approvalActions: ReadonlyMap<string, BoundAction>;
+  /** Calls `stop` when the server closes. */
+  readonly onClose: (stop: () => void) => void;
   /** The texts of all features. */
   readonly messages: Translations;
   /** A feature adds its Prometheus metrics here. A source must only read memory. */
   readonly metricSources: Set<() => readonly Metric[]>;
   readonly readStatus: (request: FastifyRequest) => Promise<PanelStatus>;
-}
-
-export interface RequestContext<K extends ContractKey> {
-  readonly params: Params<K>;
-  readonly query: Query<K>;
-  readonly body: Body<K>;
-  readonly request: FastifyRequest;
-  readonly reply: FastifyReply;
-  /**
-   * The authenticated session.
-   * @throws TypeError on a public route, which has no session.
-   */
-  readonly session: Session;
-  /** @throws TypeError unless the endpoint has `isJob`. */
-  readonly job: UserJob;
-  /**
-   * The store for a page that tolerates a second of lag. Its `readLatest` uses the local replica if the client has said
-   * that it is not waiting for a change of its own.
-   */
-  readonly pageStore: Store;
 }
 
 declare module 'fastify' {
@@ -195,34 +180,26 @@ function readNumbers(part: unknown, schema: Endpoint['query']): void {
   }
 }
 
+type RegistryParts = Pick<RouteParts, 'identity' | 'overload' | 'store' | 'userJobs'>;
+
 export class RouteRegistry {
   readonly #server: FastifyInstance;
-  readonly #contract: Contract;
-  readonly #parts: RouteParts;
-  readonly #missing: Set<string>;
+  readonly #parts: RegistryParts;
 
-  constructor(server: FastifyInstance, contract: Contract, parts: RouteParts) {
+  constructor(server: FastifyInstance, parts: RegistryParts) {
     this.#parts = parts;
     this.#server = server;
-    this.#contract = contract;
-    this.#missing = new Set(Object.keys(contract));
   }
 
-  /** Calls `stop` when the server closes. */
-  onClose(stop: () => void): void {
-    this.#server.addHook('onClose', stop);
-  }
-
-  add<K extends ContractKey>(
-    key: K,
-    handle: (
-      context: RequestContext<K>,
-    ) => Promise<ApiResponse<K> | FastifyReply> | ApiResponse<K> | FastifyReply,
-  ): void {
+  /**
+   * @param key The method and path, such as `GET /api/tickets/:ticketId`.
+   * @param parts What the route's feature has declared.
+   * @param state What the feature's `setUp` has returned.
+   */
+  add<Parts, State>(key: string, endpoint: Route<Parts, State>, parts: Parts, state: State): void {
     const [method = '', url = ''] = key.split(' ');
-    const endpoint: Endpoint = this.#contract[key];
     const priority = priorityOf(endpoint);
-    this.#missing.delete(key);
+    const given = { ...state, ...parts, parts };
     this.#server.route({
       method,
       url,
@@ -242,8 +219,8 @@ export class RouteRegistry {
         const problem = isChecked ? findShapeProblem(request.body) : undefined;
         done(problem === undefined ? undefined : requestErrors.PANEL_BAD_REQUEST({ problem }));
       },
-      handler: (request, reply) => {
-        const work = () => handle(this.#contextOf(key, request, reply));
+      handler: (_request, reply) => {
+        const work = () => endpoint.handle(this.#requestOf(key, endpoint, reply, given));
         return priority === 'essential' ? work() : this.#inTurn(priority, reply, work);
       },
     });
@@ -268,38 +245,40 @@ export class RouteRegistry {
     }
   }
 
-  #contextOf<K extends ContractKey>(key: K, request: FastifyRequest, reply: FastifyReply): RequestContext<K> {
-    const { userJobs, store } = this.#parts;
-    const { isJob }: Endpoint = this.#contract[key];
+  #requestOf<Given>(key: string, { isJob }: Endpoint, reply: FastifyReply, given: Given): Given & RouteRequest {
+    const { identity, userJobs, store } = this.#parts;
+    const { request } = reply;
     const { session, headers } = request;
     const job =
       isJob && session && userJobs.start(key, session, reply.raw, headers['x-wardline-job']?.toString());
+    const getSession = (): Session => {
+      if (session === undefined) throw new TypeError(`${key} reads the session but does not require one`);
+      return session;
+    };
+    const audit: RouteRequest['audit'] = (action, subject = '', detail = {}, outcome = 'done') => {
+      identity.audit(getSession().account.accountId, action, String(subject), outcome, detail);
+    };
     return {
-      params: request.params as Params<K>,
-      query: request.query as Query<K>,
-      body: request.body as Body<K>,
+      ...given,
+      params: request.params,
+      query: request.query,
+      body: request.body,
       request,
       reply,
-      get session(): Session {
-        if (session === undefined) throw new TypeError(`${key} reads the session but does not require one`);
-        return session;
+      audit,
+      get session() {
+        return getSession();
       },
-      get job(): UserJob {
+      get account() {
+        return getSession().account;
+      },
+      get job() {
         if (job === undefined) throw new TypeError(`${key} is not declared as a job`);
         return job;
       },
-      get pageStore(): Store {
+      get pageStore() {
         return headers['x-wardline-read'] === 'replica' ? store.toleratingLag() : store;
       },
     };
-  }
-
-  /**
-   * Checks that the contract is fully implemented.
-   * @throws TypeError if a route has no handler.
-   */
-  close(): void {
-    if (this.#missing.size > 0)
-      throw new TypeError(`routes without a handler: ${[...this.#missing].join(', ')}`);
   }
 }

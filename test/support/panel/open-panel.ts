@@ -435,7 +435,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   const parts: OpenedPanel['parts'] = {
     status,
     identity,
-    audit,
+    auditLog: audit,
     operations,
     live,
     commands,
