@@ -19,7 +19,7 @@ import { RecordedCalls, recordedHospital } from '#test/support/recording/recorde
 import { measureMissingMs } from '#test/support/recording/missing-audio.js';
 import { runOnNode } from '#test/support/recording/run-on-node.js';
 import { notYet, waitFor } from '#test/support/wait.js';
-import type { CodecsView } from '#web-admin/features/recording/retention/api.js';
+import type { CodecsView } from '#web-admin/features/recording/retention/schemas.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 

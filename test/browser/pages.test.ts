@@ -5,7 +5,7 @@ import { findClipped } from '#test/support/browser/find-clipped.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { assert, spec } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
-import { CONTRACT } from '#web-admin/manifests.js';
+import { CONTRACT } from '#test/support/panel/contract.js';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;

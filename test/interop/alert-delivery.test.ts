@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
-import type { ChannelInput } from '#web-admin/features/platform/alerts/api.js';
+import type { ChannelInput } from '#web-admin/features/platform/alerts/schemas.js';
 import { sendMessage } from '#web-admin/features/platform/alerts/send-message.js';
 import { findFreePortRange } from '#test/support/free-port.js';
 import { PYTHON_PACKAGES } from '#test/support/interop/tools.js';

@@ -136,10 +136,10 @@ const CHECKS: readonly Check[] = [
   {
     title: 'no route file contains SQL',
     check: findRouteSql,
-    clean: { 'web-admin/routes.ts': "routes.add('DELETE /api/a')", 'web-admin/a-store.ts': "'SELECT 1'" },
+    clean: { 'web-admin/routes.ts': "'DELETE /api/a': route({})", 'web-admin/a-store.ts': "'SELECT 1'" },
     broken: [
       [/^web-admin\/a-routes\.ts:2: move/, { 'web-admin/a-routes.ts': "\n'SELECT 1'" }],
-      [/^web-admin\/a\.ts:1: move/, { 'web-admin/a.ts': "routes.add('PUT /a', 'UPDATE a SET b = 1')" }],
+      [/^web-admin\/a\.ts:1: move/, { 'web-admin/a.ts': "routeWith<Parts>(); 'UPDATE a SET b = 1'" }],
     ],
   },
   {

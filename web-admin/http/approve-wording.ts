@@ -8,7 +8,7 @@ import type { RouteParts } from './route-registry.js';
  * @param next What the approver sees.
  */
 export function withWordingApproval<T>(
-  { identity }: RouteParts,
+  { identity }: Pick<RouteParts, 'identity'>,
   account: AccountRecord,
   { saved, next }: Readonly<Record<'saved' | 'next', string | undefined>>,
   save: () => Promise<T>,

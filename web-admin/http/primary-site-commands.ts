@@ -9,6 +9,8 @@ import { servingNodesOf } from '../site-state/model/serving-site.js';
 import type { SiteSnapshot, SnapshotNode } from '../site-state/site-snapshot.js';
 import type { RouteParts } from './route-registry.js';
 
+type PrimarySiteCommandsParts = Pick<RouteParts, 'commands' | 'live' | 'peers' | 'settings'>;
+
 /**
  * Chooses the node that executes a command. Pure.
  * @returns Undefined if the node that received the request executes it.
@@ -27,7 +29,7 @@ export function decideExecutingNode(
  * @throws Call control's error, or PANEL_NODE_UNAVAILABLE.
  */
 export function commandPrimarySite<Name extends MethodName<CallControlContract>>(
-  { live, commands, peers, settings }: RouteParts,
+  { live, commands, peers, settings }: PrimarySiteCommandsParts,
   method: Name,
   ...args: ArgsOf<CallControlContract[Name]>
 ): Promise<ResultOf<CallControlContract[Name]>> {
@@ -39,7 +41,7 @@ export function commandPrimarySite<Name extends MethodName<CallControlContract>>
 
 /** Queries call control on every reachable node. A remote node that fails yields undefined. */
 export async function queryAllNodes<Name extends MethodName<CallControlContract>>(
-  { live, commands, peers, settings }: RouteParts,
+  { live, commands, peers, settings }: PrimarySiteCommandsParts,
   method: Name,
   ...args: ArgsOf<CallControlContract[Name]>
 ): Promise<readonly (ResultOf<CallControlContract[Name]> | undefined)[]> {

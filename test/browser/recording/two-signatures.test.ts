@@ -1,7 +1,7 @@
 /** A requester who starts without an approval key, in a browser, against vaults outside demo mode. */
 import { join } from 'node:path';
 import { FakeClock } from '#cluster/base/clock.js';
-import type { RequestView } from '#web-admin/features/recording/recordings/api.js';
+import type { RequestView } from '#web-admin/features/recording/recordings/schemas.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { startRecordingSite } from '#test/support/panel/recording-site.js';

@@ -1,6 +1,6 @@
 /** The Site keys page against an in-memory panel. Screenshots are left in artefacts/panel-shots. */
 import { describeRotation } from '#ops/membership/rotate-keys.js';
-import type { ApprovalView } from '#web-admin/features/platform/accounts/api.js';
+import type { ApprovalView } from '#web-admin/features/platform/accounts/schemas.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { projectRoot } from '#test/support/project-files.js';

@@ -9,7 +9,7 @@ import { applyMigrations } from '#cluster/store/migrations.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { ensureDemoAccount } from '#web-admin/auth/demo-accounts.js';
-import type { RequestView } from '#web-admin/features/recording/recordings/api.js';
+import type { RequestView } from '#web-admin/features/recording/recordings/schemas.js';
 import type { SiteSnapshot, SnapshotCall } from '#web-admin/site-state/site-snapshot.js';
 import { exampleAlarms, exampleSnapshot } from '#test/support/browser/example-snapshot.js';
 import { findClipped } from '#test/support/browser/find-clipped.js';

@@ -9,7 +9,7 @@ import { clusterErrors } from '#cluster/errors.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { saveProgress, type TargetStatus } from '#ops/backup/target/target-status.js';
-import type { StorageView } from '#web-admin/features/console/storage/api.js';
+import type { StorageView } from '#web-admin/features/console/storage/schemas.js';
 import { listSamples, saveSample } from '#web-admin/features/console/storage/samples.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { seedPanel } from '#test/support/panel/seed-panel.js';

@@ -13,7 +13,7 @@ import {
 } from '#test/support/business/access-scene.js';
 import { assert, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
-import type { PopView } from '#web-admin/features/patients/screen-pop/api.js';
+import type { PopView } from '#web-admin/features/patients/screen-pop/schemas.js';
 import { exampleConsent } from '#test/support/business/example-consent.js';
 import { connector } from '#test/support/loopback-connector.js';
 

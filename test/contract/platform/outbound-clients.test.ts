@@ -39,7 +39,7 @@ import { connector as loopbackConnector } from '#test/support/loopback-connector
 import { projectRoot, readProjectFiles } from '#test/support/project-files.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { OidcSignIn } from '#web-admin/auth/oidc-sign-in.js';
-import type { ChannelInput } from '#web-admin/features/platform/alerts/api.js';
+import type { ChannelInput } from '#web-admin/features/platform/alerts/schemas.js';
 import { sendMessage } from '#web-admin/features/platform/alerts/send-message.js';
 
 interface Attempt {

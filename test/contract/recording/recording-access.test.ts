@@ -11,7 +11,7 @@ import type {
   RecordingView,
   RequestView,
   StoredTranscriptView,
-} from '#web-admin/features/recording/recordings/api.js';
+} from '#web-admin/features/recording/recordings/schemas.js';
 import { channelsOf, tonesOf } from '#test/support/panel/recording-client.js';
 import {
   byteAt,

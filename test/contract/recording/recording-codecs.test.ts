@@ -1,7 +1,7 @@
 /** Tests the choice of codecs against a real store. */
 import { applyMigrations } from '#cluster/store/migrations.js';
 import { codecsJob } from '#cluster/store/recording-codecs.js';
-import type { CodecsView } from '#web-admin/features/recording/retention/api.js';
+import type { CodecsView } from '#web-admin/features/recording/retention/schemas.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { ProfileServices } from '#test/support/panel/profile-services.js';
 import { assert, spec } from '#test/support/spec.js';

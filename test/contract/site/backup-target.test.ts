@@ -10,7 +10,7 @@ import { openPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
-import type { BackupsView, TargetView } from '#web-admin/features/site/backups/api.js';
+import type { BackupsView, TargetView } from '#web-admin/features/site/backups/schemas.js';
 
 async function open(t: TestContext) {
   const { client } = await startRqlited(t);

@@ -2,7 +2,7 @@
 import { allPrompts } from '#cluster/rules/speech/model/prompt-catalogue.js';
 import { Voice } from '#cluster/rules/speech/voice.js';
 import { readChinese } from '#ops/prompts/dictionary.js';
-import type { PromptView, ReadingView } from '#web-admin/features/telephony/prompts/api.js';
+import type { PromptView, ReadingView } from '#web-admin/features/telephony/prompts/schemas.js';
 import { AGENT, flowOf, play, prompt } from '#test/support/flow-builder.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { BUILT_IN_PROMPTS, openPromptStore } from '#test/support/panel/open-prompt-store.js';

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import type { VerificationState } from '#cluster/audit/audit-port.js';
 import { CIPHERTEXT } from '#cluster/store/data-key-port.js';
-import type { ProfileView } from '#web-admin/features/governance/crypto-profile/api.js';
+import type { ProfileView } from '#web-admin/features/governance/crypto-profile/schemas.js';
 import { CallLab, CARRIER_HZ, type Phone } from '#test/support/box/call-lab.js';
 import { clock, makeTestBox, RELAXED_TIMERS, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
 import { mainToneOf, RecordingClient } from '#test/support/panel/recording-client.js';

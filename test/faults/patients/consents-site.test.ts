@@ -3,7 +3,7 @@ import { enableDemoConsents } from '#ops/tooling/lab/chat/demo-consents.js';
 import { LabChat } from '#ops/tooling/lab/chat/lab-chat.js';
 import { seedDemo } from '#ops/tooling/lab/demo/lab-demo.js';
 import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
-import type { ConsentRow } from '#web-admin/features/patients/consents/api.js';
+import type { ConsentRow } from '#web-admin/features/patients/consents/schemas.js';
 import { clock, isEverythingInSync, makeTestBox, RELAXED_TIMERS } from '#test/support/box/test-box.js';
 import { ConsentPatient, SIGNING_LINK } from '#test/support/business/consent-patient.js';
 import { PanelClient } from '#test/support/panel/panel-client.js';

@@ -12,7 +12,7 @@ import { isFault, openWholePanel } from '#test/support/fuzz/whole-panel.js';
 import type { OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
-import { CONTRACT } from '#web-admin/manifests.js';
+import { CONTRACT } from '#test/support/panel/contract.js';
 
 let store: StorePort;
 

@@ -5,7 +5,7 @@
  */
 import type { Operation } from '#ops/runner/plan.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
-import type { PromotionView } from '#web-admin/features/site/promotion/api.js';
+import type { PromotionView } from '#web-admin/features/site/promotion/schemas.js';
 import { assertRejects } from '#test/support/assert.js';
 import { CallLab, CARRIER_HZ, isOver, rings, type Phone } from '#test/support/box/call-lab.js';
 import { findClosedRecords, queryStore, type Rows } from '#test/support/box/store-query.js';

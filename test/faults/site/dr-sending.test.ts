@@ -1,7 +1,7 @@
 /** A promotion and a failback repeat no SMS, and lose no opt-out or legal hold that the DR replica lacked. */
 import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
-import type { HeldView, PromotionView } from '#web-admin/features/site/promotion/api.js';
-import type { CallRetentionView } from '#web-admin/features/recording/retention/api.js';
+import type { HeldView, PromotionView } from '#web-admin/features/site/promotion/schemas.js';
+import type { CallRetentionView } from '#web-admin/features/recording/retention/schemas.js';
 import { DR_ADDRESS, DrSite, failuresOf, SLOW } from '#test/support/box/dr-site.js';
 import { CARRIER_HZ } from '#test/support/box/hearing.js';
 import { clock, SERVICE_ADDRESSES, SITE_NODES } from '#test/support/box/test-box.js';

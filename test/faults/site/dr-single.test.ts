@@ -1,7 +1,7 @@
 /** The single layout with a DR node in a lab site: a start without the DR node, promotion, fencing and failback. */
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import type { SiteConfig } from '#firmware-config/schema/site.js';
-import type { PromotionView } from '#web-admin/features/site/promotion/api.js';
+import type { PromotionView } from '#web-admin/features/site/promotion/schemas.js';
 import { CallLab, CARRIER_HZ, isOver, rings, type Phone } from '#test/support/box/call-lab.js';
 import {
   DR_ADDRESSES,

@@ -8,7 +8,7 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import { issueCertificate } from '#firmware-config/secrets/cluster-ca.js';
 import type { GoLiveResult } from '#ops/drill/go-live-contract.js';
 import { diesWithParent, run } from '#ops/tooling/lab/shell.js';
-import type { ApprovalKeyView } from '#web-admin/features/recording/keys/api.js';
+import type { ApprovalKeyView } from '#web-admin/features/recording/keys/schemas.js';
 import { wardline } from '#test/support/backup/backup-commands.js';
 import { CallLab } from '#test/support/box/call-lab.js';
 import { clock, LAN, makeTestBox, NODE_ADDRESSES, RELAXED_TIMERS } from '#test/support/box/test-box.js';

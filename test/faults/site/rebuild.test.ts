@@ -20,7 +20,7 @@ import { makeFolder } from '#test/support/store/make-folder.js';
 import { startTestVault } from '#test/support/vault/test-vault.js';
 import { VaultScene } from '#test/support/vault/vault-scene.js';
 import { notYet, waitFor } from '#test/support/wait.js';
-import type { TargetView } from '#web-admin/features/site/backups/api.js';
+import type { TargetView } from '#web-admin/features/site/backups/schemas.js';
 
 const HOSTS = ['a', 'b', 'd', 'v'];
 const CUSTODIANS = ['--custodian', 'Li Wei', '--custodian', 'Zhang Min'];

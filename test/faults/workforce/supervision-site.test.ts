@@ -2,7 +2,7 @@
 import { labSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { linkDemoAgent } from '#ops/tooling/lab/demo-login.js';
-import type { TodayView } from '#web-admin/features/telephony/queue-metrics/api.js';
+import type { TodayView } from '#web-admin/features/telephony/queue-metrics/schemas.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { CallLab, rings } from '#test/support/box/call-lab.js';

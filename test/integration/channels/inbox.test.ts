@@ -4,7 +4,7 @@ import type { ContactView } from '#appliance/business/patients/screen-pop/schema
 import { FakeClock } from '#cluster/base/clock.js';
 import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { StorePort } from '#cluster/store/store-port.js';
-import type { PopView } from '#web-admin/features/patients/screen-pop/api.js';
+import type { PopView } from '#web-admin/features/patients/screen-pop/schemas.js';
 import { BARRED_NUMBER, openInboxScene } from '#test/support/panel/inbox-scene.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { overloadPanel } from '#test/support/panel/overload-panel.js';

@@ -10,7 +10,7 @@ import { CIPHERTEXT } from '#cluster/store/data-key-port.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { Restorer } from '#ops/backup/restorer.js';
-import type { ProfileView } from '#web-admin/features/governance/crypto-profile/api.js';
+import type { ProfileView } from '#web-admin/features/governance/crypto-profile/schemas.js';
 import { resetStore } from '#test/support/business/business-node.js';
 import { openPanel, WALL_MS } from '#test/support/panel/open-panel.js';
 import { ProfileServices } from '#test/support/panel/profile-services.js';

@@ -12,7 +12,7 @@ import type { StorePort } from '#cluster/store/store-port.js';
 import { Restorer } from '#ops/backup/restorer.js';
 import { ChatClient } from '#ops/tooling/lab/chat/chat-client.js';
 import { webAuthnPasskeys } from '#web-admin/auth/passkeys.js';
-import type { ConsentRow, ConsentStatus } from '#web-admin/features/patients/consents/api.js';
+import type { ConsentRow, ConsentStatus } from '#web-admin/features/patients/consents/schemas.js';
 import { SAMPLE_TEMPLATES } from '#appliance/business/patients/consents/model/sample-templates.js';
 import { readConsent } from '#appliance/business/patients/consents/read-consents.js';
 import { listDocuments } from '#appliance/business/patients/consents/read-documents.js';

@@ -5,7 +5,7 @@ import type { LoggedMessage, OutboxEntry } from '#cluster/contracts/business.js'
 import { getSpace } from '#ops/tooling/lab/box-plan.js';
 import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
 import { diesWithParent, inNamespace } from '#ops/tooling/lab/shell.js';
-import type { NodeStatus, NodeTest } from '#web-admin/features/patients/his/api.js';
+import type { NodeStatus, NodeTest } from '#web-admin/features/patients/his/schemas.js';
 import { findCause } from '#web-admin/features/patients/his/model/diagnose.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
 import { clock, isEverythingInSync, makeTestBox, RELAXED_TIMERS } from '#test/support/box/test-box.js';

@@ -9,7 +9,7 @@ import type { ControlCall } from '#cluster/contracts/call-control-status.js';
 import { labSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { linkDemoAgent } from '#ops/tooling/lab/demo-login.js';
-import type { StoredTranscriptView } from '#web-admin/features/recording/recordings/api.js';
+import type { StoredTranscriptView } from '#web-admin/features/recording/recordings/schemas.js';
 import { CallLab, rings } from '#test/support/box/call-lab.js';
 import {
   clock,

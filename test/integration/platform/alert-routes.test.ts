@@ -1,6 +1,6 @@
 /** Tests the routes of alerts and their channels against a real rqlited. */
 import { applyMigrations } from '#cluster/store/migrations.js';
-import type { Alert } from '#web-admin/features/platform/alerts/api.js';
+import type { Alert } from '#web-admin/features/platform/alerts/schemas.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';

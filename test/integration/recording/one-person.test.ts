@@ -4,7 +4,7 @@
  */
 import { baseErrors } from '#cluster/base/base-errors.js';
 import { ROLES } from '#cluster/schema/roles.js';
-import type { PlaybackView, RequestView } from '#web-admin/features/recording/recordings/api.js';
+import type { PlaybackView, RequestView } from '#web-admin/features/recording/recordings/schemas.js';
 import { isAllowed } from '#web-admin/http/access.js';
 import { requestFor, ROUTES } from '#test/support/fuzz/requests.js';
 import { refuseOtherHosts } from '#test/support/fuzz/whole-panel.js';
@@ -20,7 +20,7 @@ import { callOf, prepareScreenPop, talkingAt } from '#test/support/panel/screen-
 import { assert, spec } from '#test/support/spec.js';
 import { createApprover, type TestApprover } from '#test/support/vault/test-approver.js';
 import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.js';
-import { CONTRACT } from '#web-admin/manifests.js';
+import { CONTRACT } from '#test/support/panel/contract.js';
 
 const SPOKEN = 'words of the patient';
 const CALL = 'c1';

@@ -6,7 +6,7 @@ import { makeLiveStatePassword } from '#firmware-config/secrets/telephony-secret
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import type { Operation } from '#ops/runner/plan.js';
-import type { MachineView } from '#web-admin/features/site/machines/api.js';
+import type { MachineView } from '#web-admin/features/site/machines/schemas.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { CallLab } from '#test/support/box/call-lab.js';
 import { findHolders, isEverythingInSync, makeTestBox, NODE_ADDRESSES } from '#test/support/box/test-box.js';

@@ -5,14 +5,14 @@ import { parseSite } from '#firmware-config/load/parse-site.js';
 import { renderNftables } from '#firmware-config/render/nftables.js';
 import type { Routing } from '#cluster/schema/routing.js';
 import { diesWithParent, run } from '#ops/tooling/lab/shell.js';
-import type { ConfigFile } from '#web-admin/features/telephony/config-file/api.js';
+import type { ConfigFile } from '#web-admin/features/telephony/config-file/schemas.js';
 import type {
   Answers,
   Applied,
   Credentials,
   DeviceRequest,
   DevicesView,
-} from '#web-admin/features/telephony/phones/api.js';
+} from '#web-admin/features/telephony/phones/schemas.js';
 import type { ErrorBody } from '#web-admin/http/endpoint.js';
 import { CallLab, CARRIER_HZ, rings, type Party } from '#test/support/box/call-lab.js';
 import { addPhoneAddress } from '#test/support/box/eavesdropper.js';

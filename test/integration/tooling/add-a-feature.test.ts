@@ -54,7 +54,7 @@ spec('the guide "Add a feature"', { deadlineMs: 300_000 }, (it, before) => {
   /** Compiles only these files and what they import, with the options of the build. */
   function compile(t: TestContext, files: readonly string[]): Promise<string> {
     const include = [...original.keys()].filter((path) => path.endsWith('.d.ts'));
-    const compilerOptions = { incremental: false, sourceMap: false };
+    const compilerOptions = { composite: false, declarationDir: null, sourceMap: false };
     write(
       'tsconfig.part.json',
       JSON.stringify({ extends: './tsconfig.json', compilerOptions, files, include }),
@@ -88,7 +88,9 @@ spec('the guide "Add a feature"', { deadlineMs: 300_000 }, (it, before) => {
   });
 
   it('gives a page that compiles and is part of the panel', async (t) => {
-    assert.is(await failureOf(t, TSC, '-p', 'web-admin/ui', '--singleThreaded'), '');
+    // The copy has no complete build, so the pages are checked against the server's sources: references are not inherited.
+    write('web-admin/ui/tsconfig.part.json', JSON.stringify({ extends: './tsconfig.json' }));
+    assert.is(await failureOf(t, TSC, '-p', 'web-admin/ui/tsconfig.part.json', '--singleThreaded'), '');
     assert.is(
       await failureOf(t, 'node_modules/vite/bin/vite.js', 'build', '--minify=false', '--logLevel=error'),
       '',

@@ -141,12 +141,12 @@ const TREE: Readonly<Record<string, readonly string[]>> = {
     'cluster/base/log.ts',
   ],
   'appliance/call-control/failover/takeover.ts': ['appliance/call-control/acd/acd.ts'],
-  'web-admin/features/telephony/calls/api.ts': ['typebox'],
+  'web-admin/features/telephony/calls/schemas.ts': ['typebox'],
   'web-admin/features/telephony/calls/model/describe-call.ts': [
-    'type:web-admin/features/telephony/calls/api.ts',
+    'type:web-admin/features/telephony/calls/schemas.ts',
   ],
   'web-admin/features/telephony/calls/ui/calls-page.ts': [
-    'type:web-admin/features/telephony/calls/api.ts',
+    'type:web-admin/features/telephony/calls/schemas.ts',
     'web-admin/features/telephony/calls/model/describe-call.ts',
     'web-admin/ui/api.ts',
   ],
@@ -278,22 +278,22 @@ const VIOLATIONS: readonly Violation[] = [
   {
     rule: 'feature-order',
     from: 'web-admin/features/platform/audit/routes.ts',
-    to: 'web-admin/features/telephony/calls/api.ts',
+    to: 'web-admin/features/telephony/calls/schemas.ts',
   },
   {
     rule: 'feature-order',
     from: 'web-admin/features/telephony/routing/routes.ts',
-    to: 'web-admin/features/telephony/calls/api.ts',
+    to: 'web-admin/features/telephony/calls/schemas.ts',
   },
   {
     rule: 'unlisted-feature',
     from: 'web-admin/features/console/unlisted/routes.ts',
-    to: 'web-admin/features/telephony/calls/api.ts',
+    to: 'web-admin/features/telephony/calls/schemas.ts',
   },
   {
     rule: 'shell-imports-no-feature',
     from: 'web-admin/server.ts',
-    to: 'web-admin/features/telephony/calls/api.ts',
+    to: 'web-admin/features/telephony/calls/schemas.ts',
     how: 'type',
   },
   {

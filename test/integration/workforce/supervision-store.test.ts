@@ -1,8 +1,8 @@
 /** Tests today's queue metrics and quality reviews against a real rqlited and real key vaults. */
 import type { ReviewView } from '#appliance/business/workforce/quality/schemas.js';
 import { lastDays, periodOf } from '#cluster/base/calendar.js';
-import type { TodayView } from '#web-admin/features/telephony/queue-metrics/api.js';
-import type { PlaybackView } from '#web-admin/features/recording/recordings/api.js';
+import type { TodayView } from '#web-admin/features/telephony/queue-metrics/schemas.js';
+import type { PlaybackView } from '#web-admin/features/recording/recordings/schemas.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
 import {
   requestSigned,

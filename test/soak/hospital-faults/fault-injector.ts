@@ -1,5 +1,5 @@
 /** Carries out the faults of a schedule in a lab site, and repairs the site as its operators would. */
-import type { PromotionView } from '#web-admin/features/site/promotion/api.js';
+import type { PromotionView } from '#web-admin/features/site/promotion/schemas.js';
 import type { Box } from '#ops/tooling/lab/box.js';
 import { failuresOf, findingOf, type DrSite } from '#test/support/box/dr-site.js';
 import { clock, isEverythingInSync, SITE_NODES } from '#test/support/box/test-box.js';

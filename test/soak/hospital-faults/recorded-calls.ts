@@ -4,7 +4,7 @@ import type { DrSite } from '#test/support/box/dr-site.js';
 import { clock, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
 import { RecordingClient } from '#test/support/panel/recording-client.js';
 import { waitFor } from '#test/support/wait.js';
-import type { RecordingView } from '#web-admin/features/recording/recordings/api.js';
+import type { RecordingView } from '#web-admin/features/recording/recordings/schemas.js';
 import { filterAgentTones, SAMPLE_MS } from '../hospital/calls.js';
 import { countBy } from '../hospital/count.js';
 import { inspectRecordings, listRecordings, play } from '../hospital/recordings.js';

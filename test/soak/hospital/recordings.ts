@@ -1,7 +1,7 @@
 /** Plays every recording through the panel, with an approval and a key from the vault, and compares it with the call. */
 import { SAMPLES } from '#cluster/base/tone.js';
 import type { CallReport } from '#ops/softphone/ua-call.js';
-import type { PlaybackView, RecordingView } from '#web-admin/features/recording/recordings/api.js';
+import type { PlaybackView, RecordingView } from '#web-admin/features/recording/recordings/schemas.js';
 import { CARRIER_HZ } from '#test/support/box/hearing.js';
 import { NODE_ADDRESSES } from '#test/support/box/test-box.js';
 import { channelsOf, isTone, tonesOf, type RecordingClient } from '#test/support/panel/recording-client.js';

@@ -1,4 +1,4 @@
-import type { StorageView } from '#web-admin/features/console/storage/api.js';
+import type { StorageView } from '#web-admin/features/console/storage/schemas.js';
 import { story } from '#test/support/site/story.js';
 import { assert } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';

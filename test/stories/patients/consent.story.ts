@@ -1,4 +1,4 @@
-import type { ConsentRow } from '#web-admin/features/patients/consents/api.js';
+import type { ConsentRow } from '#web-admin/features/patients/consents/schemas.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
 import { ConsentPatient, SIGNING_LINK } from '#test/support/business/consent-patient.js';
 import { PATIENTS } from '#test/support/site/hospital.js';

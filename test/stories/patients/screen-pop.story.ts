@@ -1,5 +1,5 @@
 import { patientSegment } from '#ops/tooling/lab/his/demo-messages.js';
-import type { PopView } from '#web-admin/features/patients/screen-pop/api.js';
+import type { PopView } from '#web-admin/features/patients/screen-pop/schemas.js';
 import { clock } from '#test/support/box/test-box.js';
 import { PATIENTS } from '#test/support/site/hospital.js';
 import { story } from '#test/support/site/story.js';

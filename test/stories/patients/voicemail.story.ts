@@ -1,5 +1,5 @@
 import type { TicketSummary } from '#appliance/business/patients/tickets/schemas.js';
-import type { RoutingResponse } from '#web-admin/features/telephony/routing/api.js';
+import type { RoutingResponse } from '#web-admin/features/telephony/routing/schemas.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { CARRIER_HZ } from '#test/support/box/call-lab.js';

@@ -7,7 +7,7 @@ import { channelsOf, mainToneOf, RecordingClient } from '#test/support/panel/rec
 import { EMERGENCY_NUMBER, story } from '#test/support/site/story.js';
 import { assert } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
-import type { RecordingView } from '#web-admin/features/recording/recordings/api.js';
+import type { RecordingView } from '#web-admin/features/recording/recordings/schemas.js';
 
 interface Accesses {
   readonly accesses: readonly { readonly actor: string }[];

@@ -2,9 +2,9 @@ import { chmodSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import type { BackupsView, TargetView } from '#web-admin/features/site/backups/api.js';
-import type { VersionView } from '#web-admin/features/platform/config-versions/api.js';
-import type { RoutingResponse } from '#web-admin/features/telephony/routing/api.js';
+import type { BackupsView, TargetView } from '#web-admin/features/site/backups/schemas.js';
+import type { VersionView } from '#web-admin/features/platform/config-versions/schemas.js';
+import type { RoutingResponse } from '#web-admin/features/telephony/routing/schemas.js';
 import { clock, requestStore } from '#test/support/box/test-box.js';
 import {
   readSealFindings,

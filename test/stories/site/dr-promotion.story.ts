@@ -1,4 +1,4 @@
-import type { PromotionView } from '#web-admin/features/site/promotion/api.js';
+import type { PromotionView } from '#web-admin/features/site/promotion/schemas.js';
 import { CARRIER_HZ, type Phone } from '#test/support/box/call-lab.js';
 import { DR_ADDRESSES, isStoreReady } from '#test/support/box/test-box.js';
 import { mainToneOf, RecordingClient } from '#test/support/panel/recording-client.js';

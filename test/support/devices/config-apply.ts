@@ -1,6 +1,6 @@
 /** Measures `configApplyMs`: how long a change in the panel takes to work on every node. */
 import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
-import type { Applied, Credentials } from '#web-admin/features/telephony/phones/api.js';
+import type { Applied, Credentials } from '#web-admin/features/telephony/phones/schemas.js';
 import { clock, DR_ADDRESSES, SERVICE_ADDRESSES } from '../box/test-box.js';
 import { notYet, waitFor } from '../wait.js';
 

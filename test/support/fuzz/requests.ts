@@ -2,7 +2,7 @@
 import type { Rng } from '#cluster/base/rng.js';
 import type { ContractKey } from '#web-admin/http/contract.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
-import { CONTRACT } from '#web-admin/manifests.js';
+import { CONTRACT } from '../panel/contract.js';
 import { NASTY_VALUES } from './mutate.js';
 
 /** The event stream never ends, two routes end the session, and the recovery kit needs an installed node's files. */

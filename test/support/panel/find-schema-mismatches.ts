@@ -3,7 +3,7 @@ import type { TSchema } from 'typebox';
 import { checkAgainstSchema } from '#cluster/schema/check-schema.js';
 import type { ContractKey } from '#web-admin/http/contract.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
-import { CONTRACT } from '#web-admin/manifests.js';
+import { CONTRACT } from './contract.js';
 
 /** Returns the schema with `additionalProperties: false` on every object, so that undocumented fields are reported. */
 function closed(schema: unknown): unknown {

@@ -11,7 +11,7 @@ import type {
   PlaybackView,
   RecordingView,
   RequestView,
-} from '#web-admin/features/recording/recordings/api.js';
+} from '#web-admin/features/recording/recordings/schemas.js';
 import type { Body } from '#web-admin/http/contract.js';
 import { createApprover } from '../vault/test-approver.js';
 import { notYet, waitFor } from '../wait.js';

@@ -16,7 +16,7 @@ import { signManifest } from '#cluster/recording/manifest.js';
 import { encodeLine } from '#cluster/recording/transcript-segment.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import type { Statement } from '#cluster/store/store-port.js';
-import type { RequestView } from '#web-admin/features/recording/recordings/api.js';
+import type { RequestView } from '#web-admin/features/recording/recordings/schemas.js';
 import { createTestCa } from '../pki/test-credentials.js';
 import type { TestContext } from '../spec.js';
 import { makeFolder } from '../store/make-folder.js';

@@ -2,7 +2,7 @@
 import type { CallConfigs } from '#firmware-config/render/render-node.js';
 import type { Box } from '#ops/tooling/lab/box.js';
 import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
-import type { PlaybackView } from '#web-admin/features/recording/recordings/api.js';
+import type { PlaybackView } from '#web-admin/features/recording/recordings/schemas.js';
 import { staffSeat } from '../box/bench-box.js';
 import { CARRIER_HZ, hears, SEAT_HZ } from '../box/hearing.js';
 import { largeHospital, largeSeats } from '../box/large-hospital.js';

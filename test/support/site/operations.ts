@@ -1,8 +1,8 @@
 /** Approves and follows operations (drills, backups, restores, promotions) through the panel's API. */
 import type { Operation } from '#ops/runner/plan.js';
 import type { ApprovalKind } from '#web-admin/auth/model/approval-actions.js';
-import type { ApprovalView } from '#web-admin/features/platform/accounts/api.js';
-import type { NodeSealsView } from '#web-admin/features/platform/seals/api.js';
+import type { ApprovalView } from '#web-admin/features/platform/accounts/schemas.js';
+import type { NodeSealsView } from '#web-admin/features/platform/seals/schemas.js';
 import { assert, assertRejects } from '../assert.js';
 import { failuresOf } from '../box/dr-site.js';
 import { notYet, waitFor } from '../wait.js';

@@ -17,7 +17,7 @@ import { SettingsSchema } from '#cluster/schema/settings.js';
 import { AgentSchema, SeatSchema } from '#cluster/schema/telephony.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { assert, spec } from '#test/support/spec.js';
-import { CONTRACT } from '#web-admin/manifests.js';
+import { CONTRACT } from '#test/support/panel/contract.js';
 import { fixInChinese } from '#test/support/panel/chinese-hints.js';
 
 function* descriptionsOf(schema: unknown): Generator<string> {
@@ -122,8 +122,11 @@ spec('the tables of hints', (it, before) => {
 
   it('give each hint its own translation, with its values', () => {
     // This fails for a sentence that two tables translate differently, and for a template that another one hides.
-    const filled = (text: string): string => fillHint({ en: text }, new Proxy({}, { get: (_, name) => name }));
-    const wrong = hints.filter(({ en, zh }) => fixInChinese(en) !== zh || fixInChinese(filled(en)) !== filled(zh));
+    const filled = (text: string): string =>
+      fillHint({ en: text }, new Proxy({}, { get: (_, name) => name }));
+    const wrong = hints.filter(
+      ({ en, zh }) => fixInChinese(en) !== zh || fixInChinese(filled(en)) !== filled(zh),
+    );
     assert.equal(wrong, []);
   });
 

@@ -1,12 +1,16 @@
 /** Checks what the compiler cannot: a feature's types are merged whether or not the feature is listed. */
-import type { Feature } from '#web-admin/feature.js';
-import { APPROVAL_KINDS, FEATURES } from '#web-admin/manifests.js';
+import type { Feature, Hooks } from '#web-admin/feature.js';
+import { FEATURES, routesOf } from '#web-admin/manifests.js';
 import { readProjectFiles } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 
-function keysOf({ api, approvals, upgradeChecks }: Feature): string[] {
-  const endpoints = typeof api === 'function' ? api(APPROVAL_KINDS) : api;
-  return Object.entries({ endpoints, approvals, upgradeChecks }).flatMap(
+/** A hook reads its parts only when it is called. */
+const hooksOf = ({ hooks }: Feature): Hooks => hooks?.({} as never) ?? {};
+
+function keysOf(feature: Feature): string[] {
+  const { approvals } = feature;
+  const { upgradeChecks } = hooksOf(feature);
+  return Object.entries({ routes: routesOf(feature), approvals, upgradeChecks }).flatMap(
     ([part, entries = {}]) => Object.keys(entries).map((key) => `${part} ${key}`),
   );
 }
@@ -66,6 +70,6 @@ spec('feature manifests', (it) => {
 
   it('provide each hook of the screen pop once', () => {
     for (const hook of ['findCallerWarning', 'findHandledConversation'])
-      assert.is(FEATURES.filter((feature) => hook in feature).length, 1, hook);
+      assert.is(FEATURES.filter((feature) => hook in hooksOf(feature)).length, 1, hook);
   });
 });

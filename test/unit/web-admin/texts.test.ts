@@ -85,7 +85,9 @@ spec('UI text', (it) => {
 
   it('exists for every audit action', () => {
     const files = readdirSync(join(projectRoot, 'web-admin'), { recursive: true, encoding: 'utf8' })
-      .filter((path) => /^auth\/.*\.ts$|(routes|route-registry|primary-site-commands)\.ts$/.test(path))
+      .filter((path) =>
+        /^auth\/.*\.ts$|(routes|save-change|route-registry|primary-site-commands)\.ts$/.test(path),
+      )
       .map((path) => `web-admin/${path}`);
     const services = readdirSync(join(projectRoot, 'appliance/business'), {
       recursive: true,

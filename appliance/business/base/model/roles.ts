@@ -1,4 +1,4 @@
-/** Role groups, and which callers an account may see. Route permissions are in each feature's api.ts. Pure. */
+/** Role groups, and which callers an account may see. Route permissions are in each feature's routes.ts. Pure. */
 import type { Role } from '#cluster/schema/roles.js';
 
 /** Roles that may change routing, settings, agents and prompts, and operate nodes. */

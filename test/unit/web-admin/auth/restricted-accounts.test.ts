@@ -3,7 +3,7 @@ import type { AccountsContract } from '#cluster/contracts/accounts.js';
 import { createClient } from '#cluster/base/contract.js';
 import { CONFIRMED } from '#cluster/store/identity/account-trust.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
-import { CONTRACT } from '#web-admin/manifests.js';
+import { CONTRACT } from '#test/support/panel/contract.js';
 import { FIRST_CODE, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { Person } from '#test/support/panel/person.js';
 import { assert, spec } from '#test/support/spec.js';

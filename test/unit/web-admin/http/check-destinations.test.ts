@@ -4,7 +4,7 @@ import { ROLES } from '#cluster/schema/roles.js';
 import type { Endpoint, ErrorBody } from '#web-admin/http/endpoint.js';
 import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
-import { CONTRACT } from '#web-admin/manifests.js';
+import { CONTRACT } from '#test/support/panel/contract.js';
 import { fixInChinese } from '#test/support/panel/chinese-hints.js';
 
 interface Schema {

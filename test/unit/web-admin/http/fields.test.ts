@@ -4,7 +4,7 @@ import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { ROLES } from '#cluster/schema/roles.js';
 import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
-import { CONTRACT } from '#web-admin/manifests.js';
+import { CONTRACT } from '#test/support/panel/contract.js';
 
 interface Schema {
   readonly properties?: Readonly<Record<string, object>>;

@@ -2,7 +2,7 @@
 import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
-import { CONTRACT } from '#web-admin/manifests.js';
+import { CONTRACT } from '#test/support/panel/contract.js';
 
 interface Described {
   readonly security: readonly object[];

@@ -6,7 +6,7 @@ import { clusterErrors } from '#cluster/errors.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { Overload, priorityOf } from '#web-admin/http/overload.js';
 import { FakeClock } from '#cluster/base/clock.js';
-import { CONTRACT } from '#web-admin/manifests.js';
+import { CONTRACT } from '#test/support/panel/contract.js';
 import { FakeStore } from '#test/support/fakes/fake-store.js';
 import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { overloadPanel, REQUESTS } from '#test/support/panel/overload-panel.js';

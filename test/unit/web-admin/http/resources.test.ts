@@ -1,7 +1,7 @@
 import type { Cdr } from '#cluster/store/cdr/cdr-read-port.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { configErrors } from '#cluster/schema/errors.js';
-import type { AuditEntryView } from '#web-admin/features/platform/audit/api.js';
+import type { AuditEntryView } from '#web-admin/features/platform/audit/schemas.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { EMPTY_CONTROL, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';

@@ -4,7 +4,7 @@ import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { findEndpoint, findSchemaMismatches } from '#test/support/panel/find-schema-mismatches.js';
 import { EMPTY_CONTROL, openPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
-import { CONTRACT } from '#web-admin/manifests.js';
+import { CONTRACT } from '#test/support/panel/contract.js';
 
 const KEYS = Object.keys(CONTRACT) as ContractKey[];
 /**

@@ -5,7 +5,7 @@ import { callerScopeOf, isInScope } from '#appliance/business/base/model/roles.j
 import { ROLES } from '#cluster/schema/roles.js';
 import { EMPTY_CONTROL, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
-import { CONTRACT } from '#web-admin/manifests.js';
+import { CONTRACT } from '#test/support/panel/contract.js';
 
 /** Routes that need no authentication. Review any addition to this list carefully. */
 const PUBLIC = [

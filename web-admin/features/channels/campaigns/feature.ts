@@ -1,12 +1,24 @@
-import type { Feature } from '#web-admin/feature.js';
-import { CAMPAIGNS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
 import { CAMPAIGN_APPROVALS } from './model/approvals.js';
-import { addCampaignRoutes, isDraftBroadcast, startApprovedBroadcast } from './routes.js';
+import { isDraftBroadcast, routes, startApprovedBroadcast } from './routes.js';
 
-export const campaigns: Feature = {
-  api: CAMPAIGNS_API,
-  setUp: addCampaignRoutes,
+const NEEDS = [
+  'clock',
+  'commands',
+  'context',
+  'hooks',
+  'identity',
+  'live',
+  'peers',
+  'records',
+  'settings',
+  'workers',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const campaigns = defineFeature(NEEDS, {
+  routes,
   messages,
   approvals: {
     broadcast: {
@@ -16,4 +28,4 @@ export const campaigns: Feature = {
     },
     campaign: CAMPAIGN_APPROVALS.campaign,
   },
-};
+});

@@ -1,5 +1,10 @@
-/** Routes for reminders, broadcasts and the agents' call lists. */
+/** Routes for reminders, broadcasts and the agents' call lists. The business process does the work. */
+import Type from 'typebox';
 import { seesFullNumbers, type Actor } from '#appliance/business/base/model/actor.js';
+import { AGENT_ROLES, callerScopeOf, OUTCOME_READERS } from '#appliance/business/base/model/roles.js';
+import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { readAttendance } from '#appliance/business/channels/attendance/index.js';
+import { Attendance } from '#appliance/business/channels/attendance/schemas.js';
 import {
   controlCampaign,
   createCampaign,
@@ -13,19 +18,35 @@ import {
   startBroadcast,
   type WithApproval,
 } from '#appliance/business/channels/campaigns/index.js';
+import { campaignHints } from '#appliance/business/channels/campaigns/model/hints.js';
 import { readContactLimit, saveContactLimit } from '#appliance/business/channels/contact-limit/index.js';
+import { ContactLimit } from '#appliance/business/channels/contact-limit/schemas.js';
 import { findSupervisor } from '#appliance/business/patients/access/index.js';
-import { readAttendance } from '#appliance/business/channels/attendance/index.js';
 import { maskNumber } from '#cluster/base/masks.js';
-import type { CallTask } from '#cluster/contracts/campaigns.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
+import type { CallTask, CampaignSettings } from '#cluster/contracts/campaigns.js';
+import {
+  AGENT_RESULTS,
+  CAMPAIGN_CHANNELS,
+  CAMPAIGN_KINDS,
+  CAMPAIGN_STATES,
+  CONTACT_BARS,
+  RECIPIENT_RESULTS,
+  RECIPIENT_STATES,
+} from '#cluster/schema/campaign-states.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
 import type { Session } from '#web-admin/auth/identity.js';
-import { callerScopeOf } from '#appliance/business/base/model/roles.js';
 import { panelErrors } from '#web-admin/errors.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { Done, IdParams } from '#web-admin/http/endpoint.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { findCallProof } from '../../patients/screen-pop/call-access.js';
 import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
-import { managersOf } from './model/roles.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
+import { RECIPIENTS_MAX } from './model/limits.js';
+import { CAMPAIGN_VIEWERS, CONTACT_LIMIT_EDITORS, managersOf, REMINDER_MANAGERS } from './model/roles.js';
 
 const PAGE_ROWS = 200;
 const AUDITED = {
@@ -35,6 +56,108 @@ const AUDITED = {
   stop: 'campaignStopped',
 } as const;
 
+/** A file of 2 MiB. */
+const CSV_BASE64_MAX = 2_800_000;
+
+const count = (minimum: number, maximum: number) =>
+  Type.Integer({
+    minimum,
+    maximum,
+    description: fillHint(requestHints.numberBetween, { min: minimum, max: maximum }),
+  });
+const time = Type.String({
+  pattern: '^([01]\\d|2[0-3]):[0-5]\\d$',
+  description: campaignHints.timeFormat.en,
+});
+const day = Type.String({ pattern: '^\\d{4}-\\d\\d-\\d\\d$', description: campaignHints.dateFormat.en });
+
+/** `CampaignSettings` explains the fields. */
+const SETTINGS = {
+  name: text(60, hints.name.en),
+  kind: Type.Enum(CAMPAIGN_KINDS, { description: hints.kind.en }),
+  channels: Type.Array(Type.Enum(CAMPAIGN_CHANNELS, { description: campaignHints.channels.en }), {
+    uniqueItems: true,
+    maxItems: CAMPAIGN_CHANNELS.length,
+    description: campaignHints.channels.en,
+  }),
+  templateId: Type.Optional(text(32, requestHints.existingTemplate.en)),
+  smsText: Type.Optional(text(500, configHints.smsTemplateText.en)),
+  callText: Type.Optional(text(200, hints.spokenText.en)),
+  asksAnswer: Type.Optional(Type.Boolean({ description: hints.asksForAnswer.en })),
+  quietFrom: Type.Optional(time),
+  quietUntil: Type.Optional(time),
+  attemptsMax: count(1, 5),
+  retryMinutes: count(5, 1440),
+  offsetHours: Type.Optional(count(0, 2160)),
+  validHours: Type.Optional(count(1, 720)),
+  departmentId: Type.Optional(text(64, campaignHints.callingDepartment.en)),
+  hisDepartments: Type.Optional(
+    Type.Array(text(64, hints.hisDepartments.en), { maxItems: 100, description: hints.hisDepartments.en }),
+  ),
+  regions: Type.Optional(
+    Type.Array(Type.String({ pattern: '^\\d{2,12}$', description: hints.regions.en }), {
+      maxItems: 200,
+      description: hints.regions.en,
+    }),
+  ),
+  sex: Type.Optional(Type.Enum(['female', 'male'], { description: hints.sex.en })),
+  ageMin: Type.Optional(count(0, 150)),
+  ageMax: Type.Optional(count(0, 150)),
+  seenWithinDays: Type.Optional(count(1, 400)),
+  isUrgent: Type.Optional(flag),
+};
+
+const Channel = Type.Enum(CAMPAIGN_CHANNELS);
+const State = Type.Enum(RECIPIENT_STATES, { description: hints.recipientState.en });
+const Result = Type.Enum(RECIPIENT_RESULTS, { description: requestHints.result.en });
+
+const PROGRESS = {
+  id: Type.String(),
+  state: Type.Enum(CAMPAIGN_STATES),
+  settings: Type.Unsafe<CampaignSettings>(Type.Object(SETTINGS)),
+  selection: nullable(
+    Type.Object({ matched: Type.Integer(), withoutNumber: Type.Integer(), withoutRegion: Type.Integer() }),
+  ),
+  createdBy: Type.String(),
+  approvedBy: nullable(Type.String()),
+  createdWallMs: Type.Number(),
+  changedWallMs: Type.Number(),
+  startedWallMs: nullable(Type.Number()),
+  isQuiet: Type.Boolean(),
+  counts: Type.Array(
+    Type.Object({ channel: Channel, state: State, result: nullable(Result), count: Type.Integer() }),
+  ),
+};
+
+const Recipient = Type.Object({
+  position: Type.Integer(),
+  number: Type.String({ description: 'Masked, like the name, for a supervisor.' }),
+  name: Type.String(),
+  appointmentWallMs: nullable(Type.Number()),
+  channel: Channel,
+  state: State,
+  result: nullable(Result),
+  problem: nullable(Type.String()),
+  attempts: Type.Integer(),
+  agent: nullable(Type.String()),
+  writeState: nullable(Type.String()),
+  dueWallMs: Type.Number(),
+  changedWallMs: Type.Number(),
+});
+
+const Task = nullable(
+  Type.Object({
+    id: Type.String(),
+    campaignName: Type.String(),
+    number: Type.String({ description: 'Masked.' }),
+    name: Type.String(),
+    script: Type.String(),
+    asksAnswer: Type.Boolean(),
+    attempts: Type.Integer(),
+    bar: nullable(Type.Enum(CONTACT_BARS, { description: 'Why the patient must no longer be called.' })),
+  }),
+);
+
 /** @throws PANEL_NOT_ALLOWED */
 function checkManager(account: Actor, kind: string): void {
   const roles = managersOf(kind);
@@ -42,130 +165,13 @@ function checkManager(account: Actor, kind: string): void {
     throw panelErrors.PANEL_NOT_ALLOWED({ roles: roles.join(', ') });
 }
 
-function addManagementRoutes(routes: RouteRegistry, { context, identity, workers }: RouteParts): void {
-  const { audit, accounts } = context;
-  const approvalFor =
-    (account: Session['account']): WithApproval =>
-    (subject, work) =>
-      withApproval(identity, account, { kind: 'campaign', subject }, (approverId) =>
-        work(approverId && accounts.nameOf(approverId)),
-      );
-  const detailOf = ({ roles }: Actor) => (seesFullNumbers(roles) ? { fullNumbers: 'true' } : {});
-  routes.add('GET /api/campaigns', ({ session }) => listCampaigns(context, session.account));
-  routes.add('GET /api/campaigns/:id', async ({ params, session }) => {
-    const campaign = await getCampaign(context, session.account, params.id);
-    return { ...campaign, needsApproval: needsApprovalToStart(campaign) };
-  });
-
-  routes.add('POST /api/campaigns', async ({ body: { csvBase64, ...settings }, session: { account } }) => {
-    checkManager(account, settings.kind);
-    const id = await createCampaign(context, account, settings, csvBase64);
-    audit(account.accountId, 'campaignCreated', id, 'done', { name: settings.name });
-    return { id };
-  });
-
-  routes.add('POST /api/campaigns/:id', async ({ params: { id }, body, session: { account } }) => {
-    await editCampaign(context, account, id, body, approvalFor(account));
-    audit(account.accountId, 'campaignEdited', id, 'done', { name: body.name });
-    return { done: true };
-  });
-
-  routes.add('POST /api/campaigns/:id/control', async ({ params: { id }, body, session: { account } }) => {
-    const campaign = await getCampaign(context, account, id);
-    const { settings } = campaign;
-    checkManager(account, settings.kind);
-    await controlCampaign(context, account, campaign, body.action, approvalFor(account));
-    audit(account.accountId, AUDITED[body.action], id, 'done', { name: settings.name });
-    return { done: true };
-  });
-
-  routes.add('POST /api/campaigns/:id/recipients', async ({ params: { id }, body, session: { account } }) => {
-    const entries = await listRecipients(context, account, { limit: PAGE_ROWS, ...body, id });
-    audit(account.accountId, 'campaignRecipientsRead', id, 'done', detailOf(account));
-    return entries;
-  });
-
-  routes.add(
-    'GET /api/campaigns/:id/report',
-    async ({ params: { id }, session: { account }, reply, job }) => {
-      const file = await exportRecipients(context, account, id, workers.sheetWriter('csv', job));
-      audit(account.accountId, 'campaignExported', id, 'done', detailOf(account));
-      return reply
-        .type('text/csv; charset=utf-8')
-        .header('content-disposition', 'attachment; filename="delivery-report.csv"')
-        .send(file);
-    },
-  );
-}
-
-function addContactLimitRoutes(routes: RouteRegistry, { context }: RouteParts): void {
-  routes.add('GET /api/contact-limit', () => readContactLimit(context));
-  routes.add('POST /api/contact-limit', async ({ body, session: { account } }) => {
-    await saveContactLimit(context, body, account.name);
-    context.audit(account.accountId, 'contactLimitChanged', '', 'done', {
-      perDay: String(body.perDay),
-      perWeek: String(body.perWeek),
-    });
-    return { done: true };
-  });
-}
-
-function addCallListRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { commands, identity } = parts;
-  const agentOf = ({ account }: Session) => {
-    const scope = callerScopeOf(account);
-    return { agent: account.name, ...(scope.kind === 'departments' && { departments: [...scope.ids] }) };
-  };
-  const shown = (task: CallTask | null): CallTask | null =>
-    task && { ...task, number: maskNumber(task.number) };
-
-  routes.add('GET /api/call-lists', async ({ session }) => {
-    const { lists, task } = await commands.ask('business', 'callLists', agentOf(session));
-    return { lists, task: shown(task) };
-  });
-
-  routes.add('POST /api/call-lists/:id/next', async ({ params: { id }, session }) => {
-    const { task } = await commands.ask('business', 'takeCallTask', { id, ...agentOf(session) });
-    if (task !== null)
-      identity.audit(session.account.accountId, 'callTaskTaken', task.id, 'done', {
-        name: task.campaignName,
-      });
-    return { task: shown(task) };
-  });
-
-  routes.add('POST /api/call-tasks/:id/call', async ({ params: { id }, session }) => {
-    const to = await commands.ask('business', 'dialCallTask', { id, ...agentOf(session) });
-    return controlOwnPhone(parts, session, { action: 'dial', to });
-  });
-
-  routes.add('POST /api/call-tasks/:id/result', async ({ params: { id }, body, session }) => {
-    const agent = agentOf(session);
-    const task = body.result === undefined ? null : (await commands.ask('business', 'callLists', agent)).task;
-    const callId = task?.id === id ? await findCallProof(parts, session.account, task.number) : undefined;
-    const supervisor = findSupervisor(parts.context, session.account, task?.departmentId);
-    const { isAgentsWord } = await commands.ask('business', 'finishCallTask', {
-      id,
-      ...agent,
-      ...body,
-      ...(callId && { callId }),
-      ...(supervisor && { supervisor }),
-    });
-    if (body.result !== undefined)
-      identity.audit(session.account.accountId, 'callTaskFinished', id, 'done', {
-        campaignResult: body.result,
-        ...(isAgentsWord && { accessProof: 'agentsWord' }),
-      });
-    return { done: true, isAgentsWord };
-  });
-}
-
-export async function isDraftBroadcast({ context }: RouteParts, id: string): Promise<boolean> {
+export async function isDraftBroadcast({ context }: Parts, id: string): Promise<boolean> {
   const { state, settings } = await readCampaign(context, id);
   return state === 'draft' && settings.kind === 'broadcast';
 }
 
 export async function startApprovedBroadcast(
-  { context }: RouteParts,
+  { context }: Parts,
   id: string,
   requesterId: string,
   approverId: string,
@@ -175,11 +181,252 @@ export async function startApprovedBroadcast(
   await startBroadcast(context, requester, id, context.accounts.nameOf(approverId));
 }
 
-export function addCampaignRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  addManagementRoutes(routes, parts);
-  addContactLimitRoutes(routes, parts);
-  addCallListRoutes(routes, parts);
-  routes.add('GET /api/outcomes/no-shows', ({ query }) =>
-    readAttendance(parts.context, [query.from, query.to]),
-  );
+function approvalFor({ identity, context }: Parts, account: Session['account']): WithApproval {
+  return (subject, work) =>
+    withApproval(identity, account, { kind: 'campaign', subject }, (approverId) =>
+      work(approverId && context.accounts.nameOf(approverId)),
+    );
+}
+
+function detailOf({ roles }: Actor) {
+  return seesFullNumbers(roles) ? { fullNumbers: 'true' } : {};
+}
+
+function agentOf({ account }: Session) {
+  const scope = callerScopeOf(account);
+  return { agent: account.name, ...(scope.kind === 'departments' && { departments: [...scope.ids] }) };
+}
+
+function shown(task: CallTask | null): CallTask | null {
+  return task && { ...task, number: maskNumber(task.number) };
+}
+
+const route = routeWith<Parts>();
+
+export const routes = {
+  'GET /api/campaigns': route({
+    summary: 'List up to 200 reminder campaigns and broadcasts with their progress',
+    access: CAMPAIGN_VIEWERS,
+    response: frozen(
+      Type.Array(
+        Type.Object({
+          ...PROGRESS,
+          needsDepartment: Type.Boolean({
+            description:
+              'Its department has none of its clinics, or no department may work on its call list.',
+          }),
+        }),
+      ),
+    ),
+    handle: ({ context, account }) => listCampaigns(context, account),
+  }),
+  'POST /api/campaigns': route({
+    summary: 'Create a draft; a list needs a CSV file in UTF-8 or GB18030, and a broadcast a duty manager',
+    access: REMINDER_MANAGERS,
+    bodyBytesMax: 2 * CSV_BASE64_MAX,
+    body: Type.Object(
+      { ...SETTINGS, csvBase64: Type.Optional(text(CSV_BASE64_MAX, campaignHints.csvFile.en)) },
+      strict,
+    ),
+    response: IdParams,
+    async handle({ context, account, body: { csvBase64, ...settings }, audit }) {
+      checkManager(account, settings.kind);
+      const id = await createCampaign(context, account, settings, csvBase64);
+      audit('campaignCreated', id, { name: settings.name });
+      return { id };
+    },
+  }),
+  'GET /api/campaigns/:id': route({
+    summary: 'Get a campaign with its progress and a preview of its messages',
+    access: CAMPAIGN_VIEWERS,
+    params: IdParams,
+    response: frozen(
+      Type.Object({
+        ...PROGRESS,
+        smsPreview: nullable(Type.String()),
+        callPreview: nullable(Type.String()),
+        doNotContact: Type.Integer(),
+        needsApproval: Type.Boolean({ description: 'Its reach needs a second person before it starts.' }),
+      }),
+    ),
+    async handle({ context, account, params }) {
+      const campaign = await getCampaign(context, account, params.id);
+      return { ...campaign, needsApproval: needsApprovalToStart(campaign) };
+    },
+  }),
+  'POST /api/campaigns/:id': route({
+    summary:
+      "Change a reminder campaign's name, texts, quiet hours, retries and agents; other fields are ignored",
+    access: REMINDER_MANAGERS,
+    params: IdParams,
+    body: Type.Object(SETTINGS, strict),
+    async handle({ parts, context, account, params: { id }, body, audit }) {
+      await editCampaign(context, account, id, body, approvalFor(parts, account));
+      audit('campaignEdited', id, { name: body.name });
+    },
+  }),
+  'POST /api/campaigns/:id/control': route({
+    summary:
+      'Start, pause, resume or stop a campaign; a broadcast is started by an approval of the kind "broadcast"',
+    access: REMINDER_MANAGERS,
+    params: IdParams,
+    body: Type.Object(
+      {
+        action: Type.Enum(['start', 'pause', 'resume', 'stop'], {
+          description: hints.command.en,
+        }),
+      },
+      strict,
+    ),
+    async handle({ parts, context, account, params: { id }, body, audit }) {
+      const campaign = await getCampaign(context, account, id);
+      const { settings } = campaign;
+      checkManager(account, settings.kind);
+      await controlCampaign(context, account, campaign, body.action, approvalFor(parts, account));
+      audit(AUDITED[body.action], id, { name: settings.name });
+    },
+  }),
+  'POST /api/campaigns/:id/recipients': route({
+    summary: 'List recipients, latest first and by default up to 200; audited',
+    access: CAMPAIGN_VIEWERS,
+    params: IdParams,
+    body: Type.Object(
+      {
+        state: Type.Optional(State),
+        result: Type.Optional(Result),
+        number: Type.Optional(text(40, requestHints.phoneNumber.en)),
+        limit: Type.Optional(count(1, RECIPIENTS_MAX)),
+        beforePosition: Type.Optional(Type.Integer({ minimum: 0, description: hints.recipientCursor.en })),
+      },
+      strict,
+    ),
+    response: frozen(Type.Array(Recipient)),
+    async handle({ context, account, params: { id }, body, audit }) {
+      const entries = await listRecipients(context, account, { limit: PAGE_ROWS, ...body, id });
+      audit('campaignRecipientsRead', id, detailOf(account));
+      return entries;
+    },
+  }),
+  'GET /api/campaigns/:id/report': route({
+    summary: 'Export the delivery report of up to 100,000 recipients as CSV; audited',
+    isJob: true,
+    access: CAMPAIGN_VIEWERS,
+    params: IdParams,
+    response: Type.String(),
+    produces: 'text/csv',
+    async handle({ context, workers, account, params: { id }, reply, job, audit }) {
+      const file = await exportRecipients(context, account, id, workers.sheetWriter('csv', job));
+      audit('campaignExported', id, detailOf(account));
+      return reply
+        .type('text/csv; charset=utf-8')
+        .header('content-disposition', 'attachment; filename="delivery-report.csv"')
+        .send(file);
+    },
+  }),
+  'GET /api/outcomes/no-shows': route({
+    summary: 'Count the appointments and no-shows of past days, with and without a reminder',
+    access: OUTCOME_READERS,
+    query: Type.Object({ from: day, to: day }, strict),
+    response: frozen(Type.Array(Attendance)),
+    handle: ({ context, query }) => readAttendance(context, [query.from, query.to]),
+  }),
+  'GET /api/contact-limit': route({
+    summary: 'Get the most contacts that campaigns, surveys and follow-up plans make with one patient',
+    access: CAMPAIGN_VIEWERS,
+    response: ContactLimit,
+    handle: ({ context }) => readContactLimit(context),
+  }),
+  'POST /api/contact-limit': route({
+    summary: 'Set the contact limit; audited',
+    access: CONTACT_LIMIT_EDITORS,
+    body: ContactLimit,
+    async handle({ context, account, body, audit }) {
+      await saveContactLimit(context, body, account.name);
+      audit('contactLimitChanged', '', { perDay: String(body.perDay), perWeek: String(body.perWeek) });
+    },
+  }),
+  'GET /api/call-lists': route({
+    summary: "List the running call lists of the user's departments, and the patient whom the user has taken",
+    access: AGENT_ROLES,
+    response: frozen(
+      Type.Object({
+        lists: Type.Array(
+          Type.Object({
+            id: Type.String(),
+            name: Type.String(),
+            due: Type.Integer(),
+            isQuiet: Type.Boolean(),
+          }),
+        ),
+        task: Task,
+      }),
+    ),
+    async handle({ commands, session }) {
+      const { lists, task } = await commands.ask('business', 'callLists', agentOf(session));
+      return { lists, task: shown(task) };
+    },
+  }),
+  'POST /api/call-lists/:id/next': route({
+    summary: 'Reserve the next patient of a call list for 30 minutes',
+    access: AGENT_ROLES,
+    params: IdParams,
+    response: Type.Object({ task: Task }),
+    async handle({ commands, session, params: { id }, audit }) {
+      const { task } = await commands.ask('business', 'takeCallTask', { id, ...agentOf(session) });
+      if (task !== null) audit('callTaskTaken', task.id, { name: task.campaignName });
+      return { task: shown(task) };
+    },
+  }),
+  'POST /api/call-tasks/:id/call': route({
+    summary: "Call the reserved patient from the user's desk phone",
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: IdParams,
+    response: Type.Object({ outcome: Type.String() }),
+    async handle({ parts, commands, session, params: { id } }) {
+      const to = await commands.ask('business', 'dialCallTask', { id, ...agentOf(session) });
+      return controlOwnPhone(parts, session, { action: 'dial', to });
+    },
+  }),
+  'POST /api/call-tasks/:id/result': route({
+    summary: 'Record the result of the call; without one, the patient returns to the list',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: IdParams,
+    body: Type.Object(
+      { result: Type.Optional(Type.Enum(AGENT_RESULTS, { description: requestHints.result.en })) },
+      strict,
+    ),
+    response: Type.Object({
+      ...Done.properties,
+      isAgentsWord: Type.Boolean({
+        description:
+          'No call to the patient was answered, so the result has gone to a supervisor, and not to the HIS.',
+      }),
+    }),
+    async handle({ parts, commands, context, account, session, params: { id }, body, audit }) {
+      const agent = agentOf(session);
+      const task =
+        body.result === undefined ? null : (await commands.ask('business', 'callLists', agent)).task;
+      const callId = task?.id === id ? await findCallProof(parts, account, task.number) : undefined;
+      const supervisor = findSupervisor(context, account, task?.departmentId);
+      const { isAgentsWord } = await commands.ask('business', 'finishCallTask', {
+        id,
+        ...agent,
+        ...body,
+        ...(callId && { callId }),
+        ...(supervisor && { supervisor }),
+      });
+      if (body.result !== undefined)
+        audit('callTaskFinished', id, {
+          campaignResult: body.result,
+          ...(isAgentsWord && { accessProof: 'agentsWord' }),
+        });
+      return { done: true, isAgentsWord };
+    },
+  }),
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

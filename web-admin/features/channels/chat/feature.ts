@@ -1,10 +1,11 @@
-import type { Feature } from '#web-admin/feature.js';
-import { CHAT_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addChatRoutes } from './routes.js';
+import { routes } from './routes.js';
 
-export const chat: Feature = {
-  api: CHAT_API,
-  setUp: addChatRoutes,
+const NEEDS = ['commands', 'context', 'live', 'peers', 'settings'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const chat = defineFeature(NEEDS, {
+  routes,
   messages,
-};
+});

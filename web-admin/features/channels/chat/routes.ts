@@ -1,32 +1,72 @@
-/** Routes for the web chat's settings and status. */
+/** Routes for the web chat's settings and status. Patients use the public listener, never this API. */
+import Type from 'typebox';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { editedSettings, frozen, nullable } from '#appliance/business/base/schemas.js';
 import {
   readChatCounts,
   readChatSettings,
   saveChatSettings,
 } from '#appliance/business/channels/chat/index.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { ChatSettingsSchema } from '#cluster/schema/chat.js';
+import { CONFIG_BYTES_MAX } from '#web-admin/http/endpoint.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { askEveryNode } from '../../patients/his/business-nodes.js';
+import type { Parts } from './feature.js';
+import { CHAT_VIEWERS } from './model/roles.js';
 
-export function addChatRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { context } = parts;
-  const { audit } = context;
+const NodeStatus = Type.Object({
+  nodeId: Type.String(),
+  result: nullable(
+    Type.Object({
+      isListening: Type.Boolean(),
+      refused: Type.Integer({ description: 'Requests refused since the business process started.' }),
+    }),
+  ),
+});
 
-  routes.add('GET /api/chat/settings', () => readChatSettings(context));
+const route = routeWith<Parts>();
 
-  routes.add('POST /api/chat/settings', async ({ body: { version, ...settings }, session: { account } }) => {
-    await saveChatSettings(context, { settings, version, by: account.name });
-    audit(account.accountId, 'chatSettingsSaved', settings.isEnabled ? 'enabled' : 'disabled', 'done', {
-      chatOrigins: settings.allowedOrigins.join(' '),
-      chatRetentionDays: String(settings.retentionDays),
-    });
-    return { done: true };
-  });
+export const routes = {
+  'GET /api/chat/settings': route({
+    summary: 'Get the web chat settings',
+    access: CHAT_VIEWERS,
+    response: Type.Object({ version: Type.Integer(), settings: ChatSettingsSchema }),
+    handle: ({ context }) => readChatSettings(context),
+  }),
+  'POST /api/chat/settings': route({
+    summary: 'Replace the web chat settings',
+    access: OPERATOR_ROLES,
+    bodyBytesMax: CONFIG_BYTES_MAX,
+    body: editedSettings(ChatSettingsSchema),
+    async handle({ context, account, body: { version, ...settings }, audit }) {
+      await saveChatSettings(context, { settings, version, by: account.name });
+      audit('chatSettingsSaved', settings.isEnabled ? 'enabled' : 'disabled', {
+        chatOrigins: settings.allowedOrigins.join(' '),
+        chatRetentionDays: String(settings.retentionDays),
+      });
+    },
+  }),
+  'GET /api/chat/status': route({
+    summary:
+      "Get the public listener's state on every node, and count the open chats and the public articles",
+    access: [...CHAT_VIEWERS, 'integration'],
+    response: frozen(
+      Type.Object({
+        nodes: Type.Array(NodeStatus),
+        openChats: Type.Integer(),
+        publicArticles: Type.Integer(),
+      }),
+    ),
+    async handle({ parts, context }) {
+      const [nodes, counts] = await Promise.all([
+        askEveryNode(parts, async (ask) => (await ask('status')).chat ?? null),
+        readChatCounts(context),
+      ]);
+      return { ...counts, nodes };
+    },
+  }),
+};
 
-  routes.add('GET /api/chat/status', async () => {
-    const [nodes, counts] = await Promise.all([
-      askEveryNode(parts, async (ask) => (await ask('status')).chat ?? null),
-      readChatCounts(context),
-    ]);
-    return { ...counts, nodes };
-  });
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

@@ -1,6 +1,8 @@
-import type { Feature } from '#web-admin/feature.js';
-import { CLINIC_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addClinicRoutes } from './routes.js';
+import { routes } from './routes.js';
 
-export const clinicCancellations: Feature = { api: CLINIC_API, setUp: addClinicRoutes, messages };
+const NEEDS = ['context'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const clinicCancellations = defineFeature(NEEDS, { routes, messages });

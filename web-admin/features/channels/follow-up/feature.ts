@@ -1,12 +1,23 @@
-import type { Feature } from '#web-admin/feature.js';
-import { FOLLOW_UP_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addFollowUpRoutes } from './routes.js';
 import { followUpErrors } from './errors.js';
+import { routes } from './routes.js';
 
-export const followUp: Feature = {
-  api: FOLLOW_UP_API,
-  setUp: addFollowUpRoutes,
+const NEEDS = [
+  'clock',
+  'commands',
+  'context',
+  'hooks',
+  'identity',
+  'live',
+  'peers',
+  'records',
+  'settings',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const followUp = defineFeature(NEEDS, {
+  routes,
   messages,
   errors: [followUpErrors],
-};
+});

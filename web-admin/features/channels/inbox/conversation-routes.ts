@@ -1,4 +1,7 @@
 /** Routes for one conversation. Audit entries name it by its ID and never contain its text. */
+import Type from 'typebox';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
+import { strict, text } from '#appliance/business/base/schemas.js';
 import {
   endConversation,
   escalateConversation,
@@ -12,69 +15,152 @@ import {
   transferConversation,
   type InboxContext,
 } from '#appliance/business/channels/inbox/index.js';
+import { inboxHints } from '#appliance/business/channels/inbox/model/hints.js';
+import { Messages, replyText } from '#appliance/business/channels/inbox/schemas.js';
 import { mayReadContact, refuse } from '#appliance/business/patients/access/index.js';
 import { findEarlierConversations } from '#appliance/business/patients/screen-pop/index.js';
 import type { Session } from '#web-admin/auth/identity.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { callPatientsOf, getServedCall } from '../../patients/screen-pop/call-access.js';
+import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
+import { callParams } from '../../telephony/calls/schemas.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
 
 const VIEWS_REMEMBERED_MAX = 2000;
 
-export function addConversationRoutes(routes: RouteRegistry, parts: RouteParts, context: InboxContext): void {
-  const { audit } = context;
-  const open = ({ account }: Session, params: { readonly conversationId: string }) =>
-    getConversation(context, account, params.conversationId);
+const conversationId = text(40, hints.conversationId.en);
+const params = Type.Object({ conversationId }, strict);
+
+function getOwnConversation(
+  inbox: InboxContext,
+  { account }: Session,
+  params: { readonly conversationId: string },
+) {
+  return getConversation(inbox, account, params.conversationId);
+}
+
+export function setUpConversations() {
   /** A page reads a conversation again after every message, so only a session's first read is audited. */
   const viewed = new Set<string>();
-  routes.add('GET /api/conversations/:conversationId', async ({ params, session }) => {
-    const { conversationId } = params;
-    const messages = await readOwnMessages(context, session.account, conversationId);
-    const view = `${session.claims.sessionId} ${conversationId}`;
-    if (!viewed.has(view)) audit(session.account.accountId, 'conversationViewed', conversationId, 'done', {});
-    if (viewed.size >= VIEWS_REMEMBERED_MAX) viewed.clear();
-    viewed.add(view);
-    return { messages };
-  });
-  routes.add('GET /api/calls/:callId/contacts/:conversationId', async ({ params, session: { account } }) => {
-    const call = await getServedCall(parts, account, params.callId);
-    const candidates = await callPatientsOf(parts).find(call);
-    const earlier = await findEarlierConversations(context, call, candidates.selected);
-    const contact = earlier.find(({ callId }) => callId === params.conversationId);
-    if (contact === undefined || contact.channel === 'call') throw inboxErrors.CONVERSATION_NOT_FOUND();
-    if (!mayReadContact(call, candidates, contact.department, 'transcript'))
-      throw refuse(context, account, contact.callId, 'otherTranscript');
-    audit(account.accountId, 'conversationViewed', contact.callId, 'done', {});
-    return { messages: await readMessages(context, { id: contact.callId, channel: contact.channel }) };
-  });
-  routes.add('POST /api/conversations/:conversationId/messages', async ({ params, body, session }) => {
-    await sendReply(context, session.account, params.conversationId, body);
-    return { done: true };
-  });
-  routes.add('POST /api/conversations/:conversationId/transfer', async ({ params, body, session }) => {
-    await transferConversation(context, await open(session, params), body);
-    const detail = { transferTarget: body.agentId ?? body.departmentId ?? '' };
-    audit(session.account.accountId, 'conversationTransferred', params.conversationId, 'done', detail);
-    return { done: true };
-  });
-  routes.add('POST /api/conversations/:conversationId/end', async ({ params, body, session }) => {
-    await endConversation(context, await open(session, params), body.disposition);
-    audit(session.account.accountId, 'conversationEnded', params.conversationId, 'done', {});
-    return { done: true };
-  });
-  routes.add('POST /api/conversations/:conversationId/emergency', async ({ params, session }) => {
-    await escalateConversation(context, await open(session, params));
-    audit(session.account.accountId, 'conversationEscalated', params.conversationId, 'done', {});
-    return { done: true };
-  });
-  routes.add('POST /api/conversations/:conversationId/false-alarm', async ({ params, session }) => {
-    await reportFalseAlarm(context, await open(session, params));
-    audit(session.account.accountId, 'conversationFalseAlarm', params.conversationId, 'done', {});
-    return { done: true };
-  });
-  routes.add('POST /api/conversations/:conversationId/call', async ({ params, session }) => {
-    const number = await findPatientNumber(context, await open(session, params));
-    if (number === null) throw inboxErrors.CONVERSATION_NO_NUMBER();
-    return controlOwnPhone(parts, session, { action: 'dial', to: { number } });
-  });
+  return { viewed };
 }
+
+const route = routeWith<Parts, ReturnType<typeof setUpConversations> & { readonly inbox: InboxContext }>();
+
+export const conversationRoutes = {
+  'GET /api/conversations/:conversationId': route({
+    summary: 'Get the messages of an own or a supervised conversation; audited',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params,
+    response: Messages,
+    async handle({ inbox, viewed, account, session, params, audit }) {
+      const { conversationId } = params;
+      const messages = await readOwnMessages(inbox, account, conversationId);
+      const view = `${session.claims.sessionId} ${conversationId}`;
+      if (!viewed.has(view)) audit('conversationViewed', conversationId);
+      if (viewed.size >= VIEWS_REMEMBERED_MAX) viewed.clear();
+      viewed.add(view);
+      return { messages };
+    },
+  }),
+  'GET /api/calls/:callId/contacts/:conversationId': route({
+    summary: 'Get the messages of an earlier conversation in the contact history; audited',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: Type.Object({ ...callParams.properties, conversationId }, strict),
+    response: Messages,
+    async handle({ parts, inbox, account, params, audit }) {
+      const call = await getServedCall(parts, account, params.callId);
+      const candidates = await callPatientsOf(parts).find(call);
+      const earlier = await findEarlierConversations(inbox, call, candidates.selected);
+      const contact = earlier.find(({ callId }) => callId === params.conversationId);
+      if (contact === undefined || contact.channel === 'call') throw inboxErrors.CONVERSATION_NOT_FOUND();
+      if (!mayReadContact(call, candidates, contact.department, 'transcript'))
+        throw refuse(inbox, account, contact.callId, 'otherTranscript');
+      audit('conversationViewed', contact.callId);
+      return { messages: await readMessages(inbox, { id: contact.callId, channel: contact.channel }) };
+    },
+  }),
+  'POST /api/conversations/:conversationId/messages': route({
+    summary: 'Reply to the patient; safe to repeat',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params,
+    body: Type.Object(
+      {
+        messageId: Type.String({
+          pattern: '^[\\w-]{1,36}$',
+          description: hints.messageKey.en,
+        }),
+        text: replyText,
+      },
+      strict,
+    ),
+    async handle({ inbox, account, params, body }) {
+      await sendReply(inbox, account, params.conversationId, body);
+    },
+  }),
+  'POST /api/conversations/:conversationId/transfer': route({
+    summary: "Pass a conversation to an agent, or to a department's queue",
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params,
+    body: Type.Object(
+      {
+        departmentId: Type.Optional(text(64, inboxHints.transferTarget.en)),
+        agentId: Type.Optional(text(64, inboxHints.transferTarget.en)),
+      },
+      strict,
+    ),
+    async handle({ inbox, session, params, body, audit }) {
+      await transferConversation(inbox, await getOwnConversation(inbox, session, params), body);
+      const detail = { transferTarget: body.agentId ?? body.departmentId ?? '' };
+      audit('conversationTransferred', params.conversationId, detail);
+    },
+  }),
+  'POST /api/conversations/:conversationId/end': route({
+    summary: 'End a conversation, or give its disposition if the patient has ended it',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params,
+    body: Type.Object({ disposition: text(16, inboxHints.disposition.en, 0) }, strict),
+    async handle({ inbox, session, params, body, audit }) {
+      await endConversation(inbox, await getOwnConversation(inbox, session, params), body.disposition);
+      audit('conversationEnded', params.conversationId);
+    },
+  }),
+  'POST /api/conversations/:conversationId/emergency': route({
+    summary: 'Make a conversation an emergency, and tell the patient to call 120',
+    access: AGENT_ROLES,
+    priority: 'essential',
+    params,
+    async handle({ inbox, session, params, audit }) {
+      await escalateConversation(inbox, await getOwnConversation(inbox, session, params));
+      audit('conversationEscalated', params.conversationId);
+    },
+  }),
+  'POST /api/conversations/:conversationId/false-alarm': route({
+    summary: "Report a conversation's emergency or hint as a false alarm",
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params,
+    async handle({ inbox, session, params, audit }) {
+      await reportFalseAlarm(inbox, await getOwnConversation(inbox, session, params));
+      audit('conversationFalseAlarm', params.conversationId);
+    },
+  }),
+  'POST /api/conversations/:conversationId/call': route({
+    summary: "Call the patient from the user's phone",
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params,
+    response: Type.Object({ outcome: Type.String() }),
+    async handle({ parts, inbox, session, params }) {
+      const number = await findPatientNumber(inbox, await getOwnConversation(inbox, session, params));
+      if (number === null) throw inboxErrors.CONVERSATION_NO_NUMBER();
+      return controlOwnPhone(parts, session, { action: 'dial', to: { number } });
+    },
+  }),
+};

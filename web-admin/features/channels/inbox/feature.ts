@@ -1,17 +1,34 @@
 import { inboxErrors } from '#appliance/business/channels/inbox/errors.js';
 import { findConversation, isHandledBy } from '#appliance/business/channels/inbox/index.js';
-import type { Feature } from '#web-admin/feature.js';
-import { INBOX_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addInboxRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const inbox: Feature = {
-  api: INBOX_API,
-  setUp: addInboxRoutes,
+const NEEDS = [
+  'clock',
+  'commands',
+  'context',
+  'hooks',
+  'identity',
+  'isTaskRunner',
+  'live',
+  'overload',
+  'peers',
+  'records',
+  'schedule',
+  'settings',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const inbox = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   errors: [inboxErrors],
-  findHandledConversation: async ({ context }, conversationId, agentId) => {
-    const found = await findConversation(context, conversationId);
-    return found !== undefined && isHandledBy(found, agentId, context.clock.wallMs()) ? found : undefined;
-  },
-};
+  hooks: ({ context }) => ({
+    findHandledConversation: async (conversationId, agentId) => {
+      const found = await findConversation(context, conversationId);
+      return found !== undefined && isHandledBy(found, agentId, context.clock.wallMs()) ? found : undefined;
+    },
+  }),
+});

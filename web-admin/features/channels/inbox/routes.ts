@@ -1,5 +1,9 @@
 /** Routes of the agent's inbox and the supervisor's list, and the task that dispatches conversations. */
+import Type from 'typebox';
 import { getOwnAgent } from '#appliance/business/base/model/directory-lookups.js';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
+import { SUPERVISOR_ROLES } from '#appliance/business/base/model/supervised.js';
+import { frozen, strict, text } from '#appliance/business/base/schemas.js';
 import {
   Dispatcher,
   InboxMonitor,
@@ -10,19 +14,29 @@ import {
   saveLimit,
   type InboxContext,
 } from '#appliance/business/channels/inbox/index.js';
-import type { InboxAgent } from '#appliance/business/channels/inbox/schemas.js';
+import { inboxHints } from '#appliance/business/channels/inbox/model/hints.js';
+import { LIMIT_MAX } from '#appliance/business/channels/inbox/model/limits.js';
+import {
+  CannedSet,
+  ConversationSummary,
+  InboxAgent,
+  InboxView,
+  revision,
+} from '#appliance/business/channels/inbox/schemas.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import { commandPrimarySite } from '#web-admin/http/primary-site-commands.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { findOwnSeat, findSeatOf } from '#web-admin/site-state/model/own-seat.js';
-import { addConversationRoutes } from './conversation-routes.js';
+import { conversationRoutes, setUpConversations } from './conversation-routes.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
 
 const POLL_MS = 10_000;
 /** An open poll renews the agent's presence this often. */
 const PRESENCE_MS = 3000;
 
 function listAgents(
-  { live }: RouteParts,
+  { live }: Parts,
   monitor: InboxMonitor,
   present: readonly string[],
 ): readonly InboxAgent[] {
@@ -43,34 +57,16 @@ function listAgents(
   });
 }
 
-function addSupervisorRoutes(routes: RouteRegistry, context: InboxContext): void {
-  const { audit } = context;
-  routes.add('GET /api/conversations', async ({ session }) => ({
-    conversations: await listSupervised(context, session.account),
-  }));
-  routes.add('PUT /api/inbox/agents/:agentId', async ({ params, body, session: { account } }) => {
-    await saveLimit(context, account, params.agentId, { revision: body.revision, value: body.limit });
-    const detail = { conversationLimit: String(body.limit) };
-    audit(account.accountId, 'conversationLimitSet', params.agentId, 'done', detail);
-    return { done: true };
-  });
-  routes.add('PUT /api/canned-replies', async ({ body, session: { account } }) => {
-    await saveCannedReplies(context, account, body);
-    audit(account.accountId, 'cannedRepliesSaved', body.departmentId, 'done', {});
-    return { done: true };
-  });
-}
-
-export function addInboxRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { live, clock, schedule } = parts;
-  const monitor = new InboxMonitor(parts.context, live.workspaces);
-  const dispatcher = new Dispatcher(parts.context, monitor, {
+export function setUp(parts: Parts) {
+  const { context, live, isTaskRunner, schedule, overload } = parts;
+  const monitor = new InboxMonitor(context, live.workspaces);
+  const dispatcher = new Dispatcher(context, monitor, {
     ask: (method, ...args) => commandPrimarySite(parts, method, ...args),
     seats: () => live.siteSnapshot().seats,
-    isDispatcher: parts.isTaskRunner,
+    isDispatcher: isTaskRunner,
   });
-  const context = {
-    ...parts.context,
+  const inbox: InboxContext = {
+    ...context,
     monitor,
     listAgents: () => listAgents(parts, monitor, dispatcher.presentAgentIds),
   };
@@ -87,29 +83,90 @@ export function addInboxRoutes(routes: RouteRegistry, parts: RouteParts): void {
     },
   });
   live.addAlarms(() => dispatcher.alarms);
-  parts.overload.emergencySources.add((id) => (monitor.find(id)?.emergencyWallMs ?? null) !== null);
+  overload.emergencySources.add((id) => (monitor.find(id)?.emergencyWallMs ?? null) !== null);
+  return { monitor, follow, inbox, ...setUpConversations() };
+}
 
-  routes.add('GET /api/inbox', async ({ query, reply, session: { account } }) => {
-    const agentId = getOwnAgent(live.directory, account.name).id;
-    live.workspaces.notePoll(agentId);
-    const untilMs = clock.monotonicMs() + POLL_MS;
-    await monitor.ensureLoaded();
-    follow();
-    for (;;) {
-      const seat = findOwnSeat(live.directory, live.siteSnapshot(), account.name);
-      const inbox = inboxOf(context, account, agentId, seat?.departmentIds ?? []);
-      const leftMs = untilMs - clock.monotonicMs();
-      if (inbox.version !== query.version || leftMs <= 0) return inbox;
-      await monitor.waitForChange(Math.min(leftMs, PRESENCE_MS));
-      if (reply.raw.destroyed) return inbox;
+const route = routeWith<Parts, ReturnType<typeof setUp>>();
+
+export const routes = {
+  'GET /api/inbox': route({
+    summary:
+      "Wait up to 10 s for a change to the agent's conversations; only an agent who keeps asking is given any",
+    access: AGENT_ROLES,
+    priority: 'essential',
+    query: Type.Object({ version: Type.Optional(text(1000, hints.lastVersion.en)) }, strict),
+    response: frozen(InboxView),
+    async handle({ live, clock, monitor, follow, inbox, account, query, reply }) {
+      const agentId = getOwnAgent(live.directory, account.name).id;
       live.workspaces.notePoll(agentId);
-    }
-  });
-  routes.add('GET /api/inbox/agents', async () => {
-    await Promise.all([monitor.ensureLoaded(), monitor.reloadLimits()]);
-    return { agents: context.listAgents() };
-  });
-  routes.add('GET /api/canned-replies', async () => ({ sets: await listCannedReplies(context) }));
-  addSupervisorRoutes(routes, context);
-  addConversationRoutes(routes, parts, context);
+      const untilMs = clock.monotonicMs() + POLL_MS;
+      await monitor.ensureLoaded();
+      follow();
+      for (;;) {
+        const seat = findOwnSeat(live.directory, live.siteSnapshot(), account.name);
+        const view = inboxOf(inbox, account, agentId, seat?.departmentIds ?? []);
+        const leftMs = untilMs - clock.monotonicMs();
+        if (view.version !== query.version || leftMs <= 0) return view;
+        await monitor.waitForChange(Math.min(leftMs, PRESENCE_MS));
+        if (reply.raw.destroyed) return view;
+        live.workspaces.notePoll(agentId);
+      }
+    },
+  }),
+  'GET /api/inbox/agents': route({
+    summary: 'List the agents with their number of conversations and their limit',
+    access: AGENT_ROLES,
+    priority: 'essential',
+    response: frozen(Type.Object({ agents: Type.Array(InboxAgent) })),
+    async handle({ monitor, inbox }) {
+      await Promise.all([monitor.ensureLoaded(), monitor.reloadLimits()]);
+      return { agents: inbox.listAgents() };
+    },
+  }),
+  'PUT /api/inbox/agents/:agentId': route({
+    summary: "Set an agent's limit on concurrent conversations; with 0 the agent takes only calls",
+    access: SUPERVISOR_ROLES,
+    params: Type.Object({ agentId: text(64, inboxHints.transferTarget.en) }, strict),
+    body: Type.Object(
+      {
+        limit: Type.Integer({ minimum: 0, maximum: LIMIT_MAX, description: hints.upTo10.en }),
+        revision,
+      },
+      strict,
+    ),
+    async handle({ inbox, account, params, body, audit }) {
+      await saveLimit(inbox, account, params.agentId, { revision: body.revision, value: body.limit });
+      const detail = { conversationLimit: String(body.limit) };
+      audit('conversationLimitSet', params.agentId, detail);
+    },
+  }),
+  'GET /api/conversations': route({
+    summary: 'List the waiting, active and last 100 ended conversations of the supervised departments',
+    access: SUPERVISOR_ROLES,
+    priority: 'essential',
+    response: frozen(Type.Object({ conversations: Type.Array(ConversationSummary) })),
+    handle: async ({ inbox, account }) => ({ conversations: await listSupervised(inbox, account) }),
+  }),
+  'GET /api/canned-replies': route({
+    summary: 'List the canned replies of the hospital, whose department ID is empty, and of each department',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    response: frozen(Type.Object({ sets: Type.Array(CannedSet) })),
+    handle: async ({ inbox }) => ({ sets: await listCannedReplies(inbox) }),
+  }),
+  'PUT /api/canned-replies': route({
+    summary: 'Replace the canned replies of a supervised department or, as duty manager, of the hospital',
+    access: SUPERVISOR_ROLES,
+    body: CannedSet,
+    async handle({ inbox, account, body, audit }) {
+      await saveCannedReplies(inbox, account, body);
+      audit('cannedRepliesSaved', body.departmentId);
+    },
+  }),
+  ...conversationRoutes,
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

@@ -1,12 +1,14 @@
-import type { Feature } from '#web-admin/feature.js';
-import { SMS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
 import { SMS_APPROVALS } from './model/approvals.js';
-import { addSmsRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const sms: Feature = {
-  api: SMS_API,
-  setUp: addSmsRoutes,
+const NEEDS = ['commands', 'connector', 'context', 'identity', 'live', 'peers', 'settings'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const sms = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   approvals: SMS_APPROVALS,
-};
+});

@@ -1,12 +1,8 @@
 /** Routes for the SMS settings, messages and opt-outs. */
+import Type from 'typebox';
 import { numberFor, type Actor } from '#appliance/business/base/model/actor.js';
-import { draftSms } from '#appliance/business/channels/sms/model/sms-draft.js';
-import { MINUTE_MS } from '#cluster/base/durations.js';
-import { LoadShedder } from '#cluster/base/load-shedder.js';
-import { isOperatingError } from '#cluster/base/errors.js';
-import { maskNumber } from '#cluster/base/masks.js';
-import { withApproval } from '#web-admin/auth/approvals.js';
 import { isApiClient, OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { editedSettings, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import {
   addCallbackToken,
   cancelMessages,
@@ -20,25 +16,76 @@ import {
   saveSmsSettings,
   setOptOut,
 } from '#appliance/business/channels/sms/index.js';
+import { smsHints } from '#appliance/business/channels/sms/model/hints.js';
+import { draftSms } from '#appliance/business/channels/sms/model/sms-draft.js';
+import { MINUTE_MS } from '#cluster/base/durations.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { LoadShedder } from '#cluster/base/load-shedder.js';
+import { maskNumber } from '#cluster/base/masks.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { SMS_PURPOSES, SMS_STATES } from '#cluster/schema/sms-states.js';
+import { SmsSettingsSchema } from '#cluster/schema/sms.js';
+import { withApproval } from '#web-admin/auth/approvals.js';
 import { panelErrors } from '#web-admin/errors.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { CONFIG_BYTES_MAX, Done, IdParams } from '#web-admin/http/endpoint.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { askEveryNode } from '../../patients/his/business-nodes.js';
 import { auditNumberSearch } from '../../telephony/calls/number-search.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
+import { SMS_READERS, SMS_SENDERS, SMS_VIEWERS } from './model/roles.js';
 
 const DAY_MINUTES = 1440;
+
+const number = text(40, requestHints.mobileNumber.en);
+const State = Type.Enum(SMS_STATES, { description: hints.messageState.en });
+
+const DRAFT = {
+  number,
+  templateId: Type.Optional(text(32, requestHints.existingTemplate.en)),
+  values: Type.Record(Type.String(), text(670, hints.variableValue.en), {
+    maxProperties: 20,
+    propertyNames: text(40, smsHints.allVariables.en),
+    description: smsHints.allVariables.en,
+  }),
+};
+
+const Message = Type.Object({
+  id: Type.String(),
+  number: Type.String({ description: 'Masked, except for a duty manager or a compliance officer.' }),
+  purpose: nullable(Type.Enum(SMS_PURPOSES)),
+  state: State,
+  createdWallMs: Type.Number(),
+  expiresWallMs: Type.Number(),
+  attempts: Type.Integer(),
+  problem: nullable(Type.String()),
+});
+
+const NodeStatus = Type.Object({
+  nodeId: Type.String(),
+  result: nullable(
+    Type.Object({
+      health: Type.Enum(['up', 'down', 'unknown', 'disabled', 'standby']),
+      problem: nullable(Type.String()),
+      waiting: Type.Integer(),
+      oldestWallMs: nullable(Type.Number()),
+      lastCallback: Type.Optional(
+        Type.Object({ source: Type.String(), wallMs: Type.Number(), hasEarlierToken: Type.Boolean() }),
+      ),
+      unreadable: Type.Optional(
+        Type.Integer({ description: 'Malformed SMPP messages since the node started.' }),
+      ),
+    }),
+  ),
+});
 
 function masked<Entry extends { readonly number: string }>(entries: readonly Entry[], actor: Actor) {
   return entries.map((one) => ({ ...one, number: numberFor(actor, one.number) }));
 }
 
 /** Returns a handler for a rejected send, which audits the refusal by a rule and throws the error again. */
-function auditRefusal(
-  { context }: RouteParts,
-  actor: Actor,
-  action: 'smsQueued' | 'smsTested',
-  number: string,
-) {
+function auditRefusal({ context }: Parts, actor: Actor, action: 'smsQueued' | 'smsTested', number: string) {
   return (error: unknown): never => {
     if (isOperatingError(error) && ['SMS_FOREIGN_NUMBER', 'SMS_RECIPIENT_LIMIT'].includes(error.code))
       context.audit(actor.accountId, action, maskNumber(number), 'refused', { why: error.code });
@@ -46,156 +93,242 @@ function auditRefusal(
   };
 }
 
-function addCallbackRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { context } = parts;
-  const { business, audit, clock } = context;
-  routes.add('POST /api/sms/callback-token', async ({ session: { account } }) => {
-    const token = await addCallbackToken(context, account.name);
-    audit(account.accountId, 'smsTokenMade', '', 'done', {});
-    return { token };
-  });
-
-  routes.add('DELETE /api/sms/callback-token/earlier', async ({ session: { account } }) => {
-    await retireCallbackTokens(context, account.name);
-    audit(account.accountId, 'smsTokensRetired', '', 'done', {});
-    return { done: true };
-  });
-
+export function setUp({ context }: Parts) {
   // A gateway that has moved sends a receipt for every message, so a source is audited once a minute.
-  let audited = { source: '', atMs: 0 };
+  const audited = { source: '', atMs: 0 };
   // A reply may be an emergency, so it waits for as long as it takes. Anyone can send requests, so the business process gets a few at a time.
-  const turns = new LoadShedder(clock, { callback: { slots: 8, waitMs: Infinity } });
-  routes.add('GET /api/sms/callback', async ({ query, request: { ip: source } }) => {
-    const release = await turns.enter('callback', source);
-    if (release === undefined) throw panelErrors.PANEL_BUSY({ seconds: 1 });
-    try {
-      return await business('smsCallback', { ...query, source });
-    } catch (error) {
-      const atMs = clock.monotonicMs();
-      const isNews = source !== audited.source || atMs - audited.atMs >= MINUTE_MS;
-      if (isOperatingError(error, 'SMS_CALLBACK_SOURCE') && isNews) {
-        audited = { source, atMs };
-        audit('', 'smsCallback', source, 'refused', { why: error.code });
+  const turns = new LoadShedder(context.clock, { callback: { slots: 8, waitMs: Infinity } });
+  return { turns, audited };
+}
+
+const route = routeWith<Parts, ReturnType<typeof setUp>>();
+
+export const routes = {
+  'GET /api/sms/settings': route({
+    summary:
+      'Get the SMS settings and templates; only operators get the gateway, and nobody its secret or token',
+    access: SMS_VIEWERS,
+    response: Type.Object({
+      version: Type.Integer(),
+      settings: SmsSettingsSchema,
+      hasSecret: Type.Boolean(),
+      hasPortalKey: Type.Optional(Type.Boolean()),
+      callback: Type.Object({
+        token: Type.Enum(['none', 'exposed', 'secret']),
+        earlierTokens: Type.Integer(),
+      }),
+    }),
+    async handle({ context, account }) {
+      const view = await readSmsSettings(context);
+      if (OPERATOR_ROLES.some((role) => account.roles.includes(role))) return view;
+      // A gateway's URL may contain a key.
+      return {
+        ...view,
+        settings: { ...view.settings, gateway: { kind: view.settings.gateway.kind } },
+      };
+    },
+  }),
+  'POST /api/sms/settings': route({
+    summary: "Replace the SMS settings; an omitted secret is kept unless the gateway's address changes",
+    access: OPERATOR_ROLES,
+    bodyBytesMax: CONFIG_BYTES_MAX,
+    body: editedSettings(SmsSettingsSchema),
+    async handle({ parts, context, identity, account, body: { version, ...settings }, audit }) {
+      const { kind, host, url = '' } = settings.gateway;
+      if (settings.isEnabled)
+        await checkDestinations(parts, account, { 'gateway.host': settings.gateway, 'gateway.url': url });
+      const edit = { settings, version, by: account.name };
+      const subject = await findNewSmsDestination(context, edit);
+      const save = () => saveSmsSettings(context, edit);
+      await (subject === null
+        ? save()
+        : withApproval(identity, account, { kind: 'smsDestination', subject }, save));
+      const portal = settings.reportPortal?.url;
+      audit('smsSettingsSaved', settings.isEnabled ? 'enabled' : 'disabled', {
+        destination: `${kind} ${host ?? (URL.canParse(url) ? new URL(url).origin : '')}`.trim(),
+        ...(portal !== undefined && { reportPortal: portal }),
+      });
+    },
+  }),
+  'POST /api/sms/callback-token': route({
+    summary:
+      "Create a token for an HTTP gateway's callbacks; it is shown once, and the earlier ones stay valid",
+    access: OPERATOR_ROLES,
+    response: Type.Object({ token: Type.String() }),
+    async handle({ context, account, audit }) {
+      const token = await addCallbackToken(context, account.name);
+      audit('smsTokenMade');
+      return { token };
+    },
+  }),
+  'DELETE /api/sms/callback-token/earlier': route({
+    summary: 'Retire every callback token but the newest',
+    access: OPERATOR_ROLES,
+    async handle({ context, account, audit }) {
+      await retireCallbackTokens(context, account.name);
+      audit('smsTokensRetired');
+    },
+  }),
+  'GET /api/sms/status': route({
+    summary: "Get the gateway's state on every node, and the message counts of the last 24 hours",
+    access: [...SMS_VIEWERS, 'integration'],
+    response: Type.Object({
+      nodes: Type.Array(NodeStatus),
+      counts: Type.Record(Type.String(), Type.Integer()),
+    }),
+    async handle({ parts, context }) {
+      const sinceWallMs = Math.floor(context.clock.wallMs()) - DAY_MINUTES * MINUTE_MS;
+      const [nodes, counts] = await Promise.all([
+        askEveryNode(parts, async (ask) => (await ask('status')).sms ?? null),
+        countMessages(context, sinceWallMs),
+      ]);
+      return { nodes, counts };
+    },
+  }),
+  'POST /api/sms/test': route({
+    summary: 'Send a test message at once, and return the answer of the gateway',
+    access: OPERATOR_ROLES,
+    body: Type.Object(DRAFT, strict),
+    response: Type.Object({
+      state: Type.Enum(['sent', 'failed', 'unknown']),
+      problem: nullable(Type.String()),
+    }),
+    async handle({ parts, context, account, body, audit }) {
+      const result = await context
+        .business('sendSmsNow', {
+          ...draftSms(body.number, body.values, body.templateId),
+          purpose: 'test',
+        })
+        .catch(auditRefusal(parts, account, 'smsTested', body.number));
+      audit('smsTested', maskNumber(body.number), {}, result.state === 'sent' ? 'done' : 'failed');
+      return result;
+    },
+  }),
+  'POST /api/sms/messages': route({
+    summary: 'Queue a notice to a patient; a repeated request with the same key sends nothing more',
+    access: [...SMS_SENDERS, 'integration'],
+    priority: 'interactive',
+    body: Type.Object(
+      {
+        ...DRAFT,
+        key: text(100, hints.uniqueKey.en),
+        validMinutes: Type.Optional(
+          Type.Integer({
+            minimum: 1,
+            maximum: 4320,
+            description: hints.validityMinutes.en,
+          }),
+        ),
+      },
+      strict,
+    ),
+    response: Type.Object({ id: Type.String() }),
+    async handle({ parts, context, account, body, audit }) {
+      const { key, validMinutes = DAY_MINUTES, number, values, templateId } = body;
+      const {
+        ids: [id = ''],
+      } = await context
+        .business('queueSms', {
+          author: { accountId: account.accountId, isApiClient: isApiClient(account.roles) },
+          purpose: 'notice',
+          validMs: validMinutes * MINUTE_MS,
+          messages: [{ key: `${account.accountId} ${key}`, ...draftSms(number, values, templateId) }],
+        })
+        .catch(auditRefusal(parts, account, 'smsQueued', number));
+      audit('smsQueued', id, { destination: maskNumber(number) });
+      return { id };
+    },
+  }),
+  'POST /api/sms/messages/search': route({
+    summary: 'List up to 200 messages without their texts, newest first',
+    access: SMS_VIEWERS,
+    body: Type.Object(
+      {
+        state: Type.Optional(State),
+        number: Type.Optional(number),
+        beforeWallMs: Type.Optional(Type.Integer({ minimum: 0, description: hints.messageCursor.en })),
+      },
+      strict,
+    ),
+    response: frozen(Type.Array(Message)),
+    async handle({ parts, context, account, body }) {
+      auditNumberSearch(parts, account, body.number);
+      return masked(await listMessages(context, body), account);
+    },
+  }),
+  'GET /api/sms/messages/:id': route({
+    summary: 'Read the text of a message; audited',
+    access: SMS_READERS,
+    params: IdParams,
+    response: Type.Object({ text: Type.String() }),
+    async handle({ context, params, audit }) {
+      const text = await getMessageText(context, params.id);
+      audit('smsRead', params.id);
+      return { text };
+    },
+  }),
+  'DELETE /api/sms/messages/:id': route({
+    summary: 'Cancel a message if it is still waiting',
+    access: SMS_SENDERS,
+    params: IdParams,
+    async handle({ context, params, audit }) {
+      await cancelMessages(context, [params.id]);
+      audit('smsCancelled', params.id);
+    },
+  }),
+  'POST /api/sms/opt-outs/search': route({
+    summary: 'List up to 200 numbers that have opted out, most recent first',
+    access: SMS_VIEWERS,
+    body: Type.Object({ number: Type.Optional(number) }, strict),
+    response: frozen(
+      Type.Array(Type.Object({ number: Type.String(), by: nullable(Type.String()), wallMs: Type.Number() })),
+    ),
+    async handle({ parts, context, account, body }) {
+      auditNumberSearch(parts, account, body.number);
+      return masked(await listOptOuts(context, body), account);
+    },
+  }),
+  'POST /api/sms/opt-outs': route({
+    summary: "Record a patient's wish to opt out or in",
+    access: SMS_SENDERS,
+    body: Type.Object({ number, isOptedOut: Type.Boolean({ description: hints.optOut.en }) }, strict),
+    async handle({ context, account, body, audit }) {
+      await setOptOut(context, { ...body, by: account.name });
+      audit(body.isOptedOut ? 'smsOptedOut' : 'smsOptedIn', maskNumber(body.number));
+    },
+  }),
+  'GET /api/sms/callback': route({
+    summary:
+      'For an HTTP gateway: report a reply (from, text and optionally id) or a receipt (id and status)',
+    access: 'public',
+    query: Type.Object({
+      token: Type.String({ minLength: 1, maxLength: 100 }),
+      id: Type.Optional(Type.String({ minLength: 1, maxLength: 100 })),
+      status: Type.Optional(Type.String({ minLength: 1, maxLength: 40 })),
+      from: Type.Optional(number),
+      text: Type.Optional(Type.String({ maxLength: 2000 })),
+    }),
+    response: Done,
+    async handle({ context, turns, audited, query, request: { ip: source } }) {
+      const release = await turns.enter('callback', source);
+      if (release === undefined) throw panelErrors.PANEL_BUSY({ seconds: 1 });
+      try {
+        return await context.business('smsCallback', { ...query, source });
+      } catch (error) {
+        const atMs = context.clock.monotonicMs();
+        const isNews = source !== audited.source || atMs - audited.atMs >= MINUTE_MS;
+        if (isOperatingError(error, 'SMS_CALLBACK_SOURCE') && isNews) {
+          Object.assign(audited, { source, atMs });
+          context.audit('', 'smsCallback', source, 'refused', { why: error.code });
+        }
+        throw error;
+      } finally {
+        release();
       }
-      throw error;
-    } finally {
-      release();
-    }
-  });
-}
+    },
+  }),
+};
 
-function addSettingsRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { context } = parts;
-  const { business, audit, clock } = context;
-
-  routes.add('GET /api/sms/settings', async ({ session: { account } }) => {
-    const view = await readSmsSettings(context);
-    if (OPERATOR_ROLES.some((role) => account.roles.includes(role))) return view;
-    // A gateway's URL may contain a key.
-    return {
-      ...view,
-      settings: { ...view.settings, gateway: { kind: view.settings.gateway.kind } },
-    };
-  });
-
-  routes.add('POST /api/sms/settings', async ({ body: { version, ...settings }, session: { account } }) => {
-    const { kind, host, url = '' } = settings.gateway;
-    if (settings.isEnabled)
-      await checkDestinations(parts, account, { 'gateway.host': settings.gateway, 'gateway.url': url });
-    const edit = { settings, version, by: account.name };
-    const subject = await findNewSmsDestination(context, edit);
-    const save = () => saveSmsSettings(context, edit);
-    await (subject === null
-      ? save()
-      : withApproval(parts.identity, account, { kind: 'smsDestination', subject }, save));
-    const portal = settings.reportPortal?.url;
-    audit(account.accountId, 'smsSettingsSaved', settings.isEnabled ? 'enabled' : 'disabled', 'done', {
-      destination: `${kind} ${host ?? (URL.canParse(url) ? new URL(url).origin : '')}`.trim(),
-      ...(portal !== undefined && { reportPortal: portal }),
-    });
-    return { done: true };
-  });
-
-  routes.add('GET /api/sms/status', async () => {
-    const sinceWallMs = Math.floor(clock.wallMs()) - DAY_MINUTES * MINUTE_MS;
-    const [nodes, counts] = await Promise.all([
-      askEveryNode(parts, async (ask) => (await ask('status')).sms ?? null),
-      countMessages(context, sinceWallMs),
-    ]);
-    return { nodes, counts };
-  });
-
-  routes.add('POST /api/sms/test', async ({ body, session: { account } }) => {
-    const result = await business('sendSmsNow', {
-      ...draftSms(body.number, body.values, body.templateId),
-      purpose: 'test',
-    }).catch(auditRefusal(parts, account, 'smsTested', body.number));
-    audit(
-      account.accountId,
-      'smsTested',
-      maskNumber(body.number),
-      result.state === 'sent' ? 'done' : 'failed',
-      {},
-    );
-    return result;
-  });
-}
-
-function addMessageRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { context } = parts;
-  const { business, audit } = context;
-
-  routes.add('POST /api/sms/messages', async ({ body, session: { account } }) => {
-    const { key, validMinutes = DAY_MINUTES, number, values, templateId } = body;
-    const {
-      ids: [id = ''],
-    } = await business('queueSms', {
-      author: { accountId: account.accountId, isApiClient: isApiClient(account.roles) },
-      purpose: 'notice',
-      validMs: validMinutes * MINUTE_MS,
-      messages: [{ key: `${account.accountId} ${key}`, ...draftSms(number, values, templateId) }],
-    }).catch(auditRefusal(parts, account, 'smsQueued', number));
-    audit(account.accountId, 'smsQueued', id, 'done', { destination: maskNumber(number) });
-    return { id };
-  });
-
-  routes.add('POST /api/sms/messages/search', async ({ body, session: { account } }) => {
-    auditNumberSearch(parts, account, body.number);
-    return masked(await listMessages(context, body), account);
-  });
-
-  routes.add('GET /api/sms/messages/:id', async ({ params, session: { account } }) => {
-    const text = await getMessageText(context, params.id);
-    audit(account.accountId, 'smsRead', params.id, 'done', {});
-    return { text };
-  });
-
-  routes.add('DELETE /api/sms/messages/:id', async ({ params, session: { account } }) => {
-    await cancelMessages(context, [params.id]);
-    audit(account.accountId, 'smsCancelled', params.id, 'done', {});
-    return { done: true };
-  });
-
-  routes.add('POST /api/sms/opt-outs/search', async ({ body, session: { account } }) => {
-    auditNumberSearch(parts, account, body.number);
-    return masked(await listOptOuts(context, body), account);
-  });
-
-  routes.add('POST /api/sms/opt-outs', async ({ body, session: { account } }) => {
-    await setOptOut(context, { ...body, by: account.name });
-    audit(
-      account.accountId,
-      body.isOptedOut ? 'smsOptedOut' : 'smsOptedIn',
-      maskNumber(body.number),
-      'done',
-      {},
-    );
-    return { done: true };
-  });
-}
-
-export function addSmsRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  addSettingsRoutes(routes, parts);
-  addMessageRoutes(routes, parts);
-  addCallbackRoutes(routes, parts);
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

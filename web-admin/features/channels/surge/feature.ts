@@ -1,10 +1,11 @@
-import type { Feature } from '#web-admin/feature.js';
-import { SURGE_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addSurgeRoutes } from './routes.js';
+import { routes } from './routes.js';
 
-export const surge: Feature = {
-  api: SURGE_API,
-  setUp: addSurgeRoutes,
+const NEEDS = ['context', 'dataKey', 'identity'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const surge = defineFeature(NEEDS, {
+  routes,
   messages,
-};
+});

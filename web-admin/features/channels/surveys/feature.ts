@@ -1,10 +1,11 @@
-import type { Feature } from '#web-admin/feature.js';
-import { SURVEYS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addSurveyRoutes } from './routes.js';
+import { routes } from './routes.js';
 
-export const surveys: Feature = {
-  api: SURVEYS_API,
-  setUp: addSurveyRoutes,
+const NEEDS = ['connector', 'context', 'identity'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const surveys = defineFeature(NEEDS, {
+  routes,
   messages,
-};
+});

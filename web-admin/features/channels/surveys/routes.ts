@@ -1,4 +1,7 @@
-/** Routes for the survey settings and results. */
+/** Routes for the survey settings and results. The business process keeps the settings. */
+import Type from 'typebox';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { editedSettings, frozen, nullable } from '#appliance/business/base/schemas.js';
 import {
   countUnsentLinks,
   findResponse,
@@ -7,19 +10,38 @@ import {
   readSurveySettings,
   saveSurveySettings,
 } from '#appliance/business/channels/surveys/index.js';
+import { SurveyFilter, SurveyResponse, SurveyResults } from '#appliance/business/channels/surveys/schemas.js';
+import { SurveySettingsSchema } from '#cluster/schema/surveys.js';
 import { withWordingApproval } from '#web-admin/http/approve-wording.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { CONFIG_BYTES_MAX } from '#web-admin/http/endpoint.js';
+import { routeWith } from '#web-admin/http/route.js';
+import { contactParams } from '../../telephony/calls/schemas.js';
+import type { Parts } from './feature.js';
+import { RESULT_READERS, SURVEY_VIEWERS } from './model/roles.js';
 
-export function addSurveyRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { context } = parts;
-  const { business, audit } = context;
+const SettingsView = Type.Object({
+  version: Type.Integer(),
+  settings: SurveySettingsSchema,
+  hasKey: Type.Boolean(),
+});
 
-  routes.add('GET /api/surveys/settings', () => readSurveySettings(context));
+const route = routeWith<Parts>();
 
-  routes.add(
-    'POST /api/surveys/settings',
-    async ({ body: { version, ...settings }, session: { account } }) => {
+export const routes = {
+  'GET /api/surveys/settings': route({
+    summary: 'Get the questionnaires, the sampling rules and the link settings, without the access key',
+    access: SURVEY_VIEWERS,
+    response: SettingsView,
+    handle: ({ context }) => readSurveySettings(context),
+  }),
+  'POST /api/surveys/settings': route({
+    summary: 'Replace the survey settings; an omitted access key is kept unless the address changes',
+    access: OPERATOR_ROLES,
+    bodyBytesMax: CONFIG_BYTES_MAX,
+    body: editedSettings(SurveySettingsSchema),
+    response: SettingsView,
+    async handle({ parts, context, account, body: { version, ...settings }, audit }) {
       const { isOutside, url = '' } = settings.links;
       if (isOutside) await checkDestinations(parts, account, { 'links.url': url });
       const link = {
@@ -30,33 +52,60 @@ export function addSurveyRoutes(routes: RouteRegistry, parts: RouteParts): void 
         saveSurveySettings(context, { settings, version, by: account.name }),
       );
       const details = isOutside ? { destination: url } : {};
-      audit(account.accountId, 'surveySettingsSaved', String(view.version), 'done', details);
+      audit('surveySettingsSaved', view.version, details);
       return view;
     },
-  );
-
-  routes.add('GET /api/surveys/status', async () => ({
-    waiting: await countUnsentLinks(context),
-    ...(await business('surveyServiceStatus')),
-  }));
-
-  routes.add('POST /api/surveys/test', () => business('testSurveyService'));
-
-  routes.add('GET /api/surveys/results', ({ query, session: { account } }) =>
-    readResults(context, account, query),
-  );
-
-  routes.add(
-    'GET /api/contacts/:contactId/survey',
-    async ({ params: { contactId }, session: { account } }) => {
+  }),
+  'GET /api/surveys/status': route({
+    summary: "Get the number of unsent links, and this node's last contact with the outside service",
+    access: SURVEY_VIEWERS,
+    response: Type.Object({
+      waiting: Type.Integer(),
+      contactedWallMs: nullable(Type.Number()),
+      problem: nullable(Type.String()),
+    }),
+    handle: async ({ context }) => ({
+      waiting: await countUnsentLinks(context),
+      ...(await context.business('surveyServiceStatus')),
+    }),
+  }),
+  'POST /api/surveys/test': route({
+    summary: 'Test the connection to the outside survey service with the saved settings',
+    access: OPERATOR_ROLES,
+    response: Type.Object({ problem: nullable(Type.String()) }),
+    handle: ({ context }) => context.business('testSurveyService'),
+  }),
+  'GET /api/surveys/results': route({
+    summary: 'Count the surveys that were offered in a period, and their scores',
+    access: [...RESULT_READERS, 'integration'],
+    query: SurveyFilter,
+    response: frozen(SurveyResults),
+    handle: ({ context, account, query }) => readResults(context, account, query),
+  }),
+  'GET /api/contacts/:contactId/survey': route({
+    summary: 'Get the survey response to a call or a conversation; audited',
+    access: RESULT_READERS,
+    params: contactParams,
+    response: frozen(Type.Object({ response: nullable(SurveyResponse) })),
+    async handle({ context, account, params: { contactId }, audit }) {
       const response = await findResponse(context, account, contactId);
-      if (response !== undefined) audit(account.accountId, 'surveyResponsesRead', contactId, 'done', {});
+      if (response !== undefined) audit('surveyResponsesRead', contactId);
       return { response: response ?? null };
     },
-  );
-  routes.add('GET /api/surveys/responses', async ({ query, session: { account } }) => {
-    const responses = await listResponses(context, account, query);
-    audit(account.accountId, 'surveyResponsesRead', query.department ?? '', 'done', {});
-    return responses;
-  });
+  }),
+  'GET /api/surveys/responses': route({
+    summary: 'List the latest 200 responses of a period with their comments; audited',
+    access: RESULT_READERS,
+    query: SurveyFilter,
+    response: frozen(Type.Array(SurveyResponse)),
+    async handle({ context, account, query, audit }) {
+      const responses = await listResponses(context, account, query);
+      audit('surveyResponsesRead', query.department ?? '');
+      return responses;
+    },
+  }),
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

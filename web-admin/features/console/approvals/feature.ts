@@ -1,10 +1,12 @@
-import type { Feature } from '#web-admin/feature.js';
-import { createApprovalsApi } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { GENERAL_APPROVALS } from './model/approvals.js';
-import { addApprovalRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const approvals: Feature = {
-  api: createApprovalsApi,
-  setUp: addApprovalRoutes,
+const NEEDS = ['approvalActions', 'clock', 'identity'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const approvals = defineFeature(NEEDS, {
+  routes,
+  setUp,
   approvals: GENERAL_APPROVALS,
-};
+});

@@ -1,6 +1,8 @@
-import type { Feature } from '#web-admin/feature.js';
-import { CONTACTS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addContactRoutes } from './routes.js';
+import { routes } from './routes.js';
 
-export const contacts: Feature = { api: CONTACTS_API, setUp: addContactRoutes, messages };
+const NEEDS = ['context', 'identity', 'live', 'records'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const contacts = defineFeature(NEEDS, { routes, messages });

@@ -1,26 +1,55 @@
+/** Other features add the routes of their parts of a contact. */
+import Type from 'typebox';
+import { frozen, strict } from '#appliance/business/base/schemas.js';
 import {
   getContact,
   listRelatedContacts,
   searchContacts,
 } from '#appliance/business/channels/contacts/index.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { ContactChannel, ContactSummary } from '#appliance/business/channels/contacts/schemas.js';
+import { routeWith } from '#web-admin/http/route.js';
+import { CALL_READERS } from '../../telephony/calls/model/roles.js';
 import { pageFilterOf } from '../../telephony/calls/routes.js';
+import { CallSearch, contactParams } from '../../telephony/calls/schemas.js';
+import type { Parts } from './feature.js';
 
-export function addContactRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  routes.add('POST /api/contacts/search', async ({ body, session }) => {
-    const filter = { ...pageFilterOf(parts, session, body), channel: body.channel };
-    return { contacts: await searchContacts(parts, session.account, filter) };
-  });
-  routes.add('GET /api/contacts/:contactId', ({ params, session }) =>
-    getContact(parts, session.account, params.contactId),
-  );
-  routes.add(
-    'GET /api/contacts/:contactId/related',
-    async ({ params: { contactId }, session: { account } }) => {
+const Contacts = frozen(Type.Object({ contacts: Type.Array(ContactSummary) }));
+
+const route = routeWith<Parts>();
+
+export const routes = {
+  'POST /api/contacts/search': route({
+    summary:
+      'Search up to a year of calls and supervised conversations, newest first; only a whole number finds conversations',
+    access: CALL_READERS,
+    body: Type.Object({ ...CallSearch.properties, channel: Type.Optional(ContactChannel) }, strict),
+    response: Contacts,
+    async handle({ parts, account, session, body }) {
+      const filter = { ...pageFilterOf(parts, session, body), channel: body.channel };
+      return { contacts: await searchContacts(parts, account, filter) };
+    },
+  }),
+  'GET /api/contacts/:contactId': route({
+    summary: 'Get the summary of a call or a supervised conversation',
+    access: CALL_READERS,
+    params: contactParams,
+    response: ContactSummary,
+    handle: ({ parts, account, params }) => getContact(parts, account, params.contactId),
+  }),
+  'GET /api/contacts/:contactId/related': route({
+    summary:
+      'List the latest 20 other contacts of the same number and, for supervisors, the same patient; audited',
+    access: CALL_READERS,
+    params: contactParams,
+    response: Contacts,
+    async handle({ parts, account, params: { contactId }, audit }) {
       const contacts = await listRelatedContacts(parts, account, contactId);
-      if (contacts.length > 0)
-        parts.identity.audit(account.accountId, 'relatedContactsViewed', contactId, 'done', {});
+      if (contacts.length > 0) audit('relatedContactsViewed', contactId);
       return { contacts };
     },
-  );
+  }),
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

@@ -1,7 +1,32 @@
-import type { Feature } from '#web-admin/feature.js';
-import { GO_LIVE_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addGoLiveRoutes } from './routes.js';
 import { goLiveErrors } from './errors.js';
+import { routes, setUp } from './routes.js';
 
-export const goLive: Feature = { api: GO_LIVE_API, setUp: addGoLiveRoutes, messages, errors: [goLiveErrors] };
+const NEEDS = [
+  'alerts',
+  'archives',
+  'auditLog',
+  'backupHost',
+  'clock',
+  'commands',
+  'connector',
+  'dataKey',
+  'hooks',
+  'identity',
+  'isTaskRunner',
+  'live',
+  'log',
+  'messages',
+  'operations',
+  'peers',
+  'promptFiles',
+  'replicaOf',
+  'seals',
+  'settings',
+  'store',
+  'vaults',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const goLive = defineFeature(NEEDS, { routes, setUp, messages, errors: [goLiveErrors] });

@@ -1,15 +1,20 @@
-/** The route and the local commands of the go-live check. */
-import { CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
+/**
+ * The route and the local commands of the go-live check. Its progress, history and report are those of the operation
+ * `goLive`.
+ */
+import Type from 'typebox';
+import { CONSOLE_ACTOR, OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { GO_LIVE_CONTRACT } from '#ops/drill/go-live-contract.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { textsOf } from '../../platform/operations/texts.js';
 import { backupsOf } from '../../site/backups/routes.js';
 import { openDrillSite } from '../../site/drills/routes.js';
 import type { GoLiveSite } from './checks/check.js';
+import type { Parts } from './feature.js';
 import { describeLines, GO_LIVE_KIND } from './model/lines.js';
 import { goLivePlan } from './plan.js';
 
-function openSite(parts: RouteParts): GoLiveSite {
+function openSite(parts: Parts): GoLiveSite {
   const { settings, vaults, alerts, operations, identity } = parts;
   return {
     ...openDrillSite(parts),
@@ -25,17 +30,15 @@ function openSite(parts: RouteParts): GoLiveSite {
   };
 }
 
-export function addGoLiveRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { operations, live, settings, messages } = parts;
-  const start = (participant: string, actor: string) =>
-    operations.start({ kind: GO_LIVE_KIND, params: {}, participants: [participant], actor });
-  operations.register(GO_LIVE_KIND, goLivePlan(openSite(parts)));
+function start({ operations }: Parts, participant: string, actor: string) {
+  return operations.start({ kind: GO_LIVE_KIND, params: {}, participants: [participant], actor });
+}
 
-  routes.add('POST /api/go-live', ({ session: { account } }) =>
-    start(`${account.displayName} (${account.name})`, account.accountId),
-  );
+export function setUp(parts: Parts): void {
+  const { operations, live, settings, messages } = parts;
+  operations.register(GO_LIVE_KIND, goLivePlan(openSite(parts)));
   operations.addCommands(GO_LIVE_CONTRACT, {
-    startGoLive: ({ by }) => start(by, CONSOLE_ACTOR),
+    startGoLive: ({ by }) => start(parts, by, CONSOLE_ACTOR),
     goLiveResult: async ({ operationId }) => {
       const operation = await operations.get(operationId);
       const own = live.siteSnapshot().nodes.find(({ nodeId }) => nodeId === settings.node);
@@ -47,4 +50,20 @@ export function addGoLiveRoutes(routes: RouteRegistry, parts: RouteParts): void 
       };
     },
   });
+}
+
+const route = routeWith<Parts>();
+
+export const routes = {
+  'POST /api/go-live': route({
+    summary: 'Start the go-live check, which places test calls and sends test alerts; audited',
+    access: OPERATOR_ROLES,
+    response: Type.Object({ operationId: Type.String() }),
+    handle: ({ parts, account }) =>
+      start(parts, `${account.displayName} (${account.name})`, account.accountId),
+  }),
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

@@ -1,5 +1,16 @@
-import type { Feature } from '#web-admin/feature.js';
-import { METRICS_API } from './api.js';
-import { addMetricsRoutes } from './routes.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
+import { routes } from './routes.js';
 
-export const metrics: Feature = { api: METRICS_API, setUp: addMetricsRoutes };
+const NEEDS = [
+  'alerts',
+  'archives',
+  'credentials',
+  'live',
+  'metricSources',
+  'settings',
+  'status',
+  'vaults',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const metrics = defineFeature(NEEDS, { routes });

@@ -6,7 +6,7 @@ import { SPEECH_PRIORITIES, type SpeechPriority, type SpeechStatus } from '#clus
 import { expiresWallMsOf, type Credentials } from '#cluster/pki/credentials.js';
 import type { SiteSnapshot, SnapshotNode } from '#web-admin/site-state/site-snapshot.js';
 import type { Sample, Metric } from '#web-admin/feature.js';
-import type { DrStatus } from '../../site/dr-status/api.js';
+import type { DrStatus } from '../../site/dr-status/schemas.js';
 import type { SettingsView } from '#web-admin/site-state/settings-view.js';
 
 export interface MetricSources {

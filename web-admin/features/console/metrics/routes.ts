@@ -1,8 +1,11 @@
 /** Serves the metrics. A scrape reads only what the panel has already polled, so it adds no load to other processes. */
 import { Counter, Gauge, Registry } from 'prom-client';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import Type from 'typebox';
 import type { Metric } from '#web-admin/feature.js';
+import { VIEWERS_AND_API_CLIENTS } from '#web-admin/http/endpoint.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { readReplication } from '../../site/dr-status/read-replication.js';
+import type { Parts } from './feature.js';
 import { listMetrics } from './list-metrics.js';
 
 function render(metrics: readonly Metric[]): Promise<string> {
@@ -19,28 +22,51 @@ function render(metrics: readonly Metric[]): Promise<string> {
   return registry.metrics();
 }
 
-export function addMetricsRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { live, status, archives, vaults, alerts, credentials, settings } = parts;
-  routes.add('GET /metrics', async ({ reply }) => {
-    const own = await status.read();
-    const metrics = listMetrics({
+const route = routeWith<Parts>();
+
+export const routes = {
+  'GET /metrics': route({
+    summary: "Get this node's metrics in the Prometheus text format",
+    access: VIEWERS_AND_API_CLIENTS,
+    priority: 'essential',
+    produces: 'text/plain',
+    response: Type.String(),
+    async handle({
+      parts,
+      status,
       settings,
-      snapshot: live.siteSnapshot(),
-      raft:
-        own.state === 'fresh'
-          ? own.report.replicas?.find(({ nodeId }) => nodeId === settings.node)
-          : undefined,
-      replication: await readReplication(parts),
-      recorder: archives.all.find(({ id }) => id === settings.node)?.status,
-      vaults: vaults.all,
-      speech: live.findControlStatus(settings.node)?.speech?.status,
-      credentials: await credentials().catch(() => undefined),
-      channels: alerts.channels.all.map((one) => ({
-        name: one.name,
-        pending: alerts.listPending(one).length,
-      })),
-    });
-    const ofFeatures = [...parts.metricSources].flatMap((source) => source());
-    return reply.type(Registry.PROMETHEUS_CONTENT_TYPE).send(await render([...metrics, ...ofFeatures]));
-  });
+      live,
+      archives,
+      vaults,
+      credentials,
+      alerts,
+      metricSources,
+      reply,
+    }) {
+      const own = await status.read();
+      const metrics = listMetrics({
+        settings,
+        snapshot: live.siteSnapshot(),
+        raft:
+          own.state === 'fresh'
+            ? own.report.replicas?.find(({ nodeId }) => nodeId === settings.node)
+            : undefined,
+        replication: await readReplication(parts),
+        recorder: archives.all.find(({ id }) => id === settings.node)?.status,
+        vaults: vaults.all,
+        speech: live.findControlStatus(settings.node)?.speech?.status,
+        credentials: await credentials().catch(() => undefined),
+        channels: alerts.channels.all.map((one) => ({
+          name: one.name,
+          pending: alerts.listPending(one).length,
+        })),
+      });
+      const ofFeatures = [...metricSources].flatMap((source) => source());
+      return reply.type(Registry.PROMETHEUS_CONTENT_TYPE).send(await render([...metrics, ...ofFeatures]));
+    },
+  }),
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

@@ -1,4 +1,4 @@
-import type { Feature } from '#web-admin/feature.js';
+import { defineFeature } from '#web-admin/feature.js';
 import { messages } from './messages.js';
 
-export const overview: Feature = { messages };
+export const overview = defineFeature([], { messages });

@@ -1,5 +1,8 @@
-import type { Feature } from '#web-admin/feature.js';
-import { SETTINGS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
+import { routes } from './routes.js';
 
-export const settings: Feature = { api: SETTINGS_API, messages };
+const NEEDS = ['commands', 'identity', 'live', 'settings'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const settings = defineFeature(NEEDS, { routes, messages });

@@ -1,6 +1,18 @@
-import type { Feature } from '#web-admin/feature.js';
-import { STORAGE_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addStorageRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const storage: Feature = { api: STORAGE_API, setUp: addStorageRoutes, messages };
+const NEEDS = [
+  'archives',
+  'backupHost',
+  'clock',
+  'hooks',
+  'live',
+  'schedule',
+  'settings',
+  'storageFolders',
+  'store',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const storage = defineFeature(NEEDS, { routes, setUp, messages });

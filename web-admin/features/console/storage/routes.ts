@@ -2,16 +2,18 @@
 import { dayOf } from '#cluster/base/calendar.js';
 import { HOUR_MS } from '#cluster/base/durations.js';
 import { findProgress, type Coverage } from '#ops/backup/target/target-status.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import type { BackupGap, DiskUse, StorageView } from './api.js';
+import { routeWith } from '#web-admin/http/route.js';
+import { STORAGE_VIEWERS } from '../../recording/recording-storage/model/roles.js';
+import type { Parts } from './feature.js';
 import { forecastStorage } from './model/forecast.js';
 import { listSamples } from './samples.js';
+import { StorageView, type BackupGap, type DiskUse } from './schemas.js';
 import { StorageWatch } from './storage-watch.js';
 
 /** The status of the target is written at least once an hour. */
 const STATUS_AGE_MS_MAX = 3 * HOUR_MS;
 
-async function findDiskUse({ store, clock, settings }: RouteParts, nodeId: string): Promise<DiskUse | null> {
+async function findDiskUse({ store, clock, settings }: Parts, nodeId: string): Promise<DiskUse | null> {
   const samples = await listSamples(store, nodeId, dayOf(clock.wallMs(), settings.zone));
   const latest = samples.at(-1);
   if (latest === undefined) return null;
@@ -35,7 +37,7 @@ function decideGap(kind: string, coverage: Coverage | undefined, isCurrent: bool
 }
 
 async function readBackupGaps(
-  { store, clock }: RouteParts,
+  { store, clock }: Parts,
   kinds: readonly string[],
 ): Promise<Omit<StorageView, 'nodes'>> {
   const status = await findProgress(store, 'status');
@@ -52,19 +54,34 @@ async function readBackupGaps(
   };
 }
 
-export function addStorageRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { live, schedule, backupHost, features } = parts;
+export function setUp(parts: Parts) {
+  const { schedule, live, backupHost, hooks } = parts;
   const watch = new StorageWatch(parts);
   schedule({ name: 'storage-watch', topics: [], run: () => watch.run() });
   live.addAlarms(() => watch.alarms);
-
   const nodeIds = [backupHost.nodeId, ...backupHost.peerIds].toSorted();
-  const files = features.flatMap(({ backedUpFiles }) => backedUpFiles?.(parts) ?? []);
+  const files = hooks.flatMap(({ backedUpFiles }) => backedUpFiles?.() ?? []);
   const kinds = ['store', 'keys', 'recordings', ...files.map(({ kind }) => kind)];
-  routes.add('GET /api/storage', async () => ({
-    nodes: await Promise.all(
-      nodeIds.map(async (nodeId) => ({ nodeId, disk: await findDiskUse(parts, nodeId) })),
-    ),
-    ...(await readBackupGaps(parts, kinds)),
-  }));
+  return { nodeIds, kinds };
+}
+
+const route = routeWith<Parts, ReturnType<typeof setUp>>();
+
+export const routes = {
+  'GET /api/storage': route({
+    summary:
+      "Get each node's disk use by kind, its growth and forecast, and what has no backup off the nodes",
+    access: STORAGE_VIEWERS,
+    response: StorageView,
+    handle: async ({ parts, nodeIds, kinds }) => ({
+      nodes: await Promise.all(
+        nodeIds.map(async (nodeId) => ({ nodeId, disk: await findDiskUse(parts, nodeId) })),
+      ),
+      ...(await readBackupGaps(parts, kinds)),
+    }),
+  }),
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

@@ -4,7 +4,7 @@ import { dayOf } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { sum } from '#cluster/base/lists.js';
 import type { Store } from '#cluster/store/store.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
+import type { Parts } from './feature.js';
 import type { DiskSample } from './model/forecast.js';
 
 /** Enough for the forecast's longest period. */
@@ -35,7 +35,7 @@ async function measureFolder(path: string): Promise<number> {
  * @param previous Supplies the recorder's figures while it does not respond.
  * @throws STORE_..., and the errors of the file system.
  */
-export async function measureDisk(parts: RouteParts, previous: DiskSample | undefined): Promise<DiskSample> {
+export async function measureDisk(parts: Parts, previous: DiskSample | undefined): Promise<DiskSample> {
   const { storageFolders: folders, archives, store, settings, clock } = parts;
   const [database] = await store.readReplica([DATABASE_SIZE]);
   const own = {

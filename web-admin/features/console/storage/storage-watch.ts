@@ -3,7 +3,7 @@ import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { dayOf } from '#cluster/base/calendar.js';
 import { HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
+import type { Parts } from './feature.js';
 import { ALARM_DAYS, fixOf, forecastStorage, type StorageForecast } from './model/forecast.js';
 import { listSamples, measureDisk, saveSample } from './samples.js';
 
@@ -16,12 +16,12 @@ const RECORDER_WAIT_MS = MINUTE_MS;
 const RECHECK_MS = 5 * MINUTE_MS;
 
 export class StorageWatch {
-  readonly #parts: RouteParts;
+  readonly #parts: Parts;
   readonly #startedMs: number;
   #nextMs = -Infinity;
   #alarms: readonly FeatureAlarm[] = [];
 
-  constructor(parts: RouteParts) {
+  constructor(parts: Parts) {
     this.#parts = parts;
     this.#startedMs = parts.clock.monotonicMs();
   }

@@ -1,6 +1,8 @@
-import type { Feature } from '#web-admin/feature.js';
-import { ACCESS_REPORT_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addAccessReportRoutes } from './routes.js';
+import { routes } from './routes.js';
 
-export const accessReport: Feature = { api: ACCESS_REPORT_API, setUp: addAccessReportRoutes, messages };
+const NEEDS = ['auditLog', 'clock', 'context', 'messages', 'settings', 'workers'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const accessReport = defineFeature(NEEDS, { routes, messages });

@@ -4,12 +4,12 @@ import type { AccessReportView } from '#appliance/business/governance/access-rep
 import { dateTimeText } from '#cluster/base/calendar.js';
 import { createPdf } from '#cluster/pdf/create-pdf.js';
 import { writeCsv } from '#cluster/tabular/write-csv.js';
-import type { Body } from '#web-admin/http/contract.js';
 import { textsOf } from '../../platform/operations/texts.js';
 import { describeAccess, readersOf, warningsOf } from './model/describe-accesses.js';
 import type { TaskLink } from '#web-admin/jobs/worker-messages.js';
+import type { ReportExport } from './schemas.js';
 
-interface ReportInput extends Body<'POST /api/access-report/export'> {
+interface ReportInput extends ReportExport {
   readonly report: AccessReportView;
   readonly settings: Readonly<Record<'siteId' | 'zone', string>>;
   readonly messages: Readonly<Record<string, string>>;

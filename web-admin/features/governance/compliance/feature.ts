@@ -1,6 +1,25 @@
-import type { Feature } from '#web-admin/feature.js';
-import { COMPLIANCE_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addComplianceRoutes } from './routes.js';
+import { routes } from './routes.js';
 
-export const compliance: Feature = { api: COMPLIANCE_API, setUp: addComplianceRoutes, messages };
+const NEEDS = [
+  'archives',
+  'auditLog',
+  'clock',
+  'commands',
+  'context',
+  'credentials',
+  'dataKey',
+  'identity',
+  'live',
+  'messages',
+  'operations',
+  'seals',
+  'settings',
+  'store',
+  'vaults',
+  'workers',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const compliance = defineFeature(NEEDS, { routes, messages });

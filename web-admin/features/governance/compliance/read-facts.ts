@@ -6,8 +6,9 @@ import { describeSetting, findSetting } from '../crypto-profile/setting.js';
 import { findYears } from '../../recording/retention/periods.js';
 import { sharingContextOf } from '../sharing/context.js';
 import type { SiteFacts } from './checks.js';
+import type { Parts } from './feature.js';
 
-async function findLastRun({ operations }: RouteParts, ...kinds: string[]): Promise<SiteFacts['drill']> {
+async function findLastRun({ operations }: Parts, ...kinds: string[]): Promise<SiteFacts['drill']> {
   return (await operations.listCompleted(...kinds))[0] ?? null;
 }
 
@@ -20,10 +21,11 @@ async function findOldestAuditWallMs(store: RouteParts['store']): Promise<number
   return files.at(-1)?.fromWallMs ?? row?.wallMs ?? undefined;
 }
 
-export async function readFacts(parts: RouteParts): Promise<SiteFacts> {
-  const { store, clock, live, vaults, identity, audit, dataKey } = parts;
+export async function readFacts(parts: Parts): Promise<SiteFacts> {
+  const { store, clock, live, vaults, identity, auditLog, dataKey } = parts;
   // Otherwise two checks would be unknown from a restart until the nightly verification.
-  if (audit.verification.report === null && audit.verification.progress === null) void audit.verify();
+  if (auditLog.verification.report === null && auditLog.verification.progress === null)
+    void auditLog.verify();
   const unread = (): undefined => undefined;
   const [cryptography, oldest, backup, drill, machine] = await Promise.all([
     findSetting(parts, 'none').then((setting) => describeSetting(parts, setting), unread),
@@ -38,7 +40,7 @@ export async function readFacts(parts: RouteParts): Promise<SiteFacts> {
     alarms,
     accounts: identity.options.cache.accounts,
     retentionYears: findYears(vaults),
-    audit: audit.verification.report,
+    audit: auditLog.verification.report,
     oldestAuditWallMs: oldest,
     hasDataKey: dataKey.isLoaded,
     respondingVaults: vaults.all.filter(({ status }) => status !== undefined).length,

@@ -1,12 +1,29 @@
-import type { Feature } from '#web-admin/feature.js';
-import { CRYPTO_PROFILE_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addCryptoProfileRoutes } from './routes.js';
 import { profileErrors } from './errors.js';
+import { routes, setUp } from './routes.js';
 
-export const cryptoProfile: Feature = {
-  api: CRYPTO_PROFILE_API,
-  setUp: addCryptoProfileRoutes,
+const NEEDS = [
+  'archives',
+  'attachmentFolder',
+  'clock',
+  'context',
+  'dataKey',
+  'isTaskRunner',
+  'live',
+  'operations',
+  'peers',
+  'schedule',
+  'seals',
+  'settings',
+  'store',
+  'vaults',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const cryptoProfile = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   errors: [profileErrors],
-};
+});

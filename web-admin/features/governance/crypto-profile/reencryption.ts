@@ -6,8 +6,8 @@ import { IDLE } from '#cluster/jobs/job.js';
 import { RESTART_REENCRYPTION } from '#cluster/store/crypto-profile.js';
 import { planReencryption, startReencryption } from '#cluster/store/reencrypt-fields.js';
 import { reencryptSealed } from '#cluster/store/seals/seal-upkeep.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { AttachmentFiles } from '../../patients/tickets/attachment-files.js';
+import type { Parts } from './feature.js';
 import { findSetting, planAttachmentsLeft, planFieldProgress, type Setting } from './setting.js';
 
 /** By then every process writes in the new profile. */
@@ -20,15 +20,15 @@ const READ_PAUSE_MS = 20;
 const REPEAT_MS = 7 * 86_400_000;
 const ALARM_AFTER_MS = 10 * 60_000;
 
-export async function isUpgrading({ operations }: RouteParts): Promise<boolean> {
+export async function isUpgrading({ operations }: Parts): Promise<boolean> {
   return (await operations.findUnfinished()).some(({ kind }) => kind === 'upgrade');
 }
 
 export class Reencryption {
-  readonly #parts: RouteParts;
+  readonly #parts: Parts;
   #failure: { readonly sinceMs: number; readonly detail: string } | undefined;
 
-  constructor(parts: RouteParts) {
+  constructor(parts: Parts) {
     this.#parts = parts;
   }
 

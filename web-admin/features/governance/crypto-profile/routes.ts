@@ -1,9 +1,13 @@
 /** Routes for the site's cryptography profile. */
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import Type from 'typebox';
+import { frozen, strict } from '#appliance/business/base/schemas.js';
+import { KEY_READER_ROLES } from '#web-admin/auth/model/key-roles.js';
+import { routeWith } from '#web-admin/http/route.js';
 import type { Vaults } from '#web-admin/site-state/service-group.js';
-import type { ProfileView } from './api.js';
 import { profileErrors } from './errors.js';
+import type { Parts } from './feature.js';
 import { isUpgrading, Reencryption } from './reencryption.js';
+import { profile, ProfileView } from './schemas.js';
 import { describeSetting, findSetting, saveProfile } from './setting.js';
 
 type Obstacle = ProfileView['obstacles'][number];
@@ -21,7 +25,7 @@ async function checkVault({ id, status, ask }: Vaults['all'][number]): Promise<r
  * An older release cannot read SM objects, and a failed upgrade returns to one. Each recorder answers for the release of
  * its node.
  */
-async function findObstacles(parts: RouteParts): Promise<readonly Obstacle[]> {
+async function findObstacles(parts: Parts): Promise<readonly Obstacle[]> {
   const nodes = parts.archives.all.flatMap(({ id, status }): Obstacle[] => {
     if (status === undefined) return [{ code: 'nodeSilent', id }];
     return status.cryptoProfile === undefined ? [{ code: 'nodeTooOld', id }] : [];
@@ -30,8 +34,8 @@ async function findObstacles(parts: RouteParts): Promise<readonly Obstacle[]> {
   return [...upgrade, ...nodes, ...(await Promise.all(parts.vaults.all.map(checkVault))).flat()];
 }
 
-export function addCryptoProfileRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { identity, archives, vaults, live, schedule } = parts;
+export function setUp(parts: Parts): void {
+  const { schedule, live } = parts;
   const reencryption = new Reencryption(parts);
   schedule({
     name: 'reencryption',
@@ -39,30 +43,46 @@ export function addCryptoProfileRoutes(routes: RouteRegistry, parts: RouteParts)
     run: () => reencryption.run(),
   });
   live.addAlarms(() => reencryption.alarms());
+}
 
-  routes.add('GET /api/crypto-profile', async () => {
-    const setting = await findSetting(parts, 'weak').catch(() => findSetting(parts, 'none'));
-    const obstacles = setting?.profile === 'sm' ? [] : await findObstacles(parts);
-    return { ...describeSetting(parts, setting), obstacles };
-  });
+const route = routeWith<Parts>();
 
-  routes.add('PUT /api/crypto-profile', async ({ body: { profile }, session: { account } }) => {
-    const before = (await findSetting(parts, 'weak'))?.profile ?? 'international';
-    const action = profile === before ? 'reencryptionRepeated' : 'cryptoProfileSwitched';
-    if (profile === 'sm' && before !== 'sm') {
-      await Promise.all([archives.refresh(), vaults.refresh()]);
-      const obstacles = (await findObstacles(parts)).map(({ code, id }) => `${code} ${id}`.trim());
-      if (obstacles.length > 0) {
-        identity.audit(account.accountId, action, profile, 'refused', {});
-        throw profileErrors.PROFILE_SITE_NOT_READY({ obstacles: obstacles.join(', ') });
+export const routes = {
+  'GET /api/crypto-profile': route({
+    summary: 'Show the cryptography profile and the progress of the re-encryption',
+    access: KEY_READER_ROLES,
+    response: frozen(ProfileView),
+    async handle({ parts }) {
+      const setting = await findSetting(parts, 'weak').catch(() => findSetting(parts, 'none'));
+      const obstacles = setting?.profile === 'sm' ? [] : await findObstacles(parts);
+      return { ...describeSetting(parts, setting), obstacles };
+    },
+  }),
+  'PUT /api/crypto-profile': route({
+    summary: 'Switch the cryptography profile; naming the active one repeats the re-encryption',
+    access: ['securityAdministrator'],
+    body: Type.Object({ profile }, strict),
+    async handle({ parts, archives, vaults, body: { profile }, audit }) {
+      const before = (await findSetting(parts, 'weak'))?.profile ?? 'international';
+      const action = profile === before ? 'reencryptionRepeated' : 'cryptoProfileSwitched';
+      if (profile === 'sm' && before !== 'sm') {
+        await Promise.all([archives.refresh(), vaults.refresh()]);
+        const obstacles = (await findObstacles(parts)).map(({ code, id }) => `${code} ${id}`.trim());
+        if (obstacles.length > 0) {
+          audit(action, profile, {}, 'refused');
+          throw profileErrors.PROFILE_SITE_NOT_READY({ obstacles: obstacles.join(', ') });
+        }
       }
-    }
-    await saveProfile(parts, profile).catch((error: unknown) => {
-      // The write may have been committed nevertheless.
-      identity.audit(account.accountId, action, profile, 'failed', {});
-      throw error;
-    });
-    identity.audit(account.accountId, action, profile, 'done', {});
-    return { done: true };
-  });
+      await saveProfile(parts, profile).catch((error: unknown) => {
+        // The write may have been committed nevertheless.
+        audit(action, profile, {}, 'failed');
+        throw error;
+      });
+      audit(action, profile);
+    },
+  }),
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

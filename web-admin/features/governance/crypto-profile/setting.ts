@@ -4,7 +4,8 @@ import { RESTART_REENCRYPTION } from '#cluster/store/crypto-profile.js';
 import type { FieldProgress } from '#cluster/store/reencrypt-fields.js';
 import type { ReadLevel, Statement } from '#cluster/store/store-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { ProfileView } from './api.js';
+import type { Parts } from './feature.js';
+import type { ProfileView } from './schemas.js';
 
 export interface Setting {
   readonly profile: CryptoProfile;
@@ -31,7 +32,7 @@ export async function findSetting(
 }
 
 /** Also restarts the re-encryption. */
-export function saveProfile({ store, clock }: RouteParts, profile: CryptoProfile): Promise<void> {
+export function saveProfile({ store, clock }: Parts, profile: CryptoProfile): Promise<void> {
   const sql = `INSERT INTO crypto_profile (id, profile, changed_wall_ms) VALUES (1, ?1, ?2)
     ON CONFLICT (id) DO UPDATE SET profile = ?1, changed_wall_ms = MAX(?2, changed_wall_ms + 1) WHERE profile <> ?1`;
   return store.writeOnce([[sql, profile, Math.floor(clock.wallMs())], RESTART_REENCRYPTION]);
@@ -50,7 +51,7 @@ export function planFieldProgress(changedWallMs: number, fields: Setting['fields
 }
 
 export function describeSetting(
-  { archives }: RouteParts,
+  { archives }: Pick<RouteParts, 'archives'>,
   setting: Setting | undefined,
 ): Omit<ProfileView, 'obstacles'> {
   const { profile = 'international', changedWallMs = null, fields = null } = setting ?? {};

@@ -1,14 +1,30 @@
-import type { Feature } from '#web-admin/feature.js';
-import { KEY_ROTATION_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
 import { ROTATION_APPROVALS } from './model/approvals.js';
-import { addKeyRotationRoutes, startRotation } from './routes.js';
+import { routes, setUp, startRotation } from './routes.js';
 
-export const keyRotation: Feature = {
-  api: KEY_ROTATION_API,
-  setUp: addKeyRotationRoutes,
+const NEEDS = [
+  'backupHost',
+  'clock',
+  'commands',
+  'credentials',
+  'dataKey',
+  'identity',
+  'live',
+  'operations',
+  'replicaOf',
+  'schedule',
+  'seals',
+  'settings',
+  'store',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const keyRotation = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   approvals: {
     keyRotation: { ...ROTATION_APPROVALS.keyRotation, execute: startRotation },
   },
-};
+});

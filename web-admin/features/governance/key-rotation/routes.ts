@@ -1,20 +1,25 @@
-/** The route, the approval and the alarm for rotating the site's keys. The host service generates and distributes them. */
+/**
+ * The route, the approval and the alarm for rotating the site's keys. The host service generates and distributes them.
+ * A rotation is requested as an approval of the kind `keyRotation`.
+ */
 import { X509Certificate } from 'node:crypto';
-import { isOperatingError } from '#cluster/base/errors.js';
 import { createClient } from '#cluster/base/contract.js';
+import { isOperatingError } from '#cluster/base/errors.js';
 import { Keyring } from '#ops/backup/keyring.js';
 import { membershipErrors } from '#ops/membership/errors.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import type { SiteKeysView } from './api.js';
+import { routeWith } from '#web-admin/http/route.js';
+import type { Parts } from './feature.js';
+import { ROTATION_ROLES } from './model/roles.js';
 import { probeReplicas, rotationPlan } from './rotation-plan.js';
+import { SiteKeysView } from './schemas.js';
 
 const KIND = 'keyRotation';
 
-function nodeIdsOf({ live }: RouteParts): readonly string[] {
+function nodeIdsOf({ live }: Parts): readonly string[] {
   return live.siteSnapshot().nodes.map(({ nodeId }) => nodeId);
 }
 
-async function findRunningId({ operations }: RouteParts): Promise<string | undefined> {
+async function findRunningId({ operations }: Parts): Promise<string | undefined> {
   return (await operations.findUnfinished()).find(({ kind }) => kind === KIND)?.operationId;
 }
 
@@ -23,7 +28,7 @@ async function findRunningId({ operations }: RouteParts): Promise<string | undef
  * @throws SITE_NOT_MANAGED, ROTATION_OUT_OF_ORDER, ROTATION_HOST_NOT_READY, OPERATION_IN_PROGRESS
  */
 export async function startRotation(
-  parts: RouteParts,
+  parts: Parts,
   rotation: string,
   requesterId: string,
   actor: string,
@@ -45,7 +50,7 @@ export async function startRotation(
   });
 }
 
-async function readSiteKeys(parts: RouteParts, keyring: Keyring): Promise<SiteKeysView> {
+async function readSiteKeys(parts: Parts, keyring: Keyring): Promise<SiteKeysView> {
   const { commands, operations, credentials, dataKey } = parts;
   const status = await commands.ask('host', 'rotationStatus');
   const { ca } = await credentials();
@@ -67,7 +72,7 @@ async function readSiteKeys(parts: RouteParts, keyring: Keyring): Promise<SiteKe
   };
 }
 
-function watchForStoppedRotation(parts: RouteParts): void {
+function watchForStoppedRotation(parts: Parts): void {
   const { commands, schedule, live } = parts;
   let isStopped = false;
   const run = async (): Promise<void> => {
@@ -84,14 +89,14 @@ function watchForStoppedRotation(parts: RouteParts): void {
   live.addAlarms(() => (isStopped ? [{ code: 'rotationStopped', severity: 'warning' }] : []));
 }
 
-export function addKeyRotationRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { commands, operations, backupHost, seals, store, dataKey, clock } = parts;
+export function setUp(parts: Parts) {
+  const { backupHost, seals, operations, commands, replicaOf, store, dataKey, clock } = parts;
   const keyring = new Keyring({ host: backupHost, seals });
   operations.register(
     KIND,
     rotationPlan({
       host: createClient((method, params) => commands.forward('host', method, params)),
-      checkReplicas: () => probeReplicas(nodeIdsOf(parts), parts.replicaOf),
+      checkReplicas: () => probeReplicas(nodeIdsOf(parts), replicaOf),
       keyring,
       seals,
       store,
@@ -100,5 +105,20 @@ export function addKeyRotationRoutes(routes: RouteRegistry, parts: RouteParts): 
     }),
   );
   watchForStoppedRotation(parts);
-  routes.add('GET /api/site-keys', () => readSiteKeys(parts, keyring));
+  return { keyring };
+}
+
+const route = routeWith<Parts, ReturnType<typeof setUp>>();
+
+export const routes = {
+  'GET /api/site-keys': route({
+    summary: "Identify the site's data key and cluster CA, and show the state of their rotation",
+    access: ROTATION_ROLES,
+    response: SiteKeysView,
+    handle: ({ parts, keyring }) => readSiteKeys(parts, keyring),
+  }),
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

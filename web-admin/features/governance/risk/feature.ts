@@ -1,14 +1,16 @@
 import { riskErrors } from '#appliance/business/governance/risk/errors.js';
 import { findRiskWarning } from '#appliance/business/governance/risk/index.js';
-import type { Feature } from '#web-admin/feature.js';
-import { RISK_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addRiskRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const risk: Feature = {
-  api: RISK_API,
-  setUp: addRiskRoutes,
+const NEEDS = ['clock', 'connector', 'context', 'identity', 'live', 'schedule'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const risk = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   errors: [riskErrors],
-  findCallerWarning: ({ context }, number) => findRiskWarning(context, number),
-};
+  hooks: ({ context }) => ({ findCallerWarning: (number) => findRiskWarning(context, number) }),
+});

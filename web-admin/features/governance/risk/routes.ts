@@ -1,6 +1,11 @@
-/** Routes and scheduled tasks of the fraud and risk rules. */
+/**
+ * Routes and scheduled tasks of the fraud and risk rules. Numbers are masked by role, and are sent in bodies to keep
+ * them out of URLs.
+ */
+import Type from 'typebox';
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import type { Actor } from '#appliance/business/base/model/actor.js';
+import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import {
   addEntry,
   checkFeed,
@@ -19,19 +24,39 @@ import {
   searchNumbers,
   takeStep,
 } from '#appliance/business/governance/risk/index.js';
+import { PACK_BYTES_MAX } from '#appliance/business/governance/risk/model/limits.js';
+import {
+  EntryInput,
+  EventFilter,
+  FeedCheck,
+  id,
+  ListedNumber,
+  NumberSearch,
+  PACK_STEPS,
+  PackSource,
+  PackView,
+  Received,
+  RiskEvent,
+  RiskOverview,
+} from '#appliance/business/governance/risk/schemas.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { AGAIN } from '#cluster/jobs/job.js';
 import { assertSecondPerson, findRefusal } from '#web-admin/auth/approvals.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { routeWith } from '#web-admin/http/route.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
+import { RISK_MANAGERS, RISK_SOURCE_MANAGERS, RISK_VIEWERS } from './model/roles.js';
+
+const CSV_BYTES_MAX = 8 * 1024 * 1024;
 
 function isFeedUrl(url: string): boolean {
   return URL.canParse(url) && new URL(url).username + new URL(url).password === '';
 }
 
-function addTasks(parts: RouteParts): void {
+export function setUp(parts: Parts): void {
   let alarms: readonly FeatureAlarm[] = [];
   parts.live.addAlarms(() => alarms);
   parts.schedule({
@@ -56,85 +81,148 @@ function addTasks(parts: RouteParts): void {
   });
 }
 
-function addNumberRoutes(routes: RouteRegistry, { context }: RouteParts): void {
-  const { audit } = context;
-  routes.add('POST /api/risk/numbers/search', async ({ body, session: { account } }) => {
-    const { entries, searchedKey } = await searchNumbers(context, account, body);
-    if (searchedKey !== undefined) audit(account.accountId, 'riskNumberSearched', searchedKey, 'done', {});
-    return { entries };
-  });
-  routes.add('POST /api/risk/numbers', async ({ body, session: { account } }) => {
-    const entryId = await addEntry(context, account, body);
-    audit(account.accountId, 'riskNumberListed', entryId, 'done', { riskList: body.list });
-    return { done: true };
-  });
-  routes.add('DELETE /api/risk/numbers/:entryId', async ({ params: { entryId }, session: { account } }) => {
-    await removeEntry(context, account, entryId);
-    audit(account.accountId, 'riskNumberRemoved', entryId, 'done', {});
-    return { done: true };
-  });
-  routes.add('POST /api/risk/numbers/import', async ({ body: { csv }, session: { account } }) => {
-    const entries = await parseCsv(context, csv);
-    let outcome: 'done' | 'failed' = 'failed';
-    try {
-      await saveEntries(context, account.accountId, entries);
-      outcome = 'done';
-    } finally {
-      audit(account.accountId, 'riskNumbersImported', '', outcome, { riskEntries: String(entries.length) });
-    }
-    return { count: entries.length };
-  });
-}
-
 function peopleOf({ accountId: approverId }: Actor, requesterIds: readonly string[]) {
   return { decision: 'riskPack', ownError: riskErrors.RISK_SECOND_PERSON, approverId, requesterIds } as const;
 }
 
-function addPackRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { context, identity, connector } = parts;
-  routes.add('GET /api/risk/packs', async ({ session: { account } }) => {
-    const settings = await readSettings(context);
-    const mayApprove = (ids: readonly string[]) =>
-      findRefusal(identity, peopleOf(account, ids)) === undefined;
-    return { ...settings, packs: await listPacks(context, settings.source, mayApprove) };
-  });
-  routes.add('POST /api/risk/packs', ({ body, session }) =>
-    receivePack(context, body.file, session.account.accountId),
-  );
-  routes.add('POST /api/risk/packs/:packId/:step', async ({ params, session: { account } }) => {
-    await takeStep(context, account.accountId, params, (requesterIds, detail) => {
-      assertSecondPerson(identity, { ...peopleOf(account, requesterIds), subject: params.packId, detail });
-    });
-    return { done: true };
-  });
-  routes.add('POST /api/risk/feed', () => checkFeed(context, connector));
-  routes.add('PUT /api/risk/source', async ({ body, session: { account } }) => {
-    const { feedUrl, publishers } = body;
-    if (feedUrl !== '' && !isFeedUrl(feedUrl))
-      throw badField('feedUrl', 'is not valid', requestHints.feedUrl.en);
-    await checkDestinations(parts, account, { feedUrl });
-    await saveSource(context, body);
-    context.audit(account.accountId, 'riskSourceSaved', feedUrl && new URL(feedUrl).host, 'done', {
-      riskPublishers: publishers.map(({ name, publicKey }) => `${name} ${publicKey}`).join(', '),
-    });
-    return { done: true };
-  });
-}
+const route = routeWith<Parts>();
 
-export function addRiskRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { context } = parts;
-  addTasks(parts);
-  addNumberRoutes(routes, parts);
-  addPackRoutes(routes, parts);
+export const routes = {
+  'GET /api/risk': route({
+    summary:
+      'Count the risk events of each of the last 30 days, the restrictions in force and the listed numbers',
+    access: RISK_VIEWERS,
+    response: frozen(RiskOverview),
+    handle: ({ context, pageStore }) => readOverview({ ...context, store: pageStore }),
+  }),
+  'GET /api/risk/events': route({
+    summary: 'List 200 risk events, newest first',
+    access: RISK_VIEWERS,
+    query: EventFilter,
+    response: frozen(Type.Object({ events: Type.Array(RiskEvent) })),
+    handle: async ({ context, account, query, pageStore }) => ({
+      events: await listEvents({ ...context, store: pageStore }, account, query),
+    }),
+  }),
+  'POST /api/risk/events/:eventId/lift': route({
+    summary: "End an event's action, and optionally put its calling number on the allow list",
+    access: RISK_MANAGERS,
+    params: Type.Object({ eventId: id }, strict),
+    body: Type.Object({ isAllowed: flag }, strict),
+    async handle({ context, account, params: { eventId }, body, audit }) {
+      const { accountId } = account;
+      const isAllowed = await liftEvent(context, accountId, eventId, body.isAllowed);
+      audit('riskEventLifted', eventId, isAllowed ? { riskList: 'allow' } : {});
+    },
+  }),
+  'POST /api/risk/numbers/search': route({
+    summary: 'List 200 entries of a list, newest first, or the entries of all lists that match a number',
+    access: RISK_VIEWERS,
+    body: NumberSearch,
+    response: frozen(Type.Object({ entries: Type.Array(ListedNumber) })),
+    async handle({ context, account, body, audit }) {
+      const { entries, searchedKey } = await searchNumbers(context, account, body);
+      if (searchedKey !== undefined) audit('riskNumberSearched', searchedKey);
+      return { entries };
+    },
+  }),
+  'POST /api/risk/numbers': route({
+    summary: 'Put a number or prefix on a list, replacing its earlier entry',
+    access: RISK_MANAGERS,
+    body: EntryInput,
+    async handle({ context, account, body, audit }) {
+      const entryId = await addEntry(context, account, body);
+      audit('riskNumberListed', entryId, { riskList: body.list });
+    },
+  }),
+  'DELETE /api/risk/numbers/:entryId': route({
+    summary: 'Remove an entry from its list',
+    access: RISK_MANAGERS,
+    params: Type.Object({ entryId: id }, strict),
+    async handle({ context, account, params: { entryId }, audit }) {
+      await removeEntry(context, account, entryId);
+      audit('riskNumberRemoved', entryId);
+    },
+  }),
+  'POST /api/risk/numbers/import': route({
+    summary: 'Import up to 100,000 entries from CSV, unless a line is wrong; safe to repeat',
+    access: RISK_MANAGERS,
+    bodyBytesMax: 2 * CSV_BYTES_MAX,
+    body: Type.Object({ csv: text(CSV_BYTES_MAX, hints.csvFile.en) }, strict),
+    response: Type.Object({ count: Type.Integer() }),
+    async handle({ context, account, body: { csv }, audit }) {
+      const entries = await parseCsv(context, csv);
+      let outcome: 'done' | 'failed' = 'failed';
+      try {
+        await saveEntries(context, account.accountId, entries);
+        outcome = 'done';
+      } finally {
+        audit('riskNumbersImported', '', { riskEntries: String(entries.length) }, outcome);
+      }
+      return { count: entries.length };
+    },
+  }),
+  'GET /api/risk/packs': route({
+    summary: 'List the rule packs, their publishers and the feed',
+    access: RISK_VIEWERS,
+    response: frozen(
+      Type.Object({ packs: Type.Array(PackView), source: PackSource, feedCheck: nullable(FeedCheck) }),
+    ),
+    async handle({ context, identity, account }) {
+      const settings = await readSettings(context);
+      const mayApprove = (ids: readonly string[]) =>
+        findRefusal(identity, peopleOf(account, ids)) === undefined;
+      return { ...settings, packs: await listPacks(context, settings.source, mayApprove) };
+    },
+  }),
+  'POST /api/risk/packs': route({
+    summary: 'Upload a signed rule pack; its regulatory notices become review tasks',
+    access: RISK_MANAGERS,
+    bodyBytesMax: 2 * PACK_BYTES_MAX,
+    body: Type.Object({ file: text(PACK_BYTES_MAX, hints.packFile.en) }, strict),
+    response: Received,
+    handle: ({ context, account, body }) => receivePack(context, body.file, account.accountId),
+  }),
+  'POST /api/risk/packs/:packId/:step': route({
+    summary:
+      'Try a pack on history, run it in shadow mode, approve it as a second person, reject it, or roll it back',
+    access: RISK_MANAGERS,
+    params: Type.Object(
+      {
+        packId: id,
+        step: Type.Enum([...PACK_STEPS], { description: hints.packCommand.en }),
+      },
+      strict,
+    ),
+    async handle({ context, identity, account, params }) {
+      await takeStep(context, account.accountId, params, (requesterIds, detail) => {
+        assertSecondPerson(identity, { ...peopleOf(account, requesterIds), subject: params.packId, detail });
+      });
+    },
+  }),
+  'PUT /api/risk/source': route({
+    summary: 'Replace the trusted publishers and the address of the feed',
+    access: RISK_SOURCE_MANAGERS,
+    body: PackSource,
+    async handle({ parts, context, account, body, audit }) {
+      const { feedUrl, publishers } = body;
+      if (feedUrl !== '' && !isFeedUrl(feedUrl))
+        throw badField('feedUrl', 'is not valid', requestHints.feedUrl.en);
+      await checkDestinations(parts, account, { feedUrl });
+      await saveSource(context, body);
+      audit('riskSourceSaved', feedUrl && new URL(feedUrl).host, {
+        riskPublishers: publishers.map(({ name, publicKey }) => `${name} ${publicKey}`).join(', '),
+      });
+    },
+  }),
+  'POST /api/risk/feed': route({
+    summary: 'Check the feed now instead of within the hour',
+    access: [...RISK_MANAGERS, ...RISK_SOURCE_MANAGERS],
+    response: Received,
+    handle: ({ context, connector }) => checkFeed(context, connector),
+  }),
+};
 
-  routes.add('GET /api/risk', ({ pageStore }) => readOverview({ ...context, store: pageStore }));
-  routes.add('GET /api/risk/events', async ({ query, session, pageStore }) => ({
-    events: await listEvents({ ...context, store: pageStore }, session.account, query),
-  }));
-  routes.add('POST /api/risk/events/:eventId/lift', async ({ params: { eventId }, body, session }) => {
-    const { accountId } = session.account;
-    const isAllowed = await liftEvent(context, accountId, eventId, body.isAllowed);
-    context.audit(accountId, 'riskEventLifted', eventId, 'done', isAllowed ? { riskList: 'allow' } : {});
-    return { done: true };
-  });
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

@@ -1,15 +1,35 @@
 import { sharingErrors } from '#appliance/business/governance/sharing/errors.js';
 import { isUnsigned, signApproved } from '#appliance/business/governance/sharing/index.js';
-import type { Feature } from '#web-admin/feature.js';
-import { SHARING_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { sharingContextOf } from './context.js';
 import { messages } from './messages.js';
 import { SHARING_APPROVALS } from './model/approvals.js';
-import { addSharingRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const sharing: Feature = {
-  api: SHARING_API,
-  setUp: addSharingRoutes,
+const NEEDS = [
+  'archives',
+  'auditLog',
+  'clock',
+  'context',
+  'credentials',
+  'dataKey',
+  'identity',
+  'listenAddress',
+  'live',
+  'log',
+  'onClose',
+  'schedule',
+  'seals',
+  'settings',
+  'store',
+  'tls',
+  'vaults',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const sharing = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   errors: [sharingErrors],
   approvals: {
@@ -20,4 +40,4 @@ export const sharing: Feature = {
         signApproved(sharingContextOf(parts), id, requesterId, approverId),
     },
   },
-};
+});

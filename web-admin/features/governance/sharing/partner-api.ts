@@ -13,13 +13,13 @@ import { admit } from '#appliance/business/patients/access/index.js';
 import { findJson } from '#cluster/base/json.js';
 import { findInvalidParam, integer, object, text } from '#cluster/base/params.js';
 import { isSignedBy, witnessTextOf, type WitnessedHead } from '#cluster/pki/partner-signature.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { servingNodesOf } from '#web-admin/site-state/model/serving-site.js';
 import { streamSharedRecording } from '../../recording/recordings/playback/shared-recording.js';
-import * as fhir from './fhir.js';
 import type { SharingAction } from '#appliance/business/governance/sharing/model/terms.js';
 import { sharingContextOf } from './context.js';
+import type { Parts } from './feature.js';
 import { findConsentRecordings, type ConsentRecording } from './recordings.js';
+import * as fhir from './fhir.js';
 
 export interface PartnerRequest {
   readonly partner: Partner;
@@ -72,7 +72,7 @@ function parsePatient({ searchParams }: URL, type: string, id: string | undefine
 }
 
 async function search(
-  parts: RouteParts,
+  parts: Parts,
   action: SharingAction,
   { agreement, card: indexed, recordings }: AllowedRequest<ConsentRecording>,
   urls: { readonly base: string; readonly self: string },
@@ -101,7 +101,7 @@ async function search(
 }
 
 function download(
-  parts: RouteParts,
+  parts: Parts,
   { agreement, recordings: [found] }: AllowedRequest<ConsentRecording>,
 ): AsyncGenerator<Uint8Array> {
   if (found?.grantId === undefined) throw sharingErrors.PARTNER_NOT_FOUND();
@@ -122,7 +122,7 @@ function findAction(type: string, id: string | undefined): SharingAction | undef
 }
 
 async function serveFhir(
-  parts: RouteParts,
+  parts: Parts,
   request: PartnerRequest,
   path: readonly string[],
 ): Promise<PartnerResponse> {
@@ -149,21 +149,21 @@ async function serveFhir(
 }
 
 /** A partner can have only its own allowed requests proven, because other entries are not its business. */
-async function proveLog({ audit }: RouteParts, { partner, url }: PartnerRequest): Promise<object> {
+async function proveLog({ auditLog }: Parts, { partner, url }: PartnerRequest): Promise<object> {
   const [fromSize = 0, index] = ['from', 'entry'].map((name) => {
     const value = url.searchParams.get(name);
     if (value !== null && !/^\d{1,15}$/.test(value))
       throw badRequest(`the parameter "${name}"`, 'Use a whole number.');
     return value === null ? undefined : Number(value);
   });
-  const { signedHead, consistency, included } = await audit.proveLog(fromSize, index);
+  const { signedHead, consistency, included } = await auditLog.proveLog(fromSize, index);
   const isOwn = included?.entry.actor === actorOf(partner) && included.entry.outcome === 'done';
   return { signedHead, consistency, ...(isOwn ? { included } : {}) };
 }
 
 /** The co-signature becomes an entry of the log, so the partner cannot deny later what it has seen. */
 async function acceptCosignature(
-  { audit, identity }: RouteParts,
+  { auditLog, identity }: Parts,
   { partner, body }: PartnerRequest,
 ): Promise<object> {
   const given = findJson(body);
@@ -173,11 +173,11 @@ async function acceptCosignature(
   if (!isSignedBy(partner.signingKey, witnessTextOf(head), signature))
     throw badRequest('the signature', 'Sign the head with the signing key that the hospital has registered.');
   const { logId, size, rootHash } = head;
-  if (logId !== audit.getLogId() || (await audit.proveLog(size)).consistency?.fromRootHash !== rootHash)
+  if (logId !== auditLog.getLogId() || (await auditLog.proveLog(size)).consistency?.fromRootHash !== rootHash)
     throw badRequest('the head', 'Send a head that this node has returned from GET /log.');
   const cosignature = Buffer.from(signature, 'base64').toString('base64');
   const detail = { name: partner.name, treeSize: String(size), rootHash, cosignature };
-  await audit.appendProven(
+  await auditLog.appendProven(
     identity.newAuditEntry(actorOf(partner), 'logWitnessed', logId, 'done', detail),
     0,
   );
@@ -185,7 +185,7 @@ async function acceptCosignature(
 }
 
 /** @throws PARTNER_..., or the error of a service that the request needs. */
-export async function servePartner(parts: RouteParts, request: PartnerRequest): Promise<PartnerResponse> {
+export async function servePartner(parts: Parts, request: PartnerRequest): Promise<PartnerResponse> {
   const { partner, method, url } = request;
   const [, first, ...rest] = url.pathname.split('/');
   if (method === 'GET' && first === 'fhir') return serveFhir(parts, request, rest);

@@ -13,7 +13,7 @@ import { readPartners, sharingErrors, type Partner } from '#appliance/business/g
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import { RateLimit } from '#cluster/base/rate-limit.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
+import type { Parts } from './feature.js';
 import { buildOutcome, RECORDING_TYPE } from './fhir.js';
 import { servePartner, type PartnerRequest } from './partner-api.js';
 
@@ -69,7 +69,7 @@ async function readRequest(request: IncomingMessage, partner: Partner): Promise<
 }
 
 export class PartnerListener {
-  readonly #parts: RouteParts;
+  readonly #parts: Parts;
   readonly #limit: RateLimit;
   readonly #sockets = new Set<Socket>();
   /** The partners that are downloading a recording. */
@@ -79,7 +79,7 @@ export class PartnerListener {
   #server: Server | undefined;
   #problem: string | undefined;
 
-  constructor(parts: RouteParts) {
+  constructor(parts: Parts) {
     this.#parts = parts;
     this.#limit = new RateLimit(parts.clock, REQUESTS.perSecond, REQUESTS.burst);
   }

@@ -1,12 +1,12 @@
 /** Decides which of a patient's recordings a partner may download. */
 import { findContactIds } from '#appliance/business/governance/sharing/index.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { recentRequests } from '../../recording/recordings/access-rules.js';
 import { covers, type AccessRequest } from '../../recording/recordings/model/access-request.js';
 import { mayExport } from '../../recording/recordings/playback/shared-recording.js';
 import { findRecordings, type Recording } from '../../recording/recordings/recording-index.js';
 import { caseNumberOf } from '#appliance/business/governance/sharing/model/terms.js';
+import type { Parts } from './feature.js';
 
 export interface ConsentRecording {
   readonly recording: Recording;
@@ -20,7 +20,7 @@ const RECORDINGS_MAX = 200;
 
 /** Returns the patient's recordings, newest first. */
 export async function findConsentRecordings(
-  parts: RouteParts,
+  parts: Parts,
   consentId: string,
   card: PatientCard,
 ): Promise<readonly ConsentRecording[]> {

@@ -1,12 +1,13 @@
 import { accessErrors } from '#appliance/business/patients/access/errors.js';
-import type { Feature } from '#web-admin/feature.js';
-import { PATIENT_ACCESS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addPatientAccessRoutes } from './routes.js';
+import { routes } from './routes.js';
 
-export const patientAccess: Feature = {
-  api: PATIENT_ACCESS_API,
-  setUp: addPatientAccessRoutes,
+const NEEDS = ['context'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const patientAccess = defineFeature(NEEDS, {
+  routes,
   messages,
   errors: [accessErrors],
-};
+});

@@ -1,6 +1,12 @@
 import { saveClinicMap, viewClinicMap } from '#appliance/business/patients/access/index.js';
-import type { ClinicMap } from '#appliance/business/patients/access/schemas.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { CLINIC_MAP_READERS, CLINIC_MAPPERS } from '#appliance/business/patients/access/model/roles.js';
+import {
+  ClinicMapView,
+  EditedClinicMap,
+  type ClinicMap,
+} from '#appliance/business/patients/access/schemas.js';
+import { routeWith } from '#web-admin/http/route.js';
+import type { Parts } from './feature.js';
 
 /** Returns the departments of each clinic as text, keyed by its code, or by `*` for all clinics. */
 function linesOf({ allClinics, clinics }: ClinicMap): ReadonlyMap<string, string> {
@@ -8,15 +14,28 @@ function linesOf({ allClinics, clinics }: ClinicMap): ReadonlyMap<string, string
   return new Map(all.map(({ code, departments }) => [code, departments.toSorted().join(', ')]));
 }
 
-export function addPatientAccessRoutes(routes: RouteRegistry, { context }: RouteParts): void {
-  routes.add('GET /api/clinic-map', () => viewClinicMap(context));
-  routes.add('POST /api/clinic-map', async ({ body, session: { account } }) => {
-    const [before, after] = [linesOf(await saveClinicMap(context, body, account.name)), linesOf(body)];
-    for (const code of new Set([...before.keys(), ...after.keys()]))
-      if (before.get(code) !== after.get(code))
-        context.audit(account.accountId, 'clinicMapped', code, 'done', {
-          clinicDepartments: after.get(code) || '–',
-        });
-    return { done: true };
-  });
+const route = routeWith<Parts>();
+
+export const routes = {
+  'GET /api/clinic-map': route({
+    summary: 'Get which departments may reach the patients of each clinic or ward of the HIS',
+    access: CLINIC_MAP_READERS,
+    response: ClinicMapView,
+    handle: ({ context }) => viewClinicMap(context),
+  }),
+  'POST /api/clinic-map': route({
+    summary: 'Replace the map; it applies at once, also to running campaigns and plans; audited',
+    access: CLINIC_MAPPERS,
+    body: EditedClinicMap,
+    async handle({ context, account, body, audit }) {
+      const [before, after] = [linesOf(await saveClinicMap(context, body, account.name)), linesOf(body)];
+      for (const code of new Set([...before.keys(), ...after.keys()]))
+        if (before.get(code) !== after.get(code))
+          audit('clinicMapped', code, { clinicDepartments: after.get(code) || '–' });
+    },
+  }),
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

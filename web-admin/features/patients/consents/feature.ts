@@ -1,12 +1,25 @@
 import { consentErrors } from '#appliance/business/patients/consents/errors.js';
-import type { Feature } from '#web-admin/feature.js';
-import { CONSENTS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addConsentRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const consents: Feature = {
-  api: CONSENTS_API,
-  setUp: addConsentRoutes,
+const NEEDS = [
+  'auditLog',
+  'clock',
+  'commands',
+  'connector',
+  'context',
+  'hooks',
+  'identity',
+  'live',
+  'records',
+  'settings',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const consents = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   errors: [consentErrors],
-};
+});

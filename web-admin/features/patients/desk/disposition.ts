@@ -1,14 +1,14 @@
 import type { AgentCall } from '#appliance/business/patients/access/index.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { findOwnSeat } from '#web-admin/site-state/model/own-seat.js';
 import { commandPrimarySite } from '#web-admin/http/primary-site-commands.js';
+import type { Parts } from './feature.js';
 
 /**
  * Returns the disposition code that the settings give a change, and notes it on a call that is still connected. In wrap-up
  * or in a conversation a disposition would end the contact, so the page only preselects it. Never rejects.
  */
 export async function fillInDisposition(
-  parts: RouteParts,
+  parts: Parts,
   { account, callId }: AgentCall,
   change: 'book' | 'move' | 'cancel',
 ): Promise<string | null> {

@@ -1,10 +1,12 @@
-import type { Feature } from '#web-admin/feature.js';
-import { DESK_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addDeskRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const desk: Feature = {
-  api: DESK_API,
-  setUp: addDeskRoutes,
+const NEEDS = ['clock', 'commands', 'context', 'hooks', 'live', 'peers', 'records', 'settings'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const desk = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
-};
+});

@@ -1,4 +1,7 @@
-/** Routes of the appointment desk. */
+/** Routes of the appointment desk. Patient data needs an answered contact and a confirmed identity. */
+import Type from 'typebox';
+import { AGENT_ROLES, OUTCOME_READERS } from '#appliance/business/base/model/roles.js';
+import { filled, flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import {
   admit,
   asUnknown,
@@ -7,22 +10,35 @@ import {
 } from '#appliance/business/patients/access/index.js';
 import type { ConfirmedPatient } from '#appliance/business/patients/access/model/purposes.js';
 import { countBookings } from '#appliance/business/patients/desk/index.js';
-import type { DeskView, Visit } from '#appliance/business/patients/desk/schemas.js';
+import { BookingCount, DeskView, Visit } from '#appliance/business/patients/desk/schemas.js';
 import { hisHints } from '#appliance/business/patients/his/model/hints.js';
 import { dayOf } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { badField } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { findResidentId, isValidResidentId } from '#cluster/base/written-text.js';
 import type { Referenced } from '#cluster/contracts/business.js';
+import { CHANGE_OUTCOMES } from '#cluster/contracts/desk.js';
 import type { Slot } from '#cluster/contracts/patient.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { routeWith } from '#web-admin/http/route.js';
+import { callParams } from '../../telephony/calls/schemas.js';
 import { callPatientsOf, getAnsweredCall } from '../screen-pop/call-access.js';
 import { summaryOf } from '../screen-pop/model/mask-patient.js';
 import { fillInDisposition } from './disposition.js';
+import type { Parts } from './feature.js';
 import { hints } from './messages.js';
 
 const SEARCH_DAYS = 14;
+
+const reference = text(64, requestHints.cardReference.en);
+const patientParams = Type.Object({ ...callParams.properties, patientRef: reference }, strict);
+const requestKey = text(64, hints.requestKey.en);
+const day = Type.String({ pattern: '^\\d{4}-\\d\\d-\\d\\d$', description: requestHints.day.en });
+const clinicName = Type.Optional(text(200, hints.departmentOrDoctor.en));
+const fromWallMs = Type.Optional(
+  Type.Integer({ minimum: 0, maximum: 2 ** 45, description: hints.epochTime.en }),
+);
 
 function visitOf(visit: Referenced<Slot>, showsDetails: boolean): Visit {
   const { department, doctor = '', location = '' }: Partial<Slot> = showsDetails ? visit : {};
@@ -36,7 +52,7 @@ function visitOf(visit: Referenced<Slot>, showsDetails: boolean): Visit {
 }
 
 async function viewOf(
-  { commands, context, clock, settings }: RouteParts,
+  { commands, context, clock, settings }: Parts,
   call: AgentCall,
   confirmed: ConfirmedPatient | undefined,
 ): Promise<DeskView> {
@@ -68,44 +84,149 @@ async function viewOf(
   };
 }
 
-function addIdentityRoutes(routes: RouteRegistry, parts: RouteParts, callers: CallerIdentity): void {
-  routes.add('POST /api/calls/:callId/desk/identity', async ({ params, body, session }) => {
-    const call = await getAnsweredCall(parts, session.account, params.callId);
-    return { outcome: await callers.check(call, body.answer, body.isRelative) };
-  });
-  routes.add('POST /api/calls/:callId/desk/registration', async ({ params: { callId }, body, session }) => {
-    const { account } = session;
-    const call = await getAnsweredCall(parts, account, callId);
-    const { isRelative, phone = call.number, ...request } = body;
-    if (phone === '') throw badField('phone', 'the contact has no number', hisHints.phoneNumber.en);
-    // A mistyped number must not use up the limit.
-    if (!isValidResidentId(findResidentId(body.idNumber) ?? ''))
-      throw badField('idNumber', 'the ID number is invalid', hisHints.idNumber.en);
-    return { outcome: await callers.register(call, { ...request, phone }, isRelative) };
-  });
-  routes.add('POST /api/calls/:callId/desk/patients/:patientRef/number', async ({ params, session }) => {
-    const { callId, patientRef } = params;
-    const call = await getAnsweredCall(parts, session.account, callId);
-    const confirmed = await callers.get(call, patientRef);
-    // Only the number of the contact itself can be confirmed, so an agent cannot enter one.
-    if (confirmed.card.isNumberUnconfirmed === true)
-      await admit(
-        parts.context,
-        'confirmNumber',
-        confirmed,
-      )('confirmNumber', { patientRef, number: call.number });
-    return { done: true };
-  });
+export function setUp(parts: Parts) {
+  const { context } = parts;
+  const callers = new CallerIdentity(context, callPatientsOf(parts));
+  return { callers };
 }
 
-function addChangeRoutes(routes: RouteRegistry, parts: RouteParts, callers: CallerIdentity): void {
-  const { context, identity } = parts;
-  routes.add(
-    'POST /api/calls/:callId/desk/patients/:patientRef/changes',
-    async ({ params, body, session }) => {
-      const { accountId } = session.account;
+const route = routeWith<Parts, ReturnType<typeof setUp>>();
+
+export const routes = {
+  'GET /api/desk/clinics': route({
+    summary: 'List the departments and doctors that the HIS has named in slots and appointments',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    response: frozen(
+      Type.Array(
+        Type.Object({
+          department: Type.Object({ code: Type.String(), name: Type.String() }),
+          doctor: Type.Optional(Type.String()),
+        }),
+      ),
+    ),
+    handle: async ({ commands }) => (await commands.ask('business', 'clinics')).clinics,
+  }),
+  'GET /api/calls/:callId/desk': route({
+    summary: "Get what the HIS supports, and the appointments of the contact's confirmed patient; audited",
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: callParams,
+    response: DeskView,
+    async handle({ parts, callers, account, params }) {
+      const call = await getAnsweredCall(parts, account, params.callId);
+      return viewOf(parts, call, await callers.find(call));
+    },
+  }),
+  'POST /api/calls/:callId/desk/identity': route({
+    summary: "Check the caller's answer against the contact's candidates, and choose that patient; audited",
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: callParams,
+    body: Type.Object(
+      {
+        answer: filled(40, hints.identityAnswer.en),
+        isRelative: flag,
+      },
+      strict,
+    ),
+    response: Type.Object({ outcome: Type.Enum(['confirmed', 'mismatch', 'ambiguous']) }),
+    async handle({ parts, callers, account, params, body }) {
+      const call = await getAnsweredCall(parts, account, params.callId);
+      return { outcome: await callers.check(call, body.answer, body.isRelative) };
+    },
+  }),
+  'POST /api/calls/:callId/desk/registration': route({
+    summary:
+      "Register a first-time patient in the HIS, and make this the contact's patient; limited and audited",
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: callParams,
+    body: Type.Object(
+      {
+        requestKey,
+        name: filled(50, hisHints.nameOnCard.en),
+        idNumber: filled(40, hisHints.idNumber.en),
+        phone: Type.Optional(filled(40, hisHints.phoneNumber.en)),
+        isRelative: flag,
+      },
+      strict,
+    ),
+    response: Type.Object({ outcome: Type.Enum(['done', 'exists', 'refused', 'unknown', 'unavailable']) }),
+    async handle({ parts, callers, account, params: { callId }, body }) {
+      const call = await getAnsweredCall(parts, account, callId);
+      const { isRelative, phone = call.number, ...request } = body;
+      if (phone === '') throw badField('phone', 'the contact has no number', hisHints.phoneNumber.en);
+      // A mistyped number must not use up the limit.
+      if (!isValidResidentId(findResidentId(body.idNumber) ?? ''))
+        throw badField('idNumber', 'the ID number is invalid', hisHints.idNumber.en);
+      return { outcome: await callers.register(call, { ...request, phone }, isRelative) };
+    },
+  }),
+  'POST /api/calls/:callId/desk/slots': route({
+    summary: 'Ask the HIS for up to 60 free slots in the 14 days from a time',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: callParams,
+    body: Type.Object(
+      {
+        departmentCode: clinicName,
+        doctor: clinicName,
+        fromWallMs,
+        /** Replaces `departmentCode` with the department of an appointment that is to be moved. */
+        moved: Type.Optional(
+          Type.Object(
+            { patientRef: reference, appointmentRef: reference },
+            { ...strict, description: hints.slotOrAppointment.en },
+          ),
+        ),
+      },
+      strict,
+    ),
+    response: frozen(Type.Object({ slots: Type.Array(Visit), hasMore: Type.Boolean() })),
+    async handle({ parts, clock, commands, callers, account, params, body }) {
+      const call = await getAnsweredCall(parts, account, params.callId);
+      const { moved, fromWallMs = nowOf(clock), ...clinic } = body;
+      const period = { fromWallMs, toWallMs: fromWallMs + SEARCH_DAYS * DAY_MS };
+      const find = async (filter: typeof clinic, showsDetails: boolean) => {
+        const { slots, hasMore } = await commands.ask('business', 'findSlots', { ...filter, ...period });
+        return { slots: slots.map((slot) => visitOf(slot, showsDetails)), hasMore };
+      };
+      if (moved === undefined) return find(clinic, true);
+      const { card, showsDetails } = await callers.get(call, moved.patientRef);
+      const appointment = card.appointments.find(({ ref }) => ref === moved.appointmentRef);
+      if (appointment === undefined) return { slots: [], hasMore: false };
+      // A caller who cannot be told the doctor keeps the same one.
+      const doctor = showsDetails ? clinic.doctor : appointment.doctor;
+      const departmentCode = appointment.department?.code;
+      // The slots of the whole hospital reveal nothing, and their times alone would lead to any department.
+      const isUnfiltered = departmentCode === undefined && doctor === undefined;
+      return find(
+        { ...(departmentCode !== undefined && { departmentCode }), ...(doctor !== undefined && { doctor }) },
+        showsDetails || isUnfiltered,
+      );
+    },
+  }),
+  'POST /api/calls/:callId/desk/patients/:patientRef/changes': route({
+    summary: 'Book a slot, cancel an appointment, or with both move it; audited, and safe to repeat',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: patientParams,
+    body: Type.Object(
+      {
+        requestKey,
+        slotRef: Type.Optional(text(4096, hints.slotOrAppointment.en)),
+        appointmentRef: Type.Optional(reference),
+      },
+      strict,
+    ),
+    response: Type.Object({
+      outcome: Type.Enum([...CHANGE_OUTCOMES]),
+      disposition: nullable(Type.String({ description: 'The code that the settings give this change.' })),
+    }),
+    async handle({ parts, context, callers, account, params, body, audit }) {
       const { callId, patientRef } = params;
-      const call = await getAnsweredCall(parts, session.account, callId);
+      const call = await getAnsweredCall(parts, account, callId);
       if (body.slotRef === undefined && body.appointmentRef === undefined)
         throw badField('slotRef', 'there is nothing to change', hints.slotOrAppointment.en);
       const confirmed = await callers.get(call, patientRef);
@@ -124,59 +245,53 @@ function addChangeRoutes(routes: RouteRegistry, parts: RouteParts, callers: Call
         asUnknown,
       );
       const isDone = outcome === 'done';
-      identity.audit(accountId, 'appointmentChanged', callId, isDone ? 'done' : 'failed', {
-        ...detail,
-        hisOutcome: outcome,
-      });
+      audit('appointmentChanged', callId, { ...detail, hisOutcome: outcome }, isDone ? 'done' : 'failed');
       return { outcome, disposition: isDone ? await fillInDisposition(parts, call, change) : null };
     },
-  );
-  routes.add(
-    'DELETE /api/calls/:callId/desk/patients/:patientRef/changes/:id',
-    async ({ params, session }) => {
+  }),
+  'DELETE /api/calls/:callId/desk/patients/:patientRef/changes/:id': route({
+    summary: 'Give up a change with an unknown outcome that the HIS does not show; audited',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: Type.Object({ ...patientParams.properties, id: reference }, strict),
+    async handle({ parts, context, callers, account, params }) {
       const { callId, patientRef, id } = params;
-      const call = await getAnsweredCall(parts, session.account, callId);
+      const call = await getAnsweredCall(parts, account, callId);
       await admit(
         context,
         'dismissChange',
         await callers.get(call, patientRef),
       )('dismissChange', { patientRef, id });
-      return { done: true };
     },
-  );
-}
+  }),
+  'POST /api/calls/:callId/desk/patients/:patientRef/number': route({
+    summary:
+      "Confirm that the contact's number, which came from a loaded file, is the identified patient's; audited",
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: patientParams,
+    async handle({ parts, context, callers, account, params }) {
+      const { callId, patientRef } = params;
+      const call = await getAnsweredCall(parts, account, callId);
+      const confirmed = await callers.get(call, patientRef);
+      // Only the number of the contact itself can be confirmed, so an agent cannot enter one.
+      if (confirmed.card.isNumberUnconfirmed === true)
+        await admit(
+          context,
+          'confirmNumber',
+          confirmed,
+        )('confirmNumber', { patientRef, number: call.number });
+    },
+  }),
+  'GET /api/outcomes/bookings': route({
+    summary: 'Count the bookings and moves that the HIS has confirmed, by day and channel',
+    access: OUTCOME_READERS,
+    query: Type.Object({ from: day, to: day }, strict),
+    response: frozen(Type.Array(BookingCount)),
+    handle: ({ context, query }) => countBookings(context, [query.from, query.to]),
+  }),
+};
 
-export function addDeskRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { commands, context, clock } = parts;
-  const callers = new CallerIdentity(context, callPatientsOf(parts));
-  routes.add('GET /api/desk/clinics', async () => (await commands.ask('business', 'clinics')).clinics);
-  routes.add('GET /api/calls/:callId/desk', async ({ params, session }) => {
-    const call = await getAnsweredCall(parts, session.account, params.callId);
-    return viewOf(parts, call, await callers.find(call));
-  });
-  routes.add('POST /api/calls/:callId/desk/slots', async ({ params, body, session }) => {
-    const call = await getAnsweredCall(parts, session.account, params.callId);
-    const { moved, fromWallMs = nowOf(clock), ...clinic } = body;
-    const period = { fromWallMs, toWallMs: fromWallMs + SEARCH_DAYS * DAY_MS };
-    const find = async (filter: typeof clinic, showsDetails: boolean) => {
-      const { slots, hasMore } = await commands.ask('business', 'findSlots', { ...filter, ...period });
-      return { slots: slots.map((slot) => visitOf(slot, showsDetails)), hasMore };
-    };
-    if (moved === undefined) return find(clinic, true);
-    const { card, showsDetails } = await callers.get(call, moved.patientRef);
-    const appointment = card.appointments.find(({ ref }) => ref === moved.appointmentRef);
-    if (appointment === undefined) return { slots: [], hasMore: false };
-    // A caller who cannot be told the doctor keeps the same one.
-    const doctor = showsDetails ? clinic.doctor : appointment.doctor;
-    const departmentCode = appointment.department?.code;
-    // The slots of the whole hospital reveal nothing, and their times alone would lead to any department.
-    const isUnfiltered = departmentCode === undefined && doctor === undefined;
-    return find(
-      { ...(departmentCode !== undefined && { departmentCode }), ...(doctor !== undefined && { doctor }) },
-      showsDetails || isUnfiltered,
-    );
-  });
-  routes.add('GET /api/outcomes/bookings', ({ query }) => countBookings(context, [query.from, query.to]));
-  addIdentityRoutes(routes, parts, callers);
-  addChangeRoutes(routes, parts, callers);
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

@@ -1,16 +1,29 @@
-import type { Feature } from '#web-admin/feature.js';
-import { HIS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
 import { HIS_APPROVALS } from './model/approvals.js';
-import { addHisRoutes } from './routes.js';
 import { checkInterfaces } from './upgrade-check.js';
 import { interfaceErrors } from './errors.js';
+import { routes, setUp } from './routes.js';
 
-export const his: Feature = {
-  api: HIS_API,
-  setUp: addHisRoutes,
+const NEEDS = [
+  'clock',
+  'commands',
+  'connector',
+  'context',
+  'identity',
+  'live',
+  'metricSources',
+  'peers',
+  'schedule',
+  'settings',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const his = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   errors: [interfaceErrors],
   approvals: HIS_APPROVALS,
-  upgradeChecks: { interfaces: checkInterfaces },
-};
+  hooks: (parts) => ({ upgradeChecks: { interfaces: checkInterfaces(parts) } }),
+});

@@ -1,19 +1,76 @@
-/** Routes for the HIS interfaces, their message log and their outbox. */
+/** Routes for the HIS interfaces, their message log and their outbox. The business process does the work. */
+import Type from 'typebox';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { admit } from '#appliance/business/patients/access/index.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { SLICE_BASE64_LENGTH } from '#cluster/contracts/his-bulk.js';
 import { HL7_PORTS } from '#cluster/schema/hl7-ports.js';
 import type { InterfaceConfig, InterfaceOfKind } from '#cluster/schema/interfaces.js';
-import { isOperatingError } from '#cluster/base/errors.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { CONFIG_BYTES_MAX, IdParams } from '#web-admin/http/endpoint.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { BusinessMonitor } from './business-monitor.js';
 import { askEveryNode } from './business-nodes.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
+import { interfaceMetrics } from './metrics.js';
 import { destinationOf } from './model/destination.js';
 import { maskMessage } from './model/mask-message.js';
-import { addReviewRoutes } from './review-routes.js';
-import { interfaceMetrics } from './metrics.js';
+import { FULL_MESSAGE_READERS, INTERFACE_VIEWERS, MASKED_MESSAGE_READERS } from './model/roles.js';
+import { reviewRoutes } from './review-routes.js';
+import { Interfaces, NodeStatus, NodeTest } from './schemas.js';
 
 const PAGE_SIZE = 200;
+
+const Message = Type.Object({
+  id: Type.Integer(),
+  interfaceId: Type.String(),
+  nodeId: Type.String(),
+  wallMs: Type.Number(),
+  direction: Type.Enum(['in', 'out']),
+  type: Type.String(),
+  outcome: Type.Enum(['ok', 'duplicate', 'held', 'refused', 'notSent', 'unknown']),
+  durationMs: nullable(Type.Number()),
+});
+
+const Content = Type.Object({
+  request: Type.String(),
+  response: Type.Optional(Type.String()),
+  problem: Type.Optional(Type.String()),
+});
+
+const Write = Type.Object({
+  id: Type.String(),
+  interfaceId: Type.String(),
+  kind: Type.Enum(['confirm', 'cancel', 'book', 'register', 'callNote', 'consent', 'questionnaire', 'http']),
+  callId: Type.String(),
+  state: Type.Enum(['waiting', 'sending', 'done', 'failed', 'dead', 'unknown', 'discarded']),
+  attempts: Type.Integer(),
+  createdWallMs: Type.Number(),
+  dueWallMs: Type.Number(),
+  problem: nullable(Type.String()),
+});
+
+/** The business process validates it, and names each invalid field. */
+const config = Type.Unsafe<object>({
+  type: 'object',
+  additionalProperties: true,
+  description: hints.interfaceObject.en,
+});
+const interfaceId = text(32, hints.interfaceId.en);
+const MessageParams = Type.Object({ id: Type.Integer({ minimum: 0 }) });
+
+const FilePosition = Type.Object(
+  {
+    offset: Type.Integer({ minimum: 0 }),
+    line: Type.Integer({ minimum: 1 }),
+    isSkipping: Type.Optional(Type.Boolean()),
+    batchMessages: Type.Optional(Type.Integer({ minimum: 0 })),
+  },
+  { ...strict, description: hints.fileOffset.en },
+);
 
 /** @param config Has not been validated yet. */
 function addressFieldsOf(config: object) {
@@ -22,126 +79,7 @@ function addressFieldsOf(config: object) {
   return { url, 'oauth.tokenUrl': oauth?.tokenUrl, 'outbound.host': { port: HL7_PORTS.min, ...outbound } };
 }
 
-function addInterfaceRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { commands, identity } = parts;
-
-  routes.add('GET /api/his/interfaces', () => commands.ask('business', 'interfaces'));
-  routes.add('GET /api/his/status', () => askEveryNode(parts, (ask) => ask('status')));
-
-  routes.add('POST /api/his/interfaces', async ({ body, session: { account } }) => {
-    const { id, isEnabled = true } = body.config as Partial<InterfaceConfig>;
-    // An interface whose address is refused can still be disabled.
-    if (isEnabled) await checkDestinations(parts, account, addressFieldsOf(body.config));
-    const { newDestination: subject } = await commands.ask('business', 'checkInterface', body);
-    const save = () => commands.ask('business', 'putInterface', { ...body, by: account.name });
-    const { interfaces } = await (subject === null
-      ? save()
-      : withApproval(identity, account, { kind: 'hisDestination', subject }, save));
-    for (const { config } of interfaces.filter((one) => one.config.id === id))
-      identity.audit(account.accountId, 'interfaceSaved', config.id, 'done', {
-        interfaceKind: config.kind,
-        destination: destinationOf(config),
-        interfaceUses: config.uses.join(', '),
-        state: config.isEnabled ? 'enabled' : 'disabled',
-      });
-    return { done: true };
-  });
-
-  routes.add('DELETE /api/his/interfaces/:interfaceId', async ({ params, session: { account } }) => {
-    await commands.ask('business', 'removeInterface', { id: params.interfaceId, by: account.name });
-    identity.audit(account.accountId, 'interfaceDeleted', params.interfaceId, 'done', {});
-    return { done: true };
-  });
-
-  routes.add('POST /api/his/interfaces/:interfaceId/load', async ({ params, body, session: { account } }) => {
-    const audit = (outcome: 'done' | 'failed', counts = {}): void => {
-      identity.audit(account.accountId, 'hisFileLoaded', params.interfaceId, outcome, {
-        fromLine: String(body.position.line),
-        ...counts,
-      });
-    };
-    const business = admit(parts.context, 'maintainIndex', { actor: account });
-    const result = await business('loadSlice', {
-      ...body,
-      interfaceId: params.interfaceId,
-      by: account.accountId,
-    }).catch((error: unknown) => {
-      // A part of the slice may have been stored.
-      audit('failed');
-      throw error;
-    });
-    audit('done', { recordsStored: String(result.stored), recordsRefused: String(result.problems.length) });
-    return result;
-  });
-
-  // A firewall may let only some nodes through, and the DR site has its own route to the HIS.
-  routes.add('POST /api/his/test', async ({ body, session: { account } }) => {
-    await checkDestinations(parts, account, addressFieldsOf(body.config));
-    const errors: unknown[] = [];
-    const results = await askEveryNode(parts, (ask) =>
-      ask('testInterface', body).catch((error: unknown) => {
-        errors.push(error);
-        return null;
-      }),
-    );
-    if (results.every(({ result }) => result === null))
-      throw errors.find((error) => isOperatingError(error) && error.code === 'CONFIG_INVALID') ?? errors[0];
-    // A node has accepted the config, so it is valid, although it may lack defaults.
-    const config = body.config as InterfaceConfig;
-    const outcome = results.every(({ result }) => result?.isOk === true) ? 'done' : 'failed';
-    identity.audit(account.accountId, 'interfaceTested', config.id, outcome, {
-      destination: destinationOf(config),
-    });
-    return results;
-  });
-}
-
-function addMessageRoutes(routes: RouteRegistry, { commands, context, identity }: RouteParts): void {
-  routes.add('GET /api/his/messages', async ({ query: { only, ...filter } }) => {
-    const query = { ...filter, onlyProblems: only === 'problems', limit: PAGE_SIZE };
-    return (await commands.ask('business', 'messages', query)).messages;
-  });
-
-  routes.add('GET /api/his/messages/:id', async ({ params, session: { account } }) => {
-    const content = await admit(context, 'maintainIndex', { actor: account })('messageContent', params);
-    identity.audit(account.accountId, 'hisMessageOpened', String(params.id), 'done', {});
-    return maskMessage(content);
-  });
-
-  routes.add('POST /api/his/messages/:id/reveal', async ({ params, body, session: { account } }) => {
-    const content = await admit(context, 'maintainIndex', { actor: account })('messageContent', params);
-    identity.audit(account.accountId, 'hisMessageRevealed', String(params.id), 'done', {
-      reason: body.reason,
-    });
-    return content;
-  });
-}
-
-function addOutboxRoutes(routes: RouteRegistry, { commands, identity }: RouteParts): void {
-  routes.add(
-    'GET /api/his/outbox',
-    async ({ query }) => (await commands.ask('business', 'outbox', query)).entries,
-  );
-
-  routes.add('POST /api/his/outbox/:id/replay', async ({ params, session: { account } }) => {
-    await commands.ask('business', 'replay', params);
-    identity.audit(account.accountId, 'hisWriteReplayed', params.id, 'done', {});
-    return { done: true };
-  });
-
-  routes.add('DELETE /api/his/outbox/:id', async ({ params, session: { account } }) => {
-    await commands.ask('business', 'discard', params);
-    identity.audit(account.accountId, 'hisWriteDiscarded', params.id, 'done', {});
-    return { done: true };
-  });
-}
-
-export function addHisRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { commands, live, schedule, settings } = parts;
-  addInterfaceRoutes(routes, parts);
-  addMessageRoutes(routes, parts);
-  addReviewRoutes(routes, parts);
-  addOutboxRoutes(routes, parts);
+export function setUp({ settings, commands, live, schedule, metricSources }: Parts): void {
   const monitor = new BusinessMonitor(settings.node, () => commands.ask('business', 'status'));
   live.addAlarms(() => monitor.alarms());
   schedule({
@@ -149,5 +87,211 @@ export function addHisRoutes(routes: RouteRegistry, parts: RouteParts): void {
     cron: '*/10 * * * * *',
     run: () => monitor.poll(),
   });
-  parts.metricSources.add(() => interfaceMetrics(monitor.status?.interfaces ?? []));
+  metricSources.add(() => interfaceMetrics(monitor.status?.interfaces ?? []));
+}
+
+const route = routeWith<Parts>();
+
+export const routes = {
+  'GET /api/his/interfaces': route({
+    summary: 'List the HIS interfaces, without their secrets',
+    access: INTERFACE_VIEWERS,
+    response: Interfaces,
+    isPassThrough: true,
+    handle: ({ commands }) => commands.ask('business', 'interfaces'),
+  }),
+  'POST /api/his/interfaces': route({
+    summary: 'Add or replace an interface; an omitted secret is kept unless the address changes',
+    access: OPERATOR_ROLES,
+    bodyBytesMax: CONFIG_BYTES_MAX,
+    body: Type.Object(
+      {
+        config,
+        version: Type.Integer({
+          minimum: 0,
+          description: hints.listVersion.en,
+        }),
+      },
+      strict,
+    ),
+    async handle({ parts, commands, identity, account, body, audit }) {
+      const { id, isEnabled = true } = body.config as Partial<InterfaceConfig>;
+      // An interface whose address is refused can still be disabled.
+      if (isEnabled) await checkDestinations(parts, account, addressFieldsOf(body.config));
+      const { newDestination: subject } = await commands.ask('business', 'checkInterface', body);
+      const save = () => commands.ask('business', 'putInterface', { ...body, by: account.name });
+      const { interfaces } = await (subject === null
+        ? save()
+        : withApproval(identity, account, { kind: 'hisDestination', subject }, save));
+      for (const { config } of interfaces.filter((one) => one.config.id === id))
+        audit('interfaceSaved', config.id, {
+          interfaceKind: config.kind,
+          destination: destinationOf(config),
+          interfaceUses: config.uses.join(', '),
+          state: config.isEnabled ? 'enabled' : 'disabled',
+        });
+    },
+  }),
+  'DELETE /api/his/interfaces/:interfaceId': route({
+    summary: 'Delete an interface',
+    access: OPERATOR_ROLES,
+    params: Type.Object({ interfaceId }),
+    async handle({ commands, account, params, audit }) {
+      await commands.ask('business', 'removeInterface', { id: params.interfaceId, by: account.name });
+      audit('interfaceDeleted', params.interfaceId);
+    },
+  }),
+  'POST /api/his/interfaces/:interfaceId/load': route({
+    summary: 'Load the next slice of an HL7 batch file or of FHIR NDJSON; safe to repeat, on any active node',
+    access: OPERATOR_ROLES,
+    params: Type.Object({ interfaceId }),
+    bodyBytesMax: SLICE_BASE64_LENGTH + 1000,
+    body: Type.Object(
+      {
+        exportedWallMs: Type.Integer({ minimum: 1, description: hints.exportTime.en }),
+        position: FilePosition,
+        base64: text(SLICE_BASE64_LENGTH, hints.fileSlice.en),
+        isLast: Type.Boolean({ description: hints.lastSlice.en }),
+      },
+      strict,
+    ),
+    response: frozen(
+      Type.Object({
+        next: FilePosition,
+        stored: Type.Integer(),
+        problems: Type.Array(
+          Type.Object({ line: Type.Integer(), isHeld: Type.Boolean(), problem: Type.String() }),
+        ),
+      }),
+    ),
+    async handle({ context, account, params, body, audit }) {
+      const fromLine = String(body.position.line);
+      const business = admit(context, 'maintainIndex', { actor: account });
+      const result = await business('loadSlice', {
+        ...body,
+        interfaceId: params.interfaceId,
+        by: account.accountId,
+      }).catch((error: unknown) => {
+        // A part of the slice may have been stored.
+        audit('hisFileLoaded', params.interfaceId, { fromLine }, 'failed');
+        throw error;
+      });
+      audit('hisFileLoaded', params.interfaceId, {
+        fromLine,
+        recordsStored: String(result.stored),
+        recordsRefused: String(result.problems.length),
+      });
+      return result;
+    },
+  }),
+  // A firewall may let only some nodes through, and the DR site has its own route to the HIS.
+  'POST /api/his/test': route({
+    summary: 'Test an interface from every node; it need not be saved',
+    access: OPERATOR_ROLES,
+    bodyBytesMax: CONFIG_BYTES_MAX,
+    body: Type.Object({ config }, strict),
+    response: Type.Array(NodeTest),
+    async handle({ parts, account, body, audit }) {
+      await checkDestinations(parts, account, addressFieldsOf(body.config));
+      const errors: unknown[] = [];
+      const results = await askEveryNode(parts, (ask) =>
+        ask('testInterface', body).catch((error: unknown) => {
+          errors.push(error);
+          return null;
+        }),
+      );
+      if (results.every(({ result }) => result === null))
+        throw errors.find((error) => isOperatingError(error) && error.code === 'CONFIG_INVALID') ?? errors[0];
+      // A node has accepted the config, so it is valid, although it may lack defaults.
+      const config = body.config as InterfaceConfig;
+      const outcome = results.every(({ result }) => result?.isOk === true) ? 'done' : 'failed';
+      audit('interfaceTested', config.id, { destination: destinationOf(config) }, outcome);
+      return results;
+    },
+  }),
+  'GET /api/his/status': route({
+    summary: 'Get the health, traffic and backlog of the interfaces on every node',
+    access: [...INTERFACE_VIEWERS, 'integration'],
+    response: Type.Array(NodeStatus),
+    handle: ({ parts }) => askEveryNode(parts, (ask) => ask('status')),
+  }),
+  'GET /api/his/messages': route({
+    summary: 'List up to 200 entries of the message log, newest first, without patient data',
+    access: INTERFACE_VIEWERS,
+    query: Type.Object(
+      {
+        interfaceId: Type.Optional(interfaceId),
+        only: Type.Optional(Type.Enum(['problems'])),
+        beforeId: Type.Optional(Type.Integer({ minimum: 0 })),
+      },
+      strict,
+    ),
+    response: frozen(Type.Array(Message)),
+    async handle({ commands, query: { only, ...filter } }) {
+      const query = { ...filter, onlyProblems: only === 'problems', limit: PAGE_SIZE };
+      return (await commands.ask('business', 'messages', query)).messages;
+    },
+  }),
+  'GET /api/his/messages/:id': route({
+    summary: 'Open a message with its values masked; audited',
+    access: MASKED_MESSAGE_READERS,
+    params: MessageParams,
+    response: Content,
+    async handle({ context, account, params, audit }) {
+      const content = await admit(context, 'maintainIndex', { actor: account })('messageContent', params);
+      audit('hisMessageOpened', params.id);
+      return maskMessage(content);
+    },
+  }),
+  'POST /api/his/messages/:id/reveal': route({
+    summary: 'Open a message with its patient data; audited with the reason',
+    access: FULL_MESSAGE_READERS,
+    params: MessageParams,
+    body: Type.Object(
+      {
+        reason: Type.String({
+          pattern: '\\S',
+          maxLength: 200,
+          description: hints.reasonWithoutPatient.en,
+        }),
+      },
+      strict,
+    ),
+    response: Content,
+    async handle({ context, account, params, body, audit }) {
+      const content = await admit(context, 'maintainIndex', { actor: account })('messageContent', params);
+      audit('hisMessageRevealed', params.id, { reason: body.reason });
+      return content;
+    },
+  }),
+  'GET /api/his/outbox': route({
+    summary: 'List up to 200 unfinished writes and dead letters, newest first',
+    access: INTERFACE_VIEWERS,
+    query: Type.Object({ interfaceId: Type.Optional(interfaceId) }, strict),
+    response: frozen(Type.Array(Write)),
+    handle: async ({ commands, query }) => (await commands.ask('business', 'outbox', query)).entries,
+  }),
+  'POST /api/his/outbox/:id/replay': route({
+    summary: 'Send a dead letter again, or a waiting write at once',
+    access: OPERATOR_ROLES,
+    params: IdParams,
+    async handle({ commands, params, audit }) {
+      await commands.ask('business', 'replay', params);
+      audit('hisWriteReplayed', params.id);
+    },
+  }),
+  'DELETE /api/his/outbox/:id': route({
+    summary: 'Discard a dead letter or a waiting write',
+    access: OPERATOR_ROLES,
+    params: IdParams,
+    async handle({ commands, params, audit }) {
+      await commands.ask('business', 'discard', params);
+      audit('hisWriteDiscarded', params.id);
+    },
+  }),
+  ...reviewRoutes,
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

@@ -1,12 +1,14 @@
 import { articleErrors } from '#appliance/business/patients/knowledge/errors.js';
-import type { Feature } from '#web-admin/feature.js';
-import { KNOWLEDGE_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addKnowledgeRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const knowledge: Feature = {
-  api: KNOWLEDGE_API,
-  setUp: addKnowledgeRoutes,
+const NEEDS = ['clock', 'identity', 'settings', 'store'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const knowledge = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   errors: [articleErrors],
-};
+});

@@ -15,10 +15,12 @@ import { findOwnSeat } from '#web-admin/site-state/model/own-seat.js';
 import { findExternalNumber, findRecordedNumber } from '#web-admin/auth/model/mask-numbers.js';
 import { findServedCall } from './model/served-call.js';
 
+type CallAccessParts = Pick<RouteParts, 'clock' | 'context' | 'hooks' | 'live' | 'records'>;
+
 const callPatients = new WeakMap<RouteParts['context'], CallPatients>();
 
 /** Features share one instance, so that each sees an agent's choice of patient before the store has it. */
-export function callPatientsOf({ context }: RouteParts): CallPatients {
+export function callPatientsOf({ context }: Pick<RouteParts, 'context'>): CallPatients {
   const patients = callPatients.get(context) ?? new CallPatients(context);
   callPatients.set(context, patients);
   return patients;
@@ -39,15 +41,15 @@ function agentCallOf(account: AccountRecord, cdr: Cdr): AgentCall {
 }
 
 async function findServedConversation(
-  parts: RouteParts,
+  parts: Pick<RouteParts, 'hooks' | 'live'>,
   account: AccountRecord,
   callId: string,
 ): Promise<AgentCall | undefined> {
-  const { live, features } = parts;
-  const { findHandledConversation } = features.find((one) => one.findHandledConversation !== undefined) ?? {};
+  const { live, hooks } = parts;
+  const { findHandledConversation } = hooks.find((one) => one.findHandledConversation !== undefined) ?? {};
   const agentId = findAgent(live.directory, account.name)?.id;
   // A note on a call that has ended must not fail with the store.
-  const conversation = await findHandledConversation?.(parts, callId, agentId).catch(() => undefined);
+  const conversation = await findHandledConversation?.(callId, agentId).catch(() => undefined);
   if (conversation === undefined) return undefined;
   return {
     account,
@@ -62,7 +64,7 @@ async function findServedConversation(
 }
 
 async function findServed(
-  parts: RouteParts,
+  parts: Pick<RouteParts, 'hooks' | 'live' | 'records'>,
   account: AccountRecord,
   callId: string,
 ): Promise<AgentCall | undefined> {
@@ -92,7 +94,7 @@ async function findServed(
  * @throws PATIENT_NOT_SERVED unless the call is ringing at the agent's seat, connected to it, or in wrap-up.
  */
 export async function getServedCall(
-  parts: RouteParts,
+  parts: CallAccessParts,
   account: AccountRecord,
   callId: string,
 ): Promise<AgentCall> {
@@ -105,7 +107,7 @@ export async function getServedCall(
 
 /** Like `getServedCall`, but ringing is not enough. */
 export async function getAnsweredCall(
-  parts: RouteParts,
+  parts: CallAccessParts,
   account: AccountRecord,
   callId: string,
 ): Promise<AgentCall> {
@@ -116,7 +118,7 @@ export async function getAnsweredCall(
 
 /** Like `getAnsweredCall`, but also accepts a call that the agent has handled recently. */
 export async function getCallToNote(
-  parts: RouteParts,
+  parts: CallAccessParts,
   account: AccountRecord,
   callId: string,
 ): Promise<AgentCall> {
@@ -137,7 +139,7 @@ export async function getCallToNote(
 
 /** Returns the call that the account is serving now, if any. */
 export async function findCurrentCall(
-  parts: RouteParts,
+  parts: Pick<RouteParts, 'hooks' | 'live' | 'records'>,
   account: AccountRecord,
 ): Promise<AgentCall | undefined> {
   const snapshot = parts.live.siteSnapshot();
@@ -148,7 +150,7 @@ export async function findCurrentCall(
 
 /** Returns the ID of a call that the agent has recently made to a number, if it was answered. */
 export async function findCallProof(
-  parts: RouteParts,
+  parts: CallAccessParts,
   account: AccountRecord,
   number: string,
 ): Promise<string | undefined> {

@@ -1,12 +1,24 @@
-import type { Feature } from '#web-admin/feature.js';
-import { SCREEN_POP_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
 import { RECORD_APPROVALS } from './model/approvals.js';
-import { addScreenPopRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const screenPop: Feature = {
-  api: SCREEN_POP_API,
-  setUp: addScreenPopRoutes,
+const NEEDS = [
+  'clock',
+  'commands',
+  'context',
+  'hooks',
+  'identity',
+  'live',
+  'overload',
+  'records',
+  'settings',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const screenPop = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   approvals: RECORD_APPROVALS,
-};
+});

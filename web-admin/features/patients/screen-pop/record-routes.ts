@@ -1,25 +1,37 @@
 /** Routes that request access to a patient's reports and medical record, and open them. */
+import Type from 'typebox';
 import type { Actor } from '#appliance/business/base/model/actor.js';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
+import { flag, strict } from '#appliance/business/base/schemas.js';
 import { admit, type CallPatients } from '#appliance/business/patients/access/index.js';
 import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { KINDS } from '../../recording/recordings/model/access-request.js';
 import { getAnsweredCall } from './call-access.js';
-import { decideAccess, GRANT_MS, RECORD_REQUEST_KIND, type RecordAccess } from './model/record-grants.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
 import { RECORD_APPROVALS } from './model/approvals.js';
+import {
+  decideAccess,
+  GRANT_MS,
+  PURPOSES,
+  RECORD_REQUEST_KIND,
+  type RecordAccess,
+} from './model/record-grants.js';
+import { AccessView, date, patientParams, reference, report } from './schemas.js';
 
 interface PatientParams {
   readonly callId: string;
   readonly patientRef: string;
 }
 
-export function accessOf({ identity, clock }: RouteParts, account: Actor, patientRef: string): RecordAccess {
+export function accessOf({ identity, clock }: Parts, account: Actor, patientRef: string): RecordAccess {
   return decideAccess(identity.options.cache.approvals, account.accountId, patientRef, clock.wallMs());
 }
 
 /** A break-glass access is a request that its requester has approved. It raises an alarm until it has been reviewed. */
 function planRequest(
-  { identity, clock }: RouteParts,
+  { identity, clock }: Parts,
   { accountId }: AccountRecord,
   { callId, patientRef }: PatientParams,
   { purpose, breakGlass = false }: { readonly purpose: string; readonly breakGlass?: boolean },
@@ -42,29 +54,52 @@ function planRequest(
   };
 }
 
-export function addRecordRoutes(routes: RouteRegistry, parts: RouteParts, patients: CallPatients): void {
-  const { identity, context } = parts;
-  const serve = async (account: AccountRecord, { callId, patientRef }: PatientParams) =>
-    patients.get(await getAnsweredCall(parts, account, callId), patientRef);
-  /** @throws PATIENT_NOT_SERVED, PATIENT_NO_GRANT */
-  const open = async <Purpose extends 'openReport' | 'openRecord'>(
-    account: AccountRecord,
-    params: PatientParams,
-    purpose: Purpose,
-    more: Readonly<Record<string, string>> = {},
-  ) => {
-    const served = await serve(account, params);
-    const { state, grantId } = accessOf(parts, account, served.card.ref);
-    const proof = { ...served, isGranted: state === 'granted' };
-    return {
-      patientRef: served.card.ref,
-      business: admit(context, purpose, proof, { detail: { grantId, ...more } }),
-    };
+async function getServedPatient(
+  parts: Parts,
+  patients: CallPatients,
+  account: AccountRecord,
+  { callId, patientRef }: PatientParams,
+) {
+  return patients.get(await getAnsweredCall(parts, account, callId), patientRef);
+}
+
+/** @throws PATIENT_NOT_SERVED, PATIENT_NO_GRANT */
+async function openWithGrant<Purpose extends 'openReport' | 'openRecord'>(
+  parts: Parts,
+  patients: CallPatients,
+  account: AccountRecord,
+  params: PatientParams,
+  purpose: Purpose,
+  more: Readonly<Record<string, string>> = {},
+) {
+  const { context } = parts;
+  const served = await getServedPatient(parts, patients, account, params);
+  const { state, grantId } = accessOf(parts, account, served.card.ref);
+  const proof = { ...served, isGranted: state === 'granted' };
+  return {
+    patientRef: served.card.ref,
+    business: admit(context, purpose, proof, { detail: { grantId, ...more } }),
   };
-  routes.add(
-    'POST /api/calls/:callId/patients/:patientRef/access',
-    async ({ params, body, session: { account } }) => {
-      const { ref } = (await serve(account, params)).card;
+}
+
+const route = routeWith<Parts, { readonly patients: CallPatients }>();
+
+export const recordRoutes = {
+  'POST /api/calls/:callId/patients/:patientRef/access': route({
+    summary: "Request access to the patient's reports and medical record, or break glass",
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: patientParams,
+    body: Type.Object(
+      {
+        purpose: Type.Enum([...PURPOSES], { description: hints.purpose.en }),
+        breakGlass: Type.Optional(flag),
+      },
+      strict,
+    ),
+    response: AccessView,
+    async handle({ parts, identity, patients, account, params, body, audit }) {
+      const { ref } = (await getServedPatient(parts, patients, account, params)).card;
       const current = accessOf(parts, account, ref);
       if (current.state === 'granted' || (current.state === 'pending' && body.breakGlass !== true))
         return current;
@@ -73,21 +108,45 @@ export function addRecordRoutes(routes: RouteRegistry, parts: RouteParts, patien
       identity.options.journal.approval(record);
       const action = body.breakGlass === true ? 'breakGlassUsed' : 'patientAccessRequested';
       const detail = { patient: ref, grantId: record.approvalId, reason: body.purpose };
-      identity.audit(account.accountId, action, params.callId, 'done', detail);
+      audit(action, params.callId, detail);
       return accessOf(parts, account, ref);
     },
-  );
-  routes.add(
-    'GET /api/calls/:callId/patients/:patientRef/reports/:reportRef',
-    async ({ params, session }) => {
+  }),
+  'GET /api/calls/:callId/patients/:patientRef/reports/:reportRef': route({
+    summary: 'Open a report; requires a grant',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: Type.Object({ ...patientParams.properties, reportRef: reference }, strict),
+    response: Type.Object({ ...report, text: Type.String() }),
+    async handle({ parts, patients, account, params }) {
       const { reportRef } = params;
-      const { business, patientRef } = await open(session.account, params, 'openReport', { reportRef });
+      const { business, patientRef } = await openWithGrant(parts, patients, account, params, 'openReport', {
+        reportRef,
+      });
       return { text: '', ...(await business('readReport', { patientRef, ref: reportRef })) };
     },
-  );
-  routes.add('GET /api/calls/:callId/patients/:patientRef/record', async ({ params, session }) => {
-    const { business, patientRef } = await open(session.account, params, 'openRecord');
-    const { medication } = await business('patientCard', { patientRef, refresh: false });
-    return { medication: medication.map((one) => ({ instructions: '', ...one })) };
-  });
-}
+  }),
+  'GET /api/calls/:callId/patients/:patientRef/record': route({
+    summary: 'Open the medical record, which lists the prescribed medication; requires a grant',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: patientParams,
+    response: Type.Object({
+      medication: Type.Array(
+        Type.Object({
+          ref: Type.String(),
+          name: Type.String(),
+          instructions: Type.String(),
+          status: Type.String({ description: 'active or stopped' }),
+          date,
+          wallMs: Type.Number(),
+        }),
+      ),
+    }),
+    async handle({ parts, patients, account, params }) {
+      const { business, patientRef } = await openWithGrant(parts, patients, account, params, 'openRecord');
+      const { medication } = await business('patientCard', { patientRef, refresh: false });
+      return { medication: medication.map((one) => ({ instructions: '', ...one })) };
+    },
+  }),
+};

@@ -1,5 +1,11 @@
-/** Routes of the screen pop: the patient card, the search for an unknown caller, contacts and notes. */
-import { maySearch, type AgentCall, type CallPatients } from '#appliance/business/patients/access/index.js';
+/**
+ * Routes of the screen pop: the patient card, the search for an unknown caller, contacts and notes. Every route is
+ * limited to a call or conversation that the agent is serving.
+ */
+import Type from 'typebox';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
+import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { maySearch, type AgentCall } from '#appliance/business/patients/access/index.js';
 import {
   findContacts,
   listCallNotes,
@@ -7,11 +13,13 @@ import {
   saveDraft,
   saveNote,
 } from '#appliance/business/patients/screen-pop/index.js';
+import { ContactView, NoteDraft, NoteView } from '#appliance/business/patients/screen-pop/schemas.js';
 import { dayOf } from '#cluster/base/calendar.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { getHistory } from '../../telephony/calls/routes.js';
-import type { CardView, PatientSummary, PopView } from './api.js';
+import { callParams, contactParams } from '../../telephony/calls/schemas.js';
 import {
   callPatientsOf,
   findCurrentCall,
@@ -19,8 +27,11 @@ import {
   getCallToNote,
   getServedCall,
 } from './call-access.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
 import { summaryOf } from './model/mask-patient.js';
-import { accessOf, addRecordRoutes } from './record-routes.js';
+import { accessOf, recordRoutes } from './record-routes.js';
+import { patientParams, PopView, reference, type CardView, type PatientSummary } from './schemas.js';
 
 function cardViewOf(card: PatientCard, patient: PatientSummary, access: CardView['access']): CardView {
   return {
@@ -38,103 +49,182 @@ function cardViewOf(card: PatientCard, patient: PatientSummary, access: CardView
   };
 }
 
-function addNoteDraftRoutes(routes: RouteRegistry, parts: RouteParts, patients: CallPatients): void {
-  const { context, identity } = parts;
-  routes.add('GET /api/note-drafts', async ({ session }) => ({
-    drafts: await listDrafts(context, session.account),
-  }));
-  routes.add('PUT /api/calls/:callId/note-drafts/:draftId', async ({ params, body, session }) => {
-    const call = await getCallToNote(parts, session.account, params.callId);
-    const isStarted = await saveDraft(context, patients, call, { ...body, draftId: params.draftId });
-    const detail = body.patientRef === '' ? {} : { patient: body.patientRef };
-    if (isStarted) identity.audit(session.account.accountId, 'callNoteStarted', call.callId, 'done', detail);
-    return { done: true };
-  });
+function isEmergencyCall({ live }: Parts, callId: string): boolean {
+  return live.siteSnapshot().calls.some((one) => one.callId === callId && one.emergency !== null);
 }
 
-export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { identity, commands, clock, settings } = parts;
+async function viewPop(parts: Parts, call: AgentCall, refresh = false): Promise<PopView> {
+  const { hooks, commands, clock, settings } = parts;
   const patients = callPatientsOf(parts);
-  const { findCallerWarning } = parts.features.find((one) => one.findCallerWarning !== undefined) ?? {};
-  const isEmergencyCall = (callId: string): boolean =>
-    parts.live.siteSnapshot().calls.some((one) => one.callId === callId && one.emergency !== null);
-  parts.overload.emergencySources.add(isEmergencyCall);
-  const view = async (call: AgentCall, refresh = false): Promise<PopView> => {
-    const { account, callId } = call;
-    // A warning must not make the agent doubt an emergency.
-    const isEmergency = isEmergencyCall(callId);
-    const [{ cards, selected, isStale }, riskWarning] = await Promise.all([
-      patients.show(call, refresh),
-      call.isFromPatient && !isEmergency ? findCallerWarning?.(parts, call.number) : undefined,
-    ]);
-    const hasInterface = cards.length > 0 || (await commands.ask('business', 'status')).interfaces.length > 0;
-    const summarise = (card: PatientCard): PatientSummary =>
-      summaryOf(card, dayOf(clock.wallMs(), settings.zone));
-    return {
-      candidates: cards.map(summarise),
-      card:
-        selected === undefined
-          ? null
-          : cardViewOf(selected, summarise(selected), accessOf(parts, account, selected.ref)),
-      isStale,
-      hasInterface,
-      canSearch: hasInterface && maySearch(call),
-      ...(riskWarning && { riskWarning }),
-    };
+  const { account, callId } = call;
+  const { findCallerWarning } = hooks.find((one) => one.findCallerWarning !== undefined) ?? {};
+  // A warning must not make the agent doubt an emergency.
+  const isEmergency = isEmergencyCall(parts, callId);
+  const [{ cards, selected, isStale }, riskWarning] = await Promise.all([
+    patients.show(call, refresh),
+    call.isFromPatient && !isEmergency ? findCallerWarning?.(call.number) : undefined,
+  ]);
+  const hasInterface = cards.length > 0 || (await commands.ask('business', 'status')).interfaces.length > 0;
+  const summarise = (card: PatientCard): PatientSummary =>
+    summaryOf(card, dayOf(clock.wallMs(), settings.zone));
+  return {
+    candidates: cards.map(summarise),
+    card:
+      selected === undefined
+        ? null
+        : cardViewOf(selected, summarise(selected), accessOf(parts, account, selected.ref)),
+    isStale,
+    hasInterface,
+    canSearch: hasInterface && maySearch(call),
+    ...(riskWarning && { riskWarning }),
   };
-  routes.add('GET /api/calls/:callId/patient', async ({ params, session }) =>
-    view(await getServedCall(parts, session.account, params.callId)),
-  );
-  routes.add('POST /api/calls/:callId/patient/refresh', async ({ params, session }) =>
-    view(await getServedCall(parts, session.account, params.callId), true),
-  );
-  routes.add('POST /api/calls/:callId/patient', async ({ params, body, session }) => {
-    const call = await getServedCall(parts, session.account, params.callId);
-    patients.choose(call.callId, (await patients.get(call, body.patientRef)).card.ref);
-    return view(call);
-  });
-  routes.add(
-    'POST /api/calls/:callId/patient/search',
-    async ({ params: { callId }, body, session: { account } }) => {
-      const call = await getAnsweredCall(parts, account, callId);
-      return { found: (await patients.search(call, body.identifier.trim())) ? await view(call) : null };
+}
+
+export function setUp(parts: Parts) {
+  const { overload } = parts;
+  const patients = callPatientsOf(parts);
+  overload.emergencySources.add((callId) => isEmergencyCall(parts, callId));
+  return { patients };
+}
+
+const route = routeWith<Parts, ReturnType<typeof setUp>>();
+
+export const routes = {
+  'GET /api/calls/:callId/patient': route({
+    summary: 'Get the patient card of the call that the agent is serving, from the index',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: callParams,
+    response: PopView,
+    handle: async ({ parts, account, params }) =>
+      viewPop(parts, await getServedCall(parts, account, params.callId)),
+  }),
+  'POST /api/calls/:callId/patient/refresh': route({
+    summary: 'Ask the HIS, then get the patient card',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: callParams,
+    response: PopView,
+    handle: async ({ parts, account, params }) =>
+      viewPop(parts, await getServedCall(parts, account, params.callId), true),
+  }),
+  'POST /api/calls/:callId/patient': route({
+    summary: 'Choose one of the candidates; the choice follows the call through a transfer',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: callParams,
+    body: Type.Object({ patientRef: reference }, strict),
+    response: PopView,
+    async handle({ parts, patients, account, params, body }) {
+      const call = await getServedCall(parts, account, params.callId);
+      patients.choose(call.callId, (await patients.get(call, body.patientRef)).card.ref);
+      return viewPop(parts, call);
     },
-  );
-  routes.add('GET /api/contacts/:contactId/notes', async ({ params: { contactId }, session }) => {
-    const { account } = session;
-    await getHistory(parts, session, contactId);
-    const call = await findCurrentCall(parts, account);
-    const served = call && (await findContacts(parts.context, call, await patients.find(call)));
-    const inWorkspace = served === undefined ? [] : [served, ...served.earlier].flatMap(({ notes }) => notes);
-    const found = await listCallNotes(parts.context, account, contactId, inWorkspace);
-    if (found.notes.length > 0) identity.audit(account.accountId, 'callNotesViewed', contactId, 'done', {});
-    return found;
-  });
-  routes.add('GET /api/calls/:callId/contacts', async ({ params: { callId }, session: { account } }) => {
-    const call = await getServedCall(parts, account, callId);
-    const candidates = await patients.find(call);
-    const { selected } = candidates;
-    const contacts = await findContacts(parts.context, call, candidates);
-    if ([contacts, ...contacts.earlier].some(({ notes }) => notes.length > 0))
-      identity.audit(
-        account.accountId,
-        'callNotesViewed',
-        callId,
-        'done',
-        selected === undefined ? {} : { patient: selected.ref },
-      );
-    return contacts;
-  });
-  routes.add(
-    'POST /api/calls/:callId/patients/:patientRef/notes',
-    async ({ params, body, session, request }) => {
+  }),
+  'POST /api/calls/:callId/patient/search': route({
+    summary:
+      'Find the caller in the index by an exact identifier and choose that patient; limited and audited',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: callParams,
+    body: Type.Object({ identifier: text(40, hints.completePatientId.en) }, strict),
+    response: Type.Object({ found: nullable(PopView) }),
+    async handle({ parts, patients, account, params: { callId }, body }) {
+      const call = await getAnsweredCall(parts, account, callId);
+      return {
+        found: (await patients.search(call, body.identifier.trim())) ? await viewPop(parts, call) : null,
+      };
+    },
+  }),
+  'GET /api/contacts/:contactId/notes': route({
+    summary:
+      "List a call's notes for the agent who is serving its caller, or who wrote them in the last hour; audited",
+    access: AGENT_ROLES,
+    params: contactParams,
+    response: frozen(
+      Type.Object({
+        notes: Type.Array(NoteView),
+        withheld: Type.Integer({ description: 'The number of notes that the user may not read.' }),
+      }),
+    ),
+    async handle({ parts, context, patients, account, session, params: { contactId }, audit }) {
+      await getHistory(parts, session, contactId);
+      const call = await findCurrentCall(parts, account);
+      const served = call && (await findContacts(context, call, await patients.find(call)));
+      const inWorkspace =
+        served === undefined ? [] : [served, ...served.earlier].flatMap(({ notes }) => notes);
+      const found = await listCallNotes(context, account, contactId, inWorkspace);
+      if (found.notes.length > 0) audit('callNotesViewed', contactId);
+      return found;
+    },
+  }),
+  'GET /api/calls/:callId/contacts': route({
+    summary: 'List the notes of this call, and the earlier calls, chats and SMS of its patient or number',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: callParams,
+    response: frozen(Type.Object({ notes: Type.Array(NoteView), earlier: Type.Array(ContactView) })),
+    async handle({ parts, context, patients, account, params: { callId }, audit }) {
+      const call = await getServedCall(parts, account, callId);
+      const candidates = await patients.find(call);
+      const { selected } = candidates;
+      const contacts = await findContacts(context, call, candidates);
+      if ([contacts, ...contacts.earlier].some(({ notes }) => notes.length > 0))
+        audit('callNotesViewed', callId, selected === undefined ? {} : { patient: selected.ref });
+      return contacts;
+    },
+  }),
+  'GET /api/note-drafts': route({
+    summary: 'List the open notes that the agent has typed in the last hour',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    response: frozen(Type.Object({ drafts: Type.Array(NoteDraft) })),
+    handle: async ({ context, account }) => ({ drafts: await listDrafts(context, account) }),
+  }),
+  'PUT /api/calls/:callId/note-drafts/:draftId': route({
+    summary: 'Save the note that the agent is typing, up to an hour after the call',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: Type.Object(
+      {
+        ...callParams.properties,
+        draftId: Type.String({ pattern: '^[a-f0-9-]{1,36}$', description: hints.noteKey.en }),
+      },
+      strict,
+    ),
+    body: Type.Object(
+      {
+        patientRef: text(64, requestHints.cardReference.en, 0),
+        text: text(4000, hints.note4000.en, 0),
+        isOpen: flag,
+      },
+      strict,
+    ),
+    async handle({ parts, context, patients, account, params, body, audit }) {
+      const call = await getCallToNote(parts, account, params.callId);
+      const isStarted = await saveDraft(context, patients, call, { ...body, draftId: params.draftId });
+      const detail = body.patientRef === '' ? {} : { patient: body.patientRef };
+      if (isStarted) audit('callNoteStarted', call.callId, detail);
+    },
+  }),
+  'POST /api/calls/:callId/patients/:patientRef/notes': route({
+    summary: 'Save a call note and queue it for the HIS, up to an hour after the call; safe to repeat',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: patientParams,
+    body: Type.Object({ text: text(4000, hints.note4000.en) }, strict),
+    response: NoteView,
+    async handle({ parts, context, patients, account, params, body, request }) {
       const served = await patients.get(
-        await getCallToNote(parts, session.account, params.callId),
+        await getCallToNote(parts, account, params.callId),
         params.patientRef,
       );
-      return saveNote(parts.context, served, { text: body.text, panelUrl: `https://${request.host}` });
+      return saveNote(context, served, { text: body.text, panelUrl: `https://${request.host}` });
     },
-  );
-  addNoteDraftRoutes(routes, parts, patients);
-  addRecordRoutes(routes, parts, patients);
+  }),
+  ...recordRoutes,
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

@@ -1,6 +1,19 @@
-import type { Feature } from '#web-admin/feature.js';
-import { SPEECH_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addSpeechRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const speech: Feature = { api: SPEECH_API, setUp: addSpeechRoutes, messages };
+const NEEDS = [
+  'clock',
+  'commands',
+  'context',
+  'hooks',
+  'identity',
+  'live',
+  'peers',
+  'records',
+  'schedule',
+  'settings',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const speech = defineFeature(NEEDS, { routes, setUp, messages });

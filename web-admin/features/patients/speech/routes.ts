@@ -1,22 +1,30 @@
 /** Routes for the live transcript and the Speech page. The stored transcript is served with its recording. */
+import Type from 'typebox';
+import { frozen, strict, text } from '#appliance/business/base/schemas.js';
 import type { AgentCall } from '#appliance/business/patients/access/index.js';
 import { readKeywordQuality } from '#appliance/business/patients/speech/index.js';
+import { KeywordQuality } from '#appliance/business/patients/speech/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import type { LiveTranscript } from '#cluster/contracts/transcript.js';
 import { mayBeHeldBySponsor } from '#cluster/store/identity/account-trust.js';
 import { panelErrors } from '#web-admin/errors.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { findOwnSeat } from '#web-admin/site-state/model/own-seat.js';
 import { servingNodesOf } from '#web-admin/site-state/model/serving-site.js';
 import { sendCallCommand } from '../../telephony/calls/routes.js';
 import { getAnsweredCall } from '../screen-pop/call-access.js';
-import type { LiveTranscriptView } from './api.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
+import { SPEECH_VIEWERS } from './model/roles.js';
+import { LiveTranscriptView, LoadSample, SpeechNodeView } from './schemas.js';
 import { SpeechMonitor } from './speech-monitor.js';
 
 /** The number of recent views that are remembered, so that each is audited once. */
 const VIEWS_MAX = 2000;
 
 async function readTranscript(
-  parts: RouteParts,
+  parts: Parts,
   { account, callId }: AgentCall,
   after: string | undefined,
 ): Promise<LiveTranscriptView> {
@@ -43,8 +51,8 @@ async function readTranscript(
   };
 }
 
-export function addSpeechRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { identity, live, schedule } = parts;
+export function setUp(parts: Parts) {
+  const { live, schedule } = parts;
   const monitor = new SpeechMonitor(parts);
   live.addAlarms(() => monitor.alarms);
   schedule({
@@ -56,12 +64,24 @@ export function addSpeechRoutes(routes: RouteRegistry, parts: RouteParts): void 
     },
   });
   const views: string[] = [];
-  routes.add(
-    'GET /api/calls/:callId/transcript',
-    async ({ params: { callId }, query, session: { account } }) => {
+  return { views, monitor };
+}
+
+const route = routeWith<Parts, ReturnType<typeof setUp>>();
+
+export const routes = {
+  'GET /api/calls/:callId/transcript': route({
+    summary: 'Get the live transcript of the call that this agent has answered, until wrap-up ends',
+    // The other roles that take calls can link any agent to their own account.
+    access: ['agent'],
+    priority: 'interactive',
+    params: Type.Object({ callId: text(64, requestHints.callId.en) }, strict),
+    query: Type.Object({ after: Type.Optional(text(128, hints.cursor.en)) }, strict),
+    response: frozen(LiveTranscriptView),
+    async handle({ parts, views, account, params: { callId }, query, audit }) {
       // The agent logs in at the phone, so the person who created or reset the account could follow every call.
       if (mayBeHeldBySponsor(account)) {
-        identity.audit(account.accountId, 'transcriptViewed', callId, 'refused', { why: 'unconfirmed' });
+        audit('transcriptViewed', callId, { why: 'unconfirmed' }, 'refused');
         throw panelErrors.PANEL_NOT_CONFIRMED();
       }
       const transcript = await readTranscript(
@@ -71,12 +91,38 @@ export function addSpeechRoutes(routes: RouteRegistry, parts: RouteParts): void 
       );
       const view = `${account.accountId} ${callId}`;
       if (transcript.lines.length > 0 && !views.includes(view)) {
-        identity.audit(account.accountId, 'transcriptViewed', callId, 'done', {});
+        audit('transcriptViewed', callId);
         if (views.push(view) > VIEWS_MAX) views.shift();
       }
       return transcript;
     },
-  );
-  routes.add('GET /api/speech', () => ({ nodes: monitor.describeNodes(), history: monitor.history }));
-  routes.add('GET /api/speech/keywords', ({ query }) => readKeywordQuality(parts.context, query.days));
+  }),
+  'GET /api/speech': route({
+    summary:
+      "Get each node's speech recognition, and its load in the last 24 hours or since this panel started",
+    access: SPEECH_VIEWERS,
+    response: frozen(Type.Object({ nodes: Type.Array(SpeechNodeView), history: Type.Array(LoadSample) })),
+    handle: ({ monitor }) => ({ nodes: monitor.describeNodes(), history: monitor.history }),
+  }),
+  'GET /api/speech/keywords': route({
+    summary: "Get the hits of spoken emergency keywords in the last days, in the hospital's time zone",
+    access: SPEECH_VIEWERS,
+    query: Type.Object(
+      {
+        days: Type.Integer({
+          minimum: 1,
+          maximum: 90,
+          default: 7,
+          description: fillHint(requestHints.numberRange, { min: 1, max: 90 }),
+        }),
+      },
+      strict,
+    ),
+    response: frozen(KeywordQuality),
+    handle: ({ context, query }) => readKeywordQuality(context, query.days),
+  }),
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

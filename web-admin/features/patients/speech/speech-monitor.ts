@@ -2,7 +2,7 @@
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { SPEECH_PRIORITIES, type SpeechPriority, type SpeechStatus } from '#cluster/contracts/speech.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { LoadSample, SpeechNodeView } from './api.js';
+import type { LoadSample, SpeechNodeView } from './schemas.js';
 
 const SAMPLE_MS = 10 * 60_000;
 const SAMPLES_MAX = 144;

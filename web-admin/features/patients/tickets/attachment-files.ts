@@ -22,20 +22,25 @@ import { isSm4Object, SM4_MAGIC } from '#cluster/sm/sm4.js';
 import type { ImmutableFiles } from '#ops/backup/target/immutable-files-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 
+type AttachmentFilesParts = Pick<
+  RouteParts,
+  'attachmentFolder' | 'clock' | 'context' | 'live' | 'peers' | 'settings'
+>;
+
 /** An upload does not wait longer than this for the other nodes. */
 const PUSH_TIMEOUT_MS = 4000;
 const FETCH_TIMEOUT_MS = 30_000;
 const MISSING_ALARM_MS = 15 * 60_000;
 
 export class AttachmentFiles {
-  readonly #parts: RouteParts;
+  readonly #parts: AttachmentFilesParts;
   readonly #folder: HashedFolder;
   readonly #files: Collection<string>;
   /** Describes the table as of the last complete synchronisation. */
   #synced = '';
   #missing = 0;
 
-  constructor(parts: RouteParts) {
+  constructor(parts: AttachmentFilesParts) {
     this.#parts = parts;
     this.#folder = new HashedFolder(parts.attachmentFolder);
     this.#files = hashedCollection(this.#folder, {

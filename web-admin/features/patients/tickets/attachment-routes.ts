@@ -1,4 +1,7 @@
 /** Routes for attachments. */
+import Type from 'typebox';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
+import { strict, text } from '#appliance/business/base/schemas.js';
 import {
   attachFile,
   detachFile,
@@ -6,35 +9,67 @@ import {
   getTicket,
   openAttachment,
 } from '#appliance/business/patients/tickets/index.js';
+import { ATTACHMENT_BYTES_MAX } from '#appliance/business/patients/tickets/model/attachment-types.js';
+import { ticketHints } from '#appliance/business/patients/tickets/model/hints.js';
+import { TICKET_READERS } from '#appliance/business/patients/tickets/model/ticket-rules.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { AttachmentFiles } from './attachment-files.js';
+import type { Parts } from './feature.js';
+import { ticketParams } from './schemas.js';
 
-export function addAttachmentRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { context, identity, live, schedule } = parts;
+/** Above the size limit, so that a slightly larger file gets an error that names the field. */
+const UPLOAD_BYTES_MAX = 2 * ATTACHMENT_BYTES_MAX;
+
+const sha256 = Type.String({
+  pattern: '^[0-9a-f]{64}$',
+  description: requestHints.sha256.en,
+});
+const attachmentParams = Type.Object({ ...ticketParams.properties, sha256 }, strict);
+
+export function setUpAttachments(parts: Parts) {
+  const { schedule, live } = parts;
   const files = new AttachmentFiles(parts);
   schedule({ name: 'attachments', topics: ['ticket_attachments'], pauseMs: 30_000, run: () => files.sync() });
   live.addAlarms(() => files.alarms());
+  return { files };
+}
 
-  routes.add('POST /api/tickets/:ticketId/attachments', async ({ params: { ticketId }, body, session }) => {
-    const { accountId } = session.account;
-    const ticket = await getTicket(context, session.account, ticketId);
-    const sha256 = await attachFile(context, files, session.account, ticket, body);
-    identity.audit(accountId, 'ticketFileAdded', String(ticket.number), 'done', { attachment: sha256 });
-    return { done: true };
-  });
+const route = routeWith<Parts, ReturnType<typeof setUpAttachments>>();
 
-  routes.add(
-    'GET /api/tickets/:ticketId/attachments/:sha256',
-    async ({ params, session: { account }, reply }) => {
+export const attachmentRoutes = {
+  'POST /api/tickets/:ticketId/attachments': route({
+    summary: 'Attach a file, which is encrypted and copied to the other nodes',
+    access: AGENT_ROLES,
+    params: ticketParams,
+    body: Type.Object(
+      {
+        name: text(200, ticketHints.attachmentType.en),
+        base64: Type.String({ description: ticketHints.attachmentSize.en }),
+      },
+      strict,
+    ),
+    bodyBytesMax: UPLOAD_BYTES_MAX,
+    async handle({ context, files, account, params: { ticketId }, body, audit }) {
+      const ticket = await getTicket(context, account, ticketId);
+      const sha256 = await attachFile(context, files, account, ticket, body);
+      audit('ticketFileAdded', ticket.number, { attachment: sha256 });
+    },
+  }),
+  'GET /api/tickets/:ticketId/attachments/:sha256': route({
+    summary: 'Download an attachment; audited',
+    access: TICKET_READERS,
+    params: attachmentParams,
+    produces: 'application/octet-stream',
+    response: Type.String({ format: 'binary' }),
+    async handle({ context, files, account, params, reply, audit }) {
       const { ticketId, sha256 } = params;
       const ticket = await getTicket(context, account, ticketId);
       const attachment = await getAttachment(context, ticketId, sha256);
       const { name } = attachment;
       const file = await openAttachment(files, attachment);
-      identity.audit(account.accountId, 'ticketFileDownloaded', String(ticket.number), 'done', {
-        attachment: sha256,
-      });
+      audit('ticketFileDownloaded', ticket.number, { attachment: sha256 });
       return reply
         .type('application/octet-stream')
         .header(
@@ -43,27 +78,36 @@ export function addAttachmentRoutes(routes: RouteRegistry, parts: RouteParts): v
         )
         .send(file);
     },
-  );
-
-  routes.add(
-    'DELETE /api/tickets/:ticketId/attachments/:sha256',
-    async ({ params, session: { account } }) => {
+  }),
+  'DELETE /api/tickets/:ticketId/attachments/:sha256': route({
+    summary: 'Remove an attachment and its key',
+    access: AGENT_ROLES,
+    params: attachmentParams,
+    async handle({ context, account, params, audit }) {
       const { ticketId, sha256 } = params;
-      const { accountId: actor } = account;
       const ticket = await getTicket(context, account, ticketId);
       await detachFile(context, account, ticket, sha256);
-      identity.audit(actor, 'ticketFileRemoved', String(ticket.number), 'done', { attachment: sha256 });
-      return { done: true };
+      audit('ticketFileRemoved', ticket.number, { attachment: sha256 });
     },
-  );
-
-  routes.add('GET /api/peer/attachments/:sha256', async ({ params: { sha256 } }) => {
-    const file = await files.findLocal(sha256);
-    if (file === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'attachment', id: sha256 });
-    return { base64: file.toString('base64') };
-  });
-  routes.add('POST /api/peer/attachments', async ({ body }) => {
-    await files.put(Buffer.from(body.base64, 'base64'));
-    return { done: true };
-  });
-}
+  }),
+  'GET /api/peer/attachments/:sha256': route({
+    summary: 'Download an encrypted attachment (node to node)',
+    access: 'peer',
+    params: Type.Object({ sha256 }, strict),
+    response: Type.Object({ base64: Type.String() }),
+    async handle({ files, params: { sha256 } }) {
+      const file = await files.findLocal(sha256);
+      if (file === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'attachment', id: sha256 });
+      return { base64: file.toString('base64') };
+    },
+  }),
+  'POST /api/peer/attachments': route({
+    summary: 'Store a copy of an encrypted attachment (node to node)',
+    access: 'peer',
+    body: Type.Object({ base64: Type.String({ description: ticketHints.attachmentSize.en }) }, strict),
+    bodyBytesMax: UPLOAD_BYTES_MAX,
+    async handle({ files, body }) {
+      await files.put(Buffer.from(body.base64, 'base64'));
+    },
+  }),
+};

@@ -1,14 +1,28 @@
 import { ticketErrors } from '#appliance/business/patients/tickets/errors.js';
-import type { Feature } from '#web-admin/feature.js';
-import { TICKETS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { AttachmentFiles } from './attachment-files.js';
 import { messages } from './messages.js';
-import { addTicketRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const tickets: Feature = {
-  api: TICKETS_API,
-  setUp: addTicketRoutes,
+const NEEDS = [
+  'attachmentFolder',
+  'clock',
+  'commands',
+  'context',
+  'hooks',
+  'identity',
+  'live',
+  'peers',
+  'records',
+  'schedule',
+  'settings',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const tickets = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   errors: [ticketErrors],
-  backedUpFiles: (parts) => [new AttachmentFiles(parts).forBackup()],
-};
+  hooks: (parts) => ({ backedUpFiles: () => [new AttachmentFiles(parts).forBackup()] }),
+});

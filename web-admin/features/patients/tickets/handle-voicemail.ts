@@ -4,7 +4,11 @@ import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { sendCallCommand } from '../../telephony/calls/routes.js';
 
 /** Marks a message as handled and cancels its callback. The caller has checked the account's access. */
-export async function handleVoicemail(parts: RouteParts, actor: Actor, callId: string): Promise<void> {
+export async function handleVoicemail(
+  parts: Pick<RouteParts, 'commands' | 'context' | 'identity' | 'live' | 'peers'>,
+  actor: Actor,
+  callId: string,
+): Promise<void> {
   const { context, identity, live } = parts;
   const message = await markHandled(context, actor, callId);
   if (message === undefined) return;

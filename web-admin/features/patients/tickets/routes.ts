@@ -1,5 +1,10 @@
-/** Routes for tickets. Audit entries name a ticket by its number and never contain its text. */
-import type { Actor } from '#appliance/business/base/model/actor.js';
+/**
+ * Routes for tickets. Audit entries name a ticket by its number and never contain its text. A ticket of a department
+ * outside the account's scope is reported as not found.
+ */
+import Type from 'typebox';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
+import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import {
   addComment,
   changeTicket,
@@ -17,43 +22,38 @@ import {
   ticketErrors,
   viewTicket,
 } from '#appliance/business/patients/tickets/index.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { ticketHints } from '#appliance/business/patients/tickets/model/hints.js';
+import {
+  SLA_EDITORS,
+  TEXT_LENGTH_MAX,
+  TICKET_READERS,
+} from '#appliance/business/patients/tickets/model/ticket-rules.js';
+import {
+  Assignee,
+  requestKey,
+  SlaTargets,
+  TicketChange,
+  TicketFilter,
+  TicketRequest,
+  TicketSummary,
+  TicketView,
+} from '#appliance/business/patients/tickets/schemas.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
+import { callParams, contactParams } from '../../telephony/calls/schemas.js';
 import { getCallToNote, getServedCall } from '../screen-pop/call-access.js';
+import { attachmentRoutes, setUpAttachments } from './attachment-routes.js';
+import type { Parts } from './feature.js';
 import { handleVoicemail } from './handle-voicemail.js';
-import { addAttachmentRoutes } from './attachment-routes.js';
+import { hints } from './messages.js';
+import { DialResult, ticketParams } from './schemas.js';
 
 const AUDITED_RESULTS_MAX = 10;
 
-function addListRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { context, identity, live, records } = parts;
-  routes.add('POST /api/tickets/search', async ({ body, session: { account } }) => {
-    const found = await searchTickets(context, account, body);
-    // The searched text is patient data, so only the result is audited.
-    const numbers = found.tickets.slice(0, AUDITED_RESULTS_MAX).map(({ number }) => number);
-    if (body.search !== undefined)
-      identity.audit(account.accountId, 'ticketsSearched', numbers.join(', '), 'done', {});
-    return found;
-  });
-  routes.add('GET /api/contacts/:contactId/tickets', async ({ params, session }) => ({
-    tickets: await listContactTickets(context, session.account, params.contactId),
-  }));
-  routes.add('GET /api/calls/:callId/tickets', async ({ params: { callId }, session: { account } }) => {
-    const call = await getServedCall(parts, account, callId);
-    const liveCall = live.siteSnapshot().calls.find((one) => one.callId === callId);
-    return {
-      ...(await listCallerTickets(context, account, call)),
-      department:
-        call.conversation?.department ??
-        liveCall?.departmentId ??
-        (await records.findCall(callId))?.call.department ??
-        null,
-    };
-  });
-}
+const comment = text(TEXT_LENGTH_MAX, ticketHints.text.en);
 
-export function addTicketRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { context, identity, live, schedule } = parts;
+export function setUp(parts: Parts) {
+  const { context, schedule, live } = parts;
   const alarms = new TicketAlarms(context);
   schedule({
     name: 'ticket-alarms',
@@ -61,64 +61,177 @@ export function addTicketRoutes(routes: RouteRegistry, parts: RouteParts): void 
     run: () => alarms.refresh(),
   });
   live.addAlarms(() => alarms.alarms);
+  return setUpAttachments(parts);
+}
 
-  const audit = (actor: Actor, action: string, { number }: { number: number }, detail = {}): void => {
-    identity.audit(actor.accountId, action, String(number), 'done', detail);
-  };
-  routes.add('POST /api/tickets', async ({ body, session: { account } }) => {
-    const call = body.callId === undefined ? undefined : await getCallToNote(parts, account, body.callId);
-    const ticket = await openTicket(context, account, body, call);
-    audit(account, 'ticketOpened', ticket, { ticketDepartment: body.department });
-    return ticket;
-  });
-  routes.add('GET /api/tickets/:ticketId', async ({ params, session: { account } }) => {
-    const ticket = await getTicket(context, account, params.ticketId);
-    audit(
-      account,
-      'ticketViewed',
-      ticket,
-      ticket.patient_ref === null ? {} : { patient: ticket.patient_ref },
-    );
-    return viewTicket(context, account, ticket);
-  });
-  routes.add('PATCH /api/tickets/:ticketId', async ({ params, body, session: { account } }) => {
-    const ticket = await getTicket(context, account, params.ticketId);
-    const changed = await changeTicket(context, account, ticket, body);
-    if (changed.length > 0) audit(account, 'ticketChanged', ticket, { ticketFields: changed.join(', ') });
-    const { status } = body.change;
-    if (ticket.channel === 'voicemail' && (status === 'resolved' || status === 'closed'))
-      await handleVoicemail(parts, account, ticket.contact_id ?? '');
-    return { done: true };
-  });
-  routes.add('POST /api/tickets/:ticketId/comments', async ({ params, body, session: { account } }) => {
-    const ticket = await getTicket(context, account, params.ticketId);
-    await addComment(context, account, ticket, body);
-    audit(account, 'ticketCommented', ticket);
-    return { done: true };
-  });
-  routes.add('POST /api/tickets/:ticketId/call', async ({ params, session }) => {
-    const ticket = await getTicket(context, session.account, params.ticketId);
-    const number = revealPhone(context, ticket);
-    if (number === '') throw ticketErrors.TICKET_NO_NUMBER();
-    const { outcome } = await controlOwnPhone(parts, session, { action: 'dial', to: { number } });
-    if (outcome === 'done') await noteCall(context, session.account, ticket);
-    return { outcome };
-  });
-  routes.add('POST /api/tickets/:ticketId/number', async ({ params, session: { account } }) => {
-    const ticket = await getTicket(context, account, params.ticketId);
-    audit(account, 'ticketNumberRevealed', ticket);
-    return { number: revealPhone(context, ticket) };
-  });
-  routes.add('GET /api/ticket-settings', async () => ({
-    targets: await readSlaTargets(context),
-    assignees: listAssignees(context),
-  }));
-  routes.add('PUT /api/ticket-settings', async ({ body: { targets }, session: { account } }) => {
-    await saveSlaTargets(context, targets);
-    const saved = targets.map((one) => [one.priority, one.responseMinutes, one.resolutionMinutes].join(' '));
-    identity.audit(account.accountId, 'ticketTargetsSaved', saved.join(', '), 'done', {});
-    return { done: true };
-  });
-  addListRoutes(routes, parts);
-  addAttachmentRoutes(routes, parts);
+const route = routeWith<Parts>();
+
+export const routes = {
+  'POST /api/tickets/search': route({
+    summary: "List the tickets of the account's departments by metadata, number, phone number or patient",
+    access: TICKET_READERS,
+    body: TicketFilter,
+    response: frozen(Type.Object({ tickets: Type.Array(TicketSummary), total: Type.Integer() })),
+    async handle({ context, account, body, audit }) {
+      const found = await searchTickets(context, account, body);
+      // The searched text is patient data, so only the result is audited.
+      const numbers = found.tickets.slice(0, AUDITED_RESULTS_MAX).map(({ number }) => number);
+      if (body.search !== undefined) audit('ticketsSearched', numbers.join(', '));
+      return found;
+    },
+  }),
+  'POST /api/tickets': route({
+    summary: 'Open a ticket for any department; with a call ID, for the caller whom the agent has served',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    body: Type.Object(
+      {
+        ...TicketRequest.properties,
+        callId: Type.Optional(callParams.properties.callId),
+      },
+      strict,
+    ),
+    response: Type.Object({ ticketId: Type.String(), number: Type.Integer() }),
+    async handle({ parts, context, account, body, audit }) {
+      const call = body.callId === undefined ? undefined : await getCallToNote(parts, account, body.callId);
+      const ticket = await openTicket(context, account, body, call);
+      audit('ticketOpened', ticket.number, { ticketDepartment: body.department });
+      return ticket;
+    },
+  }),
+  'GET /api/tickets/:ticketId': route({
+    summary: 'Get a ticket with its history; audited',
+    access: TICKET_READERS,
+    params: ticketParams,
+    response: TicketView,
+    async handle({ context, account, params, audit }) {
+      const ticket = await getTicket(context, account, params.ticketId);
+      audit(
+        'ticketViewed',
+        ticket.number,
+        ticket.patient_ref === null ? {} : { patient: ticket.patient_ref },
+      );
+      return viewTicket(context, account, ticket);
+    },
+  }),
+  'PATCH /api/tickets/:ticketId': route({
+    summary: 'Change the given fields, unless the ticket has changed since this revision',
+    access: AGENT_ROLES,
+    params: ticketParams,
+    body: Type.Object(
+      {
+        revision: Type.Integer({
+          minimum: 1,
+          description: hints.revision.en,
+        }),
+        change: TicketChange,
+      },
+      strict,
+    ),
+    async handle({ parts, context, account, params, body, audit }) {
+      const ticket = await getTicket(context, account, params.ticketId);
+      const changed = await changeTicket(context, account, ticket, body);
+      if (changed.length > 0) audit('ticketChanged', ticket.number, { ticketFields: changed.join(', ') });
+      const { status } = body.change;
+      if (ticket.channel === 'voicemail' && (status === 'resolved' || status === 'closed'))
+        await handleVoicemail(parts, account, ticket.contact_id ?? '');
+    },
+  }),
+  'POST /api/tickets/:ticketId/comments': route({
+    summary: 'Add a comment, which never conflicts with other changes',
+    access: AGENT_ROLES,
+    params: ticketParams,
+    body: Type.Object({ requestKey, text: comment }, strict),
+    async handle({ context, account, params, body, audit }) {
+      const ticket = await getTicket(context, account, params.ticketId);
+      await addComment(context, account, ticket, body);
+      audit('ticketCommented', ticket.number);
+    },
+  }),
+  'POST /api/tickets/:ticketId/call': route({
+    summary: "Call the patient from the agent's desk phone, and note it in the history",
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: ticketParams,
+    response: DialResult,
+    async handle({ parts, context, account, session, params }) {
+      const ticket = await getTicket(context, account, params.ticketId);
+      const number = revealPhone(context, ticket);
+      if (number === '') throw ticketErrors.TICKET_NO_NUMBER();
+      const { outcome } = await controlOwnPhone(parts, session, { action: 'dial', to: { number } });
+      if (outcome === 'done') await noteCall(context, account, ticket);
+      return { outcome };
+    },
+  }),
+  'POST /api/tickets/:ticketId/number': route({
+    summary: "Reveal the patient's phone number; audited",
+    access: TICKET_READERS,
+    params: ticketParams,
+    response: Type.Object({ number: Type.String() }),
+    async handle({ context, account, params, audit }) {
+      const ticket = await getTicket(context, account, params.ticketId);
+      audit('ticketNumberRevealed', ticket.number);
+      return { number: revealPhone(context, ticket) };
+    },
+  }),
+  'GET /api/contacts/:contactId/tickets': route({
+    summary: 'List the tickets that were opened for a call or a conversation',
+    access: TICKET_READERS,
+    params: contactParams,
+    response: frozen(Type.Object({ tickets: Type.Array(TicketSummary) })),
+    handle: async ({ context, account, params }) => ({
+      tickets: await listContactTickets(context, account, params.contactId),
+    }),
+  }),
+  'GET /api/calls/:callId/tickets': route({
+    summary: 'List the latest tickets of the caller whom the agent is serving',
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: callParams,
+    response: frozen(
+      Type.Object({
+        tickets: Type.Array(TicketSummary),
+        elsewhere: Type.Integer({ description: 'The number of unclosed tickets in other departments.' }),
+        department: nullable(Type.String({ description: 'The department of the call.' })),
+      }),
+    ),
+    async handle({ parts, live, context, records, account, params: { callId } }) {
+      const call = await getServedCall(parts, account, callId);
+      const liveCall = live.siteSnapshot().calls.find((one) => one.callId === callId);
+      return {
+        ...(await listCallerTickets(context, account, call)),
+        department:
+          call.conversation?.department ??
+          liveCall?.departmentId ??
+          (await records.findCall(callId))?.call.department ??
+          null,
+      };
+    },
+  }),
+  'GET /api/ticket-settings': route({
+    summary: 'Get the SLA targets, and the accounts to which tickets can be assigned',
+    access: TICKET_READERS,
+    response: frozen(Type.Object({ targets: SlaTargets, assignees: Type.Array(Assignee) })),
+    handle: async ({ context }) => ({
+      targets: await readSlaTargets(context),
+      assignees: listAssignees(context),
+    }),
+  }),
+  'PUT /api/ticket-settings': route({
+    summary: 'Set the SLA targets of new tickets',
+    access: SLA_EDITORS,
+    body: Type.Object({ targets: SlaTargets }, strict),
+    async handle({ context, body: { targets }, audit }) {
+      await saveSlaTargets(context, targets);
+      const saved = targets.map((one) =>
+        [one.priority, one.responseMinutes, one.resolutionMinutes].join(' '),
+      );
+      audit('ticketTargetsSaved', saved.join(', '));
+    },
+  }),
+  ...attachmentRoutes,
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

@@ -1,6 +1,8 @@
-import type { Feature } from '#web-admin/feature.js';
-import { TRIAGE_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addTriageRoutes } from './routes.js';
+import { routes } from './routes.js';
 
-export const triage: Feature = { api: TRIAGE_API, setUp: addTriageRoutes, messages };
+const NEEDS = ['context'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const triage = defineFeature(NEEDS, { routes, messages });

@@ -1,16 +1,36 @@
-import type { Feature } from '#web-admin/feature.js';
-import { VOICEMAIL_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addVoicemailRoutes } from './routes.js';
 import { addStandingGrant } from './grant-store.js';
 import { voicemailErrors } from './errors.js';
+import { routes, setUp } from './routes.js';
 
-export const voicemail: Feature = {
-  api: VOICEMAIL_API,
-  setUp: addVoicemailRoutes,
+const NEEDS = [
+  'archives',
+  'auditLog',
+  'clock',
+  'commands',
+  'context',
+  'credentials',
+  'dataKey',
+  'identity',
+  'live',
+  'peers',
+  'schedule',
+  'seals',
+  'settings',
+  'store',
+  'vaults',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const voicemail = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   errors: [voicemailErrors],
-  onGrantApproved: async (parts, grant, request) => {
-    if (grant.kind === 'voicemail') await addStandingGrant(parts, grant, request);
-  },
-};
+  hooks: (parts) => ({
+    onGrantApproved: async (grant, request) => {
+      if (grant.kind === 'voicemail') await addStandingGrant(parts, grant, request);
+    },
+  }),
+});

@@ -3,11 +3,15 @@
  * audit entry, and releases keys only for that department's voicemail.
  */
 import { buffer } from 'node:stream/consumers';
+import Type from 'typebox';
 import { checkKnownDepartment } from '#appliance/business/base/model/directory-lookups.js';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
+import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { getVoicemail } from '#appliance/business/patients/voicemail/index.js';
 import { badField } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { VaultStatus } from '#cluster/contracts/key-vault.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { requestViewer } from '../../recording/recordings/access-rules.js';
 import { saveRequest } from '../../recording/recordings/decide-request.js';
 import { Playback } from '../../recording/recordings/playback/playback.js';
@@ -15,19 +19,26 @@ import { readParts, SegmentSource } from '../../recording/recordings/playback/st
 import { VaultAccess, type AccessTerms } from '../../recording/recordings/playback/vault-access.js';
 import { streamWav } from '../../recording/recordings/playback/wav-stream.js';
 import { findRecordings } from '../../recording/recordings/recording-index.js';
+import { RequestView } from '../../recording/recordings/schemas.js';
 import { voicemailErrors } from './errors.js';
+import type { Parts } from './feature.js';
 import { readStandingGrants, revokeStandingGrant } from './grant-store.js';
+import { hints } from './messages.js';
+import { GRANT_SIGNERS, VOICEMAIL_VIEWERS } from './model/roles.js';
 import {
   findRenewalReason,
   isMember,
   mayPlay,
   planGrantRequest,
+  RENEWAL_REASONS,
   type StandingGrant,
 } from './model/standing-grant.js';
-import { hints } from './messages.js';
+import { voicemailParams } from './schemas.js';
+
+const listed = text(64, requestHints.listedValue.en);
 
 /** Returns the message as a WAV file, with the caller on both channels. */
-async function readMessage(parts: RouteParts, terms: AccessTerms): Promise<Buffer> {
+async function readMessage(parts: Parts, terms: AccessTerms): Promise<Buffer> {
   const { store, dataKey, archives, credentials } = parts;
   const { grant, callId } = terms;
   const [recording] = await findRecordings(store, dataKey, { callId, limit: 1 });
@@ -48,11 +59,11 @@ async function readMessage(parts: RouteParts, terms: AccessTerms): Promise<Buffe
   return buffer(streamWav({ durationMs: playback.durationMs, read: readCaller }));
 }
 
-function statusesOf({ vaults }: RouteParts): readonly VaultStatus[] {
+function statusesOf({ vaults }: Parts): readonly VaultStatus[] {
   return vaults.all.flatMap(({ status }) => status ?? []);
 }
 
-function addRenewalAlarm(parts: RouteParts): void {
+export function addRenewalAlarm(parts: Parts): void {
   const { live, schedule, clock } = parts;
   let grants: readonly StandingGrant[] = [];
   schedule({
@@ -72,11 +83,20 @@ function addRenewalAlarm(parts: RouteParts): void {
   });
 }
 
-function addAudioRoute(routes: RouteRegistry, parts: RouteParts): void {
-  const { context, identity } = parts;
-  routes.add(
-    'POST /api/voicemails/:callId/audio',
-    async ({ params: { callId }, session: { account }, reply }) => {
+function membersOf({ identity }: Parts, department: string) {
+  return identity.options.cache.accounts.filter((one) => isMember(one, department));
+}
+
+const route = routeWith<Parts>();
+
+export const grantRoutes = {
+  'POST /api/voicemails/:callId/audio': route({
+    summary: 'Get a message as a WAV file, under a standing grant that names the account; audited',
+    access: AGENT_ROLES,
+    params: voicemailParams,
+    produces: 'audio/wav',
+    response: Type.String({ format: 'binary' }),
+    async handle({ parts, context, account, params: { callId }, reply, audit }) {
       const listenerId = account.accountId;
       const message = await getVoicemail(context, account, callId);
       const standing = (await readStandingGrants(parts)).find(
@@ -84,61 +104,107 @@ function addAudioRoute(routes: RouteRegistry, parts: RouteParts): void {
       );
       if (standing === undefined) {
         const error = voicemailErrors.VOICEMAIL_NO_GRANT();
-        identity.audit(listenerId, 'recordingDenied', callId, 'refused', {
-          action: 'play',
-          problem: error.message,
-        });
+        audit('recordingDenied', callId, { action: 'play', problem: error.message }, 'refused');
         throw error;
       }
       const { grant, approval } = standing;
       const wav = await readMessage(parts, { grant, approval, callId, action: 'play', listenerId });
       return reply.type('audio/wav').send(wav);
     },
-  );
-}
-
-export function addGrantRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { identity, clock } = parts;
-  const { cache, nextId, siteId } = identity.options;
-  const membersOf = (department: string) => cache.accounts.filter((one) => isMember(one, department));
-  addRenewalAlarm(parts);
-  addAudioRoute(routes, parts);
-  routes.add('GET /api/voicemail-grants', async ({ session: { account } }) =>
-    (await readStandingGrants(parts)).map((standing) => ({
-      department: standing.grant.mailbox ?? '',
-      signerName: cache.nameOf(standing.grant.requesterId),
-      approverName: cache.nameOf(standing.approverId),
-      listenerNames: cache.accounts.filter((one) => mayPlay(one, standing)).map((one) => one.displayName),
-      renewalReason: findRenewalReason(standing, statusesOf(parts), clock.wallMs()) ?? null,
-      expiresWallMs: standing.grant.expiresWallMs,
-      mayPlay: mayPlay(account, standing),
-    })),
-  );
-  routes.add('GET /api/voicemail-grants/:department/members', async ({ params: { department } }) => {
-    const grants = (await readStandingGrants(parts)).filter(({ grant }) => grant.mailbox === department);
-    return membersOf(department).map((member) => ({
-      accountId: member.accountId,
-      name: member.name,
-      displayName: member.displayName,
-      isListener: grants.some((standing) => mayPlay(member, standing)),
-    }));
-  });
-  routes.add('POST /api/voicemail-grants/:department/requests', async ({ params, body, session }) => {
-    const { department: mailbox } = params;
-    const { listenerIds } = body;
-    const requesterId = session.account.accountId;
-    checkKnownDepartment(parts.live.directory, mailbox);
-    const memberIds = new Set(membersOf(mailbox).map(({ accountId }) => accountId));
-    if (!listenerIds.every((id) => memberIds.has(id)))
-      throw badField('listenerIds', 'an account takes no calls in the department', hints.members.en);
-    const terms = { grantId: nextId(), siteId, requesterId, mailbox, listenerIds };
-    const record = planGrantRequest(terms, Math.floor(clock.wallMs()));
-    const view = await requestViewer(parts, session.account);
-    return view(saveRequest(parts, record, requesterId, 'recordingRequested'));
-  });
-  routes.add('DELETE /api/voicemail-grants/:department', async ({ params: { department }, session }) => {
-    await revokeStandingGrant(parts, department);
-    identity.audit(session.account.accountId, 'voicemailGrantRevoked', department, 'done', {});
-    return { done: true };
-  });
-}
+  }),
+  'GET /api/voicemail-grants': route({
+    summary: "List the departments' standing grants that are in force",
+    access: VOICEMAIL_VIEWERS,
+    response: Type.Array(
+      Type.Object({
+        department: Type.String(),
+        signerName: Type.String(),
+        approverName: Type.String(),
+        listenerNames: Type.Array(Type.String(), { description: 'The listeners who can use the grant now.' }),
+        renewalReason: nullable(Type.Enum([...RENEWAL_REASONS])),
+        expiresWallMs: Type.Number(),
+        mayPlay: Type.Boolean({ description: 'This account may use the grant.' }),
+      }),
+    ),
+    handle: async ({ parts, identity, clock, account }) =>
+      (await readStandingGrants(parts)).map((standing) => ({
+        department: standing.grant.mailbox ?? '',
+        signerName: identity.options.cache.nameOf(standing.grant.requesterId),
+        approverName: identity.options.cache.nameOf(standing.approverId),
+        listenerNames: identity.options.cache.accounts
+          .filter((one) => mayPlay(one, standing))
+          .map((one) => one.displayName),
+        renewalReason: findRenewalReason(standing, statusesOf(parts), clock.wallMs()) ?? null,
+        expiresWallMs: standing.grant.expiresWallMs,
+        mayPlay: mayPlay(account, standing),
+      })),
+  }),
+  'GET /api/voicemail-grants/:department/members': route({
+    summary: "List the accounts that a department's standing grant can name",
+    access: GRANT_SIGNERS,
+    params: Type.Object({ department: listed }, strict),
+    response: Type.Array(
+      Type.Object({
+        accountId: Type.String(),
+        name: Type.String(),
+        displayName: Type.String(),
+        isListener: Type.Boolean({ description: 'The account can use the present grant.' }),
+      }),
+    ),
+    async handle({ parts, params: { department } }) {
+      const grants = (await readStandingGrants(parts)).filter(({ grant }) => grant.mailbox === department);
+      return membersOf(parts, department).map((member) => ({
+        accountId: member.accountId,
+        name: member.name,
+        displayName: member.displayName,
+        isListener: grants.some((standing) => mayPlay(member, standing)),
+      }));
+    },
+  }),
+  'POST /api/voicemail-grants/:department/requests': route({
+    summary:
+      "Request a department's standing grant for a year; it is signed and approved like a request for a recording",
+    access: GRANT_SIGNERS,
+    params: Type.Object({ department: listed }, strict),
+    body: Type.Object(
+      {
+        listenerIds: Type.Array(listed, {
+          minItems: 1,
+          maxItems: 300,
+          uniqueItems: true,
+          description: hints.members.en,
+        }),
+      },
+      strict,
+    ),
+    response: frozen(RequestView),
+    async handle({ parts, live, identity, clock, account, params, body }) {
+      const { department: mailbox } = params;
+      const { listenerIds } = body;
+      const requesterId = account.accountId;
+      checkKnownDepartment(live.directory, mailbox);
+      const memberIds = new Set(membersOf(parts, mailbox).map(({ accountId }) => accountId));
+      if (!listenerIds.every((id) => memberIds.has(id)))
+        throw badField('listenerIds', 'an account takes no calls in the department', hints.members.en);
+      const terms = {
+        grantId: identity.options.nextId(),
+        siteId: identity.options.siteId,
+        requesterId,
+        mailbox,
+        listenerIds,
+      };
+      const record = planGrantRequest(terms, Math.floor(clock.wallMs()));
+      const view = await requestViewer(parts, account);
+      return view(saveRequest(parts, record, requesterId, 'recordingRequested'));
+    },
+  }),
+  'DELETE /api/voicemail-grants/:department': route({
+    summary: "Revoke a department's standing grant",
+    access: GRANT_SIGNERS,
+    params: Type.Object({ department: listed }, strict),
+    async handle({ parts, params: { department }, audit }) {
+      await revokeStandingGrant(parts, department);
+      audit('voicemailGrantRevoked', department);
+    },
+  }),
+};

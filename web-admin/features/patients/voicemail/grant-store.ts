@@ -2,11 +2,11 @@
 import type { Grant, GrantApproval } from '#cluster/contracts/key-vault.js';
 import type { ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import { retryDuringElection } from '#cluster/store/retry-during-election.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
+import type { Parts } from './feature.js';
 import type { StandingGrant } from './model/standing-grant.js';
 
 /** Returns the grants that have neither expired nor been revoked. */
-export async function readStandingGrants(parts: RouteParts): Promise<readonly StandingGrant[]> {
+export async function readStandingGrants(parts: Parts): Promise<readonly StandingGrant[]> {
   return (await parts.seals.read('voicemail_grants', 'latest'))
     .filter((row) => row.revoked_wall_ms === null && row.expires_wall_ms > parts.clock.wallMs())
     .toSorted((a, b) => b.expires_wall_ms - a.expires_wall_ms)
@@ -22,7 +22,7 @@ export async function readStandingGrants(parts: RouteParts): Promise<readonly St
 
 /** Puts the grant of an approved request in the place of its department's earlier one. Idempotent. */
 export async function addStandingGrant(
-  parts: RouteParts,
+  parts: Parts,
   grant: Grant,
   { details, decidedBy }: ApprovalRecord,
 ): Promise<void> {
@@ -42,7 +42,7 @@ export async function addStandingGrant(
 }
 
 export async function revokeStandingGrant(
-  { seals, clock }: RouteParts,
+  { seals, clock }: Parts,
   department: string,
   exceptGrantId = '',
 ): Promise<void> {

@@ -1,4 +1,6 @@
 /** Routes for voicemail and missed calls, and the task that keeps the phones' message lamps up to date. */
+import Type from 'typebox';
+import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
 import {
   dismissMissedCall,
   getMissedCall,
@@ -8,14 +10,19 @@ import {
   listWaiting,
   resolveVoicemailTicket,
 } from '#appliance/business/patients/voicemail/index.js';
+import { MissedCall, VoicemailView } from '#appliance/business/patients/voicemail/schemas.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
-import { addGrantRoutes } from './grant-routes.js';
 import { handleVoicemail } from '../tickets/handle-voicemail.js';
+import { DialResult } from '../tickets/schemas.js';
+import type { Parts } from './feature.js';
+import { addRenewalAlarm, grantRoutes } from './grant-routes.js';
+import { VOICEMAIL_VIEWERS } from './model/roles.js';
+import { voicemailParams } from './schemas.js';
 
 /** Call control keeps the list only in memory, so it is sent again for as long as it is not empty. */
-function scheduleLamps({ store, commands, schedule }: RouteParts): void {
+function scheduleLamps({ store, commands, schedule }: Parts): void {
   let isCleared = false;
   const update = async (): Promise<number> => {
     const voicemails = await listWaiting(store);
@@ -33,28 +40,64 @@ function scheduleLamps({ store, commands, schedule }: RouteParts): void {
   });
 }
 
-export function addVoicemailRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { context, identity } = parts;
+export function setUp(parts: Parts): void {
   scheduleLamps(parts);
-  addGrantRoutes(routes, parts);
-  routes.add('GET /api/voicemails', async ({ session: { account } }) => ({
-    open: await listVoicemails(context, account, 'open'),
-    handled: await listVoicemails(context, account, 'handled'),
-  }));
-  routes.add('POST /api/voicemails/:callId/handled', async ({ params: { callId }, session: { account } }) => {
-    await getVoicemail(context, account, callId);
-    await handleVoicemail(parts, account, callId);
-    await resolveVoicemailTicket(context, account, callId);
-    return { done: true };
-  });
-  routes.add('GET /api/missed-calls', ({ session }) => listMissedCalls(context, session.account));
-  routes.add('POST /api/missed-calls/:callId/call', async ({ params, session }) => {
-    const { caller: number } = await getMissedCall(context, session.account, params.callId);
-    return controlOwnPhone(parts, session, { action: 'dial', to: { number } });
-  });
-  routes.add('POST /api/missed-calls/:callId/dismiss', async ({ params, session: { account } }) => {
-    await dismissMissedCall(context, account, params.callId);
-    identity.audit(account.accountId, 'missedCallDismissed', params.callId, 'done', {});
-    return { done: true };
-  });
+  addRenewalAlarm(parts);
+}
+
+const route = routeWith<Parts>();
+
+export const routes = {
+  'GET /api/voicemails': route({
+    summary:
+      "List the messages of the account's departments: the oldest 500 open ones, and the newest 100 handled ones",
+    access: VOICEMAIL_VIEWERS,
+    response: Type.Object({ open: Type.Array(VoicemailView), handled: Type.Array(VoicemailView) }),
+    handle: async ({ context, account }) => ({
+      open: await listVoicemails(context, account, 'open'),
+      handled: await listVoicemails(context, account, 'handled'),
+    }),
+  }),
+  'POST /api/voicemails/:callId/handled': route({
+    summary:
+      'Mark a message as handled, resolve its ticket, and cancel its callback if that is still waiting',
+    access: AGENT_ROLES,
+    params: voicemailParams,
+    async handle({ parts, context, account, params: { callId } }) {
+      await getVoicemail(context, account, callId);
+      await handleVoicemail(parts, account, callId);
+      await resolveVoicemailTicket(context, account, callId);
+    },
+  }),
+  'GET /api/missed-calls': route({
+    summary: "List the callers of the last 7 days whom the account's departments have not spoken to since",
+    access: VOICEMAIL_VIEWERS,
+    response: Type.Array(MissedCall),
+    handle: ({ context, account }) => listMissedCalls(context, account),
+  }),
+  'POST /api/missed-calls/:callId/call': route({
+    summary: "Call the caller back from the agent's desk phone",
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: voicemailParams,
+    response: DialResult,
+    async handle({ parts, context, account, session, params }) {
+      const { caller: number } = await getMissedCall(context, account, params.callId);
+      return controlOwnPhone(parts, session, { action: 'dial', to: { number } });
+    },
+  }),
+  'POST /api/missed-calls/:callId/dismiss': route({
+    summary: 'Remove a caller from the list without calling back',
+    access: AGENT_ROLES,
+    params: voicemailParams,
+    async handle({ context, account, params, audit }) {
+      await dismissMissedCall(context, account, params.callId);
+      audit('missedCallDismissed', params.callId);
+    },
+  }),
+  ...grantRoutes,
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

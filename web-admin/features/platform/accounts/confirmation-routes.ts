@@ -1,5 +1,8 @@
 /** Routes, console commands and alarms for the confirmation of accounts. */
+import Type from 'typebox';
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
+import { CONFIRMER_ROLES, CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
+import { strict, text } from '#appliance/business/base/schemas.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { ACCOUNTS_CONTRACT } from '#cluster/contracts/accounts.js';
 import { findSoleFounder, trustOf } from '#cluster/store/identity/account-trust.js';
@@ -16,13 +19,16 @@ import {
 } from '#web-admin/auth/confirmations.js';
 import { issueCode, planReset } from '#web-admin/auth/enrolment.js';
 import type { Identity } from '#web-admin/auth/identity.js';
+import { APPROVAL_READERS } from '#web-admin/auth/model/approval-actions.js';
+import { AccountView } from '#web-admin/auth/session-view.js';
 import { panelErrors } from '#web-admin/errors.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { viewAccount } from '../login/routes.js';
-import type { WaitingAccount } from './api.js';
 import { listOpenOverrides, overrideAtConsole } from './console-overrides.js';
-import { getAccount, saveChange } from './routes.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
+import { getAccount, saveChange } from './save-change.js';
+import { accountParams, ApprovalView, Person, WaitingAccount } from './schemas.js';
 import { viewApproval } from './view-approval.js';
 
 const personOf = ({ accountId, displayName }: AccountRecord) => ({ accountId, displayName });
@@ -57,7 +63,7 @@ function listAlarms(identity: Identity): readonly FeatureAlarm[] {
     }));
 }
 
-function addCommands(parts: RouteParts): void {
+function addCommands(parts: Parts): void {
   const { identity, operations } = parts;
   const { cache } = identity.options;
   const getByName = (name: string): AccountRecord => {
@@ -97,20 +103,38 @@ function addCommands(parts: RouteParts): void {
   });
 }
 
-export function addConfirmationRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { identity, live, clock } = parts;
+export function setUpConfirmations(parts: Parts): void {
+  const { live, identity } = parts;
   addCommands(parts);
   live.addAlarms(() => listAlarms(identity));
-  routes.add('GET /api/confirmations', () => ({
-    waiting: identity.options.cache.accounts
-      .filter((account) => findAwaited(account) !== undefined)
-      .map((account) => viewWaiting(identity, account)),
-    confirmers: listConfirmers(identity).map(personOf),
-    overrides: listOpenOverrides(identity).map((record) => viewApproval(identity, record, clock.wallMs())),
-  }));
-  routes.add('POST /api/accounts/:accountId/confirmation', async ({ params, body, session }) =>
-    viewAccount(
-      await vouchFor(identity, getAccount(identity, params.accountId), session.account, body.checkCode),
-    ),
-  );
 }
+
+const route = routeWith<Parts>();
+
+export const confirmationRoutes = {
+  'GET /api/confirmations': route({
+    summary: 'List the accounts that await confirmation or review, and the unreviewed console overrides',
+    access: APPROVAL_READERS,
+    response: Type.Object({
+      waiting: Type.Array(WaitingAccount),
+      confirmers: Type.Array(Person),
+      overrides: Type.Array(ApprovalView),
+    }),
+    handle: ({ identity, clock }) => ({
+      waiting: identity.options.cache.accounts
+        .filter((account) => findAwaited(account) !== undefined)
+        .map((account) => viewWaiting(identity, account)),
+      confirmers: listConfirmers(identity).map(personOf),
+      overrides: listOpenOverrides(identity).map((record) => viewApproval(identity, record, clock.wallMs())),
+    }),
+  }),
+  'POST /api/accounts/:accountId/confirmation': route({
+    summary: "Vouch for another person's account; its roles take effect when a second person has done so",
+    access: CONFIRMER_ROLES,
+    params: accountParams,
+    body: Type.Object({ checkCode: text(20, hints.checkCode.en) }, strict),
+    response: AccountView,
+    handle: async ({ identity, account, params, body }) =>
+      viewAccount(await vouchFor(identity, getAccount(identity, params.accountId), account, body.checkCode)),
+  }),
+};

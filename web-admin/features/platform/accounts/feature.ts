@@ -1,16 +1,15 @@
-import type { Feature } from '#web-admin/feature.js';
-import { ACCOUNTS_API } from './api.js';
-import { addConfirmationRoutes } from './confirmation-routes.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
+import { setUpConfirmations } from './confirmation-routes.js';
 import { messages } from './messages.js';
 import { ACCOUNT_APPROVALS } from './model/approvals.js';
-import { addAccountRoutes } from './routes.js';
+import { routes } from './routes.js';
 
-export const accounts: Feature = {
-  api: ACCOUNTS_API,
-  setUp: (routes, parts) => {
-    addAccountRoutes(routes, parts);
-    addConfirmationRoutes(routes, parts);
-  },
+const NEEDS = ['clock', 'hooks', 'identity', 'live', 'operations'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const accounts = defineFeature(NEEDS, {
+  routes,
+  setUp: setUpConfirmations,
   messages,
   approvals: ACCOUNT_APPROVALS,
-};
+});

@@ -1,14 +1,12 @@
 /** Routes for accounts, roles and API keys. */
+import Type from 'typebox';
+import { AGENT_ROLES, isApiClient } from '#appliance/business/base/model/roles.js';
+import { flag, strict, text } from '#appliance/business/base/schemas.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
-import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import { panelErrors } from '#web-admin/errors.js';
-import type { Identity } from '#web-admin/auth/identity.js';
-import { findForbiddenCombination } from '#cluster/schema/roles.js';
-import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
-import { describeChange } from '#web-admin/auth/account-changes.js';
-import { hashApiKey, generateApiKey } from '#web-admin/auth/api-keys.js';
-import { AGENT_ROLES, isApiClient, isWallBoard } from '#appliance/business/base/model/roles.js';
-import { viewAccount } from '../login/routes.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
+import { configHints } from '#cluster/schema/hints.js';
+import { findForbiddenCombination, ROLES } from '#cluster/schema/roles.js';
 import {
   assignedRolesOf,
   assignRoles,
@@ -17,8 +15,45 @@ import {
   restrict,
   startUnconfirmed,
 } from '#cluster/store/identity/account-trust.js';
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import { describeChange } from '#web-admin/auth/account-changes.js';
+import { hashApiKey, generateApiKey } from '#web-admin/auth/api-keys.js';
 import { checkCodeOf } from '#web-admin/auth/confirmations.js';
 import { issueCode, planReset } from '#web-admin/auth/enrolment.js';
+import type { Identity } from '#web-admin/auth/identity.js';
+import { AccountView } from '#web-admin/auth/session-view.js';
+import { panelErrors } from '#web-admin/errors.js';
+import { routeWith } from '#web-admin/http/route.js';
+import { viewAccount } from '../login/routes.js';
+import { accountName, newPassword } from '../login/schemas.js';
+import { confirmationRoutes } from './confirmation-routes.js';
+import type { Parts } from './feature.js';
+import { getAccount, saveChange } from './save-change.js';
+import { accountParams } from './schemas.js';
+
+const accountFields = {
+  displayName: text(64, requestHints.displayName.en),
+  roles: Type.Array(
+    Type.Enum([...ROLES], { description: fillHint(requestHints.use, { choices: ROLES.join(', ') }) }),
+    {
+      minItems: 1,
+      maxItems: ROLES.length,
+      uniqueItems: true,
+      description: configHints.roles.en,
+    },
+  ),
+  departments: Type.Array(text(64, requestHints.department.en), {
+    maxItems: 200,
+    description: configHints.departmentIdList.en,
+  }),
+};
+
+const SavedAccount = Type.Object({
+  ...AccountView.properties,
+  enrolmentCode: Type.Optional(
+    Type.String({ description: 'For a new or reset account. It is shown once and valid for 72 hours.' }),
+  ),
+});
 
 function refuseCombination(roles: readonly string[]): void {
   const separated = findForbiddenCombination(roles);
@@ -27,12 +62,6 @@ function refuseCombination(roles: readonly string[]): void {
 
 function hasSameRoles(before: AccountRecord, after: AccountRecord): boolean {
   return describeChange(before, after)['roles'] === undefined;
-}
-
-export function getAccount(identity: Identity, accountId: string): AccountRecord {
-  const account = identity.options.cache.findAccount(accountId);
-  if (account === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'account', id: accountId });
-  return account;
 }
 
 /**
@@ -55,32 +84,6 @@ function refuseLastAdministrator(identity: Identity, before: AccountRecord, afte
   if (!isLocalSecurityAdministrator(before) || isLocalSecurityAdministrator(after)) return;
   const others = identity.options.cache.accounts.filter((one) => one.accountId !== before.accountId);
   if (!others.some(isLocalSecurityAdministrator)) throw panelErrors.PANEL_LAST_ADMINISTRATOR();
-}
-
-/**
- * Returns true if a change must revoke the account's sessions: it is disabled or reset, or a long-lived API key or wall board
- * session would gain roles.
- */
-function endsSessions(before: AccountRecord, after: AccountRecord): boolean {
-  const roles = assignedRolesOf(after);
-  const hasOutgrownKey = after.keyHash !== undefined && !isApiClient(roles);
-  const hasLeftWall = isWallBoard(assignedRolesOf(before)) && !isWallBoard(roles);
-  return after.isDisabled || after.reset !== before.reset || hasOutgrownKey || hasLeftWall;
-}
-
-/** Stores and audits a change, and revokes the sessions and approval keys that it invalidates. */
-export async function saveChange(
-  parts: RouteParts,
-  before: AccountRecord,
-  after: AccountRecord,
-  by: string,
-): Promise<AccountRecord> {
-  const { identity } = parts;
-  const saved = await identity.replace(after, by);
-  if (endsSessions(before, after)) identity.revokeAll(saved, by);
-  identity.audit(by, 'accountChanged', saved.name, 'done', describeChange(before, after));
-  for (const { onAccountChanged } of parts.features) await onAccountChanged?.(parts, saved, by);
-  return saved;
 }
 
 interface Changes {
@@ -120,80 +123,140 @@ function gainsPatientData(before: AccountRecord, after: AccountRecord): boolean 
   );
 }
 
-function addKeys(cache: RouteRegistry, identity: Identity): void {
-  const { rng, cache: known } = identity.options;
-  /** Replaces or removes the API key, and ends the streams opened with the previous one. */
-  const setKey = async (
-    before: AccountRecord,
-    key: string | undefined,
-    by: string,
-  ): Promise<AccountRecord> => {
-    const keyHash = key === undefined ? undefined : hashApiKey(key);
-    const account = key === undefined ? before : restrict(endConfirmation(before, by), known.accounts);
-    const saved = await identity.change(account, { keyHash }, by);
-    identity.revokeAll(saved, by);
-    identity.audit(by, key === undefined ? 'keyRemoved' : 'keyMade', before.name, 'done', {});
-    return saved;
-  };
-  cache.add('POST /api/accounts/:accountId/key', async ({ params, session }) => {
-    const account = getAccount(identity, params.accountId);
-    if (!isApiClient(assignedRolesOf(account)))
-      throw panelErrors.PANEL_NOT_INTEGRATION_ACCOUNT({ name: account.name });
-    const key = generateApiKey(rng);
-    return { key, checkCode: checkCodeOf(await setKey(account, key, session.account.accountId)) };
-  });
-  cache.add('GET /api/key', ({ session: { account } }) => ({
-    isRestricted: isRestricted(account),
-    checkCode: checkCodeOf(account),
-  }));
-  cache.add('DELETE /api/accounts/:accountId/key', async ({ params, session }) => {
-    await setKey(getAccount(identity, params.accountId), undefined, session.account.accountId);
-    return { done: true };
-  });
+/** Replaces or removes the API key, and ends the streams opened with the previous one. */
+async function setKey(
+  { identity }: Parts,
+  before: AccountRecord,
+  key: string | undefined,
+  by: string,
+): Promise<AccountRecord> {
+  const keyHash = key === undefined ? undefined : hashApiKey(key);
+  const account =
+    key === undefined ? before : restrict(endConfirmation(before, by), identity.options.cache.accounts);
+  const saved = await identity.change(account, { keyHash }, by);
+  identity.revokeAll(saved, by);
+  identity.audit(by, key === undefined ? 'keyRemoved' : 'keyMade', before.name, 'done', {});
+  return saved;
 }
 
-export function addAccountRoutes(cache: RouteRegistry, parts: RouteParts): void {
-  const { identity } = parts;
-  const { cache: accounts, store } = identity.options;
-  cache.add('GET /api/accounts', () => accounts.accounts.map(viewAccount));
-  cache.add('POST /api/accounts', async ({ body, session }) => {
-    const { password, ...fields } = body;
-    refuseCombination(fields.roles);
-    const by = session.account.accountId;
-    const code = password === undefined && !isApiClient(fields.roles) ? issueCode(identity) : undefined;
-    const secret =
-      password === undefined
-        ? {}
-        : { passwordHash: await identity.hashNewPassword(password, fields), isPasswordGiven: true };
-    const record = identity.newRecord({ ...fields, by, ...secret });
-    const account = restrict(startUnconfirmed({ ...record, enrolment: code?.stored }, by), accounts.accounts);
-    if (!(await store.add(account))) throw panelErrors.PANEL_NAME_TAKEN({ name: account.name });
-    accounts.merge({ accounts: [account] });
-    identity.audit(by, 'accountAdded', account.name, 'done', {
-      roles: fields.roles.join(' '),
-      departments: account.departments.join(' '),
-    });
-    return { ...viewAccount(account), ...(code && { enrolmentCode: code.text }) };
-  });
-  cache.add('PATCH /api/accounts/:accountId', async ({ params, body, session }) => {
-    const before = getAccount(identity, params.accountId);
-    const { revision, resetSecondFactor = false, ...changes } = body;
-    if (revision !== before.revision) throw requestErrors.PANEL_CONFLICT({ what: before.name });
-    const by = session.account.accountId;
-    const wanted = changed(before, changes, by);
-    const edited = gainsPatientData(before, wanted) ? restrict(wanted, accounts.accounts) : wanted;
-    rejectDirectoryManagedChange(before, edited);
-    // Check the combination only if the roles change, so that a founder can keep the set-up roles.
-    if (!hasSameRoles(before, edited)) refuseCombination(assignedRolesOf(edited));
-    const code = resetSecondFactor ? issueCode(identity) : undefined;
-    const after = code === undefined ? edited : planReset(identity, edited, by, code);
-    refuseLastAdministrator(identity, before, after);
-    const saved = await saveChange(parts, before, after, by);
-    return { ...viewAccount(saved), ...(code && { enrolmentCode: code.text }) };
-  });
-  cache.add('POST /api/accounts/:accountId/revoke', ({ params, session }) => {
-    identity.revokeAll(getAccount(identity, params.accountId), session.account.accountId);
-    return { done: true };
-  });
-  addKeys(cache, identity);
+const route = routeWith<Parts>();
+
+export const routes = {
+  'GET /api/accounts': route({
+    summary: 'List accounts',
+    access: ['securityAdministrator', 'auditAdministrator', 'auditor'],
+    response: Type.Array(AccountView),
+    handle: ({ identity }) => identity.options.cache.accounts.map(viewAccount),
+  }),
+  'POST /api/accounts': route({
+    summary: 'Create an account; most roles take effect only once two people have confirmed it',
+    access: ['securityAdministrator'],
+    body: Type.Object(
+      {
+        name: accountName,
+        /** Without it, the account gets an enrolment code, unless it is an API client's. */
+        password: Type.Optional(newPassword),
+        ...accountFields,
+      },
+      strict,
+    ),
+    response: SavedAccount,
+    async handle({ identity, session, body, audit }) {
+      const { password, ...fields } = body;
+      refuseCombination(fields.roles);
+      const by = session.account.accountId;
+      const code = password === undefined && !isApiClient(fields.roles) ? issueCode(identity) : undefined;
+      const secret =
+        password === undefined
+          ? {}
+          : { passwordHash: await identity.hashNewPassword(password, fields), isPasswordGiven: true };
+      const record = identity.newRecord({ ...fields, by, ...secret });
+      const account = restrict(
+        startUnconfirmed({ ...record, enrolment: code?.stored }, by),
+        identity.options.cache.accounts,
+      );
+      if (!(await identity.options.store.add(account)))
+        throw panelErrors.PANEL_NAME_TAKEN({ name: account.name });
+      identity.options.cache.merge({ accounts: [account] });
+      audit('accountAdded', account.name, {
+        roles: fields.roles.join(' '),
+        departments: account.departments.join(' '),
+      });
+      return { ...viewAccount(account), ...(code && { enrolmentCode: code.text }) };
+    },
+  }),
+  'PATCH /api/accounts/:accountId': route({
+    summary: 'Update an account',
+    access: ['securityAdministrator'],
+    params: accountParams,
+    body: Type.Object(
+      {
+        revision: Type.Integer({ minimum: 1, description: requestHints.revision.en }),
+        ...Type.Partial(Type.Object(accountFields)).properties,
+        isDisabled: Type.Optional(flag),
+        /** Replaces the password and 2FA with an enrolment code, and ends the account's confirmation. */
+        resetSecondFactor: Type.Optional(flag),
+      },
+      strict,
+    ),
+    response: SavedAccount,
+    async handle({ parts, identity, account, params, body }) {
+      const before = getAccount(identity, params.accountId);
+      const { revision, resetSecondFactor = false, ...changes } = body;
+      if (revision !== before.revision) throw requestErrors.PANEL_CONFLICT({ what: before.name });
+      const by = account.accountId;
+      const wanted = changed(before, changes, by);
+      const edited = gainsPatientData(before, wanted)
+        ? restrict(wanted, identity.options.cache.accounts)
+        : wanted;
+      rejectDirectoryManagedChange(before, edited);
+      // Check the combination only if the roles change, so that a founder can keep the set-up roles.
+      if (!hasSameRoles(before, edited)) refuseCombination(assignedRolesOf(edited));
+      const code = resetSecondFactor ? issueCode(identity) : undefined;
+      const after = code === undefined ? edited : planReset(identity, edited, by, code);
+      refuseLastAdministrator(identity, before, after);
+      const saved = await saveChange(parts, before, after, by);
+      return { ...viewAccount(saved), ...(code && { enrolmentCode: code.text }) };
+    },
+  }),
+  'POST /api/accounts/:accountId/revoke': route({
+    summary: 'End all sessions of an account',
+    access: ['securityAdministrator'],
+    params: accountParams,
+    handle({ identity, account, params }) {
+      identity.revokeAll(getAccount(identity, params.accountId), account.accountId);
+    },
+  }),
+  'POST /api/accounts/:accountId/key': route({
+    summary: 'Create an API key; it is shown once, replaces the previous key, and needs confirmation',
+    access: ['securityAdministrator'],
+    params: accountParams,
+    response: Type.Object({ key: Type.String(), checkCode: Type.String() }),
+    async handle({ parts, identity, session, params }) {
+      const account = getAccount(identity, params.accountId);
+      if (!isApiClient(assignedRolesOf(account)))
+        throw panelErrors.PANEL_NOT_INTEGRATION_ACCOUNT({ name: account.name });
+      const key = generateApiKey(identity.options.rng);
+      return { key, checkCode: checkCodeOf(await setKey(parts, account, key, session.account.accountId)) };
+    },
+  }),
+  'GET /api/key': route({
+    summary: "Tell whether the request's API key still awaits confirmation, and get its check code",
+    access: ['integration'],
+    response: Type.Object({ isRestricted: Type.Boolean(), checkCode: Type.String() }),
+    handle: ({ account }) => ({ isRestricted: isRestricted(account), checkCode: checkCodeOf(account) }),
+  }),
+  'DELETE /api/accounts/:accountId/key': route({
+    summary: 'Revoke an API key',
+    access: ['securityAdministrator'],
+    params: accountParams,
+    async handle({ parts, identity, account, params }) {
+      await setKey(parts, getAccount(identity, params.accountId), undefined, account.accountId);
+    },
+  }),
+  ...confirmationRoutes,
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

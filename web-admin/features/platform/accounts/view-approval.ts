@@ -3,7 +3,7 @@ import type { ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import { approvalStateOf } from '#web-admin/auth/approval-state.js';
 import type { Identity } from '#web-admin/auth/identity.js';
 import { isUsable, subjectOf } from '#web-admin/auth/approvals.js';
-import type { ApprovalView } from './api.js';
+import type { ApprovalView } from './schemas.js';
 
 export function viewApproval(identity: Identity, record: ApprovalRecord, nowWallMs: number): ApprovalView {
   const { approvalId, revision, kind, reason, requestedBy, requestedWallMs, expiresWallMs } = record;

@@ -3,7 +3,7 @@ import type { Log } from '#cluster/base/log.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { Store } from '#cluster/store/store.js';
-import type { Alert, AlertQuery } from './api.js';
+import type { Alert, AlertQuery } from './schemas.js';
 import { mergeAlerts } from './model/alerts.js';
 
 export interface AlertHistoryOptions {

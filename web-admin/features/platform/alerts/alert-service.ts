@@ -15,7 +15,7 @@ import type { SiteConfig } from '#firmware-config/schema/site.js';
 import type { PeerRequests } from '#web-admin/site-state/https-peers.js';
 import type { LiveMonitor } from '#web-admin/site-state/live-monitor.js';
 import { AlertHistory } from './alert-history.js';
-import type { Alert, Delivery, DeliveryProblem, PeerAlerts } from './api.js';
+import type { Alert, Delivery, DeliveryProblem, PeerAlerts } from './schemas.js';
 import { Channels, type Channel } from './channels.js';
 import { composeMessage, searchTextOf } from './compose-message.js';
 import {

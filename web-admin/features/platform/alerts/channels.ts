@@ -6,7 +6,7 @@ import { requestErrors } from '#cluster/base/request-errors.js';
 import { trustsNewCa } from '#cluster/outbound/new-ca.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
-import { ChannelInput, type ChannelSummary } from './api.js';
+import { ChannelInput, type ChannelSummary } from './schemas.js';
 import { hints } from './messages.js';
 
 export interface Channel extends ChannelSummary {

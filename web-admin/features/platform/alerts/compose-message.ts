@@ -2,7 +2,7 @@
 import { localeTimeText } from '#cluster/base/calendar.js';
 import type { Directory } from '#appliance/business/base/directory.js';
 import type { Translations } from '#web-admin/ui/messages.js';
-import type { Alert, ChannelInput, Delivery } from './api.js';
+import type { Alert, ChannelInput, Delivery } from './schemas.js';
 import { describeAlarm } from './model/alarm-text.js';
 
 export interface Message {

@@ -1,12 +1,13 @@
-import type { Feature } from '#web-admin/feature.js';
-import { ALERTS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addAlertRoutes } from './routes.js';
 import { alertErrors } from './errors.js';
+import { routes } from './routes.js';
 
-export const alerts: Feature = {
-  api: ALERTS_API,
-  setUp: addAlertRoutes,
+const NEEDS = ['alerts', 'clock', 'connector', 'identity', 'settings'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const alerts = defineFeature(NEEDS, {
+  routes,
   messages,
   errors: [alertErrors],
-};
+});

@@ -1,14 +1,32 @@
 /** Routes for alerts and their channels. */
+import Type from 'typebox';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { VIEWERS_AND_API_CLIENTS } from '#web-admin/http/endpoint.js';
+import { routeWith } from '#web-admin/http/route.js';
 import type { AlertService } from './alert-service.js';
-import type { ChannelInput, ChannelView, Delivery } from './api.js';
 import type { Channel } from './channels.js';
 import { alertErrors } from './errors.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
 import { isSent } from './model/alerts.js';
+import { ALERT_ACKNOWLEDGERS, CHANNEL_VIEWERS } from './model/roles.js';
+import {
+  AlertQuery,
+  AlertView,
+  ChannelInput,
+  ChannelView,
+  PeerAlerts,
+  ProblemView,
+  type Delivery,
+} from './schemas.js';
 
 const SHOWN: readonly string[] = ['host', 'port', 'security', 'username', 'from', 'to', 'caCertificate'];
+
+const ChannelParams = Type.Object({ channelId: Type.String({ maxLength: 64 }) });
+const TestResult = Type.Object({ nodeId: Type.String(), problem: nullable(ProblemView) });
 
 function describeDelivery(
   alerts: AlertService,
@@ -50,70 +68,120 @@ function auditDetailOf({ kind, severity, isEnabled, to, url }: ChannelInput): Re
   };
 }
 
-function addChannelRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { alerts, identity, settings } = parts;
-  const { channels } = alerts;
-  const addressesOf = (input: ChannelInput) => (input.isEnabled ? { host: input, url: input.url } : {});
-
-  routes.add('GET /api/alert-channels', async () => {
-    await channels.refresh();
-    return channels.all.map((channel) => describeChannel(alerts, channel));
-  });
-
-  routes.add('POST /api/alert-channels', async ({ body, session }) => {
-    await checkDestinations(parts, session.account, addressesOf(body));
-    const channelId = await channels.save(body);
-    identity.audit(session.account.accountId, 'alertChannelSaved', body.name, 'done', auditDetailOf(body));
-    return { channelId };
-  });
-
-  routes.add('POST /api/alert-channels/:channelId', async ({ params, body, session }) => {
-    await checkDestinations(parts, session.account, addressesOf(body));
-    await channels.save(body, await channels.get(params.channelId));
-    identity.audit(session.account.accountId, 'alertChannelSaved', body.name, 'done', auditDetailOf(body));
-    return { done: true };
-  });
-
-  routes.add('DELETE /api/alert-channels/:channelId', async ({ params, session }) => {
-    const channel = await channels.get(params.channelId);
-    await channels.remove(channel);
-    identity.audit(session.account.accountId, 'alertChannelDeleted', channel.name, 'done', {});
-    return { done: true };
-  });
-
-  routes.add('POST /api/alert-channels/:channelId/test', async ({ params, session }) => {
-    const channel = await channels.get(params.channelId);
-    const results = await alerts.testFromEveryPanel(channel);
-    const outcome = results.every(({ problem }) => problem === null) ? 'done' : 'failed';
-    identity.audit(session.account.accountId, 'alertChannelTested', channel.name, outcome, {});
-    return results;
-  });
-
-  routes.add('POST /api/peer/alert-channels/:channelId/test', async ({ params }) => ({
-    nodeId: settings.node,
-    problem: await alerts.sendTest(await channels.get(params.channelId)),
-  }));
+function addressesOf(input: ChannelInput) {
+  return input.isEnabled ? { host: input, url: input.url } : {};
 }
 
-export function addAlertRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { alerts, identity, clock } = parts;
-  const { history } = alerts;
-  addChannelRoutes(routes, parts);
+const route = routeWith<Parts>();
 
-  routes.add('GET /api/alerts', async ({ query }) => [...(await history.search(query))]);
-  routes.add('GET /api/alerts/open', () => [...history.open]);
-  routes.add('GET /api/peer/alerts', ({ query }) => alerts.describeForPeer(query.known));
+export const routes = {
+  'GET /api/alerts': route({
+    summary: 'Search the alert history by the time raised, newest first',
+    access: VIEWERS_AND_API_CLIENTS,
+    priority: 'essential',
+    query: AlertQuery,
+    response: Type.Array(AlertView),
+    handle: async ({ alerts, query }) => [...(await alerts.history.search(query))],
+  }),
+  'GET /api/alerts/open': route({
+    summary: 'List the alerts that have not cleared',
+    access: VIEWERS_AND_API_CLIENTS,
+    priority: 'essential',
+    response: Type.Array(AlertView),
+    handle: ({ alerts }) => [...alerts.history.open],
+  }),
+  'POST /api/alerts/:alertId/acknowledgement': route({
+    summary: 'Acknowledge an alert; works without a quorum',
+    access: ALERT_ACKNOWLEDGERS,
+    priority: 'essential',
+    params: Type.Object({ alertId: Type.String({ maxLength: 64 }) }),
+    body: Type.Object({ note: Type.Optional(text(200, hints.note200.en, 0)) }, strict),
+    handle({ alerts, clock, account, params, body, audit }) {
+      const alert = alerts.history.recent.find(({ alertId }) => alertId === params.alertId);
+      if (alert === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'alert', id: params.alertId });
+      if (alert.acknowledgement !== null)
+        throw alertErrors.ALERT_ACKNOWLEDGED({ by: alert.acknowledgement.by });
+      const note = body.note?.trim() ?? '';
+      const by = `${account.displayName} (${account.name})`;
+      alerts.history.merge([{ ...alert, acknowledgement: { by, wallMs: Math.floor(clock.wallMs()), note } }]);
+      const detail = note === '' ? {} : { reason: note };
+      audit('alertAcknowledged', `${alert.code} ${alert.alertId}`, detail);
+    },
+  }),
+  'GET /api/alert-channels': route({
+    summary: 'List the alert channels, without their secrets',
+    access: CHANNEL_VIEWERS,
+    response: Type.Array(ChannelView),
+    async handle({ alerts }) {
+      await alerts.channels.refresh();
+      return alerts.channels.all.map((channel) => describeChannel(alerts, channel));
+    },
+  }),
+  'POST /api/alert-channels': route({
+    summary: 'Add an alert channel',
+    access: OPERATOR_ROLES,
+    body: ChannelInput,
+    response: Type.Object({ channelId: Type.String() }),
+    async handle({ parts, alerts, account, body, audit }) {
+      await checkDestinations(parts, account, addressesOf(body));
+      const channelId = await alerts.channels.save(body);
+      audit('alertChannelSaved', body.name, auditDetailOf(body));
+      return { channelId };
+    },
+  }),
+  'POST /api/alert-channels/:channelId': route({
+    summary: 'Replace an alert channel; omitted secrets are kept',
+    access: OPERATOR_ROLES,
+    params: ChannelParams,
+    body: ChannelInput,
+    async handle({ parts, alerts, account, params, body, audit }) {
+      await checkDestinations(parts, account, addressesOf(body));
+      await alerts.channels.save(body, await alerts.channels.get(params.channelId));
+      audit('alertChannelSaved', body.name, auditDetailOf(body));
+    },
+  }),
+  'DELETE /api/alert-channels/:channelId': route({
+    summary: 'Delete an alert channel',
+    access: OPERATOR_ROLES,
+    params: ChannelParams,
+    async handle({ alerts, params, audit }) {
+      const channel = await alerts.channels.get(params.channelId);
+      await alerts.channels.remove(channel);
+      audit('alertChannelDeleted', channel.name);
+    },
+  }),
+  'POST /api/alert-channels/:channelId/test': route({
+    summary: 'Send a test message from every node',
+    access: OPERATOR_ROLES,
+    params: ChannelParams,
+    response: Type.Array(TestResult),
+    async handle({ alerts, params, audit }) {
+      const channel = await alerts.channels.get(params.channelId);
+      const results = await alerts.testFromEveryPanel(channel);
+      const outcome = results.every(({ problem }) => problem === null) ? 'done' : 'failed';
+      audit('alertChannelTested', channel.name, {}, outcome);
+      return results;
+    },
+  }),
+  'GET /api/peer/alerts': route({
+    summary: "Get this node's recent alerts (node to node)",
+    access: 'peer',
+    query: Type.Object({ known: Type.String({ maxLength: 64 }) }),
+    response: PeerAlerts,
+    handle: ({ alerts, query }) => alerts.describeForPeer(query.known),
+  }),
+  'POST /api/peer/alert-channels/:channelId/test': route({
+    summary: 'Send a test message from this node (node to node)',
+    access: 'peer',
+    params: ChannelParams,
+    response: TestResult,
+    handle: async ({ settings, alerts, params }) => ({
+      nodeId: settings.node,
+      problem: await alerts.sendTest(await alerts.channels.get(params.channelId)),
+    }),
+  }),
+};
 
-  routes.add('POST /api/alerts/:alertId/acknowledgement', ({ params, body, session: { account } }) => {
-    const alert = history.recent.find(({ alertId }) => alertId === params.alertId);
-    if (alert === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'alert', id: params.alertId });
-    if (alert.acknowledgement !== null)
-      throw alertErrors.ALERT_ACKNOWLEDGED({ by: alert.acknowledgement.by });
-    const note = body.note?.trim() ?? '';
-    const by = `${account.displayName} (${account.name})`;
-    history.merge([{ ...alert, acknowledgement: { by, wallMs: Math.floor(clock.wallMs()), note } }]);
-    const detail = note === '' ? {} : { reason: note };
-    identity.audit(account.accountId, 'alertAcknowledged', `${alert.code} ${alert.alertId}`, 'done', detail);
-    return { done: true };
-  });
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

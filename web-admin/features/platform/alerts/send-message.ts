@@ -5,7 +5,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Connector } from '#cluster/outbound/connector.js';
 import { HttpError, streamHttp } from '#cluster/outbound/http.js';
 import { sendMail } from '#cluster/outbound/mail.js';
-import type { ChannelInput, DeliveryProblem } from './api.js';
+import type { ChannelInput, DeliveryProblem } from './schemas.js';
 import type { Message } from './compose-message.js';
 
 export type SendMessage = (

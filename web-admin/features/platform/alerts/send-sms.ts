@@ -1,6 +1,6 @@
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { CommandsPort } from '#web-admin/site-state/commands-port.js';
-import type { DeliveryProblem } from './api.js';
+import type { DeliveryProblem } from './schemas.js';
 
 /** Sends an alert through this node's business process. Resolves to null if every message was accepted. Never rejects. */
 export async function sendSms(

@@ -1,20 +1,14 @@
-import type { Feature } from '#web-admin/feature.js';
-import { ARCHIVE_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { archiveForBackup } from './backup-files.js';
 import { messages } from './messages.js';
+import { routes, setUp } from './routes.js';
 
-export const archive: Feature = {
-  api: ARCHIVE_API,
-  setUp: (routes, { recordArchive, live }) => {
-    const { copies } = recordArchive;
-    live.addAlarms(() => recordArchive.alarms());
-    routes.add('GET /api/peer/archive/:sha256', async ({ params }) => ({
-      isIntact: await copies.hasIntact(params.sha256),
-    }));
-    routes.add('GET /api/peer/archive/:sha256/:chunk', async ({ params }) => ({
-      base64: (await copies.readChunk(params.sha256, params.chunk)).toString('base64'),
-    }));
-  },
+const NEEDS = ['live', 'recordArchive'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const archive = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
-  backedUpFiles: ({ recordArchive }) => [archiveForBackup(recordArchive)],
-};
+  hooks: ({ recordArchive }) => ({ backedUpFiles: () => [archiveForBackup(recordArchive)] }),
+});

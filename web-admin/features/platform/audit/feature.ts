@@ -1,6 +1,8 @@
-import type { Feature } from '#web-admin/feature.js';
-import { AUDIT_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addAuditRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const audit: Feature = { api: AUDIT_API, setUp: addAuditRoutes, messages };
+const NEEDS = ['auditLog', 'clock', 'context', 'identity', 'records', 'schedule', 'settings'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const audit = defineFeature(NEEDS, { routes, setUp, messages });

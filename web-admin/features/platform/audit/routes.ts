@@ -1,13 +1,74 @@
 /** Routes for searching, verifying and exporting the audit log. */
 import { Readable } from 'node:stream';
+import Type from 'typebox';
+import { actorNameOf } from '#appliance/business/base/model/audit-actors.js';
+import { AUDIT_READERS, NAME_READERS } from '#appliance/business/base/model/roles.js';
+import { frozen, nullable, opaqueObject, strict, text } from '#appliance/business/base/schemas.js';
 import type { AuditFilter, FoundEntry } from '#cluster/audit/audit-port.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
-import type { Query } from '#web-admin/http/contract.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import type { AuditEntryView } from './api.js';
-import { actorNameOf } from '#appliance/business/base/model/audit-actors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { routeWith } from '#web-admin/http/route.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
+import { AuditEntryView, AuditQuery } from './schemas.js';
 
-function filterOf({ from, to, before, ...fields }: Query<'GET /api/audit'>): AuditFilter {
+const logId = text(64, hints.logId.en);
+
+const LogReportView = Type.Object({
+  logId: Type.String(),
+  size: Type.Number({ description: 'Size of the largest signed head.' }),
+  verifiedHead: nullable(
+    Type.Object({
+      logId: Type.String(),
+      size: Type.Number(),
+      rootHash: Type.String(),
+      wallMs: Type.Number(),
+    }),
+  ),
+  sm2: Type.Optional(
+    Type.Object(
+      { size: Type.Number(), wallMs: Type.Number(), publicKey: Type.String() },
+      { description: 'The newest verified head that has an SM2 signature.' },
+    ),
+  ),
+  cosigners: Type.Array(Type.Object({ name: Type.String(), size: Type.Number(), wallMs: Type.Number() })),
+  problem: nullable(
+    Type.Object({
+      kind: Type.Enum([
+        'edited',
+        'deleted',
+        'inserted',
+        'reordered',
+        'truncated',
+        'forked',
+        'uncovered',
+        'behind',
+      ]),
+      index: Type.Number({ description: 'The first bad entry.' }),
+      lastIndex: Type.Number({
+        description: 'Greater than index if the first bad entry is known only as a range.',
+      }),
+    }),
+  ),
+});
+
+const AuditReportView = Type.Object({
+  wallMs: Type.Number(),
+  logs: Type.Array(LogReportView),
+  unreachable: Type.Array(Type.String(), { description: 'Panels and vaults that did not answer.' }),
+  isComplete: Type.Boolean({ description: 'True if no recording access can be missing.' }),
+});
+
+const VerificationView = frozen(
+  Type.Object({
+    progress: nullable(Type.Object({ done: Type.Number(), total: Type.Number() })),
+    report: nullable(AuditReportView),
+    acknowledged: Type.Array(Type.String(), { description: 'Logs whose problem was acknowledged.' }),
+    failure: nullable(Type.String({ description: 'Why the last verification could not finish.' })),
+  }),
+);
+
+function filterOf({ from, to, before, ...fields }: AuditQuery): AuditFilter {
   const [wallMs, index, ...logId] = before?.split(':') ?? [];
   return {
     ...fields,
@@ -19,67 +80,146 @@ function filterOf({ from, to, before, ...fields }: Query<'GET /api/audit'>): Aud
   };
 }
 
-function addDamageRoutes(routes: RouteRegistry, { audit, identity }: RouteParts): void {
-  /** Returns the problem that the last verification found, as the detail of an audit entry. */
-  const getProblem = (logId: string): Readonly<Record<string, string>> => {
-    const problem = audit.verification.report?.logs.find((log) => log.logId === logId)?.problem ?? undefined;
-    if (problem === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'damaged audit log', id: logId });
-    return { problem: problem.kind, index: String(problem.index) };
+function viewEntry({ context }: Parts, entry: FoundEntry): AuditEntryView {
+  return {
+    ...entry,
+    actorName: actorNameOf(context, entry),
   };
-  routes.add('POST /api/audit/logs/:logId/repair', async ({ params: { logId }, session }) => {
-    const problem = getProblem(logId);
-    await audit.repair(logId);
-    identity.audit(session.account.accountId, 'auditLogRepaired', logId, 'done', problem);
-    return { done: true };
-  });
-  routes.add('POST /api/audit/logs/:logId/acknowledge', ({ params: { logId }, body, session }) => {
-    const detail = { ...getProblem(logId), reason: body.reason };
-    identity.audit(session.account.accountId, 'auditProblemAcknowledged', logId, 'done', detail);
-    return { done: true };
-  });
 }
 
-export function addAuditRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { audit, identity, records, settings, clock, schedule } = parts;
-  const { cache } = identity.options;
-  const viewEntry = (entry: FoundEntry): AuditEntryView => ({
-    ...entry,
-    actorName: actorNameOf(parts.context, entry),
-  });
+/** Returns the problem that the last verification found, as the detail of an audit entry. */
+function getProblem({ auditLog }: Parts, logId: string): Readonly<Record<string, string>> {
+  const problem = auditLog.verification.report?.logs.find((log) => log.logId === logId)?.problem ?? undefined;
+  if (problem === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'damaged audit log', id: logId });
+  return { problem: problem.kind, index: String(problem.index) };
+}
 
-  routes.add('GET /api/audit', async ({ query }) => (await audit.search(filterOf(query))).map(viewEntry));
-  routes.add('GET /api/audit/actors', () =>
-    cache.accounts.map(({ accountId, name, displayName }) => ({ accountId, name, displayName })),
-  );
-  routes.add('GET /api/audit/accesses/:callId', async ({ params: { callId } }) => {
-    const [{ accesses, report }, call] = await Promise.all([
-      audit.findAccesses(callId),
-      records.findCall(callId),
-    ]);
-    return { accesses: accesses.map(viewEntry), report, isKnownCall: call !== undefined };
-  });
-  routes.add('GET /api/audit/verification', () => audit.verification);
-  routes.add('POST /api/audit/verification', () => {
-    if (audit.verification.progress === null) void audit.verify();
-    return audit.verification;
-  });
-  // A GET, so that the browser can save a file of any size without holding it in memory.
-  routes.add('GET /api/audit/export', async ({ session, reply }) => {
-    identity.audit(session.account.accountId, 'auditExported', '', 'done', {});
-    const lines = await audit.openExport();
-    const time = new Date(clock.wallMs()).toISOString().replaceAll(/[-:]|\.\d+/g, '');
-    return reply
-      .type('application/x-ndjson')
-      .header('content-disposition', `attachment; filename="audit-${settings.siteId}-${time}.jsonl"`)
-      .send(Readable.from(lines, { objectMode: false }));
-  });
-  routes.add('POST /api/peer/audit', ({ body }) => audit.serve(body.method, body.params));
-  addDamageRoutes(routes, parts);
-
+export function setUp({ schedule, auditLog }: Parts): void {
   // Every node runs it, because each has its own replica of the store.
   schedule({
     name: 'audit-verification',
     cron: '40 2 * * *',
-    run: () => audit.verify(),
+    run: () => auditLog.verify(),
   });
+}
+
+const route = routeWith<Parts>();
+
+export const routes = {
+  'GET /api/audit': route({
+    summary: 'Search the audit logs of all nodes, newest first',
+    access: AUDIT_READERS,
+    query: AuditQuery,
+    response: frozen(Type.Array(AuditEntryView)),
+    isPassThrough: true,
+    handle: async ({ parts, auditLog, query }) =>
+      (await auditLog.search(filterOf(query))).map((entry) => viewEntry(parts, entry)),
+  }),
+  'GET /api/audit/actors': route({
+    summary: 'List the names of the accounts that appear in the audit log and in change histories',
+    access: NAME_READERS,
+    response: Type.Array(
+      Type.Object({ accountId: Type.String(), name: Type.String(), displayName: Type.String() }),
+    ),
+    handle: ({ identity }) =>
+      identity.options.cache.accounts.map(({ accountId, name, displayName }) => ({
+        accountId,
+        name,
+        displayName,
+      })),
+  }),
+  'GET /api/audit/accesses/:callId': route({
+    summary:
+      "List who has accessed a call's recording or monitored it live; an empty list is proven only if the report is complete",
+    access: AUDIT_READERS,
+    params: Type.Object({ callId: text(64, requestHints.callId.en) }, strict),
+    response: frozen(
+      Type.Object({
+        accesses: Type.Array(AuditEntryView),
+        report: nullable(AuditReportView),
+        isKnownCall: Type.Boolean({ description: 'False if there is no CDR with this ID.' }),
+      }),
+    ),
+    isPassThrough: true,
+    async handle({ parts, auditLog, records, params: { callId } }) {
+      const [{ accesses, report }, call] = await Promise.all([
+        auditLog.findAccesses(callId),
+        records.findCall(callId),
+      ]);
+      return {
+        accesses: accesses.map((entry) => viewEntry(parts, entry)),
+        report,
+        isKnownCall: call !== undefined,
+      };
+    },
+  }),
+  'GET /api/audit/verification': route({
+    summary: "Get the progress and the last result of this node's verification",
+    access: AUDIT_READERS,
+    response: VerificationView,
+    handle: ({ auditLog }) => auditLog.verification,
+  }),
+  'POST /api/audit/verification': route({
+    summary: 'Start verifying every entry of every audit log',
+    access: AUDIT_READERS,
+    response: VerificationView,
+    handle({ auditLog }) {
+      if (auditLog.verification.progress === null) void auditLog.verify();
+      return auditLog.verification;
+    },
+  }),
+  // A GET, so that the browser can save a file of any size without holding it in memory.
+  'GET /api/audit/export': route({
+    summary: 'Download all audit logs as JSON lines, for "wardline audit verify"',
+    access: AUDIT_READERS,
+    produces: 'application/x-ndjson',
+    response: Type.String(),
+    async handle({ auditLog, clock, settings, reply, audit }) {
+      audit('auditExported');
+      const lines = await auditLog.openExport();
+      const time = new Date(clock.wallMs()).toISOString().replaceAll(/[-:]|\.\d+/g, '');
+      return reply
+        .type('application/x-ndjson')
+        .header('content-disposition', `attachment; filename="audit-${settings.siteId}-${time}.jsonl"`)
+        .send(Readable.from(lines, { objectMode: false }));
+    },
+  }),
+  'POST /api/audit/logs/:logId/repair': route({
+    summary: "Restore a log in the store from its node's disk",
+    access: ['auditAdministrator'],
+    params: Type.Object({ logId }, strict),
+    async handle({ parts, auditLog, params: { logId }, audit }) {
+      const problem = getProblem(parts, logId);
+      await auditLog.repair(logId);
+      audit('auditLogRepaired', logId, problem);
+    },
+  }),
+  'POST /api/audit/logs/:logId/acknowledge': route({
+    summary: 'Acknowledge the damage to a log, which ends its alarm',
+    access: ['auditAdministrator'],
+    params: Type.Object({ logId }, strict),
+    body: Type.Object({ reason: text(500, requestHints.reason500.en) }, strict),
+    handle({ parts, params: { logId }, body, audit }) {
+      const detail = { ...getProblem(parts, logId), reason: body.reason };
+      audit('auditProblemAcknowledged', logId, detail);
+    },
+  }),
+  'POST /api/peer/audit': route({
+    summary: 'Co-sign or report the heads of audit logs (node to node)',
+    access: 'peer',
+    body: Type.Object(
+      {
+        method: text(40, requestHints.methodName.en),
+        params: opaqueObject<Readonly<Record<string, unknown>>>(),
+      },
+      strict,
+    ),
+    response: opaqueObject<unknown>(),
+    isPassThrough: true,
+    handle: ({ auditLog, body }) => auditLog.serve(body.method, body.params),
+  }),
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

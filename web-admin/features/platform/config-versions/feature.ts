@@ -1,5 +1,4 @@
-import type { Feature } from '#web-admin/feature.js';
+import { defineFeature } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addConfigRoutes } from './routes.js';
 
-export const configVersions: Feature = { setUp: addConfigRoutes, messages };
+export const configVersions = defineFeature([], { messages });

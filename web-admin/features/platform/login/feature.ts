@@ -1,6 +1,8 @@
-import type { Feature } from '#web-admin/feature.js';
-import { SESSION_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addSessionRoutes } from './routes.js';
+import { routes } from './routes.js';
 
-export const login: Feature = { api: SESSION_API, setUp: addSessionRoutes, messages };
+const NEEDS = ['clock', 'identity'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const login = defineFeature(NEEDS, { routes, messages });

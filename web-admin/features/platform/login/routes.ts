@@ -1,25 +1,45 @@
 /** Routes for login, logout, 2FA and the user's own credentials. */
 import { isIPv4 } from 'node:net';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { requestErrors } from '#cluster/base/request-errors.js';
-import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
-import { findBrowserId, rememberAccount } from '#web-admin/auth/known-browser.js';
-import { clearCookies, findCookie, setCookie } from '#web-admin/http/access.js';
-import type { AccountView, SessionView } from '#web-admin/auth/session-view.js';
-import { panelErrors } from '#web-admin/errors.js';
-import { RESET_NOTICE_MS, type StartedFlow, type Identity, type Session } from '#web-admin/auth/identity.js';
-import type { RelyingParty } from '#web-admin/auth/passkeys.js';
+import Type from 'typebox';
 import { DEMO_ROLES, isWallBoard } from '#appliance/business/base/model/roles.js';
-import { IDLE_MS, RENEW_AFTER_MS } from '#web-admin/auth/session-tokens.js';
-import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
+import { opaqueObject, strict, text } from '#appliance/business/base/schemas.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { trustOf } from '#cluster/store/identity/account-trust.js';
+import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { checkCodeOf, findAwaited } from '#web-admin/auth/confirmations.js';
 import { createFounder, redeemCode } from '#web-admin/auth/enrolment.js';
+import { RESET_NOTICE_MS, type StartedFlow, type Identity, type Session } from '#web-admin/auth/identity.js';
+import { findBrowserId, rememberAccount } from '#web-admin/auth/known-browser.js';
+import type { RelyingParty } from '#web-admin/auth/passkeys.js';
+import { IDLE_MS, RENEW_AFTER_MS } from '#web-admin/auth/session-tokens.js';
+import { SessionView, type AccountView } from '#web-admin/auth/session-view.js';
+import { panelErrors } from '#web-admin/errors.js';
+import { clearCookies, findCookie, setCookie } from '#web-admin/http/access.js';
+import { routeWith } from '#web-admin/http/route.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
+import { accountName, newPassword } from './schemas.js';
 
 /** Time allowed for single sign-on: enough to type a password and fetch a phone. */
 const SSO_TIMEOUT_SECONDS = 600;
 /** The longest lifetime that browsers allow. */
 const KNOWN_BROWSER_SECONDS = 400 * 86_400;
+
+const totpCode = Type.String({
+  pattern: '^\\d{6}$',
+  description: hints.authenticatorCode.en,
+});
+const passkeyAnswer = Type.Object(
+  {
+    response: Type.Unsafe<object>({
+      type: 'object',
+      description: hints.webAuthnResponse.en,
+    }),
+  },
+  strict,
+);
 
 /** Returns the public view of an account, without secrets. */
 export function viewAccount(account: AccountRecord): AccountView {
@@ -149,118 +169,225 @@ export function respondWithStep<T>(reply: FastifyReply, { answer, step }: Starte
   return answer;
 }
 
-function addFirstStep(routes: RouteRegistry, identity: Identity): void {
-  routes.add('GET /api/session', ({ request }) => describeSession(identity, request));
-  routes.add('POST /api/session', async ({ body, request, reply }) => {
-    const client = clientOf(identity, request, identity.options.cache.findByName(body.name));
-    const token = await identity.verifyPassword(body.name, body.password, client, client !== request.ip);
-    return respondWithToken(identity, reply, 'twoFactor', token);
-  });
-  routes.add('POST /api/session/first', async ({ body, request, reply }) =>
-    respondWithToken(identity, reply, 'twoFactor', await createFounder(identity, body, request.ip)),
-  );
-  routes.add('POST /api/session/enrolment', async ({ body, request, reply }) => {
-    const token = await redeemCode(identity, body, request.ip);
-    return token === undefined
-      ? describeSession(identity, request)
-      : respondWithToken(identity, reply, 'twoFactor', token);
-  });
-  routes.add('POST /api/session/demo', async ({ body, request, reply }) => {
-    if (!isAddressedDirectly(request))
-      throw requestErrors.PANEL_NOT_FOUND({ what: 'demo account', id: body.role });
-    return respondWithToken(identity, reply, 'session', await identity.logInToDemo(body.role));
-  });
-}
+const route = routeWith<Parts>();
 
-/**
- * Adds the single sign-on routes. The provider redirects to the page, whose script posts the result, so SameSite=Strict
- * cookies suffice.
- */
-function addSso(routes: RouteRegistry, identity: Identity): void {
-  routes.add('POST /api/session/sso', async ({ request, reply }) => {
-    const { url, pending } = await identity.beginSso(`${relyingPartyOf(request).origin}/`);
-    setCookie(reply, 'sso', Object.values(pending).join('.'), SSO_TIMEOUT_SECONDS);
-    return { url };
-  });
-  routes.add('POST /api/session/sso/answer', async ({ body, request, reply }) => {
-    const [state = '', nonce = '', verifier = ''] = findCookie(request, 'sso').split('.');
-    // This browser did not start the flow, so this may be a login CSRF attempt.
-    if (verifier === '') throw panelErrors.PANEL_SIGN_IN_REFUSED();
-    const url = `${relyingPartyOf(request).origin}/${body.query}`;
-    const { kind, token } = await identity.finishSso(url, { state, nonce, verifier });
-    return respondWithToken(identity, reply, kind, token);
-  });
-}
+export const routes = {
+  'GET /api/session': route({
+    summary: 'Get the current session',
+    access: 'public',
+    response: SessionView,
+    handle: ({ identity, request }) => describeSession(identity, request),
+  }),
+  'POST /api/session': route({
+    summary: 'Log in with username and password',
+    access: 'public',
+    body: Type.Object({ name: text(64, hints.username.en), password: text(128, hints.password.en) }, strict),
+    response: SessionView,
+    async handle({ identity, body, request, reply }) {
+      const client = clientOf(identity, request, identity.options.cache.findByName(body.name));
+      const token = await identity.verifyPassword(body.name, body.password, client, client !== request.ip);
+      return respondWithToken(identity, reply, 'twoFactor', token);
+    },
+  }),
+  'POST /api/session/first': route({
+    summary: "Create a founder's account with a one-time code from the console",
+    access: 'public',
+    body: Type.Object(
+      {
+        code: text(40, hints.setupCode.en),
+        name: accountName,
+        displayName: text(64, requestHints.displayName.en),
+        password: newPassword,
+      },
+      strict,
+    ),
+    response: SessionView,
+    handle: async ({ identity, body, request, reply }) =>
+      respondWithToken(identity, reply, 'twoFactor', await createFounder(identity, body, request.ip)),
+  }),
+  'POST /api/session/enrolment': route({
+    summary: 'Open a new or reset account with its enrolment code; a directory account sends no password',
+    access: 'public',
+    body: Type.Object(
+      {
+        name: text(64, hints.username.en),
+        code: text(40, hints.enrolmentCode.en),
+        password: Type.Optional(newPassword),
+      },
+      strict,
+    ),
+    response: SessionView,
+    async handle({ identity, body, request, reply }) {
+      const token = await redeemCode(identity, body, request.ip);
+      return token === undefined
+        ? describeSession(identity, request)
+        : respondWithToken(identity, reply, 'twoFactor', token);
+    },
+  }),
+  'POST /api/session/demo': route({
+    summary: 'Log in to a demo account (lab only; 404 in production)',
+    access: 'public',
+    body: Type.Object({ role: Type.Enum(DEMO_ROLES, { description: hints.demoAccount.en }) }, strict),
+    response: SessionView,
+    async handle({ identity, body, request, reply }) {
+      if (!isAddressedDirectly(request))
+        throw requestErrors.PANEL_NOT_FOUND({ what: 'demo account', id: body.role });
+      return respondWithToken(identity, reply, 'session', await identity.logInToDemo(body.role));
+    },
+  }),
+  // The provider redirects to the page, whose script posts the result, so SameSite=Strict cookies suffice.
+  'POST /api/session/sso': route({
+    summary: 'Start single sign-on and get the authorisation URL (OpenID Connect)',
+    access: 'public',
+    response: Type.Object({ url: Type.String() }),
+    async handle({ identity, request, reply }) {
+      const { url, pending } = await identity.beginSso(`${relyingPartyOf(request).origin}/`);
+      setCookie(reply, 'sso', Object.values(pending).join('.'), SSO_TIMEOUT_SECONDS);
+      return { url };
+    },
+  }),
+  'POST /api/session/sso/answer': route({
+    summary: "Complete single sign-on with the provider's redirect",
+    access: 'public',
+    body: Type.Object(
+      {
+        query: Type.String({
+          pattern: '^\\?[!-~]+$',
+          maxLength: 4096,
+          description: hints.redirectQuery.en,
+        }),
+      },
+      strict,
+    ),
+    response: SessionView,
+    async handle({ identity, body, request, reply }) {
+      const [state = '', nonce = '', verifier = ''] = findCookie(request, 'sso').split('.');
+      // This browser did not start the flow, so this may be a login CSRF attempt.
+      if (verifier === '') throw panelErrors.PANEL_SIGN_IN_REFUSED();
+      const url = `${relyingPartyOf(request).origin}/${body.query}`;
+      const { kind, token } = await identity.finishSso(url, { state, nonce, verifier });
+      return respondWithToken(identity, reply, kind, token);
+    },
+  }),
+  'DELETE /api/session/two-factor': route({
+    summary: 'Cancel the pending 2FA step and return to the login form',
+    access: 'twoFactor',
+    handle({ identity, session, reply }) {
+      identity.cancelPendingLogin(session);
+      clearCookies(reply);
+    },
+  }),
+  'POST /api/session/totp/enrol': route({
+    summary: 'Create a TOTP secret for enrolment',
+    access: 'twoFactor',
+    response: Type.Object({ key: Type.String(), uri: Type.String() }),
+    handle: async ({ identity, session, reply }) =>
+      respondWithStep(reply, await identity.beginEnrolment(session)),
+  }),
+  'POST /api/session/totp': route({
+    summary: 'Verify a TOTP code',
+    access: 'twoFactor',
+    body: Type.Object({ code: totpCode }, strict),
+    response: SessionView,
+    async handle({ identity, account, session, body, request, reply }) {
+      const client = clientOf(identity, request, account);
+      const token = await identity.verifyTotp(session, body.code, client, findCookie(request, 'step'));
+      return respondWithToken(identity, reply, 'session', token);
+    },
+  }),
+  'POST /api/session/passkey/options': route({
+    summary: 'Get the options for passkey authentication',
+    access: 'twoFactor',
+    response: opaqueObject<object>(),
+    handle: async ({ identity, session, request, reply }) =>
+      respondWithStep(reply, await identity.passkeyLoginOptions(session, relyingPartyOf(request))),
+  }),
+  'POST /api/session/passkey': route({
+    summary: 'Verify a passkey response',
+    access: 'twoFactor',
+    body: passkeyAnswer,
+    response: SessionView,
+    async handle({ identity, account, session, body, request, reply }) {
+      const answer = { response: body.response, step: findCookie(request, 'step') };
+      const client = clientOf(identity, request, account);
+      const token = await identity.verifyPasskey(session, answer, relyingPartyOf(request), client);
+      return respondWithToken(identity, reply, 'session', token);
+    },
+  }),
+  'POST /api/session/renew': route({
+    summary: 'Keep the session alive',
+    access: 'anyone',
+    response: SessionView,
+    async handle({ clock, identity, session, reply }) {
+      if (clock.wallMs() - session.claims.issuedWallMs < RENEW_AFTER_MS) return viewOpen(identity, session);
+      const token = await identity.renew(session);
+      const renewed = await identity.findSession(token);
+      if (renewed === undefined) throw panelErrors.PANEL_NOT_LOGGED_IN();
+      // Leave the other cookies alone, because a passkey registration may be in progress.
+      setSession(reply, renewed, token);
+      return viewOpen(identity, renewed);
+    },
+  }),
+  'DELETE /api/session': route({
+    summary: 'Log out',
+    access: 'anyone',
+    handle({ identity, session, reply }) {
+      identity.logOut(session);
+      clearCookies(reply);
+    },
+  }),
+  'DELETE /api/session/others': route({
+    summary: 'End all other sessions of your account',
+    access: 'anyone',
+    async handle({ identity, session, reply }) {
+      setSession(reply, session, await identity.revokeOtherSessions(session));
+    },
+  }),
+  'POST /api/session/password': route({
+    summary: 'Change your password and end your other sessions',
+    access: 'anyone',
+    body: Type.Object({ old: text(128, hints.currentPassword.en), password: newPassword }, strict),
+    async handle({ identity, account, session, body, request, reply }) {
+      const token = await identity.changePassword(
+        session,
+        body.old,
+        body.password,
+        clientOf(identity, request, account),
+      );
+      setSession(reply, session, token);
+      rememberBrowser(identity, reply, identity.options.cache.findAccount(account.accountId) ?? account);
+    },
+  }),
+  'POST /api/passkeys/options': route({
+    summary: 'Get the options for passkey registration',
+    access: 'owner',
+    response: opaqueObject<object>(),
+    handle: async ({ identity, session, request, reply }) =>
+      respondWithStep(reply, await identity.passkeyOptions(session, relyingPartyOf(request))),
+  }),
+  'POST /api/passkeys': route({
+    summary: 'Add a passkey',
+    access: 'owner',
+    body: Type.Object(
+      { name: text(40, hints.passkeyName.en), response: passkeyAnswer.properties.response },
+      strict,
+    ),
+    async handle({ identity, session, body, request }) {
+      const answer = { response: body.response, step: findCookie(request, 'step') };
+      await identity.addPasskey(session, body.name, answer, relyingPartyOf(request));
+    },
+  }),
+  // The ID is sent in the body because it can be too long for a path parameter.
+  'POST /api/passkeys/remove': route({
+    summary: 'Remove a passkey',
+    access: 'owner',
+    body: Type.Object({ id: text(2000, hints.passkeyId.en) }, strict),
+    async handle({ identity, session, body }) {
+      await identity.removePasskey(session, body.id);
+    },
+  }),
+};
 
-function addSecondStep(routes: RouteRegistry, identity: Identity): void {
-  routes.add('DELETE /api/session/two-factor', ({ session, reply }) => {
-    identity.cancelPendingLogin(session);
-    clearCookies(reply);
-    return { done: true };
-  });
-  routes.add('POST /api/session/totp/enrol', async ({ session, reply }) =>
-    respondWithStep(reply, await identity.beginEnrolment(session)),
-  );
-  routes.add('POST /api/session/totp', async ({ session, body, request, reply }) => {
-    const client = clientOf(identity, request, session.account);
-    const token = await identity.verifyTotp(session, body.code, client, findCookie(request, 'step'));
-    return respondWithToken(identity, reply, 'session', token);
-  });
-  routes.add('POST /api/session/passkey/options', async ({ session, request, reply }) =>
-    respondWithStep(reply, await identity.passkeyLoginOptions(session, relyingPartyOf(request))),
-  );
-  routes.add('POST /api/session/passkey', async ({ session, body, request, reply }) => {
-    const answer = { response: body.response, step: findCookie(request, 'step') };
-    const client = clientOf(identity, request, session.account);
-    const token = await identity.verifyPasskey(session, answer, relyingPartyOf(request), client);
-    return respondWithToken(identity, reply, 'session', token);
-  });
-}
-
-export function addSessionRoutes(routes: RouteRegistry, { identity, clock }: RouteParts): void {
-  addFirstStep(routes, identity);
-  addSso(routes, identity);
-  addSecondStep(routes, identity);
-  routes.add('POST /api/session/renew', async ({ session, reply }) => {
-    if (clock.wallMs() - session.claims.issuedWallMs < RENEW_AFTER_MS) return viewOpen(identity, session);
-    const token = await identity.renew(session);
-    const renewed = await identity.findSession(token);
-    if (renewed === undefined) throw panelErrors.PANEL_NOT_LOGGED_IN();
-    // Leave the other cookies alone, because a passkey registration may be in progress.
-    setSession(reply, renewed, token);
-    return viewOpen(identity, renewed);
-  });
-  routes.add('DELETE /api/session', ({ session, reply }) => {
-    identity.logOut(session);
-    clearCookies(reply);
-    return { done: true };
-  });
-  routes.add('DELETE /api/session/others', async ({ session, reply }) => {
-    setSession(reply, session, await identity.revokeOtherSessions(session));
-    return { done: true };
-  });
-  routes.add('POST /api/session/password', async ({ session, body, request, reply }) => {
-    const { account } = session;
-    const token = await identity.changePassword(
-      session,
-      body.old,
-      body.password,
-      clientOf(identity, request, account),
-    );
-    setSession(reply, session, token);
-    rememberBrowser(identity, reply, identity.options.cache.findAccount(account.accountId) ?? account);
-    return { done: true };
-  });
-  routes.add('POST /api/passkeys/options', async ({ session, request, reply }) =>
-    respondWithStep(reply, await identity.passkeyOptions(session, relyingPartyOf(request))),
-  );
-  routes.add('POST /api/passkeys', async ({ session, body, request }) => {
-    const answer = { response: body.response, step: findCookie(request, 'step') };
-    await identity.addPasskey(session, body.name, answer, relyingPartyOf(request));
-    return { done: true };
-  });
-  routes.add('POST /api/passkeys/remove', async ({ session, body }) => {
-    await identity.removePasskey(session, body.id);
-    return { done: true };
-  });
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

@@ -1,10 +1,12 @@
-import type { Feature } from '#web-admin/feature.js';
-import { OPERATIONS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addOperationRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const operations: Feature = {
-  api: OPERATIONS_API,
-  setUp: addOperationRoutes,
+const NEEDS = ['credentials', 'messages', 'operations', 'settings', 'store', 'workers'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const operations = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
-};
+});

@@ -1,10 +1,25 @@
-import type { Feature } from '#web-admin/feature.js';
-import { SEALS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addSealRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const seals: Feature = {
-  api: SEALS_API,
-  setUp: addSealRoutes,
+const NEEDS = [
+  'backupHost',
+  'clock',
+  'commands',
+  'context',
+  'identity',
+  'isTaskRunner',
+  'live',
+  'log',
+  'peers',
+  'schedule',
+  'seals',
+  'store',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const seals = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
-};
+});

@@ -14,11 +14,8 @@ import {
 } from '#cluster/store/seals/seal-upkeep.js';
 import { isSealedTable } from '#cluster/store/seals/sealed-tables.js';
 import { ifDropped } from '#cluster/store/seals/seals.js';
-import type { Body } from '#web-admin/http/contract.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { NodeSealsView } from './api.js';
-
-type PeerMessage = Body<'POST /api/peer/seals'>;
+import type { Parts } from './feature.js';
+import type { NodeSealsView, PeerMessage } from './schemas.js';
 
 const TIMEOUT_MS = 3000;
 const FINDINGS_MAX = 100;
@@ -29,11 +26,11 @@ const OPEN_WARNING_MS = 2 * 3_600_000;
 const ADOPTION_MS_MIN = 30_000;
 
 export class SealMonitor {
-  readonly #parts: RouteParts;
+  readonly #parts: Parts;
   readonly #startedMs: number;
   #firstAdoptedMs: number | undefined;
 
-  constructor(parts: RouteParts) {
+  constructor(parts: Parts) {
     this.#parts = parts;
     this.#startedMs = parts.clock.monotonicMs();
   }

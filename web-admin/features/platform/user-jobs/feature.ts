@@ -1,10 +1,11 @@
-import type { Feature } from '#web-admin/feature.js';
-import { USER_JOBS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addUserJobRoutes } from './routes.js';
+import { routes } from './routes.js';
 
-export const userJobs: Feature = {
-  api: USER_JOBS_API,
-  setUp: addUserJobRoutes,
+const NEEDS = ['userJobs'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const userJobs = defineFeature(NEEDS, {
+  routes,
   messages,
-};
+});

@@ -12,10 +12,9 @@ import type { Store } from '#cluster/store/store.js';
 import type { TableRow } from '#cluster/store/table-rows.js';
 import { assertSecondPerson } from '#web-admin/auth/approvals.js';
 import { panelErrors } from '#web-admin/errors.js';
-import type { Body } from '#web-admin/http/contract.js';
 import type { PanelDependencies } from '#web-admin/http/route-registry.js';
 import type { Vaults } from '#web-admin/site-state/service-group.js';
-import type { ApprovalKeyView } from './api.js';
+import type { ApprovalKeyView, NewApprovalKey } from './schemas.js';
 import { auditRefusal } from './audit-refusal.js';
 import { keyErrors } from './errors.js';
 
@@ -52,10 +51,7 @@ function findBrowserKey(key: string): Buffer | undefined {
 }
 
 /** @throws APPROVAL_KEY_INVALID */
-function parseCredential(
-  account: AccountRecord,
-  { kind, key }: Body<'POST /api/approval-keys'>,
-): ApproverCredential {
+function parseCredential(account: AccountRecord, { kind, key }: NewApprovalKey): ApproverCredential {
   const owner = { kind, accountId: account.accountId, accountName: account.name };
   if (kind === 'passkey') {
     const passkey = account.passkeys.find(({ id }) => id === key);
@@ -125,7 +121,7 @@ export class ApprovalKeys {
    * Enrols a key for the account. Idempotent.
    * @throws APPROVAL_KEY_INVALID, STORE_...
    */
-  async enrol(account: AccountRecord, input: Body<'POST /api/approval-keys'>): Promise<void> {
+  async enrol(account: AccountRecord, input: NewApprovalKey): Promise<void> {
     const { identity, clock } = this.#deps;
     const { accountId } = account;
     const credential = parseCredential(account, input);

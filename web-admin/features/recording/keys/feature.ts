@@ -1,14 +1,27 @@
-import type { Feature } from '#web-admin/feature.js';
-import { KEYS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { ApprovalKeys } from './approval-keys.js';
 import { messages } from './messages.js';
-import { addKeyRoutes } from './routes.js';
 import { keyErrors } from './errors.js';
+import { routes, setUp } from './routes.js';
 
-export const keys: Feature = {
-  api: KEYS_API,
-  setUp: addKeyRoutes,
+const NEEDS = [
+  'archives',
+  'clock',
+  'identity',
+  'isTaskRunner',
+  'live',
+  'log',
+  'schedule',
+  'seals',
+  'store',
+  'vaults',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const keys = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   errors: [keyErrors],
-  onAccountChanged: (parts, saved, by) => new ApprovalKeys(parts).revokeLostKeys(saved, by),
-};
+  hooks: (parts) => ({ onAccountChanged: (saved, by) => new ApprovalKeys(parts).revokeLostKeys(saved, by) }),
+});

@@ -1,10 +1,11 @@
-import type { Feature } from '#web-admin/feature.js';
-import { RECORDING_STORAGE_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addRecordingStorageRoutes } from './routes.js';
+import { routes } from './routes.js';
 
-export const recordingStorage: Feature = {
-  api: RECORDING_STORAGE_API,
-  setUp: addRecordingStorageRoutes,
+const NEEDS = ['archives', 'connector', 'identity'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const recordingStorage = defineFeature(NEEDS, {
+  routes,
   messages,
-};
+});

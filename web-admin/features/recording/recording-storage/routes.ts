@@ -1,10 +1,15 @@
 /** Routes for the storage of call recordings. The recorders hold the S3 settings; the panel stores nothing. */
+import Type from 'typebox';
+import { nullable } from '#appliance/business/base/schemas.js';
 import { isOperatingError, type OperatingError } from '#cluster/base/errors.js';
 import type { S3Settings } from '#cluster/contracts/recorder.js';
 import { panelErrors } from '#web-admin/errors.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { routeWith } from '#web-admin/http/route.js';
 import type { Archives } from '#web-admin/site-state/service-group.js';
+import type { Parts } from './feature.js';
+import { STORAGE_EDITORS, STORAGE_VIEWERS } from './model/roles.js';
+import { NodeStorage, S3_FIELDS, S3Input } from './schemas.js';
 
 type Recorder = Archives['all'][number];
 /** Without settings, the request is to remove them. */
@@ -39,57 +44,85 @@ async function changeS3(archives: Archives, request: S3Request): Promise<void> {
   await recorders[0].ask('setS3', request);
 }
 
-export function addRecordingStorageRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { archives, identity } = parts;
-  routes.add('GET /api/recording-storage', () =>
-    archives.all
-      .map(({ id, status, problem }) => ({
-        nodeId: id,
-        problem: problem ?? null,
-        disk: status?.disk ?? null,
-        backlog: status?.backlog ?? [],
-      }))
-      .toSorted((one, other) => one.nodeId.localeCompare(other.nodeId)),
-  );
+const route = routeWith<Parts>();
 
-  routes.add('GET /api/recording-storage/s3', async () => {
-    const results = await Promise.allSettled(getResponding(archives).map(({ ask }) => ask('s3Settings')));
-    const [newest] = results
-      .flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []))
-      .toSorted((one, other) => other.updatedWallMs - one.updatedWallMs);
-    if (newest === undefined) throw panelErrors.PANEL_NO_RECORDER();
-    return { settings: newest.settings };
-  });
-
-  routes.add('POST /api/recording-storage/s3/test', async ({ body, session }) => {
-    await checkDestinations(parts, session.account, { endpoint: body.endpoint });
-    const detail = { endpoint: body.endpoint };
-    identity.audit(session.account.accountId, 'recordingStorageTested', body.bucket, 'done', detail);
-    const test = async (recorder: Recorder) => {
-      const error = await findTestError(recorder, { settings: body });
-      return {
-        nodeId: recorder.id,
-        error:
-          error === undefined ? null : { code: error.code, message: error.message, action: error.action },
+export const routes = {
+  'GET /api/recording-storage': route({
+    summary: "Get each node's disk usage, forecast and replication backlog",
+    access: STORAGE_VIEWERS,
+    response: Type.Array(NodeStorage),
+    handle: ({ archives }) =>
+      archives.all
+        .map(({ id, status, problem }) => ({
+          nodeId: id,
+          problem: problem ?? null,
+          disk: status?.disk ?? null,
+          backlog: status?.backlog ?? [],
+        }))
+        .toSorted((one, other) => one.nodeId.localeCompare(other.nodeId)),
+  }),
+  'GET /api/recording-storage/s3': route({
+    summary: 'Get the S3 settings, without the secret',
+    access: STORAGE_VIEWERS,
+    response: Type.Object({ settings: nullable(Type.Object(S3_FIELDS)) }),
+    async handle({ archives }) {
+      const results = await Promise.allSettled(getResponding(archives).map(({ ask }) => ask('s3Settings')));
+      const [newest] = results
+        .flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []))
+        .toSorted((one, other) => other.updatedWallMs - one.updatedWallMs);
+      if (newest === undefined) throw panelErrors.PANEL_NO_RECORDER();
+      return { settings: newest.settings };
+    },
+  }),
+  'POST /api/recording-storage/s3/test': route({
+    summary: 'Test S3 settings from every node, without saving them',
+    access: STORAGE_EDITORS,
+    body: S3Input,
+    response: Type.Array(
+      Type.Object({
+        nodeId: Type.String(),
+        error: nullable(Type.Object({ code: Type.String(), message: Type.String(), action: Type.String() })),
+      }),
+    ),
+    async handle({ parts, archives, account, body, audit }) {
+      await checkDestinations(parts, account, { endpoint: body.endpoint });
+      const detail = { endpoint: body.endpoint };
+      audit('recordingStorageTested', body.bucket, detail);
+      const test = async (recorder: Recorder) => {
+        const error = await findTestError(recorder, { settings: body });
+        return {
+          nodeId: recorder.id,
+          error:
+            error === undefined ? null : { code: error.code, message: error.message, action: error.action },
+        };
       };
-    };
-    return Promise.all(archives.all.map(test));
-  });
+      return Promise.all(archives.all.map(test));
+    },
+  }),
+  'POST /api/recording-storage/s3': route({
+    summary: 'Test and save the S3 settings',
+    access: STORAGE_EDITORS,
+    body: S3Input,
+    async handle({ parts, archives, account, body, audit }) {
+      await checkDestinations(parts, account, { endpoint: body.endpoint });
+      await changeS3(archives, { settings: body });
+      audit('recordingStorageChanged', body.bucket, {
+        endpoint: body.endpoint,
+        accessKeyId: body.accessKeyId,
+        ageDays: String(body.ageDays),
+      });
+    },
+  }),
+  'DELETE /api/recording-storage/s3': route({
+    summary: 'Remove the S3 settings; refused once recordings have been moved',
+    access: STORAGE_EDITORS,
+    async handle({ archives, audit }) {
+      await changeS3(archives, {});
+      audit('recordingStorageRemoved', 's3');
+    },
+  }),
+};
 
-  routes.add('POST /api/recording-storage/s3', async ({ body, session }) => {
-    await checkDestinations(parts, session.account, { endpoint: body.endpoint });
-    await changeS3(archives, { settings: body });
-    identity.audit(session.account.accountId, 'recordingStorageChanged', body.bucket, 'done', {
-      endpoint: body.endpoint,
-      accessKeyId: body.accessKeyId,
-      ageDays: String(body.ageDays),
-    });
-    return { done: true };
-  });
-
-  routes.add('DELETE /api/recording-storage/s3', async ({ session }) => {
-    await changeS3(archives, {});
-    identity.audit(session.account.accountId, 'recordingStorageRemoved', 's3', 'done', {});
-    return { done: true };
-  });
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

@@ -6,14 +6,15 @@ import { callerScopeOf } from '#appliance/business/base/model/roles.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { digitsToFind } from '../../telephony/calls/number-search.js';
-import type { RequestView } from './api.js';
+import type { Parts } from './feature.js';
+import type { RequestView } from './schemas.js';
 import { requestsIn, stateOf, type AccessRequest } from './model/access-request.js';
 import { loadPolicy, type Decide, type Question } from './policy.js';
 import { findRecordings, type Recording, type RecordingFilter } from './recording-index.js';
 
 /** Searches the recordings that the account may see. */
 export async function findVisible(
-  parts: RouteParts,
+  parts: Parts,
   account: AccountRecord,
   filter: RecordingFilter,
 ): Promise<readonly Recording[]> {
@@ -42,22 +43,21 @@ export async function findVisible(
 }
 
 /** @throws PANEL_RECORDING_NOT_FOUND */
-export async function getVisible(
-  parts: RouteParts,
-  account: AccountRecord,
-  callId: string,
-): Promise<Recording> {
+export async function getVisible(parts: Parts, account: AccountRecord, callId: string): Promise<Recording> {
   const [recording] = await findVisible(parts, account, { callId, limit: 1 });
   if (recording === undefined) throw panelErrors.PANEL_RECORDING_NOT_FOUND({ callId });
   return recording;
 }
 
 /** Returns the recent requests. They include every request that has not expired. */
-export function recentRequests({ identity }: RouteParts): readonly AccessRequest[] {
+export function recentRequests({ identity }: Pick<RouteParts, 'identity'>): readonly AccessRequest[] {
   return requestsIn(identity.options.cache.approvals);
 }
 
-export function findRequest({ identity }: RouteParts, requestId: string): AccessRequest | undefined {
+export function findRequest(
+  { identity }: Pick<RouteParts, 'identity'>,
+  requestId: string,
+): AccessRequest | undefined {
   return requestsIn(identity.options.cache.approvals.filter(({ approvalId }) => approvalId === requestId))[0];
 }
 
@@ -66,7 +66,7 @@ export function findRequest({ identity }: RouteParts, requestId: string): Access
  * @throws PANEL_POLICY_DENIED
  */
 export async function enforce(
-  { identity }: RouteParts,
+  { identity }: Parts,
   account: AccountRecord,
   subject: string,
   question: Question,
@@ -99,7 +99,7 @@ function decisionsOf(
 
 /** Returns the function that presents a request to this account. */
 export async function requestViewer(
-  { identity, clock }: RouteParts,
+  { identity, clock }: Pick<RouteParts, 'clock' | 'identity'>,
   account: AccountRecord,
 ): Promise<(request: AccessRequest) => RequestView> {
   const decide = await loadPolicy();

@@ -3,23 +3,33 @@
  * clear the alarm: the vaults report these accesses from their own journals, and a review counts only if a panel signed
  * it. An access to a patient's medical record involves no vault, so only the store and the audit log know of it.
  */
+import Type from 'typebox';
+import { frozen, strict, text } from '#appliance/business/base/schemas.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { findSigner, signValue, type Signature } from '#cluster/pki/signature.js';
-import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import type { BreakGlassView } from './api.js';
-import { APPROVER_ROLES, KINDS, requestsIn, reviewIdOf } from './model/access-request.js';
 import { trustOf } from '#cluster/store/identity/account-trust.js';
+import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import { assertSecondPerson, findRefusal, refuseRoles } from '#web-admin/auth/approvals.js';
 import type { Identity } from '#web-admin/auth/identity.js';
+import { routeWith } from '#web-admin/http/route.js';
+import type { Parts } from './feature.js';
+import {
+  APPROVER_ROLES,
+  KINDS,
+  REQUEST_READER_ROLES,
+  requestsIn,
+  reviewIdOf,
+} from './model/access-request.js';
 import { readBreakGlassRecords } from './request-store.js';
+import { BreakGlassView, requestParams } from './schemas.js';
 
 const PURPOSE = 'break-glass review';
 
 type Access = Omit<BreakGlassView, 'requesterName' | 'mayReview'>;
 
-class BreakGlassMonitor {
-  readonly #parts: RouteParts;
+export class BreakGlassMonitor {
+  readonly #parts: Parts;
   /** By grant ID. An access stays here even if its source later omits it. */
   readonly #accesses = new Map<string, Access>();
   /** The IDs of the review records whose signature is valid. */
@@ -27,7 +37,7 @@ class BreakGlassMonitor {
   /** Set once the store has been asked for the reviews that are too old for the identity cache. */
   #ca: string | undefined;
 
-  constructor(parts: RouteParts) {
+  constructor(parts: Parts) {
     this.#parts = parts;
   }
 
@@ -89,7 +99,7 @@ class BreakGlassMonitor {
   }
 }
 
-async function saveReview(parts: RouteParts, access: Access, decidedBy: string, note: string): Promise<void> {
+async function saveReview(parts: Parts, access: Access, decidedBy: string, note: string): Promise<void> {
   const { identity, clock, credentials } = parts;
   const { cache, journal } = identity.options;
   const approvalId = reviewIdOf(access.grantId);
@@ -131,8 +141,8 @@ function hasReviewerRole({ options }: Identity, { roles }: AccountRecord, { requ
   return (isSponsored ? APPROVER_ROLES : ['securityAdministrator']).some((role) => roles.includes(role));
 }
 
-export function addBreakGlassRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { identity, live, schedule } = parts;
+export function setUpBreakGlass(parts: Parts) {
+  const { schedule, live } = parts;
   const monitor = new BreakGlassMonitor(parts);
   schedule({
     name: 'break-glass',
@@ -147,27 +157,43 @@ export function addBreakGlassRoutes(routes: RouteRegistry, parts: RouteParts): v
     const sinceWallMs = Math.min(...accesses.map(({ wallMs }) => wallMs));
     return [{ code: 'breakGlass', severity: 'warning', params, sinceWallMs }];
   });
-  routes.add('GET /api/break-glass', async ({ session: { account } }) => {
-    await monitor.refresh();
-    const { cache } = identity.options;
-    return monitor.unreviewed().map((one) => ({
-      ...one,
-      requesterName: cache.nameOf(one.requesterId),
-      mayReview:
-        hasReviewerRole(identity, account, one) &&
-        findRefusal(identity, peopleOf(one, account.accountId)) === undefined,
-    }));
-  });
-  routes.add('POST /api/break-glass/:requestId/review', async ({ params, body, session }) => {
-    const { accountId } = session.account;
-    await monitor.refresh();
-    const access = monitor.unreviewed().find(({ grantId }) => grantId === params.requestId);
-    if (access === undefined)
-      throw requestErrors.PANEL_NOT_FOUND({ what: 'unreviewed access', id: params.requestId });
-    if (!hasReviewerRole(identity, session.account, access))
-      throw refuseRoles(identity, session.account, access.grantId, ['securityAdministrator']);
-    assertSecondPerson(identity, { ...peopleOf(access, accountId), subject: access.callId });
-    await saveReview(parts, access, accountId, body.note);
-    return { done: true };
-  });
+  return { monitor };
 }
+
+const route = routeWith<Parts, ReturnType<typeof setUpBreakGlass>>();
+
+export const breakGlassRoutes = {
+  'GET /api/break-glass': route({
+    summary: 'List the break-glass accesses that have not been reviewed',
+    access: REQUEST_READER_ROLES,
+    response: frozen(Type.Array(BreakGlassView)),
+    async handle({ identity, monitor, account }) {
+      await monitor.refresh();
+      const { cache } = identity.options;
+      return monitor.unreviewed().map((one) => ({
+        ...one,
+        requesterName: cache.nameOf(one.requesterId),
+        mayReview:
+          hasReviewerRole(identity, account, one) &&
+          findRefusal(identity, peopleOf(one, account.accountId)) === undefined,
+      }));
+    },
+  }),
+  'POST /api/break-glass/:requestId/review': route({
+    summary: "Review another user's break-glass access, which clears its alarm",
+    access: APPROVER_ROLES,
+    params: requestParams,
+    body: Type.Object({ note: text(500, requestHints.note500.en) }, strict),
+    async handle({ parts, identity, monitor, account, params, body }) {
+      const { accountId } = account;
+      await monitor.refresh();
+      const access = monitor.unreviewed().find(({ grantId }) => grantId === params.requestId);
+      if (access === undefined)
+        throw requestErrors.PANEL_NOT_FOUND({ what: 'unreviewed access', id: params.requestId });
+      if (!hasReviewerRole(identity, account, access))
+        throw refuseRoles(identity, account, access.grantId, ['securityAdministrator']);
+      assertSecondPerson(identity, { ...peopleOf(access, accountId), subject: access.callId });
+      await saveReview(parts, access, accountId, body.note);
+    },
+  }),
+};

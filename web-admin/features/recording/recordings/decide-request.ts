@@ -4,18 +4,17 @@ import type { Approval } from '#cluster/contracts/key-vault.js';
 import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import { assertSecondPerson } from '#web-admin/auth/approvals.js';
 import { panelErrors } from '#web-admin/errors.js';
-import type { Body } from '#web-admin/http/contract.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { auditRefusal } from '../keys/audit-refusal.js';
 import { enforce, findRequest } from './access-rules.js';
+import type { Parts } from './feature.js';
+import type { Decided } from './schemas.js';
 import { requestsIn, stateOf, type AccessRequest } from './model/access-request.js';
 import { hints } from './messages.js';
 
-type Decided = Body<'POST /api/recording-requests/:requestId/decision'>;
-
 /** Saves a revision of a request, and audits it under the call ID so that it appears in the call's history. */
 export function saveRequest(
-  { identity }: RouteParts,
+  { identity }: Pick<RouteParts, 'identity'>,
   record: ApprovalRecord,
   actor: string,
   action: string,
@@ -49,7 +48,7 @@ export function saveRequest(
  * once. The vault verifies the signature itself on every access.
  * @throws PANEL_SIGNER_NOT_PINNED
  */
-async function checkSigner({ vaults }: RouteParts, accountId: string, approval: Approval): Promise<void> {
+async function checkSigner({ vaults }: Parts, accountId: string, approval: Approval): Promise<void> {
   const isPinned = (): boolean =>
     vaults.all.some(({ status }) =>
       status?.approvers.some(
@@ -66,7 +65,7 @@ async function checkSigner({ vaults }: RouteParts, accountId: string, approval: 
 
 /** Applies the policies and the two-person rule, which audit their own refusals. */
 async function authorise(
-  parts: RouteParts,
+  parts: Parts,
   account: AccountRecord,
   request: AccessRequest,
   { decision }: Decided,
@@ -138,7 +137,7 @@ function planDecision(request: AccessRequest, by: string, body: Decided, nowWall
   return revise({ signature: JSON.stringify(signed) });
 }
 
-function getRequest(parts: RouteParts, id: string): AccessRequest {
+function getRequest(parts: Parts, id: string): AccessRequest {
   const request = findRequest(parts, id);
   if (request === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'request', id });
   return request;
@@ -149,7 +148,7 @@ function getRequest(parts: RouteParts, id: string): AccessRequest {
  * @throws PANEL_POLICY_DENIED, PANEL_APPROVAL_REFUSED, PANEL_REQUEST_UNSIGNED, PANEL_SIGNER_NOT_PINNED
  */
 export async function decideRequest(
-  parts: RouteParts,
+  parts: Parts,
   account: AccountRecord,
   requestId: string,
   body: Decided,
@@ -171,8 +170,7 @@ export async function decideRequest(
     const record = planDecision(request, actor, body, nowWallMs);
     checkState(request, actor, body, nowWallMs);
     // If the store fails, the request stays pending and can be approved again.
-    if (isApproval)
-      for (const { onGrantApproved } of parts.features) await onGrantApproved?.(parts, grant, record);
+    if (isApproval) for (const { onGrantApproved } of parts.hooks) await onGrantApproved?.(grant, record);
     return saveRequest(parts, record, actor, action, note);
   });
 }

@@ -1,10 +1,26 @@
-import type { Feature } from '#web-admin/feature.js';
-import { RECORDINGS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addRecordingRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const recordings: Feature = {
-  api: RECORDINGS_API,
-  setUp: addRecordingRoutes,
+const NEEDS = [
+  'archives',
+  'auditLog',
+  'clock',
+  'credentials',
+  'dataKey',
+  'hooks',
+  'identity',
+  'live',
+  'log',
+  'schedule',
+  'seals',
+  'store',
+  'vaults',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const recordings = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
-};
+});

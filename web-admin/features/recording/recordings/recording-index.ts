@@ -5,7 +5,7 @@ import { QUEUEING_STEPS, type CallHandlers } from '#cluster/store/cdr/cdr-read-p
 import type { SqlValue, Statement } from '#cluster/store/store-port.js';
 import { LISTED, type Store } from '#cluster/store/store.js';
 import { maskDialled } from '#web-admin/auth/model/mask-numbers.js';
-import type { RecordingView } from './api.js';
+import type { RecordingView } from './schemas.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import { endingIn, endingLookups, showNumber } from '#cluster/store/cdr/call-numbers.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';

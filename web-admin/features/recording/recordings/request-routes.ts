@@ -1,17 +1,21 @@
 /** Routes that create, list and decide requests for recordings. */
+import Type from 'typebox';
+import { frozen } from '#appliance/business/base/schemas.js';
 import { HOUR_MS } from '#cluster/base/durations.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { BREAK_GLASS_LIFETIME_MS_MAX, type Grant } from '#cluster/contracts/key-vault.js';
 import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
-import type { Body } from '#web-admin/http/contract.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { enforce, findVisible, getVisible, requestViewer } from './access-rules.js';
 import { decideRequest, saveRequest } from './decide-request.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
 import { covers, KINDS } from './model/access-request.js';
 import type { Recording } from './recording-index.js';
 import { listRequests } from './request-store.js';
-import { hints } from './messages.js';
+import { Asked, Decided, INVOLVED_ROLES, requestParams, RequestQuery, RequestView } from './schemas.js';
 
 /** The calls are listed in the grant, which the panels exchange continuously while it is recent. */
 const LISTED_CALLS_MAX = 500;
@@ -20,8 +24,6 @@ const USES_MAX = { oneCall: 20, range: 1000 } as const;
 /** A grant is valid from slightly before the request, so that a vault whose clock is behind accepts it. */
 const CLOCK_SKEW_MS = 60_000;
 
-type Asked = Body<'POST /api/recording-requests'>;
-
 interface Scope {
   readonly range: Pick<Grant, 'callIds' | 'fromWallMs' | 'toWallMs'>;
   readonly departments: readonly string[];
@@ -29,7 +31,7 @@ interface Scope {
 }
 
 async function scopeOfCall(
-  parts: RouteParts,
+  parts: Parts,
   account: AccountRecord,
   callId: string,
   { from = 0, to = Math.floor(parts.clock.wallMs()) + 24 * HOUR_MS }: Asked,
@@ -41,7 +43,7 @@ async function scopeOfCall(
   return { range, departments: recording.departments, recordedWallMs: recording.startedWallMs };
 }
 
-async function scopeOfCalls(parts: RouteParts, account: AccountRecord, callIds: string[]): Promise<Scope> {
+async function scopeOfCalls(parts: Parts, account: AccountRecord, callIds: string[]): Promise<Scope> {
   const recordings: Recording[] = [];
   for (const callId of callIds) recordings.push(await getVisible(parts, account, callId));
   const fromWallMs = Math.min(...recordings.map(({ startedWallMs }) => startedWallMs));
@@ -51,7 +53,7 @@ async function scopeOfCalls(parts: RouteParts, account: AccountRecord, callIds: 
 }
 
 /** A vault knows no departments, so a request for one department lists its calls. */
-async function scopeOfRange(parts: RouteParts, account: AccountRecord, asked: Asked): Promise<Scope> {
+async function scopeOfRange(parts: Parts, account: AccountRecord, asked: Asked): Promise<Scope> {
   const { from, department } = asked;
   if (from === undefined || asked.to === undefined || asked.breakGlass === true)
     throw badField('callId', 'no recording was named', requestHints.callId.en);
@@ -68,7 +70,7 @@ async function scopeOfRange(parts: RouteParts, account: AccountRecord, asked: As
   return { range: { callIds, fromWallMs: from, toWallMs: to }, departments: [department] };
 }
 
-function scopeOf(parts: RouteParts, account: AccountRecord, asked: Asked): Promise<Scope> {
+function scopeOf(parts: Parts, account: AccountRecord, asked: Asked): Promise<Scope> {
   if (asked.callIds !== undefined) return scopeOfCalls(parts, account, asked.callIds);
   if (asked.callId !== undefined) return scopeOfCall(parts, account, asked.callId, asked);
   return scopeOfRange(parts, account, asked);
@@ -99,7 +101,7 @@ function actionOf(asked: Asked): 'request' | 'requestExport' | 'breakGlass' {
   return 'request';
 }
 
-function planRecord(parts: RouteParts, account: AccountRecord, asked: Asked, scope: Scope): ApprovalRecord {
+function planRecord(parts: Parts, account: AccountRecord, asked: Asked, scope: Scope): ApprovalRecord {
   const { nextId, siteId } = parts.identity.options;
   const nowWallMs = Math.floor(parts.clock.wallMs());
   const isBreakGlass = asked.breakGlass === true;
@@ -142,21 +144,45 @@ function planRecord(parts: RouteParts, account: AccountRecord, asked: Asked, sco
   };
 }
 
-export function addRequestRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  routes.add('POST /api/recording-requests', async ({ body, session: { account } }) => {
-    checkFields(body);
-    const scope = await scopeOf(parts, account, body);
-    const record = planRecord(parts, account, body, scope);
-    await enforce(parts, account, record.summary, { action: actionOf(body), departments: scope.departments });
-    const view = await requestViewer(parts, account);
-    return view(saveRequest(parts, record, account.accountId, 'recordingRequested'));
-  });
-  routes.add('GET /api/recording-requests', async ({ query, session: { account } }) =>
-    (await listRequests(parts, account, query)).map(await requestViewer(parts, account)),
-  );
-  routes.add('POST /api/recording-requests/:requestId/decision', async ({ params, body, session }) => {
-    const { account } = session;
-    const view = await requestViewer(parts, account);
-    return view(await decideRequest(parts, account, params.requestId, body));
-  });
-}
+const route = routeWith<Parts>();
+
+export const requestRoutes = {
+  'POST /api/recording-requests': route({
+    summary:
+      'Request one recording (callId), a part of it (callId, from, to), several (callIds) or a time range (from, to)',
+    access: REQUESTER_ROLES,
+    body: Asked,
+    response: frozen(RequestView),
+    async handle({ parts, account, body }) {
+      checkFields(body);
+      const scope = await scopeOf(parts, account, body);
+      const record = planRecord(parts, account, body, scope);
+      await enforce(parts, account, record.summary, {
+        action: actionOf(body),
+        departments: scope.departments,
+      });
+      const view = await requestViewer(parts, account);
+      return view(saveRequest(parts, record, account.accountId, 'recordingRequested'));
+    },
+  }),
+  'GET /api/recording-requests': route({
+    summary: "List requests for recordings, newest first; a supervisor sees only the supervisor's own",
+    access: INVOLVED_ROLES,
+    query: RequestQuery,
+    response: frozen(Type.Array(RequestView)),
+    handle: async ({ parts, account, query }) =>
+      (await listRequests(parts, account, query)).map(await requestViewer(parts, account)),
+  }),
+  'POST /api/recording-requests/:requestId/decision': route({
+    summary:
+      "Sign one's own request or approve another's, with a signature over its grant; or refuse, withdraw or revoke it",
+    access: [...REQUESTER_ROLES, 'securityAdministrator'],
+    params: requestParams,
+    body: Decided,
+    response: frozen(RequestView),
+    async handle({ parts, account, params, body }) {
+      const view = await requestViewer(parts, account);
+      return view(await decideRequest(parts, account, params.requestId, body));
+    },
+  }),
+};

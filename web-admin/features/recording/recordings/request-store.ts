@@ -7,8 +7,8 @@ import {
 import type { Seals } from '#cluster/store/seals/seals.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { mergeApprovals } from '#web-admin/auth/identity-cache.js';
-import type { Query } from '#web-admin/http/contract.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
+import type { Parts } from './feature.js';
+import type { RequestQuery } from './schemas.js';
 import { KINDS, REQUEST_READER_ROLES, requestsIn, type AccessRequest } from './model/access-request.js';
 
 const QUERY_TIMEOUT_MS = 5000;
@@ -25,9 +25,9 @@ export function readBreakGlassRecords(seals: Seals): Promise<readonly ApprovalRe
 
 /** An approved voicemail request is left out, because the Voicemail page lists it as a standing grant. */
 export async function listRequests(
-  { seals, identity }: RouteParts,
+  { seals, identity }: Parts,
   account: AccountRecord,
-  { whose, before, limit }: Query<'GET /api/recording-requests'>,
+  { whose, before, limit }: RequestQuery,
 ): Promise<readonly AccessRequest[]> {
   const isAll = whose !== 'own' && REQUEST_READER_ROLES.some((role) => account.roles.includes(role));
   const beforeWallMs = before ?? Number.MAX_SAFE_INTEGER;

@@ -1,10 +1,10 @@
 /** The codec in which each retention class is recorded (ADR 101). The recorders follow it in the store. */
 import { nowOf } from '#cluster/base/clock.js';
 import { codecsOf, planCodec, SELECT_CODECS, type RecordingCodecs } from '#cluster/store/recording-codecs.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { CLASSES } from '../keys/model/retention-classes.js';
-import type { CodecsView } from './api.js';
+import type { CodecsView } from './schemas.js';
 import { retentionErrors } from './errors.js';
+import type { Parts } from './feature.js';
 
 type Obstacle = CodecsView['obstacles'][number];
 
@@ -12,7 +12,7 @@ type Obstacle = CodecsView['obstacles'][number];
  * Neither the panel nor the vault of release 1.1 can read an Opus segment, and a failed upgrade returns to that release.
  * Each recorder answers for the release of its node.
  */
-async function findObstacles({ archives, vaults, operations }: RouteParts): Promise<readonly Obstacle[]> {
+async function findObstacles({ archives, vaults, operations }: Parts): Promise<readonly Obstacle[]> {
   const isUpgrading = (await operations.findUnfinished()).some(({ kind }) => kind === 'upgrade');
   const nodes = archives.all.flatMap(({ id, status }): Obstacle[] => {
     if (status === undefined) return [{ code: 'nodeSilent', id }];
@@ -25,7 +25,7 @@ async function findObstacles({ archives, vaults, operations }: RouteParts): Prom
   return [...(isUpgrading ? [{ code: 'upgrading', id: '' } as const] : []), ...nodes, ...vaultHosts];
 }
 
-export async function describeCodecs(parts: RouteParts): Promise<CodecsView> {
+export async function describeCodecs(parts: Parts): Promise<CodecsView> {
   const { store, archives } = parts;
   const codecs = codecsOf(
     await store.readOnce(SELECT_CODECS, 'weak').catch(() => store.readOnce(SELECT_CODECS, 'none')),
@@ -44,7 +44,7 @@ export async function describeCodecs(parts: RouteParts): Promise<CodecsView> {
  * @throws RETENTION_OPUS_NOT_READY, STORE_...
  */
 export async function changeCodecs(
-  parts: RouteParts,
+  parts: Parts,
   by: string,
   codecs: RecordingCodecs,
   reason: string,

@@ -9,7 +9,7 @@ import { addArchived } from '#cluster/store/archive/history.js';
 import { IS_UNDER_DESTROYED_KEY } from '#cluster/store/archive/obsolete-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED, type Store } from '#cluster/store/store.js';
-import type { DestructionView, ErasureView } from './api.js';
+import type { DestructionView, ErasureView } from './schemas.js';
 import {
   classesOf,
   endOf,

@@ -1,15 +1,39 @@
-import type { Feature } from '#web-admin/feature.js';
-import { RETENTION_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { CONFIRM_DATE } from './clock-watch.js';
 import { Holds } from './holds.js';
 import { messages } from './messages.js';
 import { RETENTION_APPROVALS } from './model/approvals.js';
-import { addRetentionRoutes } from './routes.js';
 import { retentionErrors } from './errors.js';
+import { routes, setUp } from './routes.js';
 
-export const retention: Feature = {
-  api: RETENTION_API,
-  setUp: addRetentionRoutes,
+const NEEDS = [
+  'archives',
+  'auditLog',
+  'backupHost',
+  'clock',
+  'commands',
+  'connector',
+  'dataKey',
+  'hooks',
+  'identity',
+  'isTaskRunner',
+  'live',
+  'log',
+  'operations',
+  'peers',
+  'promptFiles',
+  'replicaOf',
+  'schedule',
+  'seals',
+  'settings',
+  'store',
+  'vaults',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const retention = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   errors: [retentionErrors],
   approvals: {
@@ -20,4 +44,4 @@ export const retention: Feature = {
       execute: (parts, holdId, _requesterId, approverId) => new Holds(parts).release(holdId, approverId),
     },
   },
-};
+});

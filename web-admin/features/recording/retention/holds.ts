@@ -8,10 +8,9 @@ import { addArchived, ofCall } from '#cluster/store/archive/history.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { Store } from '#cluster/store/store.js';
 import type { TableRow } from '#cluster/store/table-rows.js';
-import type { Body } from '#web-admin/http/contract.js';
 import type { PanelDependencies } from '#web-admin/http/route-registry.js';
 import { keyErrors } from '../keys/errors.js';
-import type { CallRetentionView, HoldView } from './api.js';
+import type { CallRetentionView, ClassChange, HoldView, NewHold } from './schemas.js';
 import { endOf, isCondemned, isHeldBy, startOf } from './call-conditions.js';
 import { retentionErrors } from './errors.js';
 import { addYears, longestClass } from './model/retention-rules.js';
@@ -22,9 +21,7 @@ const BEING_DESTROYED = `FROM expired_recordings
 const RELEASED_SHOWN_MAX = 100;
 
 /** @throws PANEL_BAD_REQUEST */
-function parseScope(
-  input: Body<'POST /api/retention/holds'>,
-): Pick<HoldView, 'callId' | 'fromWallMs' | 'toWallMs'> {
+function parseScope(input: NewHold): Pick<HoldView, 'callId' | 'fromWallMs' | 'toWallMs'> {
   const { callId = null, fromWallMs = null, toWallMs = null } = input;
   const isRange = fromWallMs !== null && toWallMs !== null && fromWallMs < toWallMs;
   if (callId === null ? !isRange : (fromWallMs ?? toWallMs) !== null)
@@ -79,11 +76,7 @@ export class Holds {
   }
 
   /** @throws PANEL_NOT_FOUND, RETENTION_EXPIRED, RETENTION_NOT_LONGER, KEYS_NO_VAULT, STORE_... */
-  async raiseClass(
-    by: string,
-    callId: string,
-    input: Body<'POST /api/retention/calls/:callId/class'>,
-  ): Promise<void> {
+  async raiseClass(by: string, callId: string, input: ClassChange): Promise<void> {
     const { retentionClass } = input;
     const before = await this.describeCall(callId);
     if (before.expiredWallMs !== null) throw retentionErrors.RETENTION_EXPIRED({ callId });
@@ -98,7 +91,7 @@ export class Holds {
   }
 
   /** @throws PANEL_BAD_REQUEST, PANEL_NOT_FOUND, RETENTION_EXPIRED, RETENTION_RANGE_EXPIRING, STORE_... */
-  async place(by: string, input: Body<'POST /api/retention/holds'>): Promise<HoldView> {
+  async place(by: string, input: NewHold): Promise<HoldView> {
     const { identity, seals, clock } = this.#deps;
     const { callId, fromWallMs, toWallMs } = parseScope(input);
     const { reason, caseNumber } = input;

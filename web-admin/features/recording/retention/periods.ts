@@ -12,7 +12,7 @@ import type { PanelDependencies } from '#web-admin/http/route-registry.js';
 import type { Vaults } from '#web-admin/site-state/service-group.js';
 import { requireOwnKey } from '../keys/approval-keys.js';
 import { keyErrors } from '../keys/errors.js';
-import type { PeriodsView } from './api.js';
+import type { PeriodsView } from './schemas.js';
 import { areSameYears, findLongestYears, isShorter, type Years } from './model/retention-rules.js';
 import { CLASSES } from '../keys/model/retention-classes.js';
 

@@ -9,7 +9,7 @@ import type { Keyring, OwnKeyState } from '#ops/backup/keyring.js';
 import type { Operation } from '#ops/runner/plan.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { decideStanding, type DrillStanding } from '../drills/model/drill-schedule.js';
-import type { BackupSchedule } from './api.js';
+import type { BackupSchedule } from './schemas.js';
 
 type Parts = Pick<
   RouteParts,

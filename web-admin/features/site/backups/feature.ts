@@ -1,12 +1,36 @@
-import type { Feature } from '#web-admin/feature.js';
-import { BACKUPS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
 import { BACKUP_APPROVALS } from './model/approvals.js';
-import { addBackupRoutes, hasBackup, hasTargetBackup, startApproved } from './routes.js';
+import { hasBackup, hasTargetBackup, routes, setUp, startApproved } from './routes.js';
 
-export const backups: Feature = {
-  api: BACKUPS_API,
-  setUp: addBackupRoutes,
+const NEEDS = [
+  'archives',
+  'auditLog',
+  'backupHost',
+  'clock',
+  'commands',
+  'connector',
+  'dataKey',
+  'hooks',
+  'identity',
+  'isTaskRunner',
+  'live',
+  'log',
+  'operations',
+  'peers',
+  'promptFiles',
+  'replicaOf',
+  'schedule',
+  'seals',
+  'settings',
+  'store',
+  'vaults',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const backups = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   approvals: {
     restore: { ...BACKUP_APPROVALS.restore, isKnown: hasBackup, execute: startApproved('restore') },
@@ -18,4 +42,4 @@ export const backups: Feature = {
     downloadBackup: { ...BACKUP_APPROVALS.downloadBackup, isKnown: hasBackup },
     saveKit: BACKUP_APPROVALS.saveKit,
   },
-};
+});

@@ -1,6 +1,13 @@
-/** Routes, local commands and scheduled tasks for backups, restores and the recovery kit. */
+/**
+ * Routes, local commands and scheduled tasks for backups, restores and the recovery kit. The approvals `restore` and
+ * `rebuild` start a restore.
+ */
 import { Readable } from 'node:stream';
+import Type from 'typebox';
+import { CONSOLE_ACTOR, OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { strict, text } from '#appliance/business/base/schemas.js';
 import { createClient } from '#cluster/base/contract.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { BackupCopies } from '#ops/backup/backup-copies.js';
 import { BackupFolder } from '#ops/backup/backup-folder.js';
 import {
@@ -17,18 +24,62 @@ import { RecordingSync } from '#ops/backup/target/recording-sync.js';
 import type { TargetServices } from '#ops/backup/target/target-services.js';
 import { findSetting } from '#ops/backup/target/target-setting.js';
 import type { Findings, Params } from '#ops/runner/plan.js';
-import type { Session } from '#web-admin/auth/identity.js';
-import type { ApprovalAction } from '#web-admin/feature.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import type { BackupsView } from './api.js';
-import { BackupJob } from './backup-job.js';
-import { addTargetRoutes } from './target-routes.js';
-import { overrideAtConsole } from '../../platform/accounts/console-overrides.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
-import { CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
+import type { Session } from '#web-admin/auth/identity.js';
+import type { RouteParts } from '#web-admin/http/route-registry.js';
+import { routeWith } from '#web-admin/http/route.js';
+import { overrideAtConsole } from '../../platform/accounts/console-overrides.js';
+import { OPERATION_READERS } from '../../platform/operations/model/roles.js';
+import { BackupJob } from './backup-job.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
+import { KIT_ROLES } from './model/roles.js';
+import { BackupsView, Schedule, Started } from './schemas.js';
+import { setUpTarget, targetRoutes } from './target-routes.js';
 
-function openServices(parts: RouteParts): [TargetServices, BackupJob] {
-  const { backupHost: host, store, dataKey, peers, commands, identity, audit, settings, clock, log } = parts;
+type BackupParts = Pick<
+  RouteParts,
+  | 'archives'
+  | 'auditLog'
+  | 'backupHost'
+  | 'clock'
+  | 'commands'
+  | 'connector'
+  | 'dataKey'
+  | 'hooks'
+  | 'identity'
+  | 'isTaskRunner'
+  | 'log'
+  | 'operations'
+  | 'peers'
+  | 'promptFiles'
+  | 'replicaOf'
+  | 'seals'
+  | 'settings'
+  | 'store'
+  | 'vaults'
+>;
+
+const id = (description: string) => Type.String({ pattern: '^[0-9a-z][0-9a-z-]{0,63}$', description });
+const backup = Type.Object({ backupId: id(hints.backupId.en) }, strict);
+const upload = Type.Object({ uploadId: id(hints.randomUuid.en) }, strict);
+const passphrase = text(200, hints.passphrase.en);
+/** A chunk of 512 KiB in base64, or a kit with the configuration of a large hospital. */
+const FILE_BYTES_MAX = 2 * 1024 * 1024;
+
+function openServices(parts: BackupParts): [TargetServices, BackupJob] {
+  const {
+    backupHost: host,
+    store,
+    dataKey,
+    peers,
+    commands,
+    identity,
+    auditLog,
+    settings,
+    clock,
+    log,
+  } = parts;
   const folder = new BackupFolder(host.folder, host.nodeId);
   const keyring = new Keyring({ host, seals: parts.seals });
   const copies: BackupCopies = new BackupCopies({
@@ -59,23 +110,23 @@ function openServices(parts: RouteParts): [TargetServices, BackupJob] {
     cachedAccounts: () => identity.options.cache.accounts,
     readConfig: (kind) => commands.ask('calls', kind),
     // The audit page reports a failure.
-    verifyAudit: () => void audit.verify().catch(() => undefined),
+    verifyAudit: () => void auditLog.verify().catch(() => undefined),
     tables: store,
     connector: parts.connector,
     recorders: () => parts.archives.preferred,
     vaults: () => parts.vaults.all,
-    collections: parts.features.flatMap((feature) => feature.backedUpFiles?.(parts) ?? []),
+    collections: parts.hooks.flatMap(({ backedUpFiles }) => backedUpFiles?.() ?? []),
     findRetention: () => job.findRetention(),
   };
   return [services, job];
 }
 
-const opened = new WeakMap<RouteParts, ReturnType<typeof openServices>>();
+const opened = new WeakMap<RouteParts['backupHost'], ReturnType<typeof openServices>>();
 
 /** Features are set up in any order, and must share one set of services. */
-function servicesOf(parts: RouteParts): ReturnType<typeof openServices> {
-  const services = opened.get(parts) ?? openServices(parts);
-  opened.set(parts, services);
+function servicesOf(parts: BackupParts): ReturnType<typeof openServices> {
+  const services = opened.get(parts.backupHost) ?? openServices(parts);
+  opened.set(parts.backupHost, services);
   return services;
 }
 
@@ -86,7 +137,7 @@ export interface Backups {
   readonly verify: (backupId: string, signal: AbortSignal) => Promise<Findings>;
 }
 
-export function backupsOf(parts: RouteParts): Backups {
+export function backupsOf(parts: BackupParts): Backups {
   const [services, job] = servicesOf(parts);
   return {
     describe: async () => {
@@ -106,34 +157,31 @@ export function backupsOf(parts: RouteParts): Backups {
  * Copies a call's recording and its present key packets to the backup target. Does nothing if the site has no target.
  * @throws The errors of the target, of the recorders and of the store.
  */
-export async function backUpRecording(parts: RouteParts, callId: string): Promise<void> {
+export async function backUpRecording(parts: BackupParts, callId: string): Promise<void> {
   const [services] = servicesOf(parts);
   const setting = await findSetting(services, 'latest');
   if (setting !== undefined) await new RecordingSync(services, setting).copyNow(callId);
 }
 
 /** Returns whether a responding node has the backup. */
-export async function hasBackup({ commands }: RouteParts, backupId: string): Promise<boolean> {
+export async function hasBackup({ commands }: Parts, backupId: string): Promise<boolean> {
   return (await commands.ask('admin', 'backups')).some((one) => one.backupId === backupId);
 }
 
 /** Returns whether the backup target has the backup. */
-export async function hasTargetBackup({ commands }: RouteParts, backupId: string): Promise<boolean> {
+export async function hasTargetBackup({ commands }: Parts, backupId: string): Promise<boolean> {
   return (await commands.ask('admin', 'targetBackups')).some((one) => one.backupId === backupId);
 }
 
 /** Returns the action that starts an approved restore or rebuild on this node. */
-export function startApproved(kind: 'restore' | 'rebuild'): NonNullable<ApprovalAction['execute']> {
-  return ({ identity, operations }, backupId, requesterId, actor) => {
+export function startApproved(kind: 'restore' | 'rebuild') {
+  return ({ identity, operations }: Parts, backupId: string, requesterId: string, actor: string) => {
     const participants = [requesterId, actor].map((id) => identity.options.cache.findAccount(id)?.name ?? id);
     return operations.start({ kind, params: { backupId }, participants, actor });
   };
 }
 
-function addCommands(
-  { operations, identity }: RouteParts,
-  { folder, copies, keyring }: BackupServices,
-): void {
+function addCommands({ operations, identity }: Parts, { folder, copies, keyring }: BackupServices): void {
   const sourceOf = ({ backupId = '', uploadId }: { backupId?: string; uploadId?: string }): Params =>
     uploadId === undefined ? { backupId } : { uploadId };
   const start = (kind: string, params: Params, participants: readonly string[]) =>
@@ -180,88 +228,146 @@ function addCommands(
   });
 }
 
-function addKitRoutes(routes: RouteRegistry, { identity, settings }: RouteParts, keyring: Keyring): void {
-  routes.add('POST /api/recovery-kit', async ({ body: { passphrase }, session, reply }) => {
-    assertStrong(passphrase);
-    const request = { kind: 'saveKit', subject: settings.siteId } as const;
-    const kit = await withApproval(identity, session.account, request, async () => {
-      const files = await keyring.readKitFiles();
-      const sealed = await sealKit(files, passphrase);
-      identity.audit(session.account.accountId, 'recoveryKitSaved', '', 'done', {});
-      await keyring.markKitSaved(Object.keys(files));
-      return sealed;
-    });
-    return reply.type('application/octet-stream').send(Buffer.from(kit));
-  });
-  routes.add('POST /api/recovery-kit/import', async ({ body: { kit, passphrase }, session }) => {
-    const { accountId } = session.account;
-    try {
-      await keyring.importKit(kitKeysOf(await openKit(kit, passphrase)));
-    } catch (error) {
-      identity.audit(accountId, 'recoveryKitImported', '', 'refused', {});
-      throw error;
-    }
-    identity.audit(accountId, 'recoveryKitImported', '', 'done', {});
-    return { done: true };
-  });
+function start({ operations }: Parts, kind: string, params: Params, { account }: Session) {
+  const participants = [`${account.displayName} (${account.name})`];
+  return operations.start({ kind, params, participants, actor: account.accountId });
 }
 
-export function addBackupRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { operations, identity, live, schedule } = parts;
-  const [services, job] = servicesOf(parts);
-  const { folder, copies, keyring } = services;
+export function setUp(parts: Parts) {
+  const { operations, live, schedule } = parts;
+  const [services, backupJob] = servicesOf(parts);
   operations.register('backup', backupPlan(services));
   operations.register('backupCheck', backupCheckPlan(services));
   operations.register('restore', restorePlan(services));
   addCommands(parts, services);
-  addKitRoutes(routes, parts, keyring);
-  addTargetRoutes(routes, parts, services);
-  live.addAlarms(() => job.alarms());
-  schedule(job);
-  schedule({ name: 'backup-copies', cron: '* * * * *', run: () => copies.sync() });
+  setUpTarget(parts, services);
+  live.addAlarms(() => backupJob.alarms());
+  schedule(backupJob);
+  schedule({ name: 'backup-copies', cron: '* * * * *', run: () => services.copies.sync() });
+  return { backupJob, services };
+}
 
-  const start = (kind: string, params: Params, { account }: Session) => {
-    const participants = [`${account.displayName} (${account.name})`];
-    return operations.start({ kind, params, participants, actor: account.accountId });
-  };
-  routes.add('GET /api/backups', backupsOf(parts).describe);
-  routes.add('POST /api/backups', ({ session }) => start('backup', {}, session));
-  routes.add('PUT /api/backups/schedule', async ({ body, session }) => {
-    const { every, time, keepDays, keepMonths } = body;
-    const save = (): Promise<void> => job.save(body);
-    const subject = `${String(keepDays)}/${String(keepMonths)}`;
-    const present = await job.getSchedule();
-    const keepsFewer = keepDays < present.keepDays || keepMonths < present.keepMonths;
-    if (every === 'never' && (present.every !== 'never' || keepsFewer))
-      await withApproval(identity, session.account, { kind: 'stopBackups', subject }, save);
-    else if (keepsFewer)
-      await withApproval(identity, session.account, { kind: 'keepFewerBackups', subject }, save);
-    else await save();
-    identity.audit(session.account.accountId, 'backupScheduled', '', 'done', {
-      backupSchedule: [every, time, keepDays, keepMonths].join(' '),
-    });
-    return { done: true };
-  });
-  routes.add('GET /api/backups/:backupId/file', async ({ params: { backupId }, session, reply }) => {
-    const backup = await copies.get(backupId);
-    await withApproval(identity, session.account, { kind: 'downloadBackup', subject: backupId }, () => {
-      identity.audit(session.account.accountId, 'backupDownloaded', backupId, 'done', {});
-    });
-    return reply
-      .type('application/octet-stream')
-      .header('content-length', backup.bytes)
-      .header('content-disposition', `attachment; filename="${backupId}.tar.gz.gpg"`)
-      .send(Readable.from(copies.read(backup), { objectMode: false }));
-  });
-  routes.add('POST /api/backups/:backupId/check', async ({ params: { backupId }, session }) => {
-    await copies.get(backupId);
-    return start('backupCheck', { backupId }, session);
-  });
-  routes.add('PUT /api/backup-uploads/:uploadId', async ({ params: { uploadId }, body }) => {
-    await folder.writeUpload(uploadId, body.offset, Buffer.from(body.base64, 'base64'));
-    return { done: true };
-  });
-  routes.add('POST /api/backup-uploads/:uploadId/finish', ({ params: { uploadId }, session }) =>
-    start('backupCheck', { uploadId }, session),
-  );
+const route = routeWith<Parts, ReturnType<typeof setUp>>();
+
+export const routes = {
+  'GET /api/backups': route({
+    summary: 'List the backups, newest first; the schedule is null while the store is unavailable',
+    access: OPERATION_READERS,
+    response: BackupsView,
+    handle: ({ parts }) => backupsOf(parts).describe(),
+  }),
+  'POST /api/backups': route({
+    summary: 'Start a backup',
+    access: OPERATOR_ROLES,
+    response: Started,
+    handle: ({ parts, session }) => start(parts, 'backup', {}, session),
+  }),
+  'PUT /api/backups/schedule': route({
+    summary:
+      'Set the time of the daily backup, and how many are kept; keeping fewer needs the approval `keepFewerBackups`, and `never` needs `stopBackups`',
+    access: OPERATOR_ROLES,
+    body: Schedule,
+    async handle({ identity, backupJob, account, body, audit }) {
+      const { every, time, keepDays, keepMonths } = body;
+      const save = (): Promise<void> => backupJob.save(body);
+      const subject = `${String(keepDays)}/${String(keepMonths)}`;
+      const present = await backupJob.getSchedule();
+      const keepsFewer = keepDays < present.keepDays || keepMonths < present.keepMonths;
+      if (every === 'never' && (present.every !== 'never' || keepsFewer))
+        await withApproval(identity, account, { kind: 'stopBackups', subject }, save);
+      else if (keepsFewer) await withApproval(identity, account, { kind: 'keepFewerBackups', subject }, save);
+      else await save();
+      audit('backupScheduled', '', { backupSchedule: [every, time, keepDays, keepMonths].join(' ') });
+    },
+  }),
+  'GET /api/backups/:backupId/file': route({
+    summary: 'Download an encrypted backup, once for each approval `downloadBackup`',
+    access: OPERATOR_ROLES,
+    params: backup,
+    response: Type.String(),
+    produces: 'application/octet-stream',
+    async handle({ identity, services, account, params: { backupId }, reply, audit }) {
+      const backup = await services.copies.get(backupId);
+      await withApproval(identity, account, { kind: 'downloadBackup', subject: backupId }, () => {
+        audit('backupDownloaded', backupId);
+      });
+      return reply
+        .type('application/octet-stream')
+        .header('content-length', backup.bytes)
+        .header('content-disposition', `attachment; filename="${backupId}.tar.gz.gpg"`)
+        .send(Readable.from(services.copies.read(backup), { objectMode: false }));
+    },
+  }),
+  'POST /api/backups/:backupId/check': route({
+    summary: 'Start a trial restore of a backup; changes nothing',
+    access: OPERATOR_ROLES,
+    params: backup,
+    response: Started,
+    async handle({ parts, services, session, params: { backupId } }) {
+      await services.copies.get(backupId);
+      return start(parts, 'backupCheck', { backupId }, session);
+    },
+  }),
+  'PUT /api/backup-uploads/:uploadId': route({
+    summary: 'Upload the next chunk of a backup file; send all chunks to the same node',
+    access: OPERATOR_ROLES,
+    params: upload,
+    bodyBytesMax: FILE_BYTES_MAX,
+    body: Type.Object(
+      {
+        offset: Type.Integer({ minimum: 0, description: requestHints.chunkOffset.en }),
+        base64: text(FILE_BYTES_MAX, requestHints.chunk.en, 0),
+      },
+      strict,
+    ),
+    async handle({ services, params: { uploadId }, body }) {
+      await services.folder.writeUpload(uploadId, body.offset, Buffer.from(body.base64, 'base64'));
+    },
+  }),
+  'POST /api/backup-uploads/:uploadId/finish': route({
+    summary: 'Start the trial restore of an upload, which adds it to the backups if it is valid',
+    access: OPERATOR_ROLES,
+    params: upload,
+    response: Started,
+    handle: ({ parts, session, params: { uploadId } }) => start(parts, 'backupCheck', { uploadId }, session),
+  }),
+  'POST /api/recovery-kit': route({
+    summary: 'Create the recovery kit, encrypted with a passphrase, once for each approval `saveKit`',
+    access: KIT_ROLES,
+    body: Type.Object({ passphrase }, strict),
+    response: Type.String(),
+    produces: 'application/octet-stream',
+    async handle({ settings, identity, services, account, body: { passphrase }, reply, audit }) {
+      assertStrong(passphrase);
+      const request = { kind: 'saveKit', subject: settings.siteId } as const;
+      const kit = await withApproval(identity, account, request, async () => {
+        const files = await services.keyring.readKitFiles();
+        const sealed = await sealKit(files, passphrase);
+        audit('recoveryKitSaved');
+        await services.keyring.markKitSaved(Object.keys(files));
+        return sealed;
+      });
+      return reply.type('application/octet-stream').send(Buffer.from(kit));
+    },
+  }),
+  'POST /api/recovery-kit/import': route({
+    summary: "Import the keys of an earlier installation's recovery kit, so that its backups can be restored",
+    access: KIT_ROLES,
+    bodyBytesMax: FILE_BYTES_MAX,
+    body: Type.Object({ kit: text(FILE_BYTES_MAX, hints.kitFile.en), passphrase }, strict),
+    async handle({ services, body: { kit, passphrase }, audit }) {
+      try {
+        await services.keyring.importKit(kitKeysOf(await openKit(kit, passphrase)));
+      } catch (error) {
+        audit('recoveryKitImported', '', {}, 'refused');
+        throw error;
+      }
+      audit('recoveryKitImported');
+    },
+  }),
+  ...targetRoutes,
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

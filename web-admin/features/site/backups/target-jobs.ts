@@ -15,7 +15,7 @@ import {
 } from '#ops/backup/target/target-status.js';
 import { TargetSync } from '#ops/backup/target/target-sync.js';
 import type { Operation } from '#ops/runner/plan.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
+import type { Parts } from './feature.js';
 
 export interface TargetState {
   readonly setting: TargetSetting | undefined;
@@ -35,7 +35,7 @@ const STALLED_MS = 6 * HOUR_MS;
 const HISTORY_RETRY_MS = 50_000;
 
 export async function readTargetState(
-  { operations }: RouteParts,
+  { operations }: Parts,
   services: TargetServices,
   level: 'none' | 'latest' = 'none',
 ): Promise<TargetState> {
@@ -76,7 +76,7 @@ function decideAlarms(
 }
 
 /** Starts the weekly trial restore once the night's backup is on the target. A failed one is repeated each night. */
-async function startTrialIfDue(parts: RouteParts, services: TargetServices): Promise<void> {
+async function startTrialIfDue(parts: Parts, services: TargetServices): Promise<void> {
   const { operations, clock, log } = parts;
   const backup = findLatestBackup(services);
   if (backup?.origin !== 'scheduled' || clock.wallMs() - backup.createdWallMs > TRIAL_WINDOW_MS) return;
@@ -93,7 +93,7 @@ async function startTrialIfDue(parts: RouteParts, services: TargetServices): Pro
 }
 
 /** Keeps the result of the latest trial beside the status, where the go-live check reads it. */
-async function recordTrial(parts: RouteParts, services: TargetServices): Promise<void> {
+async function recordTrial(parts: Parts, services: TargetServices): Promise<void> {
   const { trial } = await readTargetState(parts, services);
   if (trial?.state !== 'passed' && trial?.state !== 'failed') return;
   if ((await findProgress(services.tables, 'trial'))?.wallMs === trial.startedWallMs) return;
@@ -101,7 +101,7 @@ async function recordTrial(parts: RouteParts, services: TargetServices): Promise
   await saveProgress(services.tables, 'trial', { wallMs: trial.startedWallMs, problem });
 }
 
-export function addTargetJobs(parts: RouteParts, services: TargetServices): void {
+export function addTargetJobs(parts: Parts, services: TargetServices): void {
   const { live, schedule, isTaskRunner, clock } = parts;
   const sync = new TargetSync(services);
   let state: TargetState | undefined;

@@ -1,5 +1,7 @@
 /** Routes and local commands for the backup target and the rebuild from it. */
-import { CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
+import Type from 'typebox';
+import { CONSOLE_ACTOR, OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { frozen } from '#appliance/business/base/schemas.js';
 import { TARGET_CONTRACT, type OfferedBackup } from '#ops/backup/contract.js';
 import { startHistory } from '#ops/backup/target/history.js';
 import { listTargetBackups } from '#ops/backup/target/store-objects.js';
@@ -17,8 +19,11 @@ import {
 } from '#ops/backup/target/target-setting.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { overrideAtConsole } from '../../platform/accounts/console-overrides.js';
+import { OPERATION_READERS } from '../../platform/operations/model/roles.js';
+import type { Parts } from './feature.js';
+import { Started, TargetInput, TargetView } from './schemas.js';
 import { addTargetJobs, readTargetState, TRIAL } from './target-jobs.js';
 
 function withoutSecret(location: TargetLocation) {
@@ -40,7 +45,7 @@ async function listOffered(services: TargetServices): Promise<readonly OfferedBa
   }));
 }
 
-function addCommands({ operations, identity }: RouteParts, services: TargetServices): void {
+function addCommands({ operations, identity }: Parts, services: TargetServices): void {
   operations.addCommands(TARGET_CONTRACT, {
     setTarget: async ({ location: input, participants }) => {
       const location = parseLocation(input);
@@ -58,57 +63,100 @@ function addCommands({ operations, identity }: RouteParts, services: TargetServi
   });
 }
 
-export function addTargetRoutes(routes: RouteRegistry, parts: RouteParts, services: TargetServices): void {
-  const { operations, identity } = parts;
+export function setUpTarget(parts: Parts, services: TargetServices): void {
+  const { operations } = parts;
   operations.register(TRIAL, targetCheckPlan(services));
   operations.register('rebuild', rebuildPlan(services));
   addCommands(parts, services);
   addTargetJobs(parts, services);
-
-  routes.add('GET /api/backup-target', async () => {
-    const { setting, status, history, trial } = await readTargetState(parts, services, 'latest');
-    return {
-      location: setting === undefined ? null : withoutSecret(setting.location),
-      lockDays: setting?.lockDays ?? null,
-      status: status ?? null,
-      history: history ?? null,
-      trial:
-        trial === undefined
-          ? null
-          : { operationId: trial.operationId, state: trial.state, wallMs: trial.startedWallMs },
-    };
-  });
-  routes.add('PUT /api/backup-target', async ({ body, session: { account } }) => {
-    const location = parseLocation(body, (await findSetting(services, 'latest'))?.location);
-    if (location.kind === 's3') await checkDestinations(parts, account, { endpoint: location.endpoint });
-    await checkLocation(services, location);
-    const subject = describeLocation(location);
-    await withApproval(identity, account, { kind: 'backupTarget', subject }, () =>
-      saveLocation(services, location),
-    );
-    identity.audit(account.accountId, 'backupTargetChanged', subject, 'done', {});
-    return { done: true };
-  });
-  routes.add('DELETE /api/backup-target', async ({ session: { account } }) => {
-    const setting = await findSetting(services, 'latest');
-    if (setting === undefined) return { done: true };
-    const subject = describeLocation(setting.location);
-    await withApproval(identity, account, { kind: 'removeBackupTarget', subject }, () =>
-      removeSetting(services),
-    );
-    identity.audit(account.accountId, 'backupTargetRemoved', subject, 'done', {});
-    return { done: true };
-  });
-  routes.add('GET /api/backup-target/backups', () => listOffered(services));
-  routes.add('POST /api/backup-target/check', async ({ session: { account } }) => {
-    await getTarget(services);
-    const participants = [`${account.displayName} (${account.name})`];
-    return operations.start({ kind: TRIAL, params: {}, participants, actor: account.accountId });
-  });
-  routes.add('POST /api/backup-target/history', async ({ session: { account } }) => {
-    await getTarget(services);
-    await startHistory(services);
-    identity.audit(account.accountId, 'backupHistoryStarted', '', 'done', {});
-    return { done: true };
-  });
 }
+
+const route = routeWith<Parts, { readonly services: TargetServices }>();
+
+export const targetRoutes = {
+  'GET /api/backup-target': route({
+    summary: 'Show the backup target, what it lacks, its last trial restore and the progress of a rebuild',
+    access: OPERATION_READERS,
+    response: TargetView,
+    async handle({ parts, services }) {
+      const { setting, status, history, trial } = await readTargetState(parts, services, 'latest');
+      return {
+        location: setting === undefined ? null : withoutSecret(setting.location),
+        lockDays: setting?.lockDays ?? null,
+        status: status ?? null,
+        history: history ?? null,
+        trial:
+          trial === undefined
+            ? null
+            : { operationId: trial.operationId, state: trial.state, wallMs: trial.startedWallMs },
+      };
+    },
+  }),
+  'PUT /api/backup-target': route({
+    summary:
+      'Set the backup target, once for each approval `backupTarget`; without a secret, the stored one stays',
+    access: OPERATOR_ROLES,
+    body: TargetInput,
+    async handle({ parts, identity, services, account, body, audit }) {
+      const location = parseLocation(body, (await findSetting(services, 'latest'))?.location);
+      if (location.kind === 's3') await checkDestinations(parts, account, { endpoint: location.endpoint });
+      await checkLocation(services, location);
+      const subject = describeLocation(location);
+      await withApproval(identity, account, { kind: 'backupTarget', subject }, () =>
+        saveLocation(services, location),
+      );
+      audit('backupTargetChanged', subject);
+    },
+  }),
+  'DELETE /api/backup-target': route({
+    summary:
+      'Stop using the backup target, once for each approval `removeBackupTarget`; deletes nothing on it',
+    access: OPERATOR_ROLES,
+    async handle({ identity, services, account, audit }) {
+      const setting = await findSetting(services, 'latest');
+      if (setting === undefined) return;
+      const subject = describeLocation(setting.location);
+      await withApproval(identity, account, { kind: 'removeBackupTarget', subject }, () =>
+        removeSetting(services),
+      );
+      audit('backupTargetRemoved', subject);
+    },
+  }),
+  'GET /api/backup-target/backups': route({
+    summary: 'List the backups on the target, newest first',
+    access: OPERATOR_ROLES,
+    response: frozen(
+      Type.Array(
+        Type.Object({
+          backupId: Type.String(),
+          createdWallMs: Type.Number(),
+          keyId: Type.String(),
+          calls: Type.Integer(),
+          bytes: Type.Integer(),
+          hasKey: Type.Boolean({ description: 'False until its recovery kit has been imported.' }),
+        }),
+      ),
+    ),
+    handle: ({ services }) => listOffered(services),
+  }),
+  'POST /api/backup-target/check': route({
+    summary: 'Start a trial restore from the target, which also opens a drill recording',
+    access: OPERATOR_ROLES,
+    response: Started,
+    async handle({ operations, services, account }) {
+      await getTarget(services);
+      const participants = [`${account.displayName} (${account.name})`];
+      return operations.start({ kind: TRIAL, params: {}, participants, actor: account.accountId });
+    },
+  }),
+  'POST /api/backup-target/history': route({
+    summary:
+      'Bring back the files and recordings that the target has and the site lacks, in the background; audited',
+    access: OPERATOR_ROLES,
+    async handle({ services, audit }) {
+      await getTarget(services);
+      await startHistory(services);
+      audit('backupHistoryStarted');
+    },
+  }),
+};

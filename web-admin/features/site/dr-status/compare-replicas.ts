@@ -9,7 +9,7 @@ import { describeErrorChain } from '#cluster/base/errors.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { SqlValue, Statement } from '#cluster/store/store-port.js';
 import type { Store } from '#cluster/store/store.js';
-import type { ReplicaCheck } from './api.js';
+import type { ReplicaCheck } from './schemas.js';
 
 export interface ComparisonOptions {
   /** The node that runs the check. */

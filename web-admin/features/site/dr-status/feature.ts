@@ -1,6 +1,19 @@
-import type { Feature } from '#web-admin/feature.js';
-import { DR_STATUS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addDrStatusRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const drStatus: Feature = { api: DR_STATUS_API, setUp: addDrStatusRoutes, messages };
+const NEEDS = [
+  'archives',
+  'clock',
+  'live',
+  'log',
+  'peers',
+  'replicaOf',
+  'schedule',
+  'settings',
+  'status',
+  'store',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const drStatus = defineFeature(NEEDS, { routes, setUp, messages });

@@ -1,6 +1,6 @@
 /** Collects the inputs of the replication figures, for the DR page and the metrics. */
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { DrStatus } from './api.js';
+import type { DrStatus } from './schemas.js';
 import { decideReplication } from './model/decide-replication.js';
 
 export async function readReplication({

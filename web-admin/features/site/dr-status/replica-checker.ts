@@ -1,8 +1,7 @@
 /** Runs the replica check, keeps its last result in the store, and raises its alarms. */
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
-import type { ApiResponse } from '#web-admin/http/contract.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { ReplicaCheck } from './api.js';
+import type { ReplicaCheck, ReplicaDigest } from './schemas.js';
 import { compareReplicas, findSampleDigest } from './compare-replicas.js';
 
 type Parts = Pick<RouteParts, 'store' | 'replicaOf' | 'peers' | 'live' | 'settings' | 'clock' | 'log'>;
@@ -89,6 +88,6 @@ export class ReplicaChecker {
       body: { sampleId },
       timeoutMs: TIMEOUT_MS,
     });
-    return (answer as ApiResponse<'POST /api/peer/replica-digest'>).digest;
+    return (answer as ReplicaDigest).digest;
   }
 }

@@ -1,12 +1,31 @@
-import type { Feature } from '#web-admin/feature.js';
-import { DRILLS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addDrillRoutes } from './routes.js';
 import { drillErrors } from './errors.js';
+import { routes, setUp } from './routes.js';
 
-export const drills: Feature = {
-  api: DRILLS_API,
-  setUp: addDrillRoutes,
+const NEEDS = [
+  'archives',
+  'clock',
+  'commands',
+  'credentials',
+  'identity',
+  'isTaskRunner',
+  'live',
+  'log',
+  'messages',
+  'operations',
+  'peers',
+  'schedule',
+  'seals',
+  'settings',
+  'store',
+  'vaults',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const drills = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   errors: [drillErrors],
-};
+});

@@ -1,21 +1,38 @@
-/** Routes and local commands for drills, and the commands `wardline status` and `wardline drain`. */
+/**
+ * Routes and local commands for drills, and the commands `wardline status` and `wardline drain`. Their progress,
+ * history and reports are in features/operations.
+ */
+import Type from 'typebox';
+import { CONSOLE_ACTOR, OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { strict, text } from '#appliance/business/base/schemas.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { expiresWallMsOf } from '#cluster/pki/credentials.js';
 import { DRILLS_CONTRACT, type SiteStatus } from '#ops/drill/contract.js';
 import type { Params } from '#ops/runner/plan.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
+import type { RouteParts } from '#web-admin/http/route-registry.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { describeKind, describeStep } from '../../platform/operations/model/describe-operation.js';
+import { OPERATION_READERS } from '../../platform/operations/model/roles.js';
 import { textsOf } from '../../platform/operations/texts.js';
+import { DrillJob } from './drill-job.js';
 import type { DrillSite } from './drill-site.js';
 import { DRILLS, planOf, type Drill } from './drills.js';
 import { drillErrors } from './errors.js';
-import { DrillJob } from './drill-job.js';
+import type { Parts } from './feature.js';
 import { readMarker } from './health-check.js';
+import { DrillView, Schedule } from './schemas.js';
+
+type DrillParts = Pick<
+  RouteParts,
+  'archives' | 'clock' | 'commands' | 'live' | 'peers' | 'settings' | 'store' | 'vaults'
+>;
 
 /** Two of the polls that the panel makes while it has a listener. */
 const POLL_MS = 700;
 const DAYS_OF_WEEK = 7;
+
+const params = Type.Object({ kind: text(40, requestHints.operationKind.en) }, strict);
 
 function getDrill(kind: string): Drill {
   const drill = Object.hasOwn(DRILLS, kind) ? DRILLS[kind] : undefined;
@@ -37,7 +54,7 @@ export function openDrillSite({
   vaults,
   store,
   clock,
-}: RouteParts): DrillSite {
+}: DrillParts): DrillSite {
   return {
     snapshot: () => live.siteSnapshot(),
     poll: async (signal) => {
@@ -54,10 +71,7 @@ export function openDrillSite({
   };
 }
 
-async function readStatus(
-  { operations, settings, messages }: RouteParts,
-  site: DrillSite,
-): Promise<SiteStatus> {
+async function readStatus({ operations, settings, messages }: Parts, site: DrillSite): Promise<SiteStatus> {
   const { nodes, addresses, alarms } = await site.poll();
   const texts = textsOf(messages.en, settings.zone);
   return {
@@ -85,7 +99,7 @@ async function readStatus(
   };
 }
 
-function addCommands(parts: RouteParts, site: DrillSite): void {
+function addCommands(parts: Parts, site: DrillSite): void {
   const { operations, identity, settings, messages, store, credentials } = parts;
   const texts = textsOf(messages.en, settings.zone);
   const instanceId = identity.options.nextId();
@@ -129,45 +143,68 @@ function addCommands(parts: RouteParts, site: DrillSite): void {
   });
 }
 
-export function addDrillRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { operations, identity, live, schedule } = parts;
+export function setUp(parts: Parts) {
+  const { operations, live, schedule } = parts;
   const site = openDrillSite(parts);
-  const job = new DrillJob(parts);
+  const drillJob = new DrillJob(parts);
   for (const [kind, drill] of Object.entries(DRILLS))
     if (drill.steps !== undefined) operations.register(kind, planOf(drill, site));
   addCommands(parts, site);
-  live.addAlarms(() => job.alarms());
-  schedule(job);
+  live.addAlarms(() => drillJob.alarms());
+  schedule(drillJob);
+  return { drillJob, site };
+}
 
-  routes.add('GET /api/drills', () =>
-    Promise.all(
-      Object.entries(DRILLS).map(async ([kind, drill]) => {
-        // A health check is most useful when something is down, so it can be started without the store.
-        const state = await job.read(kind, drill).catch(() => undefined);
-        return {
-          kind,
-          choices: drill.choices(site.snapshot()),
-          needsApproval: drill.steps === undefined,
-          schedule: state?.schedule ?? null,
-          nextWallMs: state?.nextWallMs ?? null,
-          isPostponed: state?.isPostponed ?? false,
-        };
-      }),
-    ),
-  );
-  routes.add('POST /api/drills/:kind', ({ params: { kind }, body, session: { account } }) => {
-    assertMayStartAlone(kind);
-    const participants = [`${account.displayName} (${account.name})`];
-    return operations.start({ kind, params: body, participants, actor: account.accountId });
-  });
-  routes.add('PUT /api/drills/:kind/schedule', async ({ params: { kind }, body, session }) => {
-    getDrill(kind);
-    const { every, day, time } = body;
-    if (every === 'week' && day > DAYS_OF_WEEK) throw drillErrors.DRILL_BAD_DAY();
-    await job.save(kind, body);
-    identity.audit(session.account.accountId, 'drillScheduled', kind, 'done', {
-      drillSchedule: `${every} ${String(day)} ${time}`,
-    });
-    return { done: true };
-  });
+const route = routeWith<Parts, ReturnType<typeof setUp>>();
+
+export const routes = {
+  'GET /api/drills': route({
+    summary: 'List the kinds of drill; their schedules are null while the store is unavailable',
+    access: OPERATION_READERS,
+    response: Type.Array(DrillView),
+    handle: ({ drillJob, site }) =>
+      Promise.all(
+        Object.entries(DRILLS).map(async ([kind, drill]) => {
+          // A health check is most useful when something is down, so it can be started without the store.
+          const state = await drillJob.read(kind, drill).catch(() => undefined);
+          return {
+            kind,
+            choices: drill.choices(site.snapshot()),
+            needsApproval: drill.steps === undefined,
+            schedule: state?.schedule ?? null,
+            nextWallMs: state?.nextWallMs ?? null,
+            isPostponed: state?.isPostponed ?? false,
+          };
+        }),
+      ),
+  }),
+  'POST /api/drills/:kind': route({
+    summary: 'Start a drill',
+    access: OPERATOR_ROLES,
+    params,
+    body: Type.Object({ node: Type.Optional(text(8, requestHints.nodeId.en)) }, strict),
+    response: Type.Object({ operationId: Type.String() }),
+    handle({ operations, account, params: { kind }, body }) {
+      assertMayStartAlone(kind);
+      const participants = [`${account.displayName} (${account.name})`];
+      return operations.start({ kind, params: body, participants, actor: account.accountId });
+    },
+  }),
+  'PUT /api/drills/:kind/schedule': route({
+    summary: 'Set the schedule of a drill',
+    access: OPERATOR_ROLES,
+    params,
+    body: Schedule,
+    async handle({ drillJob, params: { kind }, body, audit }) {
+      getDrill(kind);
+      const { every, day, time } = body;
+      if (every === 'week' && day > DAYS_OF_WEEK) throw drillErrors.DRILL_BAD_DAY();
+      await drillJob.save(kind, body);
+      audit('drillScheduled', kind, { drillSchedule: `${every} ${String(day)} ${time}` });
+    },
+  }),
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

@@ -1,15 +1,40 @@
 /** Automatic failback. Each node's panel watches only that node's address. */
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import Type from 'typebox';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { strict } from '#appliance/business/base/schemas.js';
+import { VIEWERS } from '#web-admin/http/endpoint.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { findFaults } from '../drills/drill-site.js';
 import { findPartnerId } from '../drills/node-failover.js';
 import { readFailbackMinutes, saveFailbackMinutes } from './failback-store.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
 import { decideFailback, NO_FAILBACK } from './model/decide-failback.js';
 
-export function addFailback(routes: RouteRegistry, parts: RouteParts): void {
-  const { live, store, operations, peers, identity, settings, schedule, clock, log } = parts;
+const Failback = Type.Object(
+  {
+    afterMinutes: Type.Integer({
+      minimum: 0,
+      maximum: 1440,
+      description: hints.failbackMinutes.en,
+    }),
+  },
+  strict,
+);
+
+export function setUpFailback({
+  settings,
+  live,
+  operations,
+  store,
+  clock,
+  peers,
+  identity,
+  log,
+  schedule,
+}: Parts): void {
   const { node } = settings;
   let state = NO_FAILBACK;
-
   const check = async (): Promise<void> => {
     const snapshot = live.siteSnapshot();
     const partner = findPartnerId(snapshot, node);
@@ -42,13 +67,24 @@ export function addFailback(routes: RouteRegistry, parts: RouteParts): void {
     }
   };
   schedule({ name: 'failback', cron: '*/5 * * * * *', run: check });
-
-  routes.add('GET /api/failback', async () => ({ afterMinutes: await readFailbackMinutes(store) }));
-  routes.add('PUT /api/failback', async ({ body: { afterMinutes }, session }) => {
-    await saveFailbackMinutes(store, afterMinutes);
-    identity.audit(session.account.accountId, 'failbackChanged', settings.siteId, 'done', {
-      afterMinutes: String(afterMinutes),
-    });
-    return { done: true };
-  });
 }
+
+const route = routeWith<Parts>();
+
+export const failbackRoutes = {
+  'GET /api/failback': route({
+    summary: 'Get the time after which a healthy node takes its service address back',
+    access: VIEWERS,
+    response: Failback,
+    handle: async ({ store }) => ({ afterMinutes: await readFailbackMinutes(store) }),
+  }),
+  'PUT /api/failback': route({
+    summary: 'Set the time after which a healthy node takes its service address back',
+    access: OPERATOR_ROLES,
+    body: Failback,
+    async handle({ store, settings, body: { afterMinutes }, audit }) {
+      await saveFailbackMinutes(store, afterMinutes);
+      audit('failbackChanged', settings.siteId, { afterMinutes: String(afterMinutes) });
+    },
+  }),
+};

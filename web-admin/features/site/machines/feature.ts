@@ -1,12 +1,27 @@
-import type { Feature } from '#web-admin/feature.js';
-import { MACHINES_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addMachineRoutes } from './routes.js';
 import { machineErrors } from './errors.js';
+import { routes, setUp } from './routes.js';
 
-export const machines: Feature = {
-  api: MACHINES_API,
-  setUp: addMachineRoutes,
+const NEEDS = [
+  'archives',
+  'clock',
+  'commands',
+  'identity',
+  'live',
+  'log',
+  'operations',
+  'peers',
+  'schedule',
+  'settings',
+  'store',
+  'vaults',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const machines = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   errors: [machineErrors],
-};
+});

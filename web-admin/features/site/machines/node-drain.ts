@@ -7,7 +7,7 @@ import { votersOf } from '#cluster/base/site-layout.js';
 import type { SiteSnapshot, SnapshotNode } from '#web-admin/site-state/site-snapshot.js';
 import { findFaults, retryFor, type DrillSite } from '../drills/drill-site.js';
 import { findPartnerId } from '../drills/node-failover.js';
-import type { MachineView } from './api.js';
+import type { MachineView } from './schemas.js';
 import { machineErrors } from './errors.js';
 
 export type RestartRisk = MachineView['restartRisks'][number];

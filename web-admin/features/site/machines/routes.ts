@@ -1,20 +1,41 @@
 /** Routes and scheduled tasks for the page of one node. */
+import Type from 'typebox';
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { flag, frozen, strict, text } from '#appliance/business/base/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { routeWith } from '#web-admin/http/route.js';
 import type { DrillSite } from '../drills/drill-site.js';
 import { findPartnerId } from '../drills/node-failover.js';
 import { openDrillSite } from '../drills/routes.js';
-import type { MachineView } from './api.js';
 import { machineErrors } from './errors.js';
-import { addFailback } from './failback.js';
+import { failbackRoutes, setUpFailback } from './failback.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
 import { forecastUsage, type Forecast } from './model/forecast.js';
 import { assertRestartIsSafe, findRestartRisks, getFullNode, isServing } from './node-drain.js';
 import { restartPlan } from './restart-plan.js';
+import { Capacity, MachineView, wallMs } from './schemas.js';
 import { makeSupportBundle } from './support-bundle.js';
 
 const KINDS = { services: 'nodeRestart', reboot: 'nodeReboot' } as const;
 const LOG_LINES = 500;
 const ALARM_DAYS = 30;
+
+const node = text(8, requestHints.nodeId.en);
+const params = Type.Object({ node }, strict);
+
+const Sample = Type.Object({
+  wallMs,
+  cpuPercent: Type.Number(),
+  memoryPercent: Type.Number(),
+  dataDiskPercent: Type.Number(),
+  systemDiskPercent: Type.Number(),
+  liveStatePercent: Type.Number(),
+  receivedKbps: Type.Number(),
+  sentKbps: Type.Number(),
+  calls: Type.Integer({ description: 'The peak; the other values are averages.' }),
+});
 
 async function readForecasts({ command, snapshot }: DrillSite, node: string): Promise<readonly Forecast[]> {
   // Either node of a pair must be able to carry the calls of both.
@@ -55,7 +76,7 @@ async function readMachine(site: DrillSite, node: string): Promise<MachineView> 
   };
 }
 
-function addForecastAlarms({ live, settings: { node }, schedule }: RouteParts, site: DrillSite): void {
+function addForecastAlarms({ live, settings: { node }, schedule }: Parts, site: DrillSite): void {
   let alarms: readonly FeatureAlarm[] = [];
   live.addAlarms(() => alarms);
   const run = async (): Promise<void> => {
@@ -74,48 +95,105 @@ function addForecastAlarms({ live, settings: { node }, schedule }: RouteParts, s
   });
 }
 
-export function addMachineRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { operations, identity, settings } = parts;
+function idOf(site: DrillSite, node: string): string {
+  return getFullNode(site.snapshot(), node).nodeId;
+}
+
+export function setUp(parts: Parts) {
+  const { operations } = parts;
   const site = openDrillSite(parts);
-  const { command, snapshot } = site;
-  const idOf = (node: string): string => getFullNode(snapshot(), node).nodeId;
   for (const scope of ['services', 'reboot'] as const)
     operations.register(KINDS[scope], restartPlan(site, scope));
   addForecastAlarms(parts, site);
-  addFailback(routes, parts);
+  setUpFailback(parts);
+  return { site };
+}
 
-  routes.add('GET /api/nodes/:node', ({ params }) => readMachine(site, params.node));
-  routes.add('GET /api/nodes/:node/usage', ({ params, query }) =>
-    command(idOf(params.node), 'host', 'usageHistory', query),
-  );
-  routes.add('GET /api/nodes/:node/services/:service/log', async ({ params: { node, service }, session }) => {
-    const log = await command(idOf(node), 'host', 'readLog', { service, lines: LOG_LINES });
-    identity.audit(session.account.accountId, 'logRead', `${node} ${service}`, 'done', {});
-    return log;
-  });
-  routes.add('GET /api/nodes/:node/support-bundle', async ({ params: { node }, session, reply }) => {
-    const bundle = await makeSupportBundle(site, idOf(node), settings);
-    identity.audit(session.account.accountId, 'supportBundleDownloaded', node, 'done', {});
-    return reply.type('application/gzip').send(bundle);
-  });
-  routes.add('POST /api/nodes/:node/capacity', async ({ params: { node }, session }) => {
-    const found = getFullNode(snapshot(), node);
-    if (found.calls > 0 || (isServing(found) && !found.isDraining))
-      throw machineErrors.NODE_NOT_IDLE({ node });
-    const capacity = await command(node, 'host', 'measureCapacity');
-    identity.audit(session.account.accountId, 'capacityMeasured', node, 'done', {
-      measuredCalls: String(capacity.callsMax),
-    });
-    return capacity;
-  });
-  routes.add('POST /api/nodes/:node/restart', ({ params: { node }, body, session: { account } }) => {
-    const { scope, acceptsRisks = false } = body;
-    if (!acceptsRisks) assertRestartIsSafe(snapshot(), node);
-    return operations.start({
-      kind: KINDS[scope],
-      params: acceptsRisks ? { node, acceptsRisks: 'true' } : { node },
-      participants: [`${account.displayName} (${account.name})`],
-      actor: account.accountId,
-    });
-  });
+const route = routeWith<Parts, ReturnType<typeof setUp>>();
+
+export const routes = {
+  'GET /api/nodes/:node': route({
+    summary: "Get a node's versions, clock, certificates, capacity and forecasts",
+    access: OPERATOR_ROLES,
+    params,
+    response: MachineView,
+    handle: ({ site, params }) => readMachine(site, params.node),
+  }),
+  'GET /api/nodes/:node/usage': route({
+    summary: "Get the history of a node's CPU, memory, disk and network usage",
+    access: OPERATOR_ROLES,
+    params,
+    query: Type.Object(
+      { range: Type.Enum(['hour', 'day', 'month'], { description: hints.interval.en }) },
+      strict,
+    ),
+    response: frozen(Type.Array(Sample)),
+    handle: ({ site, params, query }) => site.command(idOf(site, params.node), 'host', 'usageHistory', query),
+  }),
+  'GET /api/nodes/:node/services/:service/log': route({
+    summary: "Get the end of a service's log, without secrets and patient data",
+    access: OPERATOR_ROLES,
+    params: Type.Object({ node, service: text(32, hints.serviceName.en) }, strict),
+    response: Type.Object({ text: Type.String() }),
+    async handle({ site, params: { node, service }, audit }) {
+      const log = await site.command(idOf(site, node), 'host', 'readLog', { service, lines: LOG_LINES });
+      audit('logRead', `${node} ${service}`);
+      return log;
+    },
+  }),
+  'GET /api/nodes/:node/support-bundle': route({
+    summary: "Download a node's state and logs as gzipped JSON, without secrets and patient data",
+    access: OPERATOR_ROLES,
+    params,
+    response: Type.String(),
+    produces: 'application/gzip',
+    async handle({ settings, site, params: { node }, reply, audit }) {
+      const bundle = await makeSupportBundle(site, idOf(site, node), settings);
+      audit('supportBundleDownloaded', node);
+      return reply.type('application/gzip').send(bundle);
+    },
+  }),
+  'POST /api/nodes/:node/capacity': route({
+    summary: 'Measure the call capacity of a drained node',
+    access: OPERATOR_ROLES,
+    params,
+    response: Capacity,
+    async handle({ site, params: { node }, audit }) {
+      const found = getFullNode(site.snapshot(), node);
+      if (found.calls > 0 || (isServing(found) && !found.isDraining))
+        throw machineErrors.NODE_NOT_IDLE({ node });
+      const capacity = await site.command(node, 'host', 'measureCapacity');
+      audit('capacityMeasured', node, { measuredCalls: String(capacity.callsMax) });
+      return capacity;
+    },
+  }),
+  'POST /api/nodes/:node/restart': route({
+    summary: 'Drain a node, restart its services or reboot it, and return it to service',
+    access: OPERATOR_ROLES,
+    priority: 'essential',
+    params,
+    body: Type.Object(
+      {
+        scope: Type.Enum(['services', 'reboot'], { description: hints.restartScope.en }),
+        acceptsRisks: Type.Optional(flag),
+      },
+      strict,
+    ),
+    response: Type.Object({ operationId: Type.String() }),
+    handle({ operations, site, account, params: { node }, body }) {
+      const { scope, acceptsRisks = false } = body;
+      if (!acceptsRisks) assertRestartIsSafe(site.snapshot(), node);
+      return operations.start({
+        kind: KINDS[scope],
+        params: acceptsRisks ? { node, acceptsRisks: 'true' } : { node },
+        participants: [`${account.displayName} (${account.name})`],
+        actor: account.accountId,
+      });
+    },
+  }),
+  ...failbackRoutes,
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

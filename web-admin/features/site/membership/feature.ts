@@ -1,6 +1,18 @@
-import type { Feature } from '#web-admin/feature.js';
-import { MEMBERSHIP_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addMembershipRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const membership: Feature = { api: MEMBERSHIP_API, setUp: addMembershipRoutes, messages };
+const NEEDS = [
+  'archives',
+  'clock',
+  'commands',
+  'live',
+  'operations',
+  'peers',
+  'settings',
+  'store',
+  'vaults',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const membership = defineFeature(NEEDS, { routes, setUp, messages });

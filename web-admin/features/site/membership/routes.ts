@@ -1,17 +1,34 @@
-/** Routes for adding and replacing machines. The host service keeps the tokens and the site config. */
+/**
+ * Routes for adding and replacing machines. The host service keeps the tokens and the site config. A token is known
+ * only to the node that created it.
+ */
+import Type from 'typebox';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { flag, strict, text } from '#appliance/business/base/schemas.js';
 import { createClient } from '#cluster/base/contract.js';
-import type { InvitationStatus, MembershipContract } from '#cluster/contracts/membership.js';
+import {
+  INVITATION_KINDS,
+  type InvitationStatus,
+  type MembershipContract,
+} from '#cluster/contracts/membership.js';
+import { LocationSchema, SiteNodeSchema } from '#firmware-config/schema/site.js';
 import { membershipErrors } from '#ops/membership/errors.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { openDrillSite } from '../drills/routes.js';
 import { admitPlan } from './admit-plan.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
+import { MembershipView } from './schemas.js';
 
 const KIND = 'admit';
 const SHOWN_MS = 3_600_000;
 
+const node = SiteNodeSchema.properties;
+const params = Type.Object({ invitationId: text(64, hints.tokenId.en) });
+
 /** Refuses the changes that the site config allows, but that would lose keys or a vote. */
 async function assertHarmless(
-  { vaults, commands, live }: RouteParts,
+  { vaults, commands, live }: Parts,
   kind: InvitationStatus['kind'],
 ): Promise<void> {
   if (kind === 'vault' || kind === 'drVault') {
@@ -30,65 +47,117 @@ async function assertHarmless(
     throw membershipErrors.JOIN_AFTER_PROMOTION();
 }
 
-async function findOperationId({ operations, clock }: RouteParts): Promise<string | null> {
+async function findOperationId({ operations, clock }: Parts): Promise<string | null> {
   const running = (await operations.findUnfinished()).find(({ kind }) => kind === KIND);
   const [latest] =
     running === undefined ? await operations.list({ kind: KIND, limit: 1 }).catch(() => []) : [running];
   return latest !== undefined && clock.wallMs() - latest.startedWallMs < SHOWN_MS ? latest.operationId : null;
 }
 
-export function addMembershipRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { commands, operations, identity, settings } = parts;
+export function setUp(parts: Parts) {
+  const { commands, operations } = parts;
   const host = createClient<MembershipContract>((method, params) => commands.forward('host', method, params));
   operations.register(KIND, admitPlan({ site: openDrillSite(parts), host }));
+  return { host };
+}
 
-  routes.add('GET /api/membership', async () => {
-    const { isManaged, hosts, needsServiceAddress, invitations } = await host('membership');
-    return {
-      isManaged,
-      hosts: [...hosts],
-      needsServiceAddress: [...needsServiceAddress],
-      invitations: [...invitations],
-      operationId: isManaged ? await findOperationId(parts) : null,
-    };
-  });
-  routes.add('POST /api/membership/invitations', async ({ body, session }) => {
-    await assertHarmless(parts, body.kind);
-    const created = await host('invite', body);
-    identity.audit(session.account.accountId, 'joinTokenCreated', body.hostId, 'done', {
-      joinId: created.invitationId,
-      joinKind: body.kind,
-      ...(body.address === undefined ? {} : { joinAddress: body.address }),
-    });
-    return created;
-  });
-  routes.add('DELETE /api/membership/invitations/:invitationId', async ({ params, session }) => {
-    await host('removeInvitation', params);
-    identity.audit(session.account.accountId, 'joinTokenWithdrawn', params.invitationId, 'done', {});
-    return { done: true };
-  });
-  routes.add('POST /api/membership/invitations/:invitationId/admit', async ({ params, body, session }) => {
-    const { hosts, invitations } = await host('membership');
-    const invitation = invitations.find(({ invitationId }) => invitationId === params.invitationId);
-    if (invitation?.words !== body.words) throw membershipErrors.JOIN_NOT_WAITING();
-    if (invitation.state === 'waiting') await assertHarmless(parts, invitation.kind);
-    const others = hosts
-      .map(({ id }) => id)
-      .filter((id) => id !== settings.node && id !== invitation.host.id);
-    const { operationId } = await operations.start({
-      kind: KIND,
-      params: {
-        node: invitation.host.id,
-        joinId: invitation.invitationId,
-        joinKind: invitation.kind,
-        joinRole: invitation.host.role,
-        joinWords: body.words,
-        joinHosts: [settings.node, ...others].join(' '),
-        mayInterrupt: String(body.mayInterrupt === true),
+const route = routeWith<Parts, ReturnType<typeof setUp>>();
+
+export const routes = {
+  'GET /api/membership': route({
+    summary: "Get the site's machines, and the join tokens that were created on this node",
+    access: OPERATOR_ROLES,
+    response: MembershipView,
+    async handle({ parts, host }) {
+      const { isManaged, hosts, needsServiceAddress, invitations } = await host('membership');
+      return {
+        isManaged,
+        hosts: [...hosts],
+        needsServiceAddress: [...needsServiceAddress],
+        invitations: [...invitations],
+        operationId: isManaged ? await findOperationId(parts) : null,
+      };
+    },
+  }),
+  'POST /api/membership/invitations': route({
+    summary: 'Create a join token, which is valid for one machine and 30 minutes',
+    access: OPERATOR_ROLES,
+    body: Type.Object(
+      {
+        kind: Type.Enum(INVITATION_KINDS, { description: hints.purpose.en }),
+        hostId: node.id,
+        address: Type.Optional(node.address),
+        serviceAddress: node.serviceAddress,
+        partnerServiceAddress: node.serviceAddress,
+        subnet: Type.Optional(LocationSchema.properties.subnet),
+        gateway: Type.Optional(LocationSchema.properties.gateway),
       },
-      participants: [session.account.name],
-      actor: session.account.accountId,
-    });
-    return { operationId };
-  });
+      strict,
+    ),
+    response: Type.Object({
+      invitationId: Type.String(),
+      token: Type.String(),
+      expiresWallMs: Type.Number(),
+    }),
+    async handle({ parts, host, body, audit }) {
+      await assertHarmless(parts, body.kind);
+      const created = await host('invite', body);
+      audit('joinTokenCreated', body.hostId, {
+        joinId: created.invitationId,
+        joinKind: body.kind,
+        ...(body.address === undefined ? {} : { joinAddress: body.address }),
+      });
+      return created;
+    },
+  }),
+  'DELETE /api/membership/invitations/:invitationId': route({
+    summary: 'Withdraw a join token',
+    access: OPERATOR_ROLES,
+    params,
+    async handle({ host, params, audit }) {
+      await host('removeInvitation', params);
+      audit('joinTokenWithdrawn', params.invitationId);
+    },
+  }),
+  'POST /api/membership/invitations/:invitationId/admit': route({
+    summary: 'Admit the waiting machine, as an operation',
+    access: OPERATOR_ROLES,
+    params,
+    body: Type.Object(
+      {
+        words: text(100, hints.verificationWords.en),
+        mayInterrupt: Type.Optional(flag),
+      },
+      strict,
+    ),
+    response: Type.Object({ operationId: Type.String() }),
+    async handle({ parts, settings, operations, host, account, params, body }) {
+      const { hosts, invitations } = await host('membership');
+      const invitation = invitations.find(({ invitationId }) => invitationId === params.invitationId);
+      if (invitation?.words !== body.words) throw membershipErrors.JOIN_NOT_WAITING();
+      if (invitation.state === 'waiting') await assertHarmless(parts, invitation.kind);
+      const others = hosts
+        .map(({ id }) => id)
+        .filter((id) => id !== settings.node && id !== invitation.host.id);
+      const { operationId } = await operations.start({
+        kind: KIND,
+        params: {
+          node: invitation.host.id,
+          joinId: invitation.invitationId,
+          joinKind: invitation.kind,
+          joinRole: invitation.host.role,
+          joinWords: body.words,
+          joinHosts: [settings.node, ...others].join(' '),
+          mayInterrupt: String(body.mayInterrupt === true),
+        },
+        participants: [account.name],
+        actor: account.accountId,
+      });
+      return { operationId };
+    },
+  }),
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

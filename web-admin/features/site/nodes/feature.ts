@@ -1,12 +1,14 @@
-import type { Feature } from '#web-admin/feature.js';
-import { SITE_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
 import { NODE_APPROVALS } from './model/approvals.js';
-import { addSiteRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const nodes: Feature = {
-  api: SITE_API,
-  setUp: addSiteRoutes,
+const NEEDS = ['clock', 'commands', 'identity', 'live', 'peers', 'readStatus', 'settings'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const nodes = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   approvals: {
     endIsolation: {
@@ -16,4 +18,4 @@ export const nodes: Feature = {
         id === settings.node ? commands.ask('node', 'confirm') : peers.command(id, 'node', 'confirm', {}),
     },
   },
-};
+});

@@ -1,20 +1,31 @@
 /** Routes for the live site state and for node and address commands. */
 import type { FastifyReply } from 'fastify';
+import Type from 'typebox';
+import { DirectoryView, type Directory } from '#appliance/business/base/directory.js';
+import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
+import { isWallBoard, CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
+import { flag, opaqueObject, strict, text } from '#appliance/business/base/schemas.js';
 import type { MethodName } from '#cluster/base/contract.js';
 import { every } from '#cluster/base/every.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
-import { panelErrors } from '#web-admin/errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
+import { configHints } from '#cluster/schema/hints.js';
+import { RESTARTABLE } from '#firmware-config/schema/restartable.js';
 import type { Session } from '#web-admin/auth/identity.js';
-import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
-import { isWallBoard, CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
-import type { Contracts, Service } from '#web-admin/site-state/commands-port.js';
-import type { Directory } from '#appliance/business/base/directory.js';
+import { panelErrors } from '#web-admin/errors.js';
+import { CONFIG_BYTES_MAX, LIVE_VIEWERS } from '#web-admin/http/endpoint.js';
 import { EventStream, streamsMaxOf } from '#web-admin/http/event-stream.js';
+import { routeWith } from '#web-admin/http/route.js';
+import type { Contracts, Service } from '#web-admin/site-state/commands-port.js';
+import { jsonTextOf } from '#web-admin/site-state/json-text.js';
 import type { StreamView } from '#web-admin/site-state/model/page-link.js';
 import { seatViewOf } from '#web-admin/site-state/model/seat-view.js';
-import { jsonTextOf } from '#web-admin/site-state/json-text.js';
-import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
-import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
+import type { NodeSnapshot } from '#web-admin/site-state/node-snapshot.js';
+import { PanelStatusView } from '#web-admin/site-state/panel-status.js';
+import { SiteSnapshotView, type SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
 
 /** A page that misses three heartbeats reconnects, possibly to another node. */
 const HEARTBEAT_INTERVAL_MS = 1000;
@@ -87,10 +98,10 @@ const HEAD = {
 };
 
 class Streams {
-  readonly #parts: RouteParts;
+  readonly #parts: Parts;
   #count = 0;
 
-  constructor(parts: RouteParts) {
+  constructor(parts: Parts) {
     this.#parts = parts;
   }
 
@@ -157,85 +168,160 @@ function directoryFor({ account }: Session, directory: Directory): Directory {
   return isWallBoard(account.roles) ? { ...directory, seats: [], agents: [], trunks: [] } : directory;
 }
 
-function addLive(routes: RouteRegistry, parts: RouteParts): void {
-  const { live, commands } = parts;
-  const streams = new Streams(parts);
-  const sendText = (reply: FastifyReply, value: object): FastifyReply =>
-    reply.type('application/json; charset=utf-8').send(jsonTextOf(value));
-  routes.add('GET /api/live', ({ session, reply }) => sendText(reply, live.snapshotOf(session.account)));
-  routes.add('GET /api/stream', ({ session, query, request, reply }) =>
-    // A HEAD request would otherwise never complete.
-    request.method === 'HEAD'
-      ? reply.headers(HEAD).send()
-      : streams.serve(session, reply, query.format === 'compact', query.view ?? 'site'),
-  );
-  routes.add('GET /api/directory', ({ session, reply }) =>
-    sendText(reply, directoryFor(session, live.directory)),
-  );
-  routes.add('GET /api/peer/snapshot', ({ query }) => live.snapshot(query.knownSeats));
-  routes.add('POST /api/peer/command', async ({ body }) => {
-    const service = body.service;
-    if (!PEER_COMMANDS[service].has(body.method))
-      throw requestErrors.PANEL_BAD_REQUEST({ problem: `"${body.method}" is not a node-to-node command` });
-    if (body.method === 'startDrOperation' && (body.params['actor'] ?? CONSOLE_ACTOR) === CONSOLE_ACTOR)
-      throw requestErrors.PANEL_BAD_REQUEST({ problem: "another node cannot act as this node's console" });
-    return { result: await commands.forward(service, body.method, body.params) };
-  });
+function sendText(reply: FastifyReply, value: object): FastifyReply {
+  return reply.type('application/json; charset=utf-8').send(jsonTextOf(value));
 }
 
-function addAddresses(
-  routes: RouteRegistry,
-  { live, commands, peers, identity, settings }: RouteParts,
-): void {
-  routes.add('POST /api/addresses/:homeNodeId/move', async ({ params, session }) => {
-    const { homeNodeId } = params;
-    const address = live.siteSnapshot().addresses.find((one) => one.homeNodeId === homeNodeId);
-    if (address?.holder == null)
-      throw requestErrors.PANEL_NOT_FOUND({ what: 'held address of node', id: homeNodeId });
-    const { holder } = address;
-    const command = { homeNodeId };
-    await (holder === settings.node
-      ? commands.ask('node', 'move', command)
-      : peers.command(holder, 'node', 'move', command));
-    identity.audit(session.account.accountId, 'addressMoved', homeNodeId, 'done', { from: holder });
-    return { done: true };
-  });
+export function setUp(parts: Parts) {
+  return { streams: new Streams(parts) };
 }
 
-function addDrain(routes: RouteRegistry, { commands, peers, live, identity, settings }: RouteParts): void {
-  routes.add('POST /api/nodes/:node/drain', async ({ params: { node }, body: { isDraining }, session }) => {
-    if (!live.siteSnapshot().nodes.some(({ nodeId, role }) => nodeId === node && role !== 'witness'))
-      throw requestErrors.PANEL_NOT_FOUND({ what: 'node', id: node });
-    const command = { isDraining };
-    await (node === settings.node
-      ? commands.ask('calls', 'drain', command)
-      : peers.command(node, 'calls', 'drain', command));
-    identity.audit(session.account.accountId, isDraining ? 'nodeDrained' : 'nodeOpened', node, 'done', {});
-    return { done: true };
-  });
-}
+const route = routeWith<Parts, ReturnType<typeof setUp>>();
 
-function addRestart(routes: RouteRegistry, { commands, peers, live, identity, settings }: RouteParts): void {
-  routes.add('POST /api/nodes/:node/services/:service/restart', async ({ params, session }) => {
-    const { node, service } = params;
-    if (!live.siteSnapshot().nodes.some(({ nodeId, role }) => nodeId === node && role !== 'witness'))
-      throw requestErrors.PANEL_NOT_FOUND({ what: 'node', id: node });
-    const command = { service };
-    // Audit first, because the restarted service may be the panel itself.
-    identity.audit(session.account.accountId, 'restartRequested', `${node} ${service}`, 'done', {});
-    await (node === settings.node
-      ? commands.ask('node', 'restart', command)
-      : peers.command(node, 'node', 'restart', command));
-    return { done: true };
-  });
-}
-
-export function addSiteRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  routes.add('GET /api/status', ({ request }) => parts.readStatus(request));
+export const routes = {
+  'GET /api/status': route({
+    summary: "Get this node's status, without call or staff data",
+    access: 'public',
+    response: PanelStatusView,
+    handle: ({ readStatus, request }) => readStatus(request),
+  }),
   // Reports only that this process responds. The state of the node is reported separately.
-  routes.add('GET /healthz', () => ({ ok: true, node: parts.settings.node }));
-  addLive(routes, parts);
-  addAddresses(routes, parts);
-  addDrain(routes, parts);
-  addRestart(routes, parts);
+  'GET /healthz': route({
+    summary: 'Check that the panel is responding',
+    access: 'public',
+    response: Type.Object({ ok: Type.Boolean(), node: Type.String() }),
+    handle: ({ settings }) => ({ ok: true, node: settings.node }),
+  }),
+  'GET /api/live': route({
+    summary: 'Get a site snapshot',
+    access: LIVE_VIEWERS,
+    priority: 'essential',
+    response: SiteSnapshotView,
+    isPassThrough: true,
+    handle: ({ live, account, reply }) => sendText(reply, live.snapshotOf(account)),
+  }),
+  'GET /api/stream': route({
+    summary: 'Stream site snapshots (server-sent events)',
+    access: LIVE_VIEWERS,
+    priority: 'essential',
+    query: Type.Object(
+      {
+        format: Type.Optional(Type.Enum(['full', 'compact'], { description: requestHints.listedValue.en })),
+        view: Type.Optional(Type.Enum(['site', 'seat'], { description: requestHints.listedValue.en })),
+      },
+      strict,
+    ),
+    response: Type.String(),
+    produces: 'text/event-stream',
+    handle: ({ streams, session, query, request, reply }) =>
+      // A HEAD request would otherwise never complete.
+      request.method === 'HEAD'
+        ? reply.headers(HEAD).send()
+        : streams.serve(session, reply, query.format === 'compact', query.view ?? 'site'),
+  }),
+  'GET /api/directory': route({
+    summary:
+      'List departments, seats, agents and trunks; a wallboard account gets no seats, agents or trunks',
+    access: LIVE_VIEWERS,
+    priority: 'essential',
+    response: DirectoryView,
+    isPassThrough: true,
+    handle: ({ live, session, reply }) => sendText(reply, directoryFor(session, live.directory)),
+  }),
+  'POST /api/addresses/:homeNodeId/move': route({
+    summary: "Move a node's service address to its partner without packet loss",
+    access: ['operations', 'systemAdministrator'],
+    priority: 'essential',
+    params: Type.Object({ homeNodeId: text(8, hints.homeNode.en) }, strict),
+    async handle({ live, settings, commands, peers, params, audit }) {
+      const { homeNodeId } = params;
+      const address = live.siteSnapshot().addresses.find((one) => one.homeNodeId === homeNodeId);
+      if (address?.holder == null)
+        throw requestErrors.PANEL_NOT_FOUND({ what: 'held address of node', id: homeNodeId });
+      const { holder } = address;
+      const command = { homeNodeId };
+      await (holder === settings.node
+        ? commands.ask('node', 'move', command)
+        : peers.command(holder, 'node', 'move', command));
+      audit('addressMoved', homeNodeId, { from: holder });
+    },
+  }),
+  'POST /api/nodes/:node/drain': route({
+    summary: 'Drain a node (it accepts only emergency calls) or end the drain',
+    access: ['operations', 'systemAdministrator'],
+    priority: 'essential',
+    params: Type.Object({ node: text(8, requestHints.nodeId.en) }, strict),
+    body: Type.Object({ isDraining: flag }, strict),
+    async handle({ live, settings, commands, peers, params: { node }, body: { isDraining }, audit }) {
+      if (!live.siteSnapshot().nodes.some(({ nodeId, role }) => nodeId === node && role !== 'witness'))
+        throw requestErrors.PANEL_NOT_FOUND({ what: 'node', id: node });
+      const command = { isDraining };
+      await (node === settings.node
+        ? commands.ask('calls', 'drain', command)
+        : peers.command(node, 'calls', 'drain', command));
+      audit(isDraining ? 'nodeDrained' : 'nodeOpened', node);
+    },
+  }),
+  'POST /api/nodes/:node/services/:service/restart': route({
+    summary: 'Restart a service on a node; calls continue',
+    access: ['operations', 'systemAdministrator'],
+    priority: 'essential',
+    params: Type.Object(
+      {
+        node: text(8, requestHints.nodeId.en),
+        service: Type.Enum([...RESTARTABLE], {
+          description: fillHint(configHints.useOneOf, { choices: RESTARTABLE.join(', ') }),
+        }),
+      },
+      strict,
+    ),
+    async handle({ live, settings, commands, peers, params, audit }) {
+      const { node, service } = params;
+      if (!live.siteSnapshot().nodes.some(({ nodeId, role }) => nodeId === node && role !== 'witness'))
+        throw requestErrors.PANEL_NOT_FOUND({ what: 'node', id: node });
+      const command = { service };
+      // Audit first, because the restarted service may be the panel itself.
+      audit('restartRequested', `${node} ${service}`);
+      await (node === settings.node
+        ? commands.ask('node', 'restart', command)
+        : peers.command(node, 'node', 'restart', command));
+    },
+  }),
+  'GET /api/peer/snapshot': route({
+    summary: "Get this node's snapshot (node to node)",
+    access: 'peer',
+    query: Type.Object({ knownSeats: Type.Optional(Type.String({ maxLength: 64 })) }),
+    response: opaqueObject<NodeSnapshot>(),
+    isPassThrough: true,
+    handle: ({ live, query }) => live.snapshot(query.knownSeats),
+  }),
+  'POST /api/peer/command': route({
+    summary: 'Execute a command on this node (node to node)',
+    access: 'peer',
+    bodyBytesMax: CONFIG_BYTES_MAX,
+    body: Type.Object(
+      {
+        service: Type.Enum(['calls', 'business', 'node', 'host', 'shadow', 'admin']),
+        method: text(40, requestHints.methodName.en),
+        params: Type.Unsafe<Readonly<Record<string, unknown>>>({
+          type: 'object',
+          additionalProperties: true,
+        }),
+      },
+      strict,
+    ),
+    response: Type.Object({ result: Type.Unknown() }),
+    async handle({ commands, body }) {
+      const service = body.service;
+      if (!PEER_COMMANDS[service].has(body.method))
+        throw requestErrors.PANEL_BAD_REQUEST({ problem: `"${body.method}" is not a node-to-node command` });
+      if (body.method === 'startDrOperation' && (body.params['actor'] ?? CONSOLE_ACTOR) === CONSOLE_ACTOR)
+        throw requestErrors.PANEL_BAD_REQUEST({ problem: "another node cannot act as this node's console" });
+      return { result: await commands.forward(service, body.method, body.params) };
+    },
+  }),
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

@@ -1,12 +1,26 @@
-import type { Feature, ApprovalAction } from '#web-admin/feature.js';
+import { defineFeature, type ApprovalAction, type PartsOf } from '#web-admin/feature.js';
 import type { DrAction } from '#ops/dr/contract.js';
-import { PROMOTION_API } from './api.js';
 import { declareLost, isUnmerged } from './held-routes.js';
 import { messages } from './messages.js';
 import { PROMOTION_APPROVALS } from './model/approvals.js';
-import { addPromotionRoutes, startDrOperation } from './routes.js';
+import { routes, setUp, startDrOperation } from './routes.js';
 
-function drAction(action: DrAction): ApprovalAction {
+const NEEDS = [
+  'clock',
+  'commands',
+  'identity',
+  'isTaskRunner',
+  'live',
+  'log',
+  'operations',
+  'peers',
+  'schedule',
+  'settings',
+  'store',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+function drAction(action: DrAction): ApprovalAction<Parts> {
   return {
     ...PROMOTION_APPROVALS[action],
     isKnown: ({ live }, id) =>
@@ -16,9 +30,9 @@ function drAction(action: DrAction): ApprovalAction {
   };
 }
 
-export const promotion: Feature = {
-  api: PROMOTION_API,
-  setUp: addPromotionRoutes,
+export const promotion = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   approvals: {
     promote: drAction('promote'),
@@ -27,4 +41,4 @@ export const promotion: Feature = {
     fullSite: drAction('fullSite'),
     declareLost: { ...PROMOTION_APPROVALS.declareLost, isKnown: isUnmerged, execute: declareLost },
   },
-};
+});

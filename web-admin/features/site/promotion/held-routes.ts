@@ -1,4 +1,7 @@
 /** Shows what a promotion has put on hold, and applies the operators' decisions about it. */
+import Type from 'typebox';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { strict } from '#appliance/business/base/schemas.js';
 import {
   HELD_KINDS,
   planCountHeld,
@@ -6,26 +9,28 @@ import {
   planHeldDecision,
   UNMERGED_NODES,
 } from '#cluster/dr/held-work.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import type { HeldView } from './api.js';
+import { routeWith } from '#web-admin/http/route.js';
+import { OPERATION_READERS } from '../../platform/operations/model/roles.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
+import { HeldView } from './schemas.js';
 
 /** Releasing a large broadcast changes a row for each recipient. */
 const WRITE_TIMEOUT_MS = 60_000;
 
-async function listUnmerged({ store }: RouteParts): Promise<string[]> {
+async function listUnmerged({ store }: Parts): Promise<string[]> {
   return (await store.readLatest(UNMERGED_NODES)).map(({ nodeId }) => nodeId);
 }
 
-export async function isUnmerged(parts: RouteParts, nodeId: string): Promise<boolean> {
+export async function isUnmerged(parts: Parts, nodeId: string): Promise<boolean> {
   return (await listUnmerged(parts)).includes(nodeId);
 }
 
-export function declareLost(parts: RouteParts, nodeId: string): Promise<void> {
+export function declareLost(parts: Parts, nodeId: string): Promise<void> {
   return parts.store.writeOnce([planEndMerge(nodeId, 'lost')]);
 }
 
-export function addHeldRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { store, identity, live, schedule, isTaskRunner, clock } = parts;
+export function setUpHeldWork({ store, clock, schedule, live, isTaskRunner }: Parts) {
   let hasHeld = false;
   const countHeld = async (): Promise<HeldView['held']> => {
     const [counts] = await store.readLatest(planCountHeld(clock.wallMs()));
@@ -43,17 +48,38 @@ export function addHeldRoutes(routes: RouteRegistry, parts: RouteParts): void {
     run: () => countHeld().then(() => undefined),
   });
   live.addAlarms(() => (hasHeld && isTaskRunner() ? [{ code: 'workHeld', severity: 'warning' }] : []));
-
-  routes.add('GET /api/promotion/held', async () => ({
-    held: await countHeld(),
-    unmergedNodes: await listUnmerged(parts),
-  }));
-
-  routes.add('POST /api/promotion/held', async ({ body: { kind, decision }, session: { account } }) => {
-    const count = (await countHeld()).find((one) => one.kind === kind)?.count ?? 0;
-    await store.within(WRITE_TIMEOUT_MS).writeOnce(planHeldDecision(kind, decision, clock.wallMs()));
-    const action = decision === 'release' ? 'heldWorkReleased' : 'heldWorkDismissed';
-    identity.audit(account.accountId, action, kind, 'done', { count: String(count) });
-    return { done: true };
-  });
+  return { countHeld };
 }
+
+const route = routeWith<Parts, ReturnType<typeof setUpHeldWork>>();
+
+export const heldRoutes = {
+  'GET /api/promotion/held': route({
+    summary: 'Count the messages, calls and HIS writes that are held since a promotion',
+    access: OPERATION_READERS,
+    priority: 'essential',
+    response: HeldView,
+    handle: async ({ parts, countHeld }) => ({
+      held: await countHeld(),
+      unmergedNodes: await listUnmerged(parts),
+    }),
+  }),
+  'POST /api/promotion/held': route({
+    summary: 'Release one kind of held work for sending, or decide not to send it',
+    access: OPERATOR_ROLES,
+    priority: 'essential',
+    body: Type.Object(
+      {
+        kind: Type.Enum(HELD_KINDS, { description: hints.heldKind.en }),
+        decision: Type.Enum(['release', 'dismiss'], { description: hints.heldDecision.en }),
+      },
+      strict,
+    ),
+    async handle({ store, clock, countHeld, body: { kind, decision }, audit }) {
+      const count = (await countHeld()).find((one) => one.kind === kind)?.count ?? 0;
+      await store.within(WRITE_TIMEOUT_MS).writeOnce(planHeldDecision(kind, decision, clock.wallMs()));
+      const action = decision === 'release' ? 'heldWorkReleased' : 'heldWorkDismissed';
+      audit(action, kind, { count: String(count) });
+    },
+  }),
+};

@@ -1,6 +1,10 @@
-/** Registers the plans for promotion, failback and the full-site drill, starts them on the DR node, and reports the evidence for them. */
-import { isOperatingError } from '#cluster/base/errors.js';
+/**
+ * Registers the plans for promotion, failback and the full-site drill, starts them on the DR node, and reports the
+ * evidence for them. Both are started by approvals (auth/model/approval-actions.ts).
+ */
+import { CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
 import { createClient } from '#cluster/base/contract.js';
+import { isOperatingError } from '#cluster/base/errors.js';
 import { sum } from '#cluster/base/lists.js';
 import type { DrStatus } from '#cluster/contracts/node-service.js';
 import {
@@ -14,14 +18,15 @@ import { DR_CONTRACT, type DrAction } from '#ops/dr/contract.js';
 import { failbackPlan } from '#ops/dr/failback-plan.js';
 import { fullSitePlan, type FullSiteServices } from '#ops/dr/full-site-plan.js';
 import { automaticPromotionPlan, promotionPlan } from '#ops/dr/promotion-plan.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import { CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
-import { assertHealthy } from '../drills/drill-site.js';
-import type { PromotionView } from './api.js';
-import { countCdrs } from './count-cdrs.js';
-import { addHeldRoutes } from './held-routes.js';
-import { checkForwarded } from './check-forwarded.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { overrideAtConsole } from '../../platform/accounts/console-overrides.js';
+import { OPERATION_READERS } from '../../platform/operations/model/roles.js';
+import { assertHealthy } from '../drills/drill-site.js';
+import { checkForwarded } from './check-forwarded.js';
+import { countCdrs } from './count-cdrs.js';
+import type { Parts } from './feature.js';
+import { heldRoutes, setUpHeldWork } from './held-routes.js';
+import { PromotionView } from './schemas.js';
 
 const KINDS = {
   promote: 'promotion',
@@ -39,7 +44,7 @@ const AUTOMATIC_KIND = 'automaticPromotion';
 const ALL_KINDS: readonly string[] = [...new Set(Object.values(KINDS)), AUTOMATIC_KIND];
 
 /** Returns the DR node that runs an operation: this one, or else the first that responds. */
-function findDrNodeId({ live, settings }: RouteParts): string {
+function findDrNodeId({ live, settings }: Parts): string {
   const nodes = live.siteSnapshot().nodes.filter(({ location }) => location === 'dr');
   const own = nodes.find(({ nodeId }) => nodeId === settings.node);
   return (own ?? nodes.find(({ state }) => state === 'fresh') ?? nodes[0])?.nodeId ?? settings.node;
@@ -51,7 +56,7 @@ function assertMayStart(action: DrAction, status: DrStatus): void {
 }
 
 async function startHere(
-  { commands, operations }: RouteParts,
+  { commands, operations }: Parts,
   action: DrAction,
   participants: readonly string[],
   actor: string,
@@ -67,7 +72,7 @@ async function startHere(
  * @throws A DR_... error if a precondition fails; OPERATION_IN_PROGRESS, PANEL_NODE_UNAVAILABLE.
  */
 export function startDrOperation(
-  parts: RouteParts,
+  parts: Parts,
   action: DrAction,
   requesterId: string,
   actor: string,
@@ -97,7 +102,7 @@ function decideAction(status: DrStatus): PromotionView['action'] {
   return 'promote';
 }
 
-async function findLatestOperationId({ operations }: RouteParts, { own }: DrStatus): Promise<string | null> {
+async function findLatestOperationId({ operations }: Parts, { own }: DrStatus): Promise<string | null> {
   const known = await Promise.all([
     operations.findUnfinished(),
     ...ALL_KINDS.map((kind) => operations.list({ kind, limit: 1 }).catch(() => [])),
@@ -110,7 +115,7 @@ async function findLatestOperationId({ operations }: RouteParts, { own }: DrStat
   return latest?.operationId ?? (own.epoch === 0 ? null : (own.promotionId ?? null));
 }
 
-async function readPromotion(parts: RouteParts): Promise<PromotionView> {
+async function readPromotion(parts: Parts): Promise<PromotionView> {
   const { commands, peers, settings } = parts;
   const drNodeId = findDrNodeId(parts);
   const [status, directory] = await Promise.all([
@@ -146,7 +151,7 @@ async function readPromotion(parts: RouteParts): Promise<PromotionView> {
   };
 }
 
-function servicesOf({ commands, peers, live, store, settings, clock }: RouteParts): FullSiteServices {
+function servicesOf({ commands, peers, live, store, settings, clock }: Parts): FullSiteServices {
   const countOpened = async (nodeId: string): Promise<number> => {
     const status =
       nodeId === settings.node
@@ -189,13 +194,7 @@ function servicesOf({ commands, peers, live, store, settings, clock }: RoutePart
 }
 
 /** Starts the operation that tests and reports an automatic promotion, once, on the node that made it. */
-async function reportAutomaticPromotion({
-  commands,
-  operations,
-  live,
-  settings,
-  log,
-}: RouteParts): Promise<void> {
+async function reportAutomaticPromotion({ commands, operations, live, settings, log }: Parts): Promise<void> {
   const { nodes } = live.siteSnapshot();
   if (!nodes.some(({ nodeId, isDrServing }) => nodeId === settings.node && isDrServing)) return;
   try {
@@ -210,8 +209,8 @@ async function reportAutomaticPromotion({
   }
 }
 
-export function addPromotionRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { operations, schedule } = parts;
+export function setUp(parts: Parts) {
+  const { operations, schedule, identity } = parts;
   const services = servicesOf(parts);
   operations.register(KINDS.promote, promotionPlan(services));
   operations.register(KINDS.failback, failbackPlan(services));
@@ -226,13 +225,29 @@ export function addPromotionRoutes(routes: RouteRegistry, parts: RouteParts): vo
   operations.addCommands(DR_CONTRACT, {
     startDrOperation: async ({ action, participants, actor = CONSOLE_ACTOR }) => {
       if (actor !== CONSOLE_ACTOR) {
-        await checkForwarded(parts.identity, { action, participants, actor });
+        await checkForwarded(identity, { action, participants, actor });
         return startHere(parts, action, participants, actor);
       }
       const act = { command: COMMANDS[action], names: participants };
-      return overrideAtConsole(parts.identity, act, (by) => startHere(parts, action, [by], actor));
+      return overrideAtConsole(identity, act, (by) => startHere(parts, action, [by], actor));
     },
   });
-  routes.add('GET /api/promotion', () => readPromotion(parts));
-  addHeldRoutes(routes, parts);
+  return setUpHeldWork(parts);
+}
+
+const route = routeWith<Parts>();
+
+export const routes = {
+  'GET /api/promotion': route({
+    summary: "Get the DR node's evidence for a promotion, or the progress towards a failback",
+    access: OPERATION_READERS,
+    priority: 'essential',
+    response: PromotionView,
+    handle: ({ parts }) => readPromotion(parts),
+  }),
+  ...heldRoutes,
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

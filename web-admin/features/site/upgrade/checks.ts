@@ -1,8 +1,7 @@
 /** The checks that other features add to an upgrade. */
 import type { UpgradeCheck } from '#ops/upgrade/upgrade-check-port.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
+import type { Parts } from './feature.js';
 
-export function createChecks(parts: RouteParts): Readonly<Record<string, UpgradeCheck>> {
-  const declared = parts.features.flatMap(({ upgradeChecks = {} }) => Object.entries(upgradeChecks));
-  return Object.fromEntries(declared.map(([name, create]) => [name, create(parts)]));
+export function listChecks({ hooks }: Parts): Readonly<Record<string, UpgradeCheck>> {
+  return Object.fromEntries(hooks.flatMap(({ upgradeChecks = {} }) => Object.entries(upgradeChecks)));
 }

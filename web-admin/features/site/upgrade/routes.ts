@@ -1,15 +1,24 @@
-/** Routes for rolling upgrades. The host service keeps and verifies the package. */
-import { isOperatingError } from '#cluster/base/errors.js';
+/**
+ * Routes for rolling upgrades. The host service keeps and verifies the package. An override is requested as an
+ * approval of the kind `upgradeOverride`.
+ */
+import Type from 'typebox';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { flag, strict, text } from '#appliance/business/base/schemas.js';
 import { createClient } from '#cluster/base/contract.js';
+import { isOperatingError } from '#cluster/base/errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { PACKAGE_CHUNK_LENGTH_MAX } from '#cluster/contracts/upgrade.js';
 import { membershipErrors } from '#ops/membership/errors.js';
 import { compareVersions } from '#ops/release/release.js';
 import { runnerErrors } from '#ops/runner/errors.js';
 import { isFinished } from '#ops/runner/plan.js';
 import { upgradeErrors } from '#ops/upgrade/errors.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { openDrillSite } from '../drills/routes.js';
-import type { UpgradeView } from './api.js';
-import { createChecks } from './checks.js';
+import { listChecks } from './checks.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
 import {
   assertMayUpgrade,
   decideRefusals,
@@ -17,11 +26,12 @@ import {
   readReadiness,
   type UpgradeServices,
 } from './readiness.js';
+import { UpgradeView } from './schemas.js';
 import { upgradePlan } from './upgrade-plan.js';
 
 const KIND = 'upgrade';
 
-function servicesOf(parts: RouteParts): UpgradeServices {
+function servicesOf(parts: Parts): UpgradeServices {
   return {
     site: openDrillSite(parts),
     host: createClient((method, params) => parts.commands.forward('host', method, params)),
@@ -29,7 +39,7 @@ function servicesOf(parts: RouteParts): UpgradeServices {
   };
 }
 
-async function readUpgrade(parts: RouteParts): Promise<UpgradeView> {
+async function readUpgrade(parts: Parts): Promise<UpgradeView> {
   const { operations, settings, live } = parts;
   const services = servicesOf(parts);
   const running = (await operations.findUnfinished()).filter(({ kind }) => kind === KIND);
@@ -88,7 +98,7 @@ interface StartRequest {
 }
 
 /** @throws UPGRADE_..., OPERATION_IN_PROGRESS */
-async function start(parts: RouteParts, request: StartRequest): Promise<{ readonly operationId: string }> {
+async function start(parts: Parts, request: StartRequest): Promise<{ readonly operationId: string }> {
   const { version, isOverride, participants, actor } = request;
   const readiness = await readReadiness(servicesOf(parts));
   try {
@@ -105,7 +115,7 @@ async function start(parts: RouteParts, request: StartRequest): Promise<{ readon
     release: version,
     upgradeHosts: machines.flatMap(({ id, status }) => (status?.release === version ? [] : id)).join(' '),
     upgradeSource: machines.find(({ status }) => status?.uploaded === version)?.id ?? '',
-    upgradeChecks: Object.keys(createChecks(parts)).join(' '),
+    upgradeChecks: Object.keys(listChecks(parts)).join(' '),
     isOverride: String(isOverride),
   };
   const { operationId } = await parts.operations.start({ kind: KIND, params, participants, actor });
@@ -114,7 +124,7 @@ async function start(parts: RouteParts, request: StartRequest): Promise<{ readon
 
 /** Starts an upgrade whose override two people have approved. */
 export function startApprovedUpgrade(
-  parts: RouteParts,
+  parts: Parts,
   version: string,
   requesterId: string,
   actor: string,
@@ -125,42 +135,81 @@ export function startApprovedUpgrade(
   return start(parts, { version, acceptsInterruption: true, isOverride: true, participants, actor });
 }
 
-export function addUpgradeRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { operations, identity } = parts;
+/** The other machines may be fetching the package that an upload would replace. */
+async function assertMayUpload({ operations }: Parts, services: UpgradeServices): Promise<void> {
+  if (!(await services.host('membership')).isManaged) throw membershipErrors.SITE_NOT_MANAGED();
+  const running = (await operations.findUnfinished()).find(({ kind }) => kind === KIND);
+  if (running !== undefined) throw runnerErrors.OPERATION_IN_PROGRESS({ kind: KIND, node: running.nodeId });
+}
+
+export function setUp(parts: Parts) {
+  const { operations } = parts;
   const services = servicesOf(parts);
-  const { host } = services;
-  operations.register(KIND, upgradePlan(services, createChecks(parts)));
+  operations.register(KIND, upgradePlan(services, listChecks(parts)));
+  return { services };
+}
 
-  /** The other machines may be fetching the package that an upload would replace. */
-  const assertMayUpload = async (): Promise<void> => {
-    if (!(await host('membership')).isManaged) throw membershipErrors.SITE_NOT_MANAGED();
-    const running = (await operations.findUnfinished()).find(({ kind }) => kind === KIND);
-    if (running !== undefined) throw runnerErrors.OPERATION_IN_PROGRESS({ kind: KIND, node: running.nodeId });
-  };
+const route = routeWith<Parts, ReturnType<typeof setUp>>();
 
-  routes.add('GET /api/upgrade', () => readUpgrade(parts));
-  routes.add('PUT /api/upgrade/package', async ({ body }) => {
-    if (body.offset === 0) await assertMayUpload();
-    await host('uploadPackage', body);
-    return { done: true };
-  });
-  routes.add('POST /api/upgrade/package/finish', async ({ session: { account } }) => {
-    await assertMayUpload();
-    const { version } = await host('finishPackage').catch((error: unknown) => {
-      if (isOperatingError(error))
-        identity.audit(account.accountId, 'packageUploaded', '', 'refused', { upgradeRefusal: error.code });
-      throw error;
-    });
-    identity.audit(account.accountId, 'packageUploaded', version, 'done', {});
-    return { version };
-  });
-  routes.add('POST /api/upgrade', ({ body, session: { account } }) =>
-    start(parts, {
-      version: body.version,
-      acceptsInterruption: body.acceptsInterruption === true,
-      isOverride: false,
-      participants: [`${account.displayName} (${account.name})`],
-      actor: account.accountId,
-    }),
-  );
+export const routes = {
+  'GET /api/upgrade': route({
+    summary: "Get each machine's release, the uploaded package, and why an upgrade would be refused",
+    access: OPERATOR_ROLES,
+    response: UpgradeView,
+    handle: ({ parts }) => readUpgrade(parts),
+  }),
+  'PUT /api/upgrade/package': route({
+    summary: 'Upload the next chunk of a package; send all chunks to the same node',
+    access: OPERATOR_ROLES,
+    bodyBytesMax: PACKAGE_CHUNK_LENGTH_MAX + 100,
+    body: Type.Object(
+      {
+        offset: Type.Integer({ minimum: 0, description: requestHints.chunkOffset.en }),
+        base64: text(PACKAGE_CHUNK_LENGTH_MAX, requestHints.chunk.en, 0),
+      },
+      strict,
+    ),
+    async handle({ parts, services, body }) {
+      if (body.offset === 0) await assertMayUpload(parts, services);
+      await services.host('uploadPackage', body);
+    },
+  }),
+  'POST /api/upgrade/package/finish': route({
+    summary: 'Verify the signature and version of the uploaded package; installs nothing',
+    access: OPERATOR_ROLES,
+    response: Type.Object({ version: Type.String() }),
+    async handle({ parts, services, audit }) {
+      await assertMayUpload(parts, services);
+      const { version } = await services.host('finishPackage').catch((error: unknown) => {
+        if (isOperatingError(error)) audit('packageUploaded', '', { upgradeRefusal: error.code }, 'refused');
+        throw error;
+      });
+      audit('packageUploaded', version);
+      return { version };
+    },
+  }),
+  'POST /api/upgrade': route({
+    summary: 'Upgrade all machines to the uploaded package, as an operation',
+    access: OPERATOR_ROLES,
+    body: Type.Object(
+      {
+        version: text(64, hints.packageVersion.en),
+        acceptsInterruption: Type.Optional(flag),
+      },
+      strict,
+    ),
+    response: Type.Object({ operationId: Type.String() }),
+    handle: ({ parts, account, body }) =>
+      start(parts, {
+        version: body.version,
+        acceptsInterruption: body.acceptsInterruption === true,
+        isOverride: false,
+        participants: [`${account.displayName} (${account.name})`],
+        actor: account.accountId,
+      }),
+  }),
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

@@ -3,8 +3,8 @@ import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
 import { panelErrors } from '#web-admin/errors.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { isOperator, mayManageAgent } from '#appliance/business/base/model/supervised.js';
+import type { Parts } from './feature.js';
 import { hints } from './messages.js';
 
 interface AgentChange {
@@ -13,7 +13,7 @@ interface AgentChange {
 }
 
 /** A linked account sees the agent's callers and reviews, so it too must belong to the supervisor's departments. */
-function mayLink({ identity }: RouteParts, supervisor: AccountRecord, accountName: string): boolean {
+function mayLink({ identity }: Parts, supervisor: AccountRecord, accountName: string): boolean {
   const linked = identity.options.cache.findByName(accountName.toLowerCase());
   if (linked === undefined) return false;
   return (
@@ -28,7 +28,7 @@ function mayLink({ identity }: RouteParts, supervisor: AccountRecord, accountNam
  * @throws PANEL_OTHER_DEPARTMENT, PANEL_BAD_REQUEST
  */
 export async function checkSupervisor(
-  parts: RouteParts,
+  parts: Parts,
   account: AccountRecord,
   agentId: string,
   change?: AgentChange,

@@ -1,6 +1,8 @@
-import type { Feature } from '#web-admin/feature.js';
-import { STAFF_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addAgentRoutes } from './routes.js';
+import { routes } from './routes.js';
 
-export const agents: Feature = { api: STAFF_API, setUp: addAgentRoutes, messages };
+const NEEDS = ['commands', 'hooks', 'identity', 'live', 'peers', 'settings'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const agents = defineFeature(NEEDS, { routes, messages });

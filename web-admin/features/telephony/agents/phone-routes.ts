@@ -1,17 +1,49 @@
 /** The route with which an agent operates the desk phone. */
+import Type from 'typebox';
+import { strict, text } from '#appliance/business/base/schemas.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { PhoneCommand } from '#cluster/contracts/phone-control.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { commandPrimarySite } from '#web-admin/http/primary-site-commands.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import type { RouteParts } from '#web-admin/http/route-registry.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { findOwnSeat } from '#web-admin/site-state/model/own-seat.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
+import { SEAT_ROLES } from './schemas.js';
 
 const AUDIT_ACTIONS = {
   dial: 'phoneDialled',
   transfer: 'phoneTransferred',
   consult: 'phoneConsulted',
 } as const;
+
+const callId = text(200, hints.ownCallId.en);
+const to = Type.Union(
+  [
+    Type.Object({ number: Type.String({ pattern: '^\\+?\\d{1,20}$' }) }, strict),
+    Type.Object({ departmentId: text(64, requestHints.department.en) }, strict),
+  ],
+  { description: hints.destination.en },
+);
+
+/** See `PhoneCommand` in cluster/contracts/phone-control.ts. */
+const phoneCommand = Type.Union(
+  [
+    Type.Object(
+      {
+        action: Type.Enum(['answer', 'hold', 'resume', 'hangUp', 'completeTransfer', 'cancelTransfer']),
+        callId,
+      },
+      strict,
+    ),
+    Type.Object({ action: Type.Enum(['transfer', 'consult']), callId, to }, strict),
+    Type.Object({ action: Type.Literal('dial'), to }, strict),
+  ],
+  { description: hints.callCommand.en },
+);
 
 /**
  * Executes a command at the seat where the account's agent is logged in. Commands with a destination are audited; the
@@ -20,7 +52,7 @@ const AUDIT_ACTIONS = {
  * @throws PANEL_NOT_FOUND if the agent is not logged in at a seat.
  */
 export async function controlOwnPhone(
-  parts: RouteParts,
+  parts: Pick<RouteParts, 'commands' | 'identity' | 'live' | 'peers' | 'settings'>,
   { account }: Pick<Session, 'account'>,
   command: PhoneCommand,
 ): Promise<{ outcome: string }> {
@@ -43,6 +75,17 @@ export async function controlOwnPhone(
   return { outcome };
 }
 
-export function addPhoneControlRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  routes.add('POST /api/seat/phone', ({ body, session }) => controlOwnPhone(parts, session, body));
-}
+const route = routeWith<Parts>();
+
+export const phoneRoutes = {
+  'POST /api/seat/phone': route({
+    summary: "Operate the logged-in agent's phone: answer, hold, transfer, dial or hang up",
+    access: SEAT_ROLES,
+    priority: 'essential',
+    body: phoneCommand,
+    response: Type.Object({
+      outcome: Type.String({ description: '`done`, or why the command was refused.' }),
+    }),
+    handle: ({ parts, session, body }) => controlOwnPhone(parts, session, body),
+  }),
+};

@@ -1,62 +1,49 @@
 /** Routes for agents, seats and the logged-in user's own seat. */
+import Type from 'typebox';
 import { getOwnAgent } from '#appliance/business/base/model/directory-lookups.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { AGENT_MANAGERS } from '#appliance/business/base/model/supervised.js';
+import { flag, strict, text } from '#appliance/business/base/schemas.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { StaffChangeRequest } from '#cluster/contracts/call-control.js';
-import { panelErrors } from '#web-admin/errors.js';
+import { configHints } from '#cluster/schema/hints.js';
+import { AgentSchema } from '#cluster/schema/telephony.js';
 import type { Session } from '#web-admin/auth/identity.js';
-import { findOwnSeat, isAtSeat, isOccupiedByOther } from '#web-admin/site-state/model/own-seat.js';
-import type { Body } from '#web-admin/http/contract.js';
+import { panelErrors } from '#web-admin/errors.js';
 import { commandPrimarySite } from '#web-admin/http/primary-site-commands.js';
-import type { RouteRegistry, RouteParts } from '#web-admin/http/route-registry.js';
-import { addPhoneControlRoutes } from './phone-routes.js';
+import { routeWith } from '#web-admin/http/route.js';
+import { findOwnSeat, isAtSeat, isOccupiedByOther } from '#web-admin/site-state/model/own-seat.js';
 import { checkSupervisor } from './check-supervisor.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
+import { phoneRoutes } from './phone-routes.js';
+import { pin, SEAT_ROLES, SeatCommand, seatId } from './schemas.js';
+
+const departmentIds = Type.Array(text(64, requestHints.department.en), {
+  maxItems: 200,
+  uniqueItems: true,
+  description: configHints.departmentIdList.en,
+});
+const skillIds = Type.Array(text(64, hints.skill.en), {
+  maxItems: 200,
+  uniqueItems: true,
+  description: hints.skillIdList.en,
+});
+/** The revision that the client last saw. Without it, the change is applied unconditionally. */
+const revision = Type.Optional(text(64, requestHints.optionalRevision.en));
+const agentParams = Type.Object(
+  {
+    agentId: Type.String({ pattern: '^\\d{1,16}$', description: hints.loginDigits.en }),
+  },
+  strict,
+);
 
 function seenOf(revision: string | undefined): { readonly seen?: string } {
   return revision === undefined ? {} : { seen: revision };
 }
 
-function addStaff(routes: RouteRegistry, parts: RouteParts): void {
-  const { commands, identity, live } = parts;
-  const change = async (
-    { account }: Session,
-    command: StaffChangeRequest,
-    [action, subject]: readonly [string, string],
-  ): Promise<{ done: boolean }> => {
-    try {
-      await commands.ask('calls', 'changeStaff', { change: command, by: account.name });
-      identity.audit(account.accountId, action, subject, 'done', {});
-    } finally {
-      // Reload even after a rejection, so that the user sees the conflicting change.
-      await live.refreshDirectory();
-    }
-    return { done: true };
-  };
-  routes.add('POST /api/staff/agents/:agentId', async ({ params, body, session }) => {
-    const { pin, isNew = false, revision, ...agent } = body;
-    const known = live.directory.agents.find(({ id }) => id === params.agentId);
-    if (isNew && known !== undefined)
-      throw panelErrors.PANEL_NUMBER_TAKEN({ number: known.id, name: known.name });
-    const checked = await checkSupervisor(parts, session.account, params.agentId, agent);
-    const command: StaffChangeRequest = { kind: 'putAgent', agent: { id: params.agentId, ...agent } };
-    const withPin = pin === undefined ? command : { ...command, pin };
-    return change(session, { ...withPin, ...seenOf(revision ?? checked) }, ['agentChanged', params.agentId]);
-  });
-  routes.add('DELETE /api/staff/agents/:agentId', async ({ params: { agentId: id }, session }) => {
-    const checked = await checkSupervisor(parts, session.account, id);
-    const done = await change(session, { kind: 'removeAgent', id, ...seenOf(checked) }, ['agentRemoved', id]);
-    for (const { onAgentRemoved } of parts.features) await onAgentRemoved?.(parts, id);
-    return done;
-  });
-  routes.add('POST /api/staff/seats/:seatId', ({ params: { seatId: id }, body, session }) => {
-    const { revision, ...duties } = body;
-    const command: StaffChangeRequest = { kind: 'putSeat', seat: { id, ...duties }, ...seenOf(revision) };
-    return change(session, command, ['seatChanged', id]);
-  });
-}
-
 const RECORDING_CHANGED = ['recordingRequested', 'recordingOn', 'recordingPaused'];
-
-type SeatCommand = Body<'POST /api/seat'>;
 
 /** Returns the digits that would be dialled after the feature code (appliance/call-control/routing/model/feature-codes.ts). */
 function numbersOf(command: SeatCommand, agentId: string): readonly string[] {
@@ -76,44 +63,141 @@ function numbersOf(command: SeatCommand, agentId: string): readonly string[] {
   }
 }
 
-export function addAgentRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  addStaff(routes, parts);
-  addPhoneControlRoutes(routes, parts);
-  const { live, identity } = parts;
-  /**
-   * Runs a seat command as the account's agent.
-   * @throws PANEL_NOT_FOUND if the account has no agent, or the agent is not logged in at a seat.
-   */
-  const params = async (account: string, command: SeatCommand): Promise<{ outcome: string }> => {
-    const own = getOwnAgent(live.directory, account);
-    const seat =
-      command.kind === 'login'
-        ? command.seatId
-        : findOwnSeat(live.directory, live.siteSnapshot(), account)?.seatId;
-    if (seat === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'seat of agent', id: own.id });
-    // At the phone, an agent sees which colleague is being replaced. From the panel, one user could log out all the
-    // others.
-    if (command.kind === 'login' && isOccupiedByOther(live.siteSnapshot(), seat, own.id))
-      return { outcome: 'seatTaken' };
-    const numbers = numbersOf(command, own.id);
-    // The panel has authenticated the account, so a PIN is checked only if one is given.
-    const trust = command.kind === 'login' && command.pin === undefined ? { isAuthenticated: true } : {};
-    return commandPrimarySite(parts, 'commandSeat', { seat, command: command.kind, numbers, ...trust });
-  };
-  routes.add('POST /api/seat', async ({ body, session: { account } }) => {
-    const answer = await params(account.name, body);
-    if (body.kind === 'record' || body.kind === 'pauseRecording') {
-      const snapshot = live.siteSnapshot();
-      const seat = findOwnSeat(live.directory, snapshot, account.name)?.seatId ?? '';
-      const callId = snapshot.calls.find((call) => isAtSeat(call, seat))?.callId ?? '';
-      const action = body.kind === 'record' ? 'callRecordingStarted' : 'callRecordingPaused';
-      const outcome = RECORDING_CHANGED.includes(answer.outcome) ? 'done' : 'refused';
-      identity.audit(account.accountId, action, callId, outcome, { seat });
-    }
-    if (body.kind === 'login') {
-      const outcome = answer.outcome === 'loginOk' ? 'done' : 'refused';
-      identity.audit(account.accountId, 'seatLogin', body.seatId, outcome, {});
-    }
-    return answer;
-  });
+async function changeStaff(
+  { commands, identity, live }: Parts,
+  { account }: Session,
+  command: StaffChangeRequest,
+  [action, subject]: readonly [string, string],
+): Promise<void> {
+  try {
+    await commands.ask('calls', 'changeStaff', { change: command, by: account.name });
+    identity.audit(account.accountId, action, subject, 'done', {});
+  } finally {
+    // Reload even after a rejection, so that the user sees the conflicting change.
+    await live.refreshDirectory();
+  }
+}
+
+/**
+ * Runs a seat command as the account's agent.
+ * @throws PANEL_NOT_FOUND if the account has no agent, or the agent is not logged in at a seat.
+ */
+async function commandSeat(
+  parts: Parts,
+  account: string,
+  command: SeatCommand,
+): Promise<{ outcome: string }> {
+  const { live } = parts;
+  const own = getOwnAgent(live.directory, account);
+  const seat =
+    command.kind === 'login'
+      ? command.seatId
+      : findOwnSeat(live.directory, live.siteSnapshot(), account)?.seatId;
+  if (seat === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'seat of agent', id: own.id });
+  // At the phone, an agent sees which colleague is being replaced. From the panel, one user could log out all the
+  // others.
+  if (command.kind === 'login' && isOccupiedByOther(live.siteSnapshot(), seat, own.id))
+    return { outcome: 'seatTaken' };
+  const numbers = numbersOf(command, own.id);
+  // The panel has authenticated the account, so a PIN is checked only if one is given.
+  const trust = command.kind === 'login' && command.pin === undefined ? { isAuthenticated: true } : {};
+  return commandPrimarySite(parts, 'commandSeat', { seat, command: command.kind, numbers, ...trust });
+}
+
+const route = routeWith<Parts>();
+
+export const routes = {
+  'POST /api/staff/agents/:agentId': route({
+    summary: 'Create or update an agent; omit the PIN to keep the current one',
+    access: AGENT_MANAGERS,
+    params: agentParams,
+    body: Type.Object(
+      {
+        name: text(64, requestHints.name64.en),
+        pin: Type.Optional(pin),
+        departments: departmentIds,
+        skills: skillIds,
+        language: Type.Enum(['zh', 'en'], { description: requestHints.language.en }),
+        revision,
+        /** If true, the request is rejected when an agent with this number already exists. */
+        isNew: Type.Optional(flag),
+        /** The panel account whose seat page belongs to this agent. */
+        account: AgentSchema.properties.account,
+      },
+      strict,
+    ),
+    async handle({ parts, live, account, session, params, body }) {
+      const { pin, isNew = false, revision, ...agent } = body;
+      const known = live.directory.agents.find(({ id }) => id === params.agentId);
+      if (isNew && known !== undefined)
+        throw panelErrors.PANEL_NUMBER_TAKEN({ number: known.id, name: known.name });
+      const checked = await checkSupervisor(parts, account, params.agentId, agent);
+      const command: StaffChangeRequest = { kind: 'putAgent', agent: { id: params.agentId, ...agent } };
+      const withPin = pin === undefined ? command : { ...command, pin };
+      await changeStaff(parts, session, { ...withPin, ...seenOf(revision ?? checked) }, [
+        'agentChanged',
+        params.agentId,
+      ]);
+    },
+  }),
+  'DELETE /api/staff/agents/:agentId': route({
+    summary: 'Delete an agent; a call in progress is not interrupted',
+    access: AGENT_MANAGERS,
+    params: agentParams,
+    async handle({ parts, hooks, account, session, params: { agentId: id } }) {
+      const checked = await checkSupervisor(parts, account, id);
+      await changeStaff(parts, session, { kind: 'removeAgent', id, ...seenOf(checked) }, [
+        'agentRemoved',
+        id,
+      ]);
+      for (const { onAgentRemoved } of hooks) await onAgentRemoved?.(id);
+    },
+  }),
+  'POST /api/staff/seats/:seatId': route({
+    summary: 'Update the assignments of a seat',
+    access: OPERATOR_ROLES,
+    params: Type.Object({ seatId }, strict),
+    body: Type.Object(
+      {
+        departments: departmentIds,
+        skills: skillIds,
+        takesEmergencies: flag,
+        revision,
+      },
+      strict,
+    ),
+    async handle({ parts, session, params: { seatId: id }, body }) {
+      const { revision, ...duties } = body;
+      const command: StaffChangeRequest = { kind: 'putSeat', seat: { id, ...duties }, ...seenOf(revision) };
+      await changeStaff(parts, session, command, ['seatChanged', id]);
+    },
+  }),
+  'POST /api/seat': route({
+    summary: 'Run a feature-code command for the logged-in agent',
+    access: SEAT_ROLES,
+    priority: 'essential',
+    body: SeatCommand,
+    response: Type.Object({ outcome: Type.String() }),
+    async handle({ parts, live, account, body, audit }) {
+      const answer = await commandSeat(parts, account.name, body);
+      if (body.kind === 'record' || body.kind === 'pauseRecording') {
+        const snapshot = live.siteSnapshot();
+        const seat = findOwnSeat(live.directory, snapshot, account.name)?.seatId ?? '';
+        const callId = snapshot.calls.find((call) => isAtSeat(call, seat))?.callId ?? '';
+        const action = body.kind === 'record' ? 'callRecordingStarted' : 'callRecordingPaused';
+        const outcome = RECORDING_CHANGED.includes(answer.outcome) ? 'done' : 'refused';
+        audit(action, callId, { seat }, outcome);
+      }
+      if (body.kind === 'login') {
+        const outcome = answer.outcome === 'loginOk' ? 'done' : 'refused';
+        audit('seatLogin', body.seatId, {}, outcome);
+      }
+      return answer;
+    },
+  }),
+  ...phoneRoutes,
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

@@ -1,10 +1,11 @@
-import type { Feature } from '#web-admin/feature.js';
-import { CALLS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addCallRoutes } from './routes.js';
+import { routes } from './routes.js';
 
-export const calls: Feature = {
-  api: CALLS_API,
-  setUp: addCallRoutes,
+const NEEDS = ['commands', 'context', 'identity', 'live', 'peers', 'records', 'settings', 'workers'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const calls = defineFeature(NEEDS, {
+  routes,
   messages,
-};
+});

@@ -11,7 +11,11 @@ import { hints } from './messages.js';
  * Normalises a searched number. A search that tests masked digits is audited.
  * @throws PANEL_BAD_REQUEST if the search could undo a mask.
  */
-export function digitsToFind(parts: RouteParts, account: AccountRecord, typed: string): string {
+export function digitsToFind(
+  parts: Pick<RouteParts, 'identity' | 'live'>,
+  account: AccountRecord,
+  typed: string,
+): string {
   const digits = digitsOfNumber(parts.live.directory, typed);
   if (seesFullNumbers(account.roles)) return digits;
   const kind = searchKindOf(digits);
@@ -26,7 +30,7 @@ export function digitsToFind(parts: RouteParts, account: AccountRecord, typed: s
 
 /** Audits a search for a whole number by a user who sees masked numbers, because a hit reveals the masked digits. */
 export function auditNumberSearch(
-  parts: RouteParts,
+  parts: Pick<RouteParts, 'identity'>,
   account: AccountRecord,
   number: string | undefined,
 ): void {

@@ -1,12 +1,13 @@
-import type { Feature } from '#web-admin/feature.js';
-import { CONFERENCE_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addConferenceRoutes } from './routes.js';
 import { monitorErrors } from './errors.js';
+import { routes } from './routes.js';
 
-export const conference: Feature = {
-  api: CONFERENCE_API,
-  setUp: addConferenceRoutes,
+const NEEDS = ['auditLog', 'commands', 'identity', 'live', 'peers'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const conference = defineFeature(NEEDS, {
+  routes,
   messages,
   errors: [monitorErrors],
-};
+});

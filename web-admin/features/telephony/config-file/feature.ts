@@ -1,10 +1,11 @@
-import type { Feature } from '#web-admin/feature.js';
-import { CONFIG_FILE_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addConfigFileRoutes } from './routes.js';
+import { routes } from './routes.js';
 
-export const configFile: Feature = {
-  api: CONFIG_FILE_API,
-  setUp: addConfigFileRoutes,
+const NEEDS = ['clock', 'commands', 'connector', 'identity', 'live', 'peers', 'settings'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const configFile = defineFeature(NEEDS, {
+  routes,
   messages,
-};
+});

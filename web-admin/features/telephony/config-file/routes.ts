@@ -1,10 +1,23 @@
 /** Exports and imports the configuration as a readable JSON file in which only the secrets are encrypted. */
 import { createCipheriv, createDecipheriv, randomBytes, scrypt } from 'node:crypto';
+import Type from 'typebox';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { opaqueObject, strict } from '#appliance/business/base/schemas.js';
+import { configHints } from '#cluster/schema/hints.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
+import { routeWith } from '#web-admin/http/route.js';
 import { deviceErrors } from '../phones/errors.js';
 import { rollOut } from '../phones/rollout.js';
-import type { ConfigFile } from './api.js';
+import { Applied } from '../phones/schemas.js';
+import type { Parts } from './feature.js';
+import { ConfigFile } from './schemas.js';
+
+/** A hospital with the maximum number of phones and agents needs about half of it. */
+const FILE_BYTES_MAX = 4 * 1024 * 1024;
+
+const passphrase = Type.Optional(
+  Type.String({ minLength: 12, maxLength: 128, description: configHints.newPassword.en }),
+);
 
 type Entry = Readonly<Record<string, unknown>>;
 type List = 'agents' | 'phones' | 'trunks';
@@ -70,36 +83,53 @@ function withSecrets(
   });
 }
 
-export function addConfigFileRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { commands, identity, settings: site, clock } = parts;
-  routes.add('POST /api/config-file/export', async ({ body: { passphrase }, session }) => {
-    const { realm, routing, settings, options, flows, ...lists } = await commands.ask(
-      'calls',
-      'exportConfig',
-    );
-    const select = (isKept: (field: string) => boolean) => ({
-      agents: lists.agents.map((entry) => pick(entry, isKept)),
-      phones: lists.phones.map((entry) => pick(entry, isKept)),
-      trunks: lists.trunks.map((entry) => pick(entry, isKept)),
-    });
-    const secrets = { realm, ...select((field) => isSecret(field) || ['id', 'user', 'mac'].includes(field)) };
-    const action = passphrase === undefined ? 'configExported' : 'configExportedWithSecrets';
-    identity.audit(session.account.accountId, action, site.siteId, 'done', {});
-    return {
-      format: 'wardline-config-1',
-      site: site.siteId,
-      exportedAt: new Date(clock.wallMs()).toISOString(),
-      routing,
-      settings,
-      options,
-      ...(flows === undefined ? {} : { flows: flows.map((flow) => ({ ...flow })) }),
-      ...select((field) => !isSecret(field)),
-      ...(passphrase === undefined ? {} : { secrets: await encrypt(secrets, passphrase) }),
-    } satisfies ConfigFile;
-  });
-  routes.add(
-    'POST /api/config-file/import',
-    async ({ body: { file, passphrase = '' }, session: { account } }) => {
+const route = routeWith<Parts>();
+
+export const routes = {
+  'POST /api/config-file/export': route({
+    summary:
+      'Export routing, IVR flows, settings, agents, phones and trunks; secrets are included only with a passphrase',
+    access: OPERATOR_ROLES,
+    body: Type.Object({ passphrase }, strict),
+    response: opaqueObject<ConfigFile>(),
+    isPassThrough: true,
+    async handle({ parts, commands, clock, body: { passphrase }, audit }) {
+      const { realm, routing, settings, options, flows, ...lists } = await commands.ask(
+        'calls',
+        'exportConfig',
+      );
+      const select = (isKept: (field: string) => boolean) => ({
+        agents: lists.agents.map((entry) => pick(entry, isKept)),
+        phones: lists.phones.map((entry) => pick(entry, isKept)),
+        trunks: lists.trunks.map((entry) => pick(entry, isKept)),
+      });
+      const secrets = {
+        realm,
+        ...select((field) => isSecret(field) || ['id', 'user', 'mac'].includes(field)),
+      };
+      const action = passphrase === undefined ? 'configExported' : 'configExportedWithSecrets';
+      audit(action, parts.settings.siteId);
+      return {
+        format: 'wardline-config-1',
+        site: parts.settings.siteId,
+        exportedAt: new Date(clock.wallMs()).toISOString(),
+        routing,
+        settings,
+        options,
+        ...(flows === undefined ? {} : { flows: flows.map((flow) => ({ ...flow })) }),
+        ...select((field) => !isSecret(field)),
+        ...(passphrase === undefined ? {} : { secrets: await encrypt(secrets, passphrase) }),
+      } satisfies ConfigFile;
+    },
+  }),
+  'POST /api/config-file/import': route({
+    summary:
+      'Replace routing, IVR flows, settings, agents, phones and trunks with those of a file, or change nothing',
+    access: OPERATOR_ROLES,
+    bodyBytesMax: FILE_BYTES_MAX,
+    body: Type.Object({ file: ConfigFile, passphrase }, strict),
+    response: Applied,
+    async handle({ parts, commands, settings, account, body: { file, passphrase = '' }, audit }) {
       const hosts = file.trunks.map((trunk, index) => [`trunks[${String(index)}].host`, trunk] as const);
       await checkDestinations(parts, account, Object.fromEntries(hosts));
       const secrets = file.secrets === undefined ? undefined : await decrypt(file.secrets, passphrase);
@@ -114,10 +144,12 @@ export function addConfigFileRoutes(routes: RouteRegistry, parts: RouteParts): v
         trunks: withSecrets(file, 'trunks', secrets, realm),
         by: account.name,
       });
-      identity.audit(account.accountId, 'configImported', site.siteId, 'done', {
-        deviceVersion: String(version),
-      });
+      audit('configImported', settings.siteId, { deviceVersion: String(version) });
       return rollOut(parts, version);
     },
-  );
+  }),
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

@@ -1,6 +1,6 @@
 /** Counts from the CDRs how many calls reach and leave each step of a flow. */
 import type { Store } from '#cluster/store/store.js';
-import type { FlowCounts } from './api.js';
+import type { FlowCounts } from './schemas.js';
 
 /** CROSS JOIN makes SQLite start from the index of call times, instead of scanning all steps. */
 const COUNT = `SELECT stepId /* string */,

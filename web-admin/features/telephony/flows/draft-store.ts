@@ -1,6 +1,6 @@
 /** The unpublished flows that each account is editing. */
 import type { Store } from '#cluster/store/store.js';
-import type { FlowsDraft } from './api.js';
+import type { FlowsDraft } from './schemas.js';
 
 export async function readDraft(store: Store, accountId: string): Promise<FlowsDraft | null> {
   const sql = 'SELECT json FROM flow_drafts WHERE account_id = ?';

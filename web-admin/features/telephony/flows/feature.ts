@@ -1,6 +1,8 @@
-import type { Feature } from '#web-admin/feature.js';
-import { FLOWS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addFlowRoutes } from './routes.js';
+import { routes } from './routes.js';
 
-export const flows: Feature = { api: FLOWS_API, setUp: addFlowRoutes, messages };
+const NEEDS = ['clock', 'commands', 'identity', 'store'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const flows = defineFeature(NEEDS, { routes, messages });

@@ -1,12 +1,26 @@
-import type { Feature } from '#web-admin/feature.js';
-import { DEVICES_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addDeviceRoutes } from './routes.js';
 import { deviceErrors } from './errors.js';
+import { routes, setUp } from './routes.js';
 
-export const phones: Feature = {
-  api: DEVICES_API,
-  setUp: addDeviceRoutes,
+const NEEDS = [
+  'clock',
+  'commands',
+  'connector',
+  'identity',
+  'live',
+  'log',
+  'peers',
+  'schedule',
+  'seals',
+  'settings',
+  'store',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const phones = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   errors: [deviceErrors],
-};
+});

@@ -9,9 +9,9 @@ import { isOperatingError } from '#cluster/base/errors.js';
 import type { PhoneSecrets } from '#cluster/contracts/call-control-devices.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { panelErrors } from '#web-admin/errors.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { DeviceRequest } from './api.js';
+import type { DeviceRequest } from './schemas.js';
 import { deviceErrors } from './errors.js';
+import type { Parts } from './feature.js';
 import { findMac, renderPhoneFile, type Phone } from './model/phone-files.js';
 
 const APPROVAL_MS = 1_800_000;
@@ -48,13 +48,13 @@ function isProvisioned(phone: PhoneSecrets): phone is Phone {
 }
 
 export class Provisioning {
-  readonly #parts: RouteParts;
+  readonly #parts: Parts;
   /** The requests of the current second. */
   #counted = { second: 0, all: 0, notes: 0, byAddress: new Map<string, number>() };
 
   readonly #deferredNotes: Statement[] = [];
 
-  constructor(parts: RouteParts) {
+  constructor(parts: Parts) {
     this.#parts = parts;
   }
 

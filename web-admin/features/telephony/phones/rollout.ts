@@ -6,7 +6,8 @@
 import type { ArgsOf, MethodName, ResultOf } from '#cluster/base/contract.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import type { Contracts, Service } from '#web-admin/site-state/commands-port.js';
-import type { Applied } from './api.js';
+import type { Parts } from './feature.js';
+import type { Applied } from './schemas.js';
 import { describeBlocked } from './model/plan-admissions.js';
 
 const CONFIRMATION_TIMEOUT_MS = 3000;
@@ -16,7 +17,7 @@ const NAMED_PARTIES_MAX = 10;
 
 /** Calls a method of a process on any node. */
 export function askNode<S extends Service, Name extends MethodName<Contracts[S]>>(
-  { commands, peers, settings }: RouteParts,
+  { commands, peers, settings }: Pick<RouteParts, 'commands' | 'peers' | 'settings'>,
   nodeId: string,
   service: S,
   method: Name,
@@ -28,7 +29,10 @@ export function askNode<S extends Service, Name extends MethodName<Contracts[S]>
 }
 
 /** Returns the nodes that handle calls, starting with this one. */
-export function callNodesOf({ live, settings }: RouteParts): readonly { id: string; isUp: boolean }[] {
+export function callNodesOf({
+  live,
+  settings,
+}: Pick<RouteParts, 'live' | 'settings'>): readonly { id: string; isUp: boolean }[] {
   const others = live
     .siteSnapshot()
     .nodes.filter(({ nodeId, role }) => role === 'full' && nodeId !== settings.node);
@@ -39,7 +43,10 @@ export function callNodesOf({ live, settings }: RouteParts): readonly { id: stri
 }
 
 /** Waits briefly until each node uses the version. Never rejects. */
-export async function rollOut(parts: RouteParts, version: number): Promise<Applied> {
+export async function rollOut(
+  parts: Pick<RouteParts, 'clock' | 'commands' | 'live' | 'peers' | 'settings'>,
+  version: number,
+): Promise<Applied> {
   const { clock, live } = parts;
   const confirmed = new Set<string>();
   const confirm = async (nodeId: string): Promise<void> => {
@@ -62,7 +69,7 @@ export async function rollOut(parts: RouteParts, version: number): Promise<Appli
 }
 
 /** Keeps this node's firewall in step with its call control, and raises an alarm while that fails. */
-export function followMediaNetworks({ commands, live, schedule, settings }: RouteParts): void {
+export function followMediaNetworks({ commands, live, schedule, settings }: Parts): void {
   let failures = 0;
   let detail = '';
   live.addAlarms(() =>
@@ -89,7 +96,7 @@ export function followMediaNetworks({ commands, live, schedule, settings }: Rout
 }
 
 /** Raises an alarm while this node has a phone or trunk that cannot be heard. The alarms of all nodes merge into one. */
-export function watchBlockedAudio({ commands, live, schedule }: RouteParts): void {
+export function watchBlockedAudio({ commands, live, schedule }: Parts): void {
   let parties: readonly string[] = [];
   live.addAlarms(() => {
     const detail = parties.slice(0, NAMED_PARTIES_MAX).join(', ');

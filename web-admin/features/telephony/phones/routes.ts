@@ -1,25 +1,47 @@
-/** Routes for phones and trunks, which call control validates and applies. */
+/** Routes for phones and trunks, which call control validates and applies. Only POST requests return secrets. */
 import { isDeepStrictEqual } from 'node:util';
-import type { Static, TObject } from 'typebox';
+import Type, { type Static, type TObject } from 'typebox';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { isOperatingError, OperatingError } from '#cluster/base/errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import type { PhoneSecrets } from '#cluster/contracts/call-control-devices.js';
-import { TELEPHONY_DEFAULTS } from '#cluster/schema/telephony-defaults.js';
 import {
+  DeviceOptionsSchema,
   PhoneInputSchema,
   TrunkInputSchema,
   type DeviceChange,
   type DeviceOptions,
 } from '#cluster/schema/devices.js';
+import { flag } from '#cluster/schema/fields.js';
+import { TELEPHONY_DEFAULTS } from '#cluster/schema/telephony-defaults.js';
+import { readCsv, type LineProblem } from '#cluster/tabular/read-csv.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import type { Answers, Applied, Credentials } from './api.js';
+import { CONFIG_BYTES_MAX } from '#web-admin/http/endpoint.js';
+import { routeWith } from '#web-admin/http/route.js';
+import { version, VersionView } from '../../platform/config-versions/schemas.js';
 import { deviceErrors } from './errors.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
 import { provisioningPathOf } from './model/phone-files.js';
 import { planAdmissions } from './model/plan-admissions.js';
-import { readCsv, type LineProblem } from '#cluster/tabular/read-csv.js';
-import { addProvisioningRoutes } from './provisioning-routes.js';
+import { DEVICE_READERS } from './model/roles.js';
+import { provisioningRoutes, setUpProvisioning } from './provisioning-routes.js';
 import { askNode, callNodesOf, followMediaNetworks, rollOut, watchBlockedAudio } from './rollout.js';
+import { Answers, applied, Applied, credentials, Credentials, DevicesView, phoneParams } from './schemas.js';
+
+const trunkParams = Type.Object({ id: text(64, requestHints.trunk.en) }, strict);
+/** The revision that the client last saw. Without it, the change is applied unconditionally. */
+const revision = Type.Optional(text(64, requestHints.optionalRevision.en));
+const csv = Type.Object({ csv: text(CONFIG_BYTES_MAX, hints.csvText.en) }, strict);
+const AppliedPhone = frozen(Type.Object({ ...applied, ...credentials }));
+
+const MediaAdmission = Type.Object({
+  setting: Type.Enum(['phoneNetworks', 'unpinnedNetworks', 'mediaNetworks']),
+  network: Type.String(),
+  parties: Type.Array(Type.String(), { description: 'Extensions, or trunk IDs for `mediaNetworks`.' }),
+});
 
 type Changed = Applied & { readonly phones: readonly Credentials[] };
 
@@ -49,7 +71,7 @@ function hostsOf(command: DeviceChange) {
 
 /** Saves a change, audits it, and waits briefly for the nodes to apply it. */
 async function change(
-  parts: RouteParts,
+  parts: Parts,
   { account }: Session,
   command: DeviceChange,
   [action, subject]: readonly [string, string],
@@ -97,7 +119,7 @@ async function addOne(...args: Parameters<typeof change>): Promise<Changed> {
  * @throws DEVICES_BAD_CSV with every problem and its line.
  */
 async function importCsv<S extends TObject>(
-  parts: RouteParts,
+  parts: Parts,
   session: Session,
   file: { readonly csv: string; readonly schema: S; readonly action: string },
   commandOf: (values: readonly Static<S>[]) => DeviceChange,
@@ -124,16 +146,13 @@ async function importCsv<S extends TObject>(
 }
 
 /** Asks every reachable node. An error of this node, such as an unknown ID, fails the request. */
-async function askAll<T>(
-  parts: RouteParts,
-  ask: (node: string) => Promise<readonly T[]>,
-): Promise<readonly T[]> {
+async function askAll<T>(parts: Parts, ask: (node: string) => Promise<readonly T[]>): Promise<readonly T[]> {
   const nodes = callNodesOf(parts).filter(({ isUp }) => isUp);
   const asked = nodes.map(({ id }) => (id === parts.settings.node ? ask(id) : ask(id).catch(() => [])));
   return (await Promise.all(asked)).flat();
 }
 
-function test(parts: RouteParts, kind: 'phone' | 'trunk', id: string): Promise<Answers> {
+function test(parts: Parts, kind: 'phone' | 'trunk', id: string): Promise<Answers> {
   return askAll(parts, async (node) => {
     const answers = await askNode(parts, node, 'calls', 'testDevice', { kind, id });
     return answers.map((answer) => ({ ...answer, node }));
@@ -141,85 +160,13 @@ function test(parts: RouteParts, kind: 'phone' | 'trunk', id: string): Promise<A
 }
 
 /** Uses the first node with which the phone is registered, so that it is told only once. */
-async function resync(parts: RouteParts, id: string): Promise<Answers> {
+async function resync(parts: Parts, id: string): Promise<Answers> {
   for (const { id: node } of callNodesOf(parts).filter(({ isUp }) => isUp)) {
     const asked = askNode(parts, node, 'calls', 'resyncPhone', { id });
     const answers = await (node === parts.settings.node ? asked : asked.catch(() => []));
     if (answers.length > 0) return answers.map((answer) => ({ ...answer, node }));
   }
   return [];
-}
-
-function addPhones(routes: RouteRegistry, parts: RouteParts): void {
-  const { commands, identity, log } = parts;
-  routes.add('POST /api/phones', async ({ body, session }) =>
-    withPhone(
-      await addOne(parts, session, { kind: 'addPhones', phones: [body] }, ['phoneAdded', body.extension]),
-    ),
-  );
-  routes.add('POST /api/phones/:id', ({ params: { id }, body: { revision: seen, ...phone }, session }) =>
-    change(parts, session, { kind: 'changePhone', id, phone, seen }, ['phoneChanged', id]),
-  );
-  routes.add('DELETE /api/phones/:id', ({ params: { id }, session }) =>
-    change(parts, session, { kind: 'removePhone', id }, ['phoneRemoved', id]),
-  );
-  routes.add('POST /api/phones/:id/credentials', async ({ params: { id }, session }) => {
-    const phone = await commands.ask('calls', 'phoneSecrets', { id });
-    identity.audit(session.account.accountId, 'phonePasswordShown', id, 'done', {});
-    return credentialsOf(phone);
-  });
-  routes.add('POST /api/phones/:id/password', async ({ params: { id }, body, session }) => {
-    const { isDeviceRevoked = false } = body;
-    const action = isDeviceRevoked ? 'phoneRevoked' : 'phonePasswordReset';
-    const phone = withPhone(
-      await change(parts, session, { kind: 'resetPhone', id, isDeviceRevoked }, [action, id]),
-    );
-    if (!isDeviceRevoked && phone.provisioningPath !== null)
-      resync(parts, id).catch((error: unknown) => {
-        log.warn({ err: error, seat: id }, 'cannot tell the phone to fetch its new password');
-      });
-    return phone;
-  });
-  routes.add('POST /api/phones/:id/test', ({ params }) => test(parts, 'phone', params.id));
-  routes.add('POST /api/phones/:id/resync', async ({ params: { id }, session }) => {
-    const answers = await resync(parts, id);
-    if (answers.length > 0) identity.audit(session.account.accountId, 'phoneResynced', id, 'done', {});
-    return answers;
-  });
-  routes.add('POST /api/devices/import/phones', ({ body: { csv }, session }) => {
-    const file = { csv, schema: PhoneInputSchema, action: 'phonesImported' };
-    return importCsv(parts, session, file, (phones) => ({ kind: 'addPhones', phones }));
-  });
-}
-
-function addTrunks(routes: RouteRegistry, parts: RouteParts): void {
-  routes.add('POST /api/trunks', ({ body, session }) =>
-    addOne(parts, session, { kind: 'addTrunks', trunks: [body] }, ['trunkAdded', body.id]),
-  );
-  routes.add('POST /api/trunks/:id', ({ params: { id }, body: { revision: seen, ...trunk }, session }) =>
-    change(parts, session, { kind: 'changeTrunk', id, trunk, seen }, ['trunkChanged', id]),
-  );
-  routes.add('DELETE /api/trunks/:id', ({ params: { id }, session }) =>
-    change(parts, session, { kind: 'removeTrunk', id }, ['trunkRemoved', id]),
-  );
-  routes.add('POST /api/trunks/:id/test', ({ params }) => test(parts, 'trunk', params.id));
-  routes.add('POST /api/devices/import/trunks', ({ body: { csv }, session }) => {
-    const file = { csv, schema: TrunkInputSchema, action: 'trunksImported' };
-    return importCsv(parts, session, file, (trunks) => ({ kind: 'addTrunks', trunks }));
-  });
-}
-
-function addBlockedAudio(routes: RouteRegistry, parts: RouteParts): void {
-  const list = async () =>
-    planAdmissions(await askAll(parts, (node) => askNode(parts, node, 'calls', 'blockedAudio')));
-  routes.add('GET /api/devices/blocked-audio', list);
-  // The request names what the user saw, so that a source which has appeared since is not admitted unseen.
-  routes.add('POST /api/devices/blocked-audio/admit', async ({ body: { networks }, session }) => {
-    const admissions = (await list()).filter(({ network }) => networks.includes(network));
-    const unknown = networks.find((one) => admissions.every(({ network }) => network !== one));
-    if (unknown !== undefined) throw deviceErrors.DEVICE_AUDIO_NOT_BLOCKED({ network: unknown });
-    return change(parts, session, { kind: 'admitMedia', admissions }, ['audioAdmitted', networks.join(' ')]);
-  });
 }
 
 /** Names the decision about the external emergency number in the audit log, if the options change it. */
@@ -231,29 +178,239 @@ function describeOptionsChange(before: DeviceOptions, after: DeviceOptions): rea
   return [isDeclined === true ? 'externalNumberDeclined' : 'externalNumberRemoved', ''];
 }
 
-export function addDeviceRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { commands } = parts;
-  addPhones(routes, parts);
-  addTrunks(routes, parts);
-  addProvisioningRoutes(routes, parts);
-  addBlockedAudio(routes, parts);
+async function listAdmissions(parts: Parts) {
+  return planAdmissions(await askAll(parts, (node) => askNode(parts, node, 'calls', 'blockedAudio')));
+}
+
+export function setUp(parts: Parts) {
   followMediaNetworks(parts);
   watchBlockedAudio(parts);
-  routes.add('GET /api/devices', ({ query }) => commands.ask('calls', 'devices', query));
-  routes.add('GET /api/devices/status', () =>
-    askAll(parts, async (node) => [{ ...(await askNode(parts, node, 'calls', 'deviceStatus')), node }]),
-  );
-  routes.add('GET /api/devices/versions', () => commands.ask('calls', 'deviceVersions'));
-  routes.add('POST /api/devices/versions/:version/restore', ({ params: { version }, session }) =>
-    change(parts, session, { kind: 'restore', version }, ['devicesRestored', String(version)]),
-  );
-  routes.add('POST /api/devices/options', async ({ body: { revision: seen, ...options }, session }) => {
-    const { options: before } = await commands.ask('calls', 'devices', {});
-    return change(
-      parts,
-      session,
-      { kind: 'changeOptions', options, seen },
-      describeOptionsChange(before, options),
-    );
-  });
+  return setUpProvisioning(parts);
+}
+
+const route = routeWith<Parts>();
+
+export const routes = {
+  'GET /api/devices': route({
+    summary:
+      'List the phones, trunks and media networks, without passwords; optionally as of an earlier version',
+    access: DEVICE_READERS,
+    query: Type.Object({ version: Type.Optional(version) }, strict),
+    response: DevicesView,
+    handle: ({ commands, query }) => commands.ask('calls', 'devices', query),
+  }),
+  'GET /api/devices/status': route({
+    summary: "Get each reachable node's version, registered contacts by seat, and calls by trunk",
+    access: DEVICE_READERS,
+    response: frozen(
+      Type.Array(
+        Type.Object({
+          node: Type.String(),
+          version: nullable(Type.Integer()),
+          contacts: Type.Record(Type.String(), Type.Array(Type.String())),
+          channels: Type.Record(Type.String(), Type.Integer()),
+        }),
+      ),
+    ),
+    handle: ({ parts }) =>
+      askAll(parts, async (node) => [{ ...(await askNode(parts, node, 'calls', 'deviceStatus')), node }]),
+  }),
+  'GET /api/devices/blocked-audio': route({
+    summary:
+      'List the phones and trunks that cannot be heard, by the address or network that would admit them',
+    access: DEVICE_READERS,
+    response: frozen(Type.Array(MediaAdmission)),
+    handle: ({ parts }) => listAdmissions(parts),
+  }),
+  // The request names what the user saw, so that a source which has appeared since is not admitted unseen.
+  'POST /api/devices/blocked-audio/admit': route({
+    summary: 'Add these entries of the list of blocked audio to their settings; any other network is refused',
+    access: OPERATOR_ROLES,
+    body: Type.Object(
+      {
+        networks: Type.Array(TrunkInputSchema.properties.allowedSources.items, {
+          minItems: 1,
+          maxItems: 512,
+          description: hints.admittedNetworks.en,
+        }),
+      },
+      strict,
+    ),
+    response: Applied,
+    async handle({ parts, session, body: { networks } }) {
+      const admissions = (await listAdmissions(parts)).filter(({ network }) => networks.includes(network));
+      const unknown = networks.find((one) => admissions.every(({ network }) => network !== one));
+      if (unknown !== undefined) throw deviceErrors.DEVICE_AUDIO_NOT_BLOCKED({ network: unknown });
+      return change(parts, session, { kind: 'admitMedia', admissions }, [
+        'audioAdmitted',
+        networks.join(' '),
+      ]);
+    },
+  }),
+  'GET /api/devices/versions': route({
+    summary: 'List the last 50 versions of the phones, trunks and networks, newest first',
+    access: DEVICE_READERS,
+    response: frozen(Type.Array(VersionView)),
+    handle: ({ commands }) => commands.ask('calls', 'deviceVersions'),
+  }),
+  'POST /api/devices/versions/:version/restore': route({
+    summary: 'Return to an earlier version; phones that still exist keep their passwords',
+    access: OPERATOR_ROLES,
+    params: Type.Object({ version }, strict),
+    response: Applied,
+    handle: ({ parts, session, params: { version } }) =>
+      change(parts, session, { kind: 'restore', version }, ['devicesRestored', String(version)]),
+  }),
+  'POST /api/devices/options': route({
+    summary: 'Replace the media networks, the external emergency route and the encryption policy',
+    access: OPERATOR_ROLES,
+    body: Type.Object({ ...DeviceOptionsSchema.properties, revision }, strict),
+    response: Applied,
+    async handle({ parts, commands, session, body: { revision: seen, ...options } }) {
+      const { options: before } = await commands.ask('calls', 'devices', {});
+      return change(
+        parts,
+        session,
+        { kind: 'changeOptions', options, seen },
+        describeOptionsChange(before, options),
+      );
+    },
+  }),
+  'POST /api/phones': route({
+    summary: 'Add a phone; it uses TLS and SRTP unless media is "rtp"',
+    access: OPERATOR_ROLES,
+    body: PhoneInputSchema,
+    response: AppliedPhone,
+    handle: async ({ parts, session, body }) =>
+      withPhone(
+        await addOne(parts, session, { kind: 'addPhones', phones: [body] }, ['phoneAdded', body.extension]),
+      ),
+  }),
+  'POST /api/phones/:id': route({
+    summary: 'Edit a phone; replacing its MAC address revokes the old device and generates a password',
+    access: OPERATOR_ROLES,
+    params: phoneParams,
+    body: Type.Object(
+      { ...Type.Omit(PhoneInputSchema, ['departments', 'skills', 'takesEmergencies']).properties, revision },
+      strict,
+    ),
+    response: Applied,
+    handle: ({ parts, session, params: { id }, body: { revision: seen, ...phone } }) =>
+      change(parts, session, { kind: 'changePhone', id, phone, seen }, ['phoneChanged', id]),
+  }),
+  'DELETE /api/phones/:id': route({
+    summary: 'Delete a phone; a call in progress continues',
+    access: OPERATOR_ROLES,
+    params: phoneParams,
+    response: Applied,
+    handle: ({ parts, session, params: { id } }) =>
+      change(parts, session, { kind: 'removePhone', id }, ['phoneRemoved', id]),
+  }),
+  'POST /api/phones/:id/credentials': route({
+    summary: "Show a phone's password and provisioning URL; the access is audited",
+    access: OPERATOR_ROLES,
+    params: phoneParams,
+    response: Credentials,
+    async handle({ commands, params: { id }, audit }) {
+      const phone = await commands.ask('calls', 'phoneSecrets', { id });
+      audit('phonePasswordShown', id);
+      return credentialsOf(phone);
+    },
+  }),
+  'POST /api/phones/:id/password': route({
+    summary: 'Generate a new password; a provisioned device is told to fetch it, unless it is revoked',
+    access: OPERATOR_ROLES,
+    params: phoneParams,
+    body: Type.Object({ isDeviceRevoked: Type.Optional(flag(false)) }, strict),
+    response: AppliedPhone,
+    async handle({ parts, log, session, params: { id }, body }) {
+      const { isDeviceRevoked = false } = body;
+      const action = isDeviceRevoked ? 'phoneRevoked' : 'phonePasswordReset';
+      const phone = withPhone(
+        await change(parts, session, { kind: 'resetPhone', id, isDeviceRevoked }, [action, id]),
+      );
+      if (!isDeviceRevoked && phone.provisioningPath !== null)
+        resync(parts, id).catch((error: unknown) => {
+          log.warn({ err: error, seat: id }, 'cannot tell the phone to fetch its new password');
+        });
+      return phone;
+    },
+  }),
+  'POST /api/phones/:id/test': route({
+    summary: 'Send OPTIONS to the phone from each node with which it is registered',
+    access: OPERATOR_ROLES,
+    params: phoneParams,
+    response: Answers,
+    handle: ({ parts, params }) => test(parts, 'phone', params.id),
+  }),
+  'POST /api/phones/:id/resync': route({
+    summary: 'Tell the phone to fetch its configuration (NOTIFY check-sync)',
+    access: OPERATOR_ROLES,
+    params: phoneParams,
+    response: Answers,
+    async handle({ parts, params: { id }, audit }) {
+      const answers = await resync(parts, id);
+      if (answers.length > 0) audit('phoneResynced', id);
+      return answers;
+    },
+  }),
+  'POST /api/devices/import/phones': route({
+    summary: 'Add the phones of a CSV file, or none if any line is invalid',
+    access: OPERATOR_ROLES,
+    bodyBytesMax: CONFIG_BYTES_MAX,
+    body: csv,
+    response: frozen(Type.Object({ ...applied, phones: Type.Array(Credentials) })),
+    handle({ parts, session, body: { csv } }) {
+      const file = { csv, schema: PhoneInputSchema, action: 'phonesImported' };
+      return importCsv(parts, session, file, (phones) => ({ kind: 'addPhones', phones }));
+    },
+  }),
+  'POST /api/devices/import/trunks': route({
+    summary: 'Add the trunks of a CSV file, or none if any line is invalid',
+    access: OPERATOR_ROLES,
+    bodyBytesMax: CONFIG_BYTES_MAX,
+    body: csv,
+    response: Applied,
+    handle({ parts, session, body: { csv } }) {
+      const file = { csv, schema: TrunkInputSchema, action: 'trunksImported' };
+      return importCsv(parts, session, file, (trunks) => ({ kind: 'addTrunks', trunks }));
+    },
+  }),
+  'POST /api/trunks': route({
+    summary: 'Add a trunk',
+    access: OPERATOR_ROLES,
+    body: TrunkInputSchema,
+    response: Applied,
+    handle: ({ parts, session, body }) =>
+      addOne(parts, session, { kind: 'addTrunks', trunks: [body] }, ['trunkAdded', body.id]),
+  }),
+  'POST /api/trunks/:id': route({
+    summary: 'Replace the settings of a trunk; omit the password to keep it',
+    access: OPERATOR_ROLES,
+    params: trunkParams,
+    body: Type.Object({ ...Type.Omit(TrunkInputSchema, ['id']).properties, revision }, strict),
+    response: Applied,
+    handle: ({ parts, session, params: { id }, body: { revision: seen, ...trunk } }) =>
+      change(parts, session, { kind: 'changeTrunk', id, trunk, seen }, ['trunkChanged', id]),
+  }),
+  'DELETE /api/trunks/:id': route({
+    summary: 'Delete a trunk that nothing refers to; calls in progress continue',
+    access: OPERATOR_ROLES,
+    params: trunkParams,
+    response: Applied,
+    handle: ({ parts, session, params: { id } }) =>
+      change(parts, session, { kind: 'removeTrunk', id }, ['trunkRemoved', id]),
+  }),
+  'POST /api/trunks/:id/test': route({
+    summary: 'Send OPTIONS to the carrier from each node',
+    access: OPERATOR_ROLES,
+    params: trunkParams,
+    response: Answers,
+    handle: ({ parts, params }) => test(parts, 'trunk', params.id),
+  }),
+  ...provisioningRoutes,
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof routes> {}
 }

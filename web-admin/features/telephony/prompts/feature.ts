@@ -1,6 +1,8 @@
-import type { Feature } from '#web-admin/feature.js';
-import { PROMPTS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addPromptRoutes } from './routes.js';
+import { routes } from './routes.js';
 
-export const prompts: Feature = { api: PROMPTS_API, setUp: addPromptRoutes, messages };
+const NEEDS = ['prompts'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const prompts = defineFeature(NEEDS, { routes, messages });

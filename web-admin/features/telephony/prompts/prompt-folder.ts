@@ -3,7 +3,7 @@ import { readdir, readFile, stat } from 'node:fs/promises';
 import { allPrompts } from '#cluster/rules/speech/model/prompt-catalogue.js';
 import type { VoiceIndex } from '#cluster/rules/speech/voice.js';
 import { wavLengthMs } from '#ops/prompts/wav.js';
-import type { PromptView } from './api.js';
+import type { PromptView } from './schemas.js';
 import type { PromptName } from './prompt-port.js';
 
 const TEXTS = allPrompts();

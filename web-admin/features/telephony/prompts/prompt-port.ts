@@ -1,5 +1,5 @@
 /** Interface to the audio prompts: the built-in ones and the custom recordings that replace or add to them. */
-import type { PromptView, ReadingView } from './api.js';
+import type { PromptView, ReadingView } from './schemas.js';
 import type { SpokenLanguage } from './model/custom-prompt.js';
 
 export interface PromptName {

@@ -15,7 +15,7 @@ import { sayOf } from '#cluster/rules/flows/model/flow-steps.js';
 import type { Flow } from '#cluster/rules/flows/model/flow-types.js';
 import { readWav, wavLengthMs, writeWav } from '#ops/prompts/wav.js';
 import { panelErrors } from '#web-admin/errors.js';
-import type { PromptView } from './api.js';
+import type { PromptView } from './schemas.js';
 import {
   findSpokenLanguage,
   isCustomPrompt,

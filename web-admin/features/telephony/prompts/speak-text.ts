@@ -5,7 +5,7 @@ import { Voice } from '#cluster/rules/speech/voice.js';
 import { listReadings, readChinese } from '#ops/prompts/dictionary.js';
 import { speakEnglish } from '#ops/prompts/english.js';
 import { writeWav } from '#ops/prompts/wav.js';
-import type { ReadingView } from './api.js';
+import type { ReadingView } from './schemas.js';
 import type { SpokenLanguage } from './model/custom-prompt.js';
 import type { SpokenText } from './prompt-port.js';
 

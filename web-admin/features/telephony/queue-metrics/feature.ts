@@ -1,6 +1,8 @@
-import type { Feature } from '#web-admin/feature.js';
-import { QUEUE_METRICS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addQueueMetricsRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const queueMetrics: Feature = { api: QUEUE_METRICS_API, setUp: addQueueMetricsRoutes, messages };
+const NEEDS = ['clock', 'live', 'settings', 'store'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const queueMetrics = defineFeature(NEEDS, { routes, setUp, messages });

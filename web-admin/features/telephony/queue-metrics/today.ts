@@ -4,8 +4,7 @@
  */
 import { loadServiceTargets, readVisits } from '#appliance/business/telephony/queue-metrics/index.js';
 import { lastDays, periodOf } from '#cluster/base/calendar.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { DepartmentToday } from './api.js';
+import type { DepartmentToday } from './schemas.js';
 import {
   countVisit,
   INTERVAL_MS,
@@ -13,6 +12,7 @@ import {
   type QueueCounts,
 } from '#appliance/business/telephony/queue-metrics/model/queue-metrics.js';
 import type { QueueVisit } from '#appliance/business/telephony/queue-metrics/model/queue-visits.js';
+import type { Parts } from './feature.js';
 
 const CACHE_MS = 10_000;
 /** Most refreshes read only the calls that began this recently. */
@@ -29,12 +29,12 @@ export interface Day {
 }
 
 export class Today {
-  readonly #parts: RouteParts;
+  readonly #parts: Parts;
   #visits = new Map<string, readonly QueueVisit[]>();
   #wholeDayAtMs = -Infinity;
   #cached: { readonly day: Promise<Day>; readonly atMs: number } | undefined;
 
-  constructor(parts: RouteParts) {
+  constructor(parts: Parts) {
     this.#parts = parts;
   }
 

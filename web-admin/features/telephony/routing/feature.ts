@@ -1,5 +1,8 @@
-import type { Feature } from '#web-admin/feature.js';
-import { ROUTING_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
+import { routes } from './routes.js';
 
-export const routing: Feature = { api: ROUTING_API, messages };
+const NEEDS = ['commands', 'identity', 'live', 'peers', 'settings'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const routing = defineFeature(NEEDS, { routes, messages });

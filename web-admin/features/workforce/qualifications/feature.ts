@@ -1,14 +1,27 @@
 import { qualificationErrors } from '#appliance/business/workforce/qualifications/errors.js';
 import { retireQualifications } from '#appliance/business/workforce/qualifications/index.js';
-import type { Feature } from '#web-admin/feature.js';
-import { QUALIFICATIONS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addQualificationRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const qualifications: Feature = {
-  api: QUALIFICATIONS_API,
-  setUp: addQualificationRoutes,
+const NEEDS = [
+  'attachmentFolder',
+  'clock',
+  'connector',
+  'context',
+  'identity',
+  'isTaskRunner',
+  'live',
+  'peers',
+  'schedule',
+  'settings',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const qualifications = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   errors: [qualificationErrors],
-  onAgentRemoved: ({ context }, agentId) => retireQualifications(context, agentId),
-};
+  hooks: ({ context }) => ({ onAgentRemoved: (agentId) => retireQualifications(context, agentId) }),
+});

@@ -1,6 +1,8 @@
-import type { Feature } from '#web-admin/feature.js';
-import { QUALITY_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addQualityRoutes } from './routes.js';
+import { routes } from './routes.js';
 
-export const quality: Feature = { api: QUALITY_API, setUp: addQualityRoutes, messages };
+const NEEDS = ['clock', 'context', 'identity'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const quality = defineFeature(NEEDS, { routes, messages });

@@ -6,9 +6,9 @@ import type { Actor } from '#appliance/business/base/model/actor.js';
 import { countContacts, readContacts } from '#appliance/business/workforce/reports/index.js';
 import type { Contact, Filter, Format, Report } from '#appliance/business/workforce/reports/schemas.js';
 import { openSheet, type Pages } from '#cluster/tabular/sheet.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { Body } from '#web-admin/http/contract.js';
 import type { UserJob } from '#web-admin/jobs/user-jobs.js';
+import type { Parts } from './feature.js';
+import type { ContactsExport } from './schemas.js';
 import { contactColumns, reportSheets } from './model/sheets.js';
 import { wordsOf, type Vocabulary } from './model/words.js';
 
@@ -22,7 +22,7 @@ const PAGE_ROWS = 500;
 /** A worksheet holds 1,048,576 rows. */
 const ROWS_MAX = 1_000_000;
 
-export function vocabularyOf({ live, messages }: RouteParts, language: 'zh' | 'en'): Vocabulary {
+export function vocabularyOf({ live, messages }: Parts, language: 'zh' | 'en'): Vocabulary {
   return { texts: messages[language], language, directory: live.directory };
 }
 
@@ -32,7 +32,7 @@ export function fileNameOf(content: 'report' | 'contacts', { first, last }: Filt
 
 /** @throws REPORT_FONT_MISSING */
 export function exportReport(
-  parts: RouteParts,
+  parts: Parts,
   report: Report,
   { format, language }: { readonly format: Format; readonly language: 'zh' | 'en' },
   job?: UserJob,
@@ -53,8 +53,8 @@ export function exportReport(
  * @throws The store's errors, if the first page cannot be read. A later failure ends the stream with that error.
  */
 export async function exportContacts(
-  parts: RouteParts,
-  { format, language, ...drill }: Body<'POST /api/reports/contacts/export'>,
+  parts: Parts,
+  { format, language, ...drill }: ContactsExport,
   account: Actor,
   job: UserJob,
 ): Promise<Readable> {

@@ -1,6 +1,18 @@
-import type { Feature } from '#web-admin/feature.js';
-import { REPORTS_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addReportRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const reports: Feature = { api: REPORTS_API, setUp: addReportRoutes, messages };
+const NEEDS = [
+  'alerts',
+  'clock',
+  'connector',
+  'context',
+  'live',
+  'messages',
+  'schedule',
+  'settings',
+  'workers',
+] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const reports = defineFeature(NEEDS, { routes, setUp, messages });

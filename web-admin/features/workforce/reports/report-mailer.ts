@@ -1,12 +1,12 @@
 /** Sends reports through the e-mail channels of the alerts. */
 import type { ReportMailer } from '#appliance/business/workforce/reports/index.js';
 import { BREAKDOWNS } from '#appliance/business/workforce/reports/model/metrics.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { sendMessage } from '../../platform/alerts/send-message.js';
 import { exportReport, fileNameOf, MEDIA_TYPES, vocabularyOf } from './export-files.js';
+import type { Parts } from './feature.js';
 import { wordsOf } from './model/words.js';
 
-export function createReportMailer(parts: RouteParts): ReportMailer {
+export function createReportMailer(parts: Parts): ReportMailer {
   const { alerts, connector, clock } = parts;
   const readChannels = async () => {
     await alerts.channels.refresh();

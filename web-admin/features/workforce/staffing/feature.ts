@@ -1,12 +1,14 @@
 import { staffingErrors } from '#appliance/business/workforce/staffing/errors.js';
-import type { Feature } from '#web-admin/feature.js';
-import { STAFFING_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addStaffingRoutes } from './routes.js';
+import { routes, setUp } from './routes.js';
 
-export const staffing: Feature = {
-  api: STAFFING_API,
-  setUp: addStaffingRoutes,
+const NEEDS = ['commands', 'context', 'live', 'workers'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const staffing = defineFeature(NEEDS, {
+  routes,
+  setUp,
   messages,
   errors: [staffingErrors],
-};
+});

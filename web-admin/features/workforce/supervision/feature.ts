@@ -1,6 +1,8 @@
-import type { Feature } from '#web-admin/feature.js';
-import { SUPERVISION_API } from './api.js';
+import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
-import { addSupervisionRoutes } from './routes.js';
+import { routes } from './routes.js';
 
-export const supervision: Feature = { api: SUPERVISION_API, setUp: addSupervisionRoutes, messages };
+const NEEDS = ['commands', 'live', 'peers', 'settings'] as const;
+export type Parts = PartsOf<typeof NEEDS>;
+
+export const supervision = defineFeature(NEEDS, { routes, messages });

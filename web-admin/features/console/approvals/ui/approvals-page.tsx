@@ -3,7 +3,7 @@ import { useState, type ReactNode } from 'react';
 import { IntegerField, TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
-import type { ApprovalView } from '../../../platform/accounts/api.ts';
+import type { ApprovalView } from '../../../platform/accounts/schemas.ts';
 import { mayRequest } from '#web-admin/auth/model/approval-actions.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';

@@ -9,7 +9,7 @@ import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
 import { Acknowledgement, useOpenAlerts } from '../../../platform/alerts/ui/acknowledgement.tsx';
 import { useAlarmWords } from '../../../platform/alerts/ui/use-alarm-words.ts';
 import { AdmitAudio } from '../../../telephony/phones/ui/blocked-audio.tsx';
-import type { TodayView } from '../../../telephony/queue-metrics/api.ts';
+import type { TodayView } from '../../../telephony/queue-metrics/schemas.ts';
 import { ratiosOf } from '#appliance/business/telephony/queue-metrics/model/queue-metrics.ts';
 import { percentText } from '#cluster/base/formats.ts';
 import { Figure, ServiceLevel, TodayFigures } from '../../../telephony/queue-metrics/ui/today-parts.tsx';

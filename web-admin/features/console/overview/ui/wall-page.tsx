@@ -17,7 +17,7 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { StaleOverlay } from '#web-admin/ui/stale-overlay.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { useLogOut } from '#web-admin/ui/use-log-out.ts';
-import type { TodayView } from '../../../telephony/queue-metrics/api.ts';
+import type { TodayView } from '../../../telephony/queue-metrics/schemas.ts';
 import { TodayHistory } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
 import { currentOf, useToday } from '../../../telephony/queue-metrics/ui/use-today.ts';
 import { Capacity, EmergencyLight, Figures, QueueCard, WallAlarms } from './overview-parts.tsx';

@@ -7,7 +7,7 @@ import { SubmitButton } from '#web-admin/ui/buttons.tsx';
 import { SelectField, TextField } from '#web-admin/ui/fields.tsx';
 import { codeOptions, namedOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
-import type { SettingsResponse } from '../api.ts';
+import type { SettingsResponse } from '../schemas.ts';
 import { ORDINARY_QUEUE } from '../model/settings-limits.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';

@@ -10,7 +10,7 @@ import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { BackupGap, DiskUse, StorageView } from '../api.ts';
+import type { BackupGap, DiskUse, StorageView } from '../schemas.ts';
 import { ALARM_DAYS, fixOf, KINDS, type Kind } from '../model/forecast.ts';
 
 const REFRESH_MS = 30_000;

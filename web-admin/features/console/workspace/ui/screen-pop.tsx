@@ -11,7 +11,7 @@ import { useQueryError } from '#web-admin/ui/queries.tsx';
 import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';
 import { CallConsents } from '../../../patients/consents/ui/call-consents.tsx';
 import { CallerWarning } from '../../../governance/risk/ui/caller-warning.tsx';
-import type { CardView, PopView } from '../../../patients/screen-pop/api.ts';
+import type { CardView, PopView } from '../../../patients/screen-pop/schemas.ts';
 import { PatientCard, PatientName } from '../../../patients/screen-pop/ui/patient-card.tsx';
 import {
   AccessDialog,

@@ -11,7 +11,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { ProfileView } from '../api.ts';
+import type { ProfileView } from '../schemas.ts';
 
 interface Props {
   readonly view: ProfileView;

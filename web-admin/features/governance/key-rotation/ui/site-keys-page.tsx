@@ -10,7 +10,7 @@ import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { OperationPreview, OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
-import type { SiteKeysView } from '../api.ts';
+import type { SiteKeysView } from '../schemas.ts';
 import { Approval } from '../../../platform/accounts/ui/approval.tsx';
 
 interface Props {

@@ -12,7 +12,7 @@ import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ApprovalKeyGuard } from '../../../recording/keys/ui/approval-key.tsx';
 import { useSignRequest } from '../../../recording/recordings/ui/use-sign-request.ts';
-import type { SharedRecordingView } from '../api.ts';
+import type { SharedRecordingView } from '../schemas.ts';
 import { caseNumberOf } from '#appliance/business/governance/sharing/model/terms.ts';
 
 const GRANT_HOURS = 168;

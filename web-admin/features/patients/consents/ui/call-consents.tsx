@@ -12,7 +12,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
-import type { ConsentRow } from '../api.ts';
+import type { ConsentRow } from '../schemas.ts';
 import { DraftFields, ReasonDialog, StateTag } from './common.tsx';
 
 interface CallProps {

@@ -13,7 +13,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { ConsentStatus } from '../api.ts';
+import type { ConsentStatus } from '../schemas.ts';
 import { CONSENT_OFFICERS } from '#appliance/business/patients/consents/model/roles.ts';
 import { ReasonDialog, StateTag } from './common.tsx';
 

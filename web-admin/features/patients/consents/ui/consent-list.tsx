@@ -13,7 +13,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, QueryTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { ConsentRow } from '../api.ts';
+import type { ConsentRow } from '../schemas.ts';
 import { CONSENT_SENDERS } from '#appliance/business/patients/consents/model/roles.ts';
 import { DraftFields, StateTag } from './common.tsx';
 

@@ -12,7 +12,7 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { toBase64 } from '#web-admin/ui/upload.ts';
-import type { SavedInterface } from '../api.ts';
+import type { SavedInterface } from '../schemas.ts';
 import { DateTimeField } from '#web-admin/ui/date-fields.tsx';
 
 /** As in the API. */

@@ -9,7 +9,7 @@ import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { FormRows } from '#web-admin/ui/form-rows.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
-import type { NodeTest, SavedInterface } from '../api.ts';
+import type { NodeTest, SavedInterface } from '../schemas.ts';
 import { configOf, initialValuesOf, type FormValues } from '../model/form-values.ts';
 import { CharsetField, ConfigField, SecretField, Section, StoredSecrets } from './fields.tsx';
 import { TestResults } from './parts.tsx';

@@ -13,7 +13,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { NodeStatus, NodeTest, SavedInterface } from '../api.ts';
+import type { NodeStatus, NodeTest, SavedInterface } from '../schemas.ts';
 import { destinationOf } from '../model/destination.ts';
 import { InterfaceForm, type Editing } from './interface-form.tsx';
 import { Diagnosis, TestResults } from './parts.tsx';

@@ -2,7 +2,7 @@
 import { Alert } from 'antd';
 import type { ReactNode } from 'react';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import type { NodeTest } from '../api.ts';
+import type { NodeTest } from '../schemas.ts';
 import { findCause } from '../model/diagnose.ts';
 
 export const REFRESH_MS = 5000;

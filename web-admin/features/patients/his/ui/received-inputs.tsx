@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { SavedInterface } from '../api.ts';
+import type { SavedInterface } from '../schemas.ts';
 import { REFRESH_MS } from './parts.tsx';
 
 type Config = SavedInterface['config'];

@@ -2,7 +2,7 @@
 import { maskIdentifier, maskNumber } from '#cluster/base/masks.js';
 import { ageRangeOf } from '#cluster/base/written-text.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
-import type { PatientSummary } from '../api.js';
+import type { PatientSummary } from '../schemas.js';
 
 /** Null if a year or a month of birth leaves the age open. */
 function ageOf(birthDate: string, today: string): number | null {

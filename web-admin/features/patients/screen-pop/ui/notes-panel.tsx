@@ -11,7 +11,7 @@ import { errorText } from '#web-admin/ui/error-text.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';
-import type { PopView } from '../api.ts';
+import type { PopView } from '../schemas.ts';
 import { getDraftSaver, type Draft } from './draft-saver.ts';
 import { useContact } from './use-contact.ts';
 

@@ -7,7 +7,7 @@ import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { CardView, PatientSummary } from '../api.ts';
+import type { CardView, PatientSummary } from '../schemas.ts';
 import './screen-pop.css';
 
 const ROWS_SHOWN = 3;

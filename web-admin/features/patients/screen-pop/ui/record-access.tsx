@@ -12,7 +12,7 @@ import { codeOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { CardView } from '../api.ts';
+import type { CardView } from '../schemas.ts';
 import { GRANT_MINUTES, PURPOSES } from '../model/record-grants.ts';
 
 interface DialogProps {

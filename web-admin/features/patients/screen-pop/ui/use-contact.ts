@@ -1,7 +1,7 @@
 /** What the workspace's panels know about the agent's current contact. */
 import { notifyManager, useQueryClient } from '@tanstack/react-query';
 import { createContext, useCallback, useContext, useMemo, useSyncExternalStore } from 'react';
-import type { PopView } from '../api.ts';
+import type { PopView } from '../schemas.ts';
 import { findServedCall } from '../model/served-call.ts';
 import { useSeatPart } from '../../../telephony/agents/ui/use-seat.ts';
 

@@ -4,7 +4,7 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
-import type { PopView } from '../api.ts';
+import type { PopView } from '../schemas.ts';
 
 /** A node that has just taken over the page or the call may not know the call yet. */
 const QUICK_RETRIES = 2;

@@ -11,7 +11,7 @@ import { bytesText } from '#cluster/base/bytes-text.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { axisTimeText } from '#cluster/base/formats.ts';
-import type { LoadSample, SpeechNodeView } from '../api.ts';
+import type { LoadSample, SpeechNodeView } from '../schemas.ts';
 import { KeywordQualityCard } from './keyword-quality.tsx';
 import './speech.css';
 

@@ -9,7 +9,7 @@ import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx
 import { TranscriptLine } from '../../../recording/recordings/ui/transcript-line.tsx';
 import { useHasSpeech } from '#web-admin/ui/use-has-speech.ts';
 import { mayReadTranscripts, useTranscript } from './use-transcript.ts';
-import type { TranscriptLineView } from '../../../recording/recordings/api.ts';
+import type { TranscriptLineView } from '../../../recording/recordings/schemas.ts';
 import './speech.css';
 
 /** The list follows new lines unless the agent has scrolled further up than this. */

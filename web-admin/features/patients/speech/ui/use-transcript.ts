@@ -5,7 +5,7 @@ import { callApi } from '#web-admin/ui/api.ts';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import type { AccountView } from '#web-admin/auth/session-view.ts';
-import type { LiveTranscriptView } from '../api.ts';
+import type { LiveTranscriptView } from '../schemas.ts';
 import { useHasSpeech } from '#web-admin/ui/use-has-speech.ts';
 
 export function mayReadTranscripts({ roles, awaits }: AccountView): boolean {

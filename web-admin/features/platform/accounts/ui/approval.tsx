@@ -11,7 +11,7 @@ import { useTexts, codeText } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { findApprovalRule } from '#web-admin/ui/installed-features.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { ApprovalView } from '../api.ts';
+import type { ApprovalView } from '../schemas.ts';
 
 const COLOURS: Readonly<Record<string, string>> = { pending: 'gold', approved: 'green', refused: 'red' };
 

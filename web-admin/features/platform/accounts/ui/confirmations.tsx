@@ -11,7 +11,7 @@ import { Notice } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import type { AccountView } from '#web-admin/auth/session-view.ts';
-import type { WaitingAccount } from '../api.ts';
+import type { WaitingAccount } from '../schemas.ts';
 
 const TOPICS = ['rule', 'setUp', 'lostPhone', 'clinic', 'disaster'] as const;
 

@@ -3,7 +3,7 @@
  * panels can be merged in any order. Pure.
  */
 import type { Alarm, SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
-import type { Alert, ChannelSummary, Delivery } from '../api.js';
+import type { Alert, ChannelSummary, Delivery } from '../schemas.js';
 
 /** How long an alarm must be active before it is raised, and absent before it is cleared. */
 const DEBOUNCE_MS = { critical: 10_000, warning: 30_000, cleared: 30_000 } as const;

@@ -9,7 +9,7 @@ import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { Alert } from '../api.ts';
+import type { Alert } from '../schemas.ts';
 import { conditionOf } from '../model/alerts.ts';
 import { ALERT_ACKNOWLEDGERS } from '../model/roles.ts';
 import { useAlarmWords } from './use-alarm-words.ts';

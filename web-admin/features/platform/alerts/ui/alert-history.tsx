@@ -13,7 +13,7 @@ import { codeOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { Alert } from '../api.ts';
+import type { Alert } from '../schemas.ts';
 import { Acknowledgement } from './acknowledgement.tsx';
 import { useAlarmWords } from './use-alarm-words.ts';
 

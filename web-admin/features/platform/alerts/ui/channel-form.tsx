@@ -15,7 +15,7 @@ import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
-import type { ChannelInput, ChannelView } from '../api.ts';
+import type { ChannelInput, ChannelView } from '../schemas.ts';
 
 const KINDS = ['email', 'sms', 'webhook', 'wecom', 'dingtalk'] as const;
 const LANGUAGES = [

@@ -11,7 +11,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { column, QueryTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { ChannelView } from '../api.ts';
+import type { ChannelView } from '../schemas.ts';
 import { ChannelForm } from './channel-form.tsx';
 
 interface Test {

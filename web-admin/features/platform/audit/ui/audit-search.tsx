@@ -12,7 +12,7 @@ import { LongListResult, PAGE_SIZE, useLongList } from '#web-admin/ui/long-list.
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { getTexts } from '#web-admin/ui/page-texts.ts';
-import type { AuditEntryView } from '../api.ts';
+import type { AuditEntryView } from '../schemas.ts';
 import { EntryTable, placeOf } from './entry-table.tsx';
 
 interface SearchValues {

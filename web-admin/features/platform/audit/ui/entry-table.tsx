@@ -7,7 +7,7 @@ import { Notice } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { AuditEntryView } from '../api.ts';
+import type { AuditEntryView } from '../schemas.ts';
 import { describeAudit, shortenIds } from '../model/describe-audit.ts';
 import { usePerson } from '#web-admin/ui/use-person.ts';
 

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { VersionView } from '../api.ts';
+import type { VersionView } from '../schemas.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { usePerson } from '#web-admin/ui/use-person.ts';
 

@@ -11,7 +11,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { NodeSealsView } from '../api.ts';
+import type { NodeSealsView } from '../schemas.ts';
 
 const POLL_INTERVAL_MS = 5000;
 

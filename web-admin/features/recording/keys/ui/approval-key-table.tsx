@@ -10,7 +10,7 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { ApprovalKeyView } from '../api.ts';
+import type { ApprovalKeyView } from '../schemas.ts';
 import { ENDORSER_ROLES } from '#web-admin/auth/model/key-roles.ts';
 import { ApprovalKeyGuard, useApprovalKey } from './approval-key.tsx';
 

@@ -10,7 +10,7 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { authenticateWithPasskey } from '#web-admin/ui/passkeys.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import type { ApprovalKeyView } from '../api.ts';
+import type { ApprovalKeyView } from '../schemas.ts';
 import { enrolBrowserKey, findBrowserKey, toBase64Url, type BrowserKey } from '#web-admin/ui/browser-key.ts';
 
 export interface OwnKeys {

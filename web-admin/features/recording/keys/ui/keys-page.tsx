@@ -13,7 +13,7 @@ import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
-import type { VaultView } from '../api.ts';
+import type { VaultView } from '../schemas.ts';
 import { ApprovalKeyTable, PinningHelp } from './approval-key-table.tsx';
 import { CLASSES } from '../model/retention-classes.ts';
 

@@ -6,7 +6,7 @@ import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { IntegerField, PasswordField, TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
 import { FactList } from '#web-admin/ui/layout.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
-import type { S3Input } from '../api.ts';
+import type { S3Input } from '../schemas.ts';
 import { STORAGE_EDITORS } from '../model/roles.ts';
 import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { callApi } from '#web-admin/ui/api.ts';

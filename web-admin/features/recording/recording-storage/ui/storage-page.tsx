@@ -3,7 +3,7 @@ import { Alert, Card, Col, Progress, Row } from 'antd';
 import type { ReactNode } from 'react';
 import { FactList, Page } from '#web-admin/ui/layout.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
-import type { NodeStorage } from '../api.ts';
+import type { NodeStorage } from '../schemas.ts';
 import { bytesText } from '#cluster/base/bytes-text.ts';
 import { Chart } from '#web-admin/ui/chart.tsx';
 import { durationText } from '#web-admin/ui/clock.ts';

@@ -1,8 +1,8 @@
 /** The open playbacks of this node. Each belongs to one login, and ends with that login or with its grant. */
 import type { Session } from '#web-admin/auth/identity.js';
 import { panelErrors } from '#web-admin/errors.js';
-import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { enforce, findRequest, getVisible, recentRequests } from '../access-rules.js';
+import type { Parts } from '../feature.js';
 import { requestsFor, stateOf } from '../model/access-request.js';
 import { loadPolicy } from '../policy.js';
 import { Playback } from './playback.js';
@@ -38,10 +38,10 @@ interface Entry extends PlaybackSession {
 }
 
 export class PlaybackSessions {
-  readonly #parts: RouteParts;
+  readonly #parts: Parts;
   readonly #entries = new Map<string, Entry>();
 
-  constructor(parts: RouteParts) {
+  constructor(parts: Parts) {
     this.#parts = parts;
   }
 

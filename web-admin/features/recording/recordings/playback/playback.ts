@@ -13,7 +13,7 @@ import { decodeSegment } from '#cluster/recording/segment-audio.js';
 import { stitchParts, type Span, type Timeline } from '#cluster/recording/timeline.js';
 import { decodeLine } from '#cluster/recording/transcript-segment.js';
 import { panelErrors } from '#web-admin/errors.js';
-import type { PlaybackView, StoredTranscriptView } from '../api.js';
+import type { PlaybackView, StoredTranscriptView } from '../schemas.js';
 import type { Recording } from '../recording-index.js';
 import type { SegmentSource } from './stored-recording.js';
 import type { VaultAccess } from './vault-access.js';

@@ -1,15 +1,23 @@
 /** Routes that stream and export audio and transcripts. Plaintext exists only in memory, a few seconds at a time. */
 import { Readable } from 'node:stream';
 import type { FastifyReply } from 'fastify';
+import Type from 'typebox';
+import { frozen, strict, text } from '#appliance/business/base/schemas.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
+import { fillHint } from '#cluster/base/text-table.js';
+import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.js';
 import { panelErrors } from '#web-admin/errors.js';
-import type { RouteParts, RouteRegistry } from '#web-admin/http/route-registry.js';
-import type { PlaybackView } from '../api.js';
+import { routeWith } from '#web-admin/http/route.js';
+import type { Parts } from '../feature.js';
+import { hints } from '../messages.js';
+import { callParams, INVOLVED_ROLES, PlaybackView, StoredTranscriptView } from '../schemas.js';
 import { streamArchive } from './export-archive.js';
 import { PlaybackSessions, type PlaybackSession } from './playback-sessions.js';
 import { loadExport } from './shared-recording.js';
 import { findRange, readPeaks, streamWav, wavBytesOf } from './wav-stream.js';
+
+const playbackParams = Type.Object({ playbackId: text(64, hints.playbackId.en) }, strict);
 
 function viewOf({ playbackId, playback }: PlaybackSession): PlaybackView {
   const { startWallMs, durationMs, gaps } = playback;
@@ -73,56 +81,129 @@ async function sendExport(
   return sendStream(reply, chunks, 200, attachment('tar.gpg'));
 }
 
-export function addPlaybackRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { identity, vaults, clock, schedule } = parts;
+export function setUpPlaybacks(parts: Parts) {
+  const { schedule } = parts;
   const sessions = new PlaybackSessions(parts);
   schedule({ name: 'playbacks', cron: '* * * * *', run: () => sessions.sweep() });
-  routes.add('POST /api/recordings/:callId/playbacks', async ({ params, body, session }) => {
-    const { recipientKey: key, ...rest } = body;
-    const asked = { ...rest, callId: params.callId };
-    if (key === undefined) return viewOf(await sessions.open(session, asked));
-    if (body.action !== 'export')
-      throw badField('recipientKey', 'only an export has one', requestHints.remove.en);
-    const fingerprint = await (await loadExport()).checkRecipientKey(key, clock.wallMs());
-    return viewOf(await sessions.open(session, { ...asked, recipient: { key, fingerprint } }));
-  });
-  routes.add('GET /api/playbacks/:playbackId', async ({ params, session }) =>
-    viewOf(await sessions.get(session.claims, params.playbackId)),
-  );
-  routes.add('GET /api/playbacks/:playbackId/audio', async ({ params, session, reply }) =>
-    sendAudio(reply, await sessions.get(session.claims, params.playbackId)),
-  );
-  routes.add('GET /api/playbacks/:playbackId/waveform', async ({ params, query, session }) =>
-    readPeaks((await sessions.get(session.claims, params.playbackId)).audio, query.first),
-  );
-  routes.add('GET /api/playbacks/:playbackId/transcript', async ({ params, session }) =>
-    (await sessions.get(session.claims, params.playbackId)).playback.readTranscript(),
-  );
-  routes.add('GET /api/playbacks/:playbackId/export', async ({ params, session, reply }) => {
-    const open = await sessions.get(session.claims, params.playbackId);
-    const { grant, callId, action } = open.terms;
-    if (action !== 'export') {
-      identity.audit(session.account.accountId, 'recordingDenied', callId, 'refused', { action: 'export' });
-      throw panelErrors.PANEL_NO_GRANT({ action: 'export' });
-    }
-    identity.audit(session.account.accountId, 'recordingExported', callId, 'done', {
-      grantId: grant.grantId,
-      ...(open.recipient === undefined ? {} : { recipient: open.recipient.fingerprint.toUpperCase() }),
-    });
-    return sendExport(reply, open, Math.floor(clock.wallMs()));
-  });
-  routes.add('DELETE /api/playbacks/:playbackId', ({ params, session }) => {
-    sessions.close(session.claims, params.playbackId);
-    return { done: true };
-  });
-  routes.add('GET /api/export-certificates', async ({ reply }) => {
-    const reachable = vaults.all.filter(({ problem }) => problem === undefined);
-    const answers = await Promise.allSettled(reachable.map(({ ask }) => ask('certificates')));
-    const found = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value.signing : []));
-    if (found.length === 0) throw panelErrors.PANEL_VAULT_UNAVAILABLE({ problem: 'no vault answered' });
-    return reply
-      .type('application/pgp-keys')
-      .header('content-disposition', 'attachment; filename="wardline-export-signing.asc"')
-      .send(found.join('\n'));
-  });
+  return { sessions };
 }
+
+const route = routeWith<Parts, ReturnType<typeof setUpPlaybacks>>();
+
+export const playbackRoutes = {
+  'POST /api/recordings/:callId/playbacks': route({
+    summary: 'Open a recording under an approved request; this is the access that the audit log records',
+    access: REQUESTER_ROLES,
+    params: callParams,
+    body: Type.Object(
+      {
+        action: Type.Enum(['play', 'export'], {
+          description: fillHint(requestHints.use, { choices: 'play, export' }),
+        }),
+        requestId: Type.Optional(text(64, requestHints.approvalId.en)),
+        recipientKey: Type.Optional(text(100_000, hints.recipientKey.en)),
+      },
+      strict,
+    ),
+    bodyBytesMax: 128 * 1024,
+    response: frozen(PlaybackView),
+    async handle({ clock, sessions, session, params, body }) {
+      const { recipientKey: key, ...rest } = body;
+      const asked = { ...rest, callId: params.callId };
+      if (key === undefined) return viewOf(await sessions.open(session, asked));
+      if (body.action !== 'export')
+        throw badField('recipientKey', 'only an export has one', requestHints.remove.en);
+      const fingerprint = await (await loadExport()).checkRecipientKey(key, clock.wallMs());
+      return viewOf(await sessions.open(session, { ...asked, recipient: { key, fingerprint } }));
+    },
+  }),
+  'GET /api/playbacks/:playbackId': route({
+    summary: 'Get an open playback with the gaps found so far',
+    access: REQUESTER_ROLES,
+    params: playbackParams,
+    response: frozen(PlaybackView),
+    handle: async ({ sessions, session, params }) =>
+      viewOf(await sessions.get(session.claims, params.playbackId)),
+  }),
+  'GET /api/playbacks/:playbackId/audio': route({
+    summary: 'Stream the audio as 8 kHz stereo WAV, with the caller on the left; supports Range',
+    access: REQUESTER_ROLES,
+    priority: 'interactive',
+    params: playbackParams,
+    response: Type.String(),
+    produces: 'audio/wav',
+    handle: async ({ sessions, session, params, reply }) =>
+      sendAudio(reply, await sessions.get(session.claims, params.playbackId)),
+  }),
+  'GET /api/playbacks/:playbackId/waveform': route({
+    summary: 'Get the next peaks of both channels, from 0 to 255',
+    access: REQUESTER_ROLES,
+    params: playbackParams,
+    query: Type.Object(
+      { first: Type.Integer({ minimum: 0, default: 0, description: hints.peakCount.en }) },
+      strict,
+    ),
+    response: frozen(
+      Type.Object({
+        total: Type.Number({ description: 'The number of peaks in the whole playback.' }),
+        caller: Type.Array(Type.Number()),
+        callee: Type.Array(Type.Number()),
+      }),
+    ),
+    handle: async ({ sessions, session, params, query }) =>
+      readPeaks((await sessions.get(session.claims, params.playbackId)).audio, query.first),
+  }),
+  'GET /api/playbacks/:playbackId/transcript': route({
+    summary:
+      'Get the transcript that was stored with the recording; it is empty if speech recognition was off',
+    access: REQUESTER_ROLES,
+    params: playbackParams,
+    response: frozen(StoredTranscriptView),
+    handle: async ({ sessions, session, params }) =>
+      (await sessions.get(session.claims, params.playbackId)).playback.readTranscript(),
+  }),
+  'GET /api/playbacks/:playbackId/export': route({
+    summary: 'Download an export: a WAV file, or a signed and encrypted tar file if a recipient was given',
+    access: REQUESTER_ROLES,
+    params: playbackParams,
+    response: Type.String(),
+    produces: 'application/octet-stream',
+    async handle({ clock, sessions, session, params, reply, audit }) {
+      const open = await sessions.get(session.claims, params.playbackId);
+      const { grant, callId, action } = open.terms;
+      if (action !== 'export') {
+        audit('recordingDenied', callId, { action: 'export' }, 'refused');
+        throw panelErrors.PANEL_NO_GRANT({ action: 'export' });
+      }
+      audit('recordingExported', callId, {
+        grantId: grant.grantId,
+        ...(open.recipient === undefined ? {} : { recipient: open.recipient.fingerprint.toUpperCase() }),
+      });
+      return sendExport(reply, open, Math.floor(clock.wallMs()));
+    },
+  }),
+  'DELETE /api/playbacks/:playbackId': route({
+    summary: 'Close a playback and discard its keys',
+    access: REQUESTER_ROLES,
+    params: playbackParams,
+    handle({ sessions, session, params }) {
+      sessions.close(session.claims, params.playbackId);
+    },
+  }),
+  'GET /api/export-certificates': route({
+    summary: 'Download the OpenPGP certificates that verify exports',
+    access: INVOLVED_ROLES,
+    response: Type.String(),
+    produces: 'application/pgp-keys',
+    async handle({ vaults, reply }) {
+      const reachable = vaults.all.filter(({ problem }) => problem === undefined);
+      const answers = await Promise.allSettled(reachable.map(({ ask }) => ask('certificates')));
+      const found = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value.signing : []));
+      if (found.length === 0) throw panelErrors.PANEL_VAULT_UNAVAILABLE({ problem: 'no vault answered' });
+      return reply
+        .type('application/pgp-keys')
+        .header('content-disposition', 'attachment; filename="wardline-export-signing.asc"')
+        .send(found.join('\n'));
+    },
+  }),
+};

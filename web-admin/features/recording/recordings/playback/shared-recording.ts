@@ -13,6 +13,11 @@ import { readParts, SegmentSource } from './stored-recording.js';
 import { VaultAccess } from './vault-access.js';
 import type { Audio } from './wav-stream.js';
 
+type SharedRecordingParts = Pick<
+  RouteParts,
+  'archives' | 'auditLog' | 'clock' | 'credentials' | 'identity' | 'vaults'
+>;
+
 export interface SharedRecording {
   readonly recording: Recording;
   readonly grantId: string;
@@ -32,7 +37,7 @@ async function checkOpenPgpKey(key: string, nowWallMs: number): Promise<string> 
 
 /** Returns whether the grant's requester could export the recording at this moment. */
 export async function mayExport(
-  parts: RouteParts,
+  parts: Pick<RouteParts, 'clock' | 'identity'>,
   grantId: string,
   { departments }: Recording,
 ): Promise<boolean> {
@@ -49,7 +54,7 @@ export async function mayExport(
  * @throws PANEL_NO_GRANT, PANEL_RECORDING_..., PANEL_VAULT_..., EXPORT_KEY_..., AUDIT_...
  */
 export async function* streamSharedRecording(
-  parts: RouteParts,
+  parts: SharedRecordingParts,
   { recording, grantId, recipient }: SharedRecording,
 ): AsyncGenerator<Uint8Array> {
   const { archives, credentials, clock } = parts;

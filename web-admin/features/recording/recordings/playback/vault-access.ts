@@ -26,12 +26,12 @@ type Vault = RouteParts['vaults']['all'][number];
 const STALE_RETRIES_MAX = 3;
 
 export class VaultAccess {
-  readonly #parts: RouteParts;
+  readonly #parts: Pick<RouteParts, 'auditLog' | 'identity' | 'vaults'>;
   readonly #terms: AccessTerms;
   /** By vault ID. Concurrent requests share one opening, and so one audit entry. */
   readonly #accessIds = new Map<string, Promise<string>>();
 
-  constructor(parts: RouteParts, terms: AccessTerms) {
+  constructor(parts: Pick<RouteParts, 'auditLog' | 'identity' | 'vaults'>, terms: AccessTerms) {
     this.#parts = parts;
     this.#terms = terms;
   }
@@ -108,12 +108,12 @@ export class VaultAccess {
   }
 
   async #open(vault: Vault, retries = 0): Promise<string> {
-    const { identity, audit } = this.#parts;
+    const { identity, auditLog } = this.#parts;
     const { grant, approval, callId, action, sharedWith, listenerId = grant.requesterId } = this.#terms;
     // Check first, so that the log does not record an access that cannot succeed.
     const { state } = await vault.ask('status');
     if (state !== 'unsealed') throw new Error(`its state is "${state}"`);
-    const { size } = await vault.ask('auditSize', { logId: audit.getLogId() });
+    const { size } = await vault.ask('auditSize', { logId: auditLog.getLogId() });
     const detail = {
       grantId: grant.grantId,
       action,
@@ -121,7 +121,7 @@ export class VaultAccess {
       ...(sharedWith === undefined ? {} : { sharedWith }),
     };
     const entry = identity.newAuditEntry(listenerId, 'recordingAccessed', callId, 'done', detail);
-    const proof = await audit.appendProven(entry, size);
+    const proof = await auditLog.appendProven(entry, size);
     try {
       return (await vault.ask('openAccess', { grant, approval, callId, action, audit: proof })).accessId;
     } catch (error) {

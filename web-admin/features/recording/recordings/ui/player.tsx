@@ -16,7 +16,7 @@ import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { ErrorNotice } from '#web-admin/ui/notice.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { StoredTranscript } from './stored-transcript.tsx';
-import type { PlaybackView } from '../api.ts';
+import type { PlaybackView } from '../schemas.ts';
 import { usePlayback, type Waveform } from './use-playback.ts';
 
 const SPEEDS = [0.75, 1, 1.5, 2];

@@ -18,7 +18,7 @@ import { ContactLink } from '../../../telephony/calls/ui/contact-link.tsx';
 import { RecordingAccesses } from '../../../platform/audit/ui/recording-accesses.tsx';
 import { describeStep } from '../../../telephony/calls/model/describe-call.ts';
 import { CallRetention } from '../../retention/ui/call-retention.tsx';
-import type { RecordingView, RequestView } from '../api.ts';
+import type { RecordingView, RequestView } from '../schemas.ts';
 import { ExportDialog } from './export-dialog.tsx';
 import { Player } from './player.tsx';
 import { copiesText } from './recording-search.tsx';

@@ -16,7 +16,7 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
-import type { RecordingView } from '../api.ts';
+import type { RecordingView } from '../schemas.ts';
 import { StateTag } from './request-card.tsx';
 import { RangeDialog, RequestDialog } from './request-forms.tsx';
 

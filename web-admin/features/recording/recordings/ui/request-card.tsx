@@ -13,7 +13,7 @@ import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { REQUESTER_ROLES } from '#web-admin/auth/model/key-roles.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ApprovalKeyGuard, useApprovalKey } from '../../keys/ui/approval-key.tsx';
-import type { RequestView } from '../api.ts';
+import type { RequestView } from '../schemas.ts';
 import type { RequestState } from '../model/access-request.ts';
 
 const COLOURS: Readonly<Record<string, string>> = {

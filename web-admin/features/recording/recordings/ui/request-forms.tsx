@@ -21,7 +21,7 @@ import { namedOptions } from '#web-admin/ui/options.ts';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ApprovalKeyGuard, useApprovalKey } from '../../keys/ui/approval-key.tsx';
-import type { RecordingView } from '../api.ts';
+import type { RecordingView } from '../schemas.ts';
 import { useSignRequest } from './use-sign-request.ts';
 
 interface DialogProps {

@@ -11,7 +11,7 @@ import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useReloadOnChange } from '#web-admin/ui/use-reload-on-change.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { BreakGlassView, RequestView } from '../api.ts';
+import type { BreakGlassView, RequestView } from '../schemas.ts';
 import { RequestCard } from './request-card.tsx';
 
 export function RequestList({ whose }: { readonly whose: 'own' | 'all' }): ReactNode {

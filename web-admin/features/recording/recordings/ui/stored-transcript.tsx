@@ -5,7 +5,7 @@ import { durationText } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { ErrorNotice } from '#web-admin/ui/notice.tsx';
 import { useApi, useQueryError } from '#web-admin/ui/queries.tsx';
-import type { PlaybackView } from '../api.ts';
+import type { PlaybackView } from '../schemas.ts';
 import { TranscriptLine } from './transcript-line.tsx';
 
 interface StoredTranscriptProps {

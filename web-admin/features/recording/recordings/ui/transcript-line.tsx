@@ -2,7 +2,7 @@
 import { memo, type ReactNode } from 'react';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { splitMarks } from '../model/split-marks.ts';
-import type { TranscriptLineView } from '../api.ts';
+import type { TranscriptLineView } from '../schemas.ts';
 import './transcript.css';
 
 interface LineProps {

@@ -2,7 +2,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { callApi, toApiError, type ApiError } from '#web-admin/ui/api.ts';
-import type { PlaybackView } from '../api.ts';
+import type { PlaybackView } from '../schemas.ts';
 
 /** The browser buffers audio, so only this poll stops the sound after a revocation. */
 const POLL_INTERVAL_MS = 2000;

@@ -2,7 +2,7 @@ import { App } from 'antd';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useApprovalKey } from '../../keys/ui/approval-key.tsx';
-import type { RequestView } from '../api.ts';
+import type { RequestView } from '../schemas.ts';
 
 const WARNING_SECONDS = 8;
 

@@ -11,7 +11,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import type { CallRetentionView } from '../api.ts';
+import type { CallRetentionView } from '../schemas.ts';
 import { RETENTION_READER_ROLES } from '../model/retention-rules.ts';
 import { DialogButton, HoldForm, HoldTable, ReasonField, type DialogProps } from './holds.tsx';
 

@@ -9,7 +9,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { CLASSES } from '../../keys/model/retention-classes.ts';
-import type { CodecsView } from '../api.ts';
+import type { CodecsView } from '../schemas.ts';
 import { DialogButton, ReasonField, type DialogProps } from './holds.tsx';
 
 const POLL_INTERVAL_MS = 30_000;

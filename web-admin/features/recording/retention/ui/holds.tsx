@@ -12,7 +12,7 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { HoldView } from '../api.ts';
+import type { HoldView } from '../schemas.ts';
 
 export interface DialogProps {
   readonly close: () => void;

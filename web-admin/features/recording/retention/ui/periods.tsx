@@ -12,7 +12,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { RETENTION_APPROVER_ROLES } from '#web-admin/auth/model/key-roles.ts';
 import { ApprovalKeyGuard, useApprovalKey } from '../../keys/ui/approval-key.tsx';
-import type { PeriodsView } from '../api.ts';
+import type { PeriodsView } from '../schemas.ts';
 import type { Years } from '../model/retention-rules.ts';
 import { DialogButton, ReasonField, type DialogProps } from './holds.tsx';
 import { CLASSES } from '../../keys/model/retention-classes.ts';

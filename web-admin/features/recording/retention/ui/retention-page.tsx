@@ -12,7 +12,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { DestructionView, ErasureView } from '../api.ts';
+import type { DestructionView, ErasureView } from '../schemas.ts';
 import { CERTIFICATE_FILES } from '../model/retention-rules.ts';
 import { ClockNotice } from './clock-notice.tsx';
 import { Codecs } from './codecs.tsx';

@@ -16,7 +16,7 @@ import { uploadInChunks } from '#web-admin/ui/upload.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ApprovalGate } from '../../../platform/accounts/ui/approval-gate.tsx';
 import { OperationPreview } from '../../../platform/operations/ui/operation-progress.tsx';
-import type { BackupsView } from '../api.ts';
+import type { BackupsView } from '../schemas.ts';
 
 type Backup = BackupsView['backups'][number];
 

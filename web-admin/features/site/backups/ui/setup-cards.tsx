@@ -10,7 +10,7 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { BackupSchedule, BackupsView } from '../api.ts';
+import type { BackupSchedule, BackupsView } from '../schemas.ts';
 import { KIT_ROLES } from '../model/roles.ts';
 import { ImportKitDialog, KitDialog } from './kit-dialog.tsx';
 import { ApprovalGate } from '../../../platform/accounts/ui/approval-gate.tsx';

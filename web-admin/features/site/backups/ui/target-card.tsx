@@ -14,7 +14,7 @@ import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { OperationState } from '../../../platform/operations/ui/operation-progress.tsx';
 import { useOperationTexts } from '../../../platform/operations/ui/use-operation-texts.ts';
-import type { TargetView } from '../api.ts';
+import type { TargetView } from '../schemas.ts';
 import { RebuildDialog, TargetDialog } from './target-dialogs.tsx';
 
 type Coverage = NonNullable<TargetView['status']>['kinds'][number];

@@ -10,7 +10,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { TargetInput } from '../api.ts';
+import type { TargetInput } from '../schemas.ts';
 
 const NEW_TARGET = { kind: 'folder', folder: '/mnt/wardline-backup', region: 'us-east-1' } as const;
 const STAGES = ['install', 'target', 'kit', 'restore', 'keys', 'history'] as const;

@@ -2,7 +2,7 @@
 import type { ReplicaStatus } from '#cluster/contracts/node-service.js';
 import type { RecorderStatus } from '#cluster/contracts/recorder.js';
 import type { SnapshotNode } from '#web-admin/site-state/site-snapshot.js';
-import type { DrStatus } from '../api.js';
+import type { DrStatus } from '../schemas.js';
 
 export interface ReplicationInput {
   readonly nodes: readonly Pick<

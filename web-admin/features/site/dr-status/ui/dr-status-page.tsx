@@ -10,7 +10,7 @@ import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { OPERATION_READERS } from '../../../platform/operations/model/roles.ts';
-import type { DrStatus } from '../api.ts';
+import type { DrStatus } from '../schemas.ts';
 import { LagChart } from './lag-chart.tsx';
 import { ReplicaCheckCard } from './replica-check.tsx';
 

@@ -4,7 +4,7 @@ import { timeText } from '#web-admin/ui/clock.ts';
 import { EChart } from '#web-admin/ui/echart.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import type { DrStatus } from '../api.ts';
+import type { DrStatus } from '../schemas.ts';
 
 export function LagChart({ trend }: Pick<DrStatus, 'trend'>): ReactNode {
   const t = useTexts();

@@ -9,7 +9,7 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { DrStatus, ReplicaCheck } from '../api.ts';
+import type { DrStatus, ReplicaCheck } from '../schemas.ts';
 
 const DIGEST_LENGTH_SHOWN = 12;
 

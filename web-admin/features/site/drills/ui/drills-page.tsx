@@ -24,7 +24,7 @@ import {
 import { ReportButtons } from '../../../platform/operations/ui/report-buttons.tsx';
 import { useOperationTexts } from '../../../platform/operations/ui/use-operation-texts.ts';
 import { TwoPeople } from '../../dr-status/ui/two-people.tsx';
-import type { DrillView } from '../api.ts';
+import type { DrillView } from '../schemas.ts';
 import { HistoryChart } from './history-chart.tsx';
 import { ScheduleDialog, scheduleText } from './schedule-dialog.tsx';
 

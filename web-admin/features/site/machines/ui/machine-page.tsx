@@ -17,7 +17,7 @@ import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { numberText } from '#cluster/base/formats.ts';
 import { OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
-import type { MachineView } from '../api.ts';
+import type { MachineView } from '../schemas.ts';
 import { RestartDialog } from './restart-dialog.tsx';
 import { UsageCharts } from './usage-charts.tsx';
 

@@ -7,7 +7,7 @@ import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { OperationPreview } from '../../../platform/operations/ui/operation-progress.tsx';
-import type { MachineView } from '../api.ts';
+import type { MachineView } from '../schemas.ts';
 
 interface RestartDialogProps {
   readonly node: string;

@@ -7,7 +7,7 @@ import { Field, SelectField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
-import type { MembershipView } from '../api.ts';
+import type { MembershipView } from '../schemas.ts';
 
 type Values = Body<'POST /api/membership/invitations'>;
 

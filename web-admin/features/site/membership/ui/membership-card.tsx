@@ -12,7 +12,7 @@ import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
-import type { MembershipView } from '../api.ts';
+import type { MembershipView } from '../schemas.ts';
 import { InviteForm } from './invite-form.tsx';
 
 const POLL_INTERVAL_MS = 2000;

@@ -11,7 +11,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { TwoPeople } from '../../dr-status/ui/two-people.tsx';
-import type { HeldView } from '../api.ts';
+import type { HeldView } from '../schemas.ts';
 
 type Held = HeldView['held'][number];
 

@@ -7,7 +7,7 @@ import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { OperationPreview, OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
-import type { PromotionView } from '../api.ts';
+import type { PromotionView } from '../schemas.ts';
 import { HeldWork } from './held-work.tsx';
 import { TwoPeople } from '../../dr-status/ui/two-people.tsx';
 import { TwoPeopleHelp } from '../../../platform/accounts/ui/confirmations.tsx';

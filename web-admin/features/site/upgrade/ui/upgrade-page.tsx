@@ -16,7 +16,7 @@ import { uploadInChunks } from '#web-admin/ui/upload.ts';
 import { describeFault } from '../../../platform/operations/model/describe-operation.ts';
 import { OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
 import { useOperationTexts } from '../../../platform/operations/ui/use-operation-texts.ts';
-import type { UpgradeView } from '../api.ts';
+import type { UpgradeView } from '../schemas.ts';
 import { Approval } from '../../../platform/accounts/ui/approval.tsx';
 
 const REFRESH_MS = 5000;

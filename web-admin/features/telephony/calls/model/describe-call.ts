@@ -3,7 +3,7 @@
  * actions. Pure.
  */
 import type { RecordedStep, RecordedTrigger } from '#cluster/store/cdr/cdr-read-port.js';
-import type { ComplaintAnswer } from '../api.js';
+import type { ComplaintAnswer } from '../schemas.js';
 import type { TextKey, Translator } from '#web-admin/ui/messages.js';
 
 const join = (parts: readonly string[]): string => parts.filter((part) => part !== '').join(' · ');

@@ -8,7 +8,7 @@ import { PasswordField } from '#web-admin/ui/fields.tsx';
 import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSaving, withoutEmpty } from '../../phones/ui/use-devices.ts';
-import type { ConfigFile } from '../api.ts';
+import type { ConfigFile } from '../schemas.ts';
 
 interface Values {
   readonly passphrase?: string;

@@ -1,8 +1,8 @@
 /** What the canvas and the side panel share about the open flow. */
 import { createContext, useContext } from 'react';
 import type { Flow } from '#cluster/rules/flows/model/flow-types.ts';
-import type { PromptView } from '../../prompts/api.ts';
-import type { FlowCounts } from '../api.ts';
+import type { PromptView } from '../../prompts/schemas.ts';
+import type { FlowCounts } from '../schemas.ts';
 import type { Exit, Point, StepKind } from '../model/edit-flow.ts';
 import type { Problem } from './find-problems.ts';
 

@@ -6,7 +6,7 @@ import { useEffect, useMemo, useRef, useState, type ReactNode, type RefObject } 
 import type { Flow } from '#cluster/rules/flows/model/flow-types.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
-import type { PromptView } from '../../prompts/api.ts';
+import type { PromptView } from '../../prompts/schemas.ts';
 import { connect, findStep, newStep, putStep, type Point } from '../model/edit-flow.ts';
 import type { SimulatedCall } from '../model/simulate-call.ts';
 import { arrange, COLUMN_GAP, findFreePlace, heightOf, STEP_WIDTH } from './auto-layout.ts';

@@ -6,9 +6,9 @@ import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
-import type { VersionView } from '../../../platform/config-versions/api.ts';
+import type { VersionView } from '../../../platform/config-versions/schemas.ts';
 import { RollBackButton, VersionsTable } from '../../../platform/config-versions/ui/versions.tsx';
-import type { FlowsDraft } from '../api.ts';
+import type { FlowsDraft } from '../schemas.ts';
 import { compareFlows } from '../model/edit-flow.ts';
 import type { Problem } from './find-problems.ts';
 

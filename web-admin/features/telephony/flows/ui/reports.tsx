@@ -5,7 +5,7 @@ import { Segmented } from 'antd';
 import type { ReactNode } from 'react';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import type { FlowCounts } from '../api.ts';
+import type { FlowCounts } from '../schemas.ts';
 import { findStep } from '../model/edit-flow.ts';
 import { useEditor } from './editor-context.ts';
 import { stepName } from './flow-texts.ts';

@@ -4,7 +4,7 @@ import type { Flows } from '#cluster/rules/flows/model/flow-types.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { findUnsavedInput, keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
-import type { FlowsDraft } from '../api.ts';
+import type { FlowsDraft } from '../schemas.ts';
 
 const SAVE_DELAY_MS = 800;
 const RETRY_DELAY_MS = 5000;

@@ -1,5 +1,5 @@
 /** Compares two versions of the devices config. They contain no secrets, so neither does the result. Pure. */
-import type { DevicesView } from '../api.js';
+import type { DevicesView } from '../schemas.js';
 
 export interface Difference {
   readonly kind: 'added' | 'removed' | 'changed';

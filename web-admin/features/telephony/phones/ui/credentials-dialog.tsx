@@ -6,7 +6,7 @@ import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { FactList } from '#web-admin/ui/layout.tsx';
-import type { Credentials } from '../api.ts';
+import type { Credentials } from '../schemas.ts';
 import { useSaving } from './use-devices.ts';
 
 export function Copyable({ text }: { readonly text: string }): ReactNode {

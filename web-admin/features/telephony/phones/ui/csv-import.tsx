@@ -7,7 +7,7 @@ import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { fixText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { ErrorNotice, Notice } from '#web-admin/ui/notice.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
-import type { Credentials } from '../api.ts';
+import type { Credentials } from '../schemas.ts';
 import { useSaving } from './use-devices.ts';
 
 const SAMPLES = {

@@ -7,7 +7,7 @@ import { CheckboxField, Field, SelectField, SwitchField, TextField } from '#web-
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
-import type { DevicesView } from '../api.ts';
+import type { DevicesView } from '../schemas.ts';
 import { NetworkSelect } from './network-select.tsx';
 import { useSaving, withoutEmpty } from './use-devices.ts';
 

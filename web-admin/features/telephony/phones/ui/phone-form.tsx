@@ -11,7 +11,7 @@ import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { codeOptions, namedOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import type { Credentials } from '../api.ts';
+import type { Credentials } from '../schemas.ts';
 import { guessVendor, VENDORS } from '../model/vendors.ts';
 import { CredentialsDialog } from './credentials-dialog.tsx';
 import { useSaving, withoutEmpty, type Phone } from './use-devices.ts';

@@ -13,7 +13,7 @@ import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ActionButton } from '#web-admin/ui/page-action.tsx';
-import type { Credentials, DeviceRequest, DevicesView } from '../api.ts';
+import type { Credentials, DeviceRequest, DevicesView } from '../schemas.ts';
 import { VENDORS } from '../model/vendors.ts';
 import { BlockedAudioNotice } from './blocked-audio.tsx';
 import { CredentialsDialog } from './credentials-dialog.tsx';

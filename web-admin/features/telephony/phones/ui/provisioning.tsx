@@ -9,7 +9,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { DeviceRequest } from '../api.ts';
+import type { DeviceRequest } from '../schemas.ts';
 import { Copyable } from './credentials-dialog.tsx';
 import { REFRESH_MS, type Phone } from './use-devices.ts';
 

@@ -4,7 +4,7 @@ import { App } from 'antd';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import type { Answers, Applied, DevicesView } from '../api.ts';
+import type { Answers, Applied, DevicesView } from '../schemas.ts';
 import { DEVICE_READERS } from '../model/roles.ts';
 
 export type Phone = DevicesView['phones'][number];

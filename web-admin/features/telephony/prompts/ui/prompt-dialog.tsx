@@ -9,7 +9,7 @@ import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
-import type { PromptView, ReadingView } from '../api.ts';
+import type { PromptView, ReadingView } from '../schemas.ts';
 import {
   CUSTOM_NAME,
   CUSTOM_PREFIX,

@@ -9,7 +9,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { PromptView } from '../api.ts';
+import type { PromptView } from '../schemas.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { callApi, toApiError, urlOf, type ApiError } from '#web-admin/ui/api.ts';
 import { durationText } from '#web-admin/ui/clock.ts';

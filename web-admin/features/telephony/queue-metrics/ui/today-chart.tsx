@@ -3,7 +3,7 @@ import { useMemo, type ReactNode } from 'react';
 import EChart from '#web-admin/ui/echart-canvas.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import type { TodayView } from '../api.ts';
+import type { TodayView } from '../schemas.ts';
 import {
   INTERVAL_MS,
   ratiosOf,

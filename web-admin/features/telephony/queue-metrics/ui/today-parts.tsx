@@ -3,7 +3,7 @@ import { Card, Statistic } from 'antd';
 import type { ReactNode } from 'react';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { lazyPage, PageGuard } from '#web-admin/ui/page-guard.tsx';
-import type { DepartmentToday, TodayView } from '../api.ts';
+import type { DepartmentToday, TodayView } from '../schemas.ts';
 import {
   isBelowTarget,
   ratiosOf,

@@ -3,7 +3,7 @@ import type { UseQueryResult } from '@tanstack/react-query';
 import { durationText } from '#web-admin/ui/clock.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { NO_VALUE } from '#cluster/base/formats.ts';
-import type { TodayView } from '../api.ts';
+import type { TodayView } from '../schemas.ts';
 
 const REFRESH_MS = 10_000;
 

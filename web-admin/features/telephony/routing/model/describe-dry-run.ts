@@ -1,6 +1,6 @@
 /** Summarises the dry run of a routing version, shown before the version is activated. Pure. */
 import type { Translator } from '#web-admin/ui/messages.js';
-import type { DryRunView } from '../api.js';
+import type { DryRunView } from '../schemas.js';
 
 export interface DryRunSummary {
   readonly version: number;

@@ -7,7 +7,7 @@ import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import { callApi } from '#web-admin/ui/api.ts';
 import { codeText } from '#web-admin/ui/i18n.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { DryRunView } from '../api.ts';
+import type { DryRunView } from '../schemas.ts';
 
 interface DryRun extends Omit<DryRunView, 'state'> {
   /** `lost`: the process that was running it is gone, along with its results. */

@@ -1,6 +1,6 @@
 /** Reads the active routing from the API's response. Pure. */
 import type { Routing } from '#cluster/schema/routing.ts';
-import type { RoutingResponse } from '../api.ts';
+import type { RoutingResponse } from '../schemas.ts';
 import { readRouting } from '../model/edit-routing.ts';
 
 const NO_ROUTING = readRouting({}) as Routing;

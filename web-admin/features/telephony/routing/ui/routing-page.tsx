@@ -6,7 +6,7 @@ import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole } from '#web-admin/ui/site-context.ts';
-import type { RoutingResponse } from '../api.ts';
+import type { RoutingResponse } from '../schemas.ts';
 import { describeDryRun } from '../model/describe-dry-run.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { callApi } from '#web-admin/ui/api.ts';

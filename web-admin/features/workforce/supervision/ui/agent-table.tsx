@@ -17,7 +17,7 @@ import type { Agent } from '../../../telephony/agents/ui/agent-forms.tsx';
 import { findExternalNumber } from '#web-admin/auth/model/mask-numbers.ts';
 import { MonitorButtons } from '../../../telephony/conference/ui/monitor-buttons.tsx';
 import { GapTags, useNotices } from '../../qualifications/ui/notices.tsx';
-import type { TodayView } from '../../../telephony/queue-metrics/api.ts';
+import type { TodayView } from '../../../telephony/queue-metrics/schemas.ts';
 import { mayManageAgent, supervises } from '#appliance/business/base/model/supervised.ts';
 import { Elapsed } from '#web-admin/ui/elapsed.tsx';
 

@@ -9,7 +9,7 @@ import { useI18n } from '#web-admin/ui/i18n.tsx';
 import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { DepartmentToday } from '../../../telephony/queue-metrics/api.ts';
+import type { DepartmentToday } from '../../../telephony/queue-metrics/schemas.ts';
 import {
   ratiosOf,
   type ServiceTarget,

@@ -1,7 +1,7 @@
 /** Who can start a rotation of the site's keys, and the alarm about one that has stopped. */
 import { membershipErrors } from '#ops/membership/errors.js';
 import { describeRotation } from '#ops/membership/rotate-keys.js';
-import type { ApprovalView } from '#web-admin/features/platform/accounts/api.js';
+import type { ApprovalView } from '#web-admin/features/platform/accounts/schemas.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
 

@@ -1,7 +1,7 @@
 /** Checks who may see which patient. test/browser/patients/screen-pop.test.ts covers what needs a site. */
 import type { Cdr } from '#cluster/store/cdr/cdr-read-port.js';
 import { restrict } from '#cluster/store/identity/account-trust.js';
-import type { PopView } from '#web-admin/features/patients/screen-pop/api.js';
+import type { PopView } from '#web-admin/features/patients/screen-pop/schemas.js';
 import { GRANT_MS } from '#web-admin/features/patients/screen-pop/model/record-grants.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import {

@@ -1,6 +1,6 @@
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
-import type { UpgradeView } from '#web-admin/features/site/upgrade/api.js';
+import type { UpgradeView } from '#web-admin/features/site/upgrade/schemas.js';
 
 spec('the upgrade page of a site that was not installed from the package', (it) => {
   it('lists every node', async () => {

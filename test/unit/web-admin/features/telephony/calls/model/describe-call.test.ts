@@ -1,5 +1,5 @@
 import type { RecordedStep, RecordedTrigger } from '#cluster/store/cdr/cdr-read-port.js';
-import type { ComplaintAnswer } from '#web-admin/features/telephony/calls/api.js';
+import type { ComplaintAnswer } from '#web-admin/features/telephony/calls/schemas.js';
 import {
   visibleSteps,
   describeComplaint,

@@ -1,0 +1,58 @@
+/** Shared schemas for live transcripts, and for the state and quality of speech recognition. */
+import Type, { type Static } from 'typebox';
+import { nullable, type Frozen } from '#appliance/business/base/schemas.js';
+import { SPEECH_PRIORITIES } from '#cluster/contracts/speech.js';
+import { TranscriptLineView } from '../../recording/recordings/schemas.js';
+
+const count = (description: string) => Type.Number({ description });
+
+export const LiveTranscriptView = Type.Object({
+  lines: Type.Array(TranscriptLineView),
+  cursor: nullable(
+    Type.String({ description: 'The value of `after` for the next request; null if unchanged.' }),
+  ),
+  disposition: nullable(
+    Type.String({ description: "The disposition code that the caller's words suggest." }),
+  ),
+});
+export type LiveTranscriptView = Frozen<Static<typeof LiveTranscriptView>>;
+
+export const SpeechNodeView = Type.Object({
+  nodeId: Type.String(),
+  location: Type.String(),
+  state: Type.Enum(['ready', 'loading', 'failed', 'off', 'unknown'], {
+    description: "off: speech is not enabled on the node. unknown: the node's call control does not respond.",
+  }),
+  problem: nullable(Type.String()),
+  recogniser: nullable(
+    Type.Object({
+      engine: Type.Enum(['local', 'funasr']),
+      model: Type.String(),
+      startedWallMs: Type.Number(),
+      load: count('The share of the last minute, from 0 to 1, during which it was busy.'),
+      backlog: count('Utterances that wait for it.'),
+      rssBytes: Type.Number(),
+      priorities: Type.Array(
+        Type.Object({
+          priority: Type.Enum([...SPEECH_PRIORITIES]),
+          streams: count('Parties that are being listened to.'),
+          recognised: count('Utterances since it started.'),
+          skipped: count('Utterances dropped under overload since it started.'),
+          failed: count('Utterances for which it returned an error since it started.'),
+        }),
+        { description: 'In the order in which they are served.' },
+      ),
+    }),
+  ),
+});
+export type SpeechNodeView = Frozen<Static<typeof SpeechNodeView>>;
+
+export const LoadSample = Type.Object({
+  wallMs: Type.Number(),
+  loads: Type.Record(Type.String(), Type.Number(), { description: 'The peak load, by node.' }),
+  skipped: Type.Object(
+    { waiting: Type.Number(), caller: Type.Number(), agent: Type.Number() },
+    { description: 'Utterances that were skipped or failed, on all nodes.' },
+  ),
+});
+export type LoadSample = Frozen<Static<typeof LoadSample>>;

@@ -1,0 +1,41 @@
+/** Shared schemas for accounts and their confirmation. */
+import Type, { type Static } from 'typebox';
+import { nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { AccountView } from '#web-admin/auth/session-view.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+
+export const accountParams = Type.Object({ accountId: text(40, requestHints.accountId.en) }, strict);
+
+export const ApprovalView = Type.Object({
+  approvalId: Type.String(),
+  revision: Type.Integer(),
+  /** A node of a later release may report other kinds. */
+  kind: Type.String(),
+  /** The ID of the action's target, or a free-text description of the action. */
+  subject: Type.String(),
+  reason: Type.String(),
+  requestedBy: Type.String(),
+  requestedByName: Type.String(),
+  requestedWallMs: Type.Number(),
+  expiresWallMs: Type.Number(),
+  state: Type.Enum(['pending', 'approved', 'refused', 'withdrawn', 'expired']),
+  decidedBy: nullable(Type.String()),
+  decidedByName: nullable(Type.String()),
+  decidedWallMs: nullable(Type.Number()),
+  decisionNote: nullable(Type.String()),
+  isUsable: Type.Boolean({ description: 'The requester can now repeat the approved request, once.' }),
+});
+export type ApprovalView = Static<typeof ApprovalView>;
+
+export const Person = Type.Object({ accountId: Type.String(), displayName: Type.String() });
+
+export const WaitingAccount = Type.Object({
+  account: AccountView,
+  isEnrolled: Type.Boolean({
+    description: 'The owner has chosen a password and enrolled a second factor, or has an API key.',
+  }),
+  sponsors: Type.Array(Type.String(), { description: 'Who created, reset or re-enabled the account.' }),
+  voters: Type.Array(Person),
+  votesNeeded: Type.Integer(),
+});
+export type WaitingAccount = Static<typeof WaitingAccount>;

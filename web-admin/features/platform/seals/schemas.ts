@@ -1,0 +1,35 @@
+/** Shared schemas for sealed rows: what the panels have found in the store, and clearing it. */
+import Type, { type Static } from 'typebox';
+import { frozen, strict } from '#appliance/business/base/schemas.js';
+
+export const NodeSeals = Type.Object({
+  node: Type.String(),
+  phase: Type.Enum(['adopting', 'adopted', 'new', 'upgraded', 'installed'], {
+    description:
+      '`adopting` until an upgrade from release 1.1 has finished. Only that release reports the last two.',
+  }),
+  checksProofs: Type.Optional(Type.Boolean({ description: 'Absent if the node runs release 1.1.' })),
+  keyId: Type.String({ description: 'Empty if the node has no seal key.' }),
+  findings: Type.Array(
+    Type.Object({
+      table: Type.String(),
+      id: Type.String(),
+      problem: Type.Enum(['forged', 'older', 'missing', 'unknownKey']),
+      wallMs: Type.Number(),
+    }),
+    { description: 'The first 100 since the alarm was last cleared.' },
+  ),
+});
+export const NodeSealsView = frozen(NodeSeals);
+export type NodeSealsView = Static<typeof NodeSealsView>;
+
+export const PeerMessage = Type.Object(
+  {
+    /** Release 1.1 requires it. */
+    isUpgraded: Type.Boolean(),
+    isCleared: Type.Optional(Type.Boolean()),
+    withheld: Type.Optional(Type.Array(Type.Object({ body: Type.String(), seal: Type.String() }))),
+  },
+  strict,
+);
+export type PeerMessage = Static<typeof PeerMessage>;

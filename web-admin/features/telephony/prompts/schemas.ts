@@ -1,0 +1,26 @@
+/** Shared schemas for audio prompts: the built-in ones, and those that the hospital types or uploads. */
+import Type, { type Static } from 'typebox';
+import { nullable } from '#appliance/business/base/schemas.js';
+
+export const PromptView = Type.Object({
+  language: Type.String(),
+  name: Type.String(),
+  /** The typed text, or else the wording of the built-in prompt; empty if there is neither. */
+  text: Type.String(),
+  bytes: Type.Integer(),
+  ms: Type.Integer(),
+  /** The custom recording, or null if the built-in prompt is played. */
+  recording: nullable(Type.Object({ by: Type.String(), wallMs: Type.Number(), isTyped: Type.Boolean() })),
+});
+export type PromptView = Static<typeof PromptView>;
+
+/** How one character, number or punctuation mark of a text is read. */
+export const ReadingView = Type.Object({
+  source: Type.String(),
+  /** Pinyin with tone numbers. */
+  reading: Type.String(),
+  /** All readings of a character. */
+  choices: Type.Array(Type.String()),
+  isUnreadable: Type.Boolean(),
+});
+export type ReadingView = Static<typeof ReadingView>;
