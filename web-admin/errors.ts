@@ -382,11 +382,11 @@ export const panelErrors = defineErrors({
   },
   PANEL_VAULT_UNAVAILABLE: {
     message: 'no key vault can decrypt the recording: {problem}',
-    action: 'Have the key custodians start or unseal a vault. Recording is not affected.',
+    action: 'Have the key custodians start or unlock a vault. Recording is not affected.',
     retryable: true,
     page: {
-      en: 'The key vaults are sealed or unreachable, so playback is not possible. Ask the key custodians to unseal or start one. Recording is not affected.',
-      zh: '密钥库已封存或无法连接，暂时不能播放。请联系密钥保管人解封或启动密钥库。录音不受影响。',
+      en: 'The key vaults are locked or unreachable, so playback is not possible. Ask the key custodians to unlock or start one. Recording is not affected.',
+      zh: '密钥库已锁定或无法连接，暂时不能播放。请联系密钥保管人解锁或启动密钥库。录音不受影响。',
     },
   },
   PANEL_VAULT_REFUSED: {

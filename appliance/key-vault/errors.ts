@@ -36,7 +36,7 @@ export const vaultErrors = defineErrors({
   VAULT_WRONG_PIN: {
     message: 'the token rejected the PIN: {problem}',
     action:
-      'Check the PIN before you run "wardline vault unseal": a hardware token locks after a few attempts.',
+      'Check the PIN before you run "wardline vault unlock": a hardware token blocks its PIN after a few attempts.',
     retryable: false,
   },
   VAULT_TOKEN_FAILED: {

@@ -32,7 +32,7 @@ import { CERTIFICATE_NAMES, duePeriod } from './keys/key-plan.js';
 import { Keyring } from './keys/keyring.js';
 import { Retention } from './keys/retention.js';
 import { readVaultFingerprint, Rewrapper, type PeerVault } from './keys/rewrap.js';
-import { Seal } from './keys/seal.js';
+import { VaultLock } from './keys/vault-lock.js';
 import { Token, type TokenOptions } from './token/token.js';
 
 /** A token has room for a limited number of keys, so a panel cannot rotate without end. */
@@ -80,7 +80,7 @@ function createParts(options: VaultOptions) {
   const token = new Token(options.token);
   const keyring = new Keyring({ siteId, vaultId, token, journal, clock });
   const softHsmFolder = options.isOwnSoftHsm ? folder : undefined;
-  const seal = new Seal({ token, keyring, journal, softHsmFolder, pinFile, isAutoInit });
+  const vaultLock = new VaultLock({ token, keyring, journal, softHsmFolder, pinFile, isAutoInit });
   const approvers = new Approvers(journal, options.isDemoLogin);
   const retention = new Retention({ siteId, vaultId, keyring, approvers, journal, clock });
   const witness = new AuditWitness({ nodeIds, credentials, journal, clock });
@@ -94,7 +94,7 @@ function createParts(options: VaultOptions) {
     clock,
   });
   const certificates = (): VaultCertificates => {
-    seal.requireInitialised();
+    vaultLock.requireInitialised();
     const missing = new Set(keyring.missing.map(({ fingerprint }) => fingerprint));
     return {
       vaultId,
@@ -123,7 +123,7 @@ function createParts(options: VaultOptions) {
     ...options,
     journal,
     keyring,
-    seal,
+    vaultLock,
     approvers,
     retention,
     witness,
@@ -139,13 +139,23 @@ function createParts(options: VaultOptions) {
 type Parts = ReturnType<typeof createParts>;
 
 function describe(parts: Parts): VaultStatus {
-  const { vaultId, seal, keyring, retention, approvers, witness, accesses, journal, credentials, clock } =
-    parts;
+  const {
+    vaultId,
+    vaultLock,
+    keyring,
+    retention,
+    approvers,
+    witness,
+    accesses,
+    journal,
+    credentials,
+    clock,
+  } = parts;
   const keys = retention.listKeys();
   return {
     vaultId,
-    state: seal.state,
-    token: seal.tokenInfo,
+    state: vaultLock.state,
+    token: vaultLock.tokenInfo,
     keys,
     retentionYears: retention.years,
     readsOpus: true,
@@ -154,8 +164,8 @@ function describe(parts: Parts): VaultStatus {
     breakGlass: accesses.breakGlass,
     alarms: decideAlarms({
       nowWallMs: clock.wallMs(),
-      state: seal.state,
-      explanation: seal.explanation,
+      state: vaultLock.state,
+      explanation: vaultLock.explanation,
       keys,
       missingKeys: keyring.missing.map(({ fingerprint }) => fingerprint),
       journalProblem: journal.problem,
@@ -167,10 +177,10 @@ function describe(parts: Parts): VaultStatus {
 }
 
 function rotate(
-  { seal, keyring, retention, journal, clock }: Parts,
+  { vaultLock, keyring, retention, journal, clock }: Parts,
   peer: string,
 ): Pick<VaultStatus, 'keys'> {
-  seal.requireUnsealed();
+  vaultLock.requireUnlocked();
   const current = retention.listKeys().filter(({ period }) => period === duePeriod(clock.wallMs()));
   if (peer !== CONSOLE && current.length > ROTATIONS_PER_PERIOD_MAX * RETENTION_CLASSES.length)
     throw refusal('the keys have been rotated too often this quarter; use "wardline vault rotate"');
@@ -180,23 +190,23 @@ function rotate(
 }
 
 function panelHandlers(parts: Parts, peer: string): Handlers<KeyVaultContract> {
-  const { seal, approvers, retention, witness, accesses, rewrapper, drillKey } = parts;
-  const whenUnsealed =
+  const { vaultLock, approvers, retention, witness, accesses, rewrapper, drillKey } = parts;
+  const whenUnlocked =
     <Params, Result>(handle: (params: Params) => Result) =>
     (params: Params): Result => {
-      seal.requireUnsealed();
+      vaultLock.requireUnlocked();
       return handle(params);
     };
   return {
     status: () => describe(parts),
     certificates: parts.certificates,
     auditSize: ({ logId }) => ({ size: witness.sizeOf(logId) }),
-    openAccess: whenUnsealed((request) => accesses.open(peer, request)),
-    releaseKeys: whenUnsealed((request) => ({ keys: accesses.releaseKeys(peer, request) })),
-    signExport: whenUnsealed((request) => ({ signature: accesses.signExport(peer, request) })),
-    sm2Key: whenUnsealed(({ fingerprint }) => ({ publicKey: parts.keyring.sm2PublicKey(fingerprint) })),
-    drillCertificate: whenUnsealed(() => ({ certificate: drillKey.certificate() })),
-    unwrapDrillKey: whenUnsealed(({ keyPacket }) => ({
+    openAccess: whenUnlocked((request) => accesses.open(peer, request)),
+    releaseKeys: whenUnlocked((request) => ({ keys: accesses.releaseKeys(peer, request) })),
+    signExport: whenUnlocked((request) => ({ signature: accesses.signExport(peer, request) })),
+    sm2Key: whenUnlocked(({ fingerprint }) => ({ publicKey: parts.keyring.sm2PublicKey(fingerprint) })),
+    drillCertificate: whenUnlocked(() => ({ certificate: drillKey.certificate() })),
+    unwrapDrillKey: whenUnlocked(({ keyPacket }) => ({
       sessionKey: drillKey.unwrap(peer, keyPacket).toString('base64'),
     })),
     enrolApprover: ({ credential, endorsements }) => approvers.enrol(credential, endorsements),
@@ -209,11 +219,11 @@ function panelHandlers(parts: Parts, peer: string): Handlers<KeyVaultContract> {
       retention.change(change, approvals);
       return DONE;
     },
-    rewrap: whenUnsealed((request) => rewrapper.rewrap(peer, request)),
-    destroyKey: whenUnsealed(({ fingerprint, recordings }) =>
+    rewrap: whenUnlocked((request) => rewrapper.rewrap(peer, request)),
+    destroyKey: whenUnlocked(({ fingerprint, recordings }) =>
       retention.destroyKey(peer, fingerprint, recordings),
     ),
-    exportKeys: whenUnsealed(() => parts.keyExports.export(peer)),
+    exportKeys: whenUnlocked(() => parts.keyExports.export(peer)),
     offerKeys: ({ exports }) => {
       parts.keyExports.offer(exports);
       return DONE;
@@ -233,13 +243,24 @@ function parseCustodians(names: readonly string[]): readonly string[] {
 }
 
 function consoleHandlers(parts: Parts, restart: () => Promise<void>): Handlers<VaultConsoleContract> {
-  const { siteId, vaultId, seal, keyring, approvers, retention, rewrapper, journal, certificates, clock } =
-    parts;
+  const {
+    siteId,
+    vaultId,
+    vaultLock,
+    keyring,
+    approvers,
+    retention,
+    rewrapper,
+    journal,
+    certificates,
+    clock,
+  } = parts;
   return {
     ping: () => DONE,
     status: async () => ({
       ...describe(parts),
-      vaultFingerprint: seal.state === 'uninitialised' ? null : await readVaultFingerprint(certificates()),
+      vaultFingerprint:
+        vaultLock.state === 'uninitialised' ? null : await readVaultFingerprint(certificates()),
       peerFingerprint: rewrapper.peerFingerprint,
       journal: journal.head,
     }),
@@ -248,13 +269,13 @@ function consoleHandlers(parts: Parts, restart: () => Promise<void>): Handlers<V
       const custodians = parseCustodians(names);
       if (parts.isOwnSoftHsm && pin.length < PIN_LENGTH_MIN)
         throw invalidParam({ field: 'pin', expected: `at least ${String(PIN_LENGTH_MIN)} characters` });
-      await seal.holdCeremony(custodians, pin, isReplacingLostToken);
+      await vaultLock.holdCeremony(custodians, pin, isReplacingLostToken);
       return {
         siteId,
         vaultId,
         wallMs: clock.wallMs(),
         custodians,
-        token: seal.tokenInfo,
+        token: vaultLock.tokenInfo,
         vaultFingerprint: await readVaultFingerprint(certificates()),
         certificates: CERTIFICATE_NAMES.map((name) => ({
           name,
@@ -264,11 +285,11 @@ function consoleHandlers(parts: Parts, restart: () => Promise<void>): Handlers<V
       };
     },
     seal: () => {
-      seal.seal();
+      vaultLock.lock();
       return DONE;
     },
     unseal: ({ pin }) => {
-      seal.unseal(pin);
+      vaultLock.unlock(pin);
       keyring.generateDue();
       return DONE;
     },
@@ -284,13 +305,13 @@ function consoleHandlers(parts: Parts, restart: () => Promise<void>): Handlers<V
       return DONE;
     },
     recoveryCode: ({ custodians }) => {
-      seal.requireUnsealed();
+      vaultLock.requireUnlocked();
       return { code: parts.keyExports.showCode(parseCustodians(custodians)) };
     },
     restore: async (request) => {
       const custodians = parseCustodians(request.custodians);
       const restored = parts.keyExports.restore({ ...request, custodians }, () => {
-        seal.close();
+        vaultLock.close();
       });
       await restart();
       return restored;
@@ -306,12 +327,13 @@ export function createVault(options: VaultOptions): Vault {
   let lastProblem: string | undefined;
 
   const maintain = async (): Promise<void> => {
-    const { journal, seal, accesses, keyExports } = parts;
+    const { journal, vaultLock, accesses, keyExports } = parts;
     accesses.sweep();
     try {
       journal.ensureWritable();
-      await seal.refresh();
-      if (isAutoInit && seal.state === 'unsealed' && !keyExports.hasCode) keyExports.showCode(['automatic']);
+      await vaultLock.refresh();
+      if (isAutoInit && vaultLock.state === 'unsealed' && !keyExports.hasCode)
+        keyExports.showCode(['automatic']);
       lastProblem = undefined;
     } catch (error) {
       if (describeErrorChain(error) !== lastProblem) log.error({ err: error }, 'vault maintenance failed');
@@ -364,7 +386,7 @@ export function createVault(options: VaultOptions): Vault {
       ]),
     ),
     close: () => {
-      parts.seal.close();
+      parts.vaultLock.close();
     },
   };
 }

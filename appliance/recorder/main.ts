@@ -19,7 +19,7 @@ import { implement, type Client } from '#cluster/base/contract.js';
 import type { KeyVaultContract } from '#cluster/contracts/key-vault.js';
 import { RECORDER_CONTRACT, type RecorderStatus } from '#cluster/contracts/recorder.js';
 import { JobRunner } from '#cluster/jobs/job.js';
-import { sealSegment } from '#cluster/openpgp/segment.js';
+import { encryptSegment } from '#cluster/openpgp/segment.js';
 import { expiresWallMsOf, followCredentials, type Credentials } from '#cluster/pki/credentials.js';
 import { createMtlsServer, mtlsClient } from '#cluster/pki/mtls-rpc.js';
 import { coveredMsOf } from '#cluster/recording/timeline.js';
@@ -40,7 +40,7 @@ import { Capture } from './capture/capture.js';
 import { Compressor } from './capture/compressor.js';
 import { KeySupply } from './capture/key-supply.js';
 import { startOpusThread } from './capture/opus-thread.js';
-import { PartSealer } from './capture/part-sealer.js';
+import { PartEncryptor } from './capture/part-encryptor.js';
 import { RtpReceiver, type RtpEndpoints } from './capture/rtp-receiver.js';
 import { startTicks } from './capture/start-ticks.js';
 import { TranscriptWriter } from './capture/transcript-writer.js';
@@ -57,7 +57,7 @@ const MIRROR_DEADLINE_MS = 2000;
 const VAULT_DEADLINE_MS = 5000;
 const LISTEN_RETRY_MS = 2000;
 /** Segments wait for a key indefinitely if no vault's certificate is known. */
-const SEAL_ON_STOP_MS = 3000;
+const ENCRYPT_ON_STOP_MS = 3000;
 
 interface RecorderContext extends Configs {
   readonly clock: Clock;
@@ -190,16 +190,20 @@ async function main(): Promise<void> {
     clock,
   });
   const archive = await openArchive({ site, node, store, credentials, captureStatus, clock, log });
-  const sealer = new PartSealer({
+  const encryptor = new PartEncryptor({
     archive: archive.port,
     takeKey: (retentionClass) => keys.take(retentionClass),
-    seal: sealSegment,
+    encrypt: encryptSegment,
     nextId,
     log,
   });
-  const replica = new MirrorReplica({ sealer, readParts: archive.readManifests, clock, log });
-  const capture = new Capture({ sealer, compressor, clock, log }, replica);
-  const transcripts = new TranscriptWriter({ sealer, isCapturing: (callId) => capture.has(callId), clock });
+  const replica = new MirrorReplica({ encryptor, readParts: archive.readManifests, clock, log });
+  const capture = new Capture({ encryptor, compressor, clock, log }, replica);
+  const transcripts = new TranscriptWriter({
+    encryptor,
+    isCapturing: (callId) => capture.has(callId),
+    clock,
+  });
   const sender = createMirrorSender(context, capture, nextId());
 
   const rtp = new RtpReceiver({
@@ -279,8 +283,8 @@ async function main(): Promise<void> {
     capture.closeAll();
     compressor.flush();
     transcripts.closeAll();
-    await replica.sealTails();
-    await Promise.race([sealer.settle(), clock.sleep(SEAL_ON_STOP_MS)]);
+    await replica.storeTails();
+    await Promise.race([encryptor.settle(), clock.sleep(ENCRYPT_ON_STOP_MS)]);
     await archive.stop();
   };
   process.once('SIGTERM', () => void stop().then(() => process.exit(0), exitOnError));

@@ -15,7 +15,7 @@ import { setImmediate } from 'node:timers/promises';
 import {
   findValidAnswers,
   hashToken,
-  sealAnswers,
+  encryptAnswers,
   type FetchedAnswers,
 } from '#cluster/rules/surveys/answers.js';
 import type { SurveyPage } from '#cluster/rules/surveys/form.js';
@@ -101,7 +101,7 @@ export class HospitalFolder {
     if (values === undefined) return { state: 'open', questions };
     const answers = findValidAnswers(questions, values);
     if (answers === undefined) return { state: 'incomplete', questions };
-    this.#write(`answers/${tokenHash}`, sealAnswers(publicKey, tokenHash, answers));
+    this.#write(`answers/${tokenHash}`, encryptAnswers(publicKey, tokenHash, answers));
     return { state: 'thanks' };
   }
 

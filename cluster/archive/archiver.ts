@@ -35,7 +35,7 @@ export interface ArchiverOptions {
   readonly copies: LocalCopies;
   readonly worker: FileWorker;
   readonly peers: ArchivePeers;
-  readonly dataKey: Pick<DataKey, 'sealKeys' | 'encrypt' | 'decrypt'>;
+  readonly dataKey: Pick<DataKey, 'planKeepKeys' | 'encrypt' | 'decrypt'>;
   /** The site's CDR retention period. */
   readonly keepYears: number;
   /** Returns the sealed rows of `legal_holds`, which no mere writer of the store can remove. */
@@ -275,7 +275,7 @@ export class Archiver implements Job {
         const signed = { manifest, signature: signValue(credentials, MANIFEST_PURPOSE, manifest) };
         await copies.add(signed, path);
         await store.write([
-          ...dataKey.sealKeys(),
+          ...dataKey.planKeepKeys(),
           planKeepCa(dataKey, credentials.ca),
           planRegister(signed, null),
         ]);

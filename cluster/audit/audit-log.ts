@@ -29,7 +29,7 @@ import { hashLeaf, proveConsistency, proveInclusion } from './merkle.js';
 import { OwnHeads, type AuditPeer } from './own-heads.js';
 import { AUDIT_PEER_CONTRACT, type KnownHeads } from './peer-contract.js';
 import { Replicator } from './replicator.js';
-import { SealChecker } from './seal.js';
+import { EntrySignatureChecker } from './entry-signature.js';
 import { ACCESS_ACTIONS, toFoundEntry } from './verify-log.js';
 import { findHeadSigners, nodeOfLog } from './verify-proof.js';
 
@@ -303,7 +303,7 @@ export class AuditLog implements AuditPort {
     return { own, storedSize: this.#replicator.storedSize, ownRoots, remembered };
   }
 
-  /** Returns a function that tells whether an entry of the log is sealed, and is covered by a signed head. */
+  /** Returns a function that tells whether an entry of the log is signed, and is covered by a signed head. */
   async #readCheck(logId: string): Promise<(entry: StoredEntry) => boolean> {
     const { ca } = await this.#options.getCredentials();
     const heads = (await this.#store.readNewestHeads(logId))
@@ -311,17 +311,17 @@ export class AuditLog implements AuditPort {
       .filter(
         (signed) => signed.head.logId === logId && findHeadSigners(ca, signed).ownerCertificate !== undefined,
       );
-    const seals = new SealChecker(
+    const signatures = new EntrySignatureChecker(
       logId,
       heads.map(({ signature }) => signature.certificate),
     );
-    // The node has sealed both branches of a fork.
+    // The node has signed both branches of a fork.
     const problem = this.#auditor.state.report?.logs.find((one) => one.logId === logId)?.problem;
     const end = Math.min(
       Math.max(0, ...heads.map(({ head }) => head.size)),
       problem?.kind === 'forked' ? problem.index : Infinity,
     );
-    return ({ index, seal, text }) => index < end && seals.findIndex(seal, hashLeaf(text)) === index;
+    return ({ index, seal, text }) => index < end && signatures.findIndex(seal, hashLeaf(text)) === index;
   }
 
   async #repairOwn(logId: string): Promise<{ readonly done: true }> {

@@ -14,7 +14,7 @@ export type CosignAnswer =
 /** What a co-signer knows about the log of another node. */
 export interface RememberedLog {
   readonly newest: SignedHead;
-  /** The last head under each earlier certificate of the node, which is needed to check the seals of that time. */
+  /** The last head under each earlier certificate of the node, which is needed to check the entry signatures of that time. */
   readonly retired?: readonly SignedHead[];
   readonly earlierRoots: readonly EarlierRoot[];
   /** Heads that the node signed and that do not extend `newest`. */

@@ -15,7 +15,7 @@ import { JobRunner } from '../jobs/job.js';
 import type { LocalLog } from './local-log.js';
 import { BATCH_MAX, type LogFile } from './log-file.js';
 import type { OwnHeads } from './own-heads.js';
-import { createSealer } from './seal.js';
+import { createEntrySigner } from './entry-signature.js';
 
 export interface ReplicatorOptions {
   /** The file that holds the number of stored entries. If it is lost, they are all offered again. */
@@ -100,10 +100,10 @@ export class Replicator {
     const { heads, store, getCredentials } = this.#options;
     const { logId } = file;
     const end = Math.min(file.size, start + BATCH_MAX);
-    const seal = createSealer(logId, (await getCredentials()).key);
+    const signEntry = createEntrySigner(logId, (await getCredentials()).key);
     const entries = file.read(start, end).map((text, offset) => {
       const index = start + offset;
-      return { logId, index, text, seal: seal(index, file.readSubtree(index, 0)) };
+      return { logId, index, text, seal: signEntry(index, file.readSubtree(index, 0)) };
     });
     await store.write(entries, await heads.sign(end), isRepair);
     return end;

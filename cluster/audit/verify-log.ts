@@ -11,7 +11,7 @@ import type {
   TreeHead,
 } from '../contracts/audit.js';
 import { Frontier, hashLeaf } from './merkle.js';
-import { SealChecker } from './seal.js';
+import { EntrySignatureChecker } from './entry-signature.js';
 import { entrySchema, findHeadSigners, nodeOfLog, type HeadSigners } from './verify-proof.js';
 
 /**
@@ -20,7 +20,7 @@ import { entrySchema, findHeadSigners, nodeOfLog, type HeadSigners } from './ver
  */
 export const ACCESS_ACTIONS: readonly string[] = ['recordingAccessed', 'callMonitored'];
 
-/** Seals are slow to check, so they are checked only where no head matches. The store keeps a head well within this. */
+/** Entry signatures are slow to check, so they are checked only where no head matches. The store keeps a head well within this. */
 const UNCOVERED_MAX = 10_000;
 /** How many entries after a bad one are read to tell the kinds of tampering apart. */
 const LOOK_AHEAD = 64;
@@ -56,7 +56,7 @@ export class LogVerifier {
   readonly #heads: ReadonlyMap<number, readonly ValidHead[]>;
   readonly #earlierRoots: ReadonlyMap<number, readonly EarlierRoot[]>;
   readonly #signedSize: number;
-  readonly #seals: SealChecker;
+  readonly #signatures: EntrySignatureChecker;
   readonly #cosigned: Map<string, LogReport['cosigners'][number]>;
   /** By co-signer: the largest size at which it agrees with the entries, and the smallest at which it does not. */
   readonly #agreed = new Map<string, number>();
@@ -85,7 +85,7 @@ export class LogVerifier {
     this.#heads = groupBySize(heads, ({ head }) => head.size);
     this.#earlierRoots = groupBySize(evidence.earlierRoots, ({ size }) => size);
     this.#signedSize = Math.max(this.#position, ...this.#heads.keys());
-    this.#seals = new SealChecker(
+    this.#signatures = new EntrySignatureChecker(
       evidence.logId,
       heads.flatMap(({ ownerCertificate }) => ownerCertificate ?? []),
     );
@@ -153,7 +153,7 @@ export class LogVerifier {
   }
 
   #isInPlace({ position, index, seal, hash }: Leaf): boolean {
-    return index === position && this.#seals.findIndex(seal, hash) === position;
+    return index === position && this.#signatures.findIndex(seal, hash) === position;
   }
 
   #findProblem(): LogProblem | undefined {
@@ -195,17 +195,17 @@ export class LogVerifier {
   #classify(bad: Leaf, later: readonly Leaf[]): LogProblem['kind'] {
     const { position } = bad;
     if (this.#heads.size === 0) return 'uncovered';
-    const sealedAt = this.#seals.findIndex(bad.seal, bad.hash);
-    const laterSealedAt = later.map(({ seal, hash }) => this.#seals.findIndex(seal, hash));
-    const isDisplaced = laterSealedAt.includes(position);
-    if (sealedAt === undefined) {
+    const signedAt = this.#signatures.findIndex(bad.seal, bad.hash);
+    const laterSignedAt = later.map(({ seal, hash }) => this.#signatures.findIndex(seal, hash));
+    const isDisplaced = laterSignedAt.includes(position);
+    if (signedAt === undefined) {
       if (isDisplaced || position >= this.#signedSize) return 'inserted';
-      return later.some(({ hash }) => this.#seals.findIndex(bad.seal, hash) === position)
+      return later.some(({ hash }) => this.#signatures.findIndex(bad.seal, hash) === position)
         ? 'reordered'
         : 'edited';
     }
-    if (sealedAt < position) return 'inserted';
-    return sealedAt === position || isDisplaced || laterSealedAt[0] === position + 1
+    if (signedAt < position) return 'inserted';
+    return signedAt === position || isDisplaced || laterSignedAt[0] === position + 1
       ? 'reordered'
       : 'deleted';
   }

@@ -57,7 +57,7 @@ export interface StoredEntry {
   readonly index: number;
   /** The canonical JSON of the entry, which is the leaf of the tree. */
   readonly text: string;
-  /** The node's signature over the leaf and its position (seal.ts). */
+  /** The node's signature over the leaf and its position (entry-signature.ts), under the name that the store and exports use. */
   readonly seal: string;
 }
 

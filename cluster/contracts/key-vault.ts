@@ -153,6 +153,7 @@ export type VaultAlarmCode =
 
 export interface VaultStatus {
   readonly vaultId: string;
+  /** `sealed` means locked. The API, the journal and release 1.1 use these names. */
   readonly state: 'unsealed' | 'sealed' | 'uninitialised' | 'tokenMissing' | 'wrongPin';
   readonly token: { readonly label: string; readonly model: string; readonly isSoftware: boolean } | null;
   readonly keys: readonly VaultKey[];
@@ -205,7 +206,7 @@ export interface KeyExport {
 export const KEY_VAULT_CONTRACT = {
   status: method({}).returns<VaultStatus>(),
   /**
-   * Also works while the vault is sealed.
+   * Also works while the vault is locked.
    * @throws VAULT_SEALED before the key ceremony.
    */
   certificates: method({}).returns<VaultCertificates>(),

@@ -160,7 +160,7 @@ export interface PartManifest {
   readonly nodeId: string;
   /** Where parts overlap in time, the higher generation wins. */
   readonly generation: number;
-  /** True if the partner sealed this audio from its in-memory mirror. It yields to other parts of its generation. */
+  /** True if the partner stored this audio from its in-memory mirror. It yields to other parts of its generation. */
   readonly isMirrored?: boolean;
   /** The department, if the part holds nothing but a voicemail message. Each segment repeats it for the vault. */
   readonly mailbox?: string | undefined;

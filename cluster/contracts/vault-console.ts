@@ -62,7 +62,7 @@ export const VAULT_CONSOLE_CONTRACT = {
    * @param isReplacingLostToken Gives up the keys of a token that the vault can no longer find.
    */
   init: method({ custodians, pin, isReplacingLostToken: boolean }).returns<CeremonyRecord>(),
-  /** The vault stays sealed across restarts, until `unseal`. */
+  /** The vault stays locked across restarts, until `unseal`. */
   seal: method({}).returns<{ readonly done: true }>(),
   /** Makes exactly one login attempt. */
   unseal: method({ pin }).returns<{ readonly done: true }>(),
@@ -75,7 +75,7 @@ export const VAULT_CONSOLE_CONTRACT = {
   /** Returns the code that encrypts the vault's exports. It is created on first use, and nothing is exported before. */
   recoveryCode: method({ custodians }).returns<{ readonly code: string }>(),
   /**
-   * Returns to the latest export that a panel has offered. The vault is sealed afterwards.
+   * Returns to the latest export that a panel has offered. The vault is locked afterwards.
    * @param isGivingUpKeys Continues although the vault has keys that the export lacks.
    */
   restore: method({ custodians, code: text(100), isGivingUpKeys: boolean }).returns<RestoredKeys>(),

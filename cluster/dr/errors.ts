@@ -78,7 +78,7 @@ export const drErrors = defineErrors({
     retryable: true,
     page: {
       en: "Calls cut off: {lost}. Calls without a CDR: {missing}. Call the callers back, and keep all nodes' logs.",
-      zh: '被中断的通话：{lost}；没有话单的通话：{missing}。请回呼来电者，并保留所有节点的日志。',
+      zh: '被中断的通话：{lost}；没有话单的通话：{missing}。请回拨来电者，并保留所有节点的日志。',
     },
   },
   DR_ALREADY_PROMOTED: {

@@ -1,6 +1,6 @@
 /**
  * Polls the Raft status of every node's store, to tell which nodes are running and how far each replica is behind. It
- * runs in the node service, so its results do not depend on any admin process. No failover decision uses them.
+ * runs in the node service, so its results do not depend on any panel. No failover decision uses them.
  *
  * Each node service passes the status of its own store on with its epoch report. A primary node polls another store only
  * while those reports fail to bring it. A DR node always polls, because the RPO that it measures would otherwise look longer.

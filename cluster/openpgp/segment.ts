@@ -108,7 +108,7 @@ function encryptChunk(
  * @param data As in `OpenedSegment`.
  * @throws RangeError if the header could not be read back, or does not match the audio.
  */
-export function sealSegment(sessionKey: Uint8Array, header: SegmentHeader, data: Uint8Array): Buffer {
+export function encryptSegment(sessionKey: Uint8Array, header: SegmentHeader, data: Uint8Array): Buffer {
   const filename = formatSegmentHeader(header);
   checkSegmentData(parseSegmentHeader(filename), data);
   const name = Buffer.from(filename);

@@ -60,8 +60,8 @@ export function failureOf(status: number): HttpError['failure'] | 'refused' {
 export const basicAuthorization = (username: string, password: string): string =>
   `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`;
 
-/** Returns undefined unless the text is JSON. The parser's error is dropped, because it quotes the text. */
-export function findJson(text: string): unknown {
+/** Like `findJson`, but accepts the byte order mark that some servers send. The parser's error is dropped, because it quotes the text. */
+export function findJsonBody(text: string): unknown {
   try {
     return JSON.parse(text.replace(/^\uFEFF/, ''));
   } catch {

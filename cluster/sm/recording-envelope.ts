@@ -3,7 +3,7 @@
  * packet of a part, with or without an envelope, opens all of its segments.
  */
 import { encryptSm2, findSm2Plaintext } from './sm2.js';
-import { deriveSm3, sealSm4Object } from './sm4.js';
+import { deriveSm3, encryptSm4Object } from './sm4.js';
 
 const SM2_MAGIC = Buffer.from('SM2-SM3:');
 const ENVELOPE_KEY_BYTES = 32;
@@ -13,7 +13,7 @@ export function envelopeKeyOf(sessionKey: Uint8Array): Buffer {
 }
 
 export function wrapSegment(sessionKey: Uint8Array, segment: Buffer): Buffer {
-  return sealSm4Object(envelopeKeyOf(sessionKey), segment);
+  return encryptSm4Object(envelopeKeyOf(sessionKey), segment);
 }
 
 /** Includes the envelope key, so that the SM2 key alone turns the recording back into standard OpenPGP. */

@@ -46,9 +46,9 @@ export function encryptSm4(
 }
 
 /** @throws RangeError if the data or the context was changed, or the keys are wrong. */
-export function decryptSm4(keys: Sm4Keys, context: Buffer, sealed: Buffer): Buffer {
-  const body = sealed.subarray(0, -MAC_BYTES);
-  if (body.length < IV_BYTES || !timingSafeEqual(macOf(keys, context, body), sealed.subarray(-MAC_BYTES)))
+export function decryptSm4(keys: Sm4Keys, context: Buffer, encrypted: Buffer): Buffer {
+  const body = encrypted.subarray(0, -MAC_BYTES);
+  if (body.length < IV_BYTES || !timingSafeEqual(macOf(keys, context, body), encrypted.subarray(-MAC_BYTES)))
     throw new RangeError('the HMAC-SM3 does not match');
   return applyCipher(keys, body.subarray(0, IV_BYTES), body.subarray(IV_BYTES));
 }
@@ -57,12 +57,12 @@ export function isSm4Object(bytes: Uint8Array): boolean {
   return SM4_MAGIC.equals(bytes.subarray(0, SM4_MAGIC.length));
 }
 
-export function sealSm4Object(secret: Uint8Array, data: Uint8Array, iv?: Buffer): Buffer {
+export function encryptSm4Object(secret: Uint8Array, data: Uint8Array, iv?: Buffer): Buffer {
   return Buffer.concat([SM4_MAGIC, encryptSm4(deriveSm4Keys(secret), SM4_MAGIC, data, iv)]);
 }
 
 /** @throws RangeError */
 export function openSm4Object(secret: Uint8Array, bytes: Uint8Array): Buffer {
-  const sealed = Buffer.from(bytes.subarray(SM4_MAGIC.length));
-  return decryptSm4(deriveSm4Keys(secret), SM4_MAGIC, sealed);
+  const encrypted = Buffer.from(bytes.subarray(SM4_MAGIC.length));
+  return decryptSm4(deriveSm4Keys(secret), SM4_MAGIC, encrypted);
 }

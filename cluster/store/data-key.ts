@@ -69,11 +69,11 @@ function sm4ContextOf(keyId: string, field: EncryptedField): Buffer {
   return Buffer.from(`${keyId}:${field}:`);
 }
 
-function decryptAes({ id, cipher }: Key, field: EncryptedField, sealed: Buffer): Buffer {
-  const decipher = createDecipheriv(CIPHER, cipher, sealed.subarray(0, NONCE_BYTES))
+function decryptAes({ id, cipher }: Key, field: EncryptedField, encrypted: Buffer): Buffer {
+  const decipher = createDecipheriv(CIPHER, cipher, encrypted.subarray(0, NONCE_BYTES))
     .setAAD(Buffer.from(`${id}:${field}`))
-    .setAuthTag(sealed.subarray(-TAG_BYTES));
-  return Buffer.concat([decipher.update(sealed.subarray(NONCE_BYTES, -TAG_BYTES)), decipher.final()]);
+    .setAuthTag(encrypted.subarray(-TAG_BYTES));
+  return Buffer.concat([decipher.update(encrypted.subarray(NONCE_BYTES, -TAG_BYTES)), decipher.final()]);
 }
 
 export class DataKey implements DataKeyPort {
@@ -123,7 +123,7 @@ export class DataKey implements DataKeyPort {
   }
 
   /** Returns the statements that keep this site's keys in the store, for as long as archive files may need them. */
-  sealKeys(): readonly Statement[] {
+  planKeepKeys(): readonly Statement[] {
     const sql = 'INSERT OR IGNORE INTO archive_keys (key_id, sealed) VALUES (?, ?)';
     return this.#keys.map(({ id, line }) => [sql, id, this.encrypt('archive_keys.sealed', line)]);
   }
@@ -146,15 +146,20 @@ export class DataKey implements DataKeyPort {
   encrypt(field: EncryptedField, text: string, profile = this.profile): string {
     const [{ id, cipher: key, getSm4Keys }] = this.#getKeys();
     if (profile === 'sm') {
-      const sealed = encryptSm4(getSm4Keys(), sm4ContextOf(id, field), Buffer.from(text));
-      return `enc:${id}:sm4:${sealed.toString('base64url')}`;
+      const encrypted = encryptSm4(getSm4Keys(), sm4ContextOf(id, field), Buffer.from(text));
+      return `enc:${id}:sm4:${encrypted.toString('base64url')}`;
     }
     if (this.#nonces.length === 0) this.#nonces = randomBytes(NONCE_BYTES * NONCES_AT_ONCE);
     const nonce = this.#nonces.subarray(0, NONCE_BYTES);
     this.#nonces = this.#nonces.subarray(NONCE_BYTES);
     const cipher = createCipheriv(CIPHER, key, nonce).setAAD(Buffer.from(`${id}:${field}`));
-    const sealed = Buffer.concat([nonce, cipher.update(text, 'utf8'), cipher.final(), cipher.getAuthTag()]);
-    return `enc:${id}:${sealed.toString('base64url')}`;
+    const encrypted = Buffer.concat([
+      nonce,
+      cipher.update(text, 'utf8'),
+      cipher.final(),
+      cipher.getAuthTag(),
+    ]);
+    return `enc:${id}:${encrypted.toString('base64url')}`;
   }
 
   decrypt(field: EncryptedField, stored: string): string {
@@ -170,11 +175,11 @@ export class DataKey implements DataKeyPort {
     if (keyId === undefined) return undefined;
     const key = this.#getKeys().find(({ id }) => id === keyId);
     if (key === undefined) throw clusterErrors.DATA_KEY_WRONG({ field, keyId, own: this.ids.join(', ') });
-    const sealed = Buffer.from(encoded, 'base64url');
+    const encrypted = Buffer.from(encoded, 'base64url');
     try {
       return algorithm === undefined
-        ? decryptAes(key, field, sealed).toString()
-        : decryptSm4(key.getSm4Keys(), sm4ContextOf(keyId, field), sealed).toString();
+        ? decryptAes(key, field, encrypted).toString()
+        : decryptSm4(key.getSm4Keys(), sm4ContextOf(keyId, field), encrypted).toString();
     } catch {
       return undefined;
     }

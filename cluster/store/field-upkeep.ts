@@ -5,7 +5,7 @@
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
 import type { Job } from '../jobs/job.js';
-import { encryptCallNumbers, PARTY, partyHashes, showParty } from './cdr/call-numbers.js';
+import { encryptCallNumbers, PARTY, partyHashes, decryptParty } from './cdr/call-numbers.js';
 import type { DataKey } from './data-key.js';
 import { queryRows, type ResultRow } from './result-rows.js';
 import type { Statement, StorePort } from './store-port.js';
@@ -33,7 +33,7 @@ function partyHashOf(
   { direction, party }: Readonly<Record<'direction' | 'party', string>>,
   dataKey: DataKey,
 ): string | null {
-  return partyHashes(dataKey, showParty(dataKey, direction, party))[0] ?? null;
+  return partyHashes(dataKey, decryptParty(dataKey, direction, party))[0] ?? null;
 }
 
 /** Reads a batch of rows, and returns the statements that convert them. */

@@ -23,7 +23,7 @@ export type ChangeToCheck = { readonly telephony: Telephony; readonly site: Site
 
 /**
  * Validates a proposed change.
- * @returns The text of the sealed config, or for `together` the JSON of a `ChangedConfigs<string>`.
+ * @returns The text of the config, with its checksum, or for `together` the JSON of a `ChangedConfigs<string>`.
  * @throws CONFIG_INVALID
  */
 export function checkConfigChange(change: ChangeToCheck): string {

@@ -4,7 +4,7 @@ import { requestHints } from '#cluster/base/request-hints.js';
 import { fillHint } from '#cluster/base/text-table.js';
 import { withDevices } from '../derive/devices.js';
 import { withStaff, type Staff } from '../derive/staff.js';
-import { sealConfig } from '../load/sealed-config.js';
+import { withChecksum } from '../load/config-checksum.js';
 import { findLeadingZeros } from '../schema/leading-zeros.js';
 import { DevicesSchema, type Devices } from '#cluster/schema/devices.js';
 import type { Telephony } from '#cluster/schema/telephony.js';
@@ -73,7 +73,7 @@ export interface DevicesToCheck {
 }
 
 /**
- * @returns The text of the sealed config.
+ * @returns The text of the config, with its checksum.
  * @throws CONFIG_INVALID, listing every problem.
  */
 export function checkDevicesChange(
@@ -87,5 +87,5 @@ export function checkDevicesChange(
     ...checkTelephony(withStaff(withDevices(telephony, devices), staff), context),
   ];
   if (problems.length > 0) throw invalidConfig('devices', problems);
-  return sealConfig('devices', devices);
+  return withChecksum('devices', devices);
 }

@@ -2,7 +2,7 @@
 import { validateFlow } from '#cluster/rules/flows/model/validate-flow.js';
 import type { Flows } from '#cluster/rules/flows/model/flow-types.js';
 import { toConfigProblem } from '#cluster/rules/flows/flow-problems.js';
-import { sealConfig } from '../load/sealed-config.js';
+import { withChecksum } from '../load/config-checksum.js';
 import { FlowsConfigSchema, type CheckedFlows } from '#cluster/schema/flows.js';
 import { checkDuplicates } from '../validate/check-lists.js';
 import { checkAgainstSchema } from '#cluster/schema/check-schema.js';
@@ -14,7 +14,7 @@ const ANY_REFERENCE = { hasPrompt: () => true, hasDepartment: () => true };
 
 /**
  * @param input The unvalidated user input.
- * @returns The text of the sealed config.
+ * @returns The text of the config, with its checksum.
  * @throws CONFIG_INVALID, listing every problem.
  */
 export function checkFlowsChange(input: unknown): string {
@@ -29,5 +29,5 @@ export function checkFlowsChange(input: unknown): string {
     ),
   ];
   if (found.length > 0) throw invalidConfig('flows', found);
-  return sealConfig('flows', checked);
+  return withChecksum('flows', checked);
 }

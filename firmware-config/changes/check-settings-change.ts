@@ -4,12 +4,12 @@ import { checkTelephony, type TelephonyContext } from '../validate/check-telepho
 import { invalidConfig } from '#cluster/schema/problems.js';
 import { SettingsSchema, type Settings } from '#cluster/schema/settings.js';
 import type { Telephony } from '#cluster/schema/telephony.js';
-import { sealConfig } from '../load/sealed-config.js';
+import { withChecksum } from '../load/config-checksum.js';
 import { withSettings } from '../derive/settings.js';
 
 /**
  * @param input The unvalidated user input.
- * @returns The text of the sealed config. The same settings always give the same text.
+ * @returns The text of the config, with its checksum. The same settings always give the same text.
  * @throws CONFIG_INVALID, listing every problem.
  */
 export function checkSettingsChange(input: unknown, telephony: Telephony, context: TelephonyContext): string {
@@ -18,5 +18,5 @@ export function checkSettingsChange(input: unknown, telephony: Telephony, contex
   const settings = config as Settings;
   const conflicts = checkTelephony(withSettings(telephony, settings), context);
   if (conflicts.length > 0) throw invalidConfig('settings', conflicts);
-  return sealConfig('settings', settings);
+  return withChecksum('settings', settings);
 }

@@ -13,7 +13,7 @@ import { staffOf, withStaff, type Staff } from '../derive/staff.js';
 import { invalidConfig } from '#cluster/schema/problems.js';
 import { SettingsSchema, type Settings } from '#cluster/schema/settings.js';
 import type { Telephony } from '#cluster/schema/telephony.js';
-import { sealConfig } from '../load/sealed-config.js';
+import { withChecksum } from '../load/config-checksum.js';
 import { withoutOrphanedQueues, withSettings } from '../derive/settings.js';
 import type { Site } from '../derive/site-nodes.js';
 
@@ -26,7 +26,7 @@ export interface ChangedConfigs<T = unknown> {
 
 /**
  * @param before The devices config that an import replaces.
- * @returns The texts of the sealed configs.
+ * @returns The texts of the configs, with their checksums.
  * @throws CONFIG_INVALID, listing every problem of the first invalid config.
  */
 export function checkTogether(
@@ -44,9 +44,9 @@ export function checkTogether(
   const served = withSettings(withStaff(withDevices(given, devices), staff as Staff), config as Settings);
   const telephony = parseTelephony(withoutOrphanedQueues(served, routing), { routing, site });
   return {
-    routing: sealConfig('routing', routing),
-    staff: sealConfig('staff', staffOf(telephony)),
-    settings: sealConfig('settings', config as Settings),
-    devices: sealConfig('devices', devices),
+    routing: withChecksum('routing', routing),
+    staff: withChecksum('staff', staffOf(telephony)),
+    settings: withChecksum('settings', config as Settings),
+    devices: withChecksum('devices', devices),
   };
 }

@@ -10,7 +10,7 @@ import { checkTelephony, type TelephonyContext } from '../validate/check-telepho
 import { configErrors } from '#cluster/schema/errors.js';
 import { getNode, type Site } from '../derive/site-nodes.js';
 import { invalidConfig, type ConfigKind } from '#cluster/schema/problems.js';
-import { openSealed } from './sealed-config.js';
+import { openChecksummed } from './config-checksum.js';
 import type { NodeConfig } from '../schema/node.js';
 import type { Routing } from '#cluster/schema/routing.js';
 import type { SiteNode } from '../schema/site.js';
@@ -59,16 +59,16 @@ async function readJson(kind: ConfigKind, path: string): Promise<unknown> {
   }
 }
 
-/** @param loadParser Called only if the config's seal is missing or invalid. */
+/** @param loadParser Called only if the config's checksum is missing or invalid. */
 async function readConfig<T>(
   kind: ConfigKind,
   path: string,
   loadParser: () => Promise<(input: unknown) => T>,
 ): Promise<T> {
-  const sealed = openSealed(kind, await readJson(kind, path));
-  if (sealed.isSealed) return deepFreeze(sealed.config as T);
+  const opened = openChecksummed(kind, await readJson(kind, path));
+  if (opened.isValidated) return deepFreeze(opened.config as T);
   const parse = await loadParser();
-  return parse(sealed.config);
+  return parse(opened.config);
 }
 
 /** @throws CONFIG_UNREADABLE, CONFIG_INVALID */
@@ -107,7 +107,7 @@ export async function readHostConfigs(args: readonly string[]): Promise<Pick<Con
 }
 
 /**
- * The seal proves that the config was validated, but not against which routing and site configs, so check that again.
+ * The checksum shows that the config was validated, but not against which routing and site configs, so check that again.
  */
 function checkConsistency(telephony: Telephony, context: TelephonyContext): void {
   const problems = checkTelephony(telephony, context);

@@ -12,7 +12,7 @@ import { configErrors } from '#cluster/schema/errors.js';
 import { devicesOf } from '../derive/devices.js';
 import { staffOf } from '../derive/staff.js';
 import type { ApplianceConfigs } from '../load/read-config.js';
-import { openSealed } from '../load/sealed-config.js';
+import { openChecksummed } from '../load/config-checksum.js';
 import { settingsOf } from '../derive/settings.js';
 
 /** @returns `given` if nothing has been changed in the panel yet. */
@@ -26,7 +26,7 @@ async function readAccepted(
   const text = await runAsOwner(folder, ['cat', path], { clock: new RealClock() });
   const { content } = JSON.parse(text) as { readonly content: string };
   const { json } = JSON.parse(content) as { readonly json: string };
-  return openSealed(kind, JSON.parse(json)).config;
+  return openChecksummed(kind, JSON.parse(json)).config;
 }
 
 /** @throws CONFIG_DISCARDS_CHANGES */

@@ -1,7 +1,7 @@
 /** Renders every file that a node's processes read, for both production and the lab. Pure. */
 import { createHmac } from 'node:crypto';
 import { findPartner, getHost, type Site } from '../derive/site-nodes.js';
-import { sealConfig } from '../load/sealed-config.js';
+import { withChecksum } from '../load/config-checksum.js';
 import type { NodeConfig } from '../schema/node.js';
 import type { Routing } from '#cluster/schema/routing.js';
 import type { Telephony } from '#cluster/schema/telephony.js';
@@ -64,10 +64,10 @@ function callFiles(site: Site, node: NodeConfig, calls: CallConfigs): RenderedFi
   return [
     {
       path: `${config}/telephony.json`,
-      content: sealConfig('telephony', telephony),
+      content: withChecksum('telephony', telephony),
       isSecret: true,
     },
-    { path: `${config}/routing.json`, content: sealConfig('routing', routing) },
+    { path: `${config}/routing.json`, content: withChecksum('routing', routing) },
     { path: files.configuration, content: renderSipEngineJson(site, node, { telephony, routing }) },
     { path: files.users, content: renderSipUsers(telephony), isSecret: true },
     { path: files.nonceKey, content: makeNonceKey(telephony), isSecret: true },
@@ -115,7 +115,10 @@ export function renderNode(
     path: `${node.paths.config}/${name}`,
     content,
   });
-  const configs = [file('site.json', sealConfig('site', site)), file('node.json', sealConfig('node', node))];
+  const configs = [
+    file('site.json', withChecksum('site', site)),
+    file('node.json', withChecksum('node', node)),
+  ];
   if (getHost(site, node.nodeId).role !== 'full') return configs;
   if (calls === undefined)
     throw new RangeError(`node ${node.nodeId} handles calls but has no telephony config`);

@@ -305,7 +305,7 @@ function installFirstCodeKey(node: NodeConfig): Command {
 /** Where the administrator mounts the share of a backup target. The panel's sandbox admits no other path. */
 const BACKUP_MOUNT = '/mnt/wardline-backup';
 
-function planAdmin(site: Site, node: NodeConfig): ServiceSpec {
+function planPanel(site: Site, node: NodeConfig): ServiceSpec {
   const { folder, runFolder, secretsFolder, recordings, archive } = panelFiles(node);
   const folders = [folder, runFolder];
   const certificate = planPanelCertificate(node);
@@ -366,6 +366,6 @@ export function planServices(site: Site, node: NodeConfig): readonly ServiceSpec
     planMixer(node),
     planBusiness(node),
     planPublic(node),
-    planAdmin(site, node),
+    planPanel(site, node),
   ];
 }

@@ -47,7 +47,7 @@ export function assertPanelFiles(files: KitFiles): void {
       throw backupErrors.KIT_DAMAGED();
 }
 
-export async function sealKit(files: KitFiles, passphrase: string): Promise<string> {
+export async function encryptKit(files: KitFiles, passphrase: string): Promise<string> {
   const sections = Object.entries(files).map(([name, content]) => `==> ${name} <==\n${content.trimEnd()}\n`);
   return (await loadOpenPgp()).encryptWithPassphrase([TITLE, ...sections].join(''), passphrase);
 }

@@ -10,7 +10,7 @@ import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import { hostsOf } from '#firmware-config/derive/site-nodes.js';
 import { configErrors } from '#cluster/schema/errors.js';
 import { readSite } from '#firmware-config/load/read-config.js';
-import { openSealed } from '#firmware-config/load/sealed-config.js';
+import { openChecksummed } from '#firmware-config/load/config-checksum.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { findRtpengineWarning } from '#firmware-config/preflight/rtpengine-version.js';
 import { invalidConfig } from '#cluster/schema/problems.js';
@@ -51,7 +51,7 @@ async function readNode(): Promise<NodeConfig> {
   const content = await findFileText(`${DEFAULTS.paths.config}/node.json`);
   if (content === undefined) throw membershipErrors.SITE_NOT_MANAGED();
   const { parseNode } = await import('#firmware-config/load/parse-node.js');
-  return parseNode(openSealed('node', JSON.parse(content)).config);
+  return parseNode(openChecksummed('node', JSON.parse(content)).config);
 }
 
 async function readAnswers(path: string): Promise<unknown> {
@@ -216,7 +216,7 @@ export function addMembershipCommands(program: Command): void {
   program.command('upgrade-job', { hidden: true }).action(async () => {
     // The node config may be in a newer release's format. The job needs only the fields that all releases have.
     const content = await readFile(`${DEFAULTS.paths.config}/node.json`, 'utf8');
-    const node = openSealed('node', JSON.parse(content)).config as NodeConfig;
+    const node = openChecksummed('node', JSON.parse(content)).config as NodeConfig;
     await (await import('../upgrade/run-job.js')).runUpgradeJob(node, clock);
   });
 }

@@ -1,5 +1,5 @@
 /** Lets an SQL query read and compare the numbers of the latest calls as if they were not encrypted. Pure. */
-import { showNumber } from '#cluster/store/cdr/call-numbers.js';
+import { decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { ResultRows } from '#cluster/store/result-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
@@ -19,8 +19,8 @@ export function withPlainNumbers(
 ): Statement {
   const numbers = rows.map((row) => [
     row.call_id,
-    showNumber(dataKey, 'calls.caller', row.caller),
-    showNumber(dataKey, 'calls.dialled', row.dialled),
+    decryptForDisplay(dataKey, 'calls.caller', row.caller),
+    decryptForDisplay(dataKey, 'calls.dialled', row.dialled),
   ]);
   // If two columns have the same name, the first keeps it.
   const calls = `SELECT value ->> 1 AS caller, value ->> 2 AS dialled, stored.*

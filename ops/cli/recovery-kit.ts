@@ -16,7 +16,7 @@ import {
   keyIdsOf,
   kitKeysOf,
   openKit,
-  sealKit,
+  encryptKit,
 } from '../backup/recovery-kit.js';
 import { opsErrors } from '../errors.js';
 import type { SiteState } from '../membership/state-files.js';
@@ -93,7 +93,7 @@ async function save(file: string, options: SaveOptions): Promise<void> {
   const known = await panel('kitFiles', { by: consoleUser() });
   assertPanelFiles(known);
   const files = { ...known, ...(await readRootFiles(options, known['data-key'] ?? '')) };
-  await writeRendered([{ path: file, content: await sealKit(files, passphrase), isSecret: true }], '');
+  await writeRendered([{ path: file, content: await encryptKit(files, passphrase), isSecret: true }], '');
   const fileNames = Object.keys(files);
   await panel('kitSaved', { fileNames });
   printResult(options, { file, fileNames }, [

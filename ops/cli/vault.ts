@@ -79,20 +79,21 @@ function addKeyCommands(group: Command): void {
   )
     .addOption(custodianOption())
     .option('--replace-lost-token', 'give up the keys of a lost token, and generate new ones');
+  // The aliases are the names of release 1.1, which scripts and printed procedures still use.
   addCommand(
     group,
-    'seal',
-    'log out of the token until "unseal", even across restarts',
+    'lock',
+    'log out of the token until "unlock", even across restarts',
     (vault) => vault('seal'),
-    () => 'The vault is sealed. Playback through this vault has stopped; recording continues.',
-  );
+    () => 'The vault is locked. Playback through this vault has stopped; recording continues.',
+  ).alias('seal');
   addCommand(
     group,
-    'unseal',
+    'unlock',
     'log in to the token, with one attempt (reads the PIN from standard input)',
     async (vault) => vault('unseal', { pin: await readPin(false) }),
-    () => 'The vault is unsealed.',
-  );
+    () => 'The vault is unlocked.',
+  ).alias('unseal');
   addCommand(
     group,
     'rotate',
@@ -144,7 +145,7 @@ function addRecoveryCommands(group: Command): void {
     ({ changedWallMs, replacedFolder }) =>
       [
         `The vault is as it was after its change of ${new Date(changedWallMs).toISOString()}.`,
-        'Check "wardline vault approvers list", then run "wardline vault unseal" with the PIN of that time.',
+        'Check "wardline vault approvers list", then run "wardline vault unlock" with the PIN of that time.',
         `The replaced files are in ${replacedFolder}. Delete that folder once recordings play.`,
       ].join('\n'),
   )

@@ -89,7 +89,7 @@ export function machineMethods(
       if (clock.monotonicMs() - restartedMs < RESTART_REPEAT_MS) return { isDone: false };
       restartedMs = clock.monotonicMs();
       log.warn({ scope }, 'restart of this machine requested');
-      // A restarted vault would be sealed, and calls do not depend on it.
+      // A restarted vault would be locked, and calls do not depend on it.
       await (scope === 'reboot'
         ? manager.reboot()
         : manager.restartAll(services.filter((name) => name !== 'vault')));

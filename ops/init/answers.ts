@@ -84,7 +84,7 @@ export const AnswersSchema = Type.Object(
             description: configHints.custodians.en,
           }),
           pin: secret(8, configHints.custodianPin.en),
-          /** Stores the PIN on this machine, so that the vault unseals itself. */
+          /** Stores the PIN on this machine, so that the vault unlocks itself. */
           isPinStored: flag(false),
         },
         strict,

@@ -16,7 +16,7 @@ import { queryRows } from '#cluster/store/result-rows.js';
 import type { RqliteClient } from '#cluster/store/rqlite-client.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { Configs } from '#firmware-config/load/read-config.js';
-import { openSealed } from '#firmware-config/load/sealed-config.js';
+import { openChecksummed } from '#firmware-config/load/config-checksum.js';
 import { panelFiles } from '#firmware-config/paths/panel-files.js';
 import { pkiFiles } from '#firmware-config/paths/recording-files.js';
 import { restartFolder } from '#firmware-config/paths/restart-commands.js';
@@ -224,7 +224,7 @@ export class Instance {
       WHERE kind = ? AND is_active = 1`;
     const [row] = await queryRows(this.#store, [sql, kind], 'weak', REQUEST_TIMEOUT_MS);
     if (row === undefined) throw shadowErrors.SHADOW_RESTORE_FAILED({ problem: `it has no ${kind} config` });
-    return openSealed(kind, JSON.parse(row.json)).config;
+    return openChecksummed(kind, JSON.parse(row.json)).config;
   }
 
   async #start(): Promise<Findings> {

@@ -107,9 +107,9 @@ export class RtcpStream {
     this.#socket.close();
   }
 
-  #receive(sealed: Buffer): void {
+  #receive(received: Buffer): void {
     const nowMs = this.#now();
-    const packet = this.#inbound === undefined ? sealed : this.#inbound.unprotect(sealed);
+    const packet = this.#inbound === undefined ? received : this.#inbound.unprotect(received);
     for (const { from, stamp, blocks } of packet === undefined ? [] : readRtcp(packet)) {
       if (stamp !== undefined) this.#receptions.get(from)?.onSenderReport(stamp, nowMs);
       const ours = blocks.find(({ source }) => source === this.#source);

@@ -311,10 +311,10 @@ export class RtpStream {
     this.#socket.send(this.#outbound?.protect(packet) ?? packet, port, address);
   }
 
-  #receive(sealed: Buffer): void {
-    const type = sealed.length < HEADER_BYTES ? RTCP_TYPE_MIN : (sealed[1] ?? 0);
+  #receive(received: Buffer): void {
+    const type = received.length < HEADER_BYTES ? RTCP_TYPE_MIN : (received[1] ?? 0);
     if (type >= RTCP_TYPE_MIN && type < 224) return;
-    const packet = this.#inbound === undefined ? sealed : this.#inbound.unprotect(sealed);
+    const packet = this.#inbound === undefined ? received : this.#inbound.unprotect(received);
     if (packet === undefined || (packet[0] ?? 0) >> 6 !== 2) {
       this.#refused += 1;
       return;

@@ -23,18 +23,18 @@ export class SrtcpContext {
     this.#index += 1;
     const index = Buffer.alloc(INDEX_BYTES);
     index.writeUInt32BE(ENCRYPTED + this.#index);
-    const sealed = Buffer.concat([this.#crypt(packet, this.#index), index]);
-    return Buffer.concat([sealed, this.#tag(sealed)]);
+    const encrypted = Buffer.concat([this.#crypt(packet, this.#index), index]);
+    return Buffer.concat([encrypted, this.#tag(encrypted)]);
   }
 
   /** Authenticates and decrypts a packet. Returns undefined if authentication fails. */
   unprotect(packet: Buffer): Buffer | undefined {
     const indexAt = packet.length - TAG_BYTES - INDEX_BYTES;
     if (indexAt < CLEAR_BYTES) return undefined;
-    const sealed = packet.subarray(0, indexAt + INDEX_BYTES);
-    if (!timingSafeEqual(this.#tag(sealed), packet.subarray(sealed.length))) return undefined;
-    const index = sealed.readUInt32BE(indexAt);
-    const body = sealed.subarray(0, indexAt);
+    const encrypted = packet.subarray(0, indexAt + INDEX_BYTES);
+    if (!timingSafeEqual(this.#tag(encrypted), packet.subarray(encrypted.length))) return undefined;
+    const index = encrypted.readUInt32BE(indexAt);
+    const body = encrypted.subarray(0, indexAt);
     return index >= ENCRYPTED ? this.#crypt(body, index - ENCRYPTED) : body;
   }
 
@@ -49,7 +49,7 @@ export class SrtcpContext {
     ) as Buffer;
   }
 
-  #tag(sealed: Buffer): Buffer {
-    return createHmac('sha1', this.#auth).update(sealed).digest().subarray(0, TAG_BYTES);
+  #tag(encrypted: Buffer): Buffer {
+    return createHmac('sha1', this.#auth).update(encrypted).digest().subarray(0, TAG_BYTES);
   }
 }

@@ -93,9 +93,9 @@ class SrtpKeys {
       packet[at] = (packet[at] ?? 0) ^ (stream[at - HEADER_BYTES] ?? 0);
   }
 
-  tag(sealed: Buffer, rollOver: number): Buffer {
+  tag(encrypted: Buffer, rollOver: number): Buffer {
     this.#rollOver.writeUInt32BE(rollOver);
-    const digest = createHmac('sha1', this.#auth).update(sealed).update(this.#rollOver).digest();
+    const digest = createHmac('sha1', this.#auth).update(encrypted).update(this.#rollOver).digest();
     return digest.subarray(0, TAG_BYTES);
   }
 }
@@ -103,7 +103,7 @@ class SrtpKeys {
 /** Protects the packets of one synchronisation source. */
 export class SrtpSender {
   readonly #keys: SrtpKeys;
-  readonly #sealed = Buffer.alloc(PACKET_BYTES_MAX + TAG_BYTES);
+  readonly #protected = Buffer.alloc(PACKET_BYTES_MAX + TAG_BYTES);
   #rollOver = 0;
   #lastSequence = 0;
 
@@ -122,11 +122,11 @@ export class SrtpSender {
     const sequence = packet.readUInt16BE(2);
     if (sequence < this.#lastSequence) this.#rollOver += 1;
     this.#lastSequence = sequence;
-    const body = this.#sealed.subarray(0, packet.length);
+    const body = this.#protected.subarray(0, packet.length);
     packet.copy(body);
     this.#keys.crypt(body, this.#rollOver);
-    this.#keys.tag(body, this.#rollOver).copy(this.#sealed, packet.length);
-    return this.#sealed.subarray(0, packet.length + TAG_BYTES);
+    this.#keys.tag(body, this.#rollOver).copy(this.#protected, packet.length);
+    return this.#protected.subarray(0, packet.length + TAG_BYTES);
   }
 }
 

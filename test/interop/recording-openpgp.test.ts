@@ -7,7 +7,7 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { generateKey } from 'openpgp';
-import { createSessionKey, readRecipient, sealSegment } from '#cluster/openpgp/segment.js';
+import { createSessionKey, readRecipient, encryptSegment } from '#cluster/openpgp/segment.js';
 import { decodeOpus, encodeOpus } from '#cluster/recording/opus.js';
 import { decodeALawPair } from '#cluster/recording/segment-audio.js';
 import { GOSOP } from '#test/support/interop/tools.js';
@@ -48,8 +48,8 @@ spec('a stored segment', { deadlineMs: 60_000 }, (it) => {
     const audio = [randomBytes(32_000), randomBytes(32_000)];
     for (const [seq, samples] of audio.entries()) {
       const header = { ...part.ids, seq, startWallMs: 2000 * seq, samples: 16_000, codec: 'PCMA' } as const;
-      const sealed = sealSegment(sessionKey, header, samples);
-      part.append(1, () => sealed);
+      const encrypted = encryptSegment(sessionKey, header, samples);
+      part.append(1, () => encrypted);
     }
     const stored = await node.waitForPart(part.end());
     const second = readFileSync(node.pathOf(part)).subarray(stored.manifest.segments[0]!.bytes);
@@ -85,12 +85,12 @@ spec('a stored segment', { deadlineMs: 60_000 }, (it) => {
     const expected = segments.map(({ codec, samples }, seq) => {
       const aLaw = speech.subarray(0, 2 * samples);
       const data = codec === 'OPUS' ? encodeOpus(decodeALawPair(aLaw)) : aLaw;
-      const sealed = sealSegment(
+      const encrypted = encryptSegment(
         sessionKey,
         { ...part.ids, seq, startWallMs: 2000 * seq, samples, codec },
         data,
       );
-      part.append(1, () => sealed);
+      part.append(1, () => encrypted);
       return codec === 'OPUS' ? decodeOpus(data, samples) : decodeALawPair(aLaw);
     });
     await node.waitForPart(part.end());

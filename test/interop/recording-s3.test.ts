@@ -74,16 +74,16 @@ spec('recordings in S3', { deadlineMs: 90_000 }, (it, before) => {
     const vault = await scene.startVault(t);
     const recorder = await startSmRecorder(makeFolder(t), [vault]);
     await recorder.keys.useProfile('sm');
-    const sealed = await recorder.record();
-    const part = a.record({ keyPackets: sealed.keyPackets });
-    for (const text of sealed.segments) part.append(1, () => Buffer.from(text, 'base64'));
+    const recorded = await recorder.record();
+    const part = a.record({ keyPackets: recorded.keyPackets });
+    for (const text of recorded.segments) part.append(1, () => Buffer.from(text, 'base64'));
     await b.waitForPart(part.end());
     site.clock.jump(31 * DAY_MS);
     await waitUntilMoved(part);
     const { keyPackets } = await b.waitForPart(part);
     const { segments } = await b.ask('segments', { ...part.ids, fromSeq: 0, count: 3 });
     assert.is(envelopesOf({ keyPackets, segments }), 'SM2 SM4');
-    await scene.assertPlays(vault, { ...sealed, segments }, keyPackets[0]!);
+    await scene.assertPlays(vault, { ...recorded, segments }, keyPackets[0]!);
   });
 
   it('refuses wrong settings and a bucket that lacks the moved recordings', async (t) => {

@@ -1,5 +1,5 @@
 /**
- * What a service is given. A service holds a feature's rules and SQL, and runs in the process that calls it: in admin for
+ * What a service is given. A service holds a feature's rules and SQL, and runs in the process that calls it: in the panel for
  * a request, and in the business process for a job.
  */
 import type { Clock } from '#cluster/base/clock.js';
@@ -32,7 +32,7 @@ interface Accounts {
   nameOf(accountId: string): string;
 }
 
-/** Adds what admin knows. The accounts are sealed with a key that the business process does not have. */
+/** Adds what the panel knows. The accounts are sealed with a key that the business process does not have. */
 export interface ServiceContext extends DataContext {
   readonly accounts: Accounts;
   /** Returns the current departments, seats and agents. */

@@ -1,5 +1,5 @@
 /** The store matches numbers by hashes of their last digits. These reads confirm each match with the decrypted number. */
-import { partyHashes, showNumber } from '#cluster/store/cdr/call-numbers.js';
+import { partyHashes, decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { ServiceContext } from './context.js';
 import { isSameNumber, normalisePhone } from './model/directory-lookups.js';
@@ -18,6 +18,8 @@ export async function findIdsOfNumber(
     JSON.stringify(partyHashes(dataKey, number)),
   ]);
   return rows
-    .filter(({ phone }) => isSameNumber(directory(), number, showNumber(dataKey, `${table}.phone`, phone)))
+    .filter(({ phone }) =>
+      isSameNumber(directory(), number, decryptForDisplay(dataKey, `${table}.phone`, phone)),
+    )
     .map(({ id }) => id);
 }

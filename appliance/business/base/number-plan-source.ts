@@ -1,6 +1,6 @@
 import type { NumberPlan } from '#cluster/base/telephone-number.js';
 import type { Store } from '#cluster/store/store.js';
-import { openSealed } from '#firmware-config/load/sealed-config.js';
+import { openChecksummed } from '#firmware-config/load/config-checksum.js';
 import type { Routing } from '#cluster/schema/routing.js';
 
 /** The active routing config and its number plan, as of the last `load`. */
@@ -21,7 +21,7 @@ export class NumberPlanSource {
   async load(): Promise<void> {
     const active = await this.#store.configVersions.findActive('routing');
     if (active === undefined || active.sha256 === this.#sha256) return;
-    this.routing = openSealed('routing', JSON.parse(active.json)).config as Routing;
+    this.routing = openChecksummed('routing', JSON.parse(active.json)).config as Routing;
     this.#sha256 = active.sha256;
   }
 }

@@ -13,7 +13,7 @@ import type { ControlConfig } from '#cluster/contracts/call-control-config.js';
 import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import type { SignedFile } from './signed-file.js';
 import type { ConfigKind } from '#cluster/schema/problems.js';
-import { sealConfig } from '#firmware-config/load/sealed-config.js';
+import { withChecksum } from '#firmware-config/load/config-checksum.js';
 
 export interface ActiveConfigOptions<T extends object> {
   readonly kind: ConfigKind;
@@ -63,7 +63,7 @@ export class ActiveConfig<T extends object> {
     const { kind, given, clock } = options;
     this.#errorLog = new PersistentErrorLog(clock);
     this.#config = given;
-    this.#accepted = { version: 0, json: sealConfig(kind, given), acceptedWallMs: clock.wallMs() };
+    this.#accepted = { version: 0, json: withChecksum(kind, given), acceptedWallMs: clock.wallMs() };
   }
 
   get config(): T {
@@ -158,7 +158,7 @@ export class ActiveConfig<T extends object> {
     try {
       let active = await configVersions.findActive(kind);
       if (active === undefined) {
-        await configVersions.addFirst(kind, sealConfig(kind, given), 'setup');
+        await configVersions.addFirst(kind, withChecksum(kind, given), 'setup');
         active = await configVersions.findActive(kind);
       }
       if (active !== undefined && !this.#isKnown(active)) active = await this.#confirm(active);

@@ -6,7 +6,7 @@
 import { deepFreeze } from '#cluster/base/json.js';
 import type { ChangedConfigs } from '#firmware-config/changes/check-together.js';
 import type { Staff } from '#firmware-config/derive/staff.js';
-import { openSealed } from '#firmware-config/load/sealed-config.js';
+import { openChecksummed } from '#firmware-config/load/config-checksum.js';
 import type { Devices } from '#cluster/schema/devices.js';
 import type { ConfigKind } from '#cluster/schema/problems.js';
 import type { Routing } from '#cluster/schema/routing.js';
@@ -24,7 +24,7 @@ export interface ConfigSetOptions {
   readonly followed: () => Followed;
   /**
    * Validates the configs together.
-   * @returns The text of each sealed config.
+   * @returns The text of each config, with its checksum.
    * @throws CONFIG_INVALID if they are invalid.
    */
   readonly check: (configVersions: ChangedConfigs) => Promise<ChangedConfigs<string>>;
@@ -32,7 +32,7 @@ export interface ConfigSetOptions {
   readonly onAccepted: () => void;
 }
 
-const open = (kind: ConfigKind, json: string): unknown => openSealed(kind, JSON.parse(json)).config;
+const open = (kind: ConfigKind, json: string): unknown => openChecksummed(kind, JSON.parse(json)).config;
 
 export class ConfigSet {
   readonly #options: ConfigSetOptions;

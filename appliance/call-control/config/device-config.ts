@@ -11,7 +11,7 @@ import {
 } from '#firmware-config/changes/change-devices.js';
 import { retireNetworks } from '#firmware-config/derive/devices.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';
-import { openSealed } from '#firmware-config/load/sealed-config.js';
+import { openChecksummed } from '#firmware-config/load/config-checksum.js';
 import type { DeviceChange, Devices } from '#cluster/schema/devices.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 import { VersionedConfig, type VersionedConfigOptions } from './versioned-config.js';
@@ -21,7 +21,7 @@ export interface DeviceConfigOptions extends Omit<VersionedConfigOptions<Devices
   readonly configVersions: ConfigVersionsPort;
   /**
    * @param before The config that a user has changed.
-   * @returns The text of the sealed config.
+   * @returns The text of the config, with its checksum.
    * @throws CONFIG_INVALID
    */
   readonly check: (config: unknown, before?: Devices) => Promise<string>;
@@ -31,7 +31,7 @@ export interface DeviceConfigOptions extends Omit<VersionedConfigOptions<Devices
 
 const KIND = 'devices';
 
-const parse = (json: string): Devices => openSealed(KIND, JSON.parse(json)).config as Devices;
+const parse = (json: string): Devices => openChecksummed(KIND, JSON.parse(json)).config as Devices;
 
 /** Rewrites a problem of the whole config in terms of what the user entered. */
 function locate(found: Problem, change: DeviceChange, before: Devices, after: Devices): Problem {

@@ -13,7 +13,7 @@ import type { Flows } from '#cluster/rules/flows/model/flow-types.js';
 import { withStaff } from '#firmware-config/derive/staff.js';
 import type { Devices } from '#cluster/schema/devices.js';
 import { SignedFile } from './signed-file.js';
-import { openSealed, sealConfig } from '#firmware-config/load/sealed-config.js';
+import { openChecksummed, withChecksum } from '#firmware-config/load/config-checksum.js';
 import type { ChangeToCheck } from '#firmware-config/changes/check-change.js';
 import { checkTelephony } from '#firmware-config/validate/check-telephony.js';
 import type { ChangedConfigs } from '#firmware-config/changes/check-together.js';
@@ -286,8 +286,8 @@ class StoredRuntimeConfig implements RuntimeConfig {
     const question = { kind: 'together', configs, before, telephony: given.telephony, site } as const;
     const texts = JSON.parse(await check(question)) as ChangedConfigs<string>;
     const flowsText = flows && (await this.#checkFlows(flows, texts.routing));
-    const checked = openSealed('devices', JSON.parse(texts.devices)).config as Devices;
-    const text = sealConfig('devices', retireNetworks(site, before, checked, clock.wallMs()));
+    const checked = openChecksummed('devices', JSON.parse(texts.devices)).config as Devices;
+    const text = withChecksum('devices', retireNetworks(site, before, checked, clock.wallMs()));
     const devices = await this.#encrypted.add('devices', text, by);
     const versions = [devices, await this.#routingVersions.add('routing', texts.routing, by)];
     for (const kind of ['staff', 'settings'] as const)
@@ -301,13 +301,13 @@ class StoredRuntimeConfig implements RuntimeConfig {
 
   /**
    * Validates flows against the routing that is imported with them.
-   * @returns The sealed text.
+   * @returns The text, with its checksum.
    */
   async #checkFlows({ config, hasPrompt }: ImportedFlows, routingText: string): Promise<string> {
     const { given, site, check } = this.#options;
     const text = await check({ kind: 'flows', config, telephony: given.telephony, site });
-    const { departments, numbers } = openSealed('routing', JSON.parse(routingText)).config as Routing;
-    const imported = openSealed('flows', JSON.parse(text)).config as Flows;
+    const { departments, numbers } = openChecksummed('routing', JSON.parse(routingText)).config as Routing;
+    const imported = openChecksummed('flows', JSON.parse(text)).config as Flows;
     const problems = numbers.flatMap(({ flowId }, index) =>
       flowId === undefined || imported.flows.some(({ id }) => id === flowId)
         ? []
@@ -344,7 +344,7 @@ class StoredRuntimeConfig implements RuntimeConfig {
   }
 
   /**
-   * At start-up, configs sealed by another release are validated once as a set instead, because each validation takes
+   * At start-up, configs with the checksum of another release are validated once as a set instead, because each validation takes
    * a second.
    */
   #check(question: ChangeToCheck): Promise<string> {

@@ -12,7 +12,7 @@ import {
   withStaff,
   type Staff,
 } from '#firmware-config/derive/staff.js';
-import { openSealed, sealConfig } from '#firmware-config/load/sealed-config.js';
+import { openChecksummed, withChecksum } from '#firmware-config/load/config-checksum.js';
 import type { StaffChange, Telephony } from '#cluster/schema/telephony.js';
 import { ActiveConfig, type ActiveConfigOptions } from './active-config.js';
 
@@ -28,7 +28,7 @@ export interface StaffConfigOptions extends Pick<
   >;
   /**
    * Runs the full, slow validation.
-   * @returns The text of the sealed config.
+   * @returns The text of the config, with its checksum.
    * @throws CONFIG_INVALID if it is invalid.
    */
   readonly check: (staff: Staff) => Promise<string>;
@@ -97,18 +97,18 @@ export class StaffConfig {
     const { version } = await configVersions.change(
       KIND,
       (json) => {
-        const { config, isSealed } =
+        const { config, isValidated } =
           json === undefined
-            ? { config: staffOf(given), isSealed: true }
-            : openSealed(KIND, JSON.parse(json));
+            ? { config: staffOf(given), isValidated: true }
+            : openChecksummed(KIND, JSON.parse(json));
         const before = config as Staff;
         // A seat that was added later is in no stored config yet, so the client saw its initial duties.
         checkNoConflict(staffOf(withStaff(given, before)), change);
         const after = changeStaff(before, change);
-        // Validate fully: once sealed by this release, anything that an older release allowed would never be checked.
-        if (!isSealed) return check(after);
+        // Validate fully: once it has this release's checksum, anything that an older release allowed would never be checked.
+        if (!isValidated) return check(after);
         checkCompatible(withStaff(given, after));
-        return sealConfig(KIND, after);
+        return withChecksum(KIND, after);
       },
       by,
     );
@@ -116,14 +116,14 @@ export class StaffConfig {
   }
 
   /**
-   * Parses a version. One sealed by this release skips the slow validation.
+   * Parses a version. One with this release's checksum skips the slow validation.
    * @throws CONFIG_INVALID if it is invalid.
    */
   async #read(json: string): Promise<Staff> {
     const { given, check, checkCompatible } = this.#options;
-    const { config, isSealed } = openSealed(KIND, JSON.parse(json));
+    const { config, isValidated } = openChecksummed(KIND, JSON.parse(json));
     const staff = config as Staff;
-    if (!isSealed) return openSealed(KIND, JSON.parse(await check(staff))).config as Staff;
+    if (!isValidated) return openChecksummed(KIND, JSON.parse(await check(staff))).config as Staff;
     if (this.#isOpen) checkCompatible(withStaff(given, staff));
     return deepFreeze(staff);
   }

@@ -6,7 +6,7 @@ import { deepFreeze } from '#cluster/base/json.js';
 import type { ConfigVersion, ControlConfig } from '#cluster/contracts/call-control-config.js';
 import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
 import { configErrors } from '#cluster/schema/errors.js';
-import { openSealed } from '#firmware-config/load/sealed-config.js';
+import { openChecksummed } from '#firmware-config/load/config-checksum.js';
 import { ActiveConfig, type ActiveConfigOptions } from './active-config.js';
 
 export interface VersionedConfigOptions<T extends object> extends Omit<
@@ -16,7 +16,7 @@ export interface VersionedConfigOptions<T extends object> extends Omit<
   readonly configVersions: ConfigVersionsPort;
   /**
    * Validates a config as a user wrote it.
-   * @returns The text of the sealed config.
+   * @returns The text of the config, with its checksum.
    * @throws CONFIG_INVALID if it is invalid.
    */
   readonly check: (config: unknown) => Promise<string>;
@@ -103,13 +103,13 @@ export class VersionedConfig<T extends object> {
   }
 
   /**
-   * Parses a version. One sealed by this release skips the slow validation.
+   * Parses a version. One with this release's checksum skips the slow validation.
    * @throws CONFIG_INVALID if it is invalid.
    */
   async #read(json: string): Promise<T> {
     const { kind, check, checkCompatible } = this.#options;
-    const { config, isSealed } = openSealed(kind, JSON.parse(json));
-    if (!isSealed) return openSealed(kind, JSON.parse(await check(config))).config as T;
+    const { config, isValidated } = openChecksummed(kind, JSON.parse(json));
+    if (!isValidated) return openChecksummed(kind, JSON.parse(await check(config))).config as T;
     const checked = deepFreeze(config as T);
     checkCompatible(checked);
     return checked;

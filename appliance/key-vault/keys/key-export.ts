@@ -83,7 +83,7 @@ export class KeyExports {
   }
 
   /**
-   * Returns the same bytes for the same state. The vault must be unsealed, because only then is the token known to be whole.
+   * Returns the same bytes for the same state. The vault must be unlocked, because only then is the token known to be whole.
    * @throws VAULT_NO_RECOVERY_CODE, VAULT_TOKEN_FAILED, VAULT_JOURNAL_FAILED
    */
   export(peer: string): KeyExport {
@@ -120,7 +120,7 @@ export class KeyExports {
 
   /**
    * Replaces the journal and the token with the latest export that the code opens. The present ones are moved to the folder
-   * `replaced-<time>`. The vault must be started again afterwards, and is then sealed.
+   * `replaced-<time>`. The vault must be started again afterwards, and is then locked.
    * @param logOut Called once the export is accepted, before any file changes.
    * @throws VAULT_REFUSED
    */
@@ -162,7 +162,7 @@ export class KeyExports {
       writePrivateFile(this.#pathOf(`tokens/${name.replace(/\.object$/, '.lock')}`), '');
     }
     writePrivateFile(this.#pathOf('recovery-code'), formatCode(code));
-    // A stored PIN may be that of another token, so the vault waits for `unseal`.
+    // A stored PIN may be that of another token, so the vault waits to be unlocked.
     const ending: readonly VaultEvent[] = [{ type: 'restored', custodians }, { type: 'sealed' }];
     const journal = formatJournal([...events, ...ending.map((event) => ({ wallMs, event }))]);
     writePrivateFile(this.#pathOf('journal.jsonl'), journal);
@@ -197,11 +197,11 @@ export class KeyExports {
     const key = this.#deriveKey(code, 'content');
     const open = (text: string): Content[] => {
       try {
-        const sealed = Buffer.from(text, 'base64');
-        const decipher = createDecipheriv(CIPHER, key, sealed.subarray(0, NONCE_BYTES));
-        decipher.setAuthTag(sealed.subarray(-TAG_BYTES));
+        const encrypted = Buffer.from(text, 'base64');
+        const decipher = createDecipheriv(CIPHER, key, encrypted.subarray(0, NONCE_BYTES));
+        decipher.setAuthTag(encrypted.subarray(-TAG_BYTES));
         const plain = Buffer.concat([
-          decipher.update(sealed.subarray(NONCE_BYTES, -TAG_BYTES)),
+          decipher.update(encrypted.subarray(NONCE_BYTES, -TAG_BYTES)),
           decipher.final(),
         ]);
         return [JSON.parse(gunzipSync(plain).toString()) as Content];

@@ -10,13 +10,13 @@ import type { Token } from '../token/token.js';
 import type { Keyring } from './keyring.js';
 import { testRoundTrip } from './self-test.js';
 
-export interface SealOptions {
+export interface VaultLockOptions {
   readonly token: Token;
   readonly keyring: Keyring;
   readonly journal: Journal;
   /** Set if the token is the default SoftHSM2, which the ceremony creates in this folder. */
   readonly softHsmFolder: string | undefined;
-  /** If this file exists, the vault unseals itself with the PIN in it. */
+  /** If this file exists, the vault unlocks itself with the PIN in it. */
   readonly pinFile: string;
   /** For the lab: holds the ceremony at the first start, with a random PIN. */
   readonly isAutoInit: boolean;
@@ -26,24 +26,24 @@ type State = VaultStatus['state'];
 
 const WRONG_TOKEN = "it does not hold this vault's keys";
 const EXPLANATIONS: Readonly<Record<State, string>> = {
-  unsealed: 'the vault is unsealed',
+  unsealed: 'the vault is unlocked',
   uninitialised: 'the key ceremony has not been held; run "wardline vault init"',
-  sealed: 'the vault is sealed; run "wardline vault unseal"',
-  wrongPin: 'the token rejected the PIN, and the vault will not try again; run "wardline vault unseal"',
+  sealed: 'the vault is locked; run "wardline vault unlock"',
+  wrongPin: 'the token rejected the PIN, and the vault will not try again; run "wardline vault unlock"',
   tokenMissing: 'the token is not available',
 };
 
-export class Seal {
-  readonly #options: SealOptions;
+export class VaultLock {
+  readonly #options: VaultLockOptions;
   #isInitialised = false;
   #isLoggedIn = false;
   #isInCeremony = false;
-  /** Prevents automatic logins, even after a restart: a hardware token locks after a few wrong PINs. */
+  /** Prevents automatic logins, even after a restart: a hardware token blocks its PIN after a few wrong PINs. */
   #block: 'sealed' | 'wrongPin' | undefined;
   #tokenProblem: string | undefined;
   #tokenInfo: VaultStatus['token'] = null;
 
-  constructor(options: SealOptions) {
+  constructor(options: VaultLockOptions) {
     this.#options = options;
     options.journal.subscribe(({ type }) => {
       if (type === 'initialised' || type === 'tokenAbandoned') this.#isInitialised = type === 'initialised';
@@ -74,11 +74,11 @@ export class Seal {
   }
 
   /** @throws VAULT_SEALED */
-  requireUnsealed(): void {
+  requireUnlocked(): void {
     if (this.state !== 'unsealed') throw vaultErrors.VAULT_SEALED({ reason: this.explanation });
   }
 
-  /** Notices a token that has gone or come back, unseals if it may, and rotates the keys when that is due. */
+  /** Notices a token that has gone or come back, unlocks if it may, and rotates the keys when that is due. */
   async refresh(): Promise<void> {
     const { keyring, isAutoInit, pinFile } = this.#options;
     if (this.#isInCeremony) return;
@@ -92,21 +92,21 @@ export class Seal {
       if (this.#isLoggedIn) this.#requireOwnToken();
       else this.#connect();
     });
-    if (!this.#isLoggedIn && this.#block === undefined && existsSync(pinFile)) this.unseal(this.#readPin());
+    if (!this.#isLoggedIn && this.#block === undefined && existsSync(pinFile)) this.unlock(this.#readPin());
     if (this.#isLoggedIn) keyring.generateDue();
   }
 
   /** @throws VAULT_WRONG_PIN, VAULT_TOKEN_FAILED, VAULT_JOURNAL_FAILED */
-  unseal(pin: string): void {
+  unlock(pin: string): void {
     this.requireInitialised();
     if (this.#isLoggedIn) return;
     this.#tryToken(() => {
       this.#login(pin);
-      this.#finishUnseal();
+      this.#finishUnlock();
     });
   }
 
-  seal(): void {
+  lock(): void {
     this.requireInitialised();
     this.close();
     this.#block = 'sealed';
@@ -140,7 +140,7 @@ export class Seal {
         }
         this.#login(pin);
         if (isReplacingLostToken) this.#abandonToken(custodians);
-        this.#finishUnseal();
+        this.#finishUnlock();
         keyring.generateDue();
       });
       await testRoundTrip(keyring);
@@ -153,7 +153,7 @@ export class Seal {
   #abandonToken(custodians: readonly string[]): void {
     const { keyring, journal } = this.#options;
     if (!keyring.isOwnToken()) journal.append({ type: 'tokenAbandoned', custodians });
-    else if (this.#isInitialised) throw refusal('the token is not lost; run "wardline vault unseal"');
+    else if (this.#isInitialised) throw refusal('the token is not lost; run "wardline vault unlock"');
   }
 
   #readPin(): string {
@@ -186,7 +186,7 @@ export class Seal {
     if (!this.#options.keyring.isOwnToken()) throw vaultErrors.VAULT_TOKEN_FAILED({ problem: WRONG_TOKEN });
   }
 
-  #finishUnseal(): void {
+  #finishUnlock(): void {
     this.#requireOwnToken();
     this.#options.keyring.reconcile();
     this.#options.journal.append({ type: 'unsealed' });

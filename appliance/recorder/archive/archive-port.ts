@@ -1,5 +1,5 @@
 /**
- * The interface through which the capture side stores sealed segments. No method waits for the disk or throws because of
+ * The interface through which the capture side stores encrypted segments. No method waits for the disk or throws because of
  * it: the archive buffers, retries, states any gap and raises the alarm.
  *
  * The partner has a copy of a segment about 1.5 s after `append`. To survive the loss of the node, audio must stay in
@@ -15,14 +15,14 @@ export interface NewPart extends Pick<
   readonly keyPackets: readonly KeyPacket[];
 }
 
-export interface SealedSegment extends Omit<SegmentEntry, 'bytes' | 'sha256'> {
+export interface EncryptedSegment extends Omit<SegmentEntry, 'bytes' | 'sha256'> {
   /** The SEIPD packet. */
   readonly data: Uint8Array;
 }
 
 export interface PartWriter {
   /** Segments must be appended in the order of their `seq`. */
-  append(segment: SealedSegment): void;
+  append(segment: EncryptedSegment): void;
   /** Signs the part once its segments are on disk. A part to which nothing was appended leaves no trace. */
   close(reason: NonNullable<PartManifest['endReason']>): void;
   /** When the newest segment reached the disk, on the monotonic clock. */

@@ -9,7 +9,7 @@ import type { Log } from '#cluster/base/log.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { PartHeader } from '#cluster/contracts/recorder-replication.js';
 import type { PartManifest, SegmentEntry } from '#cluster/contracts/recorder.js';
-import type { ArchivePort, NewPart, PartWriter, SealedSegment } from './archive-port.js';
+import type { ArchivePort, NewPart, PartWriter, EncryptedSegment } from './archive-port.js';
 import { segmentsName } from './call-store.js';
 import type { DiskSpace } from './disk-space.js';
 import { Lanes } from './keyed-mutex.js';
@@ -109,7 +109,7 @@ export class PartWriters implements ArchivePort {
     for (const writer of this.#writers) this.#abandon(writer);
   }
 
-  #enqueue(writer: Writer, { seq, startWallMs, durationMs, data, gapBefore }: SealedSegment): void {
+  #enqueue(writer: Writer, { seq, startWallMs, durationMs, data, gapBefore }: EncryptedSegment): void {
     const { log } = this.#options;
     if (this.#bufferedBytes + data.length > BUFFER_BYTES_MAX) {
       if (writer.lost === undefined) {

@@ -4,7 +4,7 @@ import type { Log } from '#cluster/base/log.js';
 import type { RecordedCall } from '#cluster/contracts/recorder.js';
 import { AudioBuffer, endMsOf, type Channel, type Chunk } from './audio-buffer.js';
 import type { Compressor } from './compressor.js';
-import type { EndReason, OpenPart, PartSealer } from './part-sealer.js';
+import type { EndReason, OpenPart, PartEncryptor } from './part-encryptor.js';
 import type { RtpAudio } from '#cluster/base/rtp-packet.js';
 import { StreamPlacer, type Anchor } from './stream-placer.js';
 
@@ -30,7 +30,7 @@ export interface CallUpdate {
 }
 
 export interface CaptureContext {
-  readonly sealer: PartSealer;
+  readonly encryptor: PartEncryptor;
   readonly compressor: Compressor;
   readonly clock: Clock;
   readonly log: Log;
@@ -129,7 +129,7 @@ export class CallCapture {
       this.#streams.get(source)?.placer.receive(packet, this.packetAtMs + this.#offsetMs);
   }
 
-  /** Seals the segments that are complete. */
+  /** Encrypts the segments that are complete. */
   tick(readAtMs: number): void {
     let heldSinceMs = Infinity;
     for (const { placer } of this.#streams.values()) {
@@ -194,9 +194,9 @@ export class CallCapture {
 
   #openPart(): OpenPart {
     const { callId, generation, retentionClass, mailbox } = this.#call;
-    const { sealer, compressor } = this.#context;
+    const { encryptor, compressor } = this.#context;
     return compressor.wrap(
-      sealer.open({ callId, generation, retentionClass, mailbox }),
+      encryptor.open({ callId, generation, retentionClass, mailbox }),
       retentionClass,
       ({ startWallMs }) => this.#call.mayCompress === true && startWallMs >= this.#compressFromMs,
     );

@@ -9,7 +9,7 @@ import {
   type CaptureContext,
 } from './call-capture.js';
 import { EarlyAudio } from './early-audio.js';
-import type { EndReason } from './part-sealer.js';
+import type { EndReason } from './part-encryptor.js';
 import type { Sender } from './rtp-batch.js';
 import type { RtpAudio } from '#cluster/base/rtp-packet.js';
 
@@ -79,7 +79,7 @@ export class Capture {
   }
 
   /**
-   * Seals complete segments and closes the calls that are over. Call it at each tick (start-ticks.ts).
+   * Encrypts complete segments and closes the calls that are over. Call it at each tick (start-ticks.ts).
    * @param readAtMs The monotonic time up to which all packets have been received. After a stall, later ones still wait.
    */
   tick(readAtMs: number): void {

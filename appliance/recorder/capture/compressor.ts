@@ -1,6 +1,6 @@
 /**
- * The stage between cutting a segment and sealing it, which replaces its A-law by Opus (ADR 101). The A-law is kept until
- * the encoder has answered, and is sealed instead if the encoder is busy, late or broken, so no audio depends on it.
+ * The stage between cutting a segment and encrypting it, which replaces its A-law by Opus (ADR 101). The A-law is kept until
+ * the encoder has answered, and is encrypted instead if the encoder is busy, late or broken, so no audio depends on it.
  */
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
@@ -13,7 +13,7 @@ import type {
 } from '#cluster/contracts/recorder.js';
 import type { RecordingCodecs } from '#cluster/store/recording-codecs.js';
 import type { PlainSegment } from './audio-buffer.js';
-import type { EndReason, OpenPart } from './part-sealer.js';
+import type { EndReason, OpenPart } from './part-encryptor.js';
 
 /** The longest wait for the encoder. After a takeover all calls end their segments together; it covers 100 of them. */
 const WAIT_MS_MAX = 1000;

@@ -3,7 +3,7 @@ import { describeErrorChain } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
 import type { PartManifest, RetentionClass } from '#cluster/contracts/recorder.js';
 import { SAMPLES_PER_MS } from '#cluster/openpgp/open-segment.js';
-import type { sealSegment, SessionKey } from '#cluster/openpgp/segment.js';
+import type { encryptSegment, SessionKey } from '#cluster/openpgp/segment.js';
 import { wrapSegment } from '#cluster/sm/recording-envelope.js';
 import type { ArchivePort, NewPart, PartWriter } from '../archive/archive-port.js';
 import type { PlainSegment } from './audio-buffer.js';
@@ -22,10 +22,10 @@ export interface OpenPart {
   storedAtMs(): number | undefined;
 }
 
-export interface PartSealerOptions {
+export interface PartEncryptorOptions {
   readonly archive: ArchivePort;
   readonly takeKey: (retentionClass: RetentionClass) => Promise<SessionKey>;
-  readonly seal: typeof sealSegment;
+  readonly encrypt: typeof encryptSegment;
   readonly nextId: () => string;
   readonly log: Log;
 }
@@ -41,14 +41,14 @@ interface PartState {
   endReason?: EndReason;
 }
 
-export class PartSealer {
-  readonly #options: PartSealerOptions;
+export class PartEncryptor {
+  readonly #options: PartEncryptorOptions;
   /** The parts that wait for a session key, oldest first. */
   readonly #keyless = new Set<PartState>();
   #supplying: Promise<void> | undefined;
   #waitingBytes = 0;
 
-  constructor(options: PartSealerOptions) {
+  constructor(options: PartEncryptorOptions) {
     this.#options = options;
   }
 
@@ -59,7 +59,7 @@ export class PartSealer {
       add: (segments) => {
         for (const segment of segments) {
           if (part.key === undefined) this.#hold(part, segment);
-          else this.#seal(part, part.key, segment);
+          else this.#encrypt(part, part.key, segment);
         }
       },
       close: (reason) => {
@@ -101,7 +101,7 @@ export class PartSealer {
       if (part === undefined) break;
       try {
         part.key = await this.#options.takeKey(part.identity.retentionClass);
-        for (const segment of this.#takeWaiting(part)) this.#seal(part, part.key, segment);
+        for (const segment of this.#takeWaiting(part)) this.#encrypt(part, part.key, segment);
         this.#closeIfEnded(part);
       } catch (error) {
         this.#discard(part, this.#takeWaiting(part), describeErrorChain(error));
@@ -116,8 +116,12 @@ export class PartSealer {
     return part.waiting.splice(0);
   }
 
-  #seal(part: PartState, { sessionKey, keyPackets, isSm = false }: SessionKey, segment: PlainSegment): void {
-    const { archive, seal } = this.#options;
+  #encrypt(
+    part: PartState,
+    { sessionKey, keyPackets, isSm = false }: SessionKey,
+    segment: PlainSegment,
+  ): void {
+    const { archive, encrypt } = this.#options;
     const { identity, partId, seq } = part;
     const { data: plaintext, isOpus = false, ...entry } = segment;
     const audioCodec = isOpus ? 'OPUS' : 'PCMA';
@@ -131,7 +135,7 @@ export class PartSealer {
       codec: identity.isTranscript === true ? 'TEXT' : audioCodec,
     } as const;
     try {
-      const packet = seal(sessionKey, header, plaintext);
+      const packet = encrypt(sessionKey, header, plaintext);
       const data = isSm ? wrapSegment(sessionKey, packet) : packet;
       part.writer ??= archive.openPart({ ...identity, partId, keyPackets });
       part.writer.append({ seq, data, ...entry });

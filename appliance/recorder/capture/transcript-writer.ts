@@ -6,13 +6,13 @@ import type { Clock } from '#cluster/base/clock.js';
 import type { ParamsOf } from '#cluster/base/contract.js';
 import type { RecorderContract } from '#cluster/contracts/recorder.js';
 import { encodeLine } from '#cluster/recording/transcript-segment.js';
-import type { EndReason, OpenPart, PartIdentity, PartSealer } from './part-sealer.js';
+import type { EndReason, OpenPart, PartIdentity, PartEncryptor } from './part-encryptor.js';
 
 /** The last utterance is recognised after the call has ended. A line that comes even later starts another part. */
 const LATE_LINE_MS = 3000;
 
 export interface TranscriptWriterOptions {
-  readonly sealer: PartSealer;
+  readonly encryptor: PartEncryptor;
   readonly isCapturing: (callId: string) => boolean;
   readonly clock: Clock;
 }
@@ -31,11 +31,12 @@ export class TranscriptWriter {
   }
 
   add({ callId, generation, retentionClass, line }: ParamsOf<RecorderContract['addLine']>): void {
-    const { sealer, clock } = this.#options;
+    const { encryptor, clock } = this.#options;
     // Each retention class has its own keys.
     if (this.#open.get(callId)?.retentionClass !== retentionClass) this.#close(callId, 'released');
     const part =
-      this.#open.get(callId)?.part ?? sealer.open({ callId, generation, retentionClass, isTranscript: true });
+      this.#open.get(callId)?.part ??
+      encryptor.open({ callId, generation, retentionClass, isTranscript: true });
     this.#open.set(callId, { part, retentionClass, activeAtMs: clock.monotonicMs() });
     part.add([{ startWallMs: line.startWallMs, durationMs: line.durationMs, data: encodeLine(line) }]);
   }

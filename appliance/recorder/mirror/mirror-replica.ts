@@ -1,4 +1,4 @@
-/** Holds the partner's most recent audio in memory, and seals it if the partner's recorder fails. */
+/** Holds the partner's most recent audio in memory, and encrypts it if the partner's recorder fails. */
 import type { ParamsOf } from '#cluster/base/contract.js';
 import { toBuffer } from '#cluster/base/params.js';
 import type { PartManifest } from '#cluster/contracts/recorder.js';
@@ -8,7 +8,7 @@ import { sourceOf, type CallSnapshot, type CaptureContext } from '../capture/cal
 import type { PartnerCalls } from '../capture/capture.js';
 import type { MirrorContract } from './mirror-contract.js';
 
-/** Audio normally reaches this node's archive within 4 s: 2.2 s until it is sealed, and 1.5 s to replicate it. */
+/** Audio normally reaches this node's archive within 4 s: 2.2 s until it is encrypted, and 1.5 s to replicate it. */
 const KEEP_AUDIO_MS = 8000;
 const DISCARD_INTERVAL_MS = 1000;
 /** The partner counts as failed after this silence. A false alarm only stores a few seconds twice. */
@@ -23,7 +23,7 @@ interface MirroredCall {
   /** The call's timeline minus this node's monotonic clock. The nodes' wall clocks need not agree. */
   offsetMs: number;
   updatedAtMs: number;
-  /** Undefined once it has been sealed. */
+  /** Undefined once it has been encrypted. */
   tail: AudioBuffer | undefined;
   /** Set only if all audio in the tail belongs to a message for this department. */
   readonly mailbox: string | undefined;
@@ -53,7 +53,7 @@ export class MirrorReplica implements PartnerCalls {
 
   receive({ processId, updates }: ParamsOf<MirrorContract['mirror']>): void {
     if (processId !== this.#processId) {
-      void this.sealTails();
+      void this.storeTails();
       this.#calls.clear();
     }
     const nowMs = this.#options.clock.monotonicMs();
@@ -75,23 +75,23 @@ export class MirrorReplica implements PartnerCalls {
 
   tick(): void {
     const silenceMs = this.#options.clock.monotonicMs() - this.#receivedAtMs;
-    if (silenceMs > FAILED_MS) void this.sealTails();
+    if (silenceMs > FAILED_MS) void this.storeTails();
     if (silenceMs > KEEP_CALL_MS) this.#calls.clear();
   }
 
   /** Stores whatever this node's archive lacks of the mirrored audio. */
-  async sealTails(): Promise<void> {
-    const sealing: Promise<void>[] = [];
+  async storeTails(): Promise<void> {
+    const storing: Promise<void>[] = [];
     for (const mirrored of this.#calls.values()) {
-      if (mirrored.tail?.isEmpty === false) sealing.push(this.#seal(mirrored, mirrored.tail));
+      if (mirrored.tail?.isEmpty === false) storing.push(this.#encrypt(mirrored, mirrored.tail));
       mirrored.tail = undefined;
     }
-    if (sealing.length > 0)
+    if (storing.length > 0)
       this.#options.log.warn(
-        { calls: sealing.length },
-        "the partner's mirror has stopped; sealing its audio",
+        { calls: storing.length },
+        "the partner's mirror has stopped; encrypting its audio",
       );
-    await Promise.all(sealing);
+    await Promise.all(storing);
   }
 
   findCall(callId: string): CallSnapshot | undefined {
@@ -122,16 +122,19 @@ export class MirrorReplica implements PartnerCalls {
     }
   }
 
-  async #seal({ call, mailbox }: MirroredCall, tail: AudioBuffer): Promise<void> {
+  async #encrypt({ call, mailbox }: MirroredCall, tail: AudioBuffer): Promise<void> {
     const { callId, generation, retentionClass } = call;
-    const { readParts, sealer, log } = this.#options;
+    const { readParts, encryptor, log } = this.#options;
     try {
       const parts = await readParts(callId);
       tail.discardBefore(stitchParts(parts.filter((part) => part.generation === generation)).endWallMs);
     } catch (error) {
-      log.warn({ err: error, callId }, 'cannot read the stored parts of a call; sealing all mirrored audio');
+      log.warn(
+        { err: error, callId },
+        'cannot read the stored parts of a call; encrypting all mirrored audio',
+      );
     }
-    const part = sealer.open({ callId, generation, retentionClass, mailbox, isMirrored: true });
+    const part = encryptor.open({ callId, generation, retentionClass, mailbox, isMirrored: true });
     part.add(tail.cut(Infinity));
     part.close('interrupted');
   }

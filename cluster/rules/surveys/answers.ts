@@ -72,7 +72,7 @@ function deriveKey(own: AnswerKeys, otherPublicKey: string, tokenHash: string): 
 }
 
 /** Encrypts the answers to one link for the hospital (ECIES with X25519, HKDF-SHA-256 and AES-256-GCM). */
-export function sealAnswers(publicKey: string, tokenHash: string, values: readonly string[]): string {
+export function encryptAnswers(publicKey: string, tokenHash: string, values: readonly string[]): string {
   const ephemeral = createAnswerKeys();
   const cipher = createCipheriv(CIPHER, deriveKey(ephemeral, publicKey, tokenHash), NONCE);
   const json = JSON.stringify(values);
@@ -81,13 +81,13 @@ export function sealAnswers(publicKey: string, tokenHash: string, values: readon
   return `${ephemeral.publicKey}.${body.toString('base64url')}`;
 }
 
-/** Returns undefined if the text is damaged, or was sealed for another key or link. */
-export function findSealedAnswers(
+/** Returns undefined if the text is damaged, or was encrypted for another key or link. */
+export function findDecryptedAnswers(
   keys: AnswerKeys,
   tokenHash: string,
-  sealed: string,
+  encrypted: string,
 ): readonly string[] | undefined {
-  const [ephemeral = '', text = ''] = sealed.split('.');
+  const [ephemeral = '', text = ''] = encrypted.split('.');
   const body = Buffer.from(text, 'base64url');
   try {
     const key = deriveKey(keys, ephemeral, tokenHash);

@@ -67,8 +67,8 @@ export function encryptCallNumbers(
   };
 }
 
-/** Decrypts a number for display. One that cannot be decrypted shows the error code, so that it hides no other call. */
-export function showNumber(dataKey: DataKeyPort, field: EncryptedField, stored: string): string {
+/** Decrypts a number or a text. A value that cannot be decrypted shows the error code, so that it hides no other row. */
+export function decryptForDisplay(dataKey: DataKeyPort, field: EncryptedField, stored: string): string {
   try {
     return dataKey.decrypt(field, stored);
   } catch (error) {
@@ -80,9 +80,9 @@ export function showNumber(dataKey: DataKeyPort, field: EncryptedField, stored: 
 /** Selects the encrypted number to which `calls.party_hash` belongs. */
 export const PARTY = "iif(direction = 'inbound', caller, dialled)";
 
-/** Decrypts the value of `PARTY`, like `showNumber`. */
-export function showParty(dataKey: DataKeyPort, direction: string, stored: string): string {
-  return showNumber(dataKey, direction === 'inbound' ? 'calls.caller' : 'calls.dialled', stored);
+/** Decrypts the value of `PARTY`, like `decryptForDisplay`. */
+export function decryptParty(dataKey: DataKeyPort, direction: string, stored: string): string {
+  return decryptForDisplay(dataKey, direction === 'inbound' ? 'calls.caller' : 'calls.dialled', stored);
 }
 
 /**

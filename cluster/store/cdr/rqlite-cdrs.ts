@@ -17,7 +17,7 @@ import { SCAN_DEADLINE_MS } from '../query-batcher.js';
 import { ofCall, readHistory, type HistoryQuery } from '../archive/history.js';
 import type { ResultRow, ResultRows } from '../result-rows.js';
 import type { TableRow } from '../table-rows.js';
-import { endingIn, endingLookups, partyHashes, showNumber } from './call-numbers.js';
+import { endingIn, endingLookups, partyHashes, decryptForDisplay } from './call-numbers.js';
 
 export interface RqliteCdrsOptions {
   readonly store: StorePort;
@@ -132,8 +132,8 @@ function numbersOf(
   dataKey: DataKeyPort,
 ): Pick<Cdr, 'caller' | 'dialled'> {
   return {
-    caller: showNumber(dataKey, 'calls.caller', row.caller),
-    dialled: showNumber(dataKey, 'calls.dialled', row.dialled),
+    caller: decryptForDisplay(dataKey, 'calls.caller', row.caller),
+    dialled: decryptForDisplay(dataKey, 'calls.dialled', row.dialled),
   };
 }
 
@@ -152,7 +152,8 @@ function callOf(row: CallRow, dataKey: DataKeyPort): Cdr {
     answeredWallMs: row.answered_wall_ms,
     endedWallMs: row.ended_wall_ms,
     isEndEstimated: ESTIMATED_ENDS.includes(row.end_reason ?? ''),
-    divertedFrom: divertedFrom === null ? null : showNumber(dataKey, 'call_steps.number', divertedFrom),
+    divertedFrom:
+      divertedFrom === null ? null : decryptForDisplay(dataKey, 'call_steps.number', divertedFrom),
     waitedMs: row.waited_ms,
     talkedMs: row.talked_ms,
     seat: row.seat,
@@ -172,7 +173,9 @@ function stepOf(row: TableRow<'call_steps'>, dataKey: DataKeyPort): RecordedStep
     node: row.node,
     wallMs: row.wall_ms,
     detail:
-      number === undefined ? detail : { ...detail, number: showNumber(dataKey, 'call_steps.number', number) },
+      number === undefined
+        ? detail
+        : { ...detail, number: decryptForDisplay(dataKey, 'call_steps.number', number) },
   };
 }
 

@@ -26,7 +26,7 @@ export async function openDrillRecording(
 ): Promise<Findings> {
   const { host, keyring, clock } = services;
   // openpgp is large, and the panel seldom needs it.
-  const { createSessionKey, readRecipient, sealSegment } = await import('#cluster/openpgp/segment.js');
+  const { createSessionKey, readRecipient, encryptSegment } = await import('#cluster/openpgp/segment.js');
   const recipient = await readRecipient(
     vault.id,
     (await vault.ask('drillCertificate')).certificate,
@@ -40,7 +40,7 @@ export async function openDrillRecording(
     const { sessionKey, keyPackets } = await createSessionKey([recipient]);
     const start = { seq: 0, startWallMs: nowOf(clock) };
     const header = { ...IDS, ...start, samples: DURATION_MS * SAMPLES_PER_MS, codec: 'PCMA' } as const;
-    const segment = sealSegment(sessionKey, header, createAudio());
+    const segment = encryptSegment(sessionKey, header, createAudio());
     const entry = { ...start, durationMs: DURATION_MS, bytes: segment.length, sha256: sha256Of(segment) };
     // A new part ID keeps the segments of an interrupted attempt from being taken for these.
     const partId = `drill-${String(start.startWallMs)}`;

@@ -152,7 +152,7 @@ class Comparison {
       return undefined;
     } catch (error) {
       if (isTargetError(error) || !isOperatingError(error)) throw error;
-      // The keys of a sealed vault do not change.
+      // The keys of a locked vault do not change.
       if (status.state === 'sealed' && stored.some((one) => isCurrent(one, status))) return undefined;
       return `${describeErrorChain(error)}. ${error.action}`;
     }

@@ -153,7 +153,7 @@ export class Past {
     await mkdir(path);
     const dataKey = DataKey.parse(this.#template.dataKey);
     const files = await this.#runInThreads(listDays(days), path);
-    return [...dataKey.sealKeys(), planKeepCa(dataKey, this.#template.panel.ca), ...files];
+    return [...dataKey.planKeepKeys(), planKeepCa(dataKey, this.#template.panel.ca), ...files];
   }
 
   register(statements: readonly Statement[]): Promise<void> {

@@ -13,7 +13,7 @@ import { HospitalFolder } from '#appliance/survey-service/hospital-folder.js';
 import { createSurveyServer } from '#appliance/survey-service/survey-server.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
-import { createAnswerKeys, findSealedAnswers, hashToken } from '#cluster/rules/surveys/answers.js';
+import { createAnswerKeys, findDecryptedAnswers, hashToken } from '#cluster/rules/surveys/answers.js';
 import { DEFAULT_SURVEY_SETTINGS } from '#cluster/rules/surveys/default-surveys.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
@@ -176,6 +176,6 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
     await page.getByRole('button').click();
     await page.getByText('评价已提交').waitFor();
     const { sealed } = hospital.exchange(request).answers[0]!;
-    assert.equal(findSealedAnswers(keys, invitation.tokenHash, sealed), ['5', '', '很好']);
+    assert.equal(findDecryptedAnswers(keys, invitation.tokenHash, sealed), ['5', '', '很好']);
   });
 });

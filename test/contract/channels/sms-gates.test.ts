@@ -8,7 +8,7 @@ import { Store } from '#cluster/store/store.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
-import { sealConfig } from '#firmware-config/load/sealed-config.js';
+import { withChecksum } from '#firmware-config/load/config-checksum.js';
 import type { ErrorBody } from '#web-admin/http/endpoint.js';
 import { SmsScene } from '#test/support/business/sms-scene.js';
 import { serveHttp } from '#test/support/business/web-adapters.js';
@@ -130,7 +130,7 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
     const moved = { ...routing, numberPlan: { ...routing.numberPlan, countryCode: '44' } };
     await new Store(store, scene.a.clock).configVersions.change(
       'routing',
-      async () => sealConfig('routing', moved),
+      async () => withChecksum('routing', moved),
       'test',
     );
     assert.match(await save({ perSecond: 400 }), 'done');

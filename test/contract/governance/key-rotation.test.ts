@@ -37,9 +37,9 @@ function setOptOut(
   isOptedOut: 0 | 1,
   wallMs: number,
 ): Promise<void> {
-  const sealed = dataKey.encrypt('sms_messages.sealed', JSON.stringify({ number }));
+  const encrypted = dataKey.encrypt('sms_messages.sealed', JSON.stringify({ number }));
   const sql = 'INSERT OR REPLACE INTO sms_opt_outs VALUES (?, ?, NULL, ?, ?)';
-  return store.execute([[sql, dataKey.hashes(number)[0]!, isOptedOut, wallMs, sealed]], DEADLINE_MS);
+  return store.execute([[sql, dataKey.hashes(number)[0]!, isOptedOut, wallMs, encrypted]], DEADLINE_MS);
 }
 
 /** Returns the state of each of `NUMBERS`, as a reader with only this key finds it. */

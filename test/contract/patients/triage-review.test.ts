@@ -7,7 +7,7 @@ import type { StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
-import { sealConfig } from '#firmware-config/load/sealed-config.js';
+import { withChecksum } from '#firmware-config/load/config-checksum.js';
 import { BusinessNode, clientOf, resetStore } from '#test/support/business/business-node.js';
 import { assert, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -73,7 +73,7 @@ spec('the triage review', { deadlineMs: 60_000 }, (it, before) => {
     await clinician('DELETE', `triage/examples/${id}`);
     assert.equal([await state(), await judge()], ['approved', 'emergency']);
 
-    const edited = sealConfig('routing', { ...routing, keywords: [] });
+    const edited = withChecksum('routing', { ...routing, keywords: [] });
     await new Store(store, node.clock).configVersions.change(
       'routing',
       () => Promise.resolve(edited),

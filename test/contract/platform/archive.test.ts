@@ -355,7 +355,7 @@ spec('the archive', { deadlineMs: 60_000 }, (it, before) => {
   it('is read and searched after a key rotation', async (t) => {
     const { nodes, cdrsOf } = await openSite(t, client);
     await nodes.settle();
-    const oldLine = dataKey.decrypt('archive_keys.sealed', String(dataKey.sealKeys()[0]?.[2]));
+    const oldLine = dataKey.decrypt('archive_keys.sealed', String(dataKey.planKeepKeys()[0]?.[2]));
     const rotated = DataKey.parse(`${createDataKeyFile()}${oldLine}`);
     const found = await cdrsOf(nodes.node('d').store, rotated).findCalls({
       ...ALWAYS,

@@ -11,7 +11,7 @@ import { createMtlsServer, mtlsClient } from '#cluster/pki/mtls-rpc.js';
 import { findSigner, signValue } from '#cluster/pki/signature.js';
 import { labSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { sealConfig } from '#firmware-config/load/sealed-config.js';
+import { withChecksum } from '#firmware-config/load/config-checksum.js';
 import { createTestCa } from '#test/support/pki/test-credentials.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
@@ -107,7 +107,7 @@ spec('wardline ca', (it) => {
   it('creates the CA once and issues certificates that a service can load', async (t) => {
     const cwd = await mkdtemp(`${tmpdir()}/wardline-pki-`);
     t.defer(() => rm(cwd, { recursive: true }));
-    await writeFile(`${cwd}/site.json`, sealConfig('site', parseSite(labSite())));
+    await writeFile(`${cwd}/site.json`, withChecksum('site', parseSite(labSite())));
     const ca = (...args: string[]): string =>
       spawnSync(process.execPath, [`${projectRoot}/artefacts/programs/wardline.js`, 'ca', ...args], {
         cwd,

@@ -273,7 +273,7 @@ spec('access to recordings', { deadlineMs: 60_000 }, (it, before) => {
     assert.ok((await officer.send('GET', `playbacks/${playbackId}/export`)).rawPayload.equals(wav));
   });
 
-  it('continues after a vault restart, falls back to the other vault, and says when both are sealed', async () => {
+  it('continues after a vault restart, falls back to the other vault, and says when both are locked', async () => {
     const [near, far] = site.vaults;
     await site.addPart('sealed', minute(5), 3);
     await grant({ callId: 'sealed' });

@@ -660,7 +660,7 @@ const FAULTS: readonly Fault[] = [
     line: 'custodians',
     code: 'VAULT_SEALED',
     page: 'keys',
-    advice: /wardline vault unseal/,
+    advice: /wardline vault unlock/,
     cause: (site) => (site.vault = { state: 'sealed' }),
   },
   {

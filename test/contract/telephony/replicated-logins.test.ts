@@ -3,7 +3,7 @@ import { RqliteSiteRecovery } from '#appliance/call-control/cdr/rqlite-site-reco
 import { RealClock } from '#cluster/base/clock.js';
 import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versions.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
-import { sealConfig } from '#firmware-config/load/sealed-config.js';
+import { withChecksum } from '#firmware-config/load/config-checksum.js';
 import { assert, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
@@ -21,7 +21,8 @@ spec('the logins in a replica', { deadlineMs: 60_000 }, (it) => {
     assert.equal(await listAgents(), ['1001', '1002'], 'the staff is still that of the setup');
 
     const versions = new RqliteConfigVersions({ store, deadlineMs, clock: new RealClock() });
-    const staffOf = (...ids: readonly string[]) => sealConfig('staff', { agents: ids.map((id) => ({ id })) });
+    const staffOf = (...ids: readonly string[]) =>
+      withChecksum('staff', { agents: ids.map((id) => ({ id })) });
     await versions.addFirst('staff', staffOf('1001', '1002'), 'test');
     const next = await versions.add('staff', staffOf('1001'), 'test');
     assert.equal(await listAgents(), ['1001', '1002']);

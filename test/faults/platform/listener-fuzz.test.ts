@@ -291,13 +291,16 @@ spec('fuzzing of the listeners', { deadlineMs: 120_000 }, (it, before) => {
     await send('/chat/end', `{"token":"${randomUUID()}","x":${'['.repeat(4000)}${']'.repeat(4000)}}`);
 
     const token = 't'.repeat(22);
-    const sealed = dataKey.encrypt('survey_links.sealed', jsonOf({ token, phone: '', questions: QUESTIONS }));
+    const encrypted = dataKey.encrypt(
+      'survey_links.sealed',
+      jsonOf({ token, phone: '', questions: QUESTIONS }),
+    );
     await store.execute(
       [
         [
           "INSERT INTO survey_links (contact_id, token_hash, state, expires_wall_ms, sealed) VALUES ('c', ?, 'sent', 9000000000000, ?)",
           hashToken(token),
-          sealed,
+          encrypted,
         ],
         [
           "INSERT INTO survey_responses (contact_id, channel, department, questionnaire_id, offered_wall_ms) VALUES ('c', 'chat', 'reception', 'standard', 0)",

@@ -12,7 +12,7 @@ const BEFORE_MS_MAX = { pair: 400, alone: 2500 };
 const AFTER_READY_MS_MAX = 1200;
 /** The recorder corrects a sender that seems to drift by 1 ms a second. */
 const SLIP_MS = 1;
-/** Time for a tail to be sealed before the partner fails, and for the mirror to refill after it has returned. */
+/** Time for a tail to be encrypted before the partner fails, and for the mirror to refill after it has returned. */
 const BETWEEN_NODES_MS = 3000;
 /** The last kill comes at least this long before the calls end. */
 const LAST_ROUND_MS = 15_000;

@@ -111,12 +111,12 @@ spec('drills', { deadlineMs: DRILL_MS }, (it, before) => {
     }
   });
 
-  it('a health check passes; with a sealed vault it fails and raises an alarm', async () => {
+  it('a health check passes; with a locked vault it fails and raises an alarm', async () => {
     const progress = await wardline('b', 'drill', 'health-check');
     assert.match(progress, /Health check: passed/);
     assert.match(await wardline('a', 'drain', 'b'), /Node b is draining/);
     assert.match(await wardline('b', 'drain', '--end'), /Node b accepts new calls/);
-    await wardline('v', 'vault', 'seal');
+    await wardline('v', 'vault', 'lock');
     assert.equal(failuresOf(await drill('d', 'health-check')), [
       'checkVaults: the key vault v cannot release keys: sealed',
     ]);

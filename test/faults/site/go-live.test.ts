@@ -168,7 +168,7 @@ spec('the go-live check in the lab', { deadlineMs: 150_000 }, (it, before) => {
     await writeFile(`${await box.rootOf('d')}/etc/wardline/pki/business.pem`, certificate);
     await runOn('v', 'nft', 'flush', 'ruleset');
     await writeFile(`${await box.rootOf('b')}/etc/wardline/nftables.conf`, '');
-    await wardline(box, 'v', 'vault', 'seal');
+    await wardline(box, 'v', 'vault', 'lock');
     await box.runIn('his', ['curl', '-s', `${RECEIVER_URL}/stop`]);
     assert.is((await received).trim(), '3', 'each node has delivered one test alert');
     for (const node of Object.keys(NODE_ADDRESSES)) {
@@ -202,7 +202,7 @@ spec('the go-live check in the lab', { deadlineMs: 150_000 }, (it, before) => {
       /machine d .*: business\.pem\./,
       /machine v were removed or changed/,
       /machine b cannot be loaded/,
-      /Key vault v is sealed/,
+      /Key vault v is locked/,
       /“Duty”\. Cannot connect/,
     ])
       assert.match(text, expected);

@@ -68,7 +68,7 @@ async function ageDrVault(
   );
   await drVaultOf(box)('offerKeys', { exports: [(await old.panel('exportKeys')).sealed] });
   await typeAtVault(box, 'd', code, 'restore', '--give-up-keys', ...CUSTODIANS);
-  await typeAtVault(box, 'd', pin, 'unseal');
+  await typeAtVault(box, 'd', pin, 'unlock');
   return { pin, code };
 }
 
@@ -179,7 +179,7 @@ spec('a site whose nodes have all been erased', { deadlineMs: 900_000 }, (it) =>
     for (const [id, secrets] of custody) {
       // The lab holds a key ceremony on every new disk.
       await typeAtVault(box, id, secrets.code, 'restore', '--give-up-keys', ...CUSTODIANS);
-      await typeAtVault(box, id, secrets.pin, 'unseal');
+      await typeAtVault(box, id, secrets.pin, 'unlock');
     }
 
     operator = await site.panel('operations');

@@ -128,7 +128,7 @@ spec('shadow drill', { deadlineMs: DRILL_MS }, (it, before) => {
   });
 
   it('fails when the DR token is locked', async () => {
-    await wardline('d', 'vault', 'seal');
+    await wardline('d', 'vault', 'lock');
     assert.is(failuresOf(await drill('a')), 'checkDrToken: the key vault d cannot release keys: sealed');
   });
 

@@ -212,7 +212,7 @@ spec('calls during component failures', { deadlineMs: 90_000 }, (it, before) => 
   });
 
   it('keeps an SRTP call after a sequence number rollover when rtpengine is killed', async (t) => {
-    const sealed = await lab.plugIn('8012', { isSecure: true, firstSequence: 65_500 });
+    const secure = await lab.plugIn('8012', { isSecure: true, firstSequence: 65_500 });
     const plain = await lab.plugIn('8006', { firstSequence: 65_500 });
     t.defer(async () => {
       await reset();
@@ -221,11 +221,11 @@ spec('calls during component failures', { deadlineMs: 90_000 }, (it, before) => 
     const id = await lab.phones.call('8012', '8006');
     const there = await lab.until(lab.phones, '8006', undefined, rings, 'the colleague rings');
     await lab.phones.command({ do: 'answer', call: there.id });
-    await lab.waitForTwoWayAudio(party(sealed, id), party(plain, there.id));
+    await lab.waitForTwoWayAudio(party(secure, id), party(plain, there.id));
     // Wait until the sequence numbers have wrapped.
     await clock.sleep(1500);
     await box.killService('a', 'rtpengine');
-    await lab.waitForTwoWayAudio(party(sealed, id), party(plain, there.id));
+    await lab.waitForTwoWayAudio(party(secure, id), party(plain, there.id));
     await lab.phones.command({ do: 'hangUp', call: id });
   });
 

@@ -26,10 +26,10 @@ spec('takeover after a node failure', { deadlineMs: 120_000 }, (it, before) => {
   let urgent: Phone;
   let talking: Phone;
   let holding: Phone;
-  let sealed: Phone;
+  let secure: Phone;
   const ids = {
-    sealed: '',
-    sealedSeat: '',
+    secure: '',
+    secureSeat: '',
     talk: '',
     talkSeat: '',
     hold: '',
@@ -64,10 +64,10 @@ spec('takeover after a node failure', { deadlineMs: 120_000 }, (it, before) => {
 
   it('sets up connected, held, queued and ringing calls', async () => {
     // The SRTP rollover counters are at 1 when the node fails, so a replica that restarted them could not decrypt.
-    sealed = await lab.plugIn('8012', { isSecure: true, firstSequence: 65_500 });
-    await lab.logIn(sealed, '1012');
-    ids.sealed = await dial(COMPLAINTS, 6);
-    ids.sealedSeat = await answer(sealed, ids.sealed);
+    secure = await lab.plugIn('8012', { isSecure: true, firstSequence: 65_500 });
+    await lab.logIn(secure, '1012');
+    ids.secure = await dial(COMPLAINTS, 6);
+    ids.secureSeat = await answer(secure, ids.secure);
     ids.talk = await dial(MAIN, 1);
     ids.talkSeat = await answer(talking, ids.talk);
     await lab.logIn(holding, '1006');
@@ -101,9 +101,9 @@ spec('takeover after a node failure', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('preserves two-way audio between an SRTP party and an RTP party', async () => {
-    await lab.waitForTwoWayAudio(carrier(ids.sealed), party(sealed, ids.sealedSeat));
-    await lab.phones.command({ do: 'hangUp', call: ids.sealedSeat });
-    await lab.until(lab.trunk, 'carrier', ids.sealed, isOver, 'the call ends for the patient');
+    await lab.waitForTwoWayAudio(carrier(ids.secure), party(secure, ids.secureSeat));
+    await lab.phones.command({ do: 'hangUp', call: ids.secureSeat });
+    await lab.until(lab.trunk, 'carrier', ids.secure, isOver, 'the call ends for the patient');
   });
 
   it('rings again for the emergency call and connects it', async () => {

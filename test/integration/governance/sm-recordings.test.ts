@@ -20,7 +20,7 @@ async function openSite(t: TestContext) {
   return { scene, v, w, folder, assertPlays, recorder: await startSmRecorder(folder, [v, w]) };
 }
 
-function unseal(vault: TestVault): Promise<unknown> {
+function unlock(vault: TestVault): Promise<unknown> {
   return vault.console('unseal', { pin: readFileSync(`${vault.folder}/pin`, 'utf8') });
 }
 
@@ -58,14 +58,14 @@ spec('recordings under the SM profile', { deadlineMs: 90_000 }, (it) => {
     for (const part of parts) await assertPlays(part);
   });
 
-  it('continue with a sealed vault, with an alarm only if its SM2 key was never known', async (t) => {
+  it('continue with a locked vault, with an alarm only if its SM2 key was never known', async (t) => {
     const { v, w, folder, recorder, assertPlays } = await openSite(t);
     await w.console('seal');
     await recorder.keys.useProfile('sm');
     const mixed = await recorder.record();
     assert.is(envelopesOf(mixed), 'SM2 none SM4');
     assert.equal(recorder.keys.alarms, [{ code: 'recordingSm2KeyMissing', detail: 'vault w' }]);
-    await unseal(w);
+    await unlock(w);
     await recorder.poll();
     assert.equal(recorder.keys.alarms, []);
 
@@ -73,7 +73,7 @@ spec('recordings under the SM profile', { deadlineMs: 90_000 }, (it) => {
     const restarted = await startSmRecorder(folder, [v, w]);
     const cached = await restarted.record();
     assert.equal([envelopesOf(cached), restarted.keys.alarms], ['SM2 SM2 SM4', []]);
-    for (const vault of [v, w]) await unseal(vault);
+    for (const vault of [v, w]) await unlock(vault);
     for (const part of [mixed, cached]) await assertPlays(part);
   });
 

@@ -18,7 +18,7 @@ import { isProven } from '#cluster/store/proofs.js';
 import { Store } from '#cluster/store/store.js';
 import { backupCheckPlan, backupPlan, restorePlan, type BackupServices } from '#ops/backup/backup-plans.js';
 import { writeBackupFile } from '#ops/backup/backup-file.js';
-import { kitKeysOf, openKit, sealKit } from '#ops/backup/recovery-kit.js';
+import { kitKeysOf, openKit, encryptKit } from '#ops/backup/recovery-kit.js';
 import { assertRejects } from '#test/support/assert.js';
 import { openBackupNode, runPlan } from '#test/support/backup/backup-node.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -122,7 +122,7 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
     backupId = String((await runPlan(backupPlan(node)))['makeBackup']?.['backupId']);
     await removeForgeries(node.seals, []);
     file = await readFile(node.folder.pathOf(backupId));
-    kit = await sealKit(await node.keyring.readKitFiles(), PASSPHRASE);
+    kit = await encryptKit(await node.keyring.readKitFiles(), PASSPHRASE);
   });
 
   it('gpg opens a backup with the key from the kit, and verifies its signature', async (t) => {

@@ -14,7 +14,7 @@ const TABLE = 'cluster/store/tables/bulletins.ts';
 const TESTS = [
   'test/contract/workforce/bulletins',
   'test/contract/platform/table-catalogue',
-  'test/unit/firmware-config/load/sealed-config',
+  'test/unit/firmware-config/load/config-checksum',
   'test/unit/web-admin/manifests',
   'test/unit/web-admin/texts',
   'test/unit/web-admin/hints',

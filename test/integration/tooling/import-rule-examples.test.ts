@@ -108,7 +108,7 @@ const TREE: Readonly<Record<string, readonly string[]>> = {
     'type:cluster/live-state/live-state-port.ts',
   ],
   'cluster/openpgp/segment.ts': ['openpgp'],
-  'appliance/recorder/seal-segment.ts': [
+  'appliance/recorder/encrypt-segment.ts': [
     'cluster/openpgp/segment.ts',
     'cluster/contracts/key-vault.ts',
     'type:cluster/audit/audit-port.ts',
@@ -494,7 +494,7 @@ const VIOLATIONS: readonly Violation[] = [
   },
   {
     rule: 'process-imports',
-    from: 'appliance/recorder/seal-segment.ts',
+    from: 'appliance/recorder/encrypt-segment.ts',
     to: 'appliance/key-vault/unwrap-key.ts',
   },
   {
@@ -572,7 +572,7 @@ const VIOLATIONS: readonly Violation[] = [
   { rule: 'package-rqlite-js', from: 'cluster/audit/append-entry.ts', to: 'rqlite-js' },
   { rule: 'package-redis', from: 'appliance/sip-engine/main.ts', to: '@redis/client' },
   { rule: 'package-openpgp', from: 'web-admin/recordings.ts', to: 'openpgp' },
-  { rule: 'package-pkcs11js', from: 'appliance/recorder/seal-segment.ts', to: 'pkcs11js' },
+  { rule: 'package-pkcs11js', from: 'appliance/recorder/encrypt-segment.ts', to: 'pkcs11js' },
   { rule: 'package-cockatiel', from: 'appliance/recorder/main.ts', to: 'cockatiel' },
   { rule: 'package-xml', from: 'appliance/recorder/main.ts', to: '@xmldom/xmldom' },
   { rule: 'package-aws4fetch', from: 'appliance/recorder/main.ts', to: 'aws4fetch' },

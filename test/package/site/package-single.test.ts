@@ -102,7 +102,7 @@ spec('a single site from the package', (it, before) => {
     );
   });
 
-  it('renews its certificates without restarting the recorder or sealing the vault', LONG, async () => {
+  it('renews its certificates without restarting the recorder or locking the vault', LONG, async () => {
     const served = () =>
       a.run('openssl s_client -connect 10.77.0.1:7445 </dev/null 2>/dev/null | openssl x509 -noout -serial');
     const [serial, recorder, vault] = [await served(), await pidOf('recorder'), await pidOf('vault')];

@@ -12,7 +12,7 @@ import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { settingsOf } from '#firmware-config/derive/settings.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { sealConfig } from '#firmware-config/load/sealed-config.js';
+import { withChecksum } from '#firmware-config/load/config-checksum.js';
 import { shadowFiles } from '#firmware-config/paths/shadow-files.js';
 import { renderNode } from '#firmware-config/render/render-node.js';
 import { renderSystem } from '#firmware-config/render/render-system.js';
@@ -39,8 +39,8 @@ async function createBackup(t: TestContext): Promise<Buffer> {
   const { client: store, port } = await startRqlited(t);
   await applyMigrations(store, { nowWallMs: clock.wallMs(), deadlineMs: 10_000 });
   const versions = new RqliteConfigVersions({ store, clock, deadlineMs: 10_000 });
-  await versions.addFirst('routing', sealConfig('routing', calls.routing), 'setup');
-  await versions.addFirst('settings', sealConfig('settings', settingsOf(calls.telephony)), 'setup');
+  await versions.addFirst('routing', withChecksum('routing', calls.routing), 'setup');
+  await versions.addFirst('settings', withChecksum('settings', settingsOf(calls.telephony)), 'setup');
   await store.execute([["INSERT INTO drill_marker VALUES (1, 'drill-1')"]], 10_000);
   return Buffer.from(await (await fetch(`http://127.0.0.1:${String(port)}/db/backup`)).arrayBuffer());
 }

@@ -51,10 +51,10 @@ export class Conversations implements Traffic {
     day.expectRate('chats', this.#answeredChats, 2.5);
     day.expectRate('smsReceived', this.#smsCount, 1.5);
     const dataKey = DataKey.parse(day.box.dataKey);
-    const messages = (await day.query(MESSAGES)).map(([id, sender, sealed]) => ({
+    const messages = (await day.query(MESSAGES)).map(([id, sender, encrypted]) => ({
       id: String(id),
       sender,
-      text: readMessage(dataKey, { sealed } as TableRow<'conversation_messages'>).text,
+      text: readMessage(dataKey, { sealed: encrypted } as TableRow<'conversation_messages'>).text,
     }));
     await day.keep('messages', messages);
     const conversations = (await day.query('SELECT id FROM conversations')).map(([id]) =>

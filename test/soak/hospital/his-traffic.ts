@@ -94,7 +94,7 @@ export class HisTraffic implements Traffic {
     const rows = await this.#day.query(
       "SELECT sealed FROM his_messages WHERE direction = 'in' AND outcome = 'ok'",
     );
-    const texts = rows.map(([sealed]) => dataKey.decrypt('his_messages.sealed', String(sealed)));
+    const texts = rows.map(([encrypted]) => dataKey.decrypt('his_messages.sealed', String(encrypted)));
     return countBy(texts, (text) => /PID\|1\|\|(\w+)/.exec(text)?.[1] ?? '');
   }
 

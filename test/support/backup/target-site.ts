@@ -133,11 +133,11 @@ export class TargetSite {
   }
 
   async record(): Promise<Recording> {
-    const sealed = await this.scene.record([this.vault], 'call-1', 'inpatient');
-    const stored = this.archives.node('a').record({ keyPackets: sealed.keyPackets });
-    for (const text of sealed.segments) stored.append(1, () => Buffer.from(text, 'base64'));
+    const recorded = await this.scene.record([this.vault], 'call-1', 'inpatient');
+    const stored = this.archives.node('a').record({ keyPackets: recorded.keyPackets });
+    for (const text of recorded.segments) stored.append(1, () => Buffer.from(text, 'base64'));
     await this.archives.node('b').waitForPart(stored.end());
-    return { ...sealed, stored };
+    return { ...recorded, stored };
   }
 
   /** Lets three years pass for the vault, and destroys its first emergency key. @returns The fingerprint. */

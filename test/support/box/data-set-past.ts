@@ -73,8 +73,8 @@ export class DataSetPast {
 
   /** Returns the statements that add the records to a site, with the data key that opens them. */
   async planCopy(box: Box): Promise<readonly Statement[]> {
-    const sealedKey = DataKey.parse(box.dataKey).encrypt('archive_keys.sealed', KEY_FILES.data.trim());
-    const statements: Statement[] = [["INSERT INTO archive_keys VALUES ('data set', ?)", sealedKey]];
+    const encryptedKey = DataKey.parse(box.dataKey).encrypt('archive_keys.sealed', KEY_FILES.data.trim());
+    const statements: Statement[] = [["INSERT INTO archive_keys VALUES ('data set', ?)", encryptedKey]];
     for (const { name } of TABLES)
       for (const row of await this.#read(`SELECT * FROM ${name}`)) {
         const columns = Object.keys(row);

@@ -22,7 +22,7 @@ import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
-import { sealConfig } from '#firmware-config/load/sealed-config.js';
+import { withChecksum } from '#firmware-config/load/config-checksum.js';
 import { withSettings } from './data-context.js';
 import { connector } from '../loopback-connector.js';
 import type { TestContext } from '../spec.js';
@@ -110,7 +110,7 @@ export async function resetStore(store: StorePort): Promise<void> {
     DEADLINE_MS,
   );
   const versions = new RqliteConfigVersions({ store, clock: new RealClock(), deadlineMs: DEADLINE_MS });
-  await versions.addFirst('routing', sealConfig('routing', parseRouting(exampleRouting)), 'test');
+  await versions.addFirst('routing', withChecksum('routing', parseRouting(exampleRouting)), 'test');
 }
 
 /** Raises a matched caller to `verified`, for tests that are not about the SMS code. */

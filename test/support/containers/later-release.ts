@@ -29,7 +29,7 @@ function planEdits({ minor, brokenNode, hasSameSettings = false }: LaterRelease)
   }));
   const settings = minors.map((one) => `addedIn${String(one)}: $1(1),`).join(' ');
   const fault = `if (this.#options.node === ${JSON.stringify(brokenNode)}) return "this build is broken";`;
-  // An older release rejects a node config with these fields, because the seal has changed too.
+  // An older release rejects a node config with these fields, because the checksum has changed too.
   const settingEdits: readonly Edit[] = [
     [/sshPort: (port(?:\$\d+)?)\(/, `${settings} $&`],
     [/`\$\{kind\} \$\{String\(/, `$&${String(1000 * minor)} + `],

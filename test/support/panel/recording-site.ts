@@ -10,7 +10,7 @@ import { sha256Of } from '#cluster/base/sha256.js';
 import type { ArchiveContract, PartManifest, SegmentEntry, StoredPart } from '#cluster/contracts/recorder.js';
 import type { TranscriptLine } from '#cluster/contracts/transcript.js';
 import type { SegmentHeader } from '#cluster/openpgp/open-segment.js';
-import { createSessionKey, readRecipient, sealSegment } from '#cluster/openpgp/segment.js';
+import { createSessionKey, readRecipient, encryptSegment } from '#cluster/openpgp/segment.js';
 import { pkiErrors } from '#cluster/pki/errors.js';
 import { signManifest } from '#cluster/recording/manifest.js';
 import { encodeLine } from '#cluster/recording/transcript-segment.js';
@@ -150,9 +150,9 @@ export async function startRecordingSite(t: TestContext, setup: PanelSetup = {})
         samples: durationMs * 8,
         codec: isTranscript ? 'TEXT' : codec,
       };
-      const sealed = sealSegment(sessionKey, header, data);
-      segments.push(sealed);
-      entries.push({ seq, startWallMs, durationMs, bytes: sealed.length, sha256: sha256Of(sealed) });
+      const encrypted = encryptSegment(sessionKey, header, data);
+      segments.push(encrypted);
+      entries.push({ seq, startWallMs, durationMs, bytes: encrypted.length, sha256: sha256Of(encrypted) });
     }
     const manifest = {
       ...identity,

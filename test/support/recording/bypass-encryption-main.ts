@@ -7,7 +7,7 @@ import { isMainThread } from 'node:worker_threads';
 
 export const load: LoadHook = (url, context, nextLoad) => {
   if (!url.endsWith('/cluster/openpgp/segment.js')) return nextLoad(url, context);
-  const source = `export * from '${url}?real'; export const sealSegment = (key, header, audio) => audio;`;
+  const source = `export * from '${url}?real'; export const encryptSegment = (key, header, audio) => audio;`;
   return { format: 'module', source, shortCircuit: true };
 };
 

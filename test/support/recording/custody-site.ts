@@ -169,9 +169,9 @@ export class CustodySite {
       vaults = this.vaults,
     }: { callId?: string; vaults?: readonly TestVault[] } = {},
   ): Promise<RecordedPart> {
-    const sealed = await this.scene.record(vaults, 'call-1', retentionClass);
-    const part = this.archives.node('a').record({ callId, retentionClass, keyPackets: sealed.keyPackets });
-    for (const [seq, segment] of sealed.segments.entries()) {
+    const recorded = await this.scene.record(vaults, 'call-1', retentionClass);
+    const part = this.archives.node('a').record({ callId, retentionClass, keyPackets: recorded.keyPackets });
+    for (const [seq, segment] of recorded.segments.entries()) {
       const startWallMs = this.scene.clock.wallMs() + 2000 * seq;
       part.writer.append({ seq, startWallMs, durationMs: 2000, data: Buffer.from(segment, 'base64') });
     }
@@ -185,7 +185,7 @@ export class CustodySite {
       },
       { deadlineMs: 30_000 },
     );
-    return { ...sealed, ...part.ids };
+    return { ...recorded, ...part.ids };
   }
 
   /** Checks that both vaults release the keys for the packets of every node, and that the audio decrypts. */

@@ -12,7 +12,7 @@ import { toneFrame } from '#cluster/base/tone.js';
 import type { VaultCertificates } from '#cluster/contracts/key-vault.js';
 import type { PartHeader } from '#cluster/contracts/recorder-replication.js';
 import type { SegmentEntry } from '#cluster/contracts/recorder.js';
-import { createSessionKey, readRecipient, sealSegment } from '#cluster/openpgp/segment.js';
+import { createSessionKey, readRecipient, encryptSegment } from '#cluster/openpgp/segment.js';
 import { encodeOpus } from '#cluster/recording/opus.js';
 import { decodeALawPair } from '#cluster/recording/segment-audio.js';
 import { CARRIER_HZ, SEAT_HZ } from '../box/hearing.js';
@@ -38,7 +38,7 @@ const segments: Buffer[] = [];
 for (let seq = 0; seq < durationMs / SEGMENT_MS; seq += 1) {
   const startWallMs = firstWallMs + seq * SEGMENT_MS;
   const header = { callId, partId, seq, startWallMs, samples: SAMPLES, codec: 'OPUS' } as const;
-  const data = sealSegment(sessionKey, header, audio);
+  const data = encryptSegment(sessionKey, header, audio);
   segments.push(data);
   entries.push({ seq, startWallMs, durationMs: SEGMENT_MS, bytes: data.length, sha256: sha256Of(data) });
 }

@@ -1,8 +1,8 @@
 /** The capture side of a recorder on virtual time, with an in-memory archive and without encryption. */
-import type { ArchivePort, NewPart, SealedSegment } from '#appliance/recorder/archive/archive-port.js';
+import type { ArchivePort, NewPart, EncryptedSegment } from '#appliance/recorder/archive/archive-port.js';
 import { Capture } from '#appliance/recorder/capture/capture.js';
 import { Compressor } from '#appliance/recorder/capture/compressor.js';
-import { PartSealer, type EndReason } from '#appliance/recorder/capture/part-sealer.js';
+import { PartEncryptor, type EndReason } from '#appliance/recorder/capture/part-encryptor.js';
 import { MirrorReplica } from '#appliance/recorder/mirror/mirror-replica.js';
 import type { Clock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
@@ -20,14 +20,14 @@ export function isOpus(data: Uint8Array): boolean {
 
 export interface MemoryPart extends NewPart {
   readonly nodeId: string;
-  readonly segments: (SealedSegment & { readonly bytes: number; readonly sha256: string })[];
+  readonly segments: (EncryptedSegment & { readonly bytes: number; readonly sha256: string })[];
   endReason?: EndReason;
 }
 
 export interface SimulatedRecorder {
   readonly capture: Capture;
   readonly replica: MirrorReplica;
-  readonly sealer: PartSealer;
+  readonly encryptor: PartEncryptor;
   readonly compressor: Compressor;
 }
 
@@ -40,7 +40,7 @@ export function simulateRecorder(nodeId: string, clock: Clock, parts: MemoryPart
       parts.push(part);
       const writer = {
         storedAtMs: undefined as number | undefined,
-        append: (segment: SealedSegment) => {
+        append: (segment: EncryptedSegment) => {
           part.segments.push({ ...segment, bytes: segment.data.length, sha256: '' });
           writer.storedAtMs = clock.monotonicMs();
         },
@@ -53,16 +53,16 @@ export function simulateRecorder(nodeId: string, clock: Clock, parts: MemoryPart
   };
   const log = openLog({ name: 'recorder', level: 'silent' });
   let count = 0;
-  const sealer = new PartSealer({
+  const encryptor = new PartEncryptor({
     archive,
     takeKey: () => Promise.resolve({ sessionKey: Buffer.alloc(32), keyPackets: [] }),
-    seal: (_key, _header, audio) => Buffer.from(audio),
+    encrypt: (_key, _header, audio) => Buffer.from(audio),
     nextId: () => `${nodeId}${String((count += 1))}`,
     log,
   });
   const readParts = (callId: string): Promise<PartManifest[]> =>
     Promise.resolve(parts.filter((part) => part.callId === callId));
-  const replica = new MirrorReplica({ sealer, clock, log, readParts });
+  const replica = new MirrorReplica({ encryptor, clock, log, readParts });
   const compressor = new Compressor({
     startEncoder:
       ({ onEncoded }) =>
@@ -73,7 +73,12 @@ export function simulateRecorder(nodeId: string, clock: Clock, parts: MemoryPart
     clock,
     log,
   });
-  return { capture: new Capture({ sealer, compressor, clock, log }, replica), replica, sealer, compressor };
+  return {
+    capture: new Capture({ encryptor, compressor, clock, log }, replica),
+    replica,
+    encryptor,
+    compressor,
+  };
 }
 
 /** Consecutive samples with one value: `[value, durationMs]`. The value of silence is null. */

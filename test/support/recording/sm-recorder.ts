@@ -1,10 +1,10 @@
-/** The recorder's key supply and sealer with real vaults, and without an archive. */
+/** The recorder's key supply and encryptor with real vaults, and without an archive. */
 import { KeySupply } from '#appliance/recorder/capture/key-supply.js';
-import { PartSealer } from '#appliance/recorder/capture/part-sealer.js';
+import { PartEncryptor } from '#appliance/recorder/capture/part-encryptor.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import type { KeyPacket } from '#cluster/contracts/recorder.js';
-import { sealSegment } from '#cluster/openpgp/segment.js';
+import { encryptSegment } from '#cluster/openpgp/segment.js';
 import type { TestVault } from '../vault/test-vault.js';
 import { MARKER, START_WALL_MS, type TestPart } from '../vault/vault-scene.js';
 import { waitFor } from '../wait.js';
@@ -41,7 +41,7 @@ export async function startSmRecorder(folder: string, vaults: readonly TestVault
     const segments: string[] = [];
     let keyPackets: readonly KeyPacket[] = [];
     let sessionKey = Buffer.of();
-    const sealer = new PartSealer({
+    const encryptor = new PartEncryptor({
       archive: {
         reportLoss: () => undefined,
         openPart: (part) => {
@@ -58,15 +58,15 @@ export async function startSmRecorder(folder: string, vaults: readonly TestVault
         sessionKey = Buffer.from(key.sessionKey);
         return key;
       },
-      seal: sealSegment,
+      encrypt: encryptSegment,
       nextId: () => 'part-1',
       log,
     });
-    const part = sealer.open({ callId: 'call-1', generation: 0, retentionClass: 'emergency' });
+    const part = encryptor.open({ callId: 'call-1', generation: 0, retentionClass: 'emergency' });
     const data = Buffer.alloc(32_000, MARKER);
     part.add([0, 1, 2].map((seq) => ({ startWallMs: START_WALL_MS + 2000 * seq, durationMs: 2000, data })));
     part.close('ended');
-    await sealer.settle();
+    await encryptor.settle();
     return { sessionKey, keyPackets, segments };
   };
   return { keys, record, poll: () => clock.advance(30_000).then(settle) };

@@ -10,7 +10,7 @@ import type { ParamsOf } from '#cluster/base/contract.js';
 import type { Grant, KeyVaultContract } from '#cluster/contracts/key-vault.js';
 import type { KeyPacket, RetentionClass } from '#cluster/contracts/recorder.js';
 import { openSegment } from '#cluster/openpgp/open-segment.js';
-import { createSessionKey, readRecipient, sealSegment } from '#cluster/openpgp/segment.js';
+import { createSessionKey, readRecipient, encryptSegment } from '#cluster/openpgp/segment.js';
 import type { Credentials } from '#cluster/pki/credentials.js';
 import { createTestCa } from '../pki/test-credentials.js';
 import { assert, assertRejects, type TestContext } from '../spec.js';
@@ -112,7 +112,7 @@ export class VaultScene {
         samples: 16_000,
         codec: 'PCMA',
       } as const;
-      return sealSegment(sessionKey, header, Buffer.alloc(32_000, MARKER)).toString('base64');
+      return encryptSegment(sessionKey, header, Buffer.alloc(32_000, MARKER)).toString('base64');
     });
     return { sessionKey, keyPackets, segments };
   }

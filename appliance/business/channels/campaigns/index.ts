@@ -1,4 +1,4 @@
-/** The campaign service, as admin uses it. */
+/** The campaign service, as the panel uses it. */
 export { readCampaign, readCampaigns } from './read-campaigns.js';
 export {
   controlCampaign,

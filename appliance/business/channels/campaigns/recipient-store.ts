@@ -79,7 +79,7 @@ export interface Recipient {
 
 export const OUTBOX_TABLES = { sms: 'sms_messages', call: 'outbound_calls' } as const;
 
-const SEALED = 'campaign_recipients.sealed';
+const ENCRYPTED_FIELD = 'campaign_recipients.sealed';
 /** The members of a JSON parameter that lists rows. */
 const given = (...names: readonly string[]): string =>
   names.map((name) => `json_extract(given.value, '$.${name}')`).join(', ');
@@ -194,7 +194,7 @@ export class RecipientStore {
   planAdd(campaignId: string, channels: readonly CampaignChannel[], contacts: readonly Contact[]): Statement {
     const rows = contacts.flatMap((contact) => {
       const { content, patientRef, dueWallMs: due, expiresWallMs: expires } = contact;
-      const { hash, sealed } = this.#seal(content);
+      const { hash, sealed } = this.#encrypt(content);
       return channels.map((listed) => {
         const { firstChannel: channel = listed, isDeceased = false } = contact;
         const result = isDeceased ? 'deceased' : findObstacle(content.number, channel);
@@ -237,7 +237,7 @@ export class RecipientStore {
 
   /** Like `save`, and stores their content too. */
   saveWithContent(recipients: readonly Recipient[]): Promise<void> {
-    return this.save(recipients.map((one) => ({ ...one, ...this.#seal(one.content) })));
+    return this.save(recipients.map((one) => ({ ...one, ...this.#encrypt(one.content) })));
   }
 
   /**
@@ -312,15 +312,15 @@ export class RecipientStore {
     });
   }
 
-  #seal(content: Content): { readonly hash: string | undefined; readonly sealed: string } {
+  #encrypt(content: Content): { readonly hash: string | undefined; readonly sealed: string } {
     const { dataKey } = this.#context;
     return {
       hash: dataKey.hashes(content.number)[0],
-      sealed: dataKey.encrypt(SEALED, JSON.stringify(content)),
+      sealed: dataKey.encrypt(ENCRYPTED_FIELD, JSON.stringify(content)),
     };
   }
 
-  #open(sealed: unknown): Content {
-    return JSON.parse(this.#context.dataKey.decrypt(SEALED, String(sealed))) as Content;
+  #open(encrypted: unknown): Content {
+    return JSON.parse(this.#context.dataKey.decrypt(ENCRYPTED_FIELD, String(encrypted))) as Content;
   }
 }

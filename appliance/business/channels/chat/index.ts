@@ -1,3 +1,3 @@
-/** Web chat, as admin uses it. */
+/** Web chat, as the panel uses it. */
 export { readChatSettings, saveChatSettings } from './chat-settings.js';
 export { readChatCounts } from './count-chats.js';

@@ -10,7 +10,7 @@ import {
   planEndConversation,
   planOpenConversation,
   readConversation,
-  sealPhone,
+  encryptPhone,
   type ConversationRow,
 } from '../conversations/conversation-rows.js';
 import type { SqlValue, Statement } from '#cluster/store/store-port.js';
@@ -50,7 +50,7 @@ type Send = ParamsOf<PublicContract['chatSend']>;
 interface Progress {
   readonly conversation: Conversation;
   /** The bot's state as it is stored. */
-  readonly sealedBot: string | null;
+  readonly encryptedBot: string | null;
   readonly botState: BotState;
   readonly messageCount: number;
   readonly isStored: boolean;
@@ -220,7 +220,7 @@ export class PatientChats {
     return 'reported';
   }
 
-  async #answer({ conversation, botState, sealedBot }: Progress, request: Send): Promise<void> {
+  async #answer({ conversation, botState, encryptedBot }: Progress, request: Send): Promise<void> {
     const { conversations, bot, codes, queue, settings } = this.#parts;
     const { dataKey, clock } = this.#context;
     const { id } = conversation;
@@ -237,13 +237,13 @@ export class PatientChats {
       `UPDATE conversations SET ${columns} WHERE id = ? AND ${isUnchanged}`,
       ...values,
       id,
-      sealedBot,
+      encryptedBot,
     ];
     const { verified, codeRequest } = turn;
-    const patient = verified && [verified.patientRef, ...sealPhone(dataKey, verified.phone)];
+    const patient = verified && [verified.patientRef, ...encryptPhone(dataKey, verified.phone)];
     const reply = { ...turn.reply, id: `b-${request.id}`, sender: 'bot', wallMs: clock.wallMs() } as const;
     await conversations.write([
-      planAddMessage(dataKey, id, reply, [isUnchanged, sealedBot]),
+      planAddMessage(dataKey, id, reply, [isUnchanged, encryptedBot]),
       ...(patient ? [update('patient_ref = ?, phone_hash = ?, phone = ?', ...patient)] : []),
       update('bot = ?', dataKey.encrypt('conversations.bot', JSON.stringify(turn.state))),
     ]);
@@ -254,12 +254,14 @@ export class PatientChats {
     const { store, dataKey } = this.#context;
     const [row] = await store.read([PROGRESS, `p-${request.id}`, `b-${request.id}`, id]);
     if (row === undefined) return undefined;
-    const sealedBot = row.bot;
+    const encryptedBot = row.bot;
     return {
       conversation: readConversation<ConversationRow>(dataKey, row),
-      sealedBot,
+      encryptedBot,
       botState:
-        sealedBot === null ? IDLE : (JSON.parse(dataKey.decrypt('conversations.bot', sealedBot)) as BotState),
+        encryptedBot === null
+          ? IDLE
+          : (JSON.parse(dataKey.decrypt('conversations.bot', encryptedBot)) as BotState),
       messageCount: row.message_count,
       isStored: row.is_stored === 1,
       isAnswered: row.is_answered === 1,

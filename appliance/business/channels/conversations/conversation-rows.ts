@@ -64,7 +64,7 @@ export function noticeOf(id: string, notice: ConversationNotice, wallMs: number)
 }
 
 /** Returns the values of `phone_hash` and `phone`. The hash is the same as in tickets. */
-export function sealPhone(dataKey: DataKeyPort, phone: string | null): readonly [SqlValue, SqlValue] {
+export function encryptPhone(dataKey: DataKeyPort, phone: string | null): readonly [SqlValue, SqlValue] {
   if (phone === null) return [null, null];
   return [partyHashes(dataKey, phone)[0] ?? null, dataKey.encrypt('conversations.phone', phone)];
 }
@@ -76,7 +76,7 @@ export function planOpenConversation(dataKey: DataKeyPort, conversation: NewConv
   const sql = `INSERT INTO conversations
     (id, channel, state, language, patient_ref, phone_hash, phone, created_wall_ms, changed_wall_ms, seen_wall_ms)
     VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?8, ?8) ON CONFLICT DO NOTHING`;
-  return [sql, id, channel, state, language, patientRef, ...sealPhone(dataKey, phone), wallMs];
+  return [sql, id, channel, state, language, patientRef, ...encryptPhone(dataKey, phone), wallMs];
 }
 
 /** The statement does nothing if a message with this ID exists, or if the conversation does not meet the condition. */
@@ -90,8 +90,8 @@ export function planAddMessage(
   const sql = `INSERT INTO conversation_messages (conversation_id, id, position, sender, author, notice, wall_ms, sealed)
     SELECT id, ?, (SELECT COUNT(*) FROM conversation_messages WHERE conversation_id = conversations.id), ?, ?, ?, ?, ?
     FROM conversations WHERE id = ? AND (${condition}) ON CONFLICT DO NOTHING`;
-  const sealed = dataKey.encrypt('conversation_messages.sealed', JSON.stringify(body));
-  return [sql, id, sender, author, notice, Math.floor(wallMs), sealed, conversationId, ...values];
+  const encrypted = dataKey.encrypt('conversation_messages.sealed', JSON.stringify(body));
+  return [sql, id, sender, author, notice, Math.floor(wallMs), encrypted, conversationId, ...values];
 }
 
 /** Adds the notice `ended` and ends the conversation, if it is open and meets the condition. */

@@ -39,7 +39,7 @@ export interface OutboundRequest {
 
 type ClaimMethod = DialerContract['claimOutboundCalls'];
 
-const SEALED = 'outbound_calls.sealed';
+const ENCRYPTED_FIELD = 'outbound_calls.sealed';
 const QUEUED_AT_ONCE_MAX = 500;
 /** Longer than the ringing and two readings of the longest message. */
 const CLAIM_MS = 300_000;
@@ -127,8 +127,8 @@ export class DialerFeature implements Feature {
     const ids = calls.map(({ key }) => outboundIdOf(key));
     await store.write([
       ...calls.map(({ key, number, speech, keys, contact }): Statement => {
-        const sealed = dataKey.encrypt(SEALED, JSON.stringify({ number, speech, keys, contact }));
-        return [ADD, outboundIdOf(key), purpose, priority, now, now + validMs, sealed];
+        const encrypted = dataKey.encrypt(ENCRYPTED_FIELD, JSON.stringify({ number, speech, keys, contact }));
+        return [ADD, outboundIdOf(key), purpose, priority, now, now + validMs, encrypted];
       }),
       ...(planRest?.(ids) ?? []),
     ]);
@@ -172,7 +172,7 @@ export class DialerFeature implements Feature {
       set: ['claimed_wall_ms = ?', now],
     });
     const calls = openGenuine(rows, ({ id, purpose, sealed }) => ({
-      ...(JSON.parse(dataKey.decrypt(SEALED, sealed)) as OutboundContent & Counted),
+      ...(JSON.parse(dataKey.decrypt(ENCRYPTED_FIELD, sealed)) as OutboundContent & Counted),
       id: id,
       claim,
       purpose: purpose as OutboundPurpose,

@@ -68,7 +68,7 @@ export interface Contact {
   readonly plan: Plan;
 }
 
-const SEALED = 'follow_up_contacts.sealed';
+const ENCRYPTED_FIELD = 'follow_up_contacts.sealed';
 const ATTEMPTS_MAX = 8;
 /** Keyed by the property of `Contact`. */
 const CHANGEABLE = {
@@ -162,7 +162,8 @@ export class ContactStore {
       if (givesAccess && !isProven(dataKey, 'follow_up_contacts', { ...accessOf(row), proof })) continue;
       const plan = await this.#findPlan(versionId);
       if (plan === undefined) continue;
-      const answers = sealed === null ? [] : (JSON.parse(dataKey.decrypt(SEALED, sealed)) as Answer[]);
+      const answers =
+        sealed === null ? [] : (JSON.parse(dataKey.decrypt(ENCRYPTED_FIELD, sealed)) as Answer[]);
       contacts.push({ ...row, answers, plan });
     }
     return contacts;
@@ -181,7 +182,7 @@ export class ContactStore {
   planSave(contact: Contact): Statement {
     const { dataKey, clock } = this.#context;
     const { id, revision, answers } = contact;
-    const sealed = answers.length === 0 ? null : dataKey.encrypt(SEALED, JSON.stringify(answers));
+    const encrypted = answers.length === 0 ? null : dataKey.encrypt(ENCRYPTED_FIELD, JSON.stringify(answers));
     const count = answers.filter(({ value }) => value !== '').length;
     const proof = prove(dataKey, 'follow_up_contacts', accessOf(contact));
     return [
@@ -189,7 +190,7 @@ export class ContactStore {
       revision,
       nowOf(clock),
       count,
-      sealed,
+      encrypted,
       proof,
       ...COLUMNS.map(([name]) => contact[name]),
       id,

@@ -5,7 +5,7 @@ import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import { readClinicMap } from '../../patients/access/clinic-map.js';
 import { RecipientStore } from '../campaigns/recipient-store.js';
-import { SEALED } from '../sms/sms-rows.js';
+import { SMS_FIELD } from '../sms/sms-rows.js';
 import { planEnd, retryIfChanged } from './contact-store.js';
 import type { FollowedPatient } from './followed-patients.js';
 import { isFinal } from './model/codes.js';
@@ -103,7 +103,7 @@ async function listPatients(
   for (const { kind, key, sealed } of checks) {
     if (kind === 'patient') refs.add(key);
     if (sealed === null) continue;
-    const { number } = JSON.parse(dataKey.decrypt(SEALED, sealed)) as { number: string };
+    const { number } = JSON.parse(dataKey.decrypt(SMS_FIELD, sealed)) as { number: string };
     for (const { ref } of await patients.listHolders(number)) refs.add(ref);
   }
   const found = await Promise.all([...refs].map((ref) => patients.find(ref)));
@@ -123,7 +123,7 @@ async function planReinvitations(
   const invitations = await store.read([INVITATIONS, JSON.stringify([...numbers.keys()])]);
   return invitations.flatMap(({ id, patientRef, deliveryId, sms, call }): Statement[] => {
     const content =
-      sms === null ? dataKey.decrypt('outbound_calls.sealed', call ?? '') : dataKey.decrypt(SEALED, sms);
+      sms === null ? dataKey.decrypt('outbound_calls.sealed', call ?? '') : dataKey.decrypt(SMS_FIELD, sms);
     const { number } = JSON.parse(content) as { number: string };
     return number === numbers.get(patientRef) ? [] : [[INVITE_AGAIN, nowOf(clock), id, deliveryId]];
   });

@@ -1,4 +1,4 @@
-/** The inbox service, as admin uses it. */
+/** The inbox service, as the panel uses it. */
 export { listCannedReplies, saveCannedReplies } from './canned-replies.js';
 export { findConversation, findPatientNumber, isHandledBy, planAssign } from './conversation-store.js';
 export { Dispatcher } from './dispatcher.js';

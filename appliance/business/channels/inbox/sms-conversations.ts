@@ -7,7 +7,7 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import type { ConversationLanguage } from '#cluster/contracts/conversations.js';
 import { LISTED } from '#cluster/store/store.js';
 import { planAddMessage, planOpenConversation } from '../conversations/conversation-rows.js';
-import { partyHashes, showNumber } from '#cluster/store/cdr/call-numbers.js';
+import { partyHashes, decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { Verdict } from '#cluster/rules/triage/model/triage-types.js';
@@ -20,7 +20,7 @@ import type { Conversations } from '../conversations/feature.js';
 import { draftSms } from '../sms/model/sms-draft.js';
 import { findOptOut } from '../sms/opt-out-replies.js';
 import { hideConsentLinks } from '../sms/sms-history.js';
-import { SEALED } from '../sms/sms-rows.js';
+import { SMS_FIELD } from '../sms/sms-rows.js';
 import { planQueue, type QueueContext } from './plan-queue.js';
 import {
   ADVICE_VALID_MS,
@@ -118,8 +118,8 @@ export class SmsConversations {
   }
 
   #read(row: ResultRow<typeof UNMARKED>): ReceivedSms {
-    const sealed = this.#context.dataKey.decrypt(SEALED, row.sealed);
-    const { number, text } = JSON.parse(sealed) as Pick<ReceivedSms, 'number' | 'text'>;
+    const json = this.#context.dataKey.decrypt(SMS_FIELD, row.sealed);
+    const { number, text } = JSON.parse(json) as Pick<ReceivedSms, 'number' | 'text'>;
     return { id: row.id, number, text, wallMs: row.created_wall_ms };
   }
 
@@ -136,7 +136,7 @@ export class SmsConversations {
     // A sender without a whole number is a carrier's service, which cannot be answered.
     if (isOptOut || hashes.length === 0) return [[MARK, sms.id]];
     const row = (await store.read([OPEN, JSON.stringify(hashes)])).find(({ phone }) =>
-      isSameNumber(queue.routing, number, showNumber(dataKey, 'conversations.phone', phone)),
+      isSameNumber(queue.routing, number, decryptForDisplay(dataKey, 'conversations.phone', phone)),
     );
     const openId = opened.get(number) ?? row?.id;
     const isFree = openId === undefined && verdict === 'routine';

@@ -1,4 +1,4 @@
-/** SMS, as admin uses it. Sending and receiving run only in the business process, which has the gateway. */
+/** SMS, as the panel uses it. Sending and receiving run only in the business process, which has the gateway. */
 export { listOptOuts, setOptOut } from './opt-outs.js';
 export { cancelMessages, countMessages, getMessageText, listMessages } from './sms-history.js';
 export {

@@ -6,7 +6,7 @@ import type { DataContext } from '../../base/context.js';
 import { readNumberPlan } from '../../base/number-plan-source.js';
 import { getAnyNumber } from './compose-sms.js';
 import type { OptOut } from './schemas.js';
-import { LIST_MAX, matchNumber, openContent, OPTIONAL_PRIORITY, SEALED } from './sms-rows.js';
+import { LIST_MAX, matchNumber, openContent, OPTIONAL_PRIORITY, SMS_FIELD } from './sms-rows.js';
 
 const OPT_OUT = `INSERT OR REPLACE INTO sms_opt_outs (number_hash, is_opted_out, changed_by, wall_ms, sealed)
   VALUES (?, ?, ?, ?, ?)`;
@@ -55,10 +55,10 @@ export function planOptOut(
   by: string | null,
 ): readonly Statement[] {
   const hashes = dataKey.hashes(number);
-  const sealed = dataKey.encrypt(SEALED, JSON.stringify({ number }));
+  const encrypted = dataKey.encrypt(SMS_FIELD, JSON.stringify({ number }));
   // An entry under another data key must not outlive its replacement.
   const changes: readonly Statement[] = [
-    [OPT_OUT, hashes[0] ?? '', Number(isOptedOut), by, nowOf(clock), sealed],
+    [OPT_OUT, hashes[0] ?? '', Number(isOptedOut), by, nowOf(clock), encrypted],
     ...hashes.slice(1).map((hash): Statement => ['DELETE FROM sms_opt_outs WHERE number_hash = ?', hash]),
   ];
   return isOptedOut ? [...changes, [DROP_WAITING, JSON.stringify(hashes), OPTIONAL_PRIORITY]] : changes;

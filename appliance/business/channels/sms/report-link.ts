@@ -18,7 +18,7 @@ export function makeReportLink(
     Buffer.from(HEADER),
   );
   const claims = JSON.stringify({ sub: patientId, exp: Math.floor(expiresWallMs / 1000) });
-  const sealed = Buffer.concat([cipher.update(claims), cipher.final()]);
-  const parts = [iv, sealed, cipher.getAuthTag()].map((part) => part.toString('base64url'));
+  const encrypted = Buffer.concat([cipher.update(claims), cipher.final()]);
+  const parts = [iv, encrypted, cipher.getAuthTag()].map((part) => part.toString('base64url'));
   return portal.url.replace('{token}', [HEADER, '', ...parts].join('.'));
 }

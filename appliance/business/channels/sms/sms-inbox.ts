@@ -10,7 +10,7 @@ import { shorten, type InboundSink, type InboundSms } from './gateways/sms-gatew
 import { findOptOut } from './opt-out-replies.js';
 import { planOptOut } from './opt-outs.js';
 import { planReceipts, type Receipt } from './sms-receipts.js';
-import { idOf, SEALED } from './sms-rows.js';
+import { idOf, SMS_FIELD } from './sms-rows.js';
 
 type Reply = Pick<InboundSms, 'from' | 'text'>;
 
@@ -66,9 +66,9 @@ export class SmsInbox implements InboundSink {
     if (part === undefined)
       return this.#write(this.#planReply(idOf(`in ${gatewayId ?? randomUUID()}`), { from, text }));
     const reference = [dataKey.hashes(from)[0], part.reference, part.count].join(' ');
-    const sealed = dataKey.encrypt(SEALED, JSON.stringify({ from, text }));
+    const encrypted = dataKey.encrypt(SMS_FIELD, JSON.stringify({ from, text }));
     const sql = 'INSERT OR IGNORE INTO sms_parts VALUES (?, ?, ?, ?)';
-    await this.#write([[sql, reference, part.position, nowOf(this.#context.clock), sealed]]);
+    await this.#write([[sql, reference, part.position, nowOf(this.#context.clock), encrypted]]);
     // One at a time, or a flood of parts would each hold all the others in memory.
     await this.#inTurn(() => this.#join(reference, part.count));
   }
@@ -90,7 +90,7 @@ export class SmsInbox implements InboundSink {
     const parts = new Map(
       rows.map(({ position, sealed }) => [
         position,
-        JSON.parse(this.#context.dataKey.decrypt(SEALED, sealed)) as Reply,
+        JSON.parse(this.#context.dataKey.decrypt(SMS_FIELD, sealed)) as Reply,
       ]),
     );
     const count = Number(reference.split(' ').at(-1));
@@ -106,10 +106,10 @@ export class SmsInbox implements InboundSink {
   #planReply(id: string, { from, text }: Reply): readonly Statement[] {
     const { dataKey } = this.#context;
     const number = this.#normalise(from);
-    const sealed = dataKey.encrypt(SEALED, JSON.stringify({ number, text }));
+    const encrypted = dataKey.encrypt(SMS_FIELD, JSON.stringify({ number, text }));
     const isOptedOut = findOptOut(text)?.isOptedOut;
     return [
-      [ADD, id, dataKey.hashes(number)[0] ?? '', nowOf(this.#context.clock), sealed],
+      [ADD, id, dataKey.hashes(number)[0] ?? '', nowOf(this.#context.clock), encrypted],
       ...(isOptedOut === undefined ? [] : planOptOut(this.#context, number, isOptedOut, null)),
     ];
   }

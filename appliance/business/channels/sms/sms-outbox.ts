@@ -15,7 +15,7 @@ import type { SendBar } from '../../base/send-check.js';
 import type { SubmitResult } from './gateways/sms-gateway.js';
 import { normaliseId } from './match-receipt.js';
 import type { SmsContent } from './model/sms-draft.js';
-import { OPTIONAL_PRIORITY, SEALED } from './sms-rows.js';
+import { OPTIONAL_PRIORITY, SMS_FIELD } from './sms-rows.js';
 
 export interface OutgoingSms {
   readonly id: string;
@@ -174,7 +174,7 @@ export class SmsOutbox {
       id: id,
       isOptional: priority >= OPTIONAL_PRIORITY,
       isReply: SMS_PURPOSES[priority] === 'reply',
-      content: JSON.parse(dataKey.decrypt(SEALED, sealed)) as OutgoingSms['content'],
+      content: JSON.parse(dataKey.decrypt(SMS_FIELD, sealed)) as OutgoingSms['content'],
     }));
     return { token, messages };
   }
@@ -217,8 +217,20 @@ export class SmsOutbox {
     const { dataKey } = this.#context;
     const hashes = JSON.stringify(dataKey.hashes(content.number));
     const [priority, now] = [SMS_PURPOSES.indexOf(purpose), nowOf(this.#context.clock)];
-    const sealed = dataKey.encrypt(SEALED, JSON.stringify(content));
-    return [ADD, id, hashes, purpose, priority, now, now + validMs, sealed, limit, state, authorId ?? null];
+    const encrypted = dataKey.encrypt(SMS_FIELD, JSON.stringify(content));
+    return [
+      ADD,
+      id,
+      hashes,
+      purpose,
+      priority,
+      now,
+      now + validMs,
+      encrypted,
+      limit,
+      state,
+      authorId ?? null,
+    ];
   }
 
   #planEnd(token: string | null, results: ReadonlyMap<string, SendResult>): readonly Statement[] {

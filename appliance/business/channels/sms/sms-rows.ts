@@ -5,7 +5,7 @@ import { SMS_PURPOSES } from '#cluster/schema/sms-states.js';
 import type { DataContext } from '../../base/context.js';
 import type { SmsContent } from './model/sms-draft.js';
 
-export const SEALED = 'sms_messages.sealed';
+export const SMS_FIELD = 'sms_messages.sealed';
 /** Messages of this priority and later ones are not sent to a number that has opted out. */
 export const OPTIONAL_PRIORITY = SMS_PURPOSES.indexOf('notice');
 export const LIST_MAX = 200;
@@ -23,6 +23,6 @@ export function matchNumber(
   return [`number_hash IN ${LISTED}`, JSON.stringify(dataKey.hashes(number))];
 }
 
-export function openContent({ dataKey }: DataContext, sealed: unknown): SmsContent {
-  return JSON.parse(dataKey.decrypt(SEALED, String(sealed))) as SmsContent;
+export function openContent({ dataKey }: DataContext, encrypted: unknown): SmsContent {
+  return JSON.parse(dataKey.decrypt(SMS_FIELD, String(encrypted))) as SmsContent;
 }

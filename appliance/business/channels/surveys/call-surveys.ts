@@ -2,7 +2,7 @@
 import { nowOf } from '#cluster/base/clock.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
-import { showNumber } from '#cluster/store/cdr/call-numbers.js';
+import { decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { SurveyChannel } from '#cluster/schema/survey-types.js';
@@ -107,6 +107,6 @@ export class CallSurveys {
   }
 
   #contactOf({ caller, ...row }: CallRow, channel: SurveyChannel): Contact {
-    return { ...row, channel, phone: showNumber(this.#context.dataKey, 'calls.caller', caller) };
+    return { ...row, channel, phone: decryptForDisplay(this.#context.dataKey, 'calls.caller', caller) };
   }
 }

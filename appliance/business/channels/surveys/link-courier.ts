@@ -5,7 +5,7 @@
 import { localTimeOf } from '#cluster/base/calendar.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
-import { findSealedAnswers, hashToken, type FetchedAnswers } from '#cluster/rules/surveys/answers.js';
+import { findDecryptedAnswers, hashToken, type FetchedAnswers } from '#cluster/rules/surveys/answers.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { SmsPort } from '../../base/sms-port.js';
 import { draftSms } from '../sms/model/sms-draft.js';
@@ -91,10 +91,11 @@ export class LinkCourier {
   /** The service is not trusted: an answer counts only if it is valid for a link of this site. */
   async #store({ answerKeys }: ActiveSurveySettings, answers: FetchedAnswers['answers']): Promise<void> {
     const { store, log } = this.#context;
-    const sealed = new Map(answers.map((answer) => [answer.tokenHash, answer.sealed]));
-    const statements = (await this.#links.findByHashes([...sealed.keys()])).flatMap((link) => {
+    const encrypted = new Map(answers.map((answer) => [answer.tokenHash, answer.sealed]));
+    const statements = (await this.#links.findByHashes([...encrypted.keys()])).flatMap((link) => {
       const tokenHash = hashToken(link.token);
-      const values = answerKeys && findSealedAnswers(answerKeys, tokenHash, sealed.get(tokenHash) ?? '');
+      const values =
+        answerKeys && findDecryptedAnswers(answerKeys, tokenHash, encrypted.get(tokenHash) ?? '');
       const statement = this.#links.planAnswer(link, values ?? []);
       return statement === undefined ? [] : [statement];
     });

@@ -1,7 +1,7 @@
 /** The client of an outside survey service. This file builds everything that is sent to it. */
 import { array, findInvalidParam, object, text } from '#cluster/base/params.js';
 import type { Connector } from '#cluster/outbound/connector.js';
-import { findJson, sendHttp } from '#cluster/outbound/http.js';
+import { findJsonBody, sendHttp } from '#cluster/outbound/http.js';
 import { hashToken, type FetchedAnswers } from '#cluster/rules/surveys/answers.js';
 import type { OutboundRequest } from '#cluster/schema/survey-types.js';
 import { businessErrors } from '../../errors.js';
@@ -47,7 +47,7 @@ export async function exchange(
     tls: { ca: caCertificate },
     signal: AbortSignal.timeout(DEADLINE_MS),
   });
-  const json = findJson(body.toString());
+  const json = findJsonBody(body.toString());
   if (status === 200 && findInvalidParam(RESPONSE, json) === undefined)
     return (json as FetchedAnswers).answers;
   const reason =

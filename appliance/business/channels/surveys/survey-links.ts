@@ -14,13 +14,13 @@ import type { FeatureContext } from '../../base/feature.js';
 import { BATCH, type Contact, type SurveyResponses } from './survey-responses.js';
 
 /** The content of `survey_links.sealed`. It has its own copy of the questions, which later edits do not change. */
-interface Sealed {
+interface LinkContent {
   readonly token: string;
   readonly phone: string;
   readonly questions: readonly Question[];
 }
 
-export interface Link extends Sealed {
+export interface Link extends LinkContent {
   readonly contactId: string;
   readonly patientRef: string | null;
   readonly expiresWallMs: number;
@@ -57,7 +57,10 @@ export class SurveyLinks {
       hashToken(token),
       contact.channel === 'sms' ? 'new' : 'sent',
       Math.floor((clock.wallMs() + validDays * DAY_MS) / HOUR_MS) * HOUR_MS,
-      dataKey.encrypt(FIELD, JSON.stringify({ token, phone: contact.phone, questions } satisfies Sealed)),
+      dataKey.encrypt(
+        FIELD,
+        JSON.stringify({ token, phone: contact.phone, questions } satisfies LinkContent),
+      ),
     ];
     return [link, this.#responses.planOffer(contact, id, clock.wallMs())];
   }
@@ -116,7 +119,7 @@ export class SurveyLinks {
 
   #linksOf(rows: readonly ResultRow<typeof LINKS>[]): readonly Link[] {
     return rows.map((row) => ({
-      ...(JSON.parse(this.#context.dataKey.decrypt(FIELD, row.sealed)) as Sealed),
+      ...(JSON.parse(this.#context.dataKey.decrypt(FIELD, row.sealed)) as LinkContent),
       contactId: row.contact_id,
       patientRef: row.patient_ref,
       expiresWallMs: row.expires_wall_ms,

@@ -53,8 +53,8 @@ const FIELD = 'survey_responses.sealed';
 const LOW_SCORES = `SELECT contact_id AS contactId, channel, department, patient_ref AS patientRef, score /* number */, answers /* string */, sealed,
   questionnaire_id AS questionnaireId FROM survey_responses WHERE ticket = 'due' LIMIT ?`;
 
-export function openPersonal(dataKey: DataKeyPort, sealed: string | null): Personal {
-  return sealed === null ? { phone: '' } : (JSON.parse(dataKey.decrypt(FIELD, sealed)) as Personal);
+export function openPersonal(dataKey: DataKeyPort, encrypted: string | null): Personal {
+  return encrypted === null ? { phone: '' } : (JSON.parse(dataKey.decrypt(FIELD, encrypted)) as Personal);
 }
 
 /** Returns the questionnaire if the contact is in the sample. It depends on the ID alone, so all nodes agree. */

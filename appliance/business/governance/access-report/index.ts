@@ -1,2 +1,2 @@
-/** The patient access report, as admin reads it. */
+/** The patient access report, as the panel reads it. */
 export { findAccesses } from './find-accesses.js';

@@ -7,7 +7,7 @@ import { groupBy } from '#cluster/base/group-by.js';
 import { normaliseNumber, type NumberPlan } from '#cluster/base/telephone-number.js';
 import type { Store } from '#cluster/store/store.js';
 import { DETECTORS, type Detector, type RiskRule } from '#cluster/schema/risk.js';
-import { showNumber } from '#cluster/store/cdr/call-numbers.js';
+import { decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import { isDestination, matchingKeys, selectEntries } from '#cluster/store/risk-numbers.js';
 
@@ -148,7 +148,7 @@ async function findCallerHits(
   period: Period,
 ): Promise<readonly Hit[]> {
   const byNumber = groupBy(observations, ({ number }) =>
-    normaliseNumber(showNumber(dataKey, 'calls.caller', number ?? ''), numberPlan),
+    normaliseNumber(decryptForDisplay(dataKey, 'calls.caller', number ?? ''), numberPlan),
   );
   const callers = [...byNumber].flatMap(([number, own]) =>
     number === undefined
@@ -179,7 +179,7 @@ export async function detect(
   const observations = await readObservations(source, rule, period);
   const isCounted = ({ number }: Observation): boolean => {
     if (rule.destinations === undefined) return true;
-    const dialled = normaliseNumber(showNumber(dataKey, 'calls.dialled', number ?? ''), numberPlan);
+    const dialled = normaliseNumber(decryptForDisplay(dataKey, 'calls.dialled', number ?? ''), numberPlan);
     return dialled !== undefined && isDestination(rule.destinations, dialled, numberPlan);
   };
   const counted = observations.filter(isCounted);

@@ -8,7 +8,7 @@ import { IS_IN_FORCE } from '#cluster/store/risk-numbers.js';
 import type { ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import { ACTIVE_PACK_ID } from './applied-packs.js';
-import { showNumber } from '#cluster/store/cdr/call-numbers.js';
+import { decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import { DETECTORS, type Detector, type RiskRule, type SubjectKind } from '#cluster/schema/risk.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { TableRow } from '#cluster/store/table-rows.js';
@@ -66,7 +66,7 @@ export async function readOverview(context: ServiceContext): Promise<RiskOvervie
 }
 
 function findNumber({ dataKey }: ServiceContext, { number }: TableRow<'risk_events'>): string | undefined {
-  return typeof number === 'string' ? showNumber(dataKey, 'risk_events.number', number) : undefined;
+  return typeof number === 'string' ? decryptForDisplay(dataKey, 'risk_events.number', number) : undefined;
 }
 
 export async function listEvents(

@@ -8,7 +8,7 @@ import { sha256Of } from '#cluster/base/sha256.js';
 import { AGAIN, IDLE, type Job } from '#cluster/jobs/job.js';
 import { detect, type Hit } from './detect.js';
 import { readAppliedPacks, type AppliedPack } from './applied-packs.js';
-import { numberKeys, showNumber } from '#cluster/store/cdr/call-numbers.js';
+import { numberKeys, decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { planOpenTicket } from '../../patients/tickets/open-ticket.js';
 import { loadSla } from '../../patients/tickets/sla.js';
@@ -162,7 +162,7 @@ export class RiskFeature implements Feature {
         priority: 'high',
         department: RISK_DEPARTMENT,
         channel: 'risk',
-        phone: typeof number === 'string' ? showNumber(dataKey, 'risk_events.number', number) : '',
+        phone: typeof number === 'string' ? decryptForDisplay(dataKey, 'risk_events.number', number) : '',
         subject: `${names.zh} ${names.en}${who}`,
         description: `${minutes} 分钟内计数达到 ${count}，详见“风险防控”页面。\nCounted ${count} within ${minutes} minutes. See the Fraud and risk page.`,
         createdBy: '',

@@ -1,4 +1,4 @@
-/** The fraud and risk service, as admin uses it. */
+/** The fraud and risk service, as the panel uses it. */
 export { riskErrors } from './errors.js';
 export { liftEvent, listEvents, readAlarms, readOverview } from './events.js';
 export { addEntry, findRiskWarning, parseCsv, removeEntry, saveEntries, searchNumbers } from './numbers.js';

@@ -25,7 +25,7 @@ export interface NewEntry {
   readonly expiresWallMs: number | null;
 }
 
-type Sealed = Pick<NewEntry, 'number' | 'note'>;
+type EntryContent = Pick<NewEntry, 'number' | 'note'>;
 
 export const PAGE_ROWS = 200;
 const IMPORT_ROWS_MAX = 100_000;
@@ -88,8 +88,8 @@ function findExpiry(context: ServiceContext, date: string): number | null | unde
   return wallMs > nowOf(context.clock) ? wallMs : undefined;
 }
 
-function openEntry({ dataKey }: ServiceContext, sealed: string): Sealed {
-  return JSON.parse(dataKey.decrypt('risk_numbers.sealed', sealed)) as Sealed;
+function openEntry({ dataKey }: ServiceContext, encrypted: string): EntryContent {
+  return JSON.parse(dataKey.decrypt('risk_numbers.sealed', encrypted)) as EntryContent;
 }
 
 /**
@@ -116,8 +116,8 @@ export async function saveEntries(
       const keys = numberKeys(dataKey, number);
       removed.push(...keys.slice(list === 'none' ? 0 : 1));
       if (list === 'none') return [];
-      const sealed = dataKey.encrypt('risk_numbers.sealed', JSON.stringify({ number, note }));
-      return [[keys[0], list, sealed, expiresWallMs]];
+      const encrypted = dataKey.encrypt('risk_numbers.sealed', JSON.stringify({ number, note }));
+      return [[keys[0], list, encrypted, expiresWallMs]];
     });
     await context.store.write([
       [SAVE, accountId, nowOf(context.clock), JSON.stringify(rows)],

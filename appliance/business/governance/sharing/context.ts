@@ -4,7 +4,7 @@ import type { Credentials } from '#cluster/pki/credentials.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
 import type { ServiceContext } from '../../base/context.js';
 
-/** Partners, agreements and consents are sealed rows, so this needs admin's keys. */
+/** Partners, agreements and consents are sealed rows, so this needs the panel's keys. */
 export interface SealedContext extends ServiceContext {
   readonly siteId: string;
   readonly seals: Seals;

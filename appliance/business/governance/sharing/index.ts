@@ -1,4 +1,4 @@
-/** The data-sharing service, as admin uses it. */
+/** The data-sharing service, as the panel uses it. */
 export {
   countersign,
   draftAgreement,

@@ -1,4 +1,4 @@
-/** The contact that an agent is serving. Admin finds it in the live state of the site, which proves the agent's access. */
+/** The contact that an agent is serving. The panel finds it in the live state of the site, which proves the agent's access. */
 import type { Conversation } from '#cluster/contracts/conversations.js';
 import type { Actor } from '../../base/model/actor.js';
 

@@ -1,7 +1,7 @@
 /** The proof for what an agent reports a patient to have said: a call to the patient's number that was answered. */
 import { nowOf } from '#cluster/base/clock.js';
 import { HOUR_MS } from '#cluster/base/durations.js';
-import { showNumber } from '#cluster/store/cdr/call-numbers.js';
+import { decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import type { ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import { findAgent, isSameNumber } from '../../base/model/directory-lookups.js';
@@ -35,7 +35,7 @@ export async function findAnsweredCall(
   const agentId = findAgent(directory(), actor.name)?.id ?? '';
   const stored = await store.readLatest([RECENT_CALLS, nowOf(clock) - RECENT_MS, agentId]);
   return stored.find((call) =>
-    isWanted({ ...call, number: showNumber(dataKey, 'calls.dialled', call.number) }),
+    isWanted({ ...call, number: decryptForDisplay(dataKey, 'calls.dialled', call.number) }),
   )?.callId;
 }
 

@@ -1,4 +1,4 @@
-/** Patient access, as admin uses it (docs/developer/patient-access.md). */
+/** Patient access, as the panel uses it (docs/developer/patient-access.md). */
 export { admit, findName, findRefs, refuse } from './admit.js';
 export { LATE_NOTE_MS, type AgentCall } from './agent-call.js';
 export { findAnsweredCall, findSupervisor } from './answered-call.js';

@@ -101,8 +101,8 @@ export class OutreachIndex {
   ): Promise<readonly boolean[]> {
     if (!(await this.isReady())) return addressees.map(() => false);
     const { store, dataKey } = this.#context;
-    const open = (sealed: unknown): unknown =>
-      typeof sealed === 'string' ? JSON.parse(dataKey.decrypt('his_patients.fields', sealed)) : '';
+    const open = (encrypted: unknown): unknown =>
+      typeof encrypted === 'string' ? JSON.parse(dataKey.decrypt('his_patients.fields', encrypted)) : '';
     const phoneKeys = addressees.map(({ number }) => this.keys.findPhoneKey(number));
     const refs = addressees.flatMap(({ ref }) => ref ?? []);
     const rows = await store.read([VITAL_STATES, JSON.stringify(refs), JSON.stringify(phoneKeys)]);

@@ -134,8 +134,8 @@ export class ConsentDocuments {
       await store.write([[update('due_wall_ms = ?, problem = ?'), dueWallMs, problem, id, kind, claim]]);
       return;
     }
-    const sealed = dataKey.encrypt(FIELD, deflateSync(JSON.stringify(result)).toString('base64'));
-    const signed = [result.verification.timeStampWallMs, sha256Of(result.pdf), sealed];
+    const encrypted = dataKey.encrypt(FIELD, deflateSync(JSON.stringify(result)).toString('base64'));
+    const signed = [result.verification.timeStampWallMs, sha256Of(result.pdf), encrypted];
     await store.write([
       [update('signed_wall_ms = ?, sha256 = ?, sealed = ?, problem = NULL'), ...signed, id, kind, claim],
       planComplete(id, this.#nowWallMs),

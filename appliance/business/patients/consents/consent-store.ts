@@ -144,7 +144,7 @@ export class ConsentStore {
     const { nodeId, dataKey } = this.#context;
     const { id, state, expiresWallMs, patientRef, events } = next;
     const [changeId, wallMs] = [randomUUID(), this.#nowWallMs];
-    const sealed = dataKey.encrypt('consents.sealed', JSON.stringify(next));
+    const encrypted = dataKey.encrypt('consents.sealed', JSON.stringify(next));
     const statements: Statement[] = [
       [
         `UPDATE consents SET state = ?, stage = ?, change_id = ?, changed_wall_ms = ?, expires_wall_ms = ?, sealed = ?
@@ -154,7 +154,7 @@ export class ConsentStore {
         changeId,
         wallMs,
         expiresWallMs,
-        sealed,
+        encrypted,
         id,
         readChangeId,
       ],

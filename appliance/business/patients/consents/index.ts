@@ -1,4 +1,4 @@
-/** Consent forms, as admin uses them. Signing and the patient's page run only in the business process. */
+/** Consent forms, as the panel uses them. Signing and the patient's page run only in the business process. */
 export { readConsentSettings, saveConsentSettings } from './consent-settings.js';
 export { consentErrors } from './errors.js';
 export { buildEvidence } from './evidence-bundle.js';

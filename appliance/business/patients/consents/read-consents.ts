@@ -100,8 +100,8 @@ export async function findArchived(
 
 export function openConsent(context: DataContext, row: ConsentRow | undefined): Consent {
   if (row === undefined) throw consentErrors.CONSENT_NOT_FOUND();
-  const sealed = context.dataKey.decrypt('consents.sealed', row.sealed);
-  return { ...(JSON.parse(sealed) as Consent), ...currentOf(context, row) };
+  const json = context.dataKey.decrypt('consents.sealed', row.sealed);
+  return { ...(JSON.parse(json) as Consent), ...currentOf(context, row) };
 }
 
 function currentOf(

@@ -1,2 +1,2 @@
-/** The appointment desk, as admin uses it. his/desk has the part that talks to the HIS. */
+/** The appointment desk, as the panel uses it. his/desk has the part that talks to the HIS. */
 export { countBookings } from './booking-counts.js';

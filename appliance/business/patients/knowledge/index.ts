@@ -1,4 +1,4 @@
-/** The knowledge base, as admin uses it. */
+/** The knowledge base, as the panel uses it. */
 export { ArticleStore, type NewVersion } from './article-store.js';
 export { applyAction, importArticles, saveVersion } from './edit-articles.js';
 export { articleErrors } from './errors.js';

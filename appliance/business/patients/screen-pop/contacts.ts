@@ -3,7 +3,7 @@ import { nowOf, waitAtMost } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import { addArchived, ofCall, type HistoryQuery } from '#cluster/store/archive/history.js';
-import { partyHashes, showNumber } from '#cluster/store/cdr/call-numbers.js';
+import { partyHashes, decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import type { ResultRow, ResultRows } from '#cluster/store/result-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
@@ -90,7 +90,7 @@ export async function saveNote(
       throw error;
     },
   );
-  const sealed = dataKey.encrypt('call_notes.text', text);
+  const encrypted = dataKey.encrypt('call_notes.text', text);
   const add: Statement = [
     ADD_NOTE,
     noteId,
@@ -98,7 +98,7 @@ export async function saveNote(
     patientRef,
     account.accountId,
     wallMs,
-    sealed,
+    encrypted,
     entry?.id ?? null,
   ];
   await store.writeOnce([add]);
@@ -130,7 +130,11 @@ function confirmContacts(
   const contacts = rows.flatMap(({ party, ...contact }) => {
     if (party === null) return contact;
     const callField = contact.direction === 'inbound' ? 'calls.caller' : 'calls.dialled';
-    const found = showNumber(dataKey, contact.channel === 'call' ? callField : 'conversations.phone', party);
+    const found = decryptForDisplay(
+      dataKey,
+      contact.channel === 'call' ? callField : 'conversations.phone',
+      party,
+    );
     return numbers.some((number) => isSameNumber(directory(), number, found)) ? contact : [];
   });
   return contacts.slice(0, CONTACTS_MAX);

@@ -56,10 +56,10 @@ export async function saveDraft(
   const isNewSubject = known?.patient_ref !== patientRef;
   // The patient is checked once, so that later keystrokes do not depend on the business process.
   if (isNewSubject && patientRef !== '') await patients.get(call, patientRef);
-  const sealed = dataKey.encrypt('call_notes.text', draft.text);
+  const encrypted = dataKey.encrypt('call_notes.text', draft.text);
   const wallMs = nowOf(clock);
   await store.writeOnce([
-    [SAVE, noteId, call.callId, patientRef, call.account.accountId, wallMs, sealed, Number(draft.isOpen)],
+    [SAVE, noteId, call.callId, patientRef, call.account.accountId, wallMs, encrypted, Number(draft.isOpen)],
   ]);
   return isNewSubject && draft.text !== '';
 }

@@ -1,2 +1,2 @@
-/** The figures of speech recognition, as admin uses them. */
+/** The figures of speech recognition, as the panel uses them. */
 export { readKeywordQuality } from './keyword-hits.js';

@@ -4,7 +4,7 @@
  */
 import { createCipheriv, createDecipheriv } from 'node:crypto';
 import type { CryptoProfile } from '#cluster/contracts/crypto-profiles.js';
-import { isSm4Object, openSm4Object, sealSm4Object } from '#cluster/sm/sm4.js';
+import { isSm4Object, openSm4Object, encryptSm4Object } from '#cluster/sm/sm4.js';
 
 const CIPHER = 'aes-256-gcm';
 const NONCE = Buffer.alloc(12);
@@ -12,7 +12,7 @@ const SM4_IV = Buffer.alloc(16);
 const TAG_BYTES = 16;
 
 export function encryptFile(key: Buffer, content: Buffer, profile: CryptoProfile | undefined): Buffer {
-  if (profile === 'sm') return sealSm4Object(key, content, SM4_IV);
+  if (profile === 'sm') return encryptSm4Object(key, content, SM4_IV);
   const cipher = createCipheriv(CIPHER, key, NONCE);
   return Buffer.concat([cipher.update(content), cipher.final(), cipher.getAuthTag()]);
 }

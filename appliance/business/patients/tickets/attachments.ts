@@ -43,7 +43,7 @@ export async function storeAttachment(
   { name, content }: { readonly name: string; readonly content: Buffer },
 ): Promise<{ readonly sha256: string; readonly add: Statement }> {
   const key = randomBytes(32);
-  const sealed = context.dataKey.encrypt(
+  const encrypted = context.dataKey.encrypt(
     'ticket_attachments.sealed',
     JSON.stringify({ name, key: key.toString('base64') }),
   );
@@ -52,7 +52,7 @@ export async function storeAttachment(
   await files.distribute(file);
   return {
     sha256,
-    add: [ADD, sha256, ownerId, content.length, accountId, nowOf(context.clock), sealed],
+    add: [ADD, sha256, ownerId, content.length, accountId, nowOf(context.clock), encrypted],
   };
 }
 

@@ -1,7 +1,7 @@
 /** Changes a ticket with optimistic concurrency, and records each change in its history. */
 import { nowOf } from '#cluster/base/clock.js';
 import { badField } from '#cluster/base/request-errors.js';
-import { partyHashes, showNumber } from '#cluster/store/cdr/call-numbers.js';
+import { partyHashes, decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { SqlValue } from '#cluster/store/store-port.js';
 import type { ServiceContext } from '../../base/context.js';
@@ -95,7 +95,7 @@ export async function changeTicket(
   );
   const replaced: string[] = [];
   for (const name of TEXT_FIELDS) {
-    const before = showNumber(dataKey, `tickets.${name}`, ticket[name]);
+    const before = decryptForDisplay(dataKey, `tickets.${name}`, ticket[name]);
     const given = change[name] ?? before;
     const after = name === 'phone' && given !== before ? normalisePhone(context.directory(), given) : given;
     if (after === before) continue;

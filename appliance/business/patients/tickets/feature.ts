@@ -4,7 +4,7 @@
  */
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import { IDLE, type Job } from '#cluster/jobs/job.js';
-import { showNumber } from '#cluster/store/cdr/call-numbers.js';
+import { decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { planOpenTicket } from './open-ticket.js';
 import { loadSla } from './sla.js';
@@ -102,7 +102,7 @@ export class TicketsFeature implements Feature {
         channel: 'voicemail',
         contactId: row.call_id,
         patientRef: row.patient_ref ?? undefined,
-        phone: showNumber(dataKey, 'calls.caller', row.caller),
+        phone: decryptForDisplay(dataKey, 'calls.caller', row.caller),
         subject: '',
         description: '',
         createdBy: '',

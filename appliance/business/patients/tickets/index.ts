@@ -1,4 +1,4 @@
-/** The ticket service, as admin uses it. */
+/** The ticket service, as the panel uses it. */
 export {
   attachFile,
   convertProfile,

@@ -1,5 +1,5 @@
 /** Finds tickets by their metadata. The text is encrypted and cannot be searched. */
-import { partyHashes, showNumber } from '#cluster/store/cdr/call-numbers.js';
+import { partyHashes, decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { ServiceContext } from '../../base/context.js';
@@ -111,7 +111,7 @@ export async function listCallerTickets(
     (row) =>
       row.contact_id === call.callId ||
       refs.some((ref) => ref === row.patient_ref) ||
-      isSameNumber(directory(), call.number, showNumber(dataKey, 'tickets.phone', row.phone)),
+      isSameNumber(directory(), call.number, decryptForDisplay(dataKey, 'tickets.phone', row.phone)),
   );
   const own = rows.filter(({ department }) => isInScope(callerScopeOf(actor), department));
   return {

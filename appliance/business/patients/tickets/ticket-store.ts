@@ -1,6 +1,6 @@
 /** Reads tickets for an account, and writes their history. */
 import { nowOf } from '#cluster/base/clock.js';
-import { showNumber } from '#cluster/store/cdr/call-numbers.js';
+import { decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import type { SqlValue, Statement } from '#cluster/store/store-port.js';
 import type { TicketPriority, TicketStatus, TicketType } from '#cluster/schema/tickets.js';
 import type { TableRow } from '#cluster/store/table-rows.js';
@@ -59,8 +59,8 @@ export function summaryOf(
     department: row.department,
     assignee: row.assignee ?? '',
     assigneeName: accounts.nameOf(row.assignee ?? ''),
-    subject: showNumber(dataKey, 'tickets.subject', row.subject),
-    phone: numberFor(actor, showNumber(dataKey, 'tickets.phone', row.phone)),
+    subject: decryptForDisplay(dataKey, 'tickets.subject', row.subject),
+    phone: numberFor(actor, decryptForDisplay(dataKey, 'tickets.phone', row.phone)),
     createdWallMs: row.created_wall_ms,
     responseDueWallMs: row.response_due_wall_ms,
     resolutionDueWallMs: row.resolution_due_wall_ms,
@@ -81,8 +81,8 @@ export function planEvent(
 ): Statement {
   const sql = `INSERT INTO ticket_events (ticket_id, event_id, wall_ms, actor, kind, detail, text)
     SELECT ticket_id, ?, ?, ?, ?, ?, ? FROM tickets WHERE ticket_id = ? AND ${condition} ON CONFLICT DO NOTHING`;
-  const sealed: SqlValue = text === undefined ? null : dataKey.encrypt('ticket_events.text', text);
-  return [sql, eventId, nowOf(clock), actor, kind, JSON.stringify(detail), sealed, ticketId, ...values];
+  const encrypted: SqlValue = text === undefined ? null : dataKey.encrypt('ticket_events.text', text);
+  return [sql, eventId, nowOf(clock), actor, kind, JSON.stringify(detail), encrypted, ticketId, ...values];
 }
 
 /** Returns the history, oldest first. */
@@ -101,7 +101,7 @@ export async function readEvents(
       name,
       value: name === 'assignee' ? accounts.nameOf(value) : value,
     })),
-    text: row.text === null ? '' : showNumber(dataKey, 'ticket_events.text', row.text),
+    text: row.text === null ? '' : decryptForDisplay(dataKey, 'ticket_events.text', row.text),
   }));
   const created = {
     eventId: 'created',

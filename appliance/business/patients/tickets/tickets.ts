@@ -1,6 +1,6 @@
 /** What a user does with a ticket. A function that takes a `TicketRow` relies on the access check of `getTicket`. */
 import { sha256Of } from '#cluster/base/sha256.js';
-import { showNumber } from '#cluster/store/cdr/call-numbers.js';
+import { decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
 import type { Actor } from '../../base/model/actor.js';
 import { checkKnownDepartment, normalisePhone } from '../../base/model/directory-lookups.js';
@@ -65,7 +65,7 @@ export async function viewTicket(context: ServiceContext, actor: Actor, row: Tic
   ]);
   return {
     ...summaryOf(context, actor, row),
-    description: showNumber(context.dataKey, 'tickets.description', row.description),
+    description: decryptForDisplay(context.dataKey, 'tickets.description', row.description),
     channel: row.channel,
     contactId: row.contact_id,
     patientName: patientName ?? null,

@@ -32,8 +32,8 @@ export function planAddCase({ dataKey, clock }: DataContext, added: NewCase): St
     .join('\n');
   const sql = `INSERT INTO triage_cases (id, contact_id, kind, channel, department, wall_ms, text)
     VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`;
-  const sealed = dataKey.encrypt('triage_cases.text', text);
-  return [sql, `${kind}-${contactId}`, contactId, kind, channel, department, nowOf(clock), sealed];
+  const encrypted = dataKey.encrypt('triage_cases.text', text);
+  return [sql, `${kind}-${contactId}`, contactId, kind, channel, department, nowOf(clock), encrypted];
 }
 
 /** Lists up to 200 open cases of the clinician's departments: misses first, then the oldest. */

@@ -1,3 +1,3 @@
-/** The clinical review of triage, as admin uses it. */
+/** The clinical review of triage, as the panel uses it. */
 export { closeCase, listCases, planAddCase } from './cases.js';
 export { approveDraft, readApproval, readDraft, removeExample, saveExample } from './versions.js';

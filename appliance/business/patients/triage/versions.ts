@@ -77,8 +77,8 @@ export async function saveExample(context: ServiceContext, example: NewExample):
   const id = known?.id ?? nextId();
   const sql =
     'INSERT OR REPLACE INTO triage_examples (id, verdict, category, changed_wall_ms, text) VALUES (?, ?, ?, ?, ?)';
-  const sealed = dataKey.encrypt('triage_examples.text', text);
-  await store.write([[sql, id, example.verdict, example.category, nowOf(clock), sealed]]);
+  const encrypted = dataKey.encrypt('triage_examples.text', text);
+  await store.write([[sql, id, example.verdict, example.category, nowOf(clock), encrypted]]);
   return id;
 }
 
@@ -105,9 +105,9 @@ export async function approveDraft(
   if (digest !== seenDigest) throw badField('digest', 'the draft has changed', triageHints.draftChanged.en);
   const sql = `INSERT INTO triage_versions (id, version, approved_by, wall_ms, rules, examples)
     VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`;
-  const sealed = dataKey.encrypt('triage_versions.examples', JSON.stringify(draft.examples));
+  const encrypted = dataKey.encrypt('triage_versions.examples', JSON.stringify(draft.examples));
   await store.write([
-    [sql, nextId(), version, actor.accountId, nowOf(clock), JSON.stringify(draft.rules), sealed],
+    [sql, nextId(), version, actor.accountId, nowOf(clock), JSON.stringify(draft.rules), encrypted],
   ]);
   return version;
 }

@@ -1,4 +1,4 @@
-/** The voicemail service, as admin uses it. */
+/** The voicemail service, as the panel uses it. */
 export { dismissMissedCall, getMissedCall, listMissedCalls } from './missed-calls.js';
 export {
   getVoicemail,

@@ -2,7 +2,7 @@
 import { nowOf } from '#cluster/base/clock.js';
 import { groupBy } from '#cluster/base/group-by.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
-import { PARTY, showParty } from '#cluster/store/cdr/call-numbers.js';
+import { PARTY, decryptParty } from '#cluster/store/cdr/call-numbers.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { ServiceContext } from '../../base/context.js';
 import { numberFor, scopeParameterOf, type Actor } from '../../base/model/actor.js';
@@ -67,7 +67,7 @@ async function readMissedCalls(
   actor: Actor,
 ): Promise<MissedCall[]> {
   const rows = await store.readLatest([CALLS, nowOf(clock) - LISTED_MS, scopeParameterOf(actor)]);
-  const calls = rows.map((row) => ({ ...row, caller: showParty(dataKey, row.direction, row.party) }));
+  const calls = rows.map((row) => ({ ...row, caller: decryptParty(dataKey, row.direction, row.party) }));
   // The hash keeps apart the numbers that cannot be decrypted.
   const byNumber = groupBy(calls, ({ hash, caller }) => `${hash} ${identityOfNumber(directory(), caller)}`);
   return [...byNumber.values()]

@@ -6,7 +6,7 @@
 import { nowOf } from '#cluster/base/clock.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import type { WaitingVoicemail } from '#cluster/contracts/call-control.js';
-import { showNumber } from '#cluster/store/cdr/call-numbers.js';
+import { decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import type { Store } from '#cluster/store/store.js';
 import { voicemailTicketId } from '#cluster/schema/tickets.js';
 import { ofCall } from '#cluster/store/archive/history.js';
@@ -52,7 +52,7 @@ export async function listVoicemails(
     callId: row.call_id,
     wallMs: row.wall_ms,
     department: row.department,
-    caller: numberFor(actor, showNumber(dataKey, 'calls.caller', row.caller)),
+    caller: numberFor(actor, decryptForDisplay(dataKey, 'calls.caller', row.caller)),
     durationMs: row.duration_ms,
     callback: row.callback_state,
     handled:

@@ -119,7 +119,7 @@ export async function prepareLicence(
 ): Promise<readonly Statement[]> {
   const { licenceId, agentId, scope, expiresOn, expiresWallMs, uploadedBy, number, mobile, fileType } =
     licence;
-  const sealed = context.dataKey.encrypt('licences.sealed', JSON.stringify({ number, mobile, fileType }));
+  const encrypted = context.dataKey.encrypt('licences.sealed', JSON.stringify({ number, mobile, fileType }));
   const name = `licence-${agentId}.${fileType.replace(/.*\//, '')}`;
   const { add } = await storeAttachment(context, files, fileOwnerOf(licenceId), uploadedBy, {
     name,
@@ -130,7 +130,17 @@ export async function prepareLicence(
     expires_wall_ms, uploaded_by, sealed) VALUES (?1, ?1, 'pending', ?2, ?3, ?4, ?5, ?6, ?7, ?8) ON CONFLICT DO NOTHING`;
   return [
     ...planErasure(context, [unverified, agentId, scope, licenceId]),
-    [insert, nowOf(context.clock), licenceId, agentId, scope, expiresOn, expiresWallMs, uploadedBy, sealed],
+    [
+      insert,
+      nowOf(context.clock),
+      licenceId,
+      agentId,
+      scope,
+      expiresOn,
+      expiresWallMs,
+      uploadedBy,
+      encrypted,
+    ],
     add,
   ];
 }

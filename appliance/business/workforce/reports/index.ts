@@ -1,4 +1,4 @@
-/** The report service. Admin words and lays out its results. */
+/** The report service. The panel words and lays out its results. */
 export { planDay, planSegments } from './plan-roll-up.js';
 export { countContacts, readContacts } from './read-contacts.js';
 export { readReport } from './read-report.js';

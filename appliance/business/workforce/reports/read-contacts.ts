@@ -1,7 +1,7 @@
 /** Lists the segments behind a figure, newest first, from the local replica. */
 import { listDays, periodOf, QUARTER_HOUR_MS, slotsOf, weekdayOf } from '#cluster/base/calendar.js';
 import { badField } from '#cluster/base/request-errors.js';
-import { showNumber } from '#cluster/store/cdr/call-numbers.js';
+import { decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
@@ -54,7 +54,7 @@ function contactOf({ dataKey }: DataContext, actor: Actor, row: ContactRow, numb
   const field = number?.startsWith('>') === true ? 'calls.dialled' : 'calls.caller';
   return {
     ...row,
-    number: numberFor(actor, number === undefined ? '' : showNumber(dataKey, field, number.slice(1))),
+    number: numberFor(actor, number === undefined ? '' : decryptForDisplay(dataKey, field, number.slice(1))),
     isResponseInTime: flagOf(row.isResponseInTime),
     isResolutionInTime: flagOf(row.isResolutionInTime),
     isDemo: row.isDemo === 1,

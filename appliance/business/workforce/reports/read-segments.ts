@@ -1,6 +1,6 @@
 /** Derives the segments of the contacts that began in one quarter hour from the tables of the other features. */
 import { DAY_MS } from '#cluster/base/durations.js';
-import { PARTY, showParty } from '#cluster/store/cdr/call-numbers.js';
+import { PARTY, decryptParty } from '#cluster/store/cdr/call-numbers.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { ServiceContext } from '../../base/context.js';
 import { isSameNumber } from '../../base/model/directory-lookups.js';
@@ -44,7 +44,11 @@ function isRepeat(
 ): boolean | null {
   if (party === null) return null;
   return (JSON.parse(earlierCallers) as string[]).some((caller) =>
-    isSameNumber(directory(), showParty(dataKey, direction, party), showParty(dataKey, 'inbound', caller)),
+    isSameNumber(
+      directory(),
+      decryptParty(dataKey, direction, party),
+      decryptParty(dataKey, 'inbound', caller),
+    ),
   );
 }
 

@@ -94,10 +94,10 @@ async function addHistory(context: DemoContext): Promise<void> {
     const state = luck > 0.12 ? 'answered' : luck > 0.02 ? 'partial' : 'missed';
     const isWorrying = state === 'answered' && draw() < 0.12;
     const answers = inventAnswers(isWorrying, { answered: Infinity, partial: 1, missed: 0 }[state]);
-    const sealed = dataKey.encrypt('follow_up_contacts.sealed', JSON.stringify(answers));
+    const encrypted = dataKey.encrypt('follow_up_contacts.sealed', JSON.stringify(answers));
     const rows: readonly Statement[] = [
       [ENROLMENT, id, DEPARTMENT, patientRef, day, wallMs],
-      [CONTACT, id, state, answers.length, isWorrying ? id : null, sealed, wallMs],
+      [CONTACT, id, state, answers.length, isWorrying ? id : null, encrypted, wallMs],
     ];
     if (!isWorrying) return rows;
     const ticket = planOpenTicket(dataKey, findDueTimes, {

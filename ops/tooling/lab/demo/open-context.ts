@@ -1,4 +1,4 @@
-/** Connects a program in a node's network namespace to the site, with the keys of that node's admin process. */
+/** Connects a program in a node's network namespace to the site, with the keys of that node's panel. */
 import { chown, readFile, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { RealClock } from '#cluster/base/clock.js';

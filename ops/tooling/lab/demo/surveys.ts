@@ -56,9 +56,9 @@ export async function addDemoSurveys({
     const score = Math.max(1, 5 - Math.floor(Math.log(1 - draw()) / Math.log(risk)));
     const answers = { overall: score, resolved: Number(draw() * 5.2 < score) };
     const comment = channel !== 'call' && daysAgo < 15 && draw() < 0.4 ? COMMENTS[score - 1] : undefined;
-    const sealed =
+    const encrypted =
       comment && dataKey.encrypt('survey_responses.sealed', JSON.stringify({ phone: '', comment }));
-    return [...survey, score, JSON.stringify(answers), sealed];
+    return [...survey, score, JSON.stringify(answers), encrypted];
   });
   await store.writeOnce([[INSERT, JSON.stringify(rows)]]);
 }

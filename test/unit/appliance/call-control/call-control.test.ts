@@ -1373,7 +1373,7 @@ spec('emergencies', (it) => {
 
   it('are rekeyed first, followed by the oldest calls (rule 17)', async () => {
     const { clock, a } = await openPair();
-    const sealed: string[] = [];
+    const secure: string[] = [];
     for (const [seat, dialled] of [
       ['005', MAIN],
       ['011', MAIN],
@@ -1385,11 +1385,11 @@ spec('emergencies', (it) => {
       await clock.advance(SOON_MS);
       a.control.sip.onLeg({ kind: 'answered', legId, sdp: 'm=audio 4000 RTP/SAVP 8' });
       await clock.advance(SOON_MS);
-      sealed.push(legId);
+      secure.push(legId);
     }
     await a.control.recovery.rekey(new Set(a.control.calls.states.map(({ mediaCallId }) => mediaCallId)));
     await clock.advance(SOON_MS);
-    const [oldest, younger, urgent] = sealed;
+    const [oldest, younger, urgent] = secure;
     assert.equal(a.renegotiated.slice(0, 3), [urgent, oldest, younger]);
   });
 });

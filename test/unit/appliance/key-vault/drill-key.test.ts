@@ -37,7 +37,7 @@ spec('the drill key', { deadlineMs: 30_000 }, (it, before) => {
     assert.not.ok(keys.some(({ fingerprint }) => fingerprint === drill.keyPackets[0]?.fingerprint));
   });
 
-  it('is unavailable while the vault is sealed', async () => {
+  it('is unavailable while the vault is locked', async () => {
     await vault.console('seal');
     await assertFails(vault.panel('drillCertificate'), 'VAULT_SEALED');
     await assertFails(vault.panel('unwrapDrillKey', { keyPacket: drill.keyPackets[0]! }), 'VAULT_SEALED');

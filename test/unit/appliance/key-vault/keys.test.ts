@@ -112,7 +112,7 @@ spec('the tokens of the site and the DR site', { deadlineMs: 30_000 }, (it, befo
     assert.equal(findFilesWith(site.folder, Buffer.from(pinOf(site))), ['pin']);
   });
 
-  it('stays sealed across a restart, and keeps serving its certificates', async () => {
+  it('stays locked across a restart, and keeps serving its certificates', async () => {
     await site.console('seal');
     await site.restart();
     assert.equal(await alarmCodesOf(site), ['vaultSealed']);
@@ -236,7 +236,7 @@ spec('the life of an encryption key', { deadlineMs: 30_000 }, (it, before) => {
     }
   });
 
-  it('raises alarms 30, 7 and 1 days before its expiry if a sealed vault cannot rotate', async () => {
+  it('raises alarms 30, 7 and 1 days before its expiry if a locked vault cannot rotate', async () => {
     await vault.console('seal');
     const expected = {
       '2020-06-21': /^$/,

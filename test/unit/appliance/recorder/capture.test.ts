@@ -132,7 +132,7 @@ class Pair {
     this.#read();
     this.stopListing();
     recorder.capture.sync({ calls: [], ended: [{ callId, reason: 'ended' }] });
-    for (const { sealer } of this.running.keys()) await sealer.settle();
+    for (const { encryptor } of this.running.keys()) await encryptor.settle();
     return listen(this.parts, callId);
   }
 
@@ -445,7 +445,7 @@ spec('voicemail parts', (it) => {
     ),
   ];
 
-  it('hold no audio from before or after the message, even when the partner seals a tail', async () => {
+  it('hold no audio from before or after the message, even when the partner encrypts a tail', async () => {
     for (const isKilled of [false, true]) {
       const pair = await startCall(1000);
       const message = { mailbox: 'reception', streams: callOf().streams.slice(0, 1) };
@@ -519,7 +519,7 @@ spec('a class that is recorded in Opus', (it) => {
 });
 
 spec('recording mirror', (it) => {
-  it('seals the tail of a failed node and records on without call control', async () => {
+  it('encrypts the tail of a failed node and records on without call control', async () => {
     const pair = await startCall(13_600);
     pair.kill(pair.a);
     // The nodes' wall clocks disagree.
@@ -558,7 +558,7 @@ spec('recording mirror', (it) => {
     });
   });
 
-  it('seals the tail of a recorder that restarts at once', async () => {
+  it('encrypts the tail of a recorder that restarts at once', async () => {
     const pair = await startCall(3600);
     pair.kill(pair.a);
     await pair.run(600);

@@ -9,15 +9,15 @@ spec('the transcript writer', (it) => {
   it('keeps a part open for the call and its last line, and starts another for a higher retention class', async () => {
     const clock = new FakeClock();
     const parts: MemoryPart[] = [];
-    const { sealer } = simulateRecorder('a', clock, parts);
+    const { encryptor } = simulateRecorder('a', clock, parts);
     let isInCall = true;
-    const writer = new TranscriptWriter({ sealer, isCapturing: () => isInCall, clock });
+    const writer = new TranscriptWriter({ encryptor, isCapturing: () => isInCall, clock });
     const say = async (text: string, retentionClass: RetentionClass, thenWaitMs: number): Promise<void> => {
       const line = { id: text, speaker: 'caller', startWallMs: 1, durationMs: 1, text, marks: [] } as const;
       writer.add({ callId: 'c', generation: 0, retentionClass, line });
       await clock.advance(thenWaitMs);
       writer.tick();
-      await sealer.settle();
+      await encryptor.settle();
     };
     await say('喂', 'outpatient', 60_000);
     await say('我想问一下住院的事', 'outpatient', 1000);

@@ -7,7 +7,7 @@ import {
   openSegment,
   type SegmentHeader,
 } from '#cluster/openpgp/open-segment.js';
-import { createSessionKey, readRecipient, sealSegment } from '#cluster/openpgp/segment.js';
+import { createSessionKey, readRecipient, encryptSegment } from '#cluster/openpgp/segment.js';
 import { createSoftwareVault } from '#test/support/pki/software-vault.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 
@@ -26,14 +26,14 @@ spec('recording segments', (it) => {
   it('agrees with openpgp in both directions for every encoding of the packet length', async () => {
     for (const samples of [8, 160, 4000, 16_000, 200_000]) {
       const audio = randomBytes(2 * samples);
-      const segment = sealSegment(KEY, headerOf(samples), audio);
+      const segment = encryptSegment(KEY, headerOf(samples), audio);
       const filename = formatSegmentHeader(headerOf(samples));
       const sessionKey = { data: KEY, algorithm: 'aes256', aeadAlgorithm: 'gcm' } as const;
       // Release 1.0 wrote its segments like this.
       const message = await createMessage({ binary: audio, filename });
       const theirs = (await encrypt({ message, sessionKey, format: 'binary' })) as Uint8Array;
-      for (const sealed of [segment, theirs]) {
-        const opened = openSegment(deriveSegmentKey(KEY, sealed), sealed);
+      for (const encrypted of [segment, theirs]) {
+        const opened = openSegment(deriveSegmentKey(KEY, encrypted), encrypted);
         assert.equal(opened.header, headerOf(samples));
         assert.ok(opened.data.equals(audio));
       }
@@ -51,7 +51,7 @@ spec('recording segments', (it) => {
     const vaults = [await createSoftwareVault('v'), await createSoftwareVault('d')];
     const { sessionKey, keyPackets } = await createSessionKey(vaults.map(({ recipient }) => recipient));
     const audio = randomBytes(16);
-    const segment = sealSegment(sessionKey, headerOf(8), audio);
+    const segment = encryptSegment(sessionKey, headerOf(8), audio);
     assert.equal([segment[0], ...segment.subarray(2, 5)], [0xd2, 2, 9, 3]);
     for (const [index, vault] of vaults.entries()) {
       const keyPacket = keyPackets[index];
@@ -88,13 +88,13 @@ spec('recording segments', (it) => {
   });
 
   it('does not open a segment with the key of another segment', async () => {
-    const first = sealSegment(KEY, headerOf(8), randomBytes(16));
-    const second = sealSegment(KEY, headerOf(8), randomBytes(16));
+    const first = encryptSegment(KEY, headerOf(8), randomBytes(16));
+    const second = encryptSegment(KEY, headerOf(8), randomBytes(16));
     await assertUnreadable(() => openSegment(deriveSegmentKey(KEY, first), second));
   });
 
   it('refuses every altered byte, every truncation and trailing data', async () => {
-    const segment = sealSegment(KEY, headerOf(8), randomBytes(16));
+    const segment = encryptSegment(KEY, headerOf(8), randomBytes(16));
     const open = (bytes: Buffer) => () => openSegment(deriveSegmentKey(KEY, bytes), bytes);
     for (const [index, byte] of segment.entries()) {
       await assertUnreadable(open(Buffer.from(segment).fill(byte ^ 0xff, index, index + 1)));

@@ -5,7 +5,7 @@ import { checkRoutingChange } from '#firmware-config/changes/check-routing-chang
 import { checkSettingsChange } from '#firmware-config/changes/check-settings-change.js';
 import type { Problem } from '#cluster/schema/problems.js';
 import { SettingsSchema, type Settings } from '#cluster/schema/settings.js';
-import { openSealed } from '#firmware-config/load/sealed-config.js';
+import { openChecksummed } from '#firmware-config/load/config-checksum.js';
 import { settingsOf, withSettings } from '#firmware-config/derive/settings.js';
 import { LIMITS, ORDINARY_QUEUE } from '#web-admin/features/console/settings/model/settings-limits.js';
 import { TELEPHONY_DEFAULTS } from '#cluster/schema/telephony-defaults.js';
@@ -55,10 +55,10 @@ spec('hospital settings', (it) => {
     assert.equal(withSettings(withSettings(telephony, named), settings), telephony);
   });
 
-  it('are sealed when valid', () => {
+  it('get a checksum when valid', () => {
     const changed: Settings = { ...settings, queues: [QUEUE], wrapUpMs: 5000 };
-    const { config, isSealed } = openSealed('settings', JSON.parse(check(changed)));
-    assert.equal([config, isSealed], [changed, true]);
+    const { config, isValidated } = openChecksummed('settings', JSON.parse(check(changed)));
+    assert.equal([config, isValidated], [changed, true]);
   });
 
   it('are rejected by field when out of range, inconsistent, unknown or not editable', () => {
@@ -86,8 +86,8 @@ spec('hospital settings', (it) => {
     const travel = { id: 'travel', names: { zh: '旅行门诊', en: 'Travel clinic' } };
     const queues = [{ ...QUEUE, departmentId: travel.id }];
     const more = { ...routing, departments: [...routing.departments, travel] };
-    const sealed = checkSettingsChange({ ...settings, queues }, telephony, { routing: more, site });
-    const { config } = openSealed('settings', JSON.parse(sealed));
+    const checksummed = checkSettingsChange({ ...settings, queues }, telephony, { routing: more, site });
+    const { config } = openChecksummed('settings', JSON.parse(checksummed));
     const served = withSettings(telephony, config as Settings);
     assert.equal(
       pathsOf(() => checkRoutingChange(routing, served, site)),

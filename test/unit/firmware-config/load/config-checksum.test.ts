@@ -11,7 +11,7 @@ import { NodeConfigSchema } from '#firmware-config/schema/node.js';
 import { RoutingConfigSchema } from '#cluster/schema/routing.js';
 import { SiteConfigSchema } from '#firmware-config/schema/site.js';
 import { TelephonyConfigSchema } from '#cluster/schema/telephony.js';
-import { openSealed, SCHEMA_RELEASE, sealConfig } from '#firmware-config/load/sealed-config.js';
+import { openChecksummed, SCHEMA_RELEASE, withChecksum } from '#firmware-config/load/config-checksum.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 
@@ -31,19 +31,23 @@ async function writeConfigs(t: TestContext, siteText: string, nodeText: string):
   return ['--site', paths[0], '--node', paths[1]];
 }
 
-spec('sealed configs', (it) => {
+spec('configs with a checksum', (it) => {
   it('recognises an unchanged config as validated, but not an edited one', () => {
-    const text = sealConfig('site', site);
-    const opened = openSealed('site', JSON.parse(text));
-    assert.equal(opened, { config: site, isSealed: true });
-    const edited = openSealed('site', JSON.parse(text.replace('10.77.0.11', '10.77.0.13')));
-    assert.is(edited.isSealed, false);
-    assert.is(openSealed('node', JSON.parse(text)).isSealed, false, 'a site config is not a node config');
+    const text = withChecksum('site', site);
+    const opened = openChecksummed('site', JSON.parse(text));
+    assert.equal(opened, { config: site, isValidated: true });
+    const edited = openChecksummed('site', JSON.parse(text.replace('10.77.0.11', '10.77.0.13')));
+    assert.is(edited.isValidated, false);
+    assert.is(
+      openChecksummed('node', JSON.parse(text)).isValidated,
+      false,
+      'a site config is not a node config',
+    );
   });
 
-  it('reads an unsealed config unchanged', () => {
+  it('reads a plain config unchanged', () => {
     for (const input of [exampleSite(), null, 7, { seal: 'x' }]) {
-      assert.equal(openSealed('site', input), { config: input, isSealed: false });
+      assert.equal(openChecksummed('site', input), { config: input, isValidated: false });
     }
   });
 
@@ -60,10 +64,10 @@ spec('sealed configs', (it) => {
     assert.is(digest, SCHEMAS_OF_RELEASE, 'increment SCHEMA_RELEASE, then update this digest');
   });
 
-  it('gives the same complete config for sealed and plain files', async (t) => {
+  it('gives the same complete config with and without a checksum', async (t) => {
     const plain = JSON.stringify(exampleSite());
-    for (const text of [sealConfig('site', site), plain]) {
-      const read = await readConfigs(await writeConfigs(t, text, sealConfig('node', node)));
+    for (const text of [withChecksum('site', site), plain]) {
+      const read = await readConfigs(await writeConfigs(t, text, withChecksum('node', node)));
       assert.equal(read.site, site);
       assert.equal(read.node, node);
       assert.is(read.own.id, 'a');
@@ -72,13 +76,13 @@ spec('sealed configs', (it) => {
   });
 
   it('rejects an invalid edit and names the field', async (t) => {
-    const wrong = sealConfig('site', site).replace('"10.77.0.11"', '"10.99.0.11"');
-    const args = await writeConfigs(t, wrong, sealConfig('node', node));
+    const wrong = withChecksum('site', site).replace('"10.77.0.11"', '"10.99.0.11"');
+    const args = await writeConfigs(t, wrong, withChecksum('node', node));
     await assertRejects(readConfigs(args), /nodes\[0\]\.serviceAddress/);
   });
 
-  it("reads call control's four configs, sealed or plain, and checks telephony against routing", async (t) => {
-    const args = await writeConfigs(t, sealConfig('site', site), sealConfig('node', node));
+  it("reads call control's four configs, with or without a checksum, and checks telephony against routing", async (t) => {
+    const args = await writeConfigs(t, withChecksum('site', site), withChecksum('node', node));
     const folder = dirname(args[1] ?? '');
     const write = async (telephonyText: string, routingText: string): Promise<string[]> => {
       const paths = [join(folder, 'telephony.json'), join(folder, 'routing.json')] as const;
@@ -86,15 +90,15 @@ spec('sealed configs', (it) => {
       await writeFile(paths[1], routingText);
       return [...args, '--telephony', paths[0], '--routing', paths[1]];
     };
-    const sealed = [sealConfig('telephony', telephony), sealConfig('routing', routing)] as const;
-    for (const texts of [sealed, [JSON.stringify(telephony), JSON.stringify(routing)] as const]) {
+    const checksummed = [withChecksum('telephony', telephony), withChecksum('routing', routing)] as const;
+    for (const texts of [checksummed, [JSON.stringify(telephony), JSON.stringify(routing)] as const]) {
       const read = await readApplianceConfigs(await write(...texts));
       assert.equal([read.telephony, read.routing, read.own.id], [telephony, routing, 'a']);
       assert.ok(Object.isFrozen(read.telephony.seats) && Object.isFrozen(read.routing.numbers));
     }
     // Both seals are valid, but the two configs were never validated together.
     const other = { ...routing, departments: routing.departments.filter(({ id }) => id !== 'complaints') };
-    const invalid = await write(sealed[0], sealConfig('routing', other));
+    const invalid = await write(checksummed[0], withChecksum('routing', other));
     await assertRejects(readApplianceConfigs(invalid), /seats\[10\]\.departments\[0\]: .*"complaints"/);
     await assertRejects(readApplianceConfigs(args), /--telephony is missing/);
   });
@@ -107,10 +111,10 @@ spec('sealed configs', (it) => {
       readConfigs(['--site', '/nonexistent', '--node', 'x']),
       /site config at \/nonexistent/,
     );
-    const notJson = await writeConfigs(t, sealConfig('site', site), 'nonsense');
+    const notJson = await writeConfigs(t, withChecksum('site', site), 'nonsense');
     await assertRejects(readConfigs(notJson), /node config at/);
-    const untrusted = sealConfig('node', { ...node, nodeId: 'z' });
-    const args = await writeConfigs(t, sealConfig('site', site), untrusted);
+    const untrusted = withChecksum('node', { ...node, nodeId: 'z' });
+    const args = await writeConfigs(t, withChecksum('site', site), untrusted);
     await assertRejects(readConfigs(args), /no node "z"/);
   });
 });

@@ -2,7 +2,7 @@ import { SignedFile } from '#appliance/call-control/config/signed-file.js';
 import { checkPanelChangesSurvive } from '#firmware-config/preflight/changed-in-panel.js';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { sealConfig } from '#firmware-config/load/sealed-config.js';
+import { withChecksum } from '#firmware-config/load/config-checksum.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
@@ -21,7 +21,7 @@ spec('preflight check against routing changed in the panel', (it) => {
     const outbound = [{ id: 'all', number: '+*', trunkIds: ['carrier'] }];
     await file.write({
       version: 5,
-      json: sealConfig('routing', { ...routing, outbound }),
+      json: withChecksum('routing', { ...routing, outbound }),
       acceptedWallMs: 0,
     });
     const other = { ...trunk, id: 'carrier' };

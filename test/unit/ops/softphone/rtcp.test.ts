@@ -90,14 +90,14 @@ spec('SRTCP', (it) => {
     assert.not.equal(first, second);
     assert.equal(first.subarray(0, 8), packet.subarray(0, 8));
     assert.not.ok(first.includes('name'));
-    for (const sealed of [second, first]) assert.equal(receiver.unprotect(sealed), packet);
+    for (const encrypted of [second, first]) assert.equal(receiver.unprotect(encrypted), packet);
   });
 
   it('rejects a modified packet or one protected with another key', () => {
-    const sealed = new SrtcpContext(master).protect(packet);
-    assert.is(new SrtcpContext(Buffer.alloc(30)).unprotect(sealed), undefined);
-    sealed[12] = (sealed[12] ?? 0) ^ 1;
-    assert.is(new SrtcpContext(master).unprotect(sealed), undefined);
+    const encrypted = new SrtcpContext(master).protect(packet);
+    assert.is(new SrtcpContext(Buffer.alloc(30)).unprotect(encrypted), undefined);
+    encrypted[12] = (encrypted[12] ?? 0) ^ 1;
+    assert.is(new SrtcpContext(master).unprotect(encrypted), undefined);
     assert.is(new SrtcpContext(master).unprotect(Buffer.alloc(8)), undefined);
   });
 });

@@ -33,29 +33,29 @@ spec('SRTP', (it) => {
   const master = Buffer.from(Array.from({ length: 30 }, (_, index) => index * 7));
 
   it('encrypts a packet and decrypts it again', () => {
-    const sealed = Buffer.from(new SrtpSender(master).protect(packet(7, 1, 'a frame of sound')));
-    assert.is(sealed.length, 12 + 16 + 10);
-    assert.not.ok(sealed.includes('sound'));
-    assert.equal(new SrtpReceiver(master).unprotect(sealed), packet(7, 1, 'a frame of sound'));
+    const encrypted = Buffer.from(new SrtpSender(master).protect(packet(7, 1, 'a frame of sound')));
+    assert.is(encrypted.length, 12 + 16 + 10);
+    assert.not.ok(encrypted.includes('sound'));
+    assert.equal(new SrtpReceiver(master).unprotect(encrypted), packet(7, 1, 'a frame of sound'));
   });
 
   it('rejects a modified packet or one protected with another key', () => {
-    const sealed = Buffer.from(new SrtpSender(master).protect(packet(7, 1, 'sound')));
-    const changed = Buffer.from(sealed);
+    const encrypted = Buffer.from(new SrtpSender(master).protect(packet(7, 1, 'sound')));
+    const changed = Buffer.from(encrypted);
     changed[13] = (changed[13] ?? 0) ^ 1;
     assert.is(new SrtpReceiver(master).unprotect(changed), undefined);
-    assert.is(new SrtpReceiver(Buffer.alloc(30)).unprotect(sealed), undefined);
+    assert.is(new SrtpReceiver(Buffer.alloc(30)).unprotect(encrypted), undefined);
     assert.is(new SrtpReceiver(master).unprotect(Buffer.alloc(5)), undefined);
   });
 
   it('handles a sequence rollover with reordered packets', () => {
     const sender = new SrtpSender(master);
-    const sealed = [65_534, 65_535, 0, 1].map((one) =>
+    const encrypted = [65_534, 65_535, 0, 1].map((one) =>
       Buffer.from(sender.protect(packet(one, 1, String(one)))),
     );
     const receiver = new SrtpReceiver(master);
     const read = [0, 2, 1, 3].map((index) =>
-      receiver.unprotect(sealed[index] ?? Buffer.alloc(0))?.toString('latin1', 12),
+      receiver.unprotect(encrypted[index] ?? Buffer.alloc(0))?.toString('latin1', 12),
     );
     assert.equal(read, ['65534', '0', '65535', '1']);
   });

@@ -351,10 +351,10 @@ export const goLiveErrors = defineErrors({
     },
   },
   GO_LIVE_VAULT_SEALED: {
-    message: 'key vault {vault} is sealed, so it cannot play a recording',
-    action: 'Have the custodians run "wardline vault unseal" on its host.',
+    message: 'key vault {vault} is locked, so it cannot play a recording',
+    action: 'Have the custodians run "wardline vault unlock" on its host.',
     retryable: false,
-    page: { zh: '密钥库 {vault} 已封存，无法回放录音。请保管人在其主机上运行“wardline vault unseal”。' },
+    page: { zh: '密钥库 {vault} 已锁定，无法回放录音。请保管人在其主机上运行“wardline vault unlock”。' },
   },
   GO_LIVE_TOO_FEW_KEY_HOLDERS: {
     message: 'playback needs two people with an approval key, and key vault {vault} knows {count}',

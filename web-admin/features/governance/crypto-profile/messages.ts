@@ -53,8 +53,8 @@ export const messages = {
     zh: '节点 {id} 的版本无法读取国密数据，请先升级。',
   },
   'profileObstacle.vaultNotReady': {
-    en: 'Vault {id} is sealed or not responding. See Compliance → Keys.',
-    zh: '密钥库 {id} 已封存或无响应，请查看“合规 → 密钥”页。',
+    en: 'Vault {id} is locked or not responding. See Compliance → Keys.',
+    zh: '密钥库 {id} 已锁定或无响应，请查看“合规 → 密钥”页。',
   },
   'profileObstacle.vaultTooOld': {
     en: 'Vault {id} supplies no SM2 key. Upgrade its host, or check its token.',
@@ -99,8 +99,8 @@ export const messages = {
     zh: '节点 {node} 保存的录音密钥缺少 SM2 数字信封',
   },
   'alarm.recorder.recordingSm2KeyMissing.next': {
-    en: 'Recording continues. Make sure that every key vault is unsealed and reachable. See Compliance → Keys.',
-    zh: '录音不受影响。请确认各密钥库已解封且可以连接。详见“合规 → 密钥”页。',
+    en: 'Recording continues. Make sure that every key vault is unlocked and reachable. See Compliance → Keys.',
+    zh: '录音不受影响。请确认各密钥库已解锁且可以连接。详见“合规 → 密钥”页。',
   },
   'complianceState.notApplicable': { en: 'Not applicable', zh: '不适用' },
   'complianceCheck.smProfile': { en: 'Commercial cryptography (SM)', zh: '商用密码（国密）算法' },

@@ -13,7 +13,7 @@ export const messages = {
   'consentState.sent': { en: 'Waiting for the patient', zh: '待患者签署' },
   'consentState.expired': { en: 'Link expired', zh: '链接已过期' },
   'consentState.signed': { en: 'Waiting for the clinician', zh: '待医师签名' },
-  'consentState.pending': { en: 'Pending seal and time stamp', zh: '待签章及时间戳' },
+  'consentState.pending': { en: 'Pending signature and time stamp', zh: '待签章及时间戳' },
   'consentState.complete': { en: 'Complete', zh: '已完成' },
   'consentState.declined': { en: 'Declined', zh: '患者不同意' },
   'consentState.cancelled': { en: 'Cancelled', zh: '已取消' },
@@ -99,7 +99,7 @@ export const messages = {
   'consents.drawing': { en: 'Drawn signature', zh: '手写签名' },
   'consents.reason': { en: 'Reason', zh: '原因' },
   'consents.pendingHelp': {
-    en: "Not complete: waiting for the hospital's seal and the time stamp. This is retried automatically.",
+    en: "Not complete: waiting for the hospital's signature and the time stamp. This is retried automatically.",
     zh: '尚未完成：正在等待医院签章和时间戳。系统会自动重试。',
   },
   'consents.stampedAt': { en: 'Time stamp: {time}', zh: '时间戳：{time}' },
@@ -239,7 +239,7 @@ export const messages = {
     zh: '使用云签名联盟（CSC）接口，只发送哈希值。',
   },
   'alarm.business.consentsPending': {
-    en: 'Node {node}: a consent form has waited over 10 minutes for its seal or time stamp',
+    en: 'Node {node}: a consent form has waited over 10 minutes for the hospital’s signature or the time stamp',
     zh: '节点 {node}：有文书等待签章或时间戳已超过 10 分钟',
   },
   'alarm.business.consentsPending.next': {

@@ -162,7 +162,7 @@ export const messages = {
   },
   'alarm.speechMissing': {
     en: 'Speech recognition is not enabled on node {node}, but is on its partner',
-    zh: '节点 {node} 未启用语音识别，而其伙伴节点已启用',
+    zh: '节点 {node} 未启用语音识别，而其对端节点已启用',
   },
   'alarm.speechMissing.next': {
     en: 'Spoken emergency keywords are not heard on this node. Run wardline speech install on it.',

@@ -48,7 +48,7 @@ export const messages = {
   'sealedTable.drill_schedules': { en: 'Drill schedule', zh: '演练计划' },
   'sealedTable.backup_schedule': { en: 'Backup schedule', zh: '备份计划' },
   'sealedTable.backup_target': { en: 'Backup target', zh: '备份目标' },
-  'sealedTable.alert_channels': { en: 'Alert channel', zh: '告警通道' },
+  'sealedTable.alert_channels': { en: 'Alert channel', zh: '通知渠道' },
   'sealedTable.active_settings': { en: 'Latest settings', zh: '最新设置' },
   'sealedTable.backup_keys': { en: 'Backup key', zh: '备份密钥' },
   'sealedTable.config_versions': { en: 'Settings', zh: '设置' },

@@ -37,27 +37,27 @@ export const messages = {
   'vaultKeyState.current': { en: 'In use', zh: '使用中' },
   'vaultKeyState.retired': { en: 'Decrypt only', zh: '仅用于解密' },
   'vaultKeyState.destroyed': { en: 'Destroyed', zh: '已销毁' },
-  'vaultState.unsealed': { en: 'Unsealed', zh: '已解封' },
-  'vaultState.sealed': { en: 'Sealed', zh: '已封存' },
+  'vaultState.unsealed': { en: 'Unlocked', zh: '已解锁' },
+  'vaultState.sealed': { en: 'Locked', zh: '已锁定' },
   'vaultState.uninitialised': { en: 'Not initialised', zh: '未初始化' },
   'vaultState.tokenMissing': { en: 'Token missing', zh: '令牌缺失' },
   'vaultState.wrongPin': { en: 'Wrong PIN', zh: 'PIN 错误' },
   'vaultState.unreachable': { en: 'Unreachable', zh: '无法连接' },
   'vaultNext.sealed': {
-    en: 'Run “wardline vault unseal” on the vault host.',
-    zh: '请在密钥库主机上运行“wardline vault unseal”。',
+    en: 'Run “wardline vault unlock” on the vault host.',
+    zh: '请在密钥库主机上运行“wardline vault unlock”。',
   },
   'vaultNext.uninitialised': {
     en: 'Hold the key ceremony: two custodians run “wardline vault init” on the vault host.',
-    zh: '请由两名密钥保管员在密钥库主机上运行“wardline vault init”，完成密钥生成仪式。',
+    zh: '请由两名密钥保管人在密钥库主机上运行“wardline vault init”，完成密钥生成仪式。',
   },
   'vaultNext.tokenMissing': {
     en: 'Connect or restore the token, and check the module and token label in the site config.',
     zh: '请连接或恢复令牌，并检查站点配置中的模块和令牌标签。',
   },
   'vaultNext.wrongPin': {
-    en: 'Run “wardline vault unseal” with the correct PIN. A hardware token locks after a few attempts.',
-    zh: '请使用正确的 PIN 运行“wardline vault unseal”。硬件令牌在数次输错后会被锁定。',
+    en: 'Run “wardline vault unlock” with the correct PIN. A hardware token blocks its PIN after a few attempts.',
+    zh: '请使用正确的 PIN 运行“wardline vault unlock”。硬件令牌在数次输错后会被锁死。',
   },
   'vaultNext.unreachable': {
     en: 'Check the vault host, its wardline-vault service and its cluster certificate.',
@@ -79,7 +79,7 @@ export const messages = {
   },
   'approvalKey.consoleHelp': {
     en: 'If only one colleague can endorse, that colleague does so first. Two key custodians then take the fingerprint from the key’s owner, and run this on every vault host. The very first key needs only this command:',
-    zh: '如果只有一位同事能够背书，请其先背书，再由两名密钥保管员向持有人核对指纹后，在每台密钥库主机上运行以下命令。第一把密钥只需运行此命令：',
+    zh: '如果只有一位同事能够背书，请其先背书，再由两名密钥保管人向持有人核对指纹后，在每台密钥库主机上运行以下命令。第一把密钥只需运行此命令：',
   },
   'approvalKey.none': {
     en: 'No approval keys. Enrol one under Settings > My account.',
@@ -149,23 +149,23 @@ export const messages = {
   },
   'alarm.vault.vaultUninitialised.next': {
     en: 'Hold the key ceremony: two custodians run “wardline vault init” on the vault host.',
-    zh: '请由两名密钥保管员在密钥库主机上运行“wardline vault init”，完成密钥生成仪式。',
+    zh: '请由两名密钥保管人在密钥库主机上运行“wardline vault init”，完成密钥生成仪式。',
   },
   'alarm.vault.vaultSealed': {
-    en: 'Key vault {node} is sealed: it cannot serve playback',
-    zh: '密钥库 {node} 已封存，无法通过它回放录音',
+    en: 'Key vault {node} is locked: it cannot serve playback',
+    zh: '密钥库 {node} 已锁定，无法通过它回放录音',
   },
   'alarm.vault.vaultSealed.next': {
-    en: 'Recording continues. Run “wardline vault unseal” on the vault host.',
-    zh: '录音不受影响。请在密钥库主机上运行“wardline vault unseal”。',
+    en: 'Recording continues. Run “wardline vault unlock” on the vault host.',
+    zh: '录音不受影响。请在密钥库主机上运行“wardline vault unlock”。',
   },
   'alarm.vault.vaultWrongPin': {
     en: 'The token of key vault {node} rejected its PIN',
     zh: '密钥库 {node} 的令牌 PIN 错误',
   },
   'alarm.vault.vaultWrongPin.next': {
-    en: 'Recording continues. Run “wardline vault unseal” with the correct PIN; a hardware token locks after a few attempts.',
-    zh: '录音不受影响。请使用正确的 PIN 运行“wardline vault unseal”；硬件令牌在数次输错后会被锁定。',
+    en: 'Recording continues. Run “wardline vault unlock” with the correct PIN; a hardware token blocks its PIN after a few attempts.',
+    zh: '录音不受影响。请使用正确的 PIN 运行“wardline vault unlock”；硬件令牌在数次输错后会被锁死。',
   },
   'alarm.vault.vaultTokenMissing': {
     en: 'Key vault {node} cannot find its token',
@@ -188,16 +188,16 @@ export const messages = {
     zh: '密钥库 {node} 的加密密钥即将过期',
   },
   'alarm.vault.vaultKeyExpiring.next': {
-    en: 'Unseal the vault so that it can rotate its keys, or rotate them under Compliance → Keys.',
-    zh: '请解封密钥库以便自动轮换，或在“合规 → 密钥”页手动轮换。',
+    en: 'Unlock the vault so that it can rotate its keys, or rotate them under Compliance → Keys.',
+    zh: '请解锁密钥库以便自动轮换，或在“合规 → 密钥”页手动轮换。',
   },
   'alarm.vault.vaultKeyExpired': {
     en: 'The encryption keys of key vault {node} have expired',
     zh: '密钥库 {node} 的加密密钥已过期',
   },
   'alarm.vault.vaultKeyExpired.next': {
-    en: 'Recording continues with the old keys. Unseal the vault and rotate its keys under Compliance → Keys.',
-    zh: '录音继续使用旧密钥。请解封密钥库，并在“合规 → 密钥”页轮换密钥。',
+    en: 'Recording continues with the old keys. Unlock the vault and rotate its keys under Compliance → Keys.',
+    zh: '录音继续使用旧密钥。请解锁密钥库，并在“合规 → 密钥”页轮换密钥。',
   },
   'alarm.vault.vaultJournalFailed': {
     en: 'Key vault {node} cannot use its journal: it releases no keys',
@@ -316,8 +316,8 @@ export const messages = {
     zh: '节点 {node} 正在使用已过期的密钥录音',
   },
   'alarm.recorder.recordingKeyExpired.next': {
-    en: 'Check that the vault is unsealed and that this node can reach it. See Keys.',
-    zh: '请确认密钥库已解封，且该节点能够连接。详见“合规 → 密钥”页。',
+    en: 'Check that the vault is unlocked and that this node can reach it. See Keys.',
+    zh: '请确认密钥库已解锁，且该节点能够连接。详见“合规 → 密钥”页。',
   },
   'alarm.recorder.recordingCertificateExpiring': {
     en: 'The cluster certificate of the recorder on node {node} expires within 30 days',

@@ -7,7 +7,7 @@ import { LISTED, type Store } from '#cluster/store/store.js';
 import { maskDialled } from '#web-admin/auth/model/mask-numbers.js';
 import type { RecordingView } from './schemas.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
-import { endingIn, endingLookups, showNumber } from '#cluster/store/cdr/call-numbers.js';
+import { endingIn, endingLookups, decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
 
 /** Bounds the index scan for recordings that started before the searched range and reach into it. */
@@ -110,8 +110,8 @@ function sumDurations(parts: RecordingView['parts']): number {
 
 function numbersOf(row: IndexRow, dataKey: DataKeyPort): Record<'caller' | 'dialled', string> {
   return {
-    caller: showNumber(dataKey, 'calls.caller', row.caller ?? ''),
-    dialled: showNumber(dataKey, 'calls.dialled', row.dialled ?? ''),
+    caller: decryptForDisplay(dataKey, 'calls.caller', row.caller ?? ''),
+    dialled: decryptForDisplay(dataKey, 'calls.dialled', row.dialled ?? ''),
   };
 }
 

@@ -2,7 +2,7 @@
  * The nightly job that destroys expired recordings (docs/compliance/retention.md). Each step is idempotent and records
  * its progress in the store, so a run that was interrupted anywhere is completed by the next one:
  *
- *     1. check     every vault is unsealed and has the same periods, and every recorder responds
+ *     1. check     every vault is unlocked and has the same periods, and every recorder responds
  *     2. rewrap    move the recordings that must be kept to other keys, read them back from every node, and copy
  *                  them to the backup target
  *     3. plan      condemn the remaining recordings; from here on, a hold on them is refused

@@ -126,7 +126,7 @@ export const messages = {
   },
   'finding.closedCallbacks': {
     en: 'Callback requests that were waiting at the time and will not be dialled: {value}',
-    zh: '备份时仍在等待、不再外呼的回呼请求：{value}',
+    zh: '备份时仍在等待、不再外呼的回拨请求：{value}',
   },
   'finding.unreadableValues': {
     en: 'Values that stay unreadable because no kit has their data key: {value}',
@@ -293,8 +293,8 @@ export const messages = {
   },
   'rebuild.keys': { en: 'Restore the vault keys', zh: '恢复密钥库密钥' },
   'rebuild.keys.help': {
-    en: 'The custodians run "wardline vault restore" with the recovery code, and unseal the vault. Recording resumes.',
-    zh: '密钥保管人凭恢复码运行“wardline vault restore”并解封密钥库，录音随即恢复。',
+    en: 'The custodians run "wardline vault restore" with the recovery code, and unlock the vault. Recording resumes.',
+    zh: '密钥保管人凭恢复码运行“wardline vault restore”并解锁密钥库，录音随即恢复。',
   },
   'rebuild.history': { en: 'Files and recordings follow', zh: '找回文件和录音' },
   'rebuild.history.help': {
@@ -335,7 +335,7 @@ export const messages = {
     zh: '用密钥库 {node} 打开演练录音',
   },
   'operationStep.fetchBackup': { en: 'Fetch the backup from the target', zh: '从备份目标取回备份' },
-  'operationStep.offerKeys': { en: 'Hand the sealed keys to the vaults', zh: '将加密的密钥交给密钥库' },
+  'operationStep.offerKeys': { en: 'Hand the encrypted keys to the vaults', zh: '将加密的密钥交给密钥库' },
   'operationStep.startHistory': { en: 'Start the return of files and recordings', zh: '开始找回文件和录音' },
   'finding.checkedFiles': { en: 'Intact: {value}', zh: '完好：{value}' },
   'finding.drillRecordedWallMs': { en: 'On the target since {value}', zh: '存入备份目标的时间：{value}' },

@@ -19,7 +19,7 @@ import {
 } from '#ops/backup/backup-plans.js';
 import { BACKUP_CONTRACT, type BackupContract } from '#ops/backup/contract.js';
 import { Keyring } from '#ops/backup/keyring.js';
-import { assertStrong, kitKeysOf, openKit, sealKit } from '#ops/backup/recovery-kit.js';
+import { assertStrong, kitKeysOf, openKit, encryptKit } from '#ops/backup/recovery-kit.js';
 import { RecordingSync } from '#ops/backup/target/recording-sync.js';
 import type { TargetServices } from '#ops/backup/target/target-services.js';
 import { findSetting } from '#ops/backup/target/target-setting.js';
@@ -342,10 +342,10 @@ export const routes = {
       const request = { kind: 'saveKit', subject: settings.siteId } as const;
       const kit = await withApproval(identity, account, request, async () => {
         const files = await services.keyring.readKitFiles();
-        const sealed = await sealKit(files, passphrase);
+        const encrypted = await encryptKit(files, passphrase);
         audit('recoveryKitSaved');
         await services.keyring.markKitSaved(Object.keys(files));
-        return sealed;
+        return encrypted;
       });
       return reply.type('application/octet-stream').send(Buffer.from(kit));
     },

@@ -58,7 +58,7 @@ export const messages = {
   },
   'drStatus.siteData.two-two-one': {
     en: 'Every committed write has a copy outside the primary site, possibly only on the witness. CDRs still in a node’s outbox are lost.',
-    zh: '已提交的写入至少在主站点之外保存一份（可能仅在见证节点上）。仍在节点发件箱中的话单会丢失。',
+    zh: '已提交的写入至少在主站点之外保存一份（可能仅在仲裁节点上）。仍在节点发件箱中的话单会丢失。',
   },
   'drStatus.siteRecordings': { en: 'Primary site lost: recordings', zh: '主站点损毁：录音' },
   'drStatus.siteRecordings.text': {

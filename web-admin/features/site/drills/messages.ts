@@ -144,7 +144,7 @@ export const messages = {
   },
   'finding.partsWaiting': { en: 'Parts waiting to be copied: {value}', zh: '待复制分段：{value} 个' },
   'finding.recordingLagMs': { en: 'Longest wait: {value}', zh: '最长等待：{value}' },
-  'finding.vaultsUnsealed': { en: 'Vaults unsealed: {value}', zh: '已解封的密钥库：{value} 个' },
+  'finding.vaultsUnsealed': { en: 'Vaults unlocked: {value}', zh: '已解锁的密钥库：{value} 个' },
   'finding.hasTwoWayAudio': {
     en: 'Two-way audio through the media relay: {value}',
     zh: '媒体转发双向语音正常：{value}',
@@ -208,7 +208,7 @@ export const messages = {
   'fault.draining': { en: 'draining', zh: '已暂停接入' },
   'fault.service-address': { en: 'its service address has not moved', zh: '虚拟IP未切换' },
   'fault.no-takeover-report': { en: 'it has not reported the takeover', zh: '未报告接管结果' },
-  'fault.sealed': { en: 'sealed', zh: '已封存' },
+  'fault.sealed': { en: 'locked', zh: '已锁定' },
   'fault.uninitialised': { en: 'not initialised', zh: '未初始化' },
   'fault.tokenMissing': { en: 'token missing', zh: '令牌缺失' },
   'fault.wrongPin': { en: 'wrong PIN', zh: 'PIN 错误' },

@@ -45,9 +45,9 @@ export const messages = {
   'machine.bundle': { en: 'Support bundle', zh: '下载诊断包' },
   'machine.restart.services': { en: 'Restart all services', zh: '重启全部服务' },
   'machine.restart.reboot': { en: 'Reboot', zh: '重启主机' },
-  'machine.vaultSealed': {
-    en: 'This node runs a key vault. Unless its PIN is stored, unseal it after the reboot. Recording continues meanwhile.',
-    zh: '本节点运行密钥库。若未保存其 PIN，重启后须手动解封；在此期间录音不受影响。',
+  'machine.vaultLocked': {
+    en: 'This node runs a key vault. Unless its PIN is stored, unlock it after the reboot. Recording continues meanwhile.',
+    zh: '本节点运行密钥库。若未保存其 PIN，重启后须手动解锁；在此期间录音不受影响。',
   },
   'restartRisk.noPartner': {
     en: 'This node has no partner. It stops taking ordinary calls, waits for its calls to end, and answers no call at all, not even an emergency, while it restarts.',

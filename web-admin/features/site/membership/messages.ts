@@ -59,8 +59,8 @@ export const messages = {
   'membership.withdraw': { en: 'Withdraw', zh: '撤销' },
   'membership.admitTitle': { en: 'Admit {node}', zh: '准入 {node}' },
   'membership.admitHint': {
-    en: "Continue only if the machine's console shows the same words. The site's services restart, so new calls may fail for some seconds, and a vault without a stored PIN is sealed.",
-    zh: '请确认新主机控制台显示的校验词与此相同。站点各服务将重启，数秒内新呼叫可能失败；未保存 PIN 的密钥库将被封存。',
+    en: "Continue only if the machine's console shows the same words. The site's services restart, so new calls may fail for some seconds, and a vault without a stored PIN is locked.",
+    zh: '请确认新主机控制台显示的校验词与此相同。站点各服务将重启，数秒内新呼叫可能失败；未保存 PIN 的密钥库将被锁定。',
   },
   'membership.mayInterrupt': {
     en: 'Do not wait until there are no calls; calls in progress may be dropped',

@@ -36,8 +36,8 @@ export const messages = {
     zh: '各主机将逐台重启服务；任一主机测试失败，全部主机自动回滚到当前版本。升级结束前请勿修改配置。',
   },
   'upgrade.vaultHelp': {
-    en: 'A key vault without a stored PIN must be unsealed afterwards. Calls are recorded meanwhile, but cannot be played.',
-    zh: '未保存 PIN 的密钥库在升级后须重新解封；解封前录音照常进行，但无法回放。',
+    en: 'A key vault without a stored PIN must be unlocked afterwards. Calls are recorded meanwhile, but cannot be played.',
+    zh: '未保存 PIN 的密钥库在升级后须重新解锁；解锁前录音照常进行，但无法回放。',
   },
   'upgrade.interruptsCalls': {
     en: 'Calls will be interrupted, because there is no healthy partner node. The node rejects new ordinary calls and waits up to 15 minutes for its calls to end. It then takes no calls, not even emergency calls, for about a minute, and for longer if the new release fails.',
@@ -85,8 +85,8 @@ export const messages = {
   'finding.overriddenFailure': { en: 'Failed, and overridden: {value}', zh: '未通过，已强制跳过：{value}' },
   'finding.isCleanedUp': { en: 'Done on every machine: {value}', zh: '所有主机均已完成：{value}' },
   'finding.sealedVaults': {
-    en: 'Run "wardline vault unseal" on {value}',
-    zh: '请在 {value} 上运行“wardline vault unseal”',
+    en: 'Run "wardline vault unlock" on {value}',
+    zh: '请在 {value} 上运行“wardline vault unlock”',
   },
   'audit.packageUploaded': { en: 'Uploaded an upgrade package', zh: '上传升级包' },
   'audit.upgradeRequested': { en: 'Requested an upgrade', zh: '请求升级' },

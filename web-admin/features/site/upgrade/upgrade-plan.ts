@@ -85,10 +85,10 @@ async function finishUpgrade(
   context: StepContext,
 ): Promise<Findings> {
   const results = await Promise.all(machines.map((machine) => machine.finish(context)));
-  const sealed = (await site.vaults.refresh()).filter(({ status }) => status?.state === 'sealed');
+  const locked = (await site.vaults.refresh()).filter(({ status }) => status?.state === 'sealed');
   return {
     isCleanedUp: results.every(Boolean),
-    ...(sealed.length === 0 ? {} : { sealedVaults: sealed.map(({ id }) => id.toUpperCase()).join(', ') }),
+    ...(locked.length === 0 ? {} : { sealedVaults: locked.map(({ id }) => id.toUpperCase()).join(', ') }),
   };
 }
 

@@ -45,8 +45,8 @@ function deriveKey(passphrase: string, salt: Buffer): Promise<Buffer> {
 async function encrypt(secrets: Secrets, passphrase: string): Promise<string> {
   const [salt, nonce] = [randomBytes(16), randomBytes(12)];
   const cipher = createCipheriv(CIPHER, await deriveKey(passphrase, salt), nonce);
-  const sealed = Buffer.concat([cipher.update(JSON.stringify(secrets)), cipher.final()]);
-  return [salt, nonce, sealed, cipher.getAuthTag()].map((part) => part.toString('base64')).join('.');
+  const encrypted = Buffer.concat([cipher.update(JSON.stringify(secrets)), cipher.final()]);
+  return [salt, nonce, encrypted, cipher.getAuthTag()].map((part) => part.toString('base64')).join('.');
 }
 
 /** @throws CONFIG_FILE_WRONG_PASSPHRASE */

@@ -31,7 +31,7 @@ export interface StoredAnswer extends AnswerContent {
   readonly wallMs: number;
 }
 
-const SEALED = 'reminder_answers.sealed';
+const ENCRYPTED_FIELD = 'reminder_answers.sealed';
 /** A condition with the ID of a received SMS. The transaction that acts on the SMS ends by marking it. */
 export const IS_UNMARKED = 'EXISTS (SELECT 1 FROM sms_messages m WHERE m.id = ? AND m.claim IS NULL)';
 
@@ -47,7 +47,7 @@ export function planAddAnswer(
     `${smsId}.${String(position)}`,
     nowWallMs(),
     nowWallMs(),
-    dataKey.encrypt(SEALED, JSON.stringify(content)),
+    dataKey.encrypt(ENCRYPTED_FIELD, JSON.stringify(content)),
     smsId,
   ];
 }
@@ -76,7 +76,7 @@ export async function readAnswers(
     ...values,
   ]);
   return rows.map(({ sealed, ...row }) => ({
-    ...(JSON.parse(dataKey.decrypt(SEALED, sealed)) as AnswerContent),
+    ...(JSON.parse(dataKey.decrypt(ENCRYPTED_FIELD, sealed)) as AnswerContent),
     ...row,
   }));
 }

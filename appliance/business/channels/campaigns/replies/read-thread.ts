@@ -3,7 +3,7 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import { foldKeyword } from '#cluster/base/written-text.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { OutgoingSms } from '../../sms/sms-outbox.js';
-import { SEALED } from '../../sms/sms-rows.js';
+import { SMS_FIELD } from '../../sms/sms-rows.js';
 import type { CampaignParts } from '../campaign-parts.js';
 import { findCurrent } from '../current-recipient.js';
 import type { Recipient } from '../recipient-store.js';
@@ -37,7 +37,10 @@ async function readSent({ store, dataKey }: CampaignParts, number: string, wallM
     wallMs + CLOCK_MARGIN_MS,
   ]);
   return rows
-    .map(({ sealed, ...row }): Sent => ({ ...(JSON.parse(dataKey.decrypt(SEALED, sealed)) as Sent), ...row }))
+    .map(({ sealed, ...row }): Sent => ({
+      ...(JSON.parse(dataKey.decrypt(SMS_FIELD, sealed)) as Sent),
+      ...row,
+    }))
     .filter((sent) => sent.number === number);
 }
 

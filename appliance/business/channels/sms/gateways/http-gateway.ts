@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Clock } from '#cluster/base/clock.js';
 import type { Connector } from '#cluster/outbound/connector.js';
-import { failureOf, findJson, HttpError, sendHttp } from '#cluster/outbound/http.js';
+import { failureOf, findJsonBody, HttpError, sendHttp } from '#cluster/outbound/http.js';
 import { fillVariables } from '#cluster/rules/sms/model/sms-text.js';
 import type { SmsSettings } from '#cluster/schema/sms.js';
 import type { SmsContent } from '../model/sms-draft.js';
@@ -119,7 +119,7 @@ export class HttpGateway implements SmsGateway {
 }
 
 function judgeCloud(status: number, body: string): SubmitResult | undefined {
-  const { Code, Response } = (findJson(body) ?? {}) as CloudResponse;
+  const { Code, Response } = (findJsonBody(body) ?? {}) as CloudResponse;
   const found = Code ?? Response?.Error?.Code ?? Response?.SendStatusSet?.[0]?.Code;
   if (found === undefined) return { outcome: failureOf(status), problem: `HTTP ${String(status)}` };
   const code = safeCode(found);

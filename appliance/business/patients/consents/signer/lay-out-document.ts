@@ -24,7 +24,7 @@ const WITHDRAWAL = {
   zh: '对上述文件的同意已撤回。撤回不影响此前已依据该同意进行的活动。',
   en: 'The consent to the form named above has been withdrawn. This does not affect what was done under it before.',
 };
-const SEAL_NOTICE = `本文件带有医院的数字签名和 RFC 3161 时间戳（PAdES B-T），任何改动都会使签名失效。打印件不含数字签名。
+const SIGNATURE_NOTICE = `本文件带有医院的数字签名和 RFC 3161 时间戳（PAdES B-T），任何改动都会使签名失效。打印件不含数字签名。
 This file carries the hospital's digital signature and an RFC 3161 time stamp (PAdES B-T). Any change invalidates them. A printed copy has neither.`;
 
 class Layout {
@@ -163,8 +163,8 @@ export async function layOutDocument({
     page.write(WITHDRAWAL[language]);
     addAct(page, findEvent(consent, 'withdrawn'));
   }
-  page.section("医院签章 The hospital's seal");
-  page.write(SEAL_NOTICE, { size: 8.5, color: GREY });
+  page.section("医院签章 The hospital's signature");
+  page.write(SIGNATURE_NOTICE, { size: 8.5, color: GREY });
   page.finish(id, consent.isDemo || config.settings.provider === 'demo');
   return pdf;
 }

@@ -1,7 +1,7 @@
 /** Signs through a CA's service with the Cloud Signature Consortium API, version 1.0.4. Only a hash leaves the node. */
 import { createHash, X509Certificate } from 'node:crypto';
 import type { Connector } from '#cluster/outbound/connector.js';
-import { basicAuthorization, findJson, sendHttp } from '#cluster/outbound/http.js';
+import { basicAuthorization, findJsonBody, sendHttp } from '#cluster/outbound/http.js';
 import type { ConsentSettings } from '#cluster/schema/consents.js';
 import { OID, signatureAlgorithmOf } from './cms.js';
 import { DeniedError } from './jobs.js';
@@ -34,7 +34,7 @@ async function post(
     tls: { ca: settings.caCertificate },
     signal: AbortSignal.timeout(TIMEOUT_MS),
   });
-  const answer = (findJson(response.body.toString()) ?? {}) as Answer;
+  const answer = (findJsonBody(response.body.toString()) ?? {}) as Answer;
   if (response.status === 200) return answer;
   const code = typeof answer.error === 'string' ? answer.error.slice(0, 40) : '';
   const problem = `${name} answered HTTP ${String(response.status)} ${code}`.trim();

@@ -5,7 +5,7 @@ import { fieldsOf } from '#cluster/base/json.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import {
   failureOf,
-  findJson,
+  findJsonBody,
   isSuccess,
   type HttpRequest,
   type HttpResponse,
@@ -244,7 +244,7 @@ export class FhirClient {
       this.#tokens.forget();
       response = await this.#sendOnce(interaction, exchange);
     }
-    const json = findJson(response.body.toString());
+    const json = findJsonBody(response.body.toString());
     if (isSuccess(response.status)) return { json, response };
     throw new FhirStatusError(`${interaction.method} ${interaction.name}`, response.status, json);
   }

@@ -1,6 +1,6 @@
 /** Sends the JSON requests of an IVR flow's HTTP request step. */
 import type { Connector } from '#cluster/outbound/connector.js';
-import { failureOf, findJson, isSuccess } from '#cluster/outbound/http.js';
+import { failureOf, findJsonBody, isSuccess } from '#cluster/outbound/http.js';
 import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import { HisError, type Exchange, type HisAdapter, type WriteExchange } from '../his-adapter.js';
 import { describeResponse, sendToHis } from './his-request.js';
@@ -11,7 +11,7 @@ const RESULT_LENGTH_MAX = 200;
 /** A member that is absent or null becomes an empty text, for which a flow can test. */
 function readResults(text: string, names: readonly string[]): Record<string, string> {
   if (names.length === 0) return {};
-  const json = findJson(text);
+  const json = findJsonBody(text);
   if (typeof json !== 'object' || json === null || Array.isArray(json))
     throw new HisError('unknown', 'the response is not a JSON object');
   const members = new Map<string, unknown>(Object.entries(json));

@@ -324,7 +324,8 @@ export class OutboxStore {
   }
 
   #open(row: OutboxRow): StoredWrite {
-    const decrypt = (sealed: string): unknown => JSON.parse(this.#context.dataKey.decrypt(FIELD, sealed));
+    const decrypt = (encrypted: string): unknown =>
+      JSON.parse(this.#context.dataKey.decrypt(FIELD, encrypted));
     return {
       entry: entryOf(row),
       write: decrypt(row.sealed) as Write,

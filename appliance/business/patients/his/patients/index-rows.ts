@@ -40,8 +40,8 @@ export function encryptFields(
 export function decryptFields(dataKey: DataKeyPort, field: EncryptedField, row: IndexRow): object {
   const stored = Object.entries(JSON.parse(String(row.fields)) as Record<string, unknown>);
   return Object.fromEntries(
-    stored.flatMap(([name, sealed]) =>
-      typeof sealed === 'string' ? [[name, JSON.parse(dataKey.decrypt(field, sealed))]] : [],
+    stored.flatMap(([name, encrypted]) =>
+      typeof encrypted === 'string' ? [[name, JSON.parse(dataKey.decrypt(field, encrypted))]] : [],
     ),
   );
 }

@@ -9,7 +9,7 @@ import type { Store } from '#cluster/store/store.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { businessErrors } from '../../../errors.js';
 import type { QueueCursors } from './queue-cursors.js';
-import { nextPosition, sealMessage, type QueuedMessage, type SiteLocation } from './queued-message.js';
+import { nextPosition, encryptMessage, type QueuedMessage, type SiteLocation } from './queued-message.js';
 
 interface Pending {
   readonly message: QueuedMessage;
@@ -117,6 +117,6 @@ export class QueueWriter {
     const last = Math.max(this.#lastPosition, this.#cursors.positionOf(this.#location));
     const position = nextPosition(last, clock.wallMs(), this.#location);
     this.#lastPosition = position;
-    return [APPEND, position, interfaceId, receivedWallMs, sealMessage(dataKey, position, json)];
+    return [APPEND, position, interfaceId, receivedWallMs, encryptMessage(dataKey, position, json)];
   }
 }

@@ -28,7 +28,7 @@ export function nextPosition(last: number, wallMs: number, location: SiteLocatio
 }
 
 /** The ciphertext includes the position, so a writer without the key cannot move the message to another one. */
-export function sealMessage(dataKey: DataKeyPort, position: number, json: string): string {
+export function encryptMessage(dataKey: DataKeyPort, position: number, json: string): string {
   return dataKey.encrypt(FIELD, `${String(position)} ${json}`);
 }
 
@@ -39,9 +39,9 @@ export function sealMessage(dataKey: DataKeyPort, position: number, json: string
 export function findMessage(
   dataKey: DataKeyPort,
   position: number,
-  sealed: string,
+  encrypted: string,
 ): QueuedMessage | undefined {
-  const [text, prefix] = [dataKey.findDecrypted(FIELD, sealed), `${String(position)} `];
+  const [text, prefix] = [dataKey.findDecrypted(FIELD, encrypted), `${String(position)} `];
   return text?.startsWith(prefix) === true
     ? (JSON.parse(text.slice(prefix.length)) as QueuedMessage)
     : undefined;

@@ -64,10 +64,10 @@ export class ReviewStore {
       content: { ...content, text: content.text.slice(0, TEXT_CHARACTERS_MAX) },
       source: canReplay ? source : undefined,
     };
-    const sealed = dataKey.encrypt(FIELD, JSON.stringify(kept));
+    const encrypted = dataKey.encrypt(FIELD, JSON.stringify(kept));
     const times = [wallMs, clock.wallMs()].map(Math.floor);
     const sql = `INSERT OR ${onConflict} ${INTO}`;
-    return [sql, id, interfaceId, safeType(type), reason, problem, canReplay, ...times, sealed];
+    return [sql, id, interfaceId, safeType(type), reason, problem, canReplay, ...times, encrypted];
   }
 
   /**

@@ -10,7 +10,7 @@ import { parseSite } from '#firmware-config/load/parse-site.js';
 import { admittedNetworksOf, omit, optionsOf } from '#firmware-config/derive/devices.js';
 import type { DeviceChange, TrunkInput } from '#cluster/schema/devices.js';
 import { staffOf } from '#firmware-config/derive/staff.js';
-import { sealConfig } from '#firmware-config/load/sealed-config.js';
+import { withChecksum } from '#firmware-config/load/config-checksum.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { FakeConfigVersions } from '#test/support/fakes/fake-config-versions.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
@@ -51,12 +51,12 @@ async function replaceDepartment(configVersions: FakeConfigVersions): Promise<vo
     ['routing', given.routing],
     ['staff', staffOf(given.telephony)],
   ] as const) {
-    const { version } = await configVersions.add(kind, sealConfig(kind, moved(config)), 'li');
+    const { version } = await configVersions.add(kind, withChecksum(kind, moved(config)), 'li');
     await configVersions.activate(kind, version, 'li');
   }
 }
 
-/** Makes the saved configs look as if the previous release had sealed them. */
+/** Makes the saved configs look as if the previous release had validated them. */
 async function makeOlder(folder: string): Promise<void> {
   for (const kind of KINDS) {
     const file = await SignedFile.open(`${folder}/accepted-${kind}.json`, `${folder}/accepted-key.pem`);

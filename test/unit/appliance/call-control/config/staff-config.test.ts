@@ -8,7 +8,7 @@ import { parseSite } from '#firmware-config/load/parse-site.js';
 import { staffOf, revisionOf } from '#firmware-config/derive/staff.js';
 import type { StaffChange } from '#cluster/schema/telephony.js';
 import { invalidConfig } from '#cluster/schema/problems.js';
-import { sealConfig } from '#firmware-config/load/sealed-config.js';
+import { withChecksum } from '#firmware-config/load/config-checksum.js';
 import type { Telephony } from '#cluster/schema/telephony.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { FakeConfigVersions } from '#test/support/fakes/fake-config-versions.js';
@@ -139,7 +139,7 @@ spec('staff configuration', (it) => {
     const [first, ...others] = staffOf(given).seats;
     if (first === undefined) throw new TypeError('no seat');
     // The config as it was stored before the seat was added.
-    const before = sealConfig('staff', { ...staffOf(given), seats: others });
+    const before = withChecksum('staff', { ...staffOf(given), seats: others });
     await configVersions.change('staff', () => before, 'li.na');
     const seat = { ...first, skills: ['english'] };
     const change = { kind: 'putSeat' as const, seat, seen: revisionOf(first) };

@@ -144,13 +144,13 @@ spec('SDP helpers', (it) => {
   });
 
   it('keep our SRTP key under the tag of the new offer', () => {
-    const sealed = (...keys: string[]): string => sdp('m=audio 4000 RTP/SAVP 8', ...keys);
-    const ours = sealed(
+    const secure = (...keys: string[]): string => sdp('m=audio 4000 RTP/SAVP 8', ...keys);
+    const ours = secure(
       'a=crypto:1 AES_256_CM_HMAC_SHA1_80 inline:o1',
       'a=crypto:2 AES_CM_128_HMAC_SHA1_80 inline:o2',
     );
-    const before = sealed('a=crypto:2 AES_CM_128_HMAC_SHA1_80 inline:t');
-    const same = sealed(
+    const before = secure('a=crypto:2 AES_CM_128_HMAC_SHA1_80 inline:t');
+    const same = secure(
       'a=crypto:5 AES_CM_128_HMAC_SHA1_32 inline:x',
       'a=crypto:7 AES_CM_128_HMAC_SHA1_80 inline:t',
     );
@@ -158,7 +158,7 @@ spec('SDP helpers', (it) => {
       'a=crypto:7 AES_CM_128_HMAC_SHA1_80 inline:o2',
     ]);
     assert.is(
-      answerSameMedia(ours, before, sealed('a=crypto:1 AES_CM_128_HMAC_SHA1_80 inline:new')),
+      answerSameMedia(ours, before, secure('a=crypto:1 AES_CM_128_HMAC_SHA1_80 inline:new')),
       undefined,
     );
   });

@@ -17,7 +17,7 @@ function record(sent: number, heard = sent): string {
 
 const leg = (protocol: string) => ({ legId: protocol, sdp: `m=audio 4000 ${protocol} 8`, isHolding: false });
 const CALLS = [
-  { mediaCallId: 'sealed', name: 'talking', caller: leg('RTP/AVP'), other: leg('RTP/SAVP') },
+  { mediaCallId: 'secure', name: 'talking', caller: leg('RTP/AVP'), other: leg('RTP/SAVP') },
   { mediaCallId: 'waits', caller: leg('RTP/SAVP') },
   { mediaCallId: 'plain', caller: leg('RTP/AVP'), other: leg('RTP/AVP') },
 ] as unknown as readonly CallState[];
@@ -90,34 +90,34 @@ class Bench {
 spec('SRTP counter sync', (it) => {
   it('adds the counters whenever rtpengine writes an encrypted call, and reads no other records', async () => {
     const bench = new Bench();
-    for (const id of ['sealed', 'plain', 'over']) {
+    for (const id of ['secure', 'plain', 'over']) {
       bench.own.set(id, record(70_000));
       bench.counters.onWritten(id);
     }
     await bench.clock.advance(50);
-    bench.counters.onWritten('sealed');
+    bench.counters.onWritten('secure');
     await bench.clock.advance(100);
-    assert.equal(bench.own.asked, ['sealed']);
-    assert.match(bench.own.get('sealed') ?? '', /"ssrc_table":\[\{"ssrc":"1","in_srtp_index":"70000"/);
+    assert.equal(bench.own.asked, ['secure']);
+    assert.match(bench.own.get('secure') ?? '', /"ssrc_table":\[\{"ssrc":"1","in_srtp_index":"70000"/);
     assert.is(bench.own.get('plain'), record(70_000));
     bench.own.isUnavailable = true;
-    bench.counters.onWritten('sealed');
+    bench.counters.onWritten('secure');
     await bench.clock.advance(100);
     bench.own.isUnavailable = false;
-    bench.own.set('sealed', record(80_000));
-    bench.counters.onWritten('sealed');
+    bench.own.set('secure', record(80_000));
+    bench.counters.onWritten('secure');
     await bench.clock.advance(100);
-    assert.match(bench.own.get('sealed') ?? '', /"ssrc_table":.*80000/, 'syncing continues after an error');
+    assert.match(bench.own.get('secure') ?? '', /"ssrc_table":.*80000/, 'syncing continues after an error');
   });
 
   it('refreshes records only when they are due, even if rtpengine refuses one', async () => {
     const bench = new Bench();
-    bench.refused = 'sealed';
+    bench.refused = 'secure';
     bench.counters.start();
     bench.own.set('waits', record(70_000));
     bench.counters.onWritten('waits');
     await bench.clock.advance(1.5 * ROUND_MS);
-    assert.equal(bench.writtenDown, ['waits', 'sealed'], 'the other call was saved before the poll');
+    assert.equal(bench.writtenDown, ['waits', 'secure'], 'the other call was saved before the poll');
     await bench.clock.advance(30 * ROUND_MS);
     assert.is(bench.writtenDown.filter((id) => id === 'waits').length, 2);
     const { length } = bench.writtenDown;
@@ -130,14 +130,14 @@ spec('SRTP counter sync', (it) => {
     const bench = new Bench();
     bench.calls = CALLS.slice(0, 1);
     bench.counters.start();
-    bench.own.set('sealed', record(0));
-    bench.counters.onWritten('sealed');
+    bench.own.set('secure', record(0));
+    bench.counters.onWritten('secure');
     await bench.clock.advance(3000);
-    assert.equal(bench.writtenDown, ['sealed']);
-    bench.own.set('sealed', record(70_000));
+    assert.equal(bench.writtenDown, ['secure']);
+    bench.own.set('secure', record(70_000));
     await bench.clock.advance(5 * ROUND_MS);
-    assert.equal(bench.writtenDown, ['sealed', 'sealed']);
-    assert.match(bench.own.get('sealed') ?? '', /"ssrc_table":.*70000/);
+    assert.equal(bench.writtenDown, ['secure', 'secure']);
+    assert.match(bench.own.get('secure') ?? '', /"ssrc_table":.*70000/);
   });
 
   it('batches for longer while the partner is unavailable', async () => {
@@ -153,71 +153,71 @@ spec('SRTP counter sync', (it) => {
 
   it('rechecks calls without packets, even after a live partner has deleted its records', async () => {
     const bench = new Bench();
-    for (const id of ['sealed', 'waits']) bench.partner.set(id, record(70_000));
-    bench.own.set('sealed', record(70_010, 70_000)).set('waits', record(70_010));
-    const lost = await bench.lost('sealed', 'waits');
+    for (const id of ['secure', 'waits']) bench.partner.set(id, record(70_000));
+    bench.own.set('secure', record(70_010, 70_000)).set('waits', record(70_010));
+    const lost = await bench.lost('secure', 'waits');
     bench.partner.clear();
     await bench.clock.advance(500);
     assert.equal(lost, []);
-    bench.own.set('sealed', record(70_030, 4474));
+    bench.own.set('secure', record(70_030, 4474));
     await bench.clock.advance(ROUND_MS);
-    assert.equal(lost, ['sealed']);
+    assert.equal(lost, ['secure']);
     assert.equal(
       bench.writtenDown,
-      ['sealed', 'sealed', 'sealed'],
+      ['secure', 'secure', 'secure'],
       'no command is sent for a call whose counters are confirmed',
     );
   });
 
   it('keeps checking a connected call with a silent party for a minute, and other calls for seconds', async () => {
     const bench = new Bench();
-    for (const id of ['sealed', 'waits']) {
+    for (const id of ['secure', 'waits']) {
       bench.partner.set(id, record(70_000));
       bench.own.set(id, record(70_010, 70_000));
     }
-    const lost = await bench.lost('sealed', 'waits');
+    const lost = await bench.lost('secure', 'waits');
     await bench.clock.advance(4 * ROUND_MS);
-    for (const id of ['sealed', 'waits']) bench.own.set(id, record(70_030, 4474));
+    for (const id of ['secure', 'waits']) bench.own.set(id, record(70_030, 4474));
     await bench.clock.advance(3 * ROUND_MS);
-    assert.equal(lost, ['sealed']);
+    assert.equal(lost, ['secure']);
   });
 
   it('reports a call as lost when rtpengine fails to save it for a recheck', async () => {
     const bench = new Bench();
-    bench.refused = 'sealed';
-    bench.partner.set('sealed', record(70_000));
-    bench.own.set('sealed', record(70_010, 70_000));
-    assert.equal(await bench.lost('sealed'), ['sealed']);
+    bench.refused = 'secure';
+    bench.partner.set('secure', record(70_000));
+    bench.own.set('secure', record(70_010, 70_000));
+    assert.equal(await bench.lost('secure'), ['secure']);
   });
 
   it('reports a call as lost when a rekey was pending on the partner, even if the counters are continuous', async () => {
     const bench = new Bench();
-    bench.calls = CALLS.map((call) => ({ ...call, rekeyDueMediaCallId: 'sealed' }));
-    for (const id of ['sealed', 'waits']) {
+    bench.calls = CALLS.map((call) => ({ ...call, rekeyDueMediaCallId: 'secure' }));
+    for (const id of ['secure', 'waits']) {
       bench.partner.set(id, record(4474));
       bench.own.set(id, record(4480));
     }
-    assert.equal(await bench.lost('sealed', 'waits'), ['sealed']);
+    assert.equal(await bench.lost('secure', 'waits'), ['secure']);
   });
 
   it('waits for packets after a planned move, because rtpengine may have stale counters', async () => {
     const bench = new Bench();
     bench.isPlanned = true;
-    bench.partner.set('sealed', record(70_100));
-    bench.own.set('sealed', record(70_000));
-    bench.clock.schedule(200, () => bench.own.set('sealed', record(70_110)));
-    const lost = await bench.lost('sealed');
+    bench.partner.set('secure', record(70_100));
+    bench.own.set('secure', record(70_000));
+    bench.clock.schedule(200, () => bench.own.set('secure', record(70_110)));
+    const lost = await bench.lost('secure');
     await bench.clock.advance(ROUND_MS);
     assert.equal(lost, []);
   });
 
   it('reports a call as lost when the counters differ or are unknown', async () => {
     const bench = new Bench();
-    for (const id of ['sealed', 'waits', 'plain']) {
+    for (const id of ['secure', 'waits', 'plain']) {
       bench.partner.set(id, record(70_000));
       bench.own.set(id, record(id === 'waits' ? 70_010 : 4474));
     }
-    assert.equal(await bench.lost('sealed', 'waits', 'plain'), ['sealed']);
+    assert.equal(await bench.lost('secure', 'waits', 'plain'), ['secure']);
     bench.partner.delete('waits');
     assert.equal(await bench.lost('waits'), ['waits']);
     bench.own.isUnavailable = true;

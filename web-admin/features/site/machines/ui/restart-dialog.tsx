@@ -36,7 +36,7 @@ export function RestartDialog({ node, scope, machine, onStarted, close }: Restar
     >
       <OperationPreview kind={kind} params={{ node }} />
       {scope === 'reboot' && machine.services.includes('vault') ? (
-        <Notice type="info" title={t('machine.vaultSealed')} />
+        <Notice type="info" title={t('machine.vaultLocked')} />
       ) : null}
       {machine.restartRisks.map((risk) => (
         <Notice key={risk} type="warning" title={t(`restartRisk.${risk}`)} />
