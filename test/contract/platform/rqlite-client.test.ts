@@ -146,7 +146,8 @@ spec('rqlite client', { deadlineMs: 30_000 }, (it) => {
       );
     await fail(100, /no answer/);
     status = 503;
-    await fail(10_000, /status 503/);
+    await fail(5000, /status 503/);
+    await fail(10_000, /status code 503/);
     status = 401;
     await fail(10_000, /password/);
     assert.is(readings, 1);
