@@ -2,6 +2,7 @@
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { describeErrorChain } from '#cluster/base/errors.js';
+import { renderOverview } from './overview.js';
 import { PAGE_PATH, renderPage } from './page.js';
 import { readResults, recordRun } from './results.js';
 import { SECTIONS } from './targets.js';
@@ -17,5 +18,5 @@ for (const file of process.argv.slice(2)) {
     process.exitCode = 1;
   }
 }
-writeFileSync(PAGE_PATH, renderPage(SECTIONS, readResults()));
+writeFileSync(PAGE_PATH, renderPage(SECTIONS, readResults(), renderOverview));
 process.stdout.write(`wrote ${PAGE_PATH}\n`);

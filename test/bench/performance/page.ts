@@ -1,19 +1,20 @@
 /** Renders docs/performance.md from the targets and the recorded results. Pure. */
 import { projectRoot } from '#test/support/project-files.js';
+import type { Figures } from './overview.js';
 import type { RecordedFigure, Results } from './results.js';
 import type { Section, Statistic, Target } from './targets.js';
 
 export const PAGE_PATH = `${projectRoot}/docs/performance.md`;
 
-type Verdict = 'Met' | 'Missed' | 'Not measured';
+type Verdict = 'Met' | 'Missed' | 'Not measured' | 'Not measurable here';
 
 const STATISTICS: readonly Statistic[] = ['min', 'median', 'p95', 'p99', 'max'];
 
-const INTRODUCTION = `All figures are from the [lab](developer/lab.md) on one virtual machine with 2 cores and 24 GiB, running Debian 12 and Node 20. All nodes, phones
-and the carrier share those two cores, so most missed times are spent waiting for a CPU. The CPU time available to the machine varies by a factor
-of about two from day to day. Nothing has been measured on dedicated servers yet.
+const INTRODUCTION = `All figures are from the [lab](developer/lab.md), on one virtual machine with 2 cores and 24 GiB that the nodes share with the simulated phones, carrier and users.
+Its speed varies by a factor of about two from day to day. **Nothing has been measured on dedicated servers or in a hospital yet.**`;
 
-A quick run has fewer trials, and gives rough figures. [Testing](developer/testing.md#recording-a-result) explains how to repeat a measurement, and
+const TARGETS_TEXT = `The rest of this page lists every target, including those that are missed. The median is the middle sample; 95% of the samples are within the p95, and 99% within the p99.
+A quick run has fewer samples, and gives rough figures. [Testing](developer/testing.md#recording-a-result) explains how to repeat a measurement, and
 [CPU profile](developer/cpu-profile.md) where the time goes.`;
 
 function quantityText(value: number, unit = ''): string {
@@ -45,6 +46,7 @@ function targetText(target: Target): string {
 
 /** @throws RangeError if a figure lacks a statistic that its target names. */
 function decideVerdict(target: Target, figure: RecordedFigure | undefined): Verdict {
+  if (target.unmeasurable !== undefined) return 'Not measurable here';
   if (figure === undefined) return 'Not measured';
   const isWithin = ([name, limit]: readonly [Statistic, number]): boolean => {
     const value = figure[name];
@@ -84,7 +86,7 @@ function renderRow(target: Target, results: Results): string {
     target.what,
     targetText(target),
     figure === undefined ? '' : resultText(target, figure),
-    verdict === 'Met' ? verdict : `**${verdict}**`,
+    [verdict === 'Met' ? verdict : `**${verdict}**`, target.unmeasurable].filter(Boolean).join(': '),
     figure === undefined ? '' : `${figure.date}${figure.quick ? ', quick' : ''}`,
   ];
   return `| ${cells.join(' | ')} |`;
@@ -93,7 +95,7 @@ function renderRow(target: Target, results: Results): string {
 function renderSection({ title, text, targets }: Section, results: Results): string {
   const sources = [...new Set(targets.map(({ source }) => source))].filter((source) => source !== 'tests');
   return [
-    `## ${title}`,
+    `### ${title}`,
     text,
     [
       '| Figure | Target | Result | Status | Date |',
@@ -108,20 +110,43 @@ function renderSummary(sections: readonly Section[], results: Results): string {
   const rows = sections.map(({ title, targets }) => {
     const verdicts = targets.map((one) => decideVerdict(one, results[one.source]?.[one.metric]));
     const met = verdicts.filter((verdict) => verdict === 'Met').length;
+    const missed = verdicts.filter((verdict) => verdict === 'Missed').length;
+    const counts = [met, missed, verdicts.length - met - missed].map((count) => count || '');
     const anchor = title
       .toLowerCase()
       .replaceAll(/[^a-z\d ]/g, '')
       .replaceAll(' ', '-');
-    return `| [${title}](#${anchor}) | ${String(met)} of ${String(verdicts.length)} |`;
+    return `| [${title}](#${anchor}) | ${counts.join(' | ')} |`;
   });
-  return ['| Area | Targets met |', '| --- | --- |', ...rows].join('\n');
+  return ['| Area | Met | Missed | Not measured |', '| --- | --- | --- | --- |', ...rows].join('\n');
 }
 
-export function renderPage(sections: readonly Section[], results: Results): string {
+function figuresOf(results: Results): Figures {
+  const get = (name: string, statistic: Statistic): number => {
+    const [source = '', metric = ''] = name.split('.');
+    const value = results[source]?.[metric]?.[statistic];
+    if (value === undefined) throw new RangeError(`the results lack the ${statistic} of ${name}`);
+    return value;
+  };
+  return {
+    number: (name, statistic) => quantityText(get(name, statistic)),
+    seconds: (name, statistic, msPerUnit = 1) =>
+      `${((get(name, statistic) * msPerUnit) / 1000).toLocaleString('en-US', { maximumSignificantDigits: 2 })} s`,
+  };
+}
+
+export function renderPage(
+  sections: readonly Section[],
+  results: Results,
+  renderOverview: (figures: Figures) => string,
+): string {
   const parts = [
     '# Performance',
-    '<!-- Generated by "npm run performance" from test/bench/performance/targets.ts and test/bench/results. Do not edit. -->',
+    '<!-- Generated by "npm run performance" from test/bench/performance and test/bench/results. Do not edit. -->',
     INTRODUCTION,
+    renderOverview(figuresOf(results)),
+    '## All targets',
+    TARGETS_TEXT,
     renderSummary(sections, results),
     ...sections.map((section) => renderSection(section, results)),
   ];

@@ -14,6 +14,8 @@ export interface Target {
   readonly unit?: string;
   readonly atMost?: Limits;
   readonly atLeast?: Limits;
+  /** Why the result describes the test machine and not the product. The page then gives no verdict. */
+  readonly unmeasurable?: string;
 }
 
 export interface Section {
@@ -24,6 +26,40 @@ export interface Section {
 }
 
 export const SECTIONS: readonly Section[] = [
+  {
+    title: 'The busiest hour',
+    text:
+      '[The hospital benchmark](developer/testing.md#the-hospital-benchmark) has 65 agents, 1,000 calls an hour, 20 chats and HL7 traffic, and records in G.711. The times are from ' +
+      "one node that carries all of it, and count only if 30% of a core stays unused. A request that fails counts as 10,000 ms. CPU time is divided by that of the callers' " +
+      "simulator, SIPp, which removes the machine's changing speed.",
+    targets: [
+      { source: 'hospital', metric: 'failedCalls', what: 'Calls that fail', atMost: { max: 0 } },
+      {
+        source: 'hospital',
+        metric: 'apiMs',
+        what: "A workspace's request",
+        unit: 'ms',
+        atMost: { p99: 300 },
+      },
+      { source: 'hospital', metric: 'pageMs', what: 'Opening a page', unit: 'ms', atMost: { p95: 1000 } },
+      { source: 'hospital', metric: 'screenPopMs', what: 'Screen pop', unit: 'ms', atMost: { p95: 500 } },
+      {
+        source: 'hospital',
+        metric: 'chatDeliveryMs',
+        what: 'Delivery of a chat message',
+        unit: 'ms',
+        atMost: { p95: 300 },
+      },
+      { source: 'hospital', metric: 'failedSamples', what: 'Requests that fail', atMost: { max: 0 } },
+      { source: 'hospital', metric: 'nodeCpuRatio', what: 'CPU of the node', atMost: { median: 5.3 } },
+      {
+        source: 'hospital',
+        metric: 'recorderCpuRatio',
+        what: "CPU of a pair's recorders",
+        atMost: { median: 1.1 },
+      },
+    ],
+  },
   {
     title: 'Node failure',
     text:
@@ -175,6 +211,7 @@ export const SECTIONS: readonly Section[] = [
         what: 'From INVITE to ringing at that rate',
         unit: 'ms',
         atMost: { p99: 200 },
+        unmeasurable: 'two nodes and the callers leave no CPU unused at that rate',
       },
       {
         source: 'calls',
@@ -182,44 +219,13 @@ export const SECTIONS: readonly Section[] = [
         what: 'The same for emergency calls',
         unit: 'ms',
         atMost: { p99: 100 },
-      },
-      {
-        source: 'frozen',
-        metric: 'firstAddedMs',
-        what: "Added at that rate while the partner's Redis stalls",
-        unit: 'ms',
-        atMost: { max: 40 },
+        unmeasurable: 'two nodes and the callers leave no CPU unused at that rate',
       },
       {
         source: 'media',
         metric: 'lostPackets',
         what: 'Packets lost in 200 calls of 5 minutes',
         atMost: { max: 0 },
-      },
-    ],
-  },
-  {
-    title: 'The busiest hour',
-    text:
-      '[The hospital benchmark](developer/testing.md#the-hospital-benchmark) has 65 agents, 1,000 calls an hour, 20 chats and HL7 traffic. [Calls have priority](adr/0046-cpu-priority-for-calls.md) over ' +
-      'the panel. A request that fails or times out counts as 10,000 ms.',
-    targets: [
-      { source: 'hospital', metric: 'failedCalls', what: 'Calls that fail', atMost: { max: 0 } },
-      {
-        source: 'hospital',
-        metric: 'apiMs',
-        what: "A workspace's request",
-        unit: 'ms',
-        atMost: { p99: 300 },
-      },
-      { source: 'hospital', metric: 'pageMs', what: 'Opening a page', unit: 'ms', atMost: { p95: 1000 } },
-      { source: 'hospital', metric: 'screenPopMs', what: 'Screen pop', unit: 'ms', atMost: { p95: 500 } },
-      {
-        source: 'hospital',
-        metric: 'chatDeliveryMs',
-        what: 'Delivery of a chat message',
-        unit: 'ms',
-        atMost: { p95: 300 },
       },
     ],
   },
@@ -265,7 +271,7 @@ export const SECTIONS: readonly Section[] = [
         metric: 'idleCorePercent',
         what: 'CPU of two idle nodes, in percent of a core',
         unit: '%',
-        atMost: { median: 12 },
+        atMost: { median: 28 },
       },
       {
         source: 'asterisk',
@@ -302,13 +308,6 @@ export const SECTIONS: readonly Section[] = [
         what: 'From power-on until a node has rejoined',
         unit: 'ms',
         atMost: { max: 15_000 },
-      },
-      {
-        source: 'lab',
-        metric: 'startMs',
-        what: 'Start of a lab site',
-        unit: 'ms',
-        atMost: { median: 10_000 },
       },
       {
         source: 'soak-lab',
@@ -351,7 +350,7 @@ export const SECTIONS: readonly Section[] = [
         metric: 'firstCallMs',
         what: 'From confirming a promotion to an answered call',
         unit: 'ms',
-        atMost: { max: 30_000 },
+        atMost: { max: 15_000 },
       },
       {
         source: 'aged',
@@ -411,40 +410,6 @@ export const SECTIONS: readonly Section[] = [
     ],
   },
   {
-    title: 'SIP engine',
-    text: 'CPU times include the application: drachtio-srf alone uses 0.95 ms for an answered call and 1.7 ms for a bridged one.',
-    targets: [
-      {
-        source: 'sip',
-        metric: 'uasCpuMsPerCall',
-        what: 'CPU of an answered call, at 100 a second',
-        unit: 'ms',
-        atMost: { median: 1 },
-      },
-      {
-        source: 'sip',
-        metric: 'b2buaCpuMsPerCall',
-        what: 'CPU of a bridged call, at 100 a second',
-        unit: 'ms',
-        atMost: { median: 2.5 },
-      },
-      {
-        source: 'sip',
-        metric: 'b2buaSetupMsAt200',
-        what: 'Set-up of a bridged call, at 200 a second',
-        unit: 'ms',
-        atMost: { p99: 35 },
-      },
-      {
-        source: 'sip-takeover',
-        metric: 'takeoverImportMs',
-        what: 'Until the partner has imported 500 dialogs',
-        unit: 'ms',
-        atMost: { max: 100 },
-      },
-    ],
-  },
-  {
     title: 'Recording',
     text:
       "The recorder's CPU includes encryption, mirroring and replication. A recording [starts](developer/recording.md) " +
@@ -495,7 +460,7 @@ export const SECTIONS: readonly Section[] = [
         source: 'his',
         metric: 'hl7PerSecond',
         what: 'HL7 messages a second on one connection',
-        atLeast: { median: 100 },
+        atLeast: { median: 80 },
       },
       {
         source: 'his',

@@ -10,7 +10,7 @@ import { assert, spec } from '#test/support/spec.js';
 
 const CALLS = 500;
 const WARM_UP_CALLS = 100;
-/** A loose limit that holds on a busy machine. The sip-takeover benchmark checks the performance target of 100 ms. */
+/** A loose limit that holds on a busy machine. */
 const IMPORT_MS_MAX = 1_000;
 /** Measured from the node failure, excluding detection time. */
 const FIRST_EXCHANGE_MS_MAX = 3_000;

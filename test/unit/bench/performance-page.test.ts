@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { figureOf } from '#test/bench/figures.js';
+import { renderOverview } from '#test/bench/performance/overview.js';
 import { PAGE_PATH, renderPage } from '#test/bench/performance/page.js';
 import { readResults, recordRun, type RecordedFigure } from '#test/bench/performance/results.js';
 import { SECTIONS, type Target } from '#test/bench/performance/targets.js';
@@ -12,13 +13,13 @@ const RING = { source: 'calls', metric: 'ringMs', what: 'Ring', unit: 'ms' };
 
 function rowOf(target: Target, figure: RecordedFigure | undefined): string | undefined {
   const results = { calls: figure ? { ringMs: figure } : {} };
-  const page = renderPage([{ title: 'Calls', text: '', targets: [target] }], results);
+  const page = renderPage([{ title: 'Calls', text: '', targets: [target] }], results, () => '');
   return page.split('\n').find((line) => line.startsWith('| Ring |'));
 }
 
 spec('the performance page', (it) => {
   it('is current', () => {
-    const isCurrent = readFileSync(PAGE_PATH, 'utf8') === renderPage(SECTIONS, readResults());
+    const isCurrent = readFileSync(PAGE_PATH, 'utf8') === renderPage(SECTIONS, readResults(), renderOverview);
     assert.ok(isCurrent, 'docs/performance.md is out of date: run "npm run performance"');
   });
 
@@ -68,6 +69,8 @@ spec('the performance page', (it) => {
   it('never shows a target as met without the figure that decides it', () => {
     const target = { ...RING, atMost: { p95: 100 } };
     assert.match(rowOf(target, undefined) ?? '', '**Not measured**');
+    const fast = { date: '2027-01-02', quick: false, p95: 1 };
+    assert.match(rowOf({ ...target, unmeasurable: 'no CPU' }, fast) ?? '', '**Not measurable here**: no CPU');
     assert.throws(
       () => rowOf(target, { date: '2027-01-02', quick: false, median: 1 }),
       /lacks the p95 of ringMs/,

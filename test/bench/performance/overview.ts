@@ -1,0 +1,78 @@
+/** The top of docs/performance.md: what a buyer asks first, answered with the recorded results. */
+import type { Statistic } from './targets.js';
+
+/** Each function takes `<source>.<metric>`, and throws a RangeError if that statistic is not recorded. */
+export interface Figures {
+  /** Returns a figure in milliseconds as seconds, with the unit. */
+  readonly seconds: (name: string, statistic: Statistic, msPerUnit?: number) => string;
+  readonly number: (name: string, statistic: Statistic) => string;
+}
+
+const PACKET_MS = 20;
+
+function tableOf(...rows: readonly (readonly [string, string])[]): string {
+  const [head = '', ...body] = rows.map((cells) => `| ${cells.join(' | ')} |`);
+  return [head, '| --- | --- |', ...body].join('\n');
+}
+
+function renderWaits({ seconds, number }: Figures): string {
+  const usually = (name: string, tail: 'p95' | 'p99'): string =>
+    `Usually ${seconds(name, 'median')}, and ${tail.slice(1)} times in 100 within ${seconds(name, tail)}`;
+  return tableOf(
+    ['Situation', 'Measured'],
+    ["An agent waits for the caller's record in the busiest hour", usually('hospital.screenPopMs', 'p95')],
+    ['An agent clicks something in that hour', usually('hospital.apiMs', 'p99')],
+    ['A patient sends a chat message in that hour', usually('hospital.chatDeliveryMs', 'p95')],
+    ['An agent books an appointment', usually('desk.bookingMs', 'p95')],
+    [
+      'An emergency call arrives among three times as many calls as the agents can take',
+      `${number('surge.emergencyWithin10s', 'min')}% ring within 10 s`,
+    ],
+    [
+      'A node loses power during a conversation',
+      `${number('takeover.lostEstablished', 'max')} calls lost. The audio pauses for ${seconds('takeover.mediaGapPackets', 'median', PACKET_MS)}, ` +
+        `or up to ${seconds('takeover.srtpBackMs', 'max')} in an encrypted call.`,
+    ],
+    [
+      'The whole site is lost, and two people promote the DR site',
+      `The first call is answered after ${seconds('dr.firstCallMs', 'max')}, or ${seconds('aged.firstCallMs', 'max')} with a year of calls`,
+    ],
+    ["A supervisor searches a year of calls for a patient's number", usually('aged.numberSearchMs', 'p95')],
+    [
+      'The nodes are upgraded during 20 calls',
+      `${number('lifecycle.upgradeDroppedCalls', 'max')} calls dropped`,
+    ],
+  );
+}
+
+function renderCapacity({ number }: Figures): string {
+  return tableOf(
+    ['One node on two cores', 'Measured'],
+    [
+      'The busiest hour of a large hospital',
+      `65 agents, ${number('hospital.recordedCalls', 'median')} recorded calls at a time, 20 chats and 5 HL7 messages a second, ` +
+        `with ${number('hospital.failedCalls', 'max')} failed calls and ${number('hospital.failedSamples', 'max')} failed requests`,
+    ],
+    ['HL7 messages a second on one connection', number('his.hl7PerSecond', 'median')],
+    ['SMS a second', number('channels.smsPerSecond', 'median')],
+    ['Memory with 100 calls', `${number('asterisk.nodePssMiB', 'max')} MiB`],
+  );
+}
+
+const UNMEASURED = `- **A pair in the busiest hour.** Two nodes, the callers and a browser need more than two cores. The pair's CPU time is measured, but its waiting times would
+  describe the test machine. Either node of a pair must be able to carry the whole load, which is what the figures above show.
+- **More than 65 agents.** The load generator and the node share the two cores, so the limit of a larger server is unknown.
+- **Audio forwarded by rtpengine's kernel module,** which the machine cannot load. Every CPU figure here includes forwarding in user space.
+- **Real disks and networks.** All nodes share one virtual disk, and the WAN is simulated.`;
+
+export function renderOverview(figures: Figures): string {
+  return [
+    '## What people wait for',
+    renderWaits(figures),
+    '## What one node carries',
+    renderCapacity(figures),
+    'These are loads that were carried, not limits. [Sizing](administrator/sizing.md) turns them into hardware.',
+    '## What this machine cannot measure',
+    UNMEASURED,
+  ].join('\n\n');
+}
