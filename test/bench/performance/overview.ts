@@ -55,6 +55,11 @@ function renderCapacity({ number }: Figures): string {
     ],
     ['HL7 messages a second on one connection', number('his.hl7PerSecond', 'median')],
     ['SMS a second', number('channels.smsPerSecond', 'median')],
+    [
+      'Recording 100 calls',
+      `${number('recording.recorderCoresAt100Opus', 'median')} cores and ${number('recording.mbPerHour', 'median')} MB for each hour of a call in Opus; ` +
+        `${number('recording.recorderCoresAt100', 'median')} cores and ${number('recording.mbPerHourG711', 'median')} MB in G.711`,
+    ],
     ['Memory with 100 calls', `${number('asterisk.nodePssMiB', 'max')} MiB`],
   );
 }

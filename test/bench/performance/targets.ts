@@ -417,6 +417,13 @@ export const SECTIONS: readonly Section[] = [
     targets: [
       {
         source: 'recording',
+        metric: 'mbPerHour',
+        what: 'Size of an hour in Opus',
+        unit: 'MB',
+        atMost: { median: 10 },
+      },
+      {
+        source: 'recording',
         metric: 'stitchedLossMs',
         what: 'Audio lost when the node fails',
         unit: 'ms',
@@ -432,7 +439,7 @@ export const SECTIONS: readonly Section[] = [
       {
         source: 'recording',
         metric: 'recorderCoresAt100',
-        what: 'CPU with 100 calls',
+        what: 'CPU with 100 calls in G.711',
         unit: 'cores',
         atMost: { median: 0.3 },
       },
@@ -629,6 +636,21 @@ export const SECTIONS: readonly Section[] = [
         what: 'Memory of the business process',
         unit: 'MiB',
         atMost: { max: 300 },
+      },
+    ],
+  },
+  {
+    title: 'The demo',
+    text: 'These are the first minutes of a built `npm start`, while it adds its history. Three nodes and the browser share the two cores.',
+    targets: [
+      { source: 'demo', metric: 'firstLoginMs', what: 'First login', unit: 'ms', atMost: { max: 1500 } },
+      { source: 'demo', metric: 'pageMs', what: 'Opening a page', unit: 'ms', atMost: { p95: 1000 } },
+      {
+        source: 'demo',
+        metric: 'dataCompleteMs',
+        what: 'Until the data is complete',
+        unit: 'ms',
+        atMost: { max: 60_000 },
       },
     ],
   },
