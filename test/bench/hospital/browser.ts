@@ -36,21 +36,30 @@ const NEXT_LINK = `(() => {
   return after('.page-tabs a') ?? after('.menu a') ?? document.querySelector('.menu a');
 })()`;
 
-/** Resolves to the time from a click to the first frame in which the page has no placeholder and no open request. */
+/**
+ * Resolves to the time from a click to the first frame in which the page has no placeholder and no open request. A request
+ * that an overloaded node has refused stays open until the page has repeated it.
+ */
 export const OPEN_NEXT_PAGE = `new Promise((resolve, reject) => {
   globalThis.plainFetch ??= fetch;
   let open = 0;
+  const refused = new Set();
   globalThis.fetch = (...args) => {
     open += 1;
+    refused.delete(args[0]);
     const response = plainFetch(...args);
-    response.then(({ ok, status, url }) => ok || reject(new Error(status + ' ' + url)), reject).finally(() => (open -= 1));
+    const judge = ({ ok, status, headers, url }) => {
+      if (status === 503 && headers.has('retry-after')) refused.add(args[0]);
+      else if (!ok) reject(new Error(status + ' ' + url));
+    };
+    response.then(judge, reject).finally(() => (open -= 1));
     return response;
   };
   const [before, startMs] = [document.querySelector('[role=main] h1'), performance.now()];
   const check = () => {
     const elapsedMs = performance.now() - startMs;
     const heading = document.querySelector('[role=main] h1');
-    const isLoading = open > 0 || document.querySelector('.ant-skeleton, .ant-spin-spinning') !== null;
+    const isLoading = open + refused.size > 0 || document.querySelector('.ant-skeleton, .ant-spin-spinning') !== null;
     if (heading !== null && heading !== before && !isLoading) resolve(elapsedMs);
     else if (elapsedMs < ${String(FAILED_MS)}) requestAnimationFrame(check);
   };
