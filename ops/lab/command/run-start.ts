@@ -18,7 +18,7 @@ import { Box } from '../box.js';
 import { serveDemoPage, type DemoServer } from '../demo-page/demo-server.js';
 import { DemoSession } from '../demo-page/demo-session.js';
 import type { DemoFacts } from '../demo-page/protocol.js';
-import { seedDespitePowerCuts, startDemoAgents } from '../demo/lab-demo.js';
+import { seedDemo, seedDespitePowerCuts, startDemoAgents } from '../demo/lab-demo.js';
 import { retrySetUp } from '../retry-set-up.js';
 import { LabChat } from '../chat/lab-chat.js';
 import { LabHis } from '../his/lab-his.js';
@@ -65,6 +65,7 @@ const LEADER_TIMEOUT_MS = 15_000;
 const STATUS_TIMEOUT_MS = 10_000;
 const POLL_INTERVAL_MS = 200;
 const PANEL_TIMEOUT_MS = 5000;
+const HISTORY_TIMEOUT_MS = 45_000;
 const IVR_SHARE = 0.25;
 const TALK_MS_MEAN = 14_000;
 /** The site looks up the other patients when they call. */
@@ -119,8 +120,6 @@ class BoxStart {
   #commands: RpcServer | undefined;
   #demoPage: DemoServer | undefined;
   #history: DemoFacts['history'] = 'none';
-  /** Resolves when the demo HIS has sent its patients, or has failed to. */
-  #fed: Promise<unknown> = Promise.resolve();
   #isAttached = false;
   #traffic: HospitalTraffic | undefined;
   #texts: TextTraffic | undefined;
@@ -165,10 +164,8 @@ class BoxStart {
     const { clock, args, projectRoot } = this.#options;
     if (args.attach !== undefined) await checkAttach(args.attach, this.#box.plan, clock);
     await this.#box.start((work) => this.#step(work));
-    // The remaining steps mostly wait, and the history should be there before a newcomer opens the panel.
-    let onStarted = (): void => undefined;
-    const started = new Promise<void>((resolve) => (onStarted = resolve));
-    if (decideDemoLogin(args)) void this.#addDemoData(started.then(() => this.#fed));
+    // The remaining steps mostly wait, so they overlap with this one.
+    const history = decideDemoLogin(args) ? this.#addHistory() : undefined;
     await this.#step(() => this.#findLeader());
     if (args.attach !== undefined) await this.#attach();
     await this.#step(async () => {
@@ -190,6 +187,7 @@ class BoxStart {
     this.#traffic = traffic;
     await this.#step(() => traffic.start());
     await this.#step(() => chatStarted);
+    if (history !== undefined) await this.#step(() => history);
     await this.#openDemoPage(methods, traffic, speech);
     if (args.callsPerMinute > 0) {
       this.#texts = new TextTraffic({ url: this.#sampleUrl, his: this.#his, clock, rng: systemRng() });
@@ -199,15 +197,13 @@ class BoxStart {
     this.#options.stop.throwIfRequested();
     this.#options.print(`\n${renderStatus(status)}\n\n${this.#renderHints()}`);
     void this.#keepShowing(traffic);
-    if (!decideDemoLogin(args)) return;
-    startDemoAgents(this.#box, clock, this.#stopDemo.signal);
-    this.#printEvent('demo data: adding samples and 90 days of history in the background');
-    onStarted();
+    if (decideDemoLogin(args)) void this.#startDemo();
   }
 
   /** Aborts a start in progress by powering the machines off repeatedly until `bringUp` settles. */
   async abandon(isUp: Promise<unknown>): Promise<void> {
     const { clock } = this.#options;
+    this.#stopDemo.abort();
     const over = isUp.then(
       () => true,
       () => true,
@@ -297,13 +293,11 @@ class BoxStart {
     retrySetUp(clock, () => saveDemoSurgePlan(this.#box)).catch((error: unknown) => {
       this.#printEvent(describe(error));
     });
-    const fed = this.#his
+    this.#his
       .ask('feed', { patients: FED_PATIENTS })
       .then(() => this.#his.ask('feedIrregular'))
       .then(() => this.#his.ask('feedEncounters', { kind: 'discharge', from: 40, count: 3 }))
-      .then(() => this.#his.ask('feedEncounters', { kind: 'visit', from: 43, count: 3 }));
-    this.#fed = fed.catch(() => undefined);
-    fed
+      .then(() => this.#his.ask('feedEncounters', { kind: 'visit', from: 43, count: 3 }))
       .then(() => createDemoCampaigns(this.#box, clock))
       .then(() => cancelDemoClinic(this.#box, this.#his, clock))
       .catch((error: unknown) => {
@@ -328,12 +322,26 @@ class BoxStart {
     }
   }
 
+  /**
+   * The history keeps the store so busy that a login would take several seconds, so the start waits for it. Never rejects:
+   * `#startDemo` adds what is missing.
+   */
+  #addHistory(): Promise<string> {
+    const signal = AbortSignal.any([this.#stopDemo.signal, AbortSignal.timeout(HISTORY_TIMEOUT_MS)]);
+    return seedDemo(this.#box, ['surveys', 'history'], signal).then(
+      () => 'demo data: 90 days of history',
+      () => 'demo data: the history continues in the background',
+    );
+  }
+
   /** Never rejects: calls do not depend on the demo data. */
-  async #addDemoData(started: Promise<unknown>): Promise<void> {
+  async #startDemo(): Promise<void> {
     const { signal } = this.#stopDemo;
+    startDemoAgents(this.#box, this.#options.clock, signal);
+    this.#printEvent('demo data: adding samples in the background');
     this.#history = 'adding';
     try {
-      await seedDespitePowerCuts(this.#box, started, this.#options.clock, signal);
+      await seedDespitePowerCuts(this.#box, this.#options.clock, signal);
       if (signal.aborted) return;
       this.#history = 'complete';
       this.#printEvent('demo data: complete');

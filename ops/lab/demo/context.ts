@@ -12,6 +12,4 @@ export interface DemoContext extends SealedContext, StaffingContext, Pick<Qualif
   readonly labFolder?: string;
   /** Returns the origin of the partner API. */
   readonly findPartnerApi: () => Promise<string>;
-  /** Leaves the store to the site between two large transactions. */
-  readonly pause: () => Promise<void>;
 }

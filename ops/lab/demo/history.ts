@@ -26,7 +26,6 @@ export async function addDemoHistory({
   directory,
   timeZone: zone,
   clock,
-  pause,
 }: DemoContext): Promise<void> {
   const { agents } = directory();
   const today = dayOf(clock.wallMs(), zone);
@@ -45,6 +44,5 @@ export async function addDemoHistory({
       [RATINGS, from, to],
       ...planDay(day, zone),
     ]);
-    await pause();
   }
 }

@@ -11,31 +11,24 @@ import type { Box } from '../box.js';
 import { diesWithParent, inNamespace, withNiceness } from '../shell.js';
 import type { DemoPart } from './parts.js';
 
-/** The nodes get the CPU first. The data is added at normal priority, because a busy machine would stretch that to minutes. */
-const AGENTS_NICENESS = 10;
+/** Once the demo has users, the nodes get the CPU first. */
+const NICENESS = 10;
 const RESTART_MS = 10_000;
 const POWER_CHECK_MS = 500;
-
-interface RunOptions {
-  readonly args?: readonly string[];
-  readonly niceness?: number;
-  /** The program's standard input ends when this resolves. */
-  readonly started?: Promise<unknown>;
-  readonly signal?: AbortSignal;
-}
 
 async function runOn(
   box: Box,
   nodeId: string,
   program: string,
-  { args = [], niceness = 0, started = Promise.resolve(), signal }: RunOptions,
+  args: readonly string[],
+  signal?: AbortSignal,
+  niceness = NICENESS,
 ): Promise<void> {
   const path = fileURLToPath(new URL(program, import.meta.url));
   const command = [process.execPath, path, `${box.stateFolder}/${nodeId}`, await box.rootOf(nodeId), ...args];
   const { namespace } = getSpace(box.plan, nodeId);
   const [file, ...words] = diesWithParent(withNiceness(niceness, inNamespace(namespace, command)));
-  const child = spawn(file, words, { stdio: ['pipe', 'ignore', 'pipe'], detached: true, signal });
-  void started.then(() => child.stdin.destroy());
+  const child = spawn(file, words, { stdio: ['ignore', 'ignore', 'pipe'], detached: true, signal });
   const [output] = await Promise.all([text(child.stderr), once(child, 'exit')]);
   if (child.exitCode === 0) return;
   const problem = output.trim().replaceAll('\n', '; ') || `ended by ${String(child.signalCode)}`;
@@ -46,44 +39,32 @@ async function runOn(
  * Adds demo data through the first node. Idempotent.
  * @throws LAB_FAULT_FAILED with each part that is missing, LAB_NODE_OFF
  */
-export function seedDemo(box: Box, parts: readonly DemoPart[] | 'all'): Promise<void> {
-  return runOn(box, box.site.nodes[0]?.id ?? '', './seed-main.js', { args: parts === 'all' ? [] : parts });
+export function seedDemo(box: Box, parts: readonly DemoPart[] | 'all', signal?: AbortSignal): Promise<void> {
+  return runOn(box, box.site.nodes[0]?.id ?? '', './seed-main.js', parts === 'all' ? [] : parts, signal, 0);
 }
 
 /**
  * Adds all demo data. A newcomer cuts the power long before that is done, so it continues on any on-premises node that is on.
- * @param started Resolves when the demo is running and its HIS has sent the patients. Never rejects.
  * @throws LAB_FAULT_FAILED with each part that is missing
  */
-export async function seedDespitePowerCuts(
-  box: Box,
-  started: Promise<unknown>,
-  clock: Clock,
-  signal: AbortSignal,
-): Promise<void> {
+export async function seedDespitePowerCuts(box: Box, clock: Clock, signal: AbortSignal): Promise<void> {
   const nodes = box.site.nodes.filter(({ role, location }) => role === 'full' && location === 'site');
   while (!signal.aborted) {
     const node = nodes.find(({ id }) => box.isOn(id));
-    if (node !== undefined && (await seedWhileOn(box, node.id, started, clock, signal))) return;
+    if (node !== undefined && (await seedWhileOn(box, node.id, clock, signal))) return;
     await clock.sleep(RESTART_MS);
   }
 }
 
 /** Returns false if the node lost its power first. */
-async function seedWhileOn(
-  box: Box,
-  nodeId: string,
-  started: Promise<unknown>,
-  clock: Clock,
-  stop: AbortSignal,
-): Promise<boolean> {
+async function seedWhileOn(box: Box, nodeId: string, clock: Clock, stop: AbortSignal): Promise<boolean> {
   const attempt = new AbortController();
   const signal = AbortSignal.any([stop, attempt.signal]);
   every(POWER_CHECK_MS, { clock, signal }, () => {
     if (!box.isOn(nodeId)) attempt.abort();
   });
   try {
-    await runOn(box, nodeId, './seed-main.js', { started, signal });
+    await runOn(box, nodeId, './seed-main.js', [], signal);
     return true;
   } catch (error) {
     if (signal.aborted || !box.isOn(nodeId)) return false;
@@ -98,9 +79,6 @@ export function startDemoAgents(box: Box, clock: Clock, signal: AbortSignal): vo
   const nodes = box.site.nodes.filter(({ role }) => role === 'full');
   every(RESTART_MS, { clock, signal, startsNow: true }, async () => {
     for (const { id } of nodes)
-      if (!signal.aborted)
-        await runOn(box, id, './agents-main.js', { niceness: AGENTS_NICENESS, signal }).catch(
-          () => undefined,
-        );
+      if (!signal.aborted) await runOn(box, id, './agents-main.js', [], signal).catch(() => undefined);
   });
 }

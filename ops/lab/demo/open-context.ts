@@ -32,7 +32,6 @@ import { retrySetUp } from '../retry-set-up.js';
 import type { DemoContext } from './context.js';
 
 const DEADLINE_MS = 30_000;
-const PAUSE_MS = 100;
 /** The demo accounts do not exist until the first demo login, so that the site's setup code stays valid. */
 const NAMES: Readonly<Record<string, string>> = {
   'demo-clinician': '医师 Clinician',
@@ -115,6 +114,5 @@ export async function openDemoContext(stateFolder: string, root: string): Promis
     connector: openConnector({ site, nodeId: own.id, store: port, clock, log }),
     labFolder: dirname(stateFolder),
     findPartnerApi: () => Promise.resolve(`https://${own.address}:${String(site.ports.partner)}`),
-    pause: () => clock.sleep(PAUSE_MS),
   };
 }

@@ -18,8 +18,7 @@ import { addDemoTriage } from './triage.js';
 
 /**
  * In the order in which they are added. Each adds only what is missing. `history` reads `surveys`, `rosters` needs
- * `history`, and `consents` needs `consentTemplates`. Those from `consents` on need the demo HIS. The history slows the
- * panel down most, so it comes first.
+ * `history`, and `consents` needs `consentTemplates`. Those from `consents` on need the demo HIS.
  */
 export const DEMO_PARTS = {
   surveys: addDemoSurveys,
@@ -42,6 +41,3 @@ export const DEMO_PARTS = {
 };
 
 export type DemoPart = keyof typeof DEMO_PARTS;
-
-/** The parts before this one need only the store and call control, so they are added while the demo is still starting. */
-export const FIRST_LATE_PART: DemoPart = 'storage';

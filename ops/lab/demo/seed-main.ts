@@ -2,28 +2,22 @@
  * Adds the demo hospital's data to a running lab site.
  *
  * Arguments: those of `openDemoContext`, then the parts to add; by default all. A part that fails is named on standard
- * error, and the others are still added. Standard input ends when the demo has started. Until then the
- * store has no users to pause for, and the late parts wait.
+ * error, and the others are still added.
  */
-import { text } from 'node:stream/consumers';
 import { RealClock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import { exitOnError } from '#cluster/base/exit-on-error.js';
 import { retrySetUp } from '../retry-set-up.js';
 import { openDemoContext } from './open-context.js';
-import { DEMO_PARTS, FIRST_LATE_PART } from './parts.js';
+import { DEMO_PARTS } from './parts.js';
 
 /** The history takes minutes on a busy machine. */
 const PART_DEADLINE_MS = 600_000;
 
 const [stateFolder = '', root = '', ...wanted] = process.argv.slice(2);
 const clock = new RealClock();
-let hasStarted = false;
-const started = text(process.stdin).then(() => (hasStarted = true));
-const opened = await retrySetUp(clock, () => openDemoContext(stateFolder, root)).catch(exitOnError);
-const context = { ...opened, pause: () => (hasStarted ? opened.pause() : Promise.resolve()) };
+const context = await retrySetUp(clock, () => openDemoContext(stateFolder, root)).catch(exitOnError);
 for (const [name, add] of Object.entries(DEMO_PARTS)) {
-  if (name === FIRST_LATE_PART) await started;
   if (wanted.length > 0 && !wanted.includes(name)) continue;
   await retrySetUp(clock, () => add(context), PART_DEADLINE_MS).catch((error: unknown) => {
     process.stderr.write(`${name}: ${describeErrorChain(error)}\n`);

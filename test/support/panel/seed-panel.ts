@@ -29,7 +29,6 @@ export async function seedPanel(panel: OpenedPanel, ...wanted: readonly DemoPart
       await panel.tasks.find(({ name }) => name === 'partners')!.run();
       return `https://127.0.0.1:${String(settings.ports['partner'])}`;
     },
-    pause: async () => undefined,
   };
   for (const name of wanted) await DEMO_PARTS[name](context);
 }

@@ -8,7 +8,7 @@ export const en = {
   openPanel: 'Open the panel',
   history: {
     none: '',
-    adding: 'Adding 90 days of history…',
+    adding: 'Adding sample data…',
     complete: '',
     incomplete: 'Some sample data is missing; see the terminal.',
   },

@@ -10,7 +10,7 @@ export const zh: typeof en = {
   openPanel: '打开管理面板',
   history: {
     none: '',
-    adding: '正在生成 90 天的历史数据…',
+    adding: '正在生成示例数据…',
     complete: '',
     incomplete: '部分示例数据缺失，详见终端。',
   },
