@@ -42,7 +42,11 @@ export const metrics: Metrics = {
   mbPerHourG711: { unit: 'MB', help: 'the same in G.711' },
   opusFallbackPercent: {
     unit: '%',
-    help: 'the audio of the Opus calls that was stored in G.711 for lack of CPU, which raises mbPerHour',
+    help: 'the audio of the Opus calls that was stored in G.711 for lack of CPU',
+  },
+  mbPerHourWithFallback: {
+    unit: 'MB',
+    help: 'the Opus calls including that audio, which mbPerHour leaves out',
   },
   recorderRssMiB: {
     unit: 'MiB',
@@ -58,10 +62,7 @@ export const trials = { full: 10, quick: 1 };
 const LOAD_CALLS = 100;
 /** The generated calls start within this time. */
 const START_MS = 2000;
-const LOAD_METRICS = {
-  g711: { cores: 'recorderCoresAt100', size: 'mbPerHourG711' },
-  opus: { cores: 'recorderCoresAt100Opus', size: 'mbPerHour' },
-} as const;
+const CORES_METRICS = { g711: 'recorderCoresAt100', opus: 'recorderCoresAt100Opus' } as const;
 const WARM_UP_MS = 10_000;
 const SAMPLE_MS = 5000;
 const LOAD_SAMPLES = { full: 24, quick: 3 };
@@ -73,12 +74,13 @@ const TRIAL_MS_MAX = 90_000;
 const FILES = recorderFiles(parseNode({ version: 1, nodeId: 'a' }));
 const nextId = createIdSource({ node: 'bench', clock, rng: systemRng() });
 
+/** Returns the stored megabytes for each hour of a call. */
 async function measureLoad(
   { add, quick }: BenchContext,
   box: Box,
   panel: RecordingClient,
   codec: RecordingCodec,
-): Promise<void> {
+): Promise<number> {
   await chooseRecordingCodec(box, codec);
   const samples = quick ? LOAD_SAMPLES.quick : LOAD_SAMPLES.full;
   const durationMs = WARM_UP_MS + samples * SAMPLE_MS;
@@ -90,7 +92,7 @@ async function measureLoad(
       const [cpuMs, startMs] = [readNodeUsage(a)['recorder'] ?? NaN, clock.monotonicMs()];
       await clock.sleep(SAMPLE_MS);
       add(
-        LOAD_METRICS[codec].cores,
+        CORES_METRICS[codec],
         ((readNodeUsage(a)['recorder'] ?? NaN) - cpuMs) / (clock.monotonicMs() - startMs),
       );
       add('recorderRssMiB', Math.max(readRssMiB(a, 'recorder'), readRssMiB(b, 'recorder')));
@@ -113,7 +115,7 @@ async function measureLoad(
   const sql = `SELECT SUM(bytes), SUM(duration_ms) FROM recording_parts
     WHERE duration_ms > 0 AND call_id IN ('${callIds.join("', '")}')`;
   const [[bytes, storedMs] = []] = await queryStore(box, sql, 'b');
-  add(LOAD_METRICS[codec].size, ((Number(bytes) / Number(storedMs)) * HOUR_MS) / 1e6);
+  return ((Number(bytes) / Number(storedMs)) * HOUR_MS) / 1e6;
 }
 
 async function measureSeeks({ add, quick }: BenchContext, box: Box, panel: RecordingClient): Promise<void> {
@@ -148,11 +150,15 @@ export async function run(context: BenchContext): Promise<void> {
       const panel = await RecordingClient.open(box, SERVICE_ADDRESSES.b);
       await measureSeeks(context, box, panel);
       log('seeks measured');
-      await measureLoad(context, box, panel, 'g711');
-      await measureLoad(context, box, panel, 'opus');
+      const g711Mb = await measureLoad(context, box, panel, 'g711');
+      const mixedMb = await measureLoad(context, box, panel, 'opus');
       const { nodes } = await panel.call<CodecsView>('complianceOfficer', 'retention/codecs');
       const { opusMs = NaN, fallbackMs = NaN } = nodes.find(({ nodeId }) => nodeId === 'a') ?? {};
-      add('opusFallbackPercent', (100 * fallbackMs) / (opusMs + fallbackMs));
+      const fallback = fallbackMs / (opusMs + fallbackMs);
+      add('opusFallbackPercent', 100 * fallback);
+      add('mbPerHourG711', g711Mb);
+      add('mbPerHourWithFallback', mixedMb);
+      add('mbPerHour', (mixedMb - fallback * g711Mb) / (1 - fallback));
       log(`${String(LOAD_CALLS)} calls measured`);
       const calls = new RecordedCalls(box, phones, trunk);
       await calls.open();
