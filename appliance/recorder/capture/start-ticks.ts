@@ -1,10 +1,10 @@
 import type { Clock, Timer } from '#cluster/base/clock.js';
 
 /**
- * The mirror's interval. With the takeover's own gap of about 100 ms, it must stay within the 400 ms that a recording
+ * The mirror's interval. With the takeover's own gap of 100 to 220 ms, it must stay within the 400 ms that a recording
  * may lose with its node (continuity rule 18).
  */
-export const TICK_MS = 200;
+export const TICK_MS = 160;
 const IDLE_TICK_MS = 1000;
 
 /**

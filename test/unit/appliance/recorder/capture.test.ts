@@ -118,7 +118,7 @@ class Pair {
       const nowMs = this.clock.monotonicMs();
       if (nowMs % TICK_MS !== 0) continue;
       this.#read();
-      if (nowMs % 1000 === 0)
+      if (nowMs % 1000 < TICK_MS)
         this.#listing?.recorder.capture.sync({ calls: [this.#listing.call], ended: [] });
       for (const [{ capture, replica }, sender] of this.running) {
         capture.tick(nowMs);
@@ -188,7 +188,7 @@ spec('recording capture', (it) => {
     const pair = await startCall(3000);
     pair.clock.jumpWall(-3_600_000);
     await pair.run(2000);
-    assert.equal(pair.a.capture.sync({ calls: [callOf()], ended: [] }).segmentAgesMs, { call: 800 });
+    assert.equal(pair.a.capture.sync({ calls: [callOf()], ended: [] }).segmentAgesMs, { call: 840 });
     assert.equal(await pair.end(), { caller: [[1, 5000]], callee: [[2, 5000]], gaps: [] });
     assert.equal(
       pair.parts.map(({ segments, endReason }) => [segments.map(({ durationMs }) => durationMs), endReason]),
@@ -524,7 +524,7 @@ spec('recording mirror', (it) => {
     pair.kill(pair.a);
     // The nodes' wall clocks disagree.
     pair.clock.jumpWall(60_000);
-    await pair.run(200);
+    await pair.run(TICK_MS);
     pair.media = pair.b;
     await pair.run(3000);
     pair.list({ generation: 2 }, pair.b);
@@ -532,7 +532,7 @@ spec('recording mirror', (it) => {
     assert.equal(await pair.end(pair.b), {
       caller: [[1, 17_600]],
       callee: [[2, 17_600]],
-      gaps: [['failover', 200]],
+      gaps: [['failover', TICK_MS]],
     });
     const tails = pair.parts.filter(({ isMirrored }) => isMirrored);
     assert.equal(
@@ -559,14 +559,14 @@ spec('recording mirror', (it) => {
   });
 
   it('seals the tail of a recorder that restarts at once', async () => {
-    const pair = await startCall(3600);
+    const pair = await startCall(3680);
     pair.kill(pair.a);
-    await pair.run(600);
+    await pair.run(640);
     pair.media = pair.a = pair.start('restarted', () => pair.b);
     pair.list();
     await pair.run(1000);
     const { caller, gaps } = await pair.end();
-    assert.equal([caller, gaps], [[[1, 4600]], [['interrupted', 600]]]);
+    assert.equal([caller, gaps], [[[1, 4680]], [['interrupted', 640]]]);
   });
 
   it("has all but the last tick of a failed node's audio", async () => {
@@ -576,7 +576,7 @@ spec('recording mirror', (it) => {
       await pair.run(3000);
       const heardMs = (await pair.end(pair.b)).caller[0]?.[1] ?? 0;
       // The rest of the 400 ms is for the takeover.
-      assert.ok(talkMs - heardMs <= 250, `${String(heardMs)} of ${String(talkMs)} ms`);
+      assert.ok(talkMs - heardMs <= 180, `${String(heardMs)} of ${String(talkMs)} ms`);
     }
   });
 
