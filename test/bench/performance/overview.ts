@@ -50,7 +50,7 @@ function renderCapacity({ number }: Figures): string {
     ['One node on two cores', 'Measured'],
     [
       'The busiest hour of a large hospital',
-      `65 agents, ${number('hospital.recordedCalls', 'median')} recorded calls at a time, 20 chats and 5 HL7 messages a second, ` +
+      `65 agents, ${number('hospital.recordedCalls', 'median')} calls at a time recorded in G.711, 20 chats and 5 HL7 messages a second, ` +
         `with ${number('hospital.failedCalls', 'max')} failed calls and ${number('hospital.failedSamples', 'max')} failed requests`,
     ],
     ['HL7 messages a second on one connection', number('his.hl7PerSecond', 'median')],

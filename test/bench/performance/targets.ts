@@ -641,7 +641,7 @@ export const SECTIONS: readonly Section[] = [
   },
   {
     title: 'The demo',
-    text: 'These are the first minutes of a built `npm start`, while it adds its history. Three nodes and the browser share the two cores.',
+    text: 'These are the first minutes of a built `npm start`, while it adds its sample data. The start waits for the 90 days of history. Three nodes and the browser share the two cores.',
     targets: [
       { source: 'demo', metric: 'firstLoginMs', what: 'First login', unit: 'ms', atMost: { max: 1500 } },
       { source: 'demo', metric: 'pageMs', what: 'Opening a page', unit: 'ms', atMost: { p95: 1000 } },
