@@ -39,7 +39,7 @@ import { invalidParam, type Archive } from './archive/start-archive.js';
 import { Capture } from './capture/capture.js';
 import { Compressor } from './capture/compressor.js';
 import { KeySupply } from './capture/key-supply.js';
-import { startOpusThread } from './capture/opus-thread.js';
+import { startOpusProcess } from './capture/opus-process.js';
 import { PartSealer } from './capture/part-sealer.js';
 import { RtpReceiver, type RtpEndpoints } from './capture/rtp-receiver.js';
 import { startTicks } from './capture/start-ticks.js';
@@ -173,7 +173,7 @@ async function main(): Promise<void> {
   const context = { ...configs, credentials, clock, log };
 
   const keys = createKeySupply(context);
-  const compressor = new Compressor({ startEncoder: startOpusThread, clock, log });
+  const compressor = new Compressor({ startEncoder: startOpusProcess, clock, log });
   const captureStatus = (): Pick<
     RecorderStatus,
     'activeCalls' | 'cryptoProfile' | 'compression' | 'alarms'

@@ -20,7 +20,7 @@ export interface DirectorySpec {
  * - packets: sends link-layer or raw packets.
  * - arping: runs arping, which drops its other privileges at start.
  * - changeUser: runs a command as another user.
- * - lowerPriority: lowers the priority of one of its threads.
+ * - lowerPriority: lowers the priority of a child process.
  * - otherProcesses: checks whether other users' processes are running.
  * - privateNetwork: must have no network but its own loopback interface. The lab enforces this too.
  * - loopbackOnly: must exchange packets only with this machine's loopback addresses.

@@ -1,12 +1,16 @@
-/** The thread that encodes Opus (opus-thread.ts). It answers each segment in A-law with its Ogg Opus file, in order. */
+/** The process that encodes Opus (opus-process.ts). It answers each segment in A-law with its Ogg Opus file, in order. */
+import { writeFile } from 'node:fs/promises';
 import { constants, setPriority } from 'node:os';
-import { parentPort } from 'node:worker_threads';
+import process from 'node:process';
 import { encodeOpus } from '#cluster/recording/opus.js';
 import { decodeALawPair } from '#cluster/recording/segment-audio.js';
 
-// On Linux this applies to the calling thread only, which from now on gets the CPU time that nothing else wants.
-setPriority(constants.priority.PRIORITY_LOW);
+// From now on it gets only the CPU time that nothing else wants. A kernel with autogroups also needs the session's priority.
+const { PRIORITY_LOW } = constants.priority;
+setPriority(PRIORITY_LOW);
+writeFile('/proc/self/autogroup', String(PRIORITY_LOW)).catch(() => undefined);
 
-parentPort?.on('message', (data: Uint8Array) => {
-  parentPort?.postMessage(encodeOpus(decodeALawPair(data)));
+process.on('message', (data: Uint8Array) => {
+  // The only error is that the recorder has gone, which also ends this process.
+  process.send?.(encodeOpus(decodeALawPair(data)), () => undefined);
 });

@@ -52,7 +52,7 @@ export function readRssMiB(namespace: string, program: 'recorder' | 'business' |
   const sizesKiB = listProcesses(namespace)
     .filter(({ name }) => name === program)
     .map(({ pid }) => Number(/^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]));
-  return Math.max(...sizesKiB) / 1024;
+  return sizesKiB.reduce((sum, size) => sum + size, sizesKiB.length > 0 ? 0 : NaN) / 1024;
 }
 
 /** Returns the proportional set size in MiB by program. A page that several processes share is divided among them. */
@@ -68,6 +68,7 @@ export function readPssMiB(namespace: string): Readonly<Record<string, number>> 
 /** Names a Wardline program, a third-party daemon, or the lab's `supervisor`, which stands in for systemd. */
 function nameOf(words: string): string {
   if (words.includes('machine-main.js')) return 'supervisor';
+  if (words.includes('opus-worker-main.js')) return 'recorder';
   const program = /programs\/([a-z-]+)\.js/.exec(words)?.[1];
   return program ?? /asterisk(?=\0)|rtpengine|redis|rqlited|keepalived|chromium/.exec(words)?.[0] ?? 'other';
 }

@@ -1,7 +1,9 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { getPriority } from 'node:os';
+import process from 'node:process';
+import { setImmediate } from 'node:timers/promises';
 import { Compressor, type StartEncoder } from '#appliance/recorder/capture/compressor.js';
-import { startOpusThread } from '#appliance/recorder/capture/opus-thread.js';
+import { startOpusProcess } from '#appliance/recorder/capture/opus-process.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { toneFrame } from '#cluster/base/tone.js';
@@ -108,24 +110,34 @@ spec('the compressor', (it) => {
   });
 });
 
-spec("the encoder's thread", { deadlineMs: 60_000 }, (it) => {
-  it('answers in order, and lowers only its own priority', async () => {
-    const before = getPriority();
+spec("the encoder's process", { deadlineMs: 60_000 }, (it) => {
+  it('answers in order at the lowest priority, and reports its crash once', async () => {
     const answers: (Buffer | Error)[] = [];
-    const encode = startOpusThread({
+    const encode = startOpusProcess({
       onEncoded: (file) => answers.push(file),
       onFailed: (error) => answers.push(error),
     });
     const segments = [400, 800].map((hz) => toneFrame(hz, 'PCMA'));
     for (const data of segments) encode(data);
-    await waitFor('the thread has answered', () => answers.length === 2, { deadlineMs: 50_000 });
+    await waitFor('the encoder has answered', () => answers.length === 2, { deadlineMs: 50_000 });
     assert.equal(
       answers,
       segments.map((data) => encodeOpus(decodeALawPair(data))),
     );
-    const nicenesses = readdirSync('/proc/self/task').map(
-      (thread) => readFileSync(`/proc/self/task/${thread}/stat`, 'utf8').split(') ')[1]?.split(' ')[16],
+    const [pid = NaN] = readFileSync(`/proc/self/task/${String(process.pid)}/children`, 'utf8')
+      .split(' ')
+      .filter(
+        (child) => child !== '' && readFileSync(`/proc/${child}/cmdline`, 'utf8').includes('opus-worker'),
+      )
+      .map(Number);
+    assert.is(getPriority(pid), 19);
+    process.kill(pid, 'SIGSEGV');
+    await waitFor('the crash is reported', () => answers.length > 2);
+    encode(segments[0]!);
+    await setImmediate();
+    assert.equal(
+      answers.slice(2).map((answer) => answer instanceof Error && answer.message.includes('SIGSEGV')),
+      [true],
     );
-    assert.equal([getPriority(), nicenesses.includes('19')], [before, true]);
   });
 });
