@@ -67,6 +67,7 @@ spec('the check before a contact', { deadlineMs: 40_000 }, (it, before) => {
       socket.write(`\v${[header, ...segments].join('\r')}\r\x1c\r`);
       assert.match(String(await once(socket, 'data')), 'MSA|AA');
     }
+    await scene.site.indexMessages();
     await scene.until(await scene.start({}), { delivered: 1, 'cancelled deceased': 1 });
     assert.equal(receivedBy(scene), [numberOf(2)]);
   });
