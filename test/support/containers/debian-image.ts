@@ -9,6 +9,8 @@ import { DEBIAN_DEPENDENCIES } from '#ops/package/dependencies.js';
 const CACHE = '/var/cache/wardline-test';
 const SOURCES = ['/etc/apt/sources.list.d/debian.sources', '/etc/apt/sources.list'];
 const BUILD_DEADLINE_MS = 15 * 60_000;
+/** The machines of one test start at the same time, and must not all build the image. */
+let built: Promise<string> | undefined;
 
 async function readMirror(clock: Clock): Promise<string> {
   const words = ['apt-get', 'indextargets', '--format', '$(REPO_URI)', 'Label: Debian'] as const;
@@ -22,7 +24,11 @@ async function readMirror(clock: Clock): Promise<string> {
  * own Redis, rtpengine and keepalived are enabled in it, as they are after apt has installed them.
  * The release is this machine's, unless WARDLINE_DEBIAN_RELEASE names another, such as `trixie`.
  */
-export async function ensureDebianImage(clock: Clock): Promise<string> {
+export function ensureDebianImage(clock: Clock): Promise<string> {
+  return (built ??= buildImage(clock));
+}
+
+async function buildImage(clock: Clock): Promise<string> {
   const packages = DEBIAN_DEPENDENCIES.join(',');
   const own = /^VERSION_CODENAME=(\w+)/m.exec(await readFile('/etc/os-release', 'utf8'))?.[1] ?? 'bookworm';
   const release = process.env['WARDLINE_DEBIAN_RELEASE'] ?? own;
