@@ -4,6 +4,7 @@
  */
 import type { AuditPort } from '#cluster/audit/audit-port.js';
 import type { Clock } from '#cluster/base/clock.js';
+import { RateLimit } from '#cluster/base/rate-limit.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import type { Rng } from '#cluster/base/rng.js';
 import type { AuditEntry } from '#cluster/contracts/audit.js';
@@ -87,6 +88,8 @@ const FRESH_LOGIN_MS = 10 * 60_000;
  * counted.
  */
 const CONCURRENT_CHECKS_MAX = { account: 2, address: 20 } as const;
+/** The audit log is never pruned, so an account must not be able to fill it by repeating what is refused. */
+const AUDITED_REFUSALS = { burst: 500, perSecond: 0.1 } as const;
 
 /** For this long after a reset, its owner is told of it. */
 export const RESET_NOTICE_MS = 30 * 24 * 3_600_000;
@@ -99,9 +102,13 @@ export class Identity {
   readonly #usedSteps = new Map<string, number>();
   /** The number of password checks in progress, by subject. */
   readonly #checksInProgress = new Map<string, number>();
+  readonly #refusals: RateLimit;
+  /** The refusals that have had no entry since the last one, by action and actor. */
+  readonly #unlistedRefusals = new Map<string, number>();
 
   constructor(options: IdentityOptions) {
     this.options = options;
+    this.#refusals = new RateLimit(options.clock, AUDITED_REFUSALS.perSecond, AUDITED_REFUSALS.burst);
   }
 
   get isFirst(): boolean {
@@ -490,9 +497,24 @@ export class Identity {
     return next;
   }
 
-  /** Appends an entry to the audit log. Its action needs the text `audit.<action>` in the feature's messages. */
-  audit(...entry: Parameters<typeof this.newAuditEntry>): void {
-    this.options.auditLog.append(this.newAuditEntry(...entry));
+  /**
+   * Appends an entry to the audit log. Its action needs the text `audit.<action>` in the feature's messages. A flood of one
+   * actor's refusals of one action is thinned out, and its next entry counts those left out. Logins have their own limits.
+   */
+  audit(...[actor, action, subject, outcome, detail]: Parameters<typeof this.newAuditEntry>): void {
+    let counted = {};
+    if (outcome === 'refused' && action !== 'login') {
+      const key = `${action} ${actor}`;
+      const unlisted = this.#unlistedRefusals.get(key) ?? 0;
+      if (!this.#refusals.take(key)) {
+        this.#unlistedRefusals.set(key, unlisted + 1);
+        return;
+      }
+      if (this.#unlistedRefusals.delete(key)) counted = { unlistedRefusals: String(unlisted) };
+    }
+    this.options.auditLog.append(
+      this.newAuditEntry(actor, action, subject, outcome, { ...detail, ...counted }),
+    );
   }
 
   newAuditEntry(

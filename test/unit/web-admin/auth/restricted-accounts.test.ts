@@ -46,6 +46,25 @@ async function askWithKey(panel: OpenedPanel, key: string, path: string, payload
   return error?.code ?? checkCode ?? 'ok';
 }
 
+spec('a flood of forbidden requests', (it) => {
+  it('does not fill the audit log, which counts what it has left out', async () => {
+    const { panel, add } = await openSite();
+    const agent = await add('chen', ['agent']);
+    const readRefusals = () => panel.store.entries.filter(({ action }) => action === 'notAllowed');
+    for (let count = 0; count < 520; count += 1)
+      assert.is(await agent.attempt('accounts'), 'PANEL_NOT_ALLOWED');
+    assert.is(readRefusals().length, 500);
+    await panel.clock.advance(10_000);
+    await agent.attempt('accounts');
+    assert.equal(
+      readRefusals()
+        .slice(500)
+        .map(({ detail }) => detail),
+      [{ unlistedRefusals: '20' }],
+    );
+  });
+});
+
 spec('an agent whose account one person has reset', (it) => {
   it('gets no search and no break-glass until two people confirm it, and the refusal is audited', async () => {
     const { panel, admin, colleague, add, confirm } = await openSite();

@@ -76,6 +76,7 @@ export const en: Record<keyof typeof zh, string> = {
   'audit.auditEntriesLost': 'Audit entries lost while the disk was unwritable',
   'audit.unreadableEntry': 'Unreadable entry',
 
+  'auditDetail.unlistedRefusals': '{value} earlier refusals of this kind have no entry of their own',
   'auditDetail.importedFrom': 'Imported: written outside the panel, and signed on import',
   'auditDetail.credentialId': 'Approval key: {value}',
   'auditDetail.parts': 'Recording parts: {value}',

@@ -67,6 +67,7 @@ export const zh = {
   'audit.auditEntriesLost': '磁盘不可写期间丢失审计记录',
   'audit.unreadableEntry': '无法解析的记录',
 
+  'auditDetail.unlistedRefusals': '此前还有 {value} 次同类拒绝未单独记录',
   'auditDetail.importedFrom': '导入的记录：由管理面板以外的程序写入，导入时才签名',
   'auditDetail.credentialId': '审批密钥：{value}',
   'auditDetail.parts': '录音片段数：{value}',

@@ -1,6 +1,6 @@
 /** API contract for retention periods, codecs, legal holds and destruction certificates. */
 import Type, { type Static } from 'typebox';
-import { frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
+import { filled, frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
 import { RECORDING_CODECS } from '#cluster/base/recording-policy.js';
 import { Done, type Endpoint } from '#web-admin/http/endpoint.js';
 import { RETENTION_APPROVER_ROLES } from '#web-admin/auth/model/key-roles.js';
@@ -9,7 +9,7 @@ import { CERTIFICATE_FILES, RETENTION_READER_ROLES } from './model/retention-rul
 
 const wallMs = Type.Integer({ minimum: 0, maximum: 8e12, description: 'Enter a Unix time in milliseconds.' });
 const callId = text(64, 'Enter a call ID.');
-const reason = text(500, 'Enter a reason of at most 500 characters.');
+const reason = filled(500, 'Enter a reason of at most 500 characters.');
 const years = Type.Integer({
   minimum: 2,
   maximum: 100,
