@@ -49,7 +49,7 @@ function renderCapacity({ number }: Figures): string {
   return tableOf(
     ['One node on two cores', 'Measured'],
     [
-      'The busiest hour of a large hospital',
+      'The busiest hour, with 1,000 calls',
       `65 agents, ${number('hospital.recordedCalls', 'median')} calls at a time recorded in G.711, 20 chats and 5 HL7 messages a second, ` +
         `with ${number('hospital.failedCalls', 'max')} failed calls and ${number('hospital.failedSamples', 'max')} failed requests`,
     ],
@@ -64,6 +64,9 @@ function renderCapacity({ number }: Figures): string {
   );
 }
 
+const NOTES = `**The busiest hour was measured with recordings in G.711.** A new site records in Opus. On these two cores that left too little CPU for a valid
+result, and about doubled the times; nothing failed. The first promotion time is from release 1.1, which waited for the store.`;
+
 const UNMEASURED = `- **A pair in the busiest hour.** Two nodes, the callers and a browser need more than two cores. The pair's CPU time is measured, but its waiting times would
   describe the test machine. Either node of a pair must be able to carry the whole load, which is what the figures above show.
 - **More than 65 agents.** The load generator and the node share the two cores, so the limit of a larger server is unknown.
@@ -74,6 +77,7 @@ export function renderOverview(figures: Figures): string {
   return [
     '## What people wait for',
     renderWaits(figures),
+    NOTES,
     '## What one node carries',
     renderCapacity(figures),
     'These are loads that were carried, not limits. [Sizing](administrator/sizing.md) turns them into hardware.',

@@ -540,7 +540,13 @@ export const SECTIONS: readonly Section[] = [
         unit: 'cores',
         atMost: { median: 0.2 },
       },
-      { source: 'reports', metric: 'reportMs', what: 'Report of a year', unit: 'ms', atMost: { p95: 1000 } },
+      {
+        source: 'reports',
+        metric: 'reportMs',
+        what: 'Report of a million contacts',
+        unit: 'ms',
+        atMost: { p95: 1000 },
+      },
       {
         source: 'reports',
         metric: 'exportRssMiB',
