@@ -2,6 +2,7 @@
  * Three promotions and failbacks with the `wardline` command. Each has its own faults at the DR site, and its own order in
  * which the old nodes return. dr-promotion.test.ts has the fourth order: B first with the WAN cut.
  */
+import { decideRejoinState } from '#cluster/dr/preconditions.js';
 import { issueCertificate } from '#firmware-config/secrets/cluster-ca.js';
 import { diesWithParent, run } from '#ops/lab/shell.js';
 import { DrSite, failuresOf, findingOf, SLOW } from '#test/support/box/dr-site.js';
@@ -59,6 +60,17 @@ spec('promotion and failback from the command line', { deadlineMs: 150_000 }, (i
       await assertDrLeads();
     }
     await site.registerPhones();
+    // The failback goes by the DR node's last poll of the old nodes.
+    await waitFor(
+      'the DR node has seen them rejoin',
+      async () => {
+        const states = (await box.requestNode('d', 'drStatus')).peers.map((peer) =>
+          decideRejoinState(peer, epoch),
+        );
+        return states.every((state) => state === 'replica') || notYet(states);
+      },
+      SLOW,
+    );
     assert.equal(failuresOf(await site.operate('failback')), []);
     await site.talk();
     assert.is((await site.endReasons('a')).length, 1);
