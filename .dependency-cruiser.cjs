@@ -154,7 +154,7 @@ const PANEL_IMPORTS = [
   CONTRACTS,
   `^cluster/.*${PORT}`,
   '^cluster/pki/(credentials|partner-signature|signature)[.]ts$',
-  '^cluster/store/(cdr/(call-numbers|rqlite-cdr-upkeep)|clock-guard|config/proven-settings|identity/account-trust|retry-during-election|store)[.]ts$',
+  '^cluster/store/(cdr/(call-numbers|rqlite-cdr-upkeep)|clock-guard|config/proven-settings|identity/account-trust|result-rows|retry-during-election|store|table-rows)[.]ts$',
   '^cluster/store/(archive|seals)/',
   '^cluster/jobs/',
   '^cluster/(archive|files|outbound|pdf|tabular)/',
@@ -543,7 +543,7 @@ module.exports = {
       severity: 'error',
       from: {
         path: '^web-admin/',
-        pathNot: '^web-admin/(main|server|start-features|http/error-responses|ui/main)[.]tsx?$',
+        pathNot: '^web-admin/(main|server|start-features|ui/main)[.]tsx?$',
       },
       to: { path: PANEL_WIRING },
     },

@@ -34,7 +34,7 @@ import type { PanelDependencies } from './http/route-registry.js';
 import { UserJobs } from './jobs/user-jobs.js';
 import { Workers } from './jobs/workers.js';
 import { startFeatures } from './start-features.js';
-import { FEATURES, MESSAGES } from './manifests.js';
+import { ERRORS, FEATURES, MESSAGES } from './manifests.js';
 
 export interface PanelOptions {
   readonly node: PanelNode;
@@ -212,7 +212,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     forceCloseConnections: true,
     frameworkErrors: (error, request, reply) => {
       void reply.headers(EARLY_HEADERS);
-      sendError(error, request, reply);
+      sendError(ERRORS, error, request, reply);
     },
   }) as unknown as FastifyInstance;
   const readStatus = async (request: FastifyRequest): Promise<PanelStatus> =>
@@ -228,8 +228,8 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
   };
   server.setValidatorCompiler(lazyValidator);
   server.setSerializerCompiler(lazySerializer);
-  server.setNotFoundHandler(sendNotFound);
-  server.setErrorHandler(sendError);
+  server.setNotFoundHandler((request, reply) => sendNotFound(ERRORS, request, reply));
+  server.setErrorHandler((error, request, reply) => sendError(ERRORS, error, request, reply));
   server.addHook('onRequest', (_request, reply, done) => {
     void reply.headers(OWN_HEADERS);
     done();

@@ -5,7 +5,6 @@ import { requestErrors } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import type { ErrorBody } from './endpoint.js';
 import { panelErrors } from '../errors.js';
-import { ERRORS } from '../manifests.js';
 
 /** Limits how much request-supplied text can appear in the log or an error message. */
 const SHOWN_LENGTH_MAX = 200;
@@ -15,6 +14,8 @@ const SERVICE_UNAVAILABLE = 503;
 /** For an outage of unknown length. An election or the restart of a service takes less. */
 const RETRY_SECONDS = 3;
 
+/** The HTTP status and the form field of each error that has one, keyed by code. */
+type Definitions = ReadonlyMap<string, { readonly status?: number; readonly field?: string }>;
 type Fields = NonNullable<ErrorBody['fields']>;
 
 function bodyOf(error: OperatingError, fields?: Fields): { readonly error: ErrorBody } {
@@ -32,9 +33,14 @@ function bodyOf(error: OperatingError, fields?: Fields): { readonly error: Error
   };
 }
 
-function send(reply: FastifyReply, error: OperatingError, fields?: Fields): FastifyReply {
+function send(
+  definitions: Definitions,
+  reply: FastifyReply,
+  error: OperatingError,
+  fields?: Fields,
+): FastifyReply {
   const body = bodyOf(error, fields);
-  const status = ERRORS.get(error.code)?.status ?? (error.retryable ? SERVICE_UNAVAILABLE : 400);
+  const status = definitions.get(error.code)?.status ?? (error.retryable ? SERVICE_UNAVAILABLE : 400);
   const seconds =
     body.error.retryAfterSeconds ?? (status === SERVICE_UNAVAILABLE ? RETRY_SECONDS : undefined);
   if (seconds !== undefined) void reply.header('retry-after', String(seconds));
@@ -43,9 +49,13 @@ function send(reply: FastifyReply, error: OperatingError, fields?: Fields): Fast
   return reply.code(status).send(body);
 }
 
-export function sendNotFound(request: FastifyRequest, reply: FastifyReply): FastifyReply {
+export function sendNotFound(
+  definitions: Definitions,
+  request: FastifyRequest,
+  reply: FastifyReply,
+): FastifyReply {
   const path = (request.url.split('?')[0] ?? '').slice(0, SHOWN_LENGTH_MAX);
-  return send(reply, panelErrors.PANEL_NO_SUCH_PAGE({ method: request.method, path }));
+  return send(definitions, reply, panelErrors.PANEL_NO_SUCH_PAGE({ method: request.method, path }));
 }
 
 function statusCodeOf(error: unknown): number {
@@ -98,12 +108,15 @@ function validationOf(error: unknown): readonly FastifySchemaValidationError[] |
 }
 
 /** Attributes an error raised by a handler, such as a name being taken, to its form fields. */
-function fieldOf({ code, message, action, details }: OperatingError): Fields | undefined {
+function fieldOf(
+  definitions: Definitions,
+  { code, message, action, details }: OperatingError,
+): Fields | undefined {
   // Every bad line of a file is reported. The number of lines is limited instead.
   if (code.endsWith('_BAD_CSV')) return details['problems'] as Fields;
   // Configuration problems are passed on as they were reported (cluster/schema/problems.ts).
   if (Array.isArray(details['problems'])) return (details['problems'] as Fields).slice(0, FIELDS_MAX);
-  const path = ERRORS.get(code)?.field;
+  const path = definitions.get(code)?.field;
   return path === undefined ? undefined : [{ path, problem: message, fix: action }];
 }
 
@@ -111,8 +124,13 @@ function fieldOf({ code, message, action, details }: OperatingError): Fields | u
  * Sends the error response for a failed request. For an unexpected error the client gets only a reference, and the
  * details go to the log.
  */
-export function sendError(error: unknown, request: FastifyRequest, reply: FastifyReply): FastifyReply {
-  if (isOperatingError(error)) return send(reply, error, fieldOf(error));
+export function sendError(
+  definitions: Definitions,
+  error: unknown,
+  request: FastifyRequest,
+  reply: FastifyReply,
+): FastifyReply {
+  if (isOperatingError(error)) return send(definitions, reply, error, fieldOf(definitions, error));
   const validation = validationOf(error);
   if (validation !== undefined) {
     const fields = fieldsOf(validation);
@@ -120,7 +138,12 @@ export function sendError(error: unknown, request: FastifyRequest, reply: Fastif
       .map((one) => one.path)
       .join(', ')
       .slice(0, SHOWN_LENGTH_MAX);
-    return send(reply, requestErrors.PANEL_BAD_REQUEST({ problem: `wrong: ${problem}` }), fields);
+    return send(
+      definitions,
+      reply,
+      requestErrors.PANEL_BAD_REQUEST({ problem: `wrong: ${problem}` }),
+      fields,
+    );
   }
   const status = statusCodeOf(error);
   if (status < 500 && error instanceof Error) {
@@ -128,5 +151,5 @@ export function sendError(error: unknown, request: FastifyRequest, reply: Fastif
     return reply.code(status).send(bodyOf(requestErrors.PANEL_BAD_REQUEST({ problem })));
   }
   request.log.error({ err: error, method: request.method }, 'request failed');
-  return send(reply, panelErrors.PANEL_INTERNAL({ reference: request.id }));
+  return send(definitions, reply, panelErrors.PANEL_INTERNAL({ reference: request.id }));
 }

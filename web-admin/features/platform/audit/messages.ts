@@ -140,6 +140,10 @@ export const messages = {
   },
   'audit.unreadableEntry': { en: 'Unreadable entry', zh: '无法解析的记录' },
 
+  'auditDetail.unlistedRefusals': {
+    en: '{value} earlier refusals of this kind have no entry of their own',
+    zh: '此前还有 {value} 次同类拒绝未单独记录',
+  },
   'auditDetail.importedFrom': {
     en: 'Imported: written outside the panel, and signed on import',
     zh: '导入的记录：由管理面板以外的程序写入，导入时才签名',

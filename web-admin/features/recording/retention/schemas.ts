@@ -1,6 +1,6 @@
 /** Shared schemas for retention periods, codecs, legal holds and destruction certificates. */
 import Type, { type Static } from 'typebox';
-import { nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
+import { filled, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
 import { RECORDING_CODECS } from '#cluster/base/recording-policy.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { fillHint } from '#cluster/base/text-table.js';
@@ -9,7 +9,7 @@ import { hints } from './messages.js';
 
 export const wallMs = Type.Integer({ minimum: 0, maximum: 8e12, description: requestHints.unixTime.en });
 export const callId = text(64, requestHints.callId.en);
-export const reason = text(500, requestHints.reason500.en);
+export const reason = filled(500, requestHints.reason500.en);
 const years = Type.Integer({
   minimum: 2,
   maximum: 100,
