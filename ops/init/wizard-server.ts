@@ -25,7 +25,11 @@ export interface WizardOptions {
   readonly clock: Clock;
 }
 
-const TYPES: Readonly<Record<string, string>> = { js: 'text/javascript', css: 'text/css', json: 'application/json' };
+const TYPES: Readonly<Record<string, string>> = {
+  js: 'text/javascript',
+  css: 'text/css',
+  json: 'application/json',
+};
 
 function sendJson(response: ServerResponse, status: number, body: object): void {
   response

@@ -245,7 +245,12 @@ export class RouteRegistry {
     }
   }
 
-  #requestOf<Given>(key: string, { isJob }: Endpoint, reply: FastifyReply, given: Given): Given & RouteRequest {
+  #requestOf<Given>(
+    key: string,
+    { isJob }: Endpoint,
+    reply: FastifyReply,
+    given: Given,
+  ): Given & RouteRequest {
     const { identity, userJobs, store } = this.#parts;
     const { request } = reply;
     const { session, headers } = request;

@@ -14,7 +14,7 @@ const KNOWN: Readonly<Record<string, string>> = {
 };
 
 /** These files of the HIS integration have types and pure functions, or reach no patient. */
-const HARMLESS = /\/his\/(?:records|patients\/decide-identity|desk\/slot-search)\.js$/;
+const HARMLESS = /\/his\/(?:records|model\/hints|patients\/decide-identity|desk\/slot-search)\.js$/;
 const IMPORT = /from '([^']*\/his\/[^']*)'/g;
 const INDEX_SQL =
   /\b(?:FROM|JOIN|INTO|UPDATE)\s+his_(?:patients|items|lookup|reviews|messages)\b|'his_(?:patients|items)\.fields'/g;

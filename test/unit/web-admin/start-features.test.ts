@@ -98,7 +98,7 @@ spec('a feature', (it) => {
 // The build fails if the compiler accepts any of these mistakes.
 const routes = {
   // @ts-expect-error -- the feature has not declared the vaults
-  'GET /part': route({ ...ENDPOINT, handle: (given) => void given.vaults }),
+  'GET /part': route({ ...ENDPOINT, handle: (given) => void String(given.vaults) }),
   // @ts-expect-error -- a result needs a response schema
   'GET /result': route({ ...ENDPOINT, handle: () => ({ id: 'a' }) }),
   // @ts-expect-error -- the result differs from the schema
