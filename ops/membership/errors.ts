@@ -10,7 +10,7 @@ export const membershipErrors = defineErrors({
   },
   SITE_ALREADY_MEMBER: {
     message: 'this machine is already part of a site',
-    action: 'To finish an interrupted setup, run "wardline apply". To start over, install Debian anew.',
+    action: 'To finish an interrupted setup, run "wardline apply". To start over, reinstall Debian.',
     retryable: false,
   },
   SITE_HOST_UNFIT: {

@@ -1,4 +1,4 @@
-/** Reads campaigns with their progress, whoever they belong to. The results name no patient. */
+/** Reads campaigns of every department, with their progress. The results name no patient. */
 import { nowOf } from '#cluster/base/clock.js';
 import type { DataContext } from '../../base/context.js';
 import { Timestamps } from '../../base/hl7/timestamp.js';

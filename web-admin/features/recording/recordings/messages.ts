@@ -115,7 +115,7 @@ export const messages = {
   'breakGlass.review': { en: 'Review', zh: '复核' },
   'breakGlass.finding': { en: 'Finding', zh: '复核意见' },
   'breakGlass.needsOther': {
-    en: 'A security administrator other than this user must review it. Whoever created or reset an agent’s account cannot; a duty manager or compliance officer reviews it instead.',
+    en: 'A security administrator other than this user must review it. The administrator who created or reset an agent’s account cannot; a duty manager or compliance officer reviews it instead.',
     zh: '须由调阅人以外的安全管理员复核。创建或重置该坐席账号的人不能复核，可改由值班主任或合规专员复核。',
   },
   'alarm.breakGlass': {
