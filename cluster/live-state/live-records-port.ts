@@ -7,7 +7,8 @@ import type { LiveRecordsStatus } from '../contracts/call-control-status.js';
 
 /**
  * Record kinds and their keys: `call` and `queueEntry` by call ID, `seat` by seat ID, `pinAttempts` by the subject
- * whose attempts are counted, `takeover` by the home node of the address, and `drain` and `selfTest` by this node's ID.
+ * whose attempts are counted, `takeover` and `takeoverStart` by the home node of the address, and `drain` and `selfTest`
+ * by this node's ID.
  */
 export type LiveRecordKind =
   | 'call'
@@ -15,6 +16,7 @@ export type LiveRecordKind =
   | 'queueEntry'
   | 'pinAttempts'
   | 'takeover'
+  | 'takeoverStart'
   | 'drain'
   | 'selfTest';
 
@@ -24,6 +26,7 @@ export const LIVE_RECORD_KINDS: readonly LiveRecordKind[] = [
   'queueEntry',
   'pinAttempts',
   'takeover',
+  'takeoverStart',
   'drain',
   'selfTest',
 ];

@@ -40,6 +40,10 @@ spec('a node pair under simulated faults', { deadlineMs: 100_000 }, (it) => {
     assert.equal(day.model.records.get('a4'), ['b'], 'the CDR is closed once');
   });
 
+  it('keeps the callers who arrived during a takeover that a restart interrupts', async () => {
+    assert.equal((await playDay('91dd6e8a61be', { isHard: true })).broken, []);
+  });
+
   it('keeps the calls that the partner connected during a stall, when the partner fails as the stall ends', async () => {
     assert.equal((await playDay('a259582077d2', { isHard: true })).broken, []);
   });

@@ -82,6 +82,13 @@ export interface TakeoverRecord {
   readonly note?: TakeoverReport;
 }
 
+/** Written before a takeover runs, for the next process in case this one does not live to complete it. */
+interface TakeoverStart {
+  readonly generation: number;
+  /** Local calls of the address that are this new have arrived in this generation. Older ones may be stale. */
+  readonly sinceWallMs: number;
+}
+
 interface Arrived {
   /** The calls taken over; undefined if no address has been. */
   readonly calls?: readonly CallState[];
@@ -129,6 +136,8 @@ export class Takeover {
   /** The last generation in which all of an address's calls were here, keyed by home node ID. */
   readonly #completed = new Map<string, number>();
   readonly #notes = new Map<string, TakeoverReport>();
+  /** The takeovers that previous processes started, keyed by home node ID. */
+  #started: ReadonlyMap<string, unknown> = new Map();
   /** When each address moved to the partner, keyed by home node ID. */
   readonly #leftMs = new Map<string, number>();
   /** Resolves when the last handed-off state may be deleted, keyed by home node ID. */
@@ -179,6 +188,7 @@ export class Takeover {
           this.#completed.set(homeNodeId, generation);
           if (note !== undefined) this.#notes.set(homeNodeId, note);
         }
+        this.#started = await liveRecords.all('takeoverStart');
         return;
       } catch (error) {
         log.debug({ err: error }, 'failed to read the takeover records; retrying');
@@ -206,6 +216,7 @@ export class Takeover {
     }
     if (!isNew) return;
     this.#taken.set(homeNodeId, generation);
+    this.#persistStart(homeNodeId, generation);
     this.#waiting += 1;
     this.#running = this.#running
       .then(async () => {
@@ -233,6 +244,20 @@ export class Takeover {
         control.recovery.releaseSeats('link');
         control.recovery.releaseSeats('otherAddress');
       });
+  }
+
+  #findStart(homeNodeId: string, generation: number): TakeoverStart | undefined {
+    const start = this.#started.get(homeNodeId) as TakeoverStart | undefined;
+    return start?.generation === generation ? start : undefined;
+  }
+
+  #persistStart(homeNodeId: string, generation: number): void {
+    if (this.#findStart(homeNodeId, generation) !== undefined) return;
+    const { control, liveRecords, clock } = this.#options;
+    // Calls reach the address a moment before this process learns that it holds it.
+    const early = control.calls.states.filter((call) => call.homeNodeId === homeNodeId);
+    const sinceWallMs = Math.min(clock.wallMs(), ...early.map(({ openedWallMs }) => openedWallMs));
+    liveRecords.put('takeoverStart', homeNodeId, { generation, sinceWallMs } satisfies TakeoverStart);
   }
 
   #persistTakeover(homeNodeId: string, generation: number): void {
@@ -446,8 +471,9 @@ export class Takeover {
   }
 
   /**
-   * Reads the calls to take over. If the address returns within seconds, the partner may not have taken them over yet;
-   * they are then still in this node's own live state, which keeps them for a while (`handOff` in call-recovery.ts).
+   * Reads the calls to take over. Two kinds are only in this node's own live state: those that the partner had not taken
+   * over when the address returned within seconds (`handOff` in call-recovery.ts keeps them for a while), and those that
+   * arrived while a previous process was performing this same takeover.
    */
   async #readCalls(
     partnerRecords: Pick<LiveRecordsPort, 'all'>,
@@ -455,18 +481,25 @@ export class Takeover {
     generation: number,
   ): Promise<PastCalls> {
     const past = await readPastCalls(partnerRecords);
-    if (await this.#wasTaken(partnerRecords, homeNodeId, generation - 1)) return past;
+    const wasTaken = await this.#wasTaken(partnerRecords, homeNodeId, generation - 1);
+    const sinceWallMs = wasTaken ? this.#findStart(homeNodeId, generation)?.sinceWallMs : -Infinity;
+    if (sinceWallMs === undefined) return past;
     const own = await readPastCalls(this.#options.liveRecords);
     const isKnown = new Set(past.calls.map(({ callId }) => callId));
-    const left = own.calls.filter((call) => call.homeNodeId === homeNodeId && !isKnown.has(call.callId));
+    const left = own.calls.filter(
+      (call) =>
+        call.homeNodeId === homeNodeId && call.openedWallMs >= sinceWallMs && !isKnown.has(call.callId),
+    );
     const isLeft = new Set(left.map(({ callId }) => callId));
     if (left.length > 0)
       this.#options.log.warn(
         { homeNodeId, calls: left.length },
-        'the partner had not taken over these calls; resuming them from local live state',
+        'the partner does not have these calls; resuming them from local live state',
       );
-    const entries = [...own.entries].filter(([id, { callback }]) =>
-      callback === undefined ? isLeft.has(id) : callback.homeNodeId === homeNodeId && !past.entries.has(id),
+    const entries = [...own.entries].filter(([id, { callback, enteredWallMs }]) =>
+      callback === undefined
+        ? isLeft.has(id)
+        : callback.homeNodeId === homeNodeId && enteredWallMs >= sinceWallMs && !past.entries.has(id),
     );
     return { calls: [...past.calls, ...left], entries: new Map([...past.entries, ...entries]) };
   }
