@@ -30,7 +30,11 @@ export const ConversationSummary = Type.Object({
   disposition: nullable(Type.String()),
   endedBy: nullable(Type.Enum(['patient', 'agent', 'timeout'])),
   queuedWallMs: Type.Number({ description: 'When it first entered the queue, or else began.' }),
-  unansweredWallMs: nullable(Type.Number({ description: 'Since when its agent has owed a reply.' })),
+  unansweredWallMs: nullable(
+    Type.Number({
+      description: 'Since when its agent has owed a reply. For an emergency, since when any agent has.',
+    }),
+  ),
 });
 export type ConversationSummary = Frozen<Static<typeof ConversationSummary>>;
 

@@ -83,7 +83,9 @@ function summaryOf(account: Actor, conversation: TrackedConversation): Conversat
     disposition,
     endedBy,
     queuedWallMs: conversation.queuedWallMs ?? conversation.createdWallMs,
-    unansweredWallMs,
+    // A new agent gets new time to reply, but an emergency patient has been waiting all along.
+    unansweredWallMs:
+      unansweredWallMs === null ? null : (conversation.patientWaitsWallMs ?? unansweredWallMs),
   };
 }
 

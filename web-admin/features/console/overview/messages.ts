@@ -411,8 +411,8 @@ export const messages = {
     zh: '中继 {trunk} 不可达（节点 {nodes}）',
   },
   'alarm.trunkDown.next': {
-    en: 'Calls use the remaining trunks. Contact the carrier.',
-    zh: '通话将改走其他中继，请联系运营商。',
+    en: 'Calls use the remaining trunks. If another node reaches this trunk, check under Nodes that the affected node has its service address and its network. Otherwise contact the carrier.',
+    zh: '通话将改走其他中继。如其他节点可以连通该中继，请在“节点”页面检查受影响节点的服务地址和网络；否则请联系运营商。',
   },
   'alarm.phoneMediaBlocked': {
     en: 'Seat {party} cannot be heard: the firewall of node {node} drops audio from {address}',

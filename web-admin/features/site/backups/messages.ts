@@ -240,7 +240,7 @@ export const messages = {
   'backupTarget.where': { en: 'Location', zh: '位置' },
   'backupTarget.lock': { en: 'Deletion lock', zh: '防删除锁定' },
   'backupTarget.noLock': { en: 'None; use snapshots on the file server', zh: '无，请在文件服务器上启用快照' },
-  'backupTarget.lockDays': { en: '{days} days', zh: '{days} 天' },
+  'backupTarget.lockDays': { en: '{days} d', zh: '{days} 天' },
   'backupTarget.newest': { en: 'Newest backup', zh: '最新备份' },
   'backupTarget.trial': { en: 'Last trial restore', zh: '最近试恢复' },
   'backupTarget.free': { en: 'Free space', zh: '剩余空间' },

@@ -35,6 +35,8 @@ export const messages = {
   'promotion.store': { en: 'Store', zh: '数据库' },
   'promotion.quorum': { en: 'Has a quorum', zh: '有法定多数' },
   'promotion.noQuorum': { en: 'No quorum', zh: '无法定多数' },
+  'promotion.storeSilent': { en: 'Not responding ({problem})', zh: '无响应（技术细节：{problem}）' },
+  'promotion.nodeProblem': { en: 'Not finished yet ({problem})', zh: '尚未完成（技术细节：{problem}）' },
   'promotion.loss': { en: 'What would be missing', zh: '可能缺失的数据' },
   'promotion.lossInSync': {
     en: 'The replica is in sync. Only the last writes before the promotion would be missing.',

@@ -31,7 +31,7 @@ function PrimaryNode({ node }: { readonly node: PromotionView['nodes'][number] }
         ? t('promotion.silentFor', { seconds: seconds(silentMs) })
         : ''}
       {mergedRows > 0 ? t('finding.mergedRows', { value: String(mergedRows) }) : ''}
-      {problem === null ? null : <div role="alert">{problem}</div>}
+      {problem === null ? null : <div role="alert">{t('promotion.nodeProblem', { problem })}</div>}
       {unmerged.map(({ table, count, keys }) => (
         <div key={table}>
           {t('finding.unmergedRows', { value: `${table} ${String(count)} (${keys.join(', ')})` })}
@@ -62,7 +62,10 @@ function Evidence({ view }: Props): ReactNode {
     })),
     {
       label: t('promotion.store'),
-      children: storeProblem ?? t(hasQuorum ? 'promotion.quorum' : 'promotion.noQuorum'),
+      children:
+        storeProblem === null
+          ? t(hasQuorum ? 'promotion.quorum' : 'promotion.noQuorum')
+          : t('promotion.storeSilent', { problem: storeProblem }),
     },
     ...(action === 'failback' ? [] : loss),
   ];
