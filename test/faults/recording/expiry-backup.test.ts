@@ -15,6 +15,7 @@ async function open(t: TestContext) {
   const folder = mkdtempSync('/dev/shm/wardline-');
   t.defer(() => rmSync(folder, { recursive: true, force: true }));
   const site = await CustodySite.open(t, true, { dataFolder, archiveFolder: makeFolder(t) });
+  for (const id of ['b', 'd']) site.panel.answers.set(`${id} nodeBackups`, { backups: [] });
   const [operator, manager] = [await site.logIn('operations'), await site.logIn('dutyManager')];
   const setTarget = () => operator.ask('PUT /api/backup-target', { body: { kind: 'folder', folder } });
   await assertRejects(setTarget(), /PANEL_APPROVAL_REQUIRED/);

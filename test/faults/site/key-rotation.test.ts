@@ -40,7 +40,8 @@ spec('a rotation of the site keys in the lab', { deadlineMs: 90_000 }, (it, befo
 
   async function connect(to: Phone, dialled: string) {
     numbers.push(`${CALLERS}${String(10 + numbers.length)}`);
-    return site.answer(to, await site.dial(dialled, numbers.at(-1)!));
+    // An ordinary caller hears the recording notice before a seat rings.
+    return site.answer(to, await site.dial(dialled, numbers.at(-1)!), 30_000);
   }
 
   /** Places a new emergency call, and checks the audio of the calls that last. */

@@ -47,7 +47,8 @@ async function openSite(t: TestContext): Promise<{ site: SiteAccess; scene: SmsS
   await scene.a.panel('putInterface', { config, by: 'test' });
   await scene.a.tick();
 
-  const panel = await openPanel({ database: store, clock: new FakeClock({ wallMs: Date.now() }) });
+  const clock = new FakeClock({ wallMs: Date.now() });
+  const panel = await openPanel({ database: store, clock });
   t.defer(() => panel.server.close());
   panel.answers.set('queueSms', scene.a.business.panelMethods['queueSms']);
   await panel.live.refreshDirectory();
@@ -60,6 +61,8 @@ async function openSite(t: TestContext): Promise<{ site: SiteAccess; scene: SmsS
       ...implement(SMS_CENTRE_CONTRACT, centre, invalid),
     }),
     async panel<T>(_node: string, _role: string, path: string, payload?: object): Promise<T> {
+      // An opt-out's row is found by its time.
+      clock.jumpWall(1);
       const answer = await panel.server.inject({
         url: `/api/${path}`,
         headers,

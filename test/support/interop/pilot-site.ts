@@ -64,7 +64,7 @@ function createHospital() {
         .map((seat, index) => ({ ...staff(seat, index), takesEmergencies: index < 2 })),
       agents: telephony.agents.slice(0, 10).map(staff),
       trunks: [],
-      emergencyExternal: { trunkIds: [], number: '120' },
+      emergencyExternal: { trunkIds: [], number: '120', isDeclined: true },
       wrapUpMs: 0,
     },
   };

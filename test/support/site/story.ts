@@ -87,9 +87,16 @@ export class StorySite {
   }
 
   /** Waits until `phone` rings, answers it, and checks two-way audio with the caller. */
-  async answer(phone: Phone, callerLeg: string): Promise<ConnectedCall> {
+  async answer(phone: Phone, callerLeg: string, deadlineMs?: number): Promise<ConnectedCall> {
     const { lab } = this;
-    const { id } = await lab.until(lab.phones, phone.extension, undefined, rings, `${phone.extension} rings`);
+    const { id } = await lab.until(
+      lab.phones,
+      phone.extension,
+      undefined,
+      rings,
+      `${phone.extension} rings`,
+      deadlineMs,
+    );
     await lab.phones.command({ do: 'answer', call: id });
     const caller: Party = [lab.trunk, 'carrier', callerLeg, CARRIER_HZ];
     const agent: Party = [lab.phones, phone.extension, id, phone.hz];

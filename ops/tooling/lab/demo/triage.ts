@@ -10,7 +10,7 @@ const CASES = [
 ] as const;
 
 const EXAMPLES = [
-  ['emergency', 'unconscious', '阿婆困过去哪能也弄勿醒'],
+  ['emergency', 'unconscious', '阿嬷叫袂精神'],
   ['emergency', 'unconscious', '我爸怎么喊都不睁眼'],
   ['emergency', 'bleeding', '透析的瘘口崩开了'],
   ['emergency', 'bleeding', '他吐了小半盆血'],
