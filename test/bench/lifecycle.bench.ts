@@ -43,7 +43,7 @@ async function measureSite(context: BenchContext, site: ContainerSite, farm: UaF
   log('the package is built');
   const [operator, later, ...others] = await Promise.all([
     site.addMachine('a', '10.77.0.1', built).then((a) => Operator.initialise(site, a)),
-    site.buildPackage({ minor: 2 }),
+    site.buildPackage({ ahead: 1 }),
     ...invitations.map(async (invitation) => ({
       invitation,
       machine: await site.addMachine(invitation.hostId, invitation.address ?? '', built),

@@ -150,7 +150,7 @@ spec('a single site from the package', (it, before) => {
   it('installs a release with apt, which restarts nothing, and activates it in the panel', LONG, async () => {
     const observe = async () => [await a.run('readlink /opt/wardline'), await pidOf('calls')];
     const before = await observe();
-    const later = await site.buildPackage({ minor: 2 });
+    const later = await site.buildPackage({ ahead: 1 });
     const { path, version } = later;
     await a.run(`apt-get install -y ${path}`);
     await operator.upload(later);

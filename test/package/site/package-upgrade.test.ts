@@ -52,8 +52,8 @@ spec('rolling upgrades', { deadlineMs: 60_000 }, (it, before) => {
       site.addMachine('a', '10.77.0.1', first).then((machine) => Operator.initialise(site, (a = machine))),
       site.addMachine('b', '10.77.0.2', first),
       site.addMachine('d', '10.78.0.1', first),
-      site.buildPackage({ minor: 2 }),
-      site.buildPackage({ minor: 3, brokenNode: 'a' }),
+      site.buildPackage({ ahead: 1 }),
+      site.buildPackage({ ahead: 2, brokenNode: 'a' }),
     ]);
     await operator.join(b, PARTNER);
   });
@@ -133,7 +133,7 @@ spec('rolling upgrades', { deadlineMs: 60_000 }, (it, before) => {
     const before = await readConfigs();
     await operator.upload(broken);
     const operationId = await operator.startUpgrade(broken, colleague);
-    const hasRendered = () => d.run('grep addedIn3 /etc/wardline/node.json');
+    const hasRendered = () => d.run('grep addedIn2 /etc/wardline/node.json');
     await waitFor('the new release has written its first files', hasRendered, { ...SLOW, intervalMs: 300 });
     await d.powerOff();
     await d.powerOn();

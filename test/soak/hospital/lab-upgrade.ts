@@ -23,14 +23,14 @@ import { UpgradeJob } from '#ops/upgrade/upgrade-job.js';
 import type { ApprovalView } from '#web-admin/features/platform/accounts/schemas.js';
 import type { UpgradeView } from '#web-admin/features/site/upgrade/schemas.js';
 import { clock } from '#test/support/box/test-box.js';
-import { LATEST_SCHEMA, writeLaterRelease } from '#test/support/containers/later-release.js';
+import { LATEST_SCHEMA, versionAhead, writeLaterRelease } from '#test/support/containers/later-release.js';
 import type { RecordingClient } from '#test/support/panel/recording-client.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 import { SLOW, type Day } from './day.js';
 import { followOperation, untilInSync } from './events.js';
 
-const [OLD, NEW] = ['1.1.0', '1.2.0'];
+const [OLD, NEW] = [versionAhead(0), versionAhead(1)];
 const HOST_IDS = hostsOf(parseSite(labSite())).map(({ id }) => id);
 const KEYS = generateKeyPairSync('ed25519');
 const JOB_POLL_INTERVAL_MS = 500;
@@ -57,7 +57,7 @@ export class LabUpgrade {
     const folder = await mkdtemp(`${tmpdir()}/wardline-releases-`);
     const upgrade = new LabUpgrade(folder);
     await chmod(folder, 0o755);
-    await writeLaterRelease(`${folder}/new`, { minor: 2, hasSameSettings: true });
+    await writeLaterRelease(`${folder}/new`, { ahead: 1, hasSameSettings: true });
     // The services' users may be unable to read the checkout, to which both releases link.
     const staging = new Staging(`${folder}/old`);
     const old = staging.addRelease(projectRoot);

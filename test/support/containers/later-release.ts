@@ -1,4 +1,5 @@
 /** Makes the source of a package that differs from this checkout as a later release would. */
+import { readFileSync } from 'node:fs';
 import { mkdir, readdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { run } from '#ops/tooling/lab/shell.js';
 import { RealClock } from '#cluster/base/clock.js';
@@ -6,8 +7,8 @@ import { MIGRATIONS } from '#cluster/store/migrations.js';
 import { projectRoot } from '../project-files.js';
 
 export interface LaterRelease {
-  /** The version is 1.<minor>.0, and each minor version after 1 adds a migration and a node setting. */
-  readonly minor: number;
+  /** By how many minor versions it follows this checkout. Each adds a migration and a node setting. */
+  readonly ahead: number;
   /** The self-test call fails on this node. */
   readonly brokenNode?: string;
   /** Leaves the node setting out, for a site on which nothing runs `wardline apply`. */
@@ -16,12 +17,18 @@ export interface LaterRelease {
 
 export const LATEST_SCHEMA = MIGRATIONS.at(-1)?.version ?? 0;
 
+/** The version that is this many minor versions after the checkout's. */
+export function versionAhead(ahead: number): string {
+  const { version } = JSON.parse(readFileSync(`${projectRoot}/package.json`, 'utf8')) as { version: string };
+  return version.replace(/\.(\d+)\.\d+$/, (_, minor: string) => `.${String(Number(minor) + ahead)}.0`);
+}
+
 type Edit = readonly [pattern: RegExp, replacement: string];
 
-function planEdits({ minor, brokenNode, hasSameSettings = false }: LaterRelease): readonly Edit[] {
-  const minors = Array.from({ length: minor - 1 }, (_, index) => index + 2);
+function planEdits({ ahead, brokenNode, hasSameSettings = false }: LaterRelease): readonly Edit[] {
+  const minors = Array.from({ length: ahead }, (_, index) => index + 1);
   const migrations = minors.map((one) => ({
-    version: LATEST_SCHEMA + one - 1,
+    version: LATEST_SCHEMA + one,
     statements: [
       `ALTER TABLE calls ADD COLUMN added_in_${String(one)} INTEGER NOT NULL DEFAULT 0`,
       `CREATE TABLE added_in_${String(one)} (id INTEGER NOT NULL PRIMARY KEY)`,
@@ -32,12 +39,12 @@ function planEdits({ minor, brokenNode, hasSameSettings = false }: LaterRelease)
   // An older release rejects a node config with these fields, because the checksum has changed too.
   const settingEdits: readonly Edit[] = [
     [/sshPort: (port(?:\$\d+)?)\(/, `${settings} $&`],
-    [/`\$\{kind\} \$\{String\(/, `$&${String(1000 * minor)} + `],
+    [/`\$\{kind\} \$\{String\(/, `$&${String(1000 * ahead)} + `],
   ];
   return [
     [/^const SCHEMA_VERSION\b/m, `MIGRATIONS.push(...${JSON.stringify(migrations)});\n$&`],
     ...(hasSameSettings ? [] : settingEdits),
-    [/description: "call recorder"/, `description: "call recorder 1.${String(minor)}"`],
+    [/description: "call recorder"/, `description: "call recorder ${versionAhead(ahead)}"`],
     ...(brokenNode === undefined ? [] : [[/async findFault\(\) \{/, `$& ${fault}`] as const]),
   ];
 }
@@ -54,7 +61,7 @@ export async function writeLaterRelease(folder: string, release: LaterRelease): 
   });
   await writeFile(
     `${folder}/package.json`,
-    JSON.stringify({ version: `1.${String(release.minor)}.0`, type: 'module' }),
+    JSON.stringify({ version: versionAhead(release.ahead), type: 'module' }),
   );
 
   const edits = planEdits(release);
