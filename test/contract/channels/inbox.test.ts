@@ -178,8 +178,8 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     await dispatch(BOTH);
     assert.equal(await whereAre('plain', 'urgent'), ['queued', '1001']);
     assert.is((await panel.live.snapshot()).alarms.length, 1, 'an assignment is no reply');
-    const [{ unansweredWallMs, queuedWallMs }] = (await first('GET inbox')).conversations;
-    assert.ok(unansweredWallMs <= queuedWallMs, 'the displayed wait does not start again');
+    const { unansweredWallMs, queuedWallMs } = (await first('GET inbox')).conversations[0]!;
+    assert.ok(unansweredWallMs! <= queuedWallMs, 'the displayed wait does not start again');
     await first('POST conversations/urgent/messages', { messageId: 'm1', text: '请立即拨打120' });
     await dispatch(BOTH);
     assert.equal((await panel.live.snapshot()).alarms, []);
