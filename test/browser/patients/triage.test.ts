@@ -64,7 +64,7 @@ spec('the triage review in a browser', { deadlineMs: 120_000 }, (it) => {
     await page.getByText('陈敏 approved version 1').waitFor();
     await miss.getByText('In force').waitFor();
 
-    await page.getByRole('row', { name: /瘘口/ }).getByRole('button').click();
+    await page.getByRole('row', { name: /阿嬷/ }).getByRole('button').click();
     await page
       .getByRole('tooltip', { name: /Remove this/ })
       .getByRole('button', { name: 'OK' })
