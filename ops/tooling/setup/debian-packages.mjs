@@ -54,6 +54,8 @@ const FOR_TESTS = [
   'sudo',
   // Provides pdfsig, which verifies signed consent forms.
   'poppler-utils',
+  // Makes a ZIP bomb, many times faster than JavaScript would.
+  'zip',
 ];
 const FOR_IMAGES = ['dosfstools', 'gdisk', 'mmdebstrap', 'mtools', 'qemu-utils', 'squashfs-tools', 'xorriso'];
 /** An emulated server with UEFI and a TPM, and a way to log in to it. */
