@@ -2,6 +2,9 @@
 import { anyOf, anyWord, pattern } from './patterns.js';
 import type { Understanding } from './understanding.js';
 
+/** Surnames that seldom begin an ordinary word. */
+export const PLAIN_SURNAMES =
+  '王李张刘陈杨赵吴徐孙朱胡郭何罗郑梁谢宋唐许韩冯邓曹彭曾肖董袁潘蒋蔡杜苏魏吕丁沈姚卢姜崔谭陆范汪廖贾韦邹孟熊秦邱尹薛闫雷侯陶贺郝龚邵覃戴莫孔汤傅赖葛伍倪聂俞詹翟焦柳祁殷';
 const RELATIVE = anyOf(
   '爸爸?|妈妈?|父亲|母亲|父母|爹|老娘|老汉儿?|爷爷?|奶奶|外公|外婆|姥姥|姥爷|公公|婆婆|岳父|岳母|丈母娘|老丈人|老人家?',
   '老公|老婆|爱人|丈夫|妻子|太太|媳妇儿?|老伴儿?|对象|[男女]?朋友|儿子|女儿|闺女|孩子|小孩儿?|娃娃?|宝宝|小朋友|孙子|孙女|外孙女?',
@@ -19,8 +22,19 @@ const BYSTANDER = new RegExp(
   `(?:不是[给帮替]?我?|[接送]|照顾|要|生|怀)${RELATIVE}|${RELATIVE}(?:[帮给替陪带让叫]我|说我|推荐|介绍)|(?:问问|问一?下|[跟和])我?${RELATIVE}(?=商量|再|吧|[,.]|$)|他妈|妈的`,
   'g',
 );
+const NO_NAME =
+  '.{1,2}(?:医生|医师|大夫|主任|教授)|周[一二三四五六日天末几]|唐[筛氏]|高[血烧热尿]|黄[疸斑]|焦虑|何时|马上|谢谢';
+const NAME = `(?!${NO_NAME})(?:[${PLAIN_SURNAMES}黄周马高林田余叶程]|欧阳|司马|上官)[一-鿿]{1,2}?`;
+/** A name counts only where a patient's would stand. After 挂 or 约 it is a doctor's. */
+const NAMED_PATIENT = anyOf(
+  `(?:^|[,消查下看改把问退])${NAME}(?:[今明后]天|[上下]午)?(?:的(?:预约|挂号|报告|结果|检查|化验|号(?=[退改取]))|预?[约挂]的)`,
+  `(?:取消|退掉?)${NAME}的号`,
+  `[给帮替为]${NAME}(?:预?约|挂|查|取消|退|改)`,
+  `(?:就诊人|病人|患者)[是叫]${NAME}`,
+);
 const OTHER = pattern(
   RELATIVE,
+  NAMED_PATIENT,
   '[给帮替带][他她]|[他她]的(?:手机|电话|预约|报告|生日|身份证)|不是我?(?:本人|自己)|不是我(?:看|的?,|的?$)',
   `\\b(?:my|our|a|the) (?:[a-z\\d-]+ ){0,3}${ENGLISH_RELATIVE}`,
   anyWord('for (?:him|her|someone else)|not for me'),

@@ -15,7 +15,7 @@ const CHINESE_WORDS = listOf(
 );
 /** Ordinary words that sound like one of the above. */
 const SOUND_ALIKES = new Set(
-  listOf('挂好 就真 上五 下五 上无 事件 实践 一声 一生 改正 那个 夏天 命题 负责 尽量 体检 题前 主人'),
+  listOf('挂好 就真 诊人 上五 下五 上无 事件 实践 一声 一生 改正 那个 夏天 命题 负责 尽量 体检 题前 主人'),
 );
 
 const ENGLISH_WORDS = listOf(

@@ -112,7 +112,12 @@ function chooseAppointment(
   const options = (only === undefined ? all : fitting).map((one) => fillOption(takeAppointment(task, one)));
   const open = { ...state, task: { ...task, oldWhen: undefined, places: undefined } };
   const question = line(intent === 'move' ? 'askWhichToMove' : 'askWhichToCancel');
-  return ask(only === undefined ? say(open, 'noSuchAppointment') : open, 'appointment', [question], options);
+  return ask(
+    only === undefined ? say(open, 'noSuchAppointment') : open,
+    'appointment',
+    [...namePatient(task), question],
+    options,
+  );
 }
 
 function tell(

@@ -3,12 +3,10 @@
  * every name, so its result is treated as patient data until a member of staff has read it. Pure.
  */
 import { plainText } from '#cluster/base/written-text.js';
+import { PLAIN_SURNAMES } from '#cluster/rules/assistant/model/read-patient.js';
 import { readTerms } from '#cluster/rules/knowledge/model/read-terms.js';
 import { GAP } from './insights.js';
 
-/** Surnames that seldom begin an ordinary word. */
-const PLAIN_SURNAMES =
-  '王李张刘陈杨赵吴徐孙朱胡郭何罗郑梁谢宋唐许韩冯邓曹彭曾肖董袁潘蒋蔡杜苏魏吕丁沈姚卢姜崔谭陆范汪廖贾韦邹孟熊秦邱尹薛闫雷侯陶贺郝龚邵覃戴莫孔汤傅赖葛伍倪聂俞詹翟焦柳祁殷';
 /** Surnames that also begin many words, such as 高 in 高血压. They count only where they are a word by themselves. */
 const OTHER_SURNAMES =
   '黄周马高林田于余叶程任钟石金夏付方白江段龙史黎顾毛万钱严武向常温康施文牛樊邢安齐易乔庞颜庄章鲁岳耿申欧兰毕包左季童';

@@ -262,6 +262,18 @@ spec('understanding an utterance', { deadlineMs: 60_000 }, (it) => {
     assertTable(
       {
         给我妈挂个号: 'other',
+        取消王珅的预约: 'other',
+        王珅约的几点: 'other',
+        帮我查一下周小梅的报告出来没有: 'other',
+        把欧阳建国明天的号退了: 'other',
+        给李秀英挂个眼科: 'other',
+        就诊人是陈桂兰: 'other',
+        取消王医生的预约: undefined,
+        取消周三的预约: undefined,
+        查一下唐筛的报告: undefined,
+        查一下血常规的报告: undefined,
+        帮我挂张伟的号: undefined,
+        看高血压的预约是几点: undefined,
         不是本人: 'other',
         '好的，不过我得先问问我儿子': undefined,
         我跟老伴商量一下: undefined,
