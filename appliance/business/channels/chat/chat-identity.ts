@@ -57,8 +57,9 @@ interface Parts {
 
 const CODE_ATTEMPTS = 3;
 const NOT_IDENTIFIED = { outcome: 'notIdentified' } as const;
-/** A few words may surround the number, as in 验证码是123456. A short date with words, such as 改到1月5日, is no proof. */
-const WITH_WORDS = /^\D{0,30}?(\+?\d[\d\s./年月-]{4,18}\d)\D{0,6}$/;
+/** Any words may surround a proof. A short date, as in 改到1月5日, is none. */
+const LONG_NUMBER = /\+?\d(?:[\s./年月-]{0,2}\d){5,}/;
+const CODE = /(?<!\d)\d{6}(?!\d)/;
 
 /** Returns the number or the date of a message that answers the check, in half-width form. */
 function findDigits({ step }: IdentityStep, text: string, nowWallMs: number): string | undefined {
@@ -66,15 +67,19 @@ function findDigits({ step }: IdentityStep, text: string, nowWallMs: number): st
   if (birthDate !== undefined) return birthDate;
   const plain = plainText(text).trim();
   if (/^\+?\d[\d\s-]{2,20}$/.test(plain)) return plain;
-  const digits = WITH_WORDS.exec(plain)?.[1];
-  return digits !== undefined && digits.replaceAll(/\D/g, '').length >= 6 ? digits : undefined;
+  return ((step === 'code' ? CODE.exec(plain) : null) ?? LONG_NUMBER.exec(plain))?.[0];
 }
 
-/** Returns the text to store. Agents read the conversation, and must not see the answers to the identity check. */
+/**
+ * Returns the text to store. Agents read the conversation, and must not see the answers to the identity check, even one
+ * that comes before its question.
+ */
 export function maskProof(identity: IdentityStep | undefined, text: string, nowWallMs: number): string {
-  const digits = identity && findDigits(identity, text, nowWallMs);
-  if (digits === undefined || identity === undefined) return text;
-  const isPhone = identity.step === 'phone' && digits.length >= 11;
+  if (identity === undefined) return text;
+  const digits = findDigits(identity, text, nowWallMs);
+  const birthDate = findBirthDate(text, new Date(nowWallMs).getFullYear()) ?? '';
+  if (digits === undefined && birthDate === '') return text;
+  const isPhone = identity.step === 'phone' && digits !== undefined && digits.length >= 11;
   return maskNumbers(text, isPhone ? digits.replace(/(?<=.{3}).(?=.{4})/g, '*') : '••••••');
 }
 

@@ -185,7 +185,9 @@ export class PatientChats {
       const refusal = await this.#findRefusal(before, request);
       if (refusal !== undefined) return refusal;
       const wallMs = clock.wallMs();
-      const identity = before?.conversation.state === 'bot' ? findIdentityStep(before.botState) : undefined;
+      // An emergency queues the chat in the middle of a check. Only an agent who asks for a date needs to read it.
+      const identity =
+        before?.conversation.state === 'active' ? undefined : before && findIdentityStep(before.botState);
       const text = maskProof(identity, request.text, wallMs);
       // The widget knows only the browser's language.
       const language = ONLY_CHINESE.test(request.text) ? 'zh' : request.language;

@@ -67,6 +67,10 @@ export function supervisedBy(account: Actor): Statement {
   ];
 }
 
+function findEmergencyWait({ emergencyWallMs, patientWaitsWallMs }: TrackedConversation): number | null {
+  return patientWaitsWallMs === null ? null : Math.max(patientWaitsWallMs, emergencyWallMs ?? 0);
+}
+
 function summaryOf(account: Actor, conversation: TrackedConversation): ConversationSummary {
   const { id, revision, channel, state, callback, disposition, endedBy, unansweredWallMs } = conversation;
   return {
@@ -85,7 +89,7 @@ function summaryOf(account: Actor, conversation: TrackedConversation): Conversat
     queuedWallMs: conversation.queuedWallMs ?? conversation.createdWallMs,
     // A new agent gets new time to reply, but an emergency patient has been waiting all along.
     unansweredWallMs:
-      unansweredWallMs === null ? null : (conversation.patientWaitsWallMs ?? unansweredWallMs),
+      unansweredWallMs === null ? null : (findEmergencyWait(conversation) ?? unansweredWallMs),
   };
 }
 

@@ -1,4 +1,6 @@
 import { findBirthDate, maskNumbers } from '#appliance/business/channels/chat/birth-date.js';
+import { ChatIdentity, maskProof } from '#appliance/business/channels/chat/chat-identity.js';
+import { FakeClock } from '#cluster/base/clock.js';
 import { assert, spec } from '#test/support/spec.js';
 
 spec('a typed date of birth', (it) => {
@@ -35,6 +37,23 @@ spec('a typed date of birth', (it) => {
       assert.is(findBirthDate(text, 2026), '', text);
     for (const text of ['改到1月5日', '13900000001', '转人工'])
       assert.is(findBirthDate(text, 2026), undefined, text);
+  });
+
+  it('is masked like the code, at any step of an open check and among any words', () => {
+    const mask = (text: string) => maskProof({ step: 'phone' }, text, Date.UTC(2026, 11, 30));
+    assert.is(mask('400997，这两天有点咳嗽，晚上更厉害'), '••••••这两天有点咳嗽,晚上更厉害');
+    assert.is(mask('我爸晕倒了，他是五九年八月十四的'), '我爸晕倒了,他是••••••');
+    assert.is(mask('咳了3天，改到1月5日'), '咳了3天，改到1月5日');
+  });
+
+  it('is preceded by a code, which any words may surround', () => {
+    const identity = new ChatIdentity({ clock: new FakeClock() } as never);
+    for (const text of [
+      '400997，这两天有点咳嗽，晚上更厉害',
+      '400997 3天没退烧了',
+      'my code is 400997, thanks a lot',
+    ])
+      assert.is(identity.findAnswer({ step: 'code' } as never, text), '400997', text);
   });
 
   it('is masked without the words around it', () => {
