@@ -4,11 +4,13 @@ import { RealClock } from '#cluster/base/clock.js';
 import { SUITE_PROGRAM } from '#ops/qualify/qualify-store.js';
 import { isInstalledStoreQualified, QUALIFICATION_FILE } from '#ops/release/qualification.js';
 import { addQualification } from '#ops/tooling/package/qualification.js';
+import { skipWithoutNamespaces } from '#test/support/single-mode.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { writeStubSuite } from '#test/support/store/stub-suite.js';
 
 async function makeRelease(t: TestContext, problem: string | null) {
+  skipWithoutNamespaces(t);
   const project = makeFolder(t);
   const paths = { wardline: project, rqlited: `${project}/bin/rqlited` };
   await mkdir(`${project}/bin`);
