@@ -65,7 +65,7 @@ function renderCapacity({ number }: Figures): string {
 }
 
 const NOTES = `**The busiest hour was measured with recordings in G.711.** A new site records in Opus. On these two cores that left too little CPU for a valid
-result, and about doubled the times; nothing failed. The first promotion time is from release 1.1, which waited for the store.`;
+result, and about doubled the times; nothing failed.`;
 
 const UNMEASURED = `- **A pair in the busiest hour.** Two nodes, the callers and a browser need more than two cores. The pair's CPU time is measured, but its waiting times would
   describe the test machine. Either node of a pair must be able to carry the whole load, which is what the figures above show.
