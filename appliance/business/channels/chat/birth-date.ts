@@ -1,7 +1,19 @@
 /** Reads a date of birth as patients type it. Pure. */
 import { findDate, plainText } from '#cluster/base/written-text.js';
 
-const DIGITS = '零一二三四五六七八九';
+/** The ways to write each digit: plain, as on a cheque, as dictated, and in English. */
+const NUMERALS = [
+  '零|〇|○|洞|\\bzero\\b|\\boh\\b',
+  '一(?![直下点些共起样会个])|壹|幺|\\bone\\b',
+  '二|贰|貳|两|兩|\\btwo\\b',
+  '三|叁|參|\\bthree\\b',
+  '四|肆|\\bfour\\b',
+  '五|伍|\\bfive\\b',
+  '六|陆|陸|\\bsix\\b',
+  '七|柒|拐|\\bseven\\b',
+  '八|捌|\\beight\\b',
+  '九|玖|勾|\\bnine\\b',
+];
 const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 const MONTH = `(?<month>${MONTHS.join('|')})[a-z]{0,6}\\.?`;
 const DAY = '(?<day>\\d\\d?)(?:st|nd|rd|th)?';
@@ -21,17 +33,36 @@ const INCOMPLETE = new RegExp(
   `\\d\\d年|^(?:我?的?生日)?是?\\d\\d?月\\d\\d?[日号]?[生的。.]*$|^${MONTH} ${DAY}$`,
   'i',
 );
-const PART = `[\\d〇${DIGITS}十]|\\b(?:${MONTHS.join('|')})[a-z]{0,6}`;
+/** Masking knows more ways to say a number than reading does: a proof that cannot be read is asked for again. */
+const NUMBER_WORD = [
+  '(?:thir|four|fif|six|seven|eigh|nine)teen(?:th)?|(?:twen|thir|for|fif|six|seven|eigh|nine)t(?:y|ieth)|ten|eleven|twelve|double|triple',
+  'first|second|third|(?:four|fif|six|seven|eigh|nin|ten|eleven|twelf)th|hundred|thousand',
+  'ling|yi|yao|er|san|si|wu|liu|qi|ba|jiu',
+].join('|');
+const NUMERAL = `[\\d十拾百千]|${NUMERALS.join('|')}|\\b(?:${NUMBER_WORD})\\b`;
+const PART = `${NUMERAL}|\\b(?:${MONTHS.join('|')})(?:uary|ruary|ch|il|e|y|ust|t|tember|ober|ember)?\\b`;
+/** A vital sign, a time, a duration or a dose is no proof, and the agent needs it. */
+const MEASURE = [
+  `(?:${NUMERAL}|\\.){1,4} ?(?:[度天次岁片粒周点斤阵]|°|个?小时|个月|分钟|(?:days?|hours?|minutes?|weeks?|times|degrees|mg)\\b)`,
+  '(?:[血高低]压|血糖|血氧|体温|心率|餐后|身高|体重|\\bbp |pressure |sugar |pulse )(?:是|is )?\\d{1,3}(?:[./]\\d{1,3})?(?!\\d)',
+  '\\d\\d?:\\d\\d(?![:\\d])',
+].join('|');
 const NUMBER_OR_DATE = new RegExp(
-  `(?:${PART})(?:${PART}|[-/.,、_年月的日号正冬腊初廿 ]|st|nd|rd|th|of){2,}`,
+  `(${MEASURE})|(?:${PART})(?:${PART}|[-/.,、_年月的日号正冬腊初廿 ]|(?<=\\d)(?:st|nd|rd|th)|of\\b)*`,
   'giu',
 );
 
-function withArabicDigits(text: string): string {
-  return text
-    .replaceAll('〇', '零')
-    .replaceAll(/[零一二三四五六七八九]/g, (digit) => String(DIGITS.indexOf(digit)))
-    .replaceAll(/(\d)?十(\d)?/g, (_all, tens?: string, ones?: string) => `${tens ?? '1'}${ones ?? '0'}`);
+/** Also drops the frame of a keycap emoji. */
+function plainNumbers(written: string): string {
+  return plainText(written).replaceAll(/\uFE0F|\u20E3/g, '');
+}
+
+/** Returns plain text with every numeral as an Arabic digit. */
+export function withArabicDigits(written: string): string {
+  return NUMERALS.reduce(
+    (text, numeral, digit) => text.replaceAll(new RegExp(numeral, 'gi'), String(digit)),
+    plainNumbers(written).replace(/[两二]千年/, '2000年'),
+  ).replaceAll(/(\d)?[十拾](\d)?/g, (_all, tens?: string, ones?: string) => `${tens ?? '1'}${ones ?? '0'}`);
 }
 
 /**
@@ -39,7 +70,7 @@ function withArabicDigits(text: string): string {
  * @returns `YYYYMMDD`, an empty string for an incomplete date, or undefined if the text has no date.
  */
 export function findBirthDate(written: string, thisYear: number): string | undefined {
-  const text = withArabicDigits(plainText(written).trim());
+  const text = withArabicDigits(written);
   for (const form of FORMS) {
     const { year, month = '', day = '' } = form.exec(text)?.groups ?? {};
     if (year === undefined) continue;
@@ -53,5 +84,12 @@ export function findBirthDate(written: string, thisYear: number): string | undef
 
 /** Replaces the numbers and dates, and keeps the other words, which may describe an emergency. */
 export function maskNumbers(written: string, mask: string): string {
-  return plainText(written).replace(NUMBER_OR_DATE, mask);
+  return plainNumbers(written).replace(NUMBER_OR_DATE, (_all, measure?: string) => measure ?? mask);
+}
+
+/** Counts the numerals and month names that `maskNumbers` would hide. */
+export function countNumerals(written: string): number {
+  return Array.from(plainNumbers(written).matchAll(NUMBER_OR_DATE)).flatMap(([number, measure]) =>
+    measure === undefined ? (number.match(new RegExp(PART, 'giu')) ?? []) : [],
+  ).length;
 }

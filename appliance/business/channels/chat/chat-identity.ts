@@ -10,7 +10,7 @@ import type { ChatSettings } from '#cluster/schema/chat.js';
 import { CODE_VALID_MS, type CodeRequest } from '../../base/sms-port.js';
 import type { SelfService } from '../../patients/access/self-service.js';
 import type { OneTimeCodes } from '../sms/one-time-codes.js';
-import { findBirthDate, maskNumbers } from './birth-date.js';
+import { countNumerals, findBirthDate, maskNumbers, withArabicDigits } from './birth-date.js';
 import { IDENTITY_TEXTS, type IdentityText } from './identity-texts.js';
 
 interface CodeStep {
@@ -56,10 +56,14 @@ interface Parts {
 }
 
 const CODE_ATTEMPTS = 3;
+/** A message with this many may hold a proof, however they are spread over it. */
+const PROOF_NUMERALS_MIN = 5;
+const MASK = '••••••';
 const NOT_IDENTIFIED = { outcome: 'notIdentified' } as const;
 /** Any words may surround a proof. A short date, as in 改到1月5日, is none. */
-const LONG_NUMBER = /\+?\d(?:[\s./年月-]{0,2}\d){5,}/;
+const LONG_NUMBER = /\+?\d(?:[\s.,、。/年月-]{0,3}\d){5,}/;
 const CODE = /(?<!\d)\d{6}(?!\d)/;
+const MOBILE = /(?<![\d+])1\d{10}(?!\d)/;
 
 /** Returns the number or the date of a message that answers the check, in half-width form. */
 function findDigits({ step }: IdentityStep, text: string, nowWallMs: number): string | undefined {
@@ -67,7 +71,8 @@ function findDigits({ step }: IdentityStep, text: string, nowWallMs: number): st
   if (birthDate !== undefined) return birthDate;
   const plain = plainText(text).trim();
   if (/^\+?\d[\d\s-]{2,20}$/.test(plain)) return plain;
-  return ((step === 'code' ? CODE.exec(plain) : null) ?? LONG_NUMBER.exec(plain))?.[0];
+  const whole = { code: CODE, phone: MOBILE, birthDate: LONG_NUMBER }[step].exec(plain);
+  return (whole ?? LONG_NUMBER.exec(withArabicDigits(text)))?.[0].replaceAll(/[^\d+]/g, '');
 }
 
 /**
@@ -78,9 +83,13 @@ export function maskProof(identity: IdentityStep | undefined, text: string, nowW
   if (identity === undefined) return text;
   const digits = findDigits(identity, text, nowWallMs);
   const birthDate = findBirthDate(text, new Date(nowWallMs).getFullYear()) ?? '';
-  if (digits === undefined && birthDate === '') return text;
+  if (digits === undefined && birthDate === '' && countNumerals(text) < PROOF_NUMERALS_MIN) return text;
   const isPhone = identity.step === 'phone' && digits !== undefined && digits.length >= 11;
-  return maskNumbers(text, isPhone ? digits.replace(/(?<=.{3}).(?=.{4})/g, '*') : '••••••');
+  const masked = maskNumbers(text, MASK);
+  const isAlone = masked.indexOf(MASK) === masked.lastIndexOf(MASK);
+  return isPhone && isAlone
+    ? masked.replace(MASK, digits.replaceAll(/\D/g, '').replace(/(?<=.{3}).(?=.{4})/g, '*'))
+    : masked;
 }
 
 export class ChatIdentity {

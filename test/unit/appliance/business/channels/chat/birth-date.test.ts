@@ -46,12 +46,28 @@ spec('a typed date of birth', (it) => {
     assert.is(mask('咳了3天，改到1月5日'), '咳了3天，改到1月5日');
   });
 
+  it('is masked however its numerals are written or spread, unlike a vital sign', () => {
+    const mask = (text: string) => maskProof({ step: 'code' } as never, text, Date.UTC(2026, 11, 30));
+    for (const text of [
+      '四零零九九七',
+      '肆零零玖玖柒',
+      'four double oh nine nine seven',
+      'si ling ling jiu jiu qi',
+    ])
+      assert.is(mask(text), '••••••', text);
+    assert.is(mask('400，呃，997'), '••••••呃,••••••');
+    assert.is(mask('400997 血压180/110 烧到39.5度'), '••••••血压180/110 烧到39.5度');
+  });
+
   it('is preceded by a code, which any words may surround', () => {
     const identity = new ChatIdentity({ clock: new FakeClock() } as never);
     for (const text of [
       '400997，这两天有点咳嗽，晚上更厉害',
       '400997 3天没退烧了',
       'my code is 400997, thanks a lot',
+      '四零零九九七一直没退烧',
+      '四洞洞，勾勾拐',
+      'four zero zero nine nine seven',
     ])
       assert.is(identity.findAnswer({ step: 'code' } as never, text), '400997', text);
   });
