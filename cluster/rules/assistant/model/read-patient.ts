@@ -1,4 +1,4 @@
-/** Reads whether a request is for the caller or for a family member. */
+/** Reads whether a request plainly is for the caller or for a family member. unknown-words.ts catches what this misses. */
 import { anyOf, anyWord, pattern } from './patterns.js';
 import type { Understanding } from './understanding.js';
 
@@ -40,8 +40,13 @@ const OTHER = pattern(
   anyWord('for (?:him|her|someone else)|not for me'),
   anyWord('(?:his|her) (?:phone|mobile|reports?|results?)'),
 );
+const OWN_RECORD = pattern(
+  '我的(?:预约|挂号|号(?!码)|报告|结果|检查|化验|呢)',
+  anyWord('my (?:own )?(?:appointment|booking|report|result)s?'),
+);
 
 export function readPatient(text: string): Understanding['patient'] {
   if (SELF.test(text)) return 'self';
-  return OTHER.test(text.replaceAll(BYSTANDER, '')) ? 'other' : undefined;
+  if (OTHER.test(text.replaceAll(BYSTANDER, ''))) return 'other';
+  return OWN_RECORD.test(text) ? 'self' : undefined;
 }

@@ -10,6 +10,7 @@ import { decideIntent, type Judgement } from './read-intent.js';
 import { readPatient } from './read-patient.js';
 import { readWhen } from './read-when.js';
 import { CHARACTERS_MAX, cleanText, respell } from './respell.js';
+import { hasUnknownWords } from './unknown-words.js';
 import type { Guidance, Intent, IntentOdds, Understanding, UnderstandingContext } from './understanding.js';
 
 const NO_GUIDANCE: Guidance = { matches: [], isSure: false };
@@ -24,6 +25,8 @@ const ONE_REQUEST =
   /^(?:guide \w+|\w+ guide|other \w+|\w+ other|(?:cancel|appointments) move|move (?:book|cancel)|appointments cancel)$/;
 
 const SEEKS_DEPARTMENT: readonly Intent[] = ['book', 'transfer'];
+const CONCERNS_RECORDS: readonly Intent[] = ['cancel', 'move', 'appointments', 'report'];
+const MEDICAL_TITLE = /医[生师]|大夫|主任|教授|专家|^(?:dr|doctor|prof)/;
 
 interface Request {
   readonly intent: Intent;
@@ -114,6 +117,10 @@ export function understand(
   const isPosition = position !== undefined && position < choices.length;
   const choice = isPosition ? position : findByLabel(selection, choices, today, readings);
   const direction = readDirection(cleaned);
+  // A patient may have the name of a doctor. Without a title, only a request for a new time means the doctor.
+  const sureDoctors = mentions.filter(
+    ({ start, end }) => !CONCERNS_RECORDS.includes(intent) || MEDICAL_TITLE.test(cleaned.slice(start, end)),
+  );
   return withoutUndefined({
     intent,
     alsoIntent,
@@ -124,6 +131,9 @@ export function understand(
     doctors,
     rejectedDoctors: findRejectedDoctors(cleaned, mentions),
     patient: readPatient(text),
+    mayNamePatient:
+      hasUnknownWords(respell(replaceSpans(cleaned, sureDoctors, ','), readings), today, readings) ||
+      undefined,
     answer,
     choice,
     control,

@@ -75,6 +75,10 @@ export const TEMPLATES = {
     zh: '为家人办理，需要核实就诊人本人的身份。',
     en: "For a family member, I need to check that patient's own details.",
   },
+  askSamePatient: {
+    zh: '请问是为这位已核实身份的就诊人办理吗？',
+    en: 'Is this request for the patient whose details you gave?',
+  },
   patientIs: { zh: '就诊人：{name}。', en: 'Patient: {name}.' },
   readBackBook: { zh: '为您预约：\n{visit}。', en: 'I will book:\n{visit}.' },
   readBackMove: {
@@ -127,6 +131,8 @@ export const TEMPLATES = {
   choiceEarliest: { zh: '最早的号', en: 'The earliest' },
   choiceMore: { zh: '其他选项', en: 'Other options' },
   choiceConfirm: { zh: '确认办理', en: 'Go ahead' },
+  choiceSamePatient: { zh: '是的', en: 'Yes' },
+  choiceOtherPatient: { zh: '为其他人办理', en: 'For another person' },
   choiceDecline: { zh: '暂不办理', en: 'Not now' },
 } as const satisfies TextTable;
 

@@ -58,6 +58,8 @@ export interface Task {
   readonly refused?: readonly Omit<Visit, 'ref'>[];
   /** The patient who is named in the read-back. It grants nothing: patient access compares it with its own record. */
   readonly patient?: { readonly ref: string; readonly name: string | undefined } | undefined;
+  /** Whom this request is for has been settled, and is not asked again. */
+  readonly isPatientSettled?: boolean | undefined;
 }
 
 /** A write, exactly as it has been read back. */
@@ -73,7 +75,7 @@ export type Option =
   | { readonly kind: 'start'; readonly task: Task }
   | { readonly kind: 'fill'; readonly values: Omit<Task, 'intent'> }
   | { readonly kind: 'article'; readonly id: string; readonly title: string }
-  | { readonly kind: 'confirm' | 'decline' };
+  | { readonly kind: 'confirm' | 'decline' | 'samePatient' | 'otherPatient' };
 
 /** What the dialogue waits for. `offer` follows guidance. After `agent`, it has ended. */
 export type Step =
@@ -89,6 +91,7 @@ export type Step =
   | 'appointment'
   | 'identify'
   | 'code'
+  | 'patient'
   | 'confirm'
   | 'agent'
   | 'end';
@@ -120,6 +123,8 @@ export interface DialogueState {
   readonly isForOther: boolean;
   /** The contact's last identity check, if it has one, was for a different person. */
   readonly needsNewCheck: boolean;
+  /** Since the patient was last settled, words have been said that may name another. */
+  readonly isPatientInDoubt?: boolean;
   /** The inputs in a row that have led nowhere. */
   readonly failures: number;
   readonly inputs: number;

@@ -18,7 +18,7 @@ import type {
 } from './dialogue-types.js';
 import { hasValues, hear, withDoctorCorrection, withSubject } from './hear.js';
 import { labelOf, line, writeLine } from './lines.js';
-import { askWhatToChange, proceed } from './proceed.js';
+import { askWhatToChange, proceed, settlePatient } from './proceed.js';
 import {
   abandon,
   ask,
@@ -133,7 +133,12 @@ function turnPage(state: DialogueState, world: World): Transition {
 function start(state: DialogueState, task: Task, world: World): Transition {
   // The labels of these two say "my".
   const isOwn = task.text === undefined && (task.intent === 'appointments' || task.intent === 'report');
-  const started = { ...state, task: { ...task, patient: undefined }, failures: 0, isServed: false };
+  const started = {
+    ...state,
+    task: { ...task, patient: undefined, isPatientSettled: false },
+    failures: 0,
+    isServed: false,
+  };
   return proceed(withSubject(started, isOwn ? 'self' : undefined, true), world);
 }
 
@@ -149,6 +154,10 @@ function take(state: DialogueState, option: Option, world: World): Transition {
       return proceed({ ...state, task: task && { ...task, ...option.values }, failures: 0 }, world);
     case 'article':
       return { state, effect: { kind: 'findArticle', id: option.id } };
+    case 'samePatient':
+      return proceed(settlePatient({ ...state, failures: 0 }), world);
+    case 'otherPatient':
+      return proceed(withSubject({ ...state, failures: 0 }, 'other', true), world);
     case 'decline':
       return abandon(state, world);
     case 'confirm':
@@ -222,6 +231,21 @@ function findShift(state: DialogueState, understanding: Understanding, world: Wo
   );
 }
 
+/** Only a plain yes, or the patient's own name, settles the doubt. Other words must not pass for a choice by their label. */
+function findPatientAnswer(state: DialogueState, heard: Utterance, world: World): Transition | undefined {
+  const { text, understanding } = heard;
+  const { answer: yesOrNo, patient, mayNamePatient } = understanding;
+  if (GIVES_UP.test(text)) return abandon(state, world);
+  if (patient === 'self' && state.isForOther) return undefined;
+  if (patient === 'other' || yesOrNo === 'no') return take(state, { kind: 'otherPatient' }, world);
+  const isOwnName = text.replaceAll(/[就是对的嗯\p{P}\s]/gu, '') === state.task?.patient?.name;
+  if (yesOrNo === 'yes' || isOwnName || (patient === 'self' && mayNamePatient === undefined))
+    return take(state, { kind: 'samePatient' }, world);
+  return mayNamePatient === true && understanding.control === undefined
+    ? fail(state, 'chooseOne')
+    : undefined;
+}
+
 /** Handles the words that have a meaning only after a certain question. */
 function findStepAnswer(state: DialogueState, heard: Utterance, world: World): Transition | undefined {
   const {
@@ -230,6 +254,7 @@ function findStepAnswer(state: DialogueState, heard: Utterance, world: World): T
   } = state.question;
   if ((step === 'identify' || step === 'code') && CANNOT_IDENTIFY.some((one) => one.test(heard.text)))
     return handOver(state, 'notVerified');
+  if (step === 'patient') return findPatientAnswer(state, heard, world);
   if (step === 'whichFirst' && first !== undefined && WANTS_BOTH.test(heard.text))
     return take(state, first, world);
   return findShift(state, heard.understanding, world);
@@ -272,6 +297,12 @@ function answerWithoutValues(state: DialogueState, heard: Utterance, world: Worl
   return understanding.answer === 'yes' ? takeYes(state, world) : takeNo(state, text, world);
 }
 
+/** A name may come in any utterance, also before the request. A question in the middle of one is about something else. */
+function withDoubt(state: DialogueState, { mayNamePatient, intent }: Understanding): DialogueState {
+  const isAside = state.task !== undefined && (intent === 'question' || intent === 'medication');
+  return mayNamePatient === true && !isAside ? { ...state, isPatientInDoubt: true } : state;
+}
+
 /** Handles any input but the yes to a read-back. */
 function receive(before: DialogueState, input: Input, world: World): Transition {
   const { step } = before.question;
@@ -288,7 +319,7 @@ function receive(before: DialogueState, input: Input, world: World): Transition 
   const state = step === 'end' ? { ...askRequest(fresh, world, 'request').state, said: [] } : fresh;
   switch (input.kind) {
     case 'utterance':
-      return answer(state, input, world);
+      return answer(withDoubt(state, input.understanding), input, world);
     case 'choice':
       return choose(state, input.id, world);
     case 'silence':
@@ -300,8 +331,12 @@ function receive(before: DialogueState, input: Input, world: World): Transition 
       return fail(state, 'tooLong');
     case 'notIdentified':
       return handOver(state, 'notVerified');
-    case 'identified':
-      return proceed({ ...state, needsNewCheck: state.needsNewCheck && !isIdentifying, failures: 0 }, world);
+    case 'identified': {
+      // The details of a family member settle the doubt. So do those for a booking, whose read-back names the patient next.
+      const isSettled = step === 'identify' && (state.needsNewCheck || state.task?.intent === 'book');
+      const checked = { ...state, needsNewCheck: state.needsNewCheck && !isIdentifying, failures: 0 };
+      return proceed(isSettled ? settlePatient(checked) : checked, world);
+    }
     case 'resume':
       return proceed(state, world);
   }

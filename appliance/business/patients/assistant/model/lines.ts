@@ -17,6 +17,12 @@ const START_LABELS: Readonly<Record<Task['intent'], Template>> = {
   complaint: 'choiceComplaint',
   agent: 'choiceAgent',
 };
+const ANSWER_LABELS = {
+  confirm: 'choiceConfirm',
+  decline: 'choiceDecline',
+  samePatient: 'choiceSamePatient',
+  otherPatient: 'choiceOtherPatient',
+} as const;
 const WEEKDAYS = { zh: '一二三四五六日', en: 'Mon Tue Wed Thu Fri Sat Sun'.split(' ') };
 const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
 
@@ -62,7 +68,7 @@ export function labelOf(option: Option, task: Task | undefined): Line {
     return line('choiceBookThere', { department: textValue(option.task.places?.[0]?.name) });
   if (option.kind === 'start') return line(START_LABELS[option.task.intent]);
   if (option.kind === 'article') return line('item', { item: textValue(option.title) });
-  if (option.kind !== 'fill') return line(option.kind === 'confirm' ? 'choiceConfirm' : 'choiceDecline');
+  if (option.kind !== 'fill') return line(ANSWER_LABELS[option.kind]);
   const { slot, appointment, places, doctors, when } = option.values;
   const hasOneClinic = task?.places?.[0]?.clinics.length === 1;
   const visit = slot && hasOneClinic ? { ...slot, clinic: undefined } : (slot ?? appointment);

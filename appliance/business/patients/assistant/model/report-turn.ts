@@ -16,6 +16,7 @@ const STEPS: Readonly<Record<Step, Turn['step']>> = {
   appointment: 'appointment',
   identify: 'identity',
   code: 'identity',
+  patient: 'identity',
   confirm: 'confirmation',
   agent: 'request',
   end: 'request',

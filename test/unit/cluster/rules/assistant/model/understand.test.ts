@@ -289,6 +289,22 @@ spec('understanding an utterance', { deadlineMs: 60_000 }, (it) => {
     );
   });
 
+  it('takes any word that it does not know for a possible name', () => {
+    for (const name of ['高峰', '安心', '周一鸣', '天天', '多多', '她', '二舅妈', '买买提', 'LXY'])
+      for (const text of [`${name}的报告出来了吗`, `把${name}周五的号退了`, `挂个明天的眼科，${name}看`])
+        assert.ok(read(text).mayNamePatient, text);
+    for (const text of ['cancel the booking for will', 'are her results back', 'move mei to friday'])
+      assert.ok(read(text).mayNamePatient, text);
+    for (const text of [
+      '你好，麻烦帮我取消一下周五上午王医生的预约，谢谢',
+      '血常规结果出来了没有',
+      '明天有事去不了，改到下周三吧',
+      '我要挂明天上午心内科的号',
+      'Could you please move my appointment to next Tuesday?',
+    ])
+      assert.not(read(text).mayNamePatient, text);
+  });
+
   it('finds a second request, and keeps its values out of the first', () => {
     const { intent, alsoIntent, when } = read('取消明天的号顺便挂个周五的眼科');
     assert.equal([intent, alsoIntent, describeWhen(when)], ['cancel', 'book', '01-05']);

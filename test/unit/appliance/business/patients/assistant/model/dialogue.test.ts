@@ -123,6 +123,7 @@ class Play {
       ...(this.#chance(0.4) && { when: { from: day, to: day } }),
       ...(this.#chance(0.1) && { doctors: DOCTORS.filter(() => this.#chance(0.5)) }),
       ...(this.#chance(0.1) && { patient: this.#pick(['self', 'other'] as const) }),
+      ...(this.#chance(0.1) && { mayNamePatient: true }),
       ...(this.#chance(0.2) && { answer: this.#pick(['yes', 'no'] as const) }),
       ...(this.#chance(0.2) && { choice: this.#pick([0, 0, 1, 2, 3, -1, 99]) }),
       ...(this.#chance(0.1) && { control: this.#pick(['repeat', 'more', 'goodbye'] as const) }),
