@@ -4,6 +4,7 @@ import type { ContactView } from '#appliance/business/patients/screen-pop/schema
 import { FakeClock } from '#cluster/base/clock.js';
 import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { StorePort } from '#cluster/store/store-port.js';
+import { conditionOf } from '#web-admin/features/platform/alerts/model/alerts.js';
 import type { PopView } from '#web-admin/features/patients/screen-pop/schemas.js';
 import { BARRED_NUMBER, openInboxScene } from '#test/support/panel/inbox-scene.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
@@ -60,6 +61,32 @@ async function open(t: TestContext) {
     });
   };
   return { ...scene, panel, logIn, first, second, supervisor, transcript, text };
+}
+
+/** Adds the means to send emergency messages that can open no chat, and to act on their tickets. */
+async function openAboveChatLimit(t: TestContext) {
+  await store.execute([['DELETE FROM ticket_events'], ['DELETE FROM alerts']], 10_000);
+  const scene = await open(t);
+  const { panel, inbox } = scene;
+  const manager = await scene.logIn('dutyManager', []);
+  const readAlarms = async () => {
+    await panel.tasks.find(({ name }) => name === 'ticket-alarms')?.run();
+    await panel.clock.advance(1000);
+    return (await panel.live.snapshot()).alarms.filter(({ severity }) => severity === 'critical');
+  };
+  /** Each new condition is sent to the alert channels and has to be acknowledged. */
+  const readConditions = async () =>
+    (await readAlarms()).map(({ code, params = {} }) => conditionOf({ code, params }));
+  const report = async (...ids: readonly string[]) => {
+    for (const id of ids) await inbox.reportUnopened(id, '胸痛');
+    return readConditions();
+  };
+  const setStatus = async (id: string, status: string) => {
+    const answer = await manager(`PATCH tickets/unopened-${id}`, { revision: 1, change: { status } });
+    assert.is(answer.error, undefined);
+    return readConditions();
+  };
+  return { panel, manager, readAlarms, report, setStatus };
 }
 
 spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
@@ -218,6 +245,45 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     await waitFor('the patient is told', () =>
       centre.smsReceived().some((sms) => sms.text.includes('无法立即回电')),
     );
+  });
+
+  it('raises one critical alarm for the emergencies above the chat limit, until every ticket is taken', async (t) => {
+    const { panel, report, readAlarms, setStatus } = await openAboveChatLimit(t);
+    assert.equal(await report('m1'), ['emergencyTicketOpen 100001']);
+    assert.equal(await report('m1', 'm2', 'm2', 'm3'), ['emergencyTicketOpen 100001']);
+    await panel.clock.advance(10 * MINUTE_MS);
+    assert.equal(await report('m4', 'm5'), ['emergencyTicketOpen 100002']);
+    assert.is((await readAlarms())[0]?.params?.['detail'], '100001, 100002');
+    assert.equal(await setStatus('m4', 'inProgress'), ['emergencyTicketOpen 100001']);
+    assert.equal(await setStatus('m1', 'inProgress'), []);
+  });
+
+  it('alerts again for an emergency above the chat limit after staff have seen the previous one', async (t) => {
+    const { panel, manager, report, setStatus } = await openAboveChatLimit(t);
+    await report('m1');
+    assert.equal(await setStatus('m1', 'resolved'), []);
+    assert.equal(await report('m2'), ['emergencyTicketOpen 100002']);
+
+    await manager('POST tickets/unopened-m2/comments', { requestKey: 'request-0001', text: '正在核实' });
+    assert.equal(await report('m3'), ['emergencyTicketOpen 100003'], 'after a comment');
+
+    const alert = {
+      alertId: 'a-1',
+      code: 'emergencyTicketOpen',
+      severity: 'critical' as const,
+      params: { ticket: '100003' },
+      raisedBy: 'a',
+      raisedWallMs: Math.floor(panel.clock.wallMs()),
+      clearedWallMs: null,
+      acknowledgement: null,
+      deliveries: [],
+    };
+    panel.alerts.history.merge([alert]);
+    await panel.alerts.history.flush();
+    assert.equal(await report('m4'), ['emergencyTicketOpen 100003'], 'before the acknowledgement');
+    assert.is((await manager('POST alerts/a-1/acknowledgement', { note: '' })).error, undefined);
+    await panel.alerts.history.flush();
+    assert.equal(await report('m5', 'm6'), ['emergencyTicketOpen 100004'], 'after the acknowledgement');
   });
 
   it('makes one conversation of a number’s texts, and sends each reply once', async (t) => {

@@ -17,6 +17,14 @@ const SUBJECTS = {
   callback: '急救回拨：请立即致电 / Emergency callback: call now',
   unopened: '超出会话限额的急救消息 / Emergency messages above the chat limit',
 } as const;
+const NEWEST_UNOPENED = `SELECT ticket_id FROM tickets WHERE ticket_id GLOB 'unopened-*' AND +created_wall_ms > ?
+  ORDER BY +number DESC LIMIT 1`;
+/** Holds while no user has acted on the ticket or acknowledged its alert. The parameter limits the search for the alert. */
+const IS_UNSEEN = `status = 'open'
+  AND NOT EXISTS (SELECT 1 FROM ticket_events e WHERE e.ticket_id = tickets.ticket_id AND e.actor <> '')
+  AND NOT EXISTS (SELECT 1 FROM alerts WHERE raised_wall_ms > ? AND json_extract(body, '$.code') = 'emergencyTicketOpen'
+    AND json_extract(body, '$.params.ticket') = CAST(tickets.number AS TEXT) AND json_extract(body, '$.acknowledgement') IS NOT NULL)`;
+const HAS_EVENT = 'SELECT 1 AS found FROM ticket_events WHERE ticket_id = ? AND event_id = ?';
 
 /**
  * Plans the ticket of a conversation that has ended without a reply, or whose emergency callback is not made
@@ -57,19 +65,25 @@ export async function planConversationTicket(
   return [ticket];
 }
 
-/** Adds an emergency message that could open no chat to a recent urgent ticket that is still open, or to a new one. */
-export async function planUnopenedTicket(
+/**
+ * Puts an emergency message that could open no chat into an urgent ticket, which raises a critical alarm. The message joins
+ * a recent ticket only until staff have seen that one: a comment alerts no user, whereas a new ticket does.
+ */
+export async function reportUnopenedMessage(
   context: DataContext,
   department: string,
   { id, text }: { readonly id: string; readonly text: string },
-): Promise<readonly Statement[]> {
-  const createdWallMs = nowOf(context.clock);
-  const [open] = await context.store.readLatest([
-    "SELECT ticket_id FROM tickets WHERE ticket_id GLOB 'unopened-*' AND +status = 'open' AND +created_wall_ms > ?",
-    createdWallMs - UNOPENED_PERIOD_MS,
-  ]);
-  if (open !== undefined)
-    return [planEvent(context, open.ticket_id, { eventId: id, actor: '', kind: 'comment', text })];
+): Promise<void> {
+  const { store, clock } = context;
+  const createdWallMs = nowOf(clock);
+  const sinceWallMs = createdWallMs - UNOPENED_PERIOD_MS;
+  const [recent] = await store.readLatest([NEWEST_UNOPENED, sinceWallMs]);
+  if (recent !== undefined) {
+    const comment = { eventId: id, actor: '', kind: 'comment', text } as const;
+    // The write checks the condition, because a user may be taking the ticket at this moment.
+    await store.write([planEvent(context, recent.ticket_id, comment, [IS_UNSEEN, sinceWallMs])]);
+    if ((await store.read([HAS_EVENT, recent.ticket_id, id])).length > 0) return;
+  }
   const ticket = planOpenTicket(context.dataKey, await loadSla(context), {
     ticketId: `unopened-${id}`,
     type: 'enquiry',
@@ -82,5 +96,5 @@ export async function planUnopenedTicket(
     createdBy: '',
     createdWallMs,
   });
-  return [ticket];
+  await store.write([ticket]);
 }

@@ -22,7 +22,7 @@ import type { Request } from '../../patients/specialties/model/decide-queue.js';
 import type { TriageFeature } from '../../patients/triage/feature.js';
 import type { SmsFeature } from '../sms/feature.js';
 import { planCallbackAnswer } from './conversation-store.js';
-import { planUnopenedTicket } from './conversation-tickets.js';
+import { reportUnopenedMessage } from './conversation-tickets.js';
 import { endSilentConversations } from './conversation-timeouts.js';
 import { planEmergency, planQueue, type QueueContext } from './plan-queue.js';
 import { decideUrgency, planUrgency } from './plan-urgency.js';
@@ -168,7 +168,7 @@ export class InboxFeature implements Feature {
   /** Passes an emergency message that could open no chat to a person. Safe to repeat. */
   async reportUnopened(id: string, text: string): Promise<void> {
     const department = mainDepartmentOf(await this.#getRouting());
-    await this.#context.store.write(await planUnopenedTicket(this.#context, department, { id, text }));
+    await reportUnopenedMessage(this.#context, department, { id, text });
   }
 
   /** Applies triage to what a patient has written outside a conversation. */
