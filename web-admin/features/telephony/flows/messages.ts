@@ -68,6 +68,14 @@ export const messages = {
     en: 'Version {version} was activated after you started this draft. Publishing the draft replaces its changes.',
     zh: '您开始编辑后，版本 {version} 已被启用。发布此草稿会覆盖该版本的修改。',
   },
+  'flows.lacksDepartment': {
+    en: 'The IVR flow “{flow}” names a missing department, and raises an alarm while a number uses it. Choose another department in the flow, or add one with this ID under Call handling → Routing.',
+    zh: 'IVR 流程“{flow}”引用了不存在的科室，号码使用该流程时会产生告警。请在流程中另选科室，或在路由页面新增该 ID 的科室。',
+  },
+  'flows.stepLacksDepartment': {
+    en: 'Step “{step}”: the department “{department}” does not exist.',
+    zh: '步骤“{step}”：科室“{department}”不存在。',
+  },
   'flows.hasProblems': {
     en: '“{flow}” cannot be published. Problems to fix: {count}.',
     zh: '“{flow}”有 {count} 个问题，修正后才能发布。',

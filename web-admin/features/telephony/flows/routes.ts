@@ -42,7 +42,7 @@ export const routes = {
         return { isEditable: true, status, versions };
       }),
   }),
-  // The response schema omits everything except the names.
+  // The response schema omits everything except the names, and the department of each step.
   'GET /api/flows/names': route({
     summary: 'List the names of the active IVR flows and their steps',
     access: VIEWERS,

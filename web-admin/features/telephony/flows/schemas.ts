@@ -54,7 +54,13 @@ export const FlowNames = frozen(
     Type.Object({
       id: Type.String(),
       names: Type.Object({ zh: Type.String(), en: Type.String() }),
-      steps: Type.Array(Type.Object({ id: Type.String(), name: Type.Optional(Type.String()) })),
+      steps: Type.Array(
+        Type.Object({
+          id: Type.String(),
+          name: Type.Optional(Type.String()),
+          departmentId: Type.Optional(Type.String()),
+        }),
+      ),
     }),
   ),
 );

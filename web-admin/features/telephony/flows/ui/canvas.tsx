@@ -17,7 +17,7 @@ import { connect, moveSteps, removeStep, type Point } from '../model/edit-flow.t
 import { planLinks, type Link } from '../model/plan-links.ts';
 import { STEP_WIDTH } from './auto-layout.ts';
 import { useEditor } from './editor-context.ts';
-import { stepName } from './flow-texts.ts';
+import { stepName } from '../../routing/ui/flow-name.tsx';
 import { KINDS } from './step-kinds.tsx';
 import { StepNode, type StepNodeType } from './step-node.tsx';
 

@@ -13,7 +13,7 @@ import { arrange, COLUMN_GAP, findFreePlace, heightOf, STEP_WIDTH } from './auto
 import { Canvas } from './canvas.tsx';
 import { EditorContext, useEditor, type Editor } from './editor-context.ts';
 import type { Problem } from './find-problems.ts';
-import { stepName } from './flow-texts.ts';
+import { stepName } from '../../routing/ui/flow-name.tsx';
 import { Palette } from './palette.tsx';
 import { Properties } from './properties.tsx';
 import { CountList, ProblemList } from './reports.tsx';

@@ -2,8 +2,7 @@
 import type { ReactNode } from 'react';
 import type { RecordedStep } from '#cluster/store/cdr/cdr-read-port.ts';
 import { codeText, useI18n } from '#web-admin/ui/i18n.tsx';
-import { stepName } from './flow-texts.ts';
-import { useFlowNames, FlowName } from '../../routing/ui/flow-name.tsx';
+import { useFlowNames, FlowName, stepName } from '../../routing/ui/flow-name.tsx';
 
 /** Describes a call's IVR events in its CDR: the path through the flow, or how the caller left it. */
 export function IvrDetail(props: {

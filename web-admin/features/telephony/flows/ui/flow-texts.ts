@@ -1,16 +1,7 @@
-/** Describes steps, exits and variables in the page's language. */
+/** Describes exits, prompts and variables in the page's language. */
 import { INTENT_EXIT } from '#cluster/rules/flows/model/flow-steps.ts';
-import type { FlowStep, SayPart } from '#cluster/rules/flows/model/flow-types.ts';
-import { codeText, hasCodeText, type Texts } from '#web-admin/ui/i18n.tsx';
-
-/** Returns the step's own name, the translated name of a template step, or its kind and number. */
-export function stepName(t: Texts, { id, name }: Pick<FlowStep, 'id' | 'name'>): string {
-  if (name !== undefined) return name;
-  const [, kind = '', number = ''] = /^(\w+)-(\d+)$/.exec(id) ?? [];
-  return hasCodeText('flowKind', kind)
-    ? `${codeText(t, 'flowKind', kind)} ${number}`
-    : codeText(t, 'flowTemplate', id);
-}
+import type { SayPart } from '#cluster/rules/flows/model/flow-types.ts';
+import { codeText, type Texts } from '#web-admin/ui/i18n.tsx';
 
 export function exitName(t: Texts, exit: string): string {
   if (exit.startsWith(INTENT_EXIT)) return t('flows.says', { intent: exit.slice(INTENT_EXIT.length) });

@@ -24,6 +24,7 @@ import { asNewFlow, putFlow } from '../model/edit-flow.ts';
 import { findProblems, type Problem } from './find-problems.ts';
 import { FlowEditor } from './flow-editor.tsx';
 import { EMPTY_FLOW, FlowMenu } from './flow-menu.tsx';
+import { MissingDepartments } from '../../routing/ui/missing-departments.tsx';
 import { PublishDialog, VersionsDrawer, type ActiveFlows } from './publishing.tsx';
 import { loadDraft, useFlowsDraft, type DraftControl } from './use-flows-draft.ts';
 
@@ -134,6 +135,7 @@ function Workspace(props: {
   const problems = useProblems(config, prompts);
   const ownProblems = useMemo(() => problems.filter((one) => one.flowId === flow?.id), [flow?.id, problems]);
   const numbers = useNumbers(flow?.id);
+  const { departments } = useSite().directory;
   const add = (flows: readonly Flow[]): void => {
     const added = flows.reduce((sum, one) => putFlow(sum, asNewFlow(sum, one)), config);
     change(added);
@@ -174,6 +176,9 @@ function Workspace(props: {
         {mayChange ? <DraftButtons control={control} publish={showing('publish')} /> : null}
       </div>
       <StatusLine control={control} version={active.version} flow={flow} numbers={numbers} />
+      {draft === null && flow !== undefined ? (
+        <MissingDepartments flows={[flow]} departments={departments} />
+      ) : null}
       {fileProblems === undefined ? null : (
         <Alert
           showIcon

@@ -5,7 +5,8 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { findStep, type Exit } from '../model/edit-flow.ts';
 import { DRAGGED_STEP } from './canvas.tsx';
 import { useEditor } from './editor-context.ts';
-import { exitName, stepName } from './flow-texts.ts';
+import { stepName } from '../../routing/ui/flow-name.tsx';
+import { exitName } from './flow-texts.ts';
 import { GROUPS, KINDS, STEP_KINDS, StepIcon } from './step-kinds.tsx';
 
 export function Palette(): ReactNode {

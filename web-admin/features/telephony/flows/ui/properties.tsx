@@ -10,7 +10,8 @@ import { codeOptions } from '#web-admin/ui/options.ts';
 import { connect, copyStep, findStep, putStep, removeStep } from '../model/edit-flow.ts';
 import { findFreePlace } from './auto-layout.ts';
 import { useEditor } from './editor-context.ts';
-import { exitName, stepName } from './flow-texts.ts';
+import { stepName } from '../../routing/ui/flow-name.tsx';
+import { exitName } from './flow-texts.ts';
 import { StepFields, TextField } from './step-fields.tsx';
 import { KINDS, StepIcon } from './step-kinds.tsx';
 

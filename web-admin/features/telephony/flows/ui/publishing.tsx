@@ -6,11 +6,13 @@ import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
 import type { VersionView } from '../../../platform/config-versions/schemas.ts';
 import { RollBackButton, VersionsTable } from '../../../platform/config-versions/ui/versions.tsx';
 import type { FlowsDraft } from '../schemas.ts';
 import { compareFlows } from '../model/edit-flow.ts';
 import type { Problem } from './find-problems.ts';
+import { MissingDepartments } from '../../routing/ui/missing-departments.tsx';
 
 export interface ActiveFlows {
   readonly version: number;
@@ -50,6 +52,8 @@ export function PublishDialog(props: {
   const changes = compareFlows(active.config, draft.config);
   // An unchanged flow does not block publishing. On a new site, the built-in one may name a missing department.
   const problems = props.problems.filter(({ flowId }) => changes.some(({ flow }) => flow.id === flowId));
+  const unchanged = draft.config.flows.filter(({ id }) => !changes.some(({ flow }) => flow.id === id));
+  const { departments } = useSite().directory;
   const button = (activates: boolean): ReactNode => (
     <Button
       type={activates ? 'primary' : 'default'}
@@ -90,6 +94,7 @@ export function PublishDialog(props: {
             />
           );
         })}
+        <MissingDepartments flows={unchanged} departments={departments} />
         {draft.basedOn === active.version ? null : (
           <Alert showIcon type="warning" title={t('flows.outdated', { version: active.version })} />
         )}

@@ -8,7 +8,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import type { FlowCounts } from '../schemas.ts';
 import { findStep } from '../model/edit-flow.ts';
 import { useEditor } from './editor-context.ts';
-import { stepName } from './flow-texts.ts';
+import { stepName } from '../../routing/ui/flow-name.tsx';
 
 const WAYS = ['hungUp', 'agent', 'emergency', 'routed'] as const;
 

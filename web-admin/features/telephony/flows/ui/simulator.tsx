@@ -24,7 +24,8 @@ import {
   type UserEvent,
 } from '../model/simulate-call.ts';
 import { useEditor } from './editor-context.ts';
-import { exitName, stepName, variableName } from './flow-texts.ts';
+import { stepName } from '../../routing/ui/flow-name.tsx';
+import { exitName, variableName } from './flow-texts.ts';
 import { KEYPAD } from './step-fields.tsx';
 import { useSpeaker } from './use-speaker.ts';
 

@@ -9,7 +9,8 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { findStep } from '../model/edit-flow.ts';
 import type { Link } from '../model/plan-links.ts';
 import { useEditor } from './editor-context.ts';
-import { exitName, sayText, stepName, variableName } from './flow-texts.ts';
+import { stepName } from '../../routing/ui/flow-name.tsx';
+import { exitName, sayText, variableName } from './flow-texts.ts';
 import { StepIcon } from './step-kinds.tsx';
 
 export type StepNodeType = Node<{ step: FlowStep; links: readonly Link[] }, 'step'>;

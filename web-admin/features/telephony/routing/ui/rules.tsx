@@ -20,6 +20,8 @@ import {
 } from '../model/edit-routing.ts';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { useFlowNames } from './flow-name.tsx';
+import { MissingDepartments } from './missing-departments.tsx';
 import { RuleForm } from './rule-forms.tsx';
 import { RuleTable, type TableSection } from './rule-tables.tsx';
 import { useDraft, type Draft } from './use-draft.ts';
@@ -220,6 +222,12 @@ export function EditedRule(props: {
   );
 }
 
+/** Warns if the flow of a number names a department that these rules lack. */
+function FlowWarnings({ routing: { numbers, departments } }: { readonly routing: Routing }): ReactNode {
+  const flows = useFlowNames().filter(({ id }) => numbers.some(({ flowId }) => flowId === id));
+  return <MissingDepartments flows={flows} departments={departments} />;
+}
+
 export interface RulesProps {
   readonly active: Active;
   readonly mayChange: boolean;
@@ -252,6 +260,7 @@ export function Rules({ active, mayChange, again }: RulesProps): ReactNode {
   return (
     <Card size="small">
       <DraftBar rules={rules} active={active} />
+      {routing.numbers.some(({ flowId }) => flowId !== undefined) ? <FlowWarnings routing={routing} /> : null}
       <Tabs items={[...tables, ...(mayChange ? [whole] : [])]} />
       <EditedRule rules={rules} edited={edited} setEdited={setEdited} />
     </Card>
