@@ -23,7 +23,7 @@ export const drErrors = defineErrors({
     retryable: true,
     page: {
       en: 'Check System → Nodes and the log of the service: {message}.',
-      zh: '灾备节点的服务尚未就绪，请查看“系统 → 节点”页面及其日志。（{message}）',
+      zh: '灾备节点的服务尚未就绪，请查看“系统 → 节点”页面及其日志。（技术细节：{message}）',
     },
   },
   DR_STORE_NOT_READY: {
@@ -32,7 +32,7 @@ export const drErrors = defineErrors({
     retryable: true,
     page: {
       en: 'The store has not recovered: {problem}. The node keeps trying, and CDRs wait in its journal.',
-      zh: '数据库尚未恢复（{problem}）。节点会持续重试，话单暂存在本地日志中。',
+      zh: '数据库尚未恢复（技术细节：{problem}）。节点会持续重试，话单暂存在本地日志中。',
     },
   },
   DR_NO_QUORUM: {
@@ -126,7 +126,7 @@ export const drErrors = defineErrors({
     retryable: true,
     page: {
       en: 'Free space on the data disk and confirm again: {message}. Nothing was changed; emergency calls continue.',
-      zh: '灾备节点的数据盘空间不足，请释放空间后再次确认。未做任何更改，急救电话不受影响。（{message}）',
+      zh: '灾备节点的数据盘空间不足，请释放空间后再次确认。未做任何更改，急救电话不受影响。（技术细节：{message}）',
     },
   },
   DR_EPOCH_FILE: {
@@ -136,7 +136,7 @@ export const drErrors = defineErrors({
     retryable: true,
     page: {
       en: 'Check that the data disk is writable and not full: {message}.',
-      zh: '无法访问纪元文件，请检查数据盘是否可写、是否已满。（{message}）',
+      zh: '无法访问纪元文件，请检查数据盘是否可写、是否已满。（技术细节：{message}）',
     },
   },
   DR_NODE_NOT_REJOINED: {
@@ -145,7 +145,7 @@ export const drErrors = defineErrors({
     retryable: true,
     page: {
       en: 'Not ready: {message}. Start or replace the node, restore the WAN, and wait until it has caught up.',
-      zh: '主站点的节点尚未就绪。请启动或更换该节点、恢复广域网，并等待其同步。（{message}）',
+      zh: '主站点的节点尚未就绪。请启动或更换该节点、恢复广域网，并等待其同步。（技术细节：{message}）',
     },
   },
   DR_TRUNK_NOT_READY: {
@@ -154,7 +154,7 @@ export const drErrors = defineErrors({
     retryable: true,
     page: {
       en: 'Not ready: {message}. Check Connections → Trunks and contact the carrier.',
-      zh: '部分中继未能注册。请查看“接入管理 → 中继”页面并联系运营商。（{message}）',
+      zh: '以下中继未能注册：{trunks}。请查看“接入管理 → 中继”页面并联系运营商。',
     },
   },
   DR_TEST_CALL_FAILED: {
@@ -163,7 +163,7 @@ export const drErrors = defineErrors({
     retryable: true,
     page: {
       en: 'Not confirmed: {message}. Call the hospital from a mobile phone, and contact the carrier if that fails.',
-      zh: '拨测失败。请用手机拨打医院号码，不通则联系运营商。（{message}）',
+      zh: '通过中继 {trunk} 拨测 {number} 失败（{outcome}）。请用手机拨打医院号码，不通则联系运营商。',
     },
   },
 });

@@ -29,6 +29,7 @@ export const shellMessages = {
   'common.import': { en: 'Import', zh: '导入' },
   'common.line': { en: 'Line', zh: '行号' },
   'common.loadMore': { en: 'Load more', zh: '加载更多' },
+  'common.seconds': { en: '{count} s', zh: '{count} 秒' },
   'common.minutes': { en: '{count} min', zh: '{count} 分钟' },
   'common.hours': { en: '{count} h', zh: '{count} 小时' },
   'common.days': { en: '{count} days', zh: '{count} 天' },

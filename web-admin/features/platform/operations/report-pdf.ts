@@ -7,7 +7,12 @@ import { MARK } from '#ops/report/signed-file.js';
 import type { StepRecord } from '#ops/runner/plan.js';
 import { textsOf } from './texts.js';
 import { preciseDurationText } from '#cluster/base/formats.js';
-import { describeKind, describeStep, type OperationTexts } from './model/describe-operation.js';
+import {
+  describeKind,
+  describeSeconds,
+  describeStep,
+  type OperationTexts,
+} from './model/describe-operation.js';
 
 const LABEL_WIDTH = 125;
 const STATE_WIDTH = 62;
@@ -112,7 +117,7 @@ function addSummary(page: Layout, { siteId, rtoMs, rpoMs, operation }: Report, t
     term,
   } = operation;
   const measured = (ms: number | null): string =>
-    ms === null ? page.t('report.notMeasured') : preciseDurationText(ms);
+    ms === null ? page.t('report.notMeasured') : describeSeconds(ms, texts);
   page.write(page.t('report.title', { title: describeKind(operation, texts) }), { size: 18 });
   page.write(page.t('report.scope'), { size: 8.5, color: GREY });
   page.heading(page.t('report.summary'));

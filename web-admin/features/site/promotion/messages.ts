@@ -81,6 +81,10 @@ export const messages = {
     en: 'When the nodes of the primary site return, they catch up by themselves. Once all are ready, fail back at a quiet time.',
     zh: '主站点的节点恢复后会自动同步。全部就绪后，请选择话务较少的时段回切。',
   },
+  'promotion.notRejoined': {
+    en: 'A node of the primary site is not ready for failback; its state is shown above. Start or replace the node, restore the WAN, and wait until it has caught up.',
+    zh: '主站点有节点尚不能回切，其状态见上方。请启动或更换该节点、恢复广域网，并等待其同步。',
+  },
   'promotion.ask.promote': { en: 'Request promotion', zh: '申请切换' },
   'promotion.ask.promoteOverride': { en: 'Request promotion with override', zh: '申请强制切换' },
   'promotion.ask.failback': { en: 'Request failback', zh: '申请回切' },

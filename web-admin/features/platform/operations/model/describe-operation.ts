@@ -7,15 +7,16 @@
  *     findingValue.<value>    optional, for a finding whose value is a code
  *     error.<code>            a failure, with {message}, {action} and the error's details; {reason} is the text
  *                             that the detail `reasonKey` names
+ *     testOutcome.<outcome>   optional, for the detail `outcome` of a failed test call
  *     fault.<name>            an item of the details `parts` and `state`, with hyphens for spaces
  *
- * A finding named `...WallMs` is shown as a time, and any other `...Ms` as seconds. `rtoMs` and `rpoMs` are the
- * measured RTO and RPO in the report.
+ * A finding named `...WallMs` is shown as a time, and any other `...Ms` as a duration. `rtoMs` and `rpoMs` are the
+ * measured RTO and RPO in the report, and are shown in seconds with the unit.
  */
 import { dateTimeText } from '#cluster/base/calendar.js';
 import type { StepText } from '#ops/runner/contract.js';
 import type { Failure, Findings, Operation, StepRecord } from '#ops/runner/plan.js';
-import { preciseDurationText } from '#cluster/base/formats.js';
+import { numberText, preciseDurationText } from '#cluster/base/formats.js';
 
 export interface OperationTexts {
   /** Returns the filled text, or undefined if the key has none. */
@@ -32,9 +33,16 @@ export function describeKind(
   );
 }
 
+/** Formats a measurement with its unit: `1.25 s`. */
+export function describeSeconds(ms: number, texts: OperationTexts): string {
+  const count = numberText(Math.max(0, ms) / 1000, 2);
+  return texts.find('common.seconds', { count }) ?? preciseDurationText(ms);
+}
+
 function describeFinding(stepId: string, name: string, raw: Findings[string], texts: OperationTexts): string {
   let value = texts.find(`findingValue.${String(raw)}`) ?? String(raw);
   if (typeof raw === 'number' && name.endsWith('WallMs')) value = dateTimeText(raw, texts.zone);
+  else if (typeof raw === 'number' && ['rpoMs', 'rtoMs'].includes(name)) value = describeSeconds(raw, texts);
   else if (typeof raw === 'number' && name.endsWith('Ms')) value = preciseDurationText(raw);
   const text = texts.find(`finding.${name}.${stepId}`, { value }) ?? texts.find(`finding.${name}`, { value });
   return text ?? `${name}: ${value}`;
@@ -52,6 +60,8 @@ export function describeFailure({ code, message, action, details }: Failure, tex
   const reasonKey = details?.['reasonKey'];
   const reason = reasonKey === undefined ? {} : { reason: texts.find(reasonKey, details) ?? reasonKey };
   const params: Record<string, string> = { ...details, ...reason, message, action };
+  const outcome = details?.['outcome'];
+  if (outcome !== undefined) params['outcome'] = texts.find(`testOutcome.${outcome}`) ?? outcome;
   for (const name of ['parts', 'state']) {
     const faults = details?.[name]?.split(', ');
     if (faults !== undefined) params[name] = faults.map((fault) => describeFault(fault, texts)).join(', ');

@@ -1,7 +1,7 @@
 /** Page for DR promotion and failback: the evidence, the two confirmations, and the progress. Needs no quorum. */
 import { Card, Col, Row, Tag } from 'antd';
 import type { ReactNode } from 'react';
-import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeText, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
 import { FactList, PageHead } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
@@ -89,6 +89,13 @@ function Trunks({ view: { trunks } }: Props): ReactNode {
   );
 }
 
+/** The message of DR_NODE_NOT_REJOINED is English, and only repeats the node's state, which this page translates. */
+function refusalText(t: Texts, refusal: NonNullable<PromotionView['refusal']>): string {
+  return refusal.code === 'DR_NODE_NOT_REJOINED'
+    ? t('promotion.notRejoined')
+    : codeText(t, 'error', refusal.code, refusal);
+}
+
 function Decision({ view }: Props): ReactNode {
   const t = useTexts();
   const { action, refusal, drNodeId, isAutomatic } = view;
@@ -96,9 +103,7 @@ function Decision({ view }: Props): ReactNode {
     <Card size="small" title={t('promotion.decision')} className="gap-below">
       {isAutomatic ? <p>{t('promotion.automatic')}</p> : null}
       {isAutomatic && action === 'promote' ? null : <p>{t(`promotion.advice.${action}`)}</p>}
-      {refusal === null ? null : (
-        <Notice type="warning" title={codeText(t, 'error', refusal.code, refusal)} />
-      )}
+      {refusal === null ? null : <Notice type="warning" title={refusalText(t, refusal)} />}
       <TwoPeople action={action} subject={drNodeId} isRefused={refusal !== null} />
     </Card>
   );
