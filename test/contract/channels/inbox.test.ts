@@ -6,6 +6,8 @@ import { partyHashes } from '#cluster/store/cdr/call-numbers.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { conditionOf } from '#web-admin/features/platform/alerts/model/alerts.js';
 import type { PopView } from '#web-admin/features/patients/screen-pop/schemas.js';
+import { unansweredEmergenciesOf } from '#web-admin/site-state/model/unanswered-emergencies.js';
+import { featureAlarms } from '#web-admin/site-state/service-alarms.js';
 import { BARRED_NUMBER, openInboxScene } from '#test/support/panel/inbox-scene.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { overloadPanel } from '#test/support/panel/overload-panel.js';
@@ -245,6 +247,21 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     await waitFor('the patient is told', () =>
       centre.smsReceived().some((sms) => sms.text.includes('无法立即回电')),
     );
+  });
+
+  it('counts the emergency chats without a reply for the overview and the console', async (t) => {
+    const { write, dispatch, panel, first } = await open(t);
+    const readFigure = async () =>
+      unansweredEmergenciesOf(featureAlarms((await panel.live.snapshot()).alarms));
+    const oldestWallMs = Math.floor(panel.clock.wallMs());
+    await write('first', '我爸胸口疼');
+    await dispatch(['1001']);
+    await write('second', '救命');
+    await dispatch(['1001'], 31_000);
+    assert.equal(await readFigure(), { count: 2, oldestWallMs });
+    await first('POST conversations/first/messages', { messageId: 'm1', text: '请立即拨打120' });
+    await dispatch(['1001']);
+    assert.equal(await readFigure(), { count: 1, oldestWallMs: oldestWallMs + 1000 });
   });
 
   it('raises one critical alarm for the emergencies above the chat limit, until every ticket is taken', async (t) => {

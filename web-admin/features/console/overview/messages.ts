@@ -24,6 +24,10 @@ export const messages = {
 
   'emergency.none': { en: 'No emergency calls', zh: '暂无急救来电' },
   'emergency.waiting': { en: '{count} waiting, longest {time}', zh: '{count} 个急救来电排队中，最长 {time}' },
+  'emergency.chats': {
+    en: 'Chats or SMS without a reply: {count}, longest {time}',
+    zh: '{count} 个急救会话无人回复，最长 {time}',
+  },
   'emergency.heard': { en: 'Emergency calls waiting: {count}', zh: '{count} 个急救来电排队中' },
   'emergency.talking': { en: '{count} in progress', zh: '{count} 个急救来电通话中' },
 

@@ -4,6 +4,7 @@ import type { TextTable } from '#cluster/base/text-table.js';
 export const messages = {
   'nav.supervisor': { en: 'Console', zh: '主管工作台' },
   'console.title': { en: 'Supervisor console', zh: '主管工作台' },
+  'console.emergencyChats': { en: 'Emergency chats waiting', zh: '急救会话待回复' },
   'console.oldest': { en: 'Oldest waiting', zh: '当前最长等待' },
   'console.duties': { en: 'Departments and skills', zh: '科室与技能' },
   'console.call': { en: 'Call', zh: '当前通话' },

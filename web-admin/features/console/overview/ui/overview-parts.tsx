@@ -2,6 +2,7 @@
 import { Alert, Card, Progress } from 'antd';
 import type { ReactNode } from 'react';
 import { decideLight } from '#web-admin/site-state/model/decide-light.ts';
+import { unansweredEmergenciesOf } from '#web-admin/site-state/model/unanswered-emergencies.ts';
 import type { Alarm, SiteSnapshot, SnapshotQueue } from '#web-admin/site-state/site-snapshot.ts';
 import { durationText, useNow } from '#web-admin/ui/clock.ts';
 import { useI18n, useTexts, codeText } from '#web-admin/ui/i18n.tsx';
@@ -163,23 +164,21 @@ export function EmergencyLight({
 }): ReactNode {
   const t = useTexts();
   const { waiting, talking, oldestWallMs } = snapshot.emergencies;
+  const chats = unansweredEmergenciesOf(snapshot.alarms);
+  const waitedText = (sinceWallMs: number | null): string => durationText(nowMs - (sinceWallMs ?? nowMs));
+  const isWaiting = waiting > 0 || chats.count > 0;
   return (
-    <section
-      className={`emergency ${waiting > 0 ? 'emergency-waits' : talking > 0 ? 'emergency-talks' : ''}`}
-    >
+    <section className={`emergency ${isWaiting ? 'emergency-waits' : talking > 0 ? 'emergency-talks' : ''}`}>
       <span className="emergency-lamp" aria-hidden="true" />
       <div>
         <h2>{t('common.emergency')}</h2>
-        <p>
-          {waiting > 0
-            ? t('emergency.waiting', {
-                count: waiting,
-                time: durationText(nowMs - (oldestWallMs ?? nowMs)),
-              })
-            : talking > 0
-              ? t('emergency.talking', { count: talking })
-              : t('emergency.none')}
-        </p>
+        {waiting > 0 && <p>{t('emergency.waiting', { count: waiting, time: waitedText(oldestWallMs) })}</p>}
+        {chats.count > 0 && (
+          <p>{t('emergency.chats', { count: chats.count, time: waitedText(chats.oldestWallMs) })}</p>
+        )}
+        {!isWaiting && (
+          <p>{talking > 0 ? t('emergency.talking', { count: talking }) : t('emergency.none')}</p>
+        )}
       </div>
     </section>
   );

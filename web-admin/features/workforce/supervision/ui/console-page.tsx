@@ -2,6 +2,7 @@
 import { ExpandOutlined, PlusOutlined } from '@ant-design/icons';
 import { Alert, Button, Card, Empty, Skeleton } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { unansweredEmergenciesOf } from '#web-admin/site-state/model/unanswered-emergencies.ts';
 import type { SnapshotQueue } from '#web-admin/site-state/site-snapshot.ts';
 import { durationText, useNow } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
@@ -23,6 +24,7 @@ function LiveFigures({ queues }: { readonly queues: readonly SnapshotQueue[] }):
   const { account } = useSite();
   const nowMs = useNow();
   const seats = useLivePart(({ snapshot }) => snapshot?.seats) ?? [];
+  const emergencyChats = useLivePart(({ snapshot }) => unansweredEmergenciesOf(snapshot?.alarms ?? []).count);
   const loggedIn = seats.filter(
     ({ agentId, departmentIds }) => agentId !== null && supervises(account, departmentIds),
   );
@@ -30,6 +32,7 @@ function LiveFigures({ queues }: { readonly queues: readonly SnapshotQueue[] }):
   const oldestWallMs = Math.min(...queues.map((queue) => queue.oldestWallMs ?? Infinity));
   return (
     <>
+      {emergencyChats > 0 && <Figure title={t('console.emergencyChats')} value={emergencyChats} />}
       <Figure title={t('figure.waiting')} value={queues.reduce((sum, { waiting }) => sum + waiting, 0)} />
       <Figure
         title={t('console.oldest')}
