@@ -88,7 +88,7 @@ async function openAboveChatLimit(t: TestContext) {
     assert.is(answer.error, undefined);
     return readConditions();
   };
-  return { panel, manager, readAlarms, report, setStatus };
+  return { ...scene, manager, readAlarms, readConditions, report, setStatus };
 }
 
 spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
@@ -273,6 +273,16 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     assert.is((await readAlarms())[0]?.params?.['detail'], '100001, 100002');
     assert.equal(await setStatus('m4', 'inProgress'), ['emergencyTicketOpen 100001']);
     assert.equal(await setStatus('m1', 'inProgress'), []);
+  });
+
+  it('keeps a critical alarm for an emergency chat that has ended unanswered, until its ticket is taken', async (t) => {
+    const { write, nodes, manager, readConditions } = await openAboveChatLimit(t);
+    await write('c', '我爸晕倒了叫不醒');
+    nodes.skip(31 * MINUTE_MS);
+    await nodes.tick();
+    assert.equal(await readConditions(), ['emergencyTicketOpen 100001']);
+    await manager('PATCH tickets/unanswered-c', { revision: 1, change: { status: 'inProgress' } });
+    assert.equal(await readConditions(), []);
   });
 
   it('alerts again for an emergency above the chat limit after staff have seen the previous one', async (t) => {

@@ -13,11 +13,11 @@ const COMPLAINTS = `SELECT MIN(created_wall_ms) AS wall_ms /* number */ FROM tic
   GROUP BY COALESCE(contact_id, ticket_id) ORDER BY wall_ms DESC`;
 const ESCALATED = `SELECT department, json_group_array(number) AS numbers /* string */, MIN(escalated_wall_ms) AS wall_ms /* number */ FROM tickets
   WHERE escalated_wall_ms > ? AND (status = 'open' OR (status = 'inProgress' AND escalation = 2)) GROUP BY department`;
-const OPEN_EMERGENCIES = `SELECT number, created_wall_ms FROM tickets WHERE ticket_id GLOB 'unopened-*' AND +status = 'open'
-  ORDER BY +number`;
+const OPEN_EMERGENCIES = `SELECT number, created_wall_ms FROM tickets
+  WHERE (ticket_id GLOB 'unopened-*' OR ticket_id GLOB 'unanswered-*') AND +status = 'open' AND +priority = 'urgent' ORDER BY +number`;
 
 /**
- * One alarm covers all open tickets of emergency messages that could open no chat. Its `ticket` parameter names the newest,
+ * One alarm covers all open tickets of emergency messages that no agent has answered. Its `ticket` parameter names the newest,
  * so each new ticket is alerted although the previous alert was acknowledged. `reportUnopenedMessage` limits new tickets.
  */
 function emergencyAlarms(

@@ -132,12 +132,12 @@ export const messages = {
     zh: '请立即用外线电话拨打医院的急救号码和总机，并检查中继和排队情况。',
   },
   'alarm.emergencyTicketOpen': {
-    en: 'An emergency message from the web chat is waiting in ticket {ticket}',
-    zh: '在线咨询的急救消息在工单 {ticket} 中等待受理',
+    en: 'An emergency message is waiting in ticket {ticket}',
+    zh: '有急救消息在工单 {ticket} 中等待受理',
   },
   'alarm.emergencyTicketOpen.next': {
-    en: 'The sender was above the chat limit and was told to call 120. Under Tickets, take each open emergency ticket now, read its comments too, and call any number given. A duty manager can open them all.',
-    zh: '发送者已超出会话限额，系统已提示其拨打 120。请立即在“工单”页受理每张待受理的急救工单，连同备注一并阅读，并拨打其中留下的号码。值班主任可查看全部工单。',
+    en: 'No agent has answered it, or the sender was above a limit. Under Tickets, take each open emergency ticket now, read its comments too, and call any number given. A duty manager can open them all.',
+    zh: '该消息无坐席应答，或发送者已超出限额。请立即在“工单”页受理每张待受理的急救工单，连同备注一并阅读，并拨打其中留下的号码。值班主任可查看全部工单。',
   },
   'alarm.ticketsEscalated': {
     en: '{department} has overdue tickets: {detail}',
