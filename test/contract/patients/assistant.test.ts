@@ -289,6 +289,12 @@ spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
     assert.match(await named.send({ kind: 'identified' }), /^就诊人：李桂兰。(?!.*请问是为)/);
     assert.is(await named.say('那我的预约呢'), '<identify>');
 
+    const booking = new Caller(scene);
+    await booking.say('挂明天下午心内科的号');
+    await scene.verifyFully(booking.callId);
+    assert.match(await booking.send({ kind: 'identified' }), '<confirm>');
+    assert.match(await booking.say('金鑫要后天的'), question);
+
     for (const yes of ['是的', '王珅', '是我本人']) {
       const chatty = await callVerified(scene);
       assert.match(await chatty.say('高铁晚点了，把号退了吧'), question);

@@ -1,4 +1,4 @@
-/** Reads a date of birth as patients type it. Pure. */
+/** Reads and masks the dates of birth and other numbers that patients type or dictate. Pure. */
 import { findDate, plainText } from '#cluster/base/written-text.js';
 
 /** The ways to write each digit: plain, as on a cheque, as dictated, and in English. */

@@ -58,8 +58,6 @@ export interface Task {
   readonly refused?: readonly Omit<Visit, 'ref'>[];
   /** The patient who is named in the read-back. It grants nothing: patient access compares it with its own record. */
   readonly patient?: { readonly ref: string; readonly name: string | undefined } | undefined;
-  /** Whom this request is for has been settled, and is not asked again. */
-  readonly isPatientSettled?: boolean | undefined;
 }
 
 /** A write, exactly as it has been read back. */
@@ -123,7 +121,7 @@ export interface DialogueState {
   readonly isForOther: boolean;
   /** The contact's last identity check, if it has one, was for a different person. */
   readonly needsNewCheck: boolean;
-  /** Since the patient was last settled, words have been said that may name another. */
+  /** Since the patient was last confirmed, words have been said that may name another. */
   readonly isPatientInDoubt?: boolean;
   /** The inputs in a row that have led nowhere. */
   readonly failures: number;

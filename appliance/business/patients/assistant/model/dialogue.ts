@@ -18,7 +18,7 @@ import type {
 } from './dialogue-types.js';
 import { hasValues, hear, withDoctorCorrection, withSubject } from './hear.js';
 import { labelOf, line, writeLine } from './lines.js';
-import { askWhatToChange, proceed, settlePatient } from './proceed.js';
+import { askWhatToChange, proceed } from './proceed.js';
 import {
   abandon,
   ask,
@@ -133,12 +133,7 @@ function turnPage(state: DialogueState, world: World): Transition {
 function start(state: DialogueState, task: Task, world: World): Transition {
   // The labels of these two say "my".
   const isOwn = task.text === undefined && (task.intent === 'appointments' || task.intent === 'report');
-  const started = {
-    ...state,
-    task: { ...task, patient: undefined, isPatientSettled: false },
-    failures: 0,
-    isServed: false,
-  };
+  const started = { ...state, task: { ...task, patient: undefined }, failures: 0, isServed: false };
   return proceed(withSubject(started, isOwn ? 'self' : undefined, true), world);
 }
 
@@ -155,7 +150,7 @@ function take(state: DialogueState, option: Option, world: World): Transition {
     case 'article':
       return { state, effect: { kind: 'findArticle', id: option.id } };
     case 'samePatient':
-      return proceed(settlePatient({ ...state, failures: 0 }), world);
+      return proceed({ ...state, isPatientInDoubt: false, failures: 0 }, world);
     case 'otherPatient':
       return proceed(withSubject({ ...state, failures: 0 }, 'other', true), world);
     case 'decline':
@@ -335,7 +330,7 @@ function receive(before: DialogueState, input: Input, world: World): Transition 
       // The details of a family member settle the doubt. So do those for a booking, whose read-back names the patient next.
       const isSettled = step === 'identify' && (state.needsNewCheck || state.task?.intent === 'book');
       const checked = { ...state, needsNewCheck: state.needsNewCheck && !isIdentifying, failures: 0 };
-      return proceed(isSettled ? settlePatient(checked) : checked, world);
+      return proceed(isSettled ? { ...checked, isPatientInDoubt: false } : checked, world);
     }
     case 'resume':
       return proceed(state, world);

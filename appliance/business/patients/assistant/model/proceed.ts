@@ -54,10 +54,6 @@ function askSamePatient(state: DialogueState, task: Task): Transition {
   return ask(state, 'patient', [...namePatient(task), line('askSamePatient')], options);
 }
 
-export function settlePatient(state: DialogueState): DialogueState {
-  return { ...state, task: state.task && { ...state.task, isPatientSettled: true }, isPatientInDoubt: false };
-}
-
 function askWhichPlace(state: DialogueState, places: readonly Place[]): Transition {
   const options = places.map((place) => fillOption({ places: [place] }));
   return ask(state, 'department', [line('askWhichDepartment')], options);
@@ -184,8 +180,7 @@ export function proceed(state: DialogueState, world: World): Transition {
   const { intent, places = [], patient } = task;
   if (isPersonal(intent) && !world.services.includes(intent)) return handOver(state, 'unavailable');
   if (isPersonal(intent) && state.changes.length >= CHANGES_MAX) return handOver(state);
-  if (patient !== undefined && state.isPatientInDoubt === true && task.isPatientSettled !== true)
-    return askSamePatient(state, task);
+  if (patient !== undefined && state.isPatientInDoubt === true) return askSamePatient(state, task);
   switch (intent) {
     case 'agent':
     case 'complaint':
