@@ -17,7 +17,7 @@ const NUMERALS = [
 const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 const MONTH = `(?<month>${MONTHS.join('|')})[a-z]{0,6}\\.?`;
 const DAY = '(?<day>\\d\\d?)(?:st|nd|rd|th)?';
-const YEAR = '(?<year>\\d{4}|\\d\\d)';
+const YEAR = "['’]?(?<year>\\d{4}|\\d\\d)";
 const GAP = '[-/.,、。_年月的 ]{1,3}';
 const FORMS = [
   `${YEAR}${GAP}(?<month>\\d\\d?)${GAP}${DAY}`,
@@ -87,9 +87,11 @@ export function maskNumbers(written: string, mask: string): string {
   return plainNumbers(written).replace(NUMBER_OR_DATE, (_all, measure?: string) => measure ?? mask);
 }
 
-/** Counts the numerals and month names that `maskNumbers` would hide. */
+/** Counts the numerals and month names that `maskNumbers` would hide. "Nineteen" and "eighty" count as two. */
 export function countNumerals(written: string): number {
-  return Array.from(plainNumbers(written).matchAll(NUMBER_OR_DATE)).flatMap(([number, measure]) =>
-    measure === undefined ? (number.match(new RegExp(PART, 'giu')) ?? []) : [],
-  ).length;
+  return Array.from(plainNumbers(written).matchAll(NUMBER_OR_DATE))
+    .flatMap(([number, measure]) =>
+      measure === undefined ? (number.match(new RegExp(PART, 'giu')) ?? []) : [],
+    )
+    .reduce((count, part) => count + (/teen|ty|ieth/i.test(part) ? 2 : 1), 0);
 }

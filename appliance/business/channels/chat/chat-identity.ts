@@ -58,6 +58,7 @@ interface Parts {
 const CODE_ATTEMPTS = 3;
 /** A message with this many may hold a proof, however they are spread over it. */
 const PROOF_NUMERALS_MIN = 5;
+const NAMES_PROOF = /生日|出生|生的|验证码|\b(?:born|birth\w*|dob|code)\b/i;
 const MASK = '••••••';
 const NOT_IDENTIFIED = { outcome: 'notIdentified' } as const;
 /** Any words may surround a proof. A short date, as in 改到1月5日, is none. */
@@ -83,7 +84,8 @@ export function maskProof(identity: IdentityStep | undefined, text: string, nowW
   if (identity === undefined) return text;
   const digits = findDigits(identity, text, nowWallMs);
   const birthDate = findBirthDate(text, new Date(nowWallMs).getFullYear()) ?? '';
-  if (digits === undefined && birthDate === '' && countNumerals(text) < PROOF_NUMERALS_MIN) return text;
+  const numeralsMin = NAMES_PROOF.test(text) ? 1 : PROOF_NUMERALS_MIN;
+  if (digits === undefined && birthDate === '' && countNumerals(text) < numeralsMin) return text;
   const isPhone = identity.step === 'phone' && digits !== undefined && digits.length >= 11;
   const masked = maskNumbers(text, MASK);
   const isAlone = masked.indexOf(MASK) === masked.lastIndexOf(MASK);

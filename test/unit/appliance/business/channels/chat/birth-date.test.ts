@@ -22,6 +22,7 @@ spec('a typed date of birth', (it) => {
         '一九八六年七月十五',
         '八六年七月十五日',
         'July 15, 1986',
+        "July 15th, '86",
         '15th of jul 86',
         '15/7/1986',
         '7/15/1986',
@@ -53,8 +54,10 @@ spec('a typed date of birth', (it) => {
       '肆零零玖玖柒',
       'four double oh nine nine seven',
       'si ling ling jiu jiu qi',
+      'seventeenth of May nineteen eighty',
     ])
       assert.is(mask(text), '••••••', text);
+    assert.is(mask('生日是庚申年四月初四'), '生日是庚申年••••••');
     assert.is(mask('400，呃，997'), '••••••呃,••••••');
     assert.is(mask('400997 血压180/110 烧到39.5度'), '••••••血压180/110 烧到39.5度');
   });
