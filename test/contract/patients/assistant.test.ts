@@ -287,7 +287,7 @@ spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
     await scene.verify(named.callId, '19550302');
     await skipCode(store, named.callId);
     assert.match(await named.send({ kind: 'identified' }), /^就诊人：李桂兰。(?!.*请问是为)/);
-    assert.is(await named.say('那我的预约呢'), '<identify>');
+    assert.match(await named.say('那我的预约呢'), /<identify>$/);
 
     const booking = new Caller(scene);
     await booking.say('挂明天下午心内科的号');
@@ -301,6 +301,24 @@ spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
       assert.match(await chatty.say(yes), /为您取消.*<confirm>/, yes);
     }
     assert.equal(writesOf(scene), []);
+  });
+
+  it('keeps the first check if the request for another patient is given up, and warns the agent until then', async (t) => {
+    const scene = await openScene(t, ['GAST-3-10']);
+    const [caller, other] = [await callVerified(scene), await callVerified(scene)];
+    await caller.say('查一下我妈的预约');
+    await waitFor('the agent is warned', async () => {
+      const facts = await readKnownFacts(scene.a.admin, caller.callId);
+      return facts?.isPatientUnconfirmed === true;
+    });
+    await caller.say('算了');
+    assert.match(await caller.say('取消预约'), /^就诊人：王珅。 请问是为这位/);
+    assert.match(await caller.say('it is for Bobo'), /^为家人办理/);
+    assert.match(await caller.say('查我自己的预约'), '就诊人：王珅');
+
+    await other.say('挂明天下午心内科的号');
+    assert.match(await other.say('查一下我的预约'), /^没有做任何更改.*消化内科/);
+    assert.match(await other.say('给陈明挂明天下午消化内科'), /^为家人办理/);
   });
 
   it('writes for nobody but the verified patient of the read-back, whatever the channel reports', async (t) => {

@@ -16,6 +16,8 @@ export const KnownFacts = Type.Object({
   /** The request that is still open. */
   intent: Type.Optional(Type.Enum(INTENTS.filter((intent) => intent !== 'other'))),
   isForOther: Type.Boolean(),
+  /** The request may be for another patient than the one whom the contact has verified. */
+  isPatientUnconfirmed: Type.Optional(Type.Boolean()),
   departments: Type.Array(Type.String()),
   doctors: Type.Array(Type.String()),
   when: Type.Optional(

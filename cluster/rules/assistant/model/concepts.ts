@@ -166,7 +166,7 @@ export const CONCEPTS: Readonly<Record<string, RegExp>> = {
     '头孢|[西匹]林|霉素|沙[星坦]|[地氮]平|他[汀定]|洛[尔芬]|普利|[拉硝康]唑|双胍|[列米尼]松|替丁|格雷|法林|甲乐|美林|泰诺|芬必得|氨酚|叶酸|布洛|司他韦|[丸散]$|黄丸|心丸|鲁肽|[列格]净|[吸贴]入?剂|[眼耳鼻]液|开塞露|硝酸甘油|乐克|钴胺|益生菌|褪黑素|清瘟|板蓝根|疗程|说明书',
     anyWord(
       'medic(?:ines?|ations?)|meds|pills?|tablets?|drugs?|prescri[a-z]+|antibiotics?|insulin|inhaler|drops|cream|painkillers?',
-      '[a-z]+(?:cillin|mycin|statin|profen|formin|azole|pril|sartan|olol|dipine|amol|pirin|farin)|tylenol',
+      '(?!april)[a-z]+(?:cillin|mycin|statin|profen|formin|azole|pril|sartan|olol|dipine|amol|pirin|farin)|tylenol',
     ),
   ),
   dosing: pattern(

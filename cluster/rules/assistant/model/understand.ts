@@ -26,6 +26,8 @@ const ONE_REQUEST =
 
 const SEEKS_DEPARTMENT: readonly Intent[] = ['book', 'transfer'];
 const CONCERNS_RECORDS: readonly Intent[] = ['cancel', 'move', 'appointments', 'report'];
+/** In 给林华挂号, the name is the patient's even if a doctor has it too. */
+const FOR_PATIENT = /(?<![换改转交])[给帮替]$/;
 const MEDICAL_TITLE = /医[生师]|大夫|主任|教授|专家|^(?:dr|doctor|prof)/;
 
 interface Request {
@@ -103,7 +105,10 @@ export function understand(
   if (answer === 'yes') return { intent: 'other', guidance: NO_GUIDANCE, answer };
 
   // Names go first, because 周思敏 would be respelt as a Thursday.
-  const mentions = findDoctors(cleaned, context.doctors ?? [], readings);
+  const mentions = findDoctors(cleaned, context.doctors ?? [], readings).filter(
+    ({ start, end }) =>
+      !FOR_PATIENT.test(cleaned.slice(0, start)) || MEDICAL_TITLE.test(cleaned.slice(start, end)),
+  );
   const doctors = chooseDoctors(cleaned, mentions);
   const respelt = respell(replaceSpans(cleaned, mentions, '王医生'), readings);
   const position = choices.length === 0 ? undefined : findPosition(respelt, choices.length);

@@ -35,7 +35,7 @@ const ENGLISH = [
   'want wanted need needed like get got make made take go going come coming came see give tell let know find look show put keep help wondering',
   'to for of on in at by from with about up out off back if whether and or but so because as just still yet already now again anymore instead',
   'what whats when whens where which how any other another different same new next upcoming existing current earlier earliest later latest soon',
-  'hi hello hey please thanks thank sorry ok okay sure actually unfortunately possible asap only also longer more done over',
+  'hi hello hey bye never mind forget please thanks thank sorry ok okay sure actually unfortunately possible asap only also longer more done over',
   'appointment booking book booked visit slot reservation consultation schedule scheduled cancel cancelled canceled reschedule move change',
   'postpone push switch bring forward drop remove delete list check confirm remind forgot remember available ready status time date day week',
   'report result test lab blood urine scan ct mri x ray xray b ultrasound biopsy pathology checkup follow followup doctor specialist clinic',

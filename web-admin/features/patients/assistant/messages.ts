@@ -4,6 +4,10 @@ export const messages = {
   'knownFacts.title': { en: 'From the assistant', zh: '智能助手已了解' },
   'knownFacts.request': { en: 'Request', zh: '诉求' },
   'knownFacts.forOther': { en: 'For a family member', zh: '为家人办理' },
+  'knownFacts.askPatient': {
+    en: 'Ask who the patient is. This request may not be for the verified patient.',
+    zh: '请先确认就诊人：本次请求可能不是为已核验的患者办理。',
+  },
   'knownFacts.department': { en: 'Department', zh: '科室' },
   'knownFacts.doctor': { en: 'Doctor', zh: '医生' },
   'knownFacts.when': { en: 'Wanted time', zh: '期望时间' },

@@ -121,6 +121,8 @@ export interface DialogueState {
   readonly isForOther: boolean;
   /** The contact's last identity check, if it has one, was for a different person. */
   readonly needsNewCheck: boolean;
+  /** The last identity check that has succeeded was for a family member. */
+  readonly wasCheckForOther?: boolean;
   /** Since the patient was last confirmed, words have been said that may name another. */
   readonly isPatientInDoubt?: boolean;
   /** The inputs in a row that have led nowhere. */

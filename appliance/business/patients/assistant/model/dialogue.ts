@@ -40,6 +40,7 @@ const GIVES_UP = /算了|不[约挂改退要用]了|[暂先]时?不|never ?mind|
 /** Chinese agrees to 需要…吗 by repeating the verb. */
 const ACCEPTS_OFFER = /^(?:需要|要|想)[的啊]?[。！!.]?$/;
 const WANTS_BOTH = /(?<!不)都(?:要|办|做|需要)|一起办|\b(?<!not )both\b/i;
+const ON_BEHALF = /[给替帮](?!我)|\bfor (?!me|my)|\bnot me\b/i;
 /** The patient lacks what the identity check asks for. */
 const CANNOT_IDENTIFY = [
   /(?:[没沒无][有带]?|不用|不记得|忘了?)[^，,。]{0,4}(?:手机|电话|号码|验证码|短信)|[收接]不[到了着]|[没未]有?[收接]到/,
@@ -232,8 +233,10 @@ function findPatientAnswer(state: DialogueState, heard: Utterance, world: World)
   const { answer: yesOrNo, patient, mayNamePatient } = understanding;
   if (GIVES_UP.test(text)) return abandon(state, world);
   if (patient === 'self' && state.isForOther) return undefined;
-  if (patient === 'other' || yesOrNo === 'no') return take(state, { kind: 'otherPatient' }, world);
-  const isOwnName = text.replaceAll(/[就是对的嗯\p{P}\s]/gu, '') === state.task?.patient?.name;
+  const isOwnName = text.replaceAll(/[就是对的嗯给\p{P}\s]/gu, '') === state.task?.patient?.name;
+  const namesOther = mayNamePatient === true && !isOwnName && ON_BEHALF.test(text);
+  if (patient === 'other' || yesOrNo === 'no' || namesOther)
+    return take(state, { kind: 'otherPatient' }, world);
   if (yesOrNo === 'yes' || isOwnName || (patient === 'self' && mayNamePatient === undefined))
     return take(state, { kind: 'samePatient' }, world);
   return mayNamePatient === true && understanding.control === undefined
@@ -329,7 +332,11 @@ function receive(before: DialogueState, input: Input, world: World): Transition 
     case 'identified': {
       // The details of a family member settle the doubt. So do those for a booking, whose read-back names the patient next.
       const isSettled = step === 'identify' && (state.needsNewCheck || state.task?.intent === 'book');
-      const checked = { ...state, needsNewCheck: state.needsNewCheck && !isIdentifying, failures: 0 };
+      const checked = {
+        ...state,
+        ...(isIdentifying && { needsNewCheck: false, wasCheckForOther: state.isForOther }),
+        failures: 0,
+      };
       return proceed(isSettled ? { ...checked, isPatientInDoubt: false } : checked, world);
     }
     case 'resume':

@@ -52,7 +52,7 @@ export function withSubject(
   const isForOther = patient === undefined ? state.isForOther : patient === 'other';
   if (isForOther === state.isForOther && !(patient === 'other' && isNewTask)) return state;
   const task = state.task && { ...state.task, patient: undefined, appointment: undefined };
-  return { ...state, task, isForOther, needsNewCheck: true };
+  return { ...state, task, isForOther, needsNewCheck: isForOther || state.wasCheckForOther === true };
 }
 
 /** In the middle of a booking, "change it to Friday" and "is there one on Friday?" are corrections. */
@@ -208,7 +208,8 @@ export function hear(before: DialogueState, utterance: Utterance, world: World):
   const isNewTask = base !== findCurrentTask(before);
   const task = fill(before, avoidDoctors(before, base, heard, world), heard);
   const isAboutPatient = isPersonal(task.intent) || task.intent === 'guide';
-  const filled = { ...before, task, isServed: false };
+  const dropsReadBack = isNewTask && before.question.step === 'confirm';
+  const filled = { ...(dropsReadBack ? say(before, 'nothingChanged') : before), task, isServed: false };
   const state = isAboutPatient ? withSubject(filled, understanding.patient, isNewTask) : filled;
   const { doctors, guidance } = understanding;
   if (doctors?.length === 0 && task.intent === 'book')

@@ -21,11 +21,14 @@ function visitsOf({
 export function findKnownFacts(state: DialogueState): KnownFacts | undefined {
   const task = findCurrentTask(state);
   const { places = [], doctors = [], when } = task ?? {};
+  const isPatientUnconfirmed =
+    state.needsNewCheck || (state.isPatientInDoubt === true && task?.patient !== undefined);
   if (task === undefined && state.changes.length === 0) return undefined;
   return {
     ...(task && { intent: state.task?.intent ?? 'guide', ...visitsOf(task) }),
     ...(when && { when }),
     isForOther: state.isForOther,
+    ...(isPatientUnconfirmed && { isPatientUnconfirmed }),
     departments: places.map(({ name }) => name),
     doctors: [...doctors],
     changes: state.changes.map((change) => ({ isConfirmed: change.isConfirmed, ...visitsOf(change) })),

@@ -107,8 +107,12 @@ export function abandon(state: DialogueState, world: World): Transition {
   const { task } = state;
   const isChange = task?.intent === 'book' || task?.intent === 'move' || task?.intent === 'cancel';
   const again = task && isBookingThere(task) ? { intent: task.intent, places: task.places } : undefined;
+  // The patient who was verified last remains so, and the next request asks whether it is for that patient.
+  const kept = state.needsNewCheck
+    ? { ...state, isForOther: state.wasCheckForOther === true, needsNewCheck: false, isPatientInDoubt: true }
+    : state;
   return askRequest(
-    isChange ? say(state, 'nothingChanged') : state,
+    isChange ? say(kept, 'nothingChanged') : kept,
     world,
     'anythingElse',
     state.later ?? again,

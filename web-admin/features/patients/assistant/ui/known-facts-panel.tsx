@@ -41,6 +41,9 @@ function Facts({ facts }: { readonly facts: KnownFacts }): ReactNode {
       isCompact
       extra={isForOther && <Tag color="orange">{t('knownFacts.forOther')}</Tag>}
     >
+      {facts.isPatientUnconfirmed === true && (
+        <Alert type="warning" showIcon title={t('knownFacts.askPatient')} />
+      )}
       <Descriptions
         size="small"
         column={1}

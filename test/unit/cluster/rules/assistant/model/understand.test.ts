@@ -289,6 +289,10 @@ spec('understanding an utterance', { deadlineMs: 60_000 }, (it) => {
     );
   });
 
+  it('does not take April for a medicine', () => {
+    assert.is.not(read('show appointments for April').intent, 'medication');
+  });
+
   it('takes any word that it does not know for a possible name', () => {
     for (const name of ['高峰', '安心', '周一鸣', '天天', '多多', '她', '二舅妈', '买买提', 'LXY'])
       for (const text of [`${name}的报告出来了吗`, `把${name}周五的号退了`, `挂个明天的眼科，${name}看`])
