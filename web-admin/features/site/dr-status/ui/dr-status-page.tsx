@@ -1,6 +1,7 @@
 /** Page that shows how far the DR site is behind, and what the layout does and does not guarantee. */
 import { Alert, Button, Card, Col, Row, Statistic } from 'antd';
 import type { ReactNode } from 'react';
+import { durationText } from '#web-admin/ui/clock.ts';
 import { codeText, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
 import { FactList, PageHead } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
@@ -18,10 +19,7 @@ const REFRESH_MS = 3000;
 function lagText(t: Texts, ms: number | null): string {
   if (ms === null) return t('drStatus.unknown');
   if (ms < 1000) return t('drStatus.underSecond');
-  const seconds = Math.round(ms / 1000);
-  if (seconds < 120) return t('common.seconds', { count: seconds });
-  if (seconds < 7200) return t('common.minutes', { count: Math.round(seconds / 6) / 10 });
-  return t('common.hours', { count: Math.round(seconds / 360) / 10 });
+  return durationText(ms);
 }
 
 function Rpo({ rpo: { storeMs, recordingsMs }, trend }: DrStatus): ReactNode {
