@@ -1,7 +1,7 @@
 /** Recorded calls that stay up on a pair of containers while something happens to it. */
 import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import type { RecordingView } from '#web-admin/features/recording/recordings/schemas.js';
-import { assert } from '../spec.js';
+import { assert } from '../assert.js';
 import { notYet, waitFor } from '../wait.js';
 import { clock } from './container-site.js';
 import { ANSWERS, PARTNER, SLOW, type Operator } from './operator.js';
