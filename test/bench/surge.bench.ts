@@ -2,7 +2,7 @@
  * Offers three times as many calls as the agents can handle and measures how soon a reserved seat rings for an
  * emergency, both in a lab site and in a simulation of the same rules.
  *
- * To collect 300 emergencies within minutes, time runs 30 times faster than in a hospital and one call in ten is an
+ * To collect over 100 emergencies within minutes, time runs 12 times faster than in a hospital and one call in ten is an
  * emergency, five times the usual share. The load on the reserve is therefore higher than in production.
  *
  * The lab site also gets twelve one-ring calls a minute to the emergency number, which the simulation lacks. They come from
@@ -36,7 +36,8 @@ export const metrics: Metrics = {
 export const trials = { full: 1, quick: 1 };
 
 const EMERGENCY_NUMBER = '01065129120';
-const SCALE = 30;
+/** At 30 the one-ring calls and their callbacks saturate two cores, and the figure measures the machine. */
+const SCALE = 12;
 const RULES: SurgeRules = {
   nodes: SITE_NODES,
   seats: 27,
@@ -47,7 +48,7 @@ const RULES: SurgeRules = {
   // The queue is never empty at this load; further callers would only hear music on hold.
   waitingMax: 20,
 };
-const EMERGENCIES = { full: 310, quick: 60 };
+const EMERGENCIES = { full: 130, quick: 50 };
 const SIMULATED = 2000;
 const TRIAL_MS_MAX = 310_000;
 const ONE_RING_EVERY_MS = 5000;
