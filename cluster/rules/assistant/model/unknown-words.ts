@@ -28,7 +28,7 @@ const CHINESE = [
   '记 赶 最好 只能 申请 因故 重复 不变 停诊 换药 术后 治疗 白天 夜间 看牙 转人工 院区 到底 份 咱',
   '不用 用 继续 同意 没错 再见 拜拜',
 ];
-/** Words that are also given names (will, may, mark, hope, bill) are left out, as are he, she and they. */
+/** Third-person pronouns are left out, and so are words that are also given names (will, may, mark, hope, bill). */
 const ENGLISH = [
   'i im ive id ill me my mine myself you your we us it its this that thats these those there the a an any all both some one first second third last',
   'is are am was were be been do does did dont didnt doesnt have has had havent hasnt can cant cannot could would should wont isnt not no yes',
