@@ -26,8 +26,8 @@ export interface NodeLinkOptions {
   readonly log: Log;
   readonly onUp: () => void;
   readonly onDown: () => void;
-  /** Called with each JSON object received from the partner. */
-  readonly onMessage: (message: Readonly<Record<string, unknown>>) => void;
+  /** Called with each JSON object received from the partner, and with whether another follows at once. */
+  readonly onMessage: (message: Readonly<Record<string, unknown>>, hasMore: boolean) => void;
 }
 
 export const HEARTBEAT_INTERVAL_MS = 100;
@@ -228,18 +228,24 @@ export class NodeLink {
       this.#drop('a line is too long');
       return;
     }
-    for (const line of lines) this.#handleLine(line);
+    const messages: Readonly<Record<string, unknown>>[] = [];
+    for (const line of lines)
+      this.#guard(() => {
+        const message: unknown = JSON.parse(line);
+        if (typeof message === 'object' && message !== null && 'kind' in message) messages.push(message);
+      });
+    for (const [index, message] of messages.entries())
+      this.#guard(() => {
+        this.#options.onMessage(message, index < messages.length - 1);
+      });
   }
 
-  /** Handles one line. A failure drops that message, not the link. */
-  #handleLine(line: string): void {
-    const { log, onMessage } = this.#options;
+  /** A failure drops one message, not the link. */
+  #guard(handle: () => void): void {
     try {
-      const message: unknown = JSON.parse(line);
-      const isMessage = typeof message === 'object' && message !== null && 'kind' in message;
-      if (isMessage) onMessage(message);
+      handle();
     } catch (error) {
-      log.error({ err: error }, 'discarded a message from the partner');
+      this.#options.log.error({ err: error }, 'discarded a message from the partner');
     }
   }
 

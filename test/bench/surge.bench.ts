@@ -2,11 +2,11 @@
  * Offers three times as many calls as the agents can handle and measures how soon a reserved seat rings for an
  * emergency, both in a lab site and in a simulation of the same rules.
  *
- * To collect over 100 emergencies within minutes, time runs 12 times faster than in a hospital and one call in ten is an
+ * To collect about 300 emergencies within minutes, time runs 30 times faster than in a hospital and one call in ten is an
  * emergency, five times the usual share. The load on the reserve is therefore higher than in production.
  *
  * The lab site also gets twelve one-ring calls a minute to the emergency number, which the simulation lacks. They come from
- * domestic numbers, so each is called back, and the callback holds its seat for as long as any other call.
+ * domestic numbers, so they are called back while the queue has room, and a callback holds its seat for as long as any other call.
  */
 import { every } from '#cluster/base/every.js';
 import { seededRng } from '#cluster/base/rng.js';
@@ -30,14 +30,14 @@ export const metrics: Metrics = {
     unit: 'ms',
     help: 'time from the trunk INVITE to the INVITE at a seat, in simulated hospital time',
   },
+  unrungEmergencies: { unit: 'calls', help: 'emergency calls for which no seat rang at all' },
   callbacks: { unit: 'calls', help: 'callbacks to one-ring calls for which a seat rang' },
   refusedCalls: { unit: 'calls', help: 'ordinary calls that were rejected' },
 };
 export const trials = { full: 1, quick: 1 };
 
 const EMERGENCY_NUMBER = '01065129120';
-/** At 30 the one-ring calls and their callbacks saturate two cores, and the figure measures the machine. */
-const SCALE = 12;
+const SCALE = 30;
 const RULES: SurgeRules = {
   nodes: SITE_NODES,
   seats: 27,
@@ -48,7 +48,7 @@ const RULES: SurgeRules = {
   // The queue is never empty at this load; further callers would only hear music on hold.
   waitingMax: 20,
 };
-const EMERGENCIES = { full: 130, quick: 50 };
+const EMERGENCIES = { full: 310, quick: 100 };
 const SIMULATED = 2000;
 const TRIAL_MS_MAX = 310_000;
 const ONE_RING_EVERY_MS = 5000;
@@ -186,6 +186,7 @@ export async function run(context: BenchContext): Promise<void> {
     const emergencies = context.quick ? EMERGENCIES.quick : EMERGENCIES.full;
     const waitsMs = (await surge.run(emergencies, context.signal)).map((ms) => ms * SCALE);
     context.add('emergencyWithin10s', percentSoon(waitsMs));
+    context.add('unrungEmergencies', waitsMs.filter((ms) => !Number.isFinite(ms)).length);
     context.add('callbacks', surge.callbacks);
     context.add('refusedCalls', surge.refused);
     for (const ms of waitsMs) if (Number.isFinite(ms)) context.add('emergencyWaitMs', ms);

@@ -24,6 +24,7 @@ const CRITICAL: ReadonlySet<string> = new Set([
   'vault.vaultKeyMissing',
   'vault.vaultJournalFailed',
   'vault.vaultAuditMismatch',
+  'calls.emergencyCallbacksFull',
   'calls.emergencyRejected',
   'calls.emergencyUnanswered',
   'calls.notRecorded',

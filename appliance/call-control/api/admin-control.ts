@@ -33,7 +33,7 @@ export interface AdminControl {
   readonly admission: Pick<Admission, 'drain' | 'isDraining' | 'isDrServing'>;
   readonly blf: Pick<BlfNotifier, 'setVoicemails'>;
   readonly abandonedEmergencies: Pick<AbandonedEmergencies, 'alarms'>;
-  readonly callbacks: Pick<CallbackService, 'giveUp' | 'requestForConversation'>;
+  readonly callbacks: Pick<CallbackService, 'alarms' | 'giveUp' | 'requestForConversation'>;
   readonly calls: Pick<CallRegistry, 'opened' | 'states'>;
   readonly conferenceCommands: ConferenceCommands;
   readonly conferences: Pick<Conferences, 'alarms' | 'describe'>;

@@ -208,6 +208,7 @@ function statusOf(parts: AdminParts): Unserialised<ControlStatus> {
       ...control.rejectedEmergencies.alarms,
       ...control.emergencies.alarms,
       ...control.abandonedEmergencies.alarms,
+      ...control.callbacks.alarms,
       ...control.recording.alarms,
       ...deviceAlarms(parts),
       ...control.conferences.alarms,

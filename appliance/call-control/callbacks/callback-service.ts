@@ -10,11 +10,14 @@
  * An emergency whose attempts are exhausted stays in the queue, without being dialled, until a user takes
  * responsibility for it. So does an abandoned one whose number the outbound rules forbid.
  *
+ * Requests that outsiders can cause are limited in number (callback-limits.ts).
+ *
  * Requests are stored in live state, so a process or node failure loses at most the current ring attempt.
  */
 import type { Clock } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { Log } from '#cluster/base/log.js';
+import type { ServiceAlarm } from '#cluster/contracts/recorder.js';
 import { SURVEY_APPLICATION } from '../calls/model/call-survey.js';
 import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
 import { ANY_HOME_NODE, type CutOffCall } from '../ports/site-recovery-port.js';
@@ -26,11 +29,12 @@ import type { LegEvent, SignallingPort } from '../ports/signalling-port.js';
 import type { Acd } from '../acd/acd.js';
 import { localTimeOf } from '../routing/local-time.js';
 import { shiftTimestamps } from '../calls/model/clock-offset.js';
-import type { DispatchEffect } from '../acd/model/dispatch-types.js';
+import type { DispatchEffect, DispatchEvent } from '../acd/model/dispatch-types.js';
 import type { Callback, QueueEntry } from '../acd/model/queue-entry.js';
 import type { Route } from '../calls/call-session.js';
 import type { LegClaims, LegOwner } from '../calls/leg-router.js';
 import type { CallbackUpdate } from '../cdr/call-observer.js';
+import { CALLBACKS_MAX, isFull, limitedKindOf } from './callback-limits.js';
 
 export interface CallbackServiceOptions {
   readonly node: string;
@@ -62,6 +66,8 @@ export interface CallbackServiceOptions {
   /** Called after each event of a seat that is ringing for a callback. */
   readonly onRingChanged: () => void;
   readonly onRecord: (record: CallbackUpdate) => void;
+  /** Called when the queue has no room for an abandoned emergency, which then stays in the list of missed calls. */
+  readonly onLeftOut: () => void;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -137,9 +143,23 @@ export class CallbackService implements LegOwner {
     this.#log = options.log.child({ part: 'callbacks' });
   }
 
-  /** Whether the caller's number is known and may be called back. */
+  get alarms(): readonly ServiceAlarm[] {
+    const detail = String(CALLBACKS_MAX.ordinary);
+    return this.#isFull({ reason: 'requested' }, undefined) ? [{ code: 'callbacksFull', detail }] : [];
+  }
+
+  /** Whether the caller may be promised a callback: the number is known and allowed, and the queue has room. */
   canCallBack(state: CallState): boolean {
-    return this.#isCallable(numberOf(state), isUrgent(state));
+    const isCallable = this.#isCallable(numberOf(state), isUrgent(state));
+    return isCallable && !this.#isFull({ reason: 'requested' }, undefined);
+  }
+
+  #isFull(callback: Pick<Callback, 'reason' | 'isGivenUp'>, trigger: string | undefined): boolean {
+    return isFull(this.#options.queue.state.entries, limitedKindOf(callback, trigger));
+  }
+
+  #isBarred({ reason, number }: Pick<Callback, 'reason' | 'number'>): boolean {
+    return reason === 'abandoned' && !this.#options.mayCallAbandoned(number);
   }
 
   #isCallable(number: string, isEmergency: boolean): boolean {
@@ -149,7 +169,9 @@ export class CallbackService implements LegOwner {
   /** Creates a callback request that keeps the caller's queue position. */
   keep(state: CallState, queuePosition: QueuePosition, reason: CallbackRequest['reason']): void {
     const { party } = state.caller;
-    if (party.kind !== 'trunk' || !this.canCallBack(state)) return;
+    if (party.kind !== 'trunk' || !this.#isCallable(numberOf(state), isUrgent(state))) return;
+    // The caller remains in the list of voicemails or of missed calls.
+    if (reason === 'requested' && this.#isFull({ reason }, queuePosition.trigger)) return;
     const { nextCallId, clock } = this.#options;
     this.#add(nextCallId(), queuePosition, {
       number: numberOf(state),
@@ -259,13 +281,14 @@ export class CallbackService implements LegOwner {
 
   /**
    * Creates an emergency callback for a patient who has written an emergency phrase in a chat or an SMS.
-   * @returns false if the number cannot be called. The outbound rules apply, because the patient may have typed it.
+   * @returns false if the queue is full or the number cannot be called. The outbound rules apply, because the patient may
+   *   have typed it.
    */
   requestForConversation(
     departmentId: string,
     via: Pick<Callback, 'number' | 'ofCallId' | 'trunkId' | 'homeNodeId'>,
   ): boolean {
-    if (!this.#isCallable(via.number, false)) return false;
+    if (!this.#isCallable(via.number, false) || this.#isFull({ reason: 'requested' }, 'text')) return false;
     const { nextCallId, clock } = this.#options;
     const nowWallMs = clock.wallMs();
     const queuePosition = {
@@ -284,12 +307,15 @@ export class CallbackService implements LegOwner {
     return true;
   }
 
-  /** Creates an emergency callback that a node which is out of service has handed over. */
+  /**
+   * Creates an emergency callback that a node which is out of service has handed over.
+   * @returns false if the queue is full. That node then keeps the request.
+   */
   requestForOtherNode(
     departmentId: string,
     arrivedWallMs: number,
     request: Omit<Callback, 'attempts' | 'dueWallMs'>,
-  ): void {
+  ): boolean {
     const { nextCallId, clock } = this.#options;
     const queuePosition = {
       departmentId,
@@ -298,7 +324,9 @@ export class CallbackService implements LegOwner {
       arrivedWallMs,
       trigger: 'handedOver',
     };
-    this.#add(nextCallId(), queuePosition, { ...request, attempts: 0, dueWallMs: clock.wallMs() });
+    if (this.#isFull({ ...request, ...(this.#isBarred(request) && GIVEN_UP) }, queuePosition.trigger))
+      return false;
+    return this.#add(nextCallId(), queuePosition, { ...request, attempts: 0, dueWallMs: clock.wallMs() });
   }
 
   /** Lists the entry IDs of a service address's waiting requests. */
@@ -316,22 +344,30 @@ export class CallbackService implements LegOwner {
 
   /** Leaves the waiting requests in the store for the primary site, on failback. */
   giveBack({ keepsEmergenciesAfterWallMs }: { readonly keepsEmergenciesAfterWallMs: number }): void {
-    for (const kept of [...this.#pending.values()]) {
-      const { trigger, arrivedWallMs } = kept.queuePosition;
-      if (trigger !== undefined && arrivedWallMs > keepsEmergenciesAfterWallMs) continue;
-      this.#leaveQueue(kept.entryId);
+    const leaving = [...this.#pending.values()].filter(
+      ({ queuePosition: { trigger, arrivedWallMs } }) =>
+        trigger === undefined || arrivedWallMs <= keepsEmergenciesAfterWallMs,
+    );
+    this.#leaveQueue(...leaving.map(({ entryId }) => entryId));
+    for (const kept of leaving)
       this.#record({ ...kept, callback: { ...kept.callback, homeNodeId: ANY_HOME_NODE } }, 'waiting');
-    }
   }
 
-  /** Restores a callback request from the previous process, or from the partner after its address has moved here. */
-  restore(entry: QueueEntry): void {
-    const { callback, callId: entryId, departmentId, priority, skills, arrivedWallMs, emergency } = entry;
-    if (callback === undefined || this.#pending.has(entryId)) return;
-    const queuePosition = { departmentId, priority, skills, arrivedWallMs, trigger: emergency?.trigger };
-    this.#pending.set(entryId, { entryId, queuePosition, callback });
-    const ours = { ...entry, mediaNode: this.#options.node, offer: undefined };
-    this.#options.queue.apply({ kind: 'entryRestored', entry: ours });
+  /**
+   * Restores the callback requests among these entries, from the previous process or from the partner after its address
+   * has moved here.
+   */
+  restore(entries: Iterable<QueueEntry>): void {
+    const { queue, node } = this.#options;
+    const events: DispatchEvent[] = [];
+    for (const entry of entries) {
+      const { callback, callId: entryId, departmentId, priority, skills, arrivedWallMs, emergency } = entry;
+      if (callback === undefined || this.#pending.has(entryId)) continue;
+      const queuePosition = { departmentId, priority, skills, arrivedWallMs, trigger: emergency?.trigger };
+      this.#pending.set(entryId, { entryId, queuePosition, callback });
+      events.push({ kind: 'entryRestored', entry: { ...entry, mediaNode: node, offer: undefined } });
+    }
+    if (events.length > 0) queue.apply({ kind: 'batch', events });
   }
 
   onClockSet(byMs: number): void {
@@ -382,11 +418,9 @@ export class CallbackService implements LegOwner {
    * @param onLeaving Called for each entry before it is removed.
    */
   handOff(homeNodeId: string, onLeaving: (entryId: string) => void): void {
-    for (const [entryId, { callback }] of this.#pending) {
-      if (callback.homeNodeId !== homeNodeId) continue;
-      onLeaving(entryId);
-      this.#leaveQueue(entryId);
-    }
+    const entryIds = this.listPendingIds(homeNodeId);
+    for (const entryId of entryIds) onLeaving(entryId);
+    this.#leaveQueue(...entryIds);
   }
 
   /**
@@ -432,11 +466,10 @@ export class CallbackService implements LegOwner {
     const dueWallMs = this.#options.clock.wallMs() + (isEmergency ? EMERGENCY_RETRY_MS : RETRY_MS);
     const again = { number, trunkId, reason, ofCallId, homeNodeId, attempts, dueWallMs };
     const isOnTheLine = answeredWallMs !== undefined || endReason === 'transferred';
-    if (isOnTheLine) this.#record({ entryId, queuePosition, callback: again }, 'done');
-    else if (attempts < ATTEMPTS_MAX && (isEmergency || !NO_SUCH_NUMBER.has(status)))
-      this.#add(entryId, queuePosition, again);
-    else if (isEmergency) this.#add(entryId, queuePosition, { ...again, ...GIVEN_UP });
-    else this.#record({ entryId, queuePosition, callback: again }, 'givenUp');
+    const mayRetry = attempts < ATTEMPTS_MAX && (isEmergency || !NO_SUCH_NUMBER.has(status));
+    const isOwed = !isOnTheLine && (mayRetry || isEmergency);
+    if (isOwed && this.#add(entryId, queuePosition, mayRetry ? again : { ...again, ...GIVEN_UP })) return;
+    this.#record({ entryId, queuePosition, callback: again }, isOnTheLine ? 'done' : 'givenUp');
   }
 
   /**
@@ -487,9 +520,10 @@ export class CallbackService implements LegOwner {
     return ignoresHours ? undefined : closedUntil(queuePosition.departmentId);
   }
 
-  #leaveQueue(entryId: string): void {
-    this.#pending.delete(entryId);
-    this.#options.queue.apply({ kind: 'entryLeft', callId: entryId, why: 'elsewhere' });
+  #leaveQueue(...entryIds: readonly string[]): void {
+    for (const entryId of entryIds) this.#pending.delete(entryId);
+    const events = entryIds.map((callId) => ({ kind: 'entryLeft', callId, why: 'elsewhere' }) as const);
+    this.#options.queue.apply({ kind: 'batch', events });
   }
 
   /**
@@ -524,12 +558,19 @@ export class CallbackService implements LegOwner {
     };
   }
 
-  #add(entryId: string, wanted: QueuePosition, asked: Callback): void {
+  /** @returns false if the request is for an abandoned emergency and the queue has no room for it. */
+  #add(entryId: string, wanted: QueuePosition, asked: Callback): boolean {
     const { queue, node: mediaNode } = this.#options;
     const queuePosition = this.#mergePositions(wanted, asked.number);
     const dueWallMs = Math.max(asked.dueWallMs, this.#closedUntil({ queuePosition, callback: asked }) ?? 0);
-    const isBarred = asked.reason === 'abandoned' && !this.#options.mayCallAbandoned(asked.number);
-    const callback = { ...asked, dueWallMs, ...(isBarred && GIVEN_UP) };
+    const callback = { ...asked, dueWallMs, ...(this.#isBarred(asked) && GIVEN_UP) };
+    // A retry keeps its place, although another request may have filled the queue during the attempt.
+    const isRetry = callback.attempts > 0 && callback.isGivenUp !== true;
+    if (callback.reason === 'abandoned' && !isRetry && this.#isFull(callback, queuePosition.trigger)) {
+      this.#log.warn({ call: callback.ofCallId }, 'the callback queue is full; the call stays a missed call');
+      this.#options.onLeftOut();
+      return false;
+    }
     this.#log.info(
       { entry: entryId, call: callback.ofCallId, reason: callback.reason },
       'callback request queued',
@@ -548,6 +589,7 @@ export class CallbackService implements LegOwner {
       callback,
     };
     queue.apply({ kind: 'entryArrived', entry, ...(trigger === undefined ? {} : { trigger }) });
+    return true;
   }
 
   #record({ entryId, queuePosition, callback }: PendingCallback, state: CallbackUpdate['state']): void {

@@ -132,14 +132,14 @@ export class TieTrunks {
     const offered = readHandOver(key, handOver);
     if (offered?.kind !== 'callback' || isOutOfService()) return undefined;
     const { departmentId, waitedMs, number, trunkId, reason, ofCallId } = offered;
-    callbacks.requestForOtherNode(departmentId, clock.wallMs() - waitedMs, {
+    const isTaken = callbacks.requestForOtherNode(departmentId, clock.wallMs() - waitedMs, {
       number,
       trunkId,
       reason,
       ofCallId,
       homeNodeId,
     });
-    return TAKEN;
+    return isTaken ? TAKEN : undefined;
   }
 
   findRoute(nodeId: string, call: CallState): Route | undefined {

@@ -193,7 +193,7 @@ export class CallRecovery {
       this.#guardCall(state.callId, () => {
         this.#expectOne(state, entries.get(state.callId));
       });
-    for (const entry of entries.values()) this.#options.callbacks.restore(entry);
+    this.#options.callbacks.restore(entries.values());
   }
 
   /** Emergencies resume in no particular order, and those of the partner's other address come later still. */

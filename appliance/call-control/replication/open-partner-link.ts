@@ -64,8 +64,8 @@ export function openPartner(
     onDown: () => {
       partnerOf().onDown();
     },
-    onMessage: (message) => {
-      partnerOf().onMessage(toLocalClock(message, generation.partnerAheadMs));
+    onMessage: (message, hasMore) => {
+      partnerOf().onMessage(toLocalClock(message, generation.partnerAheadMs), hasMore);
     },
   });
   const liveRecords = new RedisLiveRecords({

@@ -90,6 +90,12 @@ type ForwardedMessage =
       }
     >;
 
+type QueueUpdate = Extract<QueueMessage, { readonly kind: 'entry' | 'entryGone' | 'seat' | 'handling' }>;
+
+function isUpdate(message: PartnerMessage): message is QueueUpdate {
+  return ['entry', 'entryGone', 'seat', 'handling'].includes(message.kind);
+}
+
 interface PendingRequest {
   readonly resolve: (answer: PartnerResponse | undefined) => void;
   readonly timer: Timer;
@@ -101,6 +107,8 @@ export class Partner {
   #lastId = 0;
   /** The partner's calls on local seats, as reported since `hello`. */
   #reportedCallIds = new Set<string>();
+  /** Consecutive updates of the partner's queue that have arrived together and are not applied yet. */
+  #updates: QueueUpdate[] = [];
   #isSynced = false;
   #sinceWallMs: number;
   #isDrained = false;
@@ -212,6 +220,7 @@ export class Partner {
   }
 
   onDown(): void {
+    this.#applyUpdates();
     this.#sinceWallMs = this.#options.clock.wallMs();
     this.#isSynced = false;
     for (const id of this.#pendingRequests.keys()) this.#resolveRequest(id, undefined);
@@ -219,14 +228,25 @@ export class Partner {
     this.#options.queue.apply({ kind: 'partnerLost' });
   }
 
-  onMessage(value: Readonly<Record<string, unknown>>): void {
+  /**
+   * Handles a message from the partner. Consecutive queue updates are applied in one step: a long queue would otherwise
+   * take longer than the link's timeout, and be resent without end.
+   * @param hasMore Whether another message follows at once.
+   */
+  onMessage(value: Readonly<Record<string, unknown>>, hasMore = false): void {
     const message = readPartnerMessage(value);
+    if (message !== undefined && isUpdate(message)) {
+      this.#updates.push(message);
+      if (!hasMore) this.#applyUpdates();
+      return;
+    }
+    this.#applyUpdates();
     if (message === undefined)
       this.#options.log.debug({ kind: value['kind'] }, 'ignoring an unrecognised partner message');
     else this.#handleMessage(message);
   }
 
-  #handleMessage(message: PartnerMessage): void {
+  #handleMessage(message: Exclude<PartnerMessage, QueueUpdate>): void {
     const { seats } = this.#options;
     switch (message.kind) {
       case 'hello':
@@ -273,14 +293,10 @@ export class Partner {
       case 'pinAttempts':
         seats.pins.learn(message.id, message.attempts);
         break;
-      case 'seat':
-      case 'entry':
-      case 'entryGone':
-      case 'handling':
       case 'offerSeatToPartner':
       case 'declinePartnerSeat':
       case 'rang':
-        this.#applyQueueMessage(message);
+        this.#options.queue.apply(eventOf(message));
         break;
       case 'legTaken':
       case 'detachedLeg':
@@ -297,12 +313,13 @@ export class Partner {
     }
   }
 
-  #applyQueueMessage(message: QueueMessage): void {
+  #applyUpdates(): void {
     const { queue, seats, onPartnerQueueEntry } = this.#options;
     // A partner that has just started may not know yet that its address and seats have moved here.
-    if (message.kind === 'seat' && seats.dispatches(message.seat.seatId)) return;
-    queue.apply(eventOf(message));
-    if (message.kind === 'entry') onPartnerQueueEntry(message.entry);
+    const updates = this.#updates.filter((one) => one.kind !== 'seat' || !seats.dispatches(one.seat.seatId));
+    this.#updates = [];
+    if (updates.length > 0) queue.apply({ kind: 'batch', events: updates.map(eventOf) });
+    for (const update of updates) if (update.kind === 'entry') onPartnerQueueEntry(update.entry);
   }
 
   /** Forwards a message to the component that handles it. */

@@ -28,8 +28,12 @@ export interface DialPlanOptions {
   readonly clock: Clock;
 }
 
+const NORMALISED_MAX = 5000;
+
 export class DialPlan {
   readonly #options: DialPlanOptions;
+  /** Recent results of `normalise`. Each new call is compared with the number of every waiting callback. */
+  readonly #normalised = new Map<string, string>();
   #routing: RoutingConfig;
   /** Whether a fraud rule keeps a seat from calling an external number at present. */
   isBlocked: (seatId: string, dialled: string) => boolean = () => false;
@@ -46,6 +50,7 @@ export class DialPlan {
 
   setRouting(routing: RoutingConfig): void {
     this.#routing = routing;
+    this.#normalised.clear();
   }
 
   planCall(
@@ -103,7 +108,12 @@ export class DialPlan {
 
   /** Normalises a number; one that does not fit the number plan is returned unchanged. */
   normalise(number: string): string {
-    return normaliseNumber(number, this.#routing.numberPlan) ?? number;
+    let normalised = this.#normalised.get(number);
+    if (normalised !== undefined) return normalised;
+    normalised = normaliseNumber(number, this.#routing.numberPlan) ?? number;
+    if (this.#normalised.size >= NORMALISED_MAX) this.#normalised.clear();
+    this.#normalised.set(number, normalised);
+    return normalised;
   }
 
   #query(dialled: string, callerNumber: string, seat: TelephonySeat | undefined): RouteQuery {

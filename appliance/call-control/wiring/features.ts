@@ -38,6 +38,7 @@ export function wireCallbacks(
   const publishCallbackOver = (number: string): void => {
     later().partner.send({ kind: 'callbackOver', number });
   };
+  const abandonedEmergencies = new AbandonedEmergencies(clock);
   const callbacks: CallbackService = new CallbackService({
     node,
     queue: acd,
@@ -64,6 +65,7 @@ export function wireCallbacks(
       // Pending callbacks light the message lamp.
       later().blf.scheduleUpdate();
     },
+    onLeftOut: abandonedEmergencies.onLeftOut.bind(abandonedEmergencies),
     clock,
     log,
   });
@@ -77,7 +79,7 @@ export function wireCallbacks(
     publishCallbackOver,
     log,
   });
-  return { callbacks, callbackCalls, abandonedEmergencies: new AbandonedEmergencies(clock) };
+  return { callbacks, callbackCalls, abandonedEmergencies };
 }
 
 /** Creates the DTMF, keyword and hot key triggers. */

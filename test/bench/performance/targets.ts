@@ -180,6 +180,12 @@ export const SECTIONS: readonly Section[] = [
         atLeast: { min: 95 },
       },
       {
+        source: 'surge',
+        metric: 'unrungEmergencies',
+        what: 'Rang no seat at that overload',
+        atMost: { max: 0 },
+      },
+      {
         source: 'fallback',
         metric: 'lostCalls',
         what: 'Lost while call control is down',

@@ -171,6 +171,19 @@ spec('numbers with the same last digits', { deadlineMs: 60_000 }, (it, before) =
     assert.equal(await list(), ['c2 1', 'c1 2']);
   });
 
+  it('are listed as missed emergencies before the others only for their own calls', async () => {
+    await startWith(...callsFrom(MOBILE, ...SIMILAR), [
+      "UPDATE calls SET answered_wall_ms = NULL, end_reason = 'abandoned', is_emergency = (call_id = 'c0')",
+    ]);
+    const { httpStatus, ...calls } = await agent('GET', 'missed-calls');
+    const [first, ...others] = Object.values(calls as unknown as Record<string, MissedCall>);
+    assert.equal([first?.callId, first?.isEmergency], ['c0', true]);
+    assert.equal(
+      others.map(({ isEmergency }) => isEmergency),
+      SIMILAR.map(() => false),
+    );
+  });
+
   it('are counted separately by a risk rule', async () => {
     await startWith(...callsFrom(MOBILE, ...SIMILAR, '13182345678'));
     const rule = { detector: 'callFlood', threshold: 2, windowMinutes: 10, durationMinutes: 60 } as RiskRule;

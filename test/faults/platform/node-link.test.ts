@@ -25,6 +25,7 @@ type Message = Readonly<Record<string, unknown>>;
 class End {
   readonly link: NodeLink;
   readonly messages: Message[] = [];
+  readonly hadMore: boolean[] = [];
   ups = 0;
   downs = 0;
 
@@ -42,9 +43,10 @@ class End {
       onDown: () => {
         this.downs += 1;
       },
-      onMessage: (message) => {
+      onMessage: (message, hasMore) => {
         if (message['kind'] === 'bang') throw new Error('handler failure');
         this.messages.push(message);
+        this.hadMore.push(hasMore);
       },
     });
     this.link.start();
@@ -106,6 +108,13 @@ async function openHeld(t: TestContext): Promise<{ a: End; b: End; hold: Hold }>
 }
 
 spec('node link', (it) => {
+  it('marks the last of the messages that arrive together', async (t) => {
+    const { a, b } = await openHeld(t);
+    for (const kind of ['one', 'two', 'three']) a.link.send({ kind }, false);
+    await waitFor('three messages', () => b.messages.length === 3);
+    assert.equal(b.hadMore, [true, true, false]);
+  });
+
   it('delivers messages in order in both directions, and a failing handler loses only its message', async (t) => {
     const [port, key] = [await findFreePort(B.address), randomBytes(32)];
     const [a, b] = [new End(A, B, port, key), new End(B, A, port, key)];

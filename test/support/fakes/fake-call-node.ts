@@ -105,6 +105,8 @@ export class FakeCallNode {
   isFenced = false;
   readonly #id: string;
   readonly #clock: Clock;
+  /** Messages on their way to the partner. */
+  #inFlight = 0;
   #partner: FakeCallNode | undefined;
   #calls = 0;
 
@@ -286,9 +288,11 @@ export class FakeCallNode {
     const partner = this.#partner;
     if (partner === undefined) return false;
     const text = JSON.stringify(message);
+    this.#inFlight += 1;
     this.#clock.schedule(1, () => {
-      if (this.#partner === partner)
-        partner.control.partner.onMessage(JSON.parse(text) as Readonly<Record<string, unknown>>);
+      this.#inFlight -= 1;
+      const received = JSON.parse(text) as Readonly<Record<string, unknown>>;
+      if (this.#partner === partner) partner.control.partner.onMessage(received, this.#inFlight > 0);
     });
     return true;
   }

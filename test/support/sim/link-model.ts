@@ -11,7 +11,7 @@ export interface LinkEnd {
   readonly isRunning: boolean;
   onUp(): void;
   onDown(): void;
-  onMessage(message: Readonly<Record<string, unknown>>): void;
+  onMessage(message: Readonly<Record<string, unknown>>, hasMore: boolean): void;
 }
 
 interface LinkMessage {
@@ -66,8 +66,11 @@ export class LinkModel {
         if (this.#inFlight.length > 0) this.#deliverSoon(20);
         return;
       }
-      for (const { to, text } of this.#inFlight.splice(0))
-        this.#ends.get(to)?.onMessage(JSON.parse(text) as Readonly<Record<string, unknown>>);
+      const arrived = this.#inFlight.splice(0);
+      for (const [index, { to, text }] of arrived.entries()) {
+        const hasMore = arrived[index + 1]?.to === to;
+        this.#ends.get(to)?.onMessage(JSON.parse(text) as Readonly<Record<string, unknown>>, hasMore);
+      }
     });
   }
 

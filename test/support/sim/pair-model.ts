@@ -342,9 +342,9 @@ export class PairModel {
           control.partner.onDown();
         });
       },
-      onMessage: (message) => {
+      onMessage: (message, hasMore) => {
         deliver(() => {
-          control.partner.onMessage(message);
+          control.partner.onMessage(message, hasMore);
         });
       },
     });

@@ -23,11 +23,13 @@ const hasStep = (kinds: string): string =>
  * The missed calls, and the later calls with the same hash, newest first. An automated call, such as a reminder, does not
  * return a missed call. A caller who has left a message, or is due for an automatic callback, is followed up there.
  * The outcome `reached` clears the number's earlier calls in every department, and `handled` only in its own.
+ * A flood can bring any number of callers, so only the latest 10,000 with an emergency and as many others are read.
  */
-const CALLS =
-  `WITH missed AS (SELECT party_hash AS hash, MIN(opened_wall_ms) AS since FROM calls INDEXED BY calls_opened
+const CALLS = `WITH missed AS (SELECT party_hash AS hash, MIN(opened_wall_ms) AS since,
+      ROW_NUMBER() OVER (PARTITION BY MAX(is_emergency) ORDER BY MAX(opened_wall_ms) DESC) AS place FROM calls INDEXED BY calls_opened
     WHERE opened_wall_ms > ?1 AND party_hash IS NOT NULL AND ${IS_MISSED} GROUP BY party_hash)
   SELECT call_id AS callId, opened_wall_ms AS wallMs, department /* string */, end_reason AS endReason /* string */, direction, hash /* string */,
+    is_emergency AS urgent,
     ${PARTY} AS party /* string */,
     CASE WHEN ${hasStep("'announcementEnded'")} THEN iif(${IS_MISSED}, 'missed', NULL)
       WHEN answered_wall_ms IS NOT NULL OR EXISTS (SELECT 1 FROM queue_entries
@@ -35,7 +37,7 @@ const CALLS =
       WHEN ${hasStep("'voicemailStarted', 'missedCallDismissed'")} THEN 'handled'
       WHEN direction = 'outbound' THEN 'attempt'
       WHEN ${IS_MISSED} THEN 'missed' END AS outcome /* 'missed' | 'attempt' | 'handled' | 'reached' | null */
-  FROM missed CROSS JOIN calls ON party_hash = hash AND opened_wall_ms >= since
+  FROM missed CROSS JOIN calls ON party_hash = hash AND opened_wall_ms >= since WHERE place <= 10000
   ORDER BY wallMs DESC, outcome = 'missed'` as const;
 
 /** @param calls The calls of one number, newest first. */
@@ -43,7 +45,7 @@ function entriesOf(calls: readonly (ResultRow<typeof CALLS> & Pick<MissedCall, '
   const entries = new Map<string, MissedCall>();
   const handled = new Set<string>();
   let attempts = 0;
-  for (const { outcome, callId, wallMs, department, caller, endReason } of calls) {
+  for (const { outcome, callId, wallMs, department, caller, endReason, urgent } of calls) {
     if (outcome === 'reached') break;
     if (outcome === 'attempt') attempts += 1;
     if (outcome === 'handled') handled.add(department);
@@ -55,9 +57,14 @@ function entriesOf(calls: readonly (ResultRow<typeof CALLS> & Pick<MissedCall, '
       caller,
       endReason,
       attempts,
+      isEmergency: false,
       calls: 0,
     };
-    entries.set(department, { ...entry, calls: entry.calls + 1 });
+    entries.set(department, {
+      ...entry,
+      isEmergency: entry.isEmergency || urgent === 1,
+      calls: entry.calls + 1,
+    });
   }
   return [...entries.values()];
 }
@@ -70,10 +77,11 @@ async function readMissedCalls(
   const calls = rows.map((row) => ({ ...row, caller: decryptParty(dataKey, row.direction, row.party) }));
   // The hash keeps apart the numbers that cannot be decrypted.
   const byNumber = groupBy(calls, ({ hash, caller }) => `${hash} ${identityOfNumber(directory(), caller)}`);
-  return [...byNumber.values()]
-    .flatMap(entriesOf)
-    .sort((a, b) => b.wallMs - a.wallMs)
-    .slice(0, ENTRIES_MAX);
+  const entries = [...byNumber.values()].flatMap(entriesOf).sort((a, b) => b.wallMs - a.wallMs);
+  // Emergencies come first. They are limited separately, so that a flood of them does not hide the other callers.
+  return [true, false].flatMap((isEmergency) =>
+    entries.filter((one) => one.isEmergency === isEmergency).slice(0, ENTRIES_MAX),
+  );
 }
 
 export async function listMissedCalls(context: ServiceContext, actor: Actor): Promise<MissedCall[]> {

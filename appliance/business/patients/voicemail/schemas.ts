@@ -25,6 +25,8 @@ export const MissedCall = Type.Object({
   /** Masked according to the account's roles. */
   caller: Type.String(),
   endReason: Type.String(),
+  /** Whether any of these calls was an emergency. */
+  isEmergency: Type.Boolean(),
   calls: Type.Integer(),
   attempts: Type.Integer({ description: 'Unanswered calls to this number since then.' }),
 });

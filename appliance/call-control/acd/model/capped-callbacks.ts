@@ -78,7 +78,8 @@ function idleSeatsOf(draft: DispatchDraft, { seats }: Pool): readonly Seat[] {
 
 /** Counts the further seats that callbacks may take. The result is negative if they hold too many. */
 function countRoom(draft: DispatchDraft, pool: Pool): number {
-  const ringing = draft.entries.values().flatMap((one) => (isCapped(one) ? (one.offer?.seatIds ?? []) : []));
+  const offered = draft.entries.values().filter((one) => one.offer !== undefined && isCapped(one));
+  const ringing = offered.flatMap(({ offer }) => offer?.seatIds ?? []);
   const taken = new Set([...ringing, ...draft.leftToPartner.values()]);
   const held = pool.seats.filter(({ seatId, isCallingBack }) => isCallingBack === true || taken.has(seatId));
   return Math.min(pool.max - held.length, idleSeatsOf(draft, pool).length - pool.keptFree);

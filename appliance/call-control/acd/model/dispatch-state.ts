@@ -70,7 +70,8 @@ export function nextDispatchState(
 }
 
 function apply(draft: DispatchDraft, event: DispatchEvent): void {
-  if (isEntryEvent(event)) applyToEntry(draft, event);
+  if (event.kind === 'batch') for (const one of event.events) apply(draft, one);
+  else if (isEntryEvent(event)) applyToEntry(draft, event);
   else if (isOfferEvent(event)) applyToOffer(draft, event);
   else if (isSeatEvent(event)) applyToSeat(draft, event);
   else if (isPartnerEvent(event)) applyPartner(draft, event);

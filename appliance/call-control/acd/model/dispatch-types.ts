@@ -131,6 +131,11 @@ export type DispatchEvent =
   | { readonly kind: 'takingOver'; readonly isTakingOver: boolean }
   | { readonly kind: 'awaiting'; readonly awaited: readonly AwaitedEmergency[] }
   | { readonly kind: 'settingsChanged'; readonly settings: DispatchSettings }
+  /**
+   * Applies many events and matches callers only once. A step visits the whole queue, so moving a long queue one entry at a
+   * time would stall the process.
+   */
+  | { readonly kind: 'batch'; readonly events: readonly DispatchEvent[] }
   /** Time has passed; see `nextDispatchDeadline`. */
   | { readonly kind: 'tick' };
 

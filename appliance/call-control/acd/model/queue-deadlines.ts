@@ -175,13 +175,15 @@ export function announcePosition(draft: DispatchDraft, entry: QueueEntry): void 
 
 /** Returns when the next `tick` is due; undefined if there is no deadline. */
 export function nextDispatchDeadline(state: DispatchState, nowWallMs: number): number | undefined {
-  const asked = Object.values(state.asked).map(({ untilWallMs }) => untilWallMs);
-  const deadlines = Object.values(state.entries)
-    .flatMap((entry) => deadlinesOf(entry, state))
-    .concat(asked)
+  let nextWallMs = Infinity;
+  const consider = (wallMs: number): void => {
     // An action that is already overdue is waiting for a seat, not for time.
-    .filter((deadlineWallMs) => deadlineWallMs > nowWallMs);
-  return deadlines.length === 0 ? undefined : Math.min(...deadlines);
+    if (wallMs > nowWallMs) nextWallMs = Math.min(nextWallMs, wallMs);
+  };
+  for (const entry of Object.values(state.entries))
+    for (const wallMs of deadlinesOf(entry, state)) consider(wallMs);
+  for (const { untilWallMs } of Object.values(state.asked)) consider(untilWallMs);
+  return nextWallMs === Infinity ? undefined : nextWallMs;
 }
 
 function deadlinesOf(entry: QueueEntry, { node, settings }: DispatchState): number[] {

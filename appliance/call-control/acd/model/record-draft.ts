@@ -5,6 +5,7 @@
 export class RecordDraft<T> {
   #record: Readonly<Record<string, T>>;
   #own: Record<string, T> | undefined;
+  #values: readonly T[] | undefined;
   /** Number of changes so far. */
   changes = 0;
 
@@ -26,8 +27,9 @@ export class RecordDraft<T> {
   }
 
   /** Returns a snapshot that does not reflect later changes. */
-  values(): T[] {
-    return Object.values(this.#record);
+  values(): readonly T[] {
+    this.#values ??= Object.values(this.#record);
+    return this.#values;
   }
 
   entries(): [string, T][] {
@@ -44,12 +46,14 @@ export class RecordDraft<T> {
 
   clear(): void {
     this.changes += 1;
+    this.#values = undefined;
     this.#own = {};
     this.#record = this.#own;
   }
 
   #change(): Record<string, T> {
     this.changes += 1;
+    this.#values = undefined;
     if (this.#own === undefined) {
       this.#own = { ...this.#record };
       this.#record = this.#own;

@@ -228,7 +228,10 @@ export const messages = {
     en: 'Emergency calls cannot switch to a callback',
     zh: '急救来电不能转为回拨',
   },
-  'triggerOutcome.noNumber': { en: 'No caller ID for a callback', zh: '无主叫号码，无法回拨' },
+  'triggerOutcome.noNumber': {
+    en: 'No callback: no usable caller ID, or too many are waiting',
+    zh: '无法回拨：无可用的主叫号码，或待回拨来电过多',
+  },
   'calls.openContact': { en: 'Contact details', zh: '联络详情' },
 } satisfies TextTable;
 

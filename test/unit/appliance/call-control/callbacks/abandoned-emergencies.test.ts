@@ -1,4 +1,5 @@
 /** A flood of one-ring calls to the emergency number, against two linked nodes with four emergency seats. */
+import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { examplePin } from '#ops/tooling/lab/example-telephony.js';
 import { FakeCallNode } from '#test/support/fakes/fake-call-node.js';
@@ -28,9 +29,9 @@ async function openSite() {
     a,
     b,
     entries,
-    /** Places twelve calls that hang up at once, at node a and the second node in turn. */
-    flood: async (prefix: string, second = b): Promise<void> => {
-      for (let index = 0; index < 12; index += 1) {
+    /** Places calls that hang up at once, at node a and the second node in turn. */
+    flood: async (prefix: string, second = b, count = 12): Promise<void> => {
+      for (let index = 0; index < count; index += 1) {
         const node = index % 2 === 0 ? a : second;
         const callId = node.calls(`${prefix}${String(10 + index)}`, EMERGENCY);
         await clock.advance(SOON_MS);
@@ -55,6 +56,109 @@ async function openSite() {
       entries().find((one) => one.callId === callId)?.offer?.seatIds.length ?? 0,
   };
 }
+
+/** Queues callback requests as if they had been read from the store. */
+function storeRequests(node: FakeCallNode, count: number, fields: Partial<CallbackRecord>): void {
+  for (let index = 0; index < count; index += 1)
+    node.control.callbacks.restoreFromStore({
+      entryId: `stored-${String(index)}`,
+      callId: `call-${String(index)}`,
+      generation: 1,
+      department: 'appointments',
+      priority: 0,
+      skills: [],
+      trigger: undefined,
+      number: String(13_600_000_000 + index),
+      trunkId: 'main',
+      reason: 'requested',
+      homeNodeId: node.control.acd.state.node,
+      arrivedWallMs: new FakeClock().wallMs(),
+      state: 'waiting',
+      attempts: 0,
+      ...fields,
+    });
+}
+
+/** Counts the dispatch steps of a node from now on. Each step visits the whole queue. */
+function countSteps({ control: { acd } }: FakeCallNode): () => number {
+  const apply = acd.apply.bind(acd);
+  let steps = 0;
+  acd.apply = (event) => {
+    steps += 1;
+    apply(event);
+  };
+  return () => steps;
+}
+
+spec('a long queue of callbacks', (it) => {
+  it('stops growing during a flood, and an alarm counts the callers who were left out', async () => {
+    const { clock, a, b, flood, entries, ringsFor } = await openSite();
+    await flood('13900000', b, 110);
+    assert.is(entries().length, 100);
+    const alarms = () =>
+      a.control.abandonedEmergencies.alarms.filter(({ code }) => code === 'emergencyCallbacksFull');
+    assert.equal(alarms(), [{ code: 'emergencyCallbacksFull', detail: '5' }]);
+    const callId = b.calls(PATIENT, EMERGENCY);
+    await clock.advance(SOON_MS);
+    assert.is(ringsFor(callId), 1);
+    for (const node of [a, b]) node.control.stop();
+    await clock.advance(3_600_000);
+    assert.equal(alarms(), []);
+  });
+
+  it('keeps room for a domestic caller when forbidden numbers have used up theirs', async () => {
+    const { a, flood, entries } = await openSite();
+    await flood('00882169000', a, 110);
+    await flood('139000000', a, 1);
+    const waiting = entries().filter(({ callback }) => callback?.isGivenUp !== true);
+    assert.equal([entries().length, waiting.length], [101, 1]);
+  });
+
+  it('keeps room for callers who pressed a key, were cut off or wrote in a chat', async () => {
+    const { a, flood, entries } = await openSite();
+    await flood('13900000', a, 110);
+    storeRequests(a, 1, { reason: 'abandoned', trigger: 'key 9', number: '13500000001' });
+    storeRequests(a, 1, { reason: 'lost', trigger: 'number', number: '13500000002' });
+    const via = { number: PATIENT, ofCallId: 'chat', trunkId: 'main', homeNodeId: 'a' };
+    assert.is(a.control.callbacks.requestForConversation('appointments', via), true);
+    assert.is(entries().length, 103);
+  });
+
+  it('refuses a request from a chat or another site when it is full, so that the sender keeps it', async () => {
+    const { a } = await openSite();
+    storeRequests(a, 100, { trigger: 'text' });
+    const via = { number: PATIENT, ofCallId: 'chat', trunkId: 'main', homeNodeId: 'a' };
+    assert.is(a.control.callbacks.requestForConversation('appointments', via), false);
+    const handOver = (reason: CallbackRecord['reason']): unknown =>
+      a.control.callbacks.requestForOtherNode('appointments', 0, { ...via, reason });
+    assert.equal([handOver('requested'), handOver('lost')], [false, true]);
+  });
+
+  it('promises no further ordinary callback when it is full, and raises a warning', async () => {
+    const { clock, a } = await openSite();
+    const callId = a.calls(PATIENT, '01065129000');
+    await clock.advance(SOON_MS);
+    const call = a.control.calls.states.find((one) => one.callId === callId);
+    const { callbacks } = a.control;
+    const look = () => [call !== undefined && callbacks.canCallBack(call), callbacks.alarms];
+    assert.equal(look(), [true, []]);
+    storeRequests(a, 500, {});
+    assert.equal(look(), [false, [{ code: 'callbacksFull', detail: '500' }]]);
+  });
+
+  it('is resent to the partner and restored after a restart in a few dispatch steps', async () => {
+    const { clock, a, b } = await openSite();
+    storeRequests(a, 200, {});
+    const restarted = new FakeCallNode('a', new FakeClock());
+    const counts = [countSteps(b), countSteps(restarted)];
+    a.disconnect();
+    a.connect(b);
+    await clock.advance(SOON_MS);
+    restarted.control.recovery.expect([], new Map(Object.entries(a.control.acd.state.entries)));
+    for (const { control } of [b, restarted]) assert.is(Object.keys(control.acd.state.entries).length, 200);
+    for (const count of counts) assert.ok(count() < 50, `${String(count())} steps`);
+  });
+});
 
 spec('a flood of one-ring emergency calls', (it) => {
   it('is called back by half of the seats, and a real caller rings a seat at once at either node', async () => {

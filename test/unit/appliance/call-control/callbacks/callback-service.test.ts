@@ -57,6 +57,7 @@ class Bench {
       queue: this.queue,
       legs: this.legs,
       onRingChanged: () => undefined,
+      onLeftOut: () => undefined,
       findFlowDepartment: () => undefined,
       clock,
       log,
@@ -319,7 +320,7 @@ spec('callbacks', (it) => {
     assert.is(entry.callback?.isGivenUp, true);
     const after = new Bench();
     after.seat();
-    after.desk.restore(entry);
+    after.desk.restore([entry]);
     assert.is(await after.take(86_400_000), '', 'also after a takeover');
     assert.is(after.desk.giveUp(entry.callId), true);
     assert.equal(after.queue.state.entries, {});
@@ -461,7 +462,7 @@ spec('callbacks', (it) => {
     assert.equal(left, ['n1']);
     assert.is(await before.take(), 'end n2-0, close m-n2');
     after.seat();
-    if (entry !== undefined) after.desk.restore(entry);
+    if (entry !== undefined) after.desk.restore([entry]);
     assert.is(await after.take(), 'INVITE n1-0 from 13800138000');
   });
 });

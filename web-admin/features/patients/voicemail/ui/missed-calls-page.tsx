@@ -1,5 +1,5 @@
 /** The callback list: callers who did not reach an agent, and whom the hospital has not spoken to since. */
-import { Empty } from 'antd';
+import { Empty, Tag } from 'antd';
 import type { ReactNode } from 'react';
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
 import type { MissedCall } from '#appliance/business/patients/voicemail/schemas.ts';
@@ -46,8 +46,9 @@ export default function MissedCallsPage(): ReactNode {
   ));
   const columns: Column<MissedCall>[] = [
     column(t('missedCalls.time'), ({ wallMs }) => dateTime(wallMs)),
-    column(t('calls.caller'), ({ callId, caller }) => (
+    column(t('calls.caller'), ({ callId, caller, isEmergency }) => (
       <>
+        {isEmergency ? <Tag color="red">{t('common.emergency')}</Tag> : null}
         <ContactLink contactId={callId}>{phone(caller)}</ContactLink>{' '}
         <RevealNumber callId={callId} number={caller} isLive={false} />
       </>

@@ -967,6 +967,10 @@ const EVENTS: Readonly<Record<DispatchEvent['kind'], (bench: QueueBench) => Disp
   settingsChanged: () => ({ kind: 'settingsChanged', settings: settings({ departments: {} }) }),
   awaiting: () => ({ kind: 'awaiting', awaited: [{ callId: 'c9', sinceWallMs: 0 }] }),
   takingOver: () => ({ kind: 'takingOver', isTakingOver: true }),
+  batch: () => ({
+    kind: 'batch',
+    events: [{ kind: 'tick' }, { kind: 'partnerLost' }],
+  }),
   tick: () => ({ kind: 'tick' }),
 };
 
@@ -982,6 +986,7 @@ const MATRIX: Readonly<Record<string, Partial<Record<DispatchEvent['kind'], stri
     offerNoResponse: 'ignored',
     partnerEntryGone: 'out',
     partnerLost: 'out',
+    batch: 'out',
   },
   none: {
     partnerEntry: 'in',
