@@ -8,8 +8,8 @@ import { findTimes } from './find-times.js';
 import { replaceSpans } from './patterns.js';
 
 /**
- * Add no pronoun of the third person, and no character that is a pet name when doubled (天, 多, 点, 可, 小). 帮, 给 and 替 are
- * known only with 我.
+ * Add no pronoun of the third person, and no character that begins a pet name (小, 阿, 老). 帮, 给 and 替 are known only
+ * with 我.
  */
 const CHINESE = [
   '我 自己 本人 你 您 你们 帮我 给我 替我 为我 帮忙 请 请问 麻烦 劳驾 谢谢 多谢 感谢 你好 您好 喂 不好意思 抱歉 对不起 辛苦',
@@ -45,6 +45,8 @@ const listWords = (lines: readonly string[]): string[] => lines.flatMap((line) =
 const CHINESE_WORDS = new Set(listWords(CHINESE));
 const ENGLISH_WORDS = new Set(listWords(ENGLISH));
 const WORD_LENGTH_MAX = 4;
+/** Any doubled character may be a pet name (来来, 晚晚), except the verbs and interjections that patients double. */
+const PET_NAME = /(?![看查问改换调挪找瞧瞅等谢刚拜嗯哦噢哈对是不])(\p{Script=Han})\1/u;
 /** The other kinds include words for children and parts of the body that are also names. */
 const CLINICAL_TERMS = new Set(['name', 'disease', 'symptom']);
 
@@ -68,7 +70,7 @@ export function hasUnknownWords(text: string, today: string, readings: Readings)
     replaceSpans(withoutTimes, terms, ',').match(/\p{Script=Han}+|(?:(?!\p{Script=Han})\p{L})+/gu) ?? [];
   return words.some((word) =>
     /\p{Script=Han}/u.test(word)
-      ? !consistsOfKnownWords(word)
+      ? PET_NAME.test(word) || !consistsOfKnownWords(word)
       : !ENGLISH_WORDS.has(word) && !ENGLISH_WORDS.has(word.replace(/(?<=.{3})s$/, '')),
   );
 }
