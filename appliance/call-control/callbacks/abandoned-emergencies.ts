@@ -1,7 +1,4 @@
-/**
- * Raises an alarm when many emergency callers hang up unanswered, which is either an attack or a lack of agents, and another
- * when the queue has no room for their callbacks.
- */
+/** Raises an alarm when many emergency callers hang up unanswered, which is either an attack or a lack of agents. */
 import type { Clock } from '#cluster/base/clock.js';
 import type { ServiceAlarm } from '#cluster/contracts/recorder.js';
 import type { CallState, EndReason } from '../calls/model/call-types.js';
@@ -9,37 +6,19 @@ import { isUrgent } from '../calls/model/shown-number.js';
 
 const WINDOW_MS = 300_000;
 const BURST_CALLS = 5;
-/** The alarm stays for long enough after the last such caller to be seen and sent. */
-const LEFT_OUT_SHOWN_MS = 60 * 60_000;
 
 export class AbandonedEmergencies {
   readonly #clock: Clock;
   #endedMs: readonly number[] = [];
-  #leftOut = { count: 0, untilMs: -Infinity };
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  /** The details count this node's calls: those abandoned in the last five minutes, and those left out of the queue. */
+  /** The detail is the number of calls that were abandoned at this node in the last five minutes. */
   get alarms(): readonly ServiceAlarm[] {
-    const [recent, leftOut] = [this.#listRecent().length, this.#countLeftOut()];
-    return [
-      ...(recent < BURST_CALLS ? [] : [{ code: 'emergencyAbandonBurst', detail: String(recent) }]),
-      ...(leftOut === 0 ? [] : [{ code: 'emergencyCallbacksFull', detail: String(leftOut) }]),
-    ];
-  }
-
-  /** Handles a caller for whose callback the queue had no room. */
-  onLeftOut(): void {
-    this.#leftOut = {
-      count: this.#countLeftOut() + 1,
-      untilMs: this.#clock.monotonicMs() + LEFT_OUT_SHOWN_MS,
-    };
-  }
-
-  #countLeftOut(): number {
-    return this.#clock.monotonicMs() < this.#leftOut.untilMs ? this.#leftOut.count : 0;
+    const count = this.#listRecent().length;
+    return count < BURST_CALLS ? [] : [{ code: 'emergencyAbandonBurst', detail: String(count) }];
   }
 
   /** Handles the end of any call. */

@@ -105,9 +105,9 @@ export class CallbackCalls {
    * Requests a callback for an emergency that Wardline has rejected. If the caller is already on the line again, that call
    * becomes the emergency instead.
    */
-  onEmergencyRejected(state: CallState): void {
+  onEmergencyRejected(state: CallState, hasHungUp: boolean): void {
     const again = this.#findCaller(numberOf(state), state.callId);
-    if (again === undefined) this.#options.callbacks.requestForLostCall(state);
+    if (again === undefined) this.#options.callbacks.requestForRejectedCall(state, hasHungUp);
     else if (again.state.queuePosition !== undefined && !isUrgent(again.state))
       again.apply({ kind: 'emergencyRaised', trigger: state.queuePosition?.trigger ?? 'lost' });
   }

@@ -66,8 +66,6 @@ export interface CallbackServiceOptions {
   /** Called after each event of a seat that is ringing for a callback. */
   readonly onRingChanged: () => void;
   readonly onRecord: (record: CallbackUpdate) => void;
-  /** Called when the queue has no room for an abandoned emergency, which then stays in the list of missed calls. */
-  readonly onLeftOut: () => void;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -253,6 +251,15 @@ export class CallbackService implements LegOwner {
   }
 
   /**
+   * Creates a callback for an emergency that Wardline could not serve. It counts as abandoned if the caller hung up, and
+   * also while a lasting fault has filled the queue with dropped calls.
+   */
+  requestForRejectedCall(state: CallState, hasHungUp: boolean): void {
+    const isLimited = hasHungUp || this.#isFull({ reason: 'lost' }, 'lost');
+    this.requestForLostCall(state, isLimited && state.answeredWallMs === undefined ? 'abandoned' : 'lost');
+  }
+
+  /**
    * Creates a callback for a call that is known only from its CDR.
    * @returns false if the call was neither in a department nor in the IVR, or its number cannot be called.
    */
@@ -326,7 +333,8 @@ export class CallbackService implements LegOwner {
     };
     if (this.#isFull({ ...request, ...(this.#isBarred(request) && GIVEN_UP) }, queuePosition.trigger))
       return false;
-    return this.#add(nextCallId(), queuePosition, { ...request, attempts: 0, dueWallMs: clock.wallMs() });
+    this.#add(nextCallId(), queuePosition, { ...request, attempts: 0, dueWallMs: clock.wallMs() });
+    return true;
   }
 
   /** Lists the entry IDs of a service address's waiting requests. */
@@ -466,10 +474,11 @@ export class CallbackService implements LegOwner {
     const dueWallMs = this.#options.clock.wallMs() + (isEmergency ? EMERGENCY_RETRY_MS : RETRY_MS);
     const again = { number, trunkId, reason, ofCallId, homeNodeId, attempts, dueWallMs };
     const isOnTheLine = answeredWallMs !== undefined || endReason === 'transferred';
-    const mayRetry = attempts < ATTEMPTS_MAX && (isEmergency || !NO_SUCH_NUMBER.has(status));
-    const isOwed = !isOnTheLine && (mayRetry || isEmergency);
-    if (isOwed && this.#add(entryId, queuePosition, mayRetry ? again : { ...again, ...GIVEN_UP })) return;
-    this.#record({ entryId, queuePosition, callback: again }, isOnTheLine ? 'done' : 'givenUp');
+    if (isOnTheLine) this.#record({ entryId, queuePosition, callback: again }, 'done');
+    else if (attempts < ATTEMPTS_MAX && (isEmergency || !NO_SUCH_NUMBER.has(status)))
+      this.#add(entryId, queuePosition, again);
+    else if (isEmergency) this.#add(entryId, queuePosition, { ...again, ...GIVEN_UP });
+    else this.#record({ entryId, queuePosition, callback: again }, 'givenUp');
   }
 
   /**
@@ -558,8 +567,8 @@ export class CallbackService implements LegOwner {
     };
   }
 
-  /** @returns false if the request is for an abandoned emergency and the queue has no room for it. */
-  #add(entryId: string, wanted: QueuePosition, asked: Callback): boolean {
+  /** An abandoned emergency for which the queue has no room is only recorded, which raises an alarm. */
+  #add(entryId: string, wanted: QueuePosition, asked: Callback): void {
     const { queue, node: mediaNode } = this.#options;
     const queuePosition = this.#mergePositions(wanted, asked.number);
     const dueWallMs = Math.max(asked.dueWallMs, this.#closedUntil({ queuePosition, callback: asked }) ?? 0);
@@ -568,8 +577,8 @@ export class CallbackService implements LegOwner {
     const isRetry = callback.attempts > 0 && callback.isGivenUp !== true;
     if (callback.reason === 'abandoned' && !isRetry && this.#isFull(callback, queuePosition.trigger)) {
       this.#log.warn({ call: callback.ofCallId }, 'the callback queue is full; the call stays a missed call');
-      this.#options.onLeftOut();
-      return false;
+      this.#record({ entryId, queuePosition, callback }, 'leftOut');
+      return;
     }
     this.#log.info(
       { entry: entryId, call: callback.ofCallId, reason: callback.reason },
@@ -589,11 +598,11 @@ export class CallbackService implements LegOwner {
       callback,
     };
     queue.apply({ kind: 'entryArrived', entry, ...(trigger === undefined ? {} : { trigger }) });
-    return true;
   }
 
   #record({ entryId, queuePosition, callback }: PendingCallback, state: CallbackUpdate['state']): void {
-    this.#recorded.add(entryId);
+    // A flood brings any number of requests that the store never shows as waiting.
+    if (state !== 'leftOut' || callback.attempts > 0) this.#recorded.add(entryId);
     const { departmentId: department, priority, skills, trigger, arrivedWallMs } = queuePosition;
     const { ofCallId: callId, number, trunkId, reason, homeNodeId, attempts } = callback;
     this.#options.onRecord({

@@ -58,6 +58,9 @@ export interface InboundHandlerOptions {
 
 const REJECTED_CDR_INTERVAL_MS = 200;
 
+/** Request Terminated: the caller has sent a CANCEL (RFC 3261 21.4.25). */
+const CANCELLED = 487;
+
 export class InboundHandler {
   readonly #options: InboundHandlerOptions;
   #lastRejectedCdrMs = -Infinity;
@@ -103,7 +106,7 @@ export class InboundHandler {
   /** Gives a caller who hung up while a test call kept them waiting a CDR, an alarm and a callback. Never throws. */
   onMissedDuringTestCall(incoming: IncomingCall, peer: Peer): void {
     this.#safely(incoming.legId, () => {
-      this.#recordUnserved(incoming, peer, 487);
+      this.#recordUnserved(incoming, peer, CANCELLED);
     });
   }
 
@@ -119,8 +122,8 @@ export class InboundHandler {
   #recordUnserved(incoming: IncomingCall, peer: Peer, status: number): void {
     const plan = this.#plan(incoming, peer);
     if (plan.kind !== 'queue' || plan.queuePosition.trigger === undefined) return;
-    this.#recordRejected(incoming, peer, status);
-    this.#reportIfEmergency(incoming, peer, plan);
+    this.#recordEnded(incoming, peer, 'refused', { status: String(status) }, plan);
+    this.#reportIfEmergency(incoming, peer, plan, status === CANCELLED);
   }
 
   /** Sends a new call to its IVR flow or, without one, to its destination. */
@@ -250,14 +253,15 @@ export class InboundHandler {
     if (outcome.kind === 'answered') {
       const { sdp, hasRelay } = outcome;
       this.#openAnswered({ ...incoming, sdp }, peer, { mediaCallId, hasRelay });
-    } else if (outcome.kind === 'refused') this.#recordRejected(incoming, peer, outcome.status);
-    else this.#recordEnded(incoming, peer, 'abandoned', {});
+    } else if (outcome.kind === 'refused')
+      this.#recordEnded(incoming, peer, 'refused', { status: String(outcome.status) }, plan);
+    else this.#recordEnded(incoming, peer, 'abandoned', {}, plan);
     // Wardline hangs up on a caller whose ACK has no SDP answer.
-    if (outcome.kind !== 'answered') this.#reportIfEmergency(incoming, peer, plan);
+    if (outcome.kind !== 'answered') this.#reportIfEmergency(incoming, peer, plan, false);
   }
 
   /** Reports an emergency that ended before it had a call session. */
-  #reportIfEmergency(incoming: IncomingCall, peer: Peer, plan: RoutePlan): void {
+  #reportIfEmergency(incoming: IncomingCall, peer: Peer, plan: RoutePlan, hasHungUp: boolean): void {
     if (plan.kind !== 'queue') return;
     const { queuePosition } = plan;
     const call = {
@@ -265,7 +269,7 @@ export class InboundHandler {
       queuePosition,
       departmentId: queuePosition.departmentId,
     };
-    this.#options.rejectedEmergencies.onEnded(call, 'refused');
+    this.#options.rejectedEmergencies.onEnded(call, 'refused', hasHungUp);
   }
 
   /**
@@ -349,11 +353,25 @@ export class InboundHandler {
     this.#recordEnded(incoming, peer, 'refused', { status: String(status) });
   }
 
-  /** Writes a CDR for a call that ended before it was set up. */
-  #recordEnded(incoming: IncomingCall, peer: Peer, reason: EndReason, detail: CallStep['detail']): void {
+  /**
+   * Writes a CDR for a call that ended before it was set up.
+   * @param plan If it is that of an emergency, the CDR says so and names the department, for the list of missed calls.
+   */
+  #recordEnded(
+    incoming: IncomingCall,
+    peer: Peer,
+    reason: EndReason,
+    detail: CallStep['detail'],
+    plan?: RoutePlan,
+  ): void {
     const { calls, observer } = this.#options;
     calls.countRejected();
-    const state = this.#prepare(incoming, peer, undefined);
+    const queuePosition = plan?.kind === 'queue' ? plan.queuePosition : undefined;
+    const emergency = queuePosition?.trigger !== undefined && {
+      queuePosition,
+      departmentId: queuePosition.departmentId,
+    };
+    const state = { ...this.#prepare(incoming, peer, undefined), ...emergency };
     const ended: CallState = { ...state, name: 'ended', endReason: reason };
     observer.onState(state);
     observer.onStep(ended, { kind: 'ended', detail: { reason, ...detail } });

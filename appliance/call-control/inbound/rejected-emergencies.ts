@@ -33,14 +33,17 @@ export class RejectedEmergencies {
     return callIds.length === 0 ? [] : [{ code: 'emergencyRejected', detail: callIds.join(', ') }];
   }
 
-  /** Handles the end of any call. A callback that fails has its own retries and alarm. */
-  onEnded(call: CallState, reason: EndReason): void {
+  /**
+   * Handles the end of any call. A callback that fails has its own retries and alarm.
+   * @param hasHungUp Whether the caller cancelled the call before this node could handle it.
+   */
+  onEnded(call: CallState, reason: EndReason, hasHungUp = false): void {
     const { callbackCalls, clock, log } = this.#options;
     const { callId, answeredWallMs, callback } = call;
     const isUnanswered = isUrgent(call) && answeredWallMs === undefined && callback === undefined;
     if (!(isUnanswered || isLeftAlone(call)) || !REJECTIONS.includes(reason)) return;
     log.error({ call: callId, reason }, 'an emergency call was rejected');
     this.#rejected = [...this.#rejected, { callId, atMs: clock.monotonicMs() }].slice(-CALLS_MAX);
-    callbackCalls.onEmergencyRejected(call);
+    callbackCalls.onEmergencyRejected(call, hasHungUp);
   }
 }

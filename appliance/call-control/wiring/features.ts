@@ -38,7 +38,6 @@ export function wireCallbacks(
   const publishCallbackOver = (number: string): void => {
     later().partner.send({ kind: 'callbackOver', number });
   };
-  const abandonedEmergencies = new AbandonedEmergencies(clock);
   const callbacks: CallbackService = new CallbackService({
     node,
     queue: acd,
@@ -65,7 +64,6 @@ export function wireCallbacks(
       // Pending callbacks light the message lamp.
       later().blf.scheduleUpdate();
     },
-    onLeftOut: abandonedEmergencies.onLeftOut.bind(abandonedEmergencies),
     clock,
     log,
   });
@@ -79,7 +77,7 @@ export function wireCallbacks(
     publishCallbackOver,
     log,
   });
-  return { callbacks, callbackCalls, abandonedEmergencies };
+  return { callbacks, callbackCalls, abandonedEmergencies: new AbandonedEmergencies(clock) };
 }
 
 /** Creates the DTMF, keyword and hot key triggers. */

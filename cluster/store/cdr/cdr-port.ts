@@ -101,7 +101,8 @@ export interface CallbackRecord {
   readonly homeNodeId: string;
   /** Start of the waiting time, which is never reset. */
   readonly arrivedWallMs: number;
-  readonly state: 'waiting' | 'calling' | 'done' | 'givenUp';
+  /** `leftOut`: the queue had no room for it. */
+  readonly state: 'waiting' | 'calling' | 'done' | 'givenUp' | 'leftOut';
   readonly attempts: number;
 }
 

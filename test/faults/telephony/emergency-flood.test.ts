@@ -77,8 +77,8 @@ spec('a long flood of one-ring emergency calls', { deadlineMs: 300_000 }, (it) =
         limited.length <= 2 * (CALLBACKS_MAX.oneRing + CALLBACKS_MAX.unreached),
         String(limited.length),
       );
-      const { alarms } = await box.requestCallControl('b', 'status');
-      assert.ok(alarms?.some(({ code }) => code === 'emergencyCallbacksFull'));
+      const dropped = queue.filter(({ callback }) => callback?.reason === 'lost');
+      assert.equal(dropped.filter(({ callback }) => callback?.number.includes('882') === true).length, 0);
     });
   });
 });

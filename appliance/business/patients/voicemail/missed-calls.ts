@@ -7,11 +7,11 @@ import type { ResultRow } from '#cluster/store/result-rows.js';
 import type { ServiceContext } from '../../base/context.js';
 import { numberFor, scopeParameterOf, type Actor } from '../../base/model/actor.js';
 import { identityOfNumber } from '../../base/model/directory-lookups.js';
+import { MISSED_CALLS_MAX } from './model/limits.js';
 import type { MissedCall } from './schemas.js';
 import { markCall } from './voicemails.js';
 
 const LISTED_MS = 7 * 24 * 3_600_000;
-const ENTRIES_MAX = 1000;
 
 const IS_MISSED = `direction = 'inbound' AND answered_wall_ms IS NULL
   AND end_reason NOT IN ('selfService', 'transferred') AND department IS NOT NULL
@@ -80,7 +80,7 @@ async function readMissedCalls(
   const entries = [...byNumber.values()].flatMap(entriesOf).sort((a, b) => b.wallMs - a.wallMs);
   // Emergencies come first. They are limited separately, so that a flood of them does not hide the other callers.
   return [true, false].flatMap((isEmergency) =>
-    entries.filter((one) => one.isEmergency === isEmergency).slice(0, ENTRIES_MAX),
+    entries.filter((one) => one.isEmergency === isEmergency).slice(0, MISSED_CALLS_MAX),
   );
 }
 

@@ -29,7 +29,7 @@ const SELECT = `SELECT message.call_id, message.wall_ms, ${DEPARTMENT} AS depart
     json_extract(handled.detail, '$.account') AS handled_by /* string | null */, IFNULL(handled.wall_ms, 0) AS handled_wall_ms /* number */
   FROM call_steps message JOIN calls ON calls.call_id = message.call_id
   LEFT JOIN call_steps handled ON handled.call_id = message.call_id AND handled.kind = 'voicemailHandled'
-  LEFT JOIN queue_entries entry ON entry.entry_id = (SELECT entry_id FROM queue_entries WHERE call_id = message.call_id
+  LEFT JOIN queue_entries entry ON entry.entry_id = (SELECT entry_id FROM queue_entries WHERE call_id = message.call_id AND +state <> 'leftOut'
     ORDER BY state IN ('waiting', 'calling') DESC, changed_wall_ms DESC LIMIT 1)
   WHERE message.kind = 'voicemailStarted' AND (?1 IS NULL OR ${DEPARTMENT} IN (SELECT value FROM json_each(?1)))`;
 

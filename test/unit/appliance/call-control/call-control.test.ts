@@ -509,6 +509,17 @@ spec('an emergency that is rejected', (it) => {
     }
   });
 
+  it('because the caller hung up while call control was down obeys the rules for abandoned calls', async () => {
+    const clock = new FakeClock();
+    const a = new FakeCallNode('a', clock);
+    await rejectInEngine(a, clock, { status: 487, headers: { From: '<sip:0088216900010@carrier>' } });
+    const callbacks = Object.values(a.control.acd.state.entries).map(({ callback }) => callback);
+    assert.equal(
+      callbacks.map((one) => [one?.reason, one?.isGivenUp]),
+      [['abandoned', true]],
+    );
+  });
+
   it('by the SIP engine is not called back while the caller is on the line at either node', async () => {
     for (const node of ['a', 'b'] as const) {
       const pair = await openPair();

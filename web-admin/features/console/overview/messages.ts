@@ -301,14 +301,6 @@ export const messages = {
     en: 'Check under Calls whether they are real. If so, staff more emergency seats. If they are nuisance calls, ask the carrier to trace and block them.',
     zh: '请在“通话”页核实。如为真实来电，请增加急救坐席；如为骚扰电话，请联系运营商溯源并拦截。',
   },
-  'alarm.calls.emergencyCallbacksFull': {
-    en: 'Too many emergency callbacks are waiting: {detail} callers at node {node} will not be called back automatically',
-    zh: '待回拨的急救来电过多：节点 {node} 有 {detail} 个来电不会自动回拨',
-  },
-  'alarm.calls.emergencyCallbacksFull.next': {
-    en: 'Have agents call them from Missed calls, where they are marked as emergencies. If they are nuisance calls, ask the carrier to block them. This alarm clears an hour after the last one.',
-    zh: '请安排坐席在“未接来电”页回拨带有急救标记的来电。如为骚扰电话，请联系运营商拦截。此告警在最后一个此类来电 1 小时后自动清除。',
-  },
   'alarm.calls.callbacksFull': {
     en: '{detail} or more callbacks are waiting, so node {node} offers callers no more',
     zh: '待回拨来电已达 {detail} 个，节点 {node} 暂停向来电者提供回拨',

@@ -206,8 +206,8 @@ export const messages = {
     zh: '该科室已下班，请选择其他目标',
   },
   'seatOutcome.unknownNumber': {
-    en: 'This number cannot be called. Check it and try again.',
-    zh: '无法呼叫该号码，请核对后重试',
+    en: 'This number cannot be called: it is not valid, or the outbound rules forbid it. Check it, or ask a supervisor.',
+    zh: '无法呼叫该号码：号码无效或被外呼规则禁止。请核对号码，或联系主管',
   },
   'seatOutcome.numberForbidden': {
     en: 'This extension may not call external numbers',

@@ -91,19 +91,15 @@ function countSteps({ control: { acd } }: FakeCallNode): () => number {
 }
 
 spec('a long queue of callbacks', (it) => {
-  it('stops growing during a flood, and an alarm counts the callers who were left out', async () => {
+  it('stops growing during a flood, and records the callers who were left out', async () => {
     const { clock, a, b, flood, entries, ringsFor } = await openSite();
     await flood('13900000', b, 110);
     assert.is(entries().length, 100);
-    const alarms = () =>
-      a.control.abandonedEmergencies.alarms.filter(({ code }) => code === 'emergencyCallbacksFull');
-    assert.equal(alarms(), [{ code: 'emergencyCallbacksFull', detail: '5' }]);
+    const leftOut = [...a.callbackRecords, ...b.callbackRecords].filter(({ state }) => state === 'leftOut');
+    assert.is(leftOut.length, 10);
     const callId = b.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
     assert.is(ringsFor(callId), 1);
-    for (const node of [a, b]) node.control.stop();
-    await clock.advance(3_600_000);
-    assert.equal(alarms(), []);
   });
 
   it('keeps room for a domestic caller when forbidden numbers have used up theirs', async () => {

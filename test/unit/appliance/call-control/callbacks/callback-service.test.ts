@@ -57,7 +57,6 @@ class Bench {
       queue: this.queue,
       legs: this.legs,
       onRingChanged: () => undefined,
-      onLeftOut: () => undefined,
       findFlowDepartment: () => undefined,
       clock,
       log,

@@ -2,13 +2,14 @@
 import { Empty, Tag } from 'antd';
 import type { ReactNode } from 'react';
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
+import { MISSED_CALLS_MAX } from '#appliance/business/patients/voicemail/model/limits.ts';
 import type { MissedCall } from '#appliance/business/patients/voicemail/schemas.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { codeText } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
@@ -48,7 +49,7 @@ export default function MissedCallsPage(): ReactNode {
     column(t('missedCalls.time'), ({ wallMs }) => dateTime(wallMs)),
     column(t('calls.caller'), ({ callId, caller, isEmergency }) => (
       <>
-        {isEmergency ? <Tag color="red">{t('common.emergency')}</Tag> : null}
+        {isEmergency ? <Tag color="red">{t('common.emergency')}</Tag> : null}{' '}
         <ContactLink contactId={callId}>{phone(caller)}</ContactLink>{' '}
         <RevealNumber callId={callId} number={caller} isLive={false} />
       </>
@@ -64,13 +65,16 @@ export default function MissedCallsPage(): ReactNode {
       {notice}
       <QueryResult query={query}>
         {(calls) => (
-          <DataTable
-            rowKey="callId"
-            columns={columns}
-            rows={calls}
-            pageSize={50}
-            emptyText={<Empty description={t('missedCalls.none')} />}
-          />
+          <>
+            {calls.length < MISSED_CALLS_MAX ? null : <Notice type="warning" title={t('missedCalls.more')} />}
+            <DataTable
+              rowKey="callId"
+              columns={columns}
+              rows={calls}
+              pageSize={50}
+              emptyText={<Empty description={t('missedCalls.none')} />}
+            />
+          </>
         )}
       </QueryResult>
     </Page>

@@ -70,6 +70,11 @@ function CallDrawer({ call, close }: { readonly call: SnapshotCall; readonly clo
   );
 }
 
+/** Such calls come first, because a flood can leave pages of older callbacks. */
+function isLiveEmergency({ emergency, callback }: SnapshotCall): boolean {
+  return emergency !== null && callback === undefined;
+}
+
 export function LiveCalls(): ReactNode {
   const { t, department } = useTranslator();
   const { snapshot } = useLive();
@@ -123,7 +128,7 @@ export function LiveCalls(): ReactNode {
       <DataTable
         rowKey="callId"
         columns={columns}
-        rows={snapshot.calls}
+        rows={snapshot.calls.toSorted((a, b) => Number(isLiveEmergency(b)) - Number(isLiveEmergency(a)))}
         pageSize={50}
         emptyText={<Empty description={t('calls.none')} />}
         scroll={{ x: 'max-content' }}
