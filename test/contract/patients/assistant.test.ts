@@ -304,6 +304,24 @@ spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
     assert.equal(writesOf(scene), []);
   });
 
+  it('asks whom it is for after a possible name at a read-back, however else it reads those words', async (t) => {
+    const scene = await openScene(t, ['GAST-3-10']);
+    for (const [request, remark] of [
+      ['取消预约', '是给点点取消的'],
+      ['取消预约', '朵朵'],
+      ['取消预约', '朵朵的号退了要扣钱吗'],
+      ['取消预约', 'this one is for Bobo'],
+      ['挂明天下午心内科的号', '是给糖糖挂的'],
+      ['挂明天下午心内科的号', '糖糖去的话要空腹吗'],
+    ] as const) {
+      const caller = await callVerified(scene);
+      assert.match(await caller.say(request), '<confirm>');
+      assert.match(await caller.say(remark), /请问是为这位[^<]*<ask>$|<identify>$/, remark);
+      await caller.say('确认');
+      assert.equal(writesOf(scene), [], remark);
+    }
+  });
+
   it('keeps the first check if the request for another patient is given up, and warns the agent until then', async (t) => {
     const scene = await openScene(t, ['GAST-3-10']);
     const [caller, other] = [await callVerified(scene), await callVerified(scene)];

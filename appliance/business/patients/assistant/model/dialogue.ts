@@ -113,7 +113,8 @@ export function isClearYes({ task, isForOther }: DialogueState, byRules: Underst
   );
 }
 
-function confirms({ question }: DialogueState, input: Input): boolean {
+function confirms({ question, isPatientInDoubt }: DialogueState, input: Input): boolean {
+  if (isPatientInDoubt === true) return false;
   if (input.kind === 'utterance') return input.isClearYes;
   const index = question.options.findIndex(({ kind }) => kind === 'confirm');
   return input.kind === 'choice' && input.id === `${String(question.number)}.${String(index)}`;
@@ -295,10 +296,9 @@ function answerWithoutValues(state: DialogueState, heard: Utterance, world: Worl
   return understanding.answer === 'yes' ? takeYes(state, world) : takeNo(state, text, world);
 }
 
-/** A name may come in any utterance, also before the request. A question in the middle of one is about something else. */
-function withDoubt(state: DialogueState, { mayNamePatient, intent }: Understanding): DialogueState {
-  const isAside = state.task !== undefined && (intent === 'question' || intent === 'medication');
-  return mayNamePatient === true && !isAside ? { ...state, isPatientInDoubt: true } : state;
+/** A name may come in any utterance, also before the request or in a question. */
+function withDoubt(state: DialogueState, { mayNamePatient }: Understanding): DialogueState {
+  return mayNamePatient === true ? { ...state, isPatientInDoubt: true } : state;
 }
 
 /** Handles any input but the yes to a read-back. */

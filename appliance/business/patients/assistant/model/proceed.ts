@@ -2,16 +2,17 @@
 import { addDays } from '#cluster/base/calendar.js';
 import type { IdentityLevel } from '#cluster/contracts/business.js';
 import type { HisDepartment } from '#cluster/contracts/patient.js';
-import type { Line } from '#cluster/rules/speech/model/assistant-templates.js';
 import type { DialogueState, Effect, Option, Place, Task, Transition, World } from './dialogue-types.js';
-import { briefValue, line, nameValue, textValue } from './lines.js';
+import { briefValue, line, textValue } from './lines.js';
 import {
   ask,
   askRequest,
+  askSamePatient,
   fail,
   handOver,
   isPersonal,
   listOfferedSlots,
+  namePatient,
   say,
   startOption,
 } from './questions.js';
@@ -42,16 +43,6 @@ export function askIdentity(state: DialogueState): Transition {
 
 export function identify(state: DialogueState, level: IdentityLevel): Transition {
   return state.needsNewCheck ? askIdentity(state) : { state, effect: { kind: 'findPatient', level } };
-}
-
-export function namePatient({ patient }: Task): readonly Line[] {
-  return patient?.name === undefined ? [] : [line('patientIs', { name: nameValue(patient.name) })];
-}
-
-/** Nothing is told or read back until it is clear that the verified patient is the one who is meant. */
-function askSamePatient(state: DialogueState, task: Task): Transition {
-  const options = [{ kind: 'samePatient' }, { kind: 'otherPatient' }] as const;
-  return ask(state, 'patient', [...namePatient(task), line('askSamePatient')], options);
 }
 
 function askWhichPlace(state: DialogueState, places: readonly Place[]): Transition {

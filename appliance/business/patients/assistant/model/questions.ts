@@ -10,12 +10,13 @@ import type {
   Visit,
   World,
 } from './dialogue-types.js';
-import { isBookingThere, line } from './lines.js';
+import { isBookingThere, line, nameValue } from './lines.js';
 
 /** The second failure in a row leads to an agent. */
 const FAILURES_MAX = 2;
 const MENU = ['book', 'appointments', 'report', 'move', 'cancel', 'guide'] as const;
 const PERSONAL: readonly Task['intent'][] = ['book', 'move', 'cancel', 'appointments', 'report'];
+const ABOUT_RECORDS: readonly Step[] = ['appointment', 'confirm'];
 
 export function isPersonal(intent: Task['intent']): boolean {
   return PERSONAL.includes(intent);
@@ -53,8 +54,22 @@ export function ask(
   return askAgain({ ...state, question });
 }
 
+/** Every question is put through here, so that none returns to a patient's records while the patient is in doubt. */
 export function askAgain(state: DialogueState): Transition {
-  return { state: say(state, ...state.question.lines) };
+  const { task, question, isPatientInDoubt } = state;
+  if (isPatientInDoubt === true && task?.patient !== undefined && ABOUT_RECORDS.includes(question.step))
+    return askSamePatient(state, task);
+  return { state: say(state, ...question.lines) };
+}
+
+export function namePatient({ patient }: Task): readonly Line[] {
+  return patient?.name === undefined ? [] : [line('patientIs', { name: nameValue(patient.name) })];
+}
+
+/** Nothing is told or read back until it is clear that the verified patient is the one who is meant. */
+export function askSamePatient(state: DialogueState, task: Task): Transition {
+  const options = [{ kind: 'samePatient' }, { kind: 'otherPatient' }] as const;
+  return ask(state, 'patient', [...namePatient(task), line('askSamePatient')], options);
 }
 
 export function handOver(state: DialogueState, ...reasons: readonly Template[]): Transition {

@@ -2,8 +2,18 @@
 import type { SelfChangeOutcome } from '../../access/model/booking-limits.js';
 import type { Beyond, DialogueState, Result, Task, Transition, Visit, World } from './dialogue-types.js';
 import { line, textValue, visitValue } from './lines.js';
-import { askIdentity, fillOption, identify, namePatient, placeOf, proceed, searchSlots } from './proceed.js';
-import { ask, askAgain, askRequest, fail, finish, handOver, pageSizeOf, say } from './questions.js';
+import { askIdentity, fillOption, identify, placeOf, proceed, searchSlots } from './proceed.js';
+import {
+  ask,
+  askAgain,
+  askRequest,
+  fail,
+  finish,
+  handOver,
+  namePatient,
+  pageSizeOf,
+  say,
+} from './questions.js';
 import { isAt, rankSlots, shiftWhen } from './slot-choice.js';
 
 type ResultOf<Kind extends Result['kind']> = Extract<Result, { readonly kind: Kind }>;
