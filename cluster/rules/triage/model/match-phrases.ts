@@ -181,6 +181,11 @@ function isNearMatch(
   return !isOneWord || odd.reading.at(-1) === wanted.reading.at(-1);
 }
 
+/** The 午 of a time of day sounds like 无, and often precedes a word for the body: 上午呼吸内科, 下午心跳. */
+function endsTimeOfDay(tokens: readonly Token[], at: number): boolean {
+  return tokens[at]?.text === '午' && ['上', '中', '下'].includes(tokens[at - 1]?.text ?? '');
+}
+
 export class PhraseIndex<Value> {
   /** Keyed by each sound of the phrase's first token. */
   readonly #phrases = new Map<string, Phrase<Value>[]>();
@@ -215,6 +220,7 @@ export class PhraseIndex<Value> {
         const to = (places.at(-1) ?? from) + 1;
         const exact = phrase.filter(({ texts }, at) => texts.includes(tokens[places[at] ?? 0]?.text ?? ''));
         const isExact = exact.length === phrase.length;
+        if (!isExact && endsTimeOfDay(tokens, from)) continue;
         const isUnbroken = to - from === phrase.length;
         const isCertain = isExact || exact.length >= 2 || (isUnbroken && phrase.length >= 4);
         if (!isCertain) {

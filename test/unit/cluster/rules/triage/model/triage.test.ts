@@ -46,6 +46,13 @@ const DESCRIPTIONS: Readonly<Record<TriageCategory, string>> = {
 };
 
 spec('triage with the rules', (it) => {
+  it('does not hear 无 in the 午 of a time of day', () => {
+    assertAll('routine', [
+      '我要挂下周一上午呼吸内科的号|下午呼吸内科还有号吗|约个中午心跳监测|上午意识很清楚',
+    ]);
+    assertAll('emergency', ['下午呼吸没了|上午无呼吸了|他午呼吸了']);
+  });
+
   it('finds a lay description of each category, in Chinese and English, without any configured phrase', () => {
     const policy = { ...SHIPPED_POLICY, rules: [] };
     for (const [category, line] of Object.entries(DESCRIPTIONS)) {
