@@ -270,6 +270,13 @@ spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
       '张秀兰的片子出来了吗',
       '取消金鑫的预约',
       '取消来来的预约',
+      '报告出来了吗，不是查我',
+      '查一下预约，不查我的',
+      '取消预约，我不是要退自己的',
+      "cancel the appointment, it isn't mine",
+      'this is not my appointment, cancel it',
+      'cancel the appointment, I am not the one going',
+      'cancel the appointment for some one',
       '查一下豆豆的预约',
       '取消陈明的预约',
       '阿依古丽要挂明天下午心内科',
@@ -311,6 +318,8 @@ spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
       ['取消预约', '朵朵'],
       ['取消预约', '朵朵的号退了要扣钱吗'],
       ['取消预约', 'this one is for Bobo'],
+      ['取消预约', 'it is not mine'],
+      ['取消预约', "that isn't my appointment"],
       ['挂明天下午心内科的号', '是给糖糖挂的'],
       ['挂明天下午心内科的号', '糖糖去的话要空腹吗'],
     ] as const) {
@@ -320,6 +329,10 @@ spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
       await caller.say('确认');
       assert.equal(writesOf(scene), [], remark);
     }
+
+    const early = await callVerified(scene);
+    await early.say('不是我要看病');
+    assert.match(await early.say('挂明天下午心内科的号'), /请问是为这位[^<]*<ask>$/);
   });
 
   it('keeps the first check if the request for another patient is given up, and warns the agent until then', async (t) => {

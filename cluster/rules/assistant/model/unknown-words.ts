@@ -5,7 +5,7 @@
 import { findTerms } from '../../specialties/model/find-terms.js';
 import { readTokens, type Readings } from '../../triage/model/read-tokens.js';
 import { findTimes } from './find-times.js';
-import { replaceSpans } from './patterns.js';
+import { anyWord, pattern, replaceSpans } from './patterns.js';
 
 /**
  * Add no pronoun of the third person, and no character that begins a pet name (小, 阿, 老). 帮, 给 and 替 are known only
@@ -47,6 +47,14 @@ const ENGLISH_WORDS = new Set(listWords(ENGLISH));
 const WORD_LENGTH_MAX = 4;
 /** Any doubled character may be a pet name (来来, 晚晚), except the verbs and interjections that patients double. */
 const PET_NAME = /(?![看查问改换调挪找瞧瞅等谢刚拜嗯哦噢哈对是不])(\p{Script=Han})\1/u;
+/** Known words can still exclude the writer: a negation that reaches the first person, or acting for an unnamed person. */
+const NOT_THE_WRITER = pattern(
+  '(?:(?<![是能可要])不(?!好意思|[过了上及到起得清])|没)[^,.!?]{0,4}(?:我|自己|本人)',
+  '我不是|我不看|(?:是|来)帮忙|帮忙[^,.!?]{0,4}的(?=[,.!?]|$)',
+  anyWord("(?:(?<!can )not|isn'?t|aren'?t|wasn'?t) (?:\\w+ ){0,2}(?:me|my|myself|us)"),
+  anyWord("(?:no|not|\\w+n'?t)\\b.*\\bmine|mine\\b.*\\b(?:not|isn'?t)|not the ones?"),
+  anyWord('some ?one|for (?:another|the other|a different)(?: one)?(?![ \\w])'),
+);
 /** The other kinds include words for children and parts of the body that are also names. */
 const CLINICAL_TERMS = new Set(['name', 'disease', 'symptom']);
 
@@ -61,6 +69,7 @@ function consistsOfKnownWords(run: string): boolean {
 
 /** @param text A result of `respell`, without the names of doctors. */
 export function hasUnknownWords(text: string, today: string, readings: Readings): boolean {
+  if (NOT_THE_WRITER.test(text)) return true;
   const withoutTimes = replaceSpans(text, findTimes(text, today), ',');
   const tokens = readTokens(withoutTimes, readings);
   const terms = findTerms(tokens, readings)
