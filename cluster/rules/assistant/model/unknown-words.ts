@@ -49,10 +49,10 @@ const WORD_LENGTH_MAX = 4;
 const PET_NAME = /(?![看查问改换调挪找瞧瞅等谢刚拜嗯哦噢哈对是不])(\p{Script=Han})\1/u;
 /** Known words can still exclude the writer: a negation that reaches the first person, or acting for an unnamed person. */
 const NOT_THE_WRITER = pattern(
-  '(?:(?<![是能可要])不(?!好意思|[过了上及到起得清])|没)[^,.!?]{0,4}(?:我|自己|本人)',
-  '我不是|我不看|(?:是|来)帮忙|帮忙[^,.!?]{0,4}的(?=[,.!?]|$)',
+  '(?:(?<![是能可要])不(?!好意思|[过了上及到起得清])|没)[^,.!?]{0,4}(?:我|咱|自己|本人)',
+  '我不是|我不看|(?:自己|本人)不|(?:是|来)帮忙|帮忙[^,.!?]{0,4}的(?=[,.!?]|$)',
   anyWord("(?:(?<!can )not|isn'?t|aren'?t|wasn'?t) (?:\\w+ ){0,2}(?:me|my|myself|us)"),
-  anyWord("(?:no|not|\\w+n'?t)\\b.*\\bmine|mine\\b.*\\b(?:not|isn'?t)|not the ones?"),
+  anyWord("(?:no|not|never|\\w+n'?t)\\b.*\\bmine|mine\\b.*\\b(?:not|isn'?t)|not the ones?"),
   anyWord('some ?one|for (?:another|the other|a different)(?: one)?(?![ \\w])'),
 );
 /** The other kinds include words for children and parts of the body that are also names. */
