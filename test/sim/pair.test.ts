@@ -44,6 +44,10 @@ spec('a node pair under simulated faults', { deadlineMs: 100_000 }, (it) => {
     assert.equal((await playDay('91dd6e8a61be', { isHard: true })).broken, []);
   });
 
+  it('keeps the callers when call control restarts while the SIP engine imports their dialogs', async () => {
+    assert.equal((await playDay('70103a18ac8c')).broken, []);
+  });
+
   it('keeps the calls that the partner connected during a stall, when the partner fails as the stall ends', async () => {
     assert.equal((await playDay('a259582077d2', { isHard: true })).broken, []);
   });

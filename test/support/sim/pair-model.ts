@@ -282,7 +282,11 @@ export class PairModel {
     const node = this.#nodes[id];
     const partner = this.#nodes[otherOf(id)];
     const { rng, configs, observer, disguise } = this.#options;
-    const clock = new ProcessClock(this.clock, () => this.#vrrpOf('a', id).frozenUntilMs);
+    const thawsMs = (): number => this.#vrrpOf('a', id).frozenUntilMs;
+    const [clock, engineClock] = [
+      new ProcessClock(this.clock, thawsMs),
+      new ProcessClock(this.clock, thawsMs),
+    ];
     const { engine, liveState } = node;
     const signalling = new SignallingModel(engine, clock);
     const link = this.#link;
@@ -295,8 +299,12 @@ export class PairModel {
       serviceAddresses: ADDRESSES,
       signalling,
       engine: {
-        takeOver: (homeNodeId, generation, isNotTakenOver) =>
-          engine.takeOver({ homeNodeId, generation, isNotTakenOver }, partner.liveState, clock),
+        // The SIP engine is a process of its own, and completes an import even if call control dies meanwhile.
+        takeOver: async (homeNodeId, generation, isNotTakenOver) => {
+          await engine.takeOver({ homeNodeId, generation, isNotTakenOver }, partner.liveState, engineClock);
+          // The timers of a dead process never fire, so it does not get the reply.
+          if (clock.isDead) await clock.sleep(0);
+        },
         release: (homeNodeId, generation) => {
           engine.release(homeNodeId, generation);
           return Promise.resolve();

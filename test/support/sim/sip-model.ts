@@ -265,6 +265,7 @@ export class SipEngineModel {
       });
     this.#generations.set(homeNodeId, generation);
     await clock.sleep(IMPORT_MS);
+    if (!this.isOn) return;
     if (isNotTakenOver) this.#keepLeft(homeNodeId);
     else this.#forgetStale(homeNodeId);
     for (const [id, value] of partner.read('replica', `sip-${homeNodeId} `)) {
