@@ -278,6 +278,10 @@ spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
       'this is not my appointment, cancel it',
       'cancel the appointment, I am not the one going',
       'cancel the appointment for some one',
+      '取消预约，我自己的不退',
+      '取消另外一个的预约',
+      'cancel that appointment instead of mine',
+      'we need to cancel the appointment',
       '查一下豆豆的预约',
       '取消陈明的预约',
       '阿依古丽要挂明天下午心内科',
@@ -321,6 +325,7 @@ spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
       ['取消预约', 'this one is for Bobo'],
       ['取消预约', 'it is not mine'],
       ['取消预约', "that isn't my appointment"],
+      ['挂明天下午心内科的号', '名字不是这个'],
       ['挂明天下午心内科的号', '是给糖糖挂的'],
       ['挂明天下午心内科的号', '糖糖去的话要空腹吗'],
     ] as const) {
@@ -334,6 +339,33 @@ spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
     const early = await callVerified(scene);
     await early.say('不是我要看病');
     assert.match(await early.say('挂明天下午心内科的号'), /请问是为这位[^<]*<ask>$/);
+  });
+
+  it('offers another patient at every read-back, for the words that the reader does not notice', async (t) => {
+    const scene = await openScene(t, ['GAST-3-10']);
+    const readBack = /就诊人：王珅.*请核对就诊人.*\[为其他人办理\] <confirm>$/;
+    for (const request of ['取消看看的预约', '把预约改到后天下午', '挂明天下午心内科的号'])
+      for (const answer of ['为其他人办理', '3', undefined]) {
+        const caller = await callVerified(scene);
+        assert.match(await caller.say(request), readBack, request);
+        assert.match(await caller.say('怎么还是我'), readBack, request);
+        const reply = await (answer === undefined ? caller.press(2) : caller.say(answer));
+        assert.match(reply, /^为家人办理.*<identify>$/, `${request} ${String(answer)}`);
+        await caller.say('确认');
+      }
+    assert.equal(writesOf(scene), []);
+  });
+
+  it("does not move another patient's appointment to the time that was chosen for the first", async (t) => {
+    const scene = await openScene(t, ['GAST-3-10']);
+    const caller = await callVerified(scene);
+    assert.match(await caller.say('把预约改到后天下午'), /改为.*14:00 消化内科/);
+    await caller.say('不是我本人');
+    scene.his.appointments = [appointmentIn('CARD-1-08')];
+    await scene.verify(caller.callId, '19550302');
+    await skipCode(store, caller.callId);
+    assert.match(await caller.send({ kind: 'identified' }), /李桂兰.*08:00 心内科/);
+    assert.match(await caller.press(0), /改为.*14:00 心内科/);
   });
 
   it('keeps the first check if the request for another patient is given up, and warns the agent until then', async (t) => {

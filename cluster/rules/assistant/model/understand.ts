@@ -10,7 +10,7 @@ import { decideIntent, type Judgement } from './read-intent.js';
 import { readPatient } from './read-patient.js';
 import { readWhen } from './read-when.js';
 import { CHARACTERS_MAX, cleanText, respell } from './respell.js';
-import { hasUnknownWords } from './unknown-words.js';
+import { hasUnknownWords, VALUE } from './unknown-words.js';
 import type { Guidance, Intent, IntentOdds, Understanding, UnderstandingContext } from './understanding.js';
 
 const NO_GUIDANCE: Guidance = { matches: [], isSure: false };
@@ -137,7 +137,7 @@ export function understand(
     rejectedDoctors: findRejectedDoctors(cleaned, mentions),
     patient: readPatient(text),
     mayNamePatient:
-      hasUnknownWords(respell(replaceSpans(cleaned, sureDoctors, ','), readings), today, readings) ||
+      hasUnknownWords(respell(replaceSpans(cleaned, sureDoctors, VALUE), readings), today, readings) ||
       undefined,
     answer,
     choice,

@@ -52,7 +52,7 @@ export interface Understanding {
   readonly direction?: 'later' | 'earlier';
   /** `other` is a family member, who needs an identity check of their own. */
   readonly patient?: 'self' | 'other';
-  /** Some words may be a patient's name, so that the dialogue must ask whom the request is for. */
+  /** Some words may name another patient or exclude the writer, so that the dialogue must ask whom the request is for. */
   readonly mayNamePatient?: true;
   /** `yes` only if the whole utterance is an unconditional yes. */
   readonly answer?: 'yes' | 'no';

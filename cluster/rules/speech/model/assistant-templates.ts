@@ -87,7 +87,10 @@ export const TEMPLATES = {
   },
   readBackCancel: { zh: '为您取消：\n{visit}。', en: 'I will cancel:\n{visit}.' },
   needsClearAnswer: { zh: '抱歉，我需要您明确的答复。', en: 'Sorry, I need a clear answer.' },
-  askConfirm: { zh: '请问是否确认？', en: 'Shall I go ahead?' },
+  askConfirm: {
+    zh: '请核对就诊人和时间，是否确认？',
+    en: 'Please check the patient and the time. Shall I go ahead?',
+  },
   booked: {
     zh: '预约成功：\n{visit}。\n请按时就诊。',
     en: 'Your appointment is booked:\n{visit}.\nPlease arrive on time.',

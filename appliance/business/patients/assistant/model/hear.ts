@@ -51,7 +51,9 @@ export function withSubject(
 ): DialogueState {
   const isForOther = patient === undefined ? state.isForOther : patient === 'other';
   if (isForOther === state.isForOther && !(patient === 'other' && isNewTask)) return state;
-  const task = state.task && { ...state.task, patient: undefined, appointment: undefined };
+  // The new time of a move was chosen for the clinic of the first patient's appointment.
+  const slot = state.task?.intent === 'move' ? undefined : state.task?.slot;
+  const task = state.task && { ...state.task, patient: undefined, appointment: undefined, slot };
   return { ...state, task, isForOther, needsNewCheck: isForOther || state.wasCheckForOther === true };
 }
 

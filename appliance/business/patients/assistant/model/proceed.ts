@@ -94,7 +94,9 @@ function readBack(state: DialogueState, task: Task): Transition {
       ? line(slot === undefined ? 'readBackCancel' : 'readBackBook', { visit })
       : line('readBackMove', { old, visit });
   const lines = [...namePatient(task), change, line('askConfirm')];
-  const asked = ask(state, 'confirm', lines, [{ kind: 'confirm' }, { kind: 'decline' }]).state;
+  // The reader cannot notice every request for another patient, so each read-back offers the way to one.
+  const options = [{ kind: 'confirm' }, { kind: 'decline' }, { kind: 'otherPatient' }] as const;
+  const asked = ask(state, 'confirm', lines, options).state;
   const key = `${state.id} ${String(asked.question.number)}`;
   const proposal = { key, patientRef: patient.ref, slot, appointment };
   return { state: { ...asked, question: { ...asked.question, proposal } } };

@@ -309,6 +309,38 @@ spec('understanding an utterance', { deadlineMs: 60_000 }, (it) => {
       assert.not(read(text).mayNamePatient, text);
   });
 
+  it('takes a negation or a contrast for doubt, unless it plainly is about something else', () => {
+    for (const negation of ['不是', '又不是', '并非', '没说是', '别动', '不退', '另外那个不算'])
+      for (const subject of ['我', '我的', '自己的', '本人'])
+        for (const text of [
+          `取消预约，${negation}${subject}`,
+          `${subject}${negation}`,
+          `不是周一，${negation}${subject}`,
+        ])
+          assert.ok(read(text).mayNamePatient, text);
+    for (const text of [
+      '名字不对',
+      '我的？不不不',
+      'Me? No',
+      'anyone but me',
+      'book it instead of me',
+      'we both need one',
+    ])
+      assert.ok(read(text).mayNamePatient, text);
+    for (const text of [
+      '不对',
+      '不是周一，是周二',
+      '不是取消，是改时间',
+      '不要王医生',
+      '周五我去不了了',
+      '报告还没出来吗',
+      '有没有别的时间',
+      "I can't make it, is there another day?",
+      'no, not on Monday',
+    ])
+      assert.not(read(text).mayNamePatient, text);
+  });
+
   it('finds a second request, and keeps its values out of the first', () => {
     const { intent, alsoIntent, when } = read('取消明天的号顺便挂个周五的眼科');
     assert.equal([intent, alsoIntent, describeWhen(when)], ['cancel', 'book', '01-05']);
