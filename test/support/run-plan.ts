@@ -24,9 +24,9 @@ const BATCH_MAIN = 'dist/test/support/batch-main.js';
 /** The tests that share a process with others of their folder, and how many may. */
 const UNIT_BATCHES = {
   folder: /^test\/unit\/(?:appliance\/[^/]+|cluster|firmware-config|ops|web-admin)\//,
-  filesMax: 20,
+  filesMax: 60,
 };
-const CONTRACT_BATCHES = { folder: /^test\/contract\/[^/]+\//, filesMax: 5 };
+const CONTRACT_BATCHES = { folder: /^test\/contract\/[^/]+\//, filesMax: 8 };
 const TOGETHER_TIMEOUT_MS = 180_000;
 const ALONE_TIMEOUT_MS = 300_000;
 /** These files install whole machines, and may have to build their image, or play a script of several minutes. */
