@@ -150,7 +150,13 @@ spec('web chat in a browser', { deadlineMs: DEADLINE_MS }, (it, before) => {
       const sms = () => scene.centre.smsReceived().find(({ to }) => to.endsWith(phone))?.text;
       await say(page, /\d{6}/.exec(await waitFor('the code arrives', sms))![0]);
       await shown(page, texts.birth).waitFor();
+      await page.clock.install();
+      await page.clock.pauseAt(Date.now() + 1000);
       await say(page, '1975-03-02');
+      // Two taps are not always reported as a double click, so the new button must not be usable at once.
+      assert.ok(await button(page, texts.confirm).isDisabled());
+      await page.clock.resume();
+      await button(page, texts.confirm).click({ trial: true });
       await button(page, texts.confirm).dispatchEvent('click', { detail: 2 });
       await shoot(page, name);
       assert.is(scene.his.count('book'), index);

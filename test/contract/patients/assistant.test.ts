@@ -368,6 +368,50 @@ spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
     assert.match(await caller.press(0), /改为.*14:00 心内科/);
   });
 
+  it('takes the typed label of a button for that button, and no other request for a similar label', async (t) => {
+    const scene = await openScene(t, ['GAST-3-10']);
+    for (const [language, request, reply] of [
+      ['en', 'Cancel my appointment', /I will cancel/],
+      ['en', 'I want to move my appointment', /Which day/i],
+      ['en', 'the second one please', /I have found/],
+      ['zh', '取消我的预约', /为您取消/],
+      ['zh', '改一下我的预约', /哪一天/],
+    ] as const) {
+      const caller = await callVerified(scene, { language });
+      await caller.say('hello');
+      assert.match(await caller.say(request), reply, request);
+    }
+    for (const text of ['For another person', '这个号不是本人的']) {
+      const caller = await callVerified(scene, { language: 'en' });
+      await caller.say('cancel my appointment');
+      assert.match(await caller.say(text), /^For a family member.*<identify>$/, text);
+    }
+  });
+
+  it('warns the agent whenever a dialogue ends before the patient is confirmed', async (t) => {
+    const scene = await openScene(t, ['GAST-3-10']);
+    const isWarned = async ({ callId }: Caller): Promise<boolean> =>
+      (await readKnownFacts(scene.a.admin, callId))?.isPatientUnconfirmed === true;
+    const endings: readonly (readonly [string, Params['input']])[] = [
+      ['取消预约', { kind: 'text', text: '我要投诉，看病的另有其人' }],
+      // Triage has taken the contact, so the dialogue has not seen the last words.
+      ['取消预约', { kind: 'choice', choice: 'agent' }],
+      ['取消预约', { kind: 'resume' }],
+      ['查一下我的预约', { kind: 'text', text: "That's not me" }],
+    ];
+    for (const [request, input] of endings) {
+      const caller = await callVerified(scene);
+      await caller.say(request);
+      await caller.send(input);
+      await waitFor(`the agent is warned after ${JSON.stringify(input)}`, () => isWarned(caller));
+    }
+    const served = await callVerified(scene);
+    await served.say('取消预约');
+    await waitFor('the read-back is open', () => isWarned(served));
+    await served.say('确认');
+    await waitFor('the warning ends', async () => !(await isWarned(served)));
+  });
+
   it('keeps the first check if the request for another patient is given up, and warns the agent until then', async (t) => {
     const scene = await openScene(t, ['GAST-3-10']);
     const [caller, other] = [await callVerified(scene), await callVerified(scene)];

@@ -103,6 +103,9 @@ export function understand(
   const answer = written.length > CHARACTERS_MAX ? undefined : readAnswer(cleaned, context);
   const control = readControl(cleaned, context);
   if (answer === 'yes') return { intent: 'other', guidance: NO_GUIDANCE, answer };
+  // Read as a sentence, the label "For another person" asks for an agent.
+  const typedLabel = choices.findIndex((label) => cleanText(label) === cleaned);
+  if (typedLabel >= 0) return { intent: 'other', guidance: NO_GUIDANCE, choice: typedLabel };
 
   // Names go first, because 周思敏 would be respelt as a Thursday.
   const mentions = findDoctors(cleaned, context.doctors ?? [], readings).filter(

@@ -123,6 +123,8 @@ export interface DialogueState {
   readonly needsNewCheck: boolean;
   /** The last identity check that has succeeded was for a family member. */
   readonly wasCheckForOther?: boolean;
+  /** A request of this contact has had an identified patient. */
+  readonly hasFoundPatient?: boolean;
   /** Since the patient was last confirmed, words have been said that may name another. */
   readonly isPatientInDoubt?: boolean;
   /** The inputs in a row that have led nowhere. */

@@ -16,7 +16,7 @@ import type {
   Utterance,
   World,
 } from './dialogue-types.js';
-import { hasValues, hear, withDoctorCorrection, withSubject } from './hear.js';
+import { hasValues, hear, withCorrection, withSubject } from './hear.js';
 import { labelOf, line, writeLine } from './lines.js';
 import { askWhatToChange, proceed } from './proceed.js';
 import {
@@ -26,6 +26,8 @@ import {
   askRequest,
   fail,
   handOver,
+  isAboutRecords,
+  isPersonal,
   listOfferedSlots,
   pageSizeOf,
   say,
@@ -165,7 +167,8 @@ function take(state: DialogueState, option: Option, world: World): Transition {
 
 function choose(state: DialogueState, id: string, world: World): Transition {
   const standing = STANDING_CHOICES.find((one) => one === id);
-  if (standing === 'agent' || id === 'emergency') return handOver(state);
+  if (standing === 'agent' || id === 'emergency')
+    return handOver(isAboutRecords(state) ? { ...state, isPatientInDoubt: true } : state);
   if (standing !== undefined) return start(state, { intent: standing }, world);
   const [number, name] = id.split('.');
   // The button belongs to an earlier question, or has been pressed twice.
@@ -205,8 +208,13 @@ function takeNo(state: DialogueState, text: string, world: World): Transition {
 }
 
 /** "Tuesday afternoon" fits the label of Tuesday, but the afternoon would be lost. */
-function saysMoreThanChoice({ question: { step } }: DialogueState, understanding: Understanding): boolean {
-  const { alsoIntent, direction, doctors, rejectedDoctors } = understanding;
+function saysMoreThanChoice({ question }: DialogueState, understanding: Understanding): boolean {
+  const { intent, alsoIntent, choice = 0, direction, doctors, rejectedDoctors } = understanding;
+  const { step, options, offset } = question;
+  const option = options[offset + choice];
+  // "Cancel my appointment" fits the label "My appointments", which is another request.
+  if (option?.kind === 'start' && intent !== 'other' && isPersonal(intent) && intent !== option.task.intent)
+    return true;
   if (alsoIntent !== undefined || (rejectedDoctors !== undefined && doctors === undefined)) return true;
   if (step === 'slot' && direction !== undefined) return true;
   if (step === 'slot' || step === 'appointment' || step === 'article') return false;
@@ -260,7 +268,7 @@ function findStepAnswer(state: DialogueState, heard: Utterance, world: World): T
 }
 
 function answer(state: DialogueState, utterance: Utterance, world: World): Transition {
-  const heard = withDoctorCorrection(state, utterance);
+  const heard = withCorrection(state, utterance);
   const { text, understanding } = heard;
   const { intent, alsoIntent, choice, patient } = understanding;
   if (intent === 'agent' || alsoIntent === 'agent') return handOver(state);

@@ -180,14 +180,19 @@ function withoutImpliedTransfer(heard: Utterance): Utterance {
   return isImplied ? { ...heard, understanding: { ...understanding, intent: 'other' } } : heard;
 }
 
-/** Out of context, 不要这个医生 resembles a request for an agent, a complaint or a cancellation. In a booking it is a correction. */
-export function withDoctorCorrection({ task }: DialogueState, heard: Utterance): Utterance {
+/**
+ * Out of context, 不要这个医生 and 这个号不是本人的 resemble a request for an agent, a complaint or a cancellation. During a
+ * request they correct its doctor or its patient.
+ */
+export function withCorrection({ task }: DialogueState, heard: Utterance): Utterance {
   const { text, understanding } = heard;
-  const isCorrection =
+  const { intent, patient, rejectedDoctors } = understanding;
+  const correctsDoctor =
     (task?.intent === 'book' || task?.intent === 'move') &&
-    understanding.rejectedDoctors !== undefined &&
-    !ASKS_FOR_PERSON.test(text) &&
+    rejectedDoctors !== undefined &&
     !ASKS_TO_CANCEL.test(text);
+  const correctsPatient = task?.patient !== undefined && patient === 'other' && intent === 'complaint';
+  const isCorrection = (correctsDoctor || correctsPatient) && !ASKS_FOR_PERSON.test(text);
   return isCorrection ? { ...heard, understanding: { ...understanding, intent: 'other' } } : heard;
 }
 

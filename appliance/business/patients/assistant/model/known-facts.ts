@@ -2,6 +2,7 @@
 import type { KnownFacts, KnownVisit } from '../schemas.js';
 import type { DialogueState, Visit } from './dialogue-types.js';
 import { findCurrentTask } from './hear.js';
+import { isAboutRecords } from './questions.js';
 
 function knownVisitOf({ date, time, clinic, doctor }: Visit): KnownVisit {
   return { date, time, department: clinic?.name ?? '', doctor: doctor ?? '' };
@@ -21,9 +22,12 @@ function visitsOf({
 export function findKnownFacts(state: DialogueState): KnownFacts | undefined {
   const task = findCurrentTask(state);
   const { places = [], doctors = [], when } = task ?? {};
+  // An open question about records counts, because triage may take the contact at words that the dialogue never sees.
   const isPatientUnconfirmed =
-    state.needsNewCheck || (state.isPatientInDoubt === true && task?.patient !== undefined);
-  if (task === undefined && state.changes.length === 0) return undefined;
+    state.needsNewCheck ||
+    isAboutRecords(state) ||
+    (state.isPatientInDoubt === true && state.hasFoundPatient === true);
+  if (task === undefined && state.changes.length === 0 && !isPatientUnconfirmed) return undefined;
   return {
     ...(task && { intent: state.task?.intent ?? 'guide', ...visitsOf(task) }),
     ...(when && { when }),

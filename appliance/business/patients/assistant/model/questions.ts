@@ -16,10 +16,14 @@ import { isBookingThere, line, nameValue } from './lines.js';
 const FAILURES_MAX = 2;
 const MENU = ['book', 'appointments', 'report', 'move', 'cancel', 'guide'] as const;
 const PERSONAL: readonly Task['intent'][] = ['book', 'move', 'cancel', 'appointments', 'report'];
-const ABOUT_RECORDS: readonly Step[] = ['appointment', 'confirm'];
 
 export function isPersonal(intent: Task['intent']): boolean {
   return PERSONAL.includes(intent);
+}
+
+/** Returns whether the open question shows an appointment or a change of the patient who was identified. */
+export function isAboutRecords({ question }: DialogueState): boolean {
+  return question.step === 'appointment' || question.step === 'confirm';
 }
 
 /** A caller can remember three choices. One who has only keys would need too many pages of three. */
@@ -57,7 +61,7 @@ export function ask(
 /** Every question is put through here, so that none returns to a patient's records while the patient is in doubt. */
 export function askAgain(state: DialogueState): Transition {
   const { task, question, isPatientInDoubt } = state;
-  if (isPatientInDoubt === true && task?.patient !== undefined && ABOUT_RECORDS.includes(question.step))
+  if (isPatientInDoubt === true && task?.patient !== undefined && isAboutRecords(state))
     return askSamePatient(state, task);
   return { state: say(state, ...question.lines) };
 }

@@ -222,7 +222,7 @@ export function continueWith(
     case 'needsCode':
       return ask(state, 'code', []);
     case 'patient':
-      return proceed({ ...state, task: { ...task, patient: result.patient } }, world);
+      return proceed({ ...state, hasFoundPatient: true, task: { ...task, patient: result.patient } }, world);
     case 'busy':
       return task.patient === undefined ? identify(state, 'verified') : handOver(state, 'unavailable');
     case 'slots':

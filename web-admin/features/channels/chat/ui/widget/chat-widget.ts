@@ -30,6 +30,9 @@ function element<Tag extends keyof HTMLElementTagNameMap>(
   return node;
 }
 
+/** How long the button that confirms a change is disabled after it appears. */
+const CONFIRM_DELAY_MS = 800;
+
 function button(
   label: string,
   action: (event: MouseEvent) => void,
@@ -320,9 +323,12 @@ export class ChatWidget {
             this.#focusInside();
             this.#scrollToEnd();
           },
-          isMain ? { class: 'main' } : {},
+          isMain ? { class: 'main', disabled: '' } : {},
         ),
       );
+    // Two taps are not always reported as a double click.
+    const main = this.#choices.querySelector('.main');
+    setTimeout(() => main?.removeAttribute('disabled'), CONFIRM_DELAY_MS);
   }
 
   #renderBadge(): void {

@@ -31,6 +31,7 @@ textarea { height: 44px; max-height: 120px; resize: none; }
 .system p { padding: 2px; text-align: center; font-size: 14px; color: #4d5c5f; background: none; }
 .urgent p { max-width: none; padding: 10px 12px; font-size: 16px; font-weight: 600; color: #fff; background: #b3261e; }
 .choices button { margin: 8px 8px 0 0; border: 1px solid var(--colour); border-radius: 22px; font-size: 15px; text-align: left; color: inherit; background: #fff; }
+.choices :disabled { opacity: 0.5; }
 .choices .main { font-weight: 600; color: var(--ink); background: var(--colour); }
 iframe { width: 100%; height: 400px; margin-top: 10px; border: 0; border-radius: 12px; background: #fff; }
 .line { display: flex; align-items: flex-end; }
