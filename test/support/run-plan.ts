@@ -112,10 +112,15 @@ export function planRun(sources: readonly string[], options: RunOptions): RunPla
   const single = files.filter(
     ({ name }) => ![UNIT_BATCHES, CONTRACT_BATCHES].some(({ folder }) => folder.test(name)),
   );
+  // Simulations run on virtual time, so the lab site cannot disturb them.
+  const simulations = single.filter(({ name }) => name.startsWith('test/sim/'));
   return {
     // The short files are last, so that all jobs end at about the same time.
-    together: [...batchesOf(files, CONTRACT_BATCHES), ...single],
+    together: [
+      ...batchesOf(files, CONTRACT_BATCHES),
+      ...single.filter((file) => !simulations.includes(file)),
+    ],
     alone,
-    duringStories: batchesOf(files, UNIT_BATCHES),
+    duringStories: [...simulations, ...batchesOf(files, UNIT_BATCHES)],
   };
 }

@@ -156,7 +156,7 @@ spec('web chat in a browser', { deadlineMs: DEADLINE_MS }, (it, before) => {
       // Two taps are not always reported as a double click, so the new button must not be usable at once.
       assert.ok(await button(page, texts.confirm).isDisabled());
       await page.clock.resume();
-      await button(page, texts.confirm).click({ trial: true });
+      await waitFor('the button is enabled', () => button(page, texts.confirm).isEnabled());
       await button(page, texts.confirm).dispatchEvent('click', { detail: 2 });
       await shoot(page, name);
       assert.is(scene.his.count('book'), index);

@@ -85,7 +85,7 @@ spec('the run plan', (it) => {
 
   it('runs test files in parallel, then all stories in one process, and no fault test', () => {
     assert.equal(namesOf([]), [
-      ['test/sim/c.test.ts', 'test/unit/a.test.ts', 'test/unit/b.test.ts'],
+      ['test/unit/a.test.ts', 'test/unit/b.test.ts'],
       ['test/stories/', 'dist/test/stories/call.story.js', 'dist/test/stories/panel.story.js'],
     ]);
   });
@@ -96,19 +96,25 @@ spec('the run plan', (it) => {
   });
 
   it('combines the unit tests of a folder in a full run only, and leaves none out', () => {
-    const many = Array.from({ length: 41 }, (_, index) => `test/unit/cluster/${String(index)}.test.ts`);
+    const many = Array.from({ length: 121 }, (_, index) => `test/unit/cluster/${String(index)}.test.ts`);
     const { duringStories } = planRun(many, parseRunArguments([], {}, 2));
-    assert.equal([duringStories.length, new Set(duringStories.flatMap(({ args }) => args)).size], [3, 41]);
-    assert.is(planRun(many, parseRunArguments(['cluster'], {}, 2)).together.length, 41);
+    assert.equal([duringStories.length, new Set(duringStories.flatMap(({ args }) => args)).size], [3, 121]);
+    assert.is(planRun(many, parseRunArguments(['cluster'], {}, 2)).together.length, 121);
   });
 
-  it('runs only the batches of unit tests during the stories, but every file of one feature', () => {
+  it('runs no test with daemons during the stories, but every file of one feature', () => {
     const ofFeature = ['test/contract/channels/sms.test.ts', 'test/unit/cluster/sms.test.ts'];
     const namesByPhase = (words: string[]): string[][] => {
-      const plan = planRun([...ofFeature, 'test/stories/sms.story.ts'], parseRunArguments(words, {}, 2));
+      const plan = planRun(
+        [...ofFeature, 'test/sim/c.test.ts', 'test/stories/sms.story.ts'],
+        parseRunArguments(words, {}, 2),
+      );
       return [plan.together, plan.duringStories].map((files) => files.map(({ name }) => name));
     };
-    assert.equal(namesByPhase([]), [['test/contract/channels/batch-1'], ['test/unit/cluster/batch-1']]);
+    assert.equal(namesByPhase([]), [
+      ['test/contract/channels/batch-1'],
+      ['test/sim/c.test.ts', 'test/unit/cluster/batch-1'],
+    ]);
     assert.equal(namesByPhase(['sms']), [[], ofFeature]);
   });
 
