@@ -381,11 +381,28 @@ spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
       await caller.say('hello');
       assert.match(await caller.say(request), reply, request);
     }
-    for (const text of ['For another person', '这个号不是本人的']) {
+    for (const text of ['For another person', '这个号不是本人的', '这个是给我同事挂的']) {
       const caller = await callVerified(scene, { language: 'en' });
       await caller.say('cancel my appointment');
       assert.match(await caller.say(text), /^For a family member.*<identify>$/, text);
     }
+  });
+
+  it('does not take the move of an existing appointment for a correction of a booking', async (t) => {
+    const scene = await openScene(t, ['GAST-3-10']);
+    for (const request of ['挂明天下午心内科的号', '挂明天上午心内科的号'])
+      for (const [text, reply] of [
+        ['把我消化内科的预约改到后天下午', /原预约.*改为.*14:00 消化内科/],
+        ['原来那个号换到后天下午', /原预约.*改为.*14:00 消化内科/],
+        ['move my gastroenterology appointment to tomorrow afternoon', /原预约.*改为.*14:00 消化内科/],
+        ['reschedule my appointment', /消化内科哪一天/],
+        ['改到后天下午', /为您预约.*14:00 心内科/],
+        ['换成后天下午的号', /为您预约.*14:00 心内科/],
+      ] as const) {
+        const caller = await callVerified(scene);
+        await caller.say(request);
+        assert.match(await caller.say(text), reply, text);
+      }
   });
 
   it('warns the agent whenever a dialogue ends before the patient is confirmed', async (t) => {
@@ -405,11 +422,15 @@ spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
       await caller.send(input);
       await waitFor(`the agent is warned after ${JSON.stringify(input)}`, () => isWarned(caller));
     }
+    const puzzled = await callVerified(scene);
+    for (const text of ['取消预约', '怎么还是我']) await puzzled.say(text);
+    assert.match(await puzzled.say('哪是我呀'), '<agent>');
     const served = await callVerified(scene);
     await served.say('取消预约');
     await waitFor('the read-back is open', () => isWarned(served));
     await served.say('确认');
     await waitFor('the warning ends', async () => !(await isWarned(served)));
+    assert.ok(await isWarned(puzzled));
   });
 
   it('keeps the first check if the request for another patient is given up, and warns the agent until then', async (t) => {

@@ -16,7 +16,7 @@ import type {
   Utterance,
   World,
 } from './dialogue-types.js';
-import { hasValues, hear, withCorrection, withSubject } from './hear.js';
+import { hasValues, hear, movesAnother, withCorrection, withSubject } from './hear.js';
 import { labelOf, line, writeLine } from './lines.js';
 import { askWhatToChange, proceed } from './proceed.js';
 import {
@@ -26,7 +26,6 @@ import {
   askRequest,
   fail,
   handOver,
-  isAboutRecords,
   isPersonal,
   listOfferedSlots,
   pageSizeOf,
@@ -167,8 +166,7 @@ function take(state: DialogueState, option: Option, world: World): Transition {
 
 function choose(state: DialogueState, id: string, world: World): Transition {
   const standing = STANDING_CHOICES.find((one) => one === id);
-  if (standing === 'agent' || id === 'emergency')
-    return handOver(isAboutRecords(state) ? { ...state, isPatientInDoubt: true } : state);
+  if (standing === 'agent' || id === 'emergency') return handOver(state);
   if (standing !== undefined) return start(state, { intent: standing }, world);
   const [number, name] = id.split('.');
   // The button belongs to an earlier question, or has been pressed twice.
@@ -273,6 +271,7 @@ function answer(state: DialogueState, utterance: Utterance, world: World): Trans
   const { intent, alsoIntent, choice, patient } = understanding;
   if (intent === 'agent' || alsoIntent === 'agent') return handOver(state);
   if (text.includes(TEMPLATES.choiceMore.zh)) return turnPage(state, world);
+  if (movesAnother(state, heard)) return hear(state, heard, world);
   const stepAnswer = findStepAnswer(state, heard, world);
   if (stepAnswer !== undefined) return stepAnswer;
   const isSameSubject = patient === undefined || (patient === 'other') === state.isForOther;
@@ -363,7 +362,11 @@ export function advance(state: DialogueState, input: Input, world: World): Trans
 
 /** Continues a turn with the result of its effect. */
 export function settle(state: DialogueState, result: Result, world: World): Transition {
-  if (result.kind === 'written') return continueWith({ ...state, said: [] }, result, world);
+  if (result.kind === 'written') {
+    // The yes has confirmed the patient, even if the outcome leads to an agent.
+    const next = continueWith({ ...state, said: [] }, result, world);
+    return { ...next, state: { ...next.state, isPatientInDoubt: false } };
+  }
   if (result.kind !== 'notWritten') return continueWith(state, result, world);
   if (!isAllowed(state, world)) return handOver({ ...state, said: [] }, 'unavailable');
   // An early yes is no failure of the patient's: the read-back is simply given again.

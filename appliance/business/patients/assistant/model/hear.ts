@@ -12,6 +12,14 @@ const SYMPTOM_SCORE_MIN = 0.4;
 const ASKS_FOR_TRANSFER = /[转轉接找]|联系|电话|\b(?:transfer|connect|through|speak|talk|contact|reach)\b/i;
 const ASKS_TO_CANCEL = /取消|退|\bcancel/i;
 const ASKS_FOR_PERSON = /人工|真人|客服|个人|投诉|举报|\b(?:agent|human|operator|complain\w*)\b/i;
+/** 换成周五的号 describes the wanted slot, whereas 我的号 and 原来那个号 exist already. */
+const EXISTING_APPOINTMENT =
+  /预约|改[约期签]|(?:我|原[来先本]|[之以]前|已经?|上次)[^,，改换挪推]{0,12}号|\b(?:appointments?|appt|booking|visit|reschedul\w+)\b/i;
+
+/** Taking this for a correction of the booking in progress would leave the patient with two appointments. */
+export function movesAnother({ task }: DialogueState, { text, understanding }: Utterance): boolean {
+  return task?.intent === 'book' && understanding.intent === 'move' && EXISTING_APPOINTMENT.test(text);
+}
 
 export function hasValues({
   guidance,
@@ -157,7 +165,8 @@ function findBase(
   const isSuggested = state.task === undefined;
   // After guidance, another symptom asks for guidance again, whereas a day accepts the booking.
   const accepts = !isSuggested || intent === current?.intent || (when ?? doctors) !== undefined;
-  if (current !== undefined && accepts && continues(state, current, heard)) return current;
+  if (current !== undefined && accepts && !movesAnother(state, heard) && continues(state, current, heard))
+    return current;
   if (intent !== undefined) {
     const offered = state.question.options.flatMap((one) => (one.kind === 'start' ? one.task : []));
     const keepsPlace = intent !== 'guide' && SEEKS_DEPARTMENT.includes(intent) && heard.places.length === 0;
@@ -191,7 +200,8 @@ export function withCorrection({ task }: DialogueState, heard: Utterance): Utter
     (task?.intent === 'book' || task?.intent === 'move') &&
     rejectedDoctors !== undefined &&
     !ASKS_TO_CANCEL.test(text);
-  const correctsPatient = task?.patient !== undefined && patient === 'other' && intent === 'complaint';
+  const correctsPatient =
+    task?.patient !== undefined && patient === 'other' && (intent === 'complaint' || intent === 'agent');
   const isCorrection = (correctsDoctor || correctsPatient) && !ASKS_FOR_PERSON.test(text);
   return isCorrection ? { ...heard, understanding: { ...understanding, intent: 'other' } } : heard;
 }

@@ -76,8 +76,10 @@ export function askSamePatient(state: DialogueState, task: Task): Transition {
   return ask(state, 'patient', [...namePatient(task), line('askSamePatient')], options);
 }
 
+/** A dialogue that ends at a question about records has not had its patient confirmed. */
 export function handOver(state: DialogueState, ...reasons: readonly Template[]): Transition {
-  return ask(say(state, ...reasons), 'agent', [line('toAgent')]);
+  const last = isAboutRecords(state) ? { ...state, isPatientInDoubt: true } : state;
+  return ask(say(last, ...reasons), 'agent', [line('toAgent')]);
 }
 
 /** Counts a failure, and then continues with `retry` or hands over. */

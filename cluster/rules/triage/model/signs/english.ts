@@ -119,6 +119,7 @@ export const ENGLISH: Readonly<Record<TriageCategory, Signs>> = {
     ],
     unsure: [
       "(?:is|it'?s) an emergency|please hurry|paramedics?|save (?:me|him|her)|some(?:one|body) help",
+      "(?<!(?:not|n'?t|nothing|non)[ -](?:\\w+ )?)urgent(?:ly)?|(?:it|this) can(?:'?t|not) wait",
       'quick\\w*|hurry|right (?:now|away)|immediately & come(?! to the| in| back)|(?:send|get) (?:someone|somebody|a doctor|help|here)',
     ],
   },

@@ -53,6 +53,16 @@ spec('triage with the rules', (it) => {
     assertAll('emergency', ['下午呼吸没了|上午无呼吸了|他午呼吸了']);
   });
 
+  it('asks a caller who says that the matter is urgent', () => {
+    assertNoneRoutine([
+      "it is quite urgent, he is not feeling well|this is urgent|my dad needs a doctor urgently|it can't wait",
+      '情况挺急的，他不太舒服|比较急，我爸难受|事情非常急',
+    ]);
+    assertAll('routine', [
+      "it is not urgent|it isn't very urgent|nothing urgent|a non-urgent visit|急着用报告|不是比较急",
+    ]);
+  });
+
   it('finds a lay description of each category, in Chinese and English, without any configured phrase', () => {
     const policy = { ...SHIPPED_POLICY, rules: [] };
     for (const [category, line] of Object.entries(DESCRIPTIONS)) {
