@@ -87,16 +87,17 @@ spec('an upgraded 1.1 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     }
   });
 
+  // This precedes the first tick, at which the second campaign texts the same number. A digit after that SMS goes to an agent.
+  it('accepts the callback token, and passes the answer to an earlier reminder on to the HIS', async () => {
+    await Person.at(panel, 'gateway').call(`sms/callback?token=${CALLBACK_TOKEN}&from=13911110001&text=2`);
+    await until('the appointment is cancelled', () => his.count('cancel A1') === 1);
+  });
+
   it('sends the SMS of an API key, through the same gateway', async () => {
     const client = Person.at(panel, 'his.gateway', { authorization: `Bearer ${API_KEY}` });
     const values = { text: '您的报告已出。' };
     await client.call('sms/messages', { key: 'report 1', number: '13911110009', values });
     await untilSms(/^13911110009 .*报告已出/);
-  });
-
-  it('accepts the callback token, and passes the answer to an earlier reminder on to the HIS', async () => {
-    await Person.at(panel, 'gateway').call(`sms/callback?token=${CALLBACK_TOKEN}&from=13911110001&text=2`);
-    await until('the appointment is cancelled', () => his.count('cancel A1') === 1);
   });
 
   it('reminds of new appointments and enrols new discharges', async (t) => {
