@@ -55,7 +55,7 @@ spec('triage with the rules', (it) => {
 
   it('asks a caller who says that the matter is urgent', () => {
     assertNoneRoutine([
-      "it is quite urgent, he is not feeling well|this is urgent|my dad needs a doctor urgently|it can't wait",
+      "it is quite urgent, my son is not feeling well|this is urgent|my dad needs a doctor urgently|it can't wait",
       '情况挺急的，他不太舒服|比较急，我爸难受|事情非常急',
     ]);
     assertAll('routine', [
