@@ -21,13 +21,13 @@ import {
   readHostFacts,
   readResources,
 } from './host.mjs';
-import { findMissingNpmPackages, installNpmPackages } from './npm-packages.mjs';
+import { compileNpmPackages, findMissingNpmPackages, unpackNpmPackages } from './npm-packages.mjs';
 import { findNpmWatch } from './npm-parent.mjs';
 import { listNames, SetupProblem } from './problem.mjs';
 import { finishKilledInstall, openServiceHost } from './quiet-services.mjs';
 import { makePrograms } from './programs.mjs';
 import { makePrompts } from './prompts.mjs';
-import { createRun, runProgram } from './runner.mjs';
+import { createRun, finishAll, runProgram } from './runner.mjs';
 import { makePages } from './pages.mjs';
 import { LOCK_PATH, SetupLock } from './setup-lock.mjs';
 import { Signals, Stopped } from './signals.mjs';
@@ -72,10 +72,11 @@ function logFile(what) {
 /**
  * @param {Run} run
  * @param {CommandPlan} command
+ * @returns {Promise<readonly string[]>} the missing Debian packages
+ * @throws {SetupProblem} if the machine has too little memory or disk space
  */
-async function prepareHost(run, command) {
-  const services = openServiceHost();
-  await finishKilledInstall({ run, services, logPath: logFile('debian') });
+async function inspectHost(run, command) {
+  await finishKilledInstall({ run, services: openServiceHost(), logPath: logFile('debian') });
   const debian = await findMissingPackages(run, wantedPackages(command));
   const npm = findMissingNpmPackages(FOLDER);
   const isFirstInstall = debian.length + npm.length > 0;
@@ -83,6 +84,16 @@ async function prepareHost(run, command) {
     const problem = findResourceProblem({ ...readResources(['/', '/var/tmp', FOLDER]), isFirstInstall });
     if (problem !== undefined) throw new SetupProblem(problem);
   }
+  return debian;
+}
+
+/**
+ * @param {Run} run
+ * @param {CommandPlan} command
+ * @param {readonly string[]} debian the missing packages
+ */
+async function prepareHost(run, command, debian) {
+  const services = openServiceHost();
   await step(command, async () => {
     if (debian.length === 0) return { line: 'Debian packages: all present', hasWorked: false };
     await installDebianPackages({ run, missing: debian, logPath: logFile('debian'), services });
@@ -101,19 +112,32 @@ async function prepareHost(run, command) {
 }
 
 /**
+ * Starts each step as soon as it can run, which saves about a minute on a fresh machine.
  * @param {Run} run
  * @param {CommandPlan} command
+ * @param {Promise<void>} [host] resolves once the C compiler and the speech synthesisers are installed
  */
-async function prepareCheckout(run, command) {
+async function prepareCheckout(run, command, host = Promise.resolve()) {
+  const installation = {
+    run,
+    folder: FOLDER,
+    missing: findMissingNpmPackages(FOLDER),
+    logPath: logFile('npm'),
+  };
+  const isDue = installation.missing.length > 0;
   await step(command, async () => {
-    const npm = findMissingNpmPackages(FOLDER);
-    if (npm.length === 0) return { line: 'npm packages: all present', hasWorked: false };
-    await installNpmPackages({ run, folder: FOLDER, missing: npm, logPath: logFile('npm') });
+    if (!isDue) return { line: 'npm packages: all present', hasWorked: false };
+    await unpackNpmPackages(installation);
     return { line: 'npm packages: installed from package-lock.json', hasWorked: true };
   });
-  await ensureBuilt(run, command);
-  await ensurePrompts(run, command);
-  await ensurePages(run, command);
+  const built = ensureBuilt(run, command);
+  const ready = finishAll([host, built]);
+  await finishAll([
+    isDue ? host.then(() => compileNpmPackages(installation)) : host,
+    built.then(() => ensurePages(run, command)),
+    ready.then(() => ensurePrograms(run, command)),
+    ready.then(() => ensurePrompts(run, command)),
+  ]);
 }
 
 /**
@@ -127,6 +151,13 @@ async function ensureBuilt(run, command) {
     await runBuild({ run, folder: FOLDER, plan, logPath: logFile('build'), show: report });
     return { line: `build: ${String(plan.sources.length)} sources`, hasWorked: true };
   });
+}
+
+/**
+ * @param {Run} run
+ * @param {CommandPlan} command
+ */
+async function ensurePrograms(run, command) {
   await step(command, async () => {
     const { stamp: built } = planBuild(FOLDER);
     const made = await makePrograms({ run, folder: FOLDER, built, logPath: logFile('programs') });
@@ -198,9 +229,10 @@ async function main() {
   const user = findSudoUser(FOLDER);
   try {
     await lock.take(run, report);
-    await prepareHost(run, command);
-    if (user === undefined) await prepareCheckout(run, command);
+    const host = prepareHost(run, command, await inspectHost(run, command));
+    if (user === undefined) await finishAll([host, prepareCheckout(run, command, host)]);
     else {
+      await host;
       returnFiles(FOLDER, user);
       const args = [CHECKOUT_ONLY, ...argv];
       const code = await runProgram({

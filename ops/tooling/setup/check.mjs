@@ -5,7 +5,7 @@
 import { join, resolve } from 'node:path';
 import process from 'node:process';
 import { findMissingPackages, installDebianPackages } from './debian-packages.mjs';
-import { findMissingNpmPackages, installNpmPackages } from './npm-packages.mjs';
+import { compileNpmPackages, findMissingNpmPackages, unpackNpmPackages } from './npm-packages.mjs';
 import { SetupProblem } from './problem.mjs';
 import { openServiceHost } from './quiet-services.mjs';
 import { createRun } from './runner.mjs';
@@ -55,7 +55,9 @@ try {
   if (missing.length > 0) {
     console.log('installing the npm packages');
     await ensureBuildTools();
-    await installNpmPackages({ run, folder: FOLDER, missing, logPath: join(LOGS, 'npm.log') });
+    const installation = { run, folder: FOLDER, missing, logPath: join(LOGS, 'npm.log') };
+    await unpackNpmPackages(installation);
+    await compileNpmPackages(installation);
   }
   process.exitCode = await runChecks(listChecks(run, FOLDER), { nowMs, print: console.log });
 } catch (error) {

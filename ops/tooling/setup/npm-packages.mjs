@@ -7,6 +7,8 @@ import { listNames, SetupProblem } from './problem.mjs';
 
 /** Written last, so that an interrupted installation is repeated. */
 const STAMP = 'node_modules/.wardline-lock';
+/** The install scripts that `allowScripts` permits. That of ONNX Runtime would download GPU libraries from another registry. */
+const WITH_SCRIPTS = ['esbuild', 'pkcs11js'];
 
 /** @typedef {import('./runner.mjs').Run} Run */
 
@@ -131,22 +133,54 @@ function localHeaders() {
 }
 
 /**
- * @param {object} options
- * @param {Run} options.run
- * @param {string} options.folder
- * @param {readonly string[]} options.missing
- * @param {string} options.logPath
- * @returns {Promise<void>}
+ * @typedef {object} Installation
+ * @property {Run} run
+ * @property {string} folder
+ * @property {readonly string[]} missing
+ * @property {string} logPath
+ */
+
+/**
+ * @param {Installation} installation
+ * @param {readonly string[]} args
+ */
+async function runNpm({ run, missing, logPath }, args) {
+  // Set the log level explicitly, because an enclosing "npm test --silent" would also hide this npm's errors.
+  const { code, output } = await run('npm', [...args, '--loglevel=warn'], { logPath, env: localHeaders() });
+  if (code !== 0) throw new SetupProblem(explainNpmFailure(output, missing, logPath));
+}
+
+/**
+ * Unpacks the packages without running their scripts, so no compiler is needed yet. They count as missing until
+ * `compileNpmPackages` has ended.
+ * @param {Installation} installation
  * @throws {SetupProblem}
  */
-export async function installNpmPackages({ run, folder, missing, logPath }) {
-  fs.rmSync(join(folder, STAMP), { force: true });
-  // Set the log level explicitly, because an enclosing "npm test --silent" would also hide this npm's errors.
-  const args = ['ci', '--prefer-offline', '--include=dev', '--no-audit', '--no-fund', '--loglevel=warn'];
-  // An npm that ignores `allowScripts` would let ONNX Runtime download its GPU libraries from another registry.
-  const env = { ...localHeaders(), ONNXRUNTIME_NODE_INSTALL: 'skip' };
-  const { code, output } = await run('npm', args, { logPath, env });
-  if (code !== 0) throw new SetupProblem(explainNpmFailure(output, missing, logPath));
+export async function unpackNpmPackages(installation) {
+  const stampPath = join(installation.folder, STAMP);
+  fs.rmSync(stampPath, { force: true });
+  try {
+    await runNpm(installation, [
+      'ci',
+      '--ignore-scripts',
+      '--prefer-offline',
+      '--include=dev',
+      '--no-audit',
+      '--no-fund',
+    ]);
+  } finally {
+    // Without a stamp, these packages would pass for a complete manual installation.
+    if (fs.existsSync(dirname(stampPath))) fs.writeFileSync(stampPath, 'not compiled\n');
+  }
+}
+
+/**
+ * @param {Installation} installation
+ * @throws {SetupProblem}
+ */
+export async function compileNpmPackages(installation) {
+  const { folder } = installation;
+  await runNpm(installation, ['rebuild', ...WITH_SCRIPTS]);
   fs.writeFileSync(
     join(folder, STAMP),
     lockStamp(fs.readFileSync(join(folder, 'package-lock.json'), 'utf8')),

@@ -33,6 +33,8 @@ import { exitCodeOf } from './signals.mjs';
  * @returns {Run} a runner that throws Stopped after a signal
  */
 export function createRun({ signals, folder, env, lockFd, report }) {
+  /** @type {Set<(signal: NodeJS.Signals) => void>} one for each program that is running */
+  const stops = new Set();
   return async (command, args, options = {}) => {
     if (options.alsoWhenStopped !== true) signals.throwIfStopped();
     const printed =
@@ -46,13 +48,27 @@ export function createRun({ signals, folder, env, lockFd, report }) {
       env: { ...env, ...options.env },
     });
     printed.started(child);
-    signals.onSignal = stopChild(child, signals, options, report);
+    const stop = stopChild(child, signals, options, report);
+    stops.add(stop);
+    signals.onSignal = (signal) => {
+      for (const one of stops) one(signal);
+    };
     const code = await ended(child);
-    signals.onSignal = () => undefined;
+    stops.delete(stop);
     const output = printed.finish();
     if (options.alsoWhenStopped !== true) signals.throwIfStopped();
     return { code, output };
   };
+}
+
+/**
+ * Waits for all steps, even after one has failed, so that none outlives the set-up.
+ * @param {readonly Promise<unknown>[]} steps
+ * @throws the error of the first failed step in the list
+ */
+export async function finishAll(steps) {
+  await Promise.allSettled(steps);
+  for (const one of steps) await one;
 }
 
 /**

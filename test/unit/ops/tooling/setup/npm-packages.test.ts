@@ -5,7 +5,8 @@ import { assert, assertRejects, spec, type TestContext } from '#test/support/spe
 import {
   explainNpmFailure,
   findMissingNpmPackages,
-  installNpmPackages,
+  compileNpmPackages,
+  unpackNpmPackages,
   isInstalled,
 } from '#ops/tooling/setup/npm-packages.mjs';
 import { createFakeRun } from './fake-run.js';
@@ -70,7 +71,11 @@ spec('npm packages', (it) => {
 
   it('are reinstalled when the lockfile has changed', async (t) => {
     const folder = await makeRepository(t);
-    await installNpmPackages({ run: createFakeRun().run, folder, missing: ['fastify'], logPath: 'log' });
+    const installation = { run: createFakeRun().run, folder, missing: ['fastify'], logPath: 'log' };
+    await unpackNpmPackages(installation);
+    await write(folder, 'node_modules/.package-lock.json', LOCK);
+    assert.equal(findMissingNpmPackages(folder), ['fastify', 'typescript'], 'nothing is compiled yet');
+    await compileNpmPackages(installation);
     assert.equal(findMissingNpmPackages(folder), []);
     await write(folder, 'package-lock.json', { ...LOCK, version: 2 });
     assert.equal(findMissingNpmPackages(folder), ['fastify', 'typescript']);
@@ -78,9 +83,9 @@ spec('npm packages', (it) => {
 
   it('do not count as installed after a failed installation', async (t) => {
     const folder = await makeRepository(t);
-    await installNpmPackages({ run: createFakeRun().run, folder, missing: [], logPath: 'log' });
+    await compileNpmPackages({ run: createFakeRun().run, folder, missing: [], logPath: 'log' });
     const { run } = createFakeRun(() => ({ code: 1, output: 'npm error code ENOTFOUND' }));
-    const failing = installNpmPackages({ run, folder, missing: ['fastify'], logPath: 'log' });
+    const failing = unpackNpmPackages({ run, folder, missing: ['fastify'], logPath: 'log' });
     await assertRejects(failing, /missing \(fastify\) and their source cannot be reached/);
     assert.equal(findMissingNpmPackages(folder), ['fastify', 'typescript']);
   });

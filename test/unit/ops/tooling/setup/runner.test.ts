@@ -1,8 +1,9 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { assertRejects } from '#test/support/assert.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { createRun, type Run } from '#ops/tooling/setup/runner.mjs';
+import { createRun, finishAll, type Run } from '#ops/tooling/setup/runner.mjs';
 import { SetupLock } from '#ops/tooling/setup/setup-lock.mjs';
 import { Signals, Stopped } from '#ops/tooling/setup/signals.mjs';
 
@@ -83,6 +84,22 @@ spec('set-up child process', (it) => {
       }),
     ]);
     assert.ok(await isStopped(setup.run('true', [])), 'no further program is started');
+  });
+
+  it('is stopped by Ctrl-C although a program beside it has ended', async (t) => {
+    const setup = await openSetup(t);
+    const logPath = join(setup.folder, 'log');
+    const running = isStopped(setup.run('sh', ['-c', 'echo begun; exec sleep 60'], { logPath }));
+    await setup.run('true', []);
+    await signalWhenRunning(setup, logPath, 'SIGINT');
+    assert.ok(await running);
+  });
+
+  it('ends before the failure of a step beside it is reported', async (t) => {
+    const { run, folder } = await openSetup(t);
+    const steps = [Promise.reject(new Error('no network')), run('sh', ['-c', 'echo ended > state'])];
+    await assertRejects(finishAll(steps), /no network/);
+    assert.is(await readFile(join(folder, 'state'), 'utf8'), 'ended\n');
   });
 
   it('finishes before the set-up stops if it must not be interrupted', async (t) => {
