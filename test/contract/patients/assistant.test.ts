@@ -396,13 +396,23 @@ spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
         ['原来那个号换到后天下午', /原预约.*改为.*14:00 消化内科/],
         ['move my gastroenterology appointment to tomorrow afternoon', /原预约.*改为.*14:00 消化内科/],
         ['reschedule my appointment', /消化内科哪一天/],
-        ['改到后天下午', /为您预约.*14:00 心内科/],
+        ['改到后天下午', /为您预约.*14:00 心内科.*新增的预约/],
         ['换成后天下午的号', /为您预约.*14:00 心内科/],
       ] as const) {
         const caller = await callVerified(scene);
         await caller.say(request);
         assert.match(await caller.say(text), reply, text);
       }
+    const caller = await callVerified(scene);
+    assert.not.match(await caller.say('挂明天下午心内科的号'), '新增');
+    assert.match(await caller.say('把消化内科挪到后天下午'), /为您预约.*14:00 消化内科.*新增的预约.*“改约”/);
+    assert.match(await caller.say('改约'), /没有做任何更改.*消化内科哪一天/);
+  });
+
+  it('tells a writer whom it does not understand how to report an urgent case', async (t) => {
+    const scene = await openScene(t);
+    assert.match(await new Caller(scene).say('嘎嘎嘎嘎'), /没有明白.*“紧急”/);
+    assert.match(await new Caller(scene).say('请问月亮上有水吗'), /“紧急”/);
   });
 
   it('warns the agent whenever a dialogue ends before the patient is confirmed', async (t) => {

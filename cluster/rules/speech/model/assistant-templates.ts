@@ -21,6 +21,7 @@ export const TEMPLATES = {
   notHeard: { zh: '抱歉，我没有听到。', en: 'Sorry, I did not hear you.' },
   tooLong: { zh: '内容有点长，请用一句话告诉我。', en: 'Please tell me in one short sentence.' },
   noAnswer: { zh: '抱歉，我没有找到答案。', en: 'Sorry, I have no answer to that.' },
+  ifUrgent: { zh: '如有急症，请告诉我“紧急”。', en: 'If a patient needs help now, tell me "urgent".' },
   goodbye: { zh: '感谢您的咨询，祝您健康。', en: 'Thank you for contacting us. Take care.' },
 
   askComplaint: { zh: '请问是哪里不舒服？', en: 'What are the symptoms?' },
@@ -81,6 +82,10 @@ export const TEMPLATES = {
   },
   patientIs: { zh: '就诊人：{name}。', en: 'Patient: {name}.' },
   readBackBook: { zh: '为您预约：\n{visit}。', en: 'I will book:\n{visit}.' },
+  isAdditional: {
+    zh: '这是新增的预约。如果要更改已有的预约，请告诉我“改约”。',
+    en: 'This adds an appointment. To change an existing one, tell me "reschedule".',
+  },
   readBackMove: {
     zh: '原预约：\n{old}。\n改为：\n{visit}。',
     en: 'I will move:\n{old}.\nNew time:\n{visit}.',

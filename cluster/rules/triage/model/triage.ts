@@ -8,6 +8,7 @@ import {
   type PhraseHit,
 } from './classify.js';
 import { normalise, readTokens, type Token } from './read-tokens.js';
+import { scoreAlarm } from './signs/alarm.js';
 import { Clauses, type Standing } from './signs/clauses.js';
 import { ASKING_POINTS, scoreCues, scoreReport, type CueScore } from './signs/cues.js';
 import { findSigns, findSignsBySound, respell } from './signs/find-signs.js';
@@ -82,12 +83,9 @@ function findMentions(
   const findings: readonly Finding[] = [...phrases, ...signs];
   const dismissed = findings.filter(({ standing, isSure }) => standing === 'dismissed' && isSure);
   const cues = scoreCues(respelt, clauses, dismissed);
-  const isUnexplained = cues.points < POINTS_MIN.asks && dismissed.length === 0;
-  return {
-    findings,
-    cues: (isUnexplained ? scoreReport(clauses) : undefined) ?? cues,
-    purpose: clauses.purpose,
-  };
+  if (cues.points >= POINTS_MIN.asks) return { findings, cues, purpose: clauses.purpose };
+  const report = dismissed.length === 0 ? scoreReport(clauses) : undefined;
+  return { findings, cues: report ?? scoreAlarm(clauses) ?? cues, purpose: clauses.purpose };
 }
 
 /** Returns the words at the spans in the order of the text, joining those that overlap. */

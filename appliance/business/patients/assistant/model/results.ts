@@ -196,12 +196,14 @@ function offerTitles(
   if (!isQuestion && !isOpen) return fail(before, 'notUnderstood');
   const state: DialogueState = { ...before, isServed: false, unanswered: isQuestion ? intent : 'request' };
   if (intent === 'medication') return handOver({ ...state, task: { intent } }, 'toPharmacy');
+  // Triage misses some alarms that name no symptom, and the assistant does not understand those either.
+  const withAdvice = (one: DialogueState): DialogueState => (isOpen ? say(one, 'ifUrgent') : one);
   if (titles.length > 0) {
     const options = titles.map(({ id, title }) => ({ kind: 'article', id, title }) as const);
-    return fail(state, undefined, (one) => ask(one, 'article', [line('askArticle')], options));
+    return fail(state, undefined, (one) => ask(withAdvice(one), 'article', [line('askArticle')], options));
   }
-  if (!isQuestion) return fail(state, 'notUnderstood');
-  return fail(state, 'noAnswer', (one) => proceed(one, world));
+  if (!isQuestion) return fail(state, 'notUnderstood', (one) => askAgain(withAdvice(one)));
+  return fail(state, 'noAnswer', (one) => proceed(withAdvice(one), world));
 }
 
 export function continueWith(

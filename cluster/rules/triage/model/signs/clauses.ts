@@ -94,7 +94,7 @@ const RESOLVED = anywhere(
 );
 /** The caller has no patient in mind. */
 const THEORY = anywhere(
-  '好奇|科普|感兴趣|了解|想先?学|先问问|提前|感谢|封信|是真的吗|一般',
+  '好奇(?!怪)|科普|感兴趣|了解|想先?学|先问问|提前|感谢|封信|是真的吗|一般',
   english('curious|curiosity|job'),
 );
 /** A doctor has dealt with what the caller describes. */
@@ -116,7 +116,8 @@ export class Clauses {
   readonly purpose: Purpose;
   readonly timeline: Timeline;
   readonly text: string;
-  readonly #isLong: boolean;
+  /** Whether the text has the length of a case history. */
+  readonly isLong: boolean;
   readonly #tokens: readonly Token[];
   readonly #tested = new Map<RegExp, boolean>();
 
@@ -124,7 +125,7 @@ export class Clauses {
   constructor(text: string, tokens: readonly Token[]) {
     this.text = text;
     this.#tokens = tokens;
-    this.#isLong = tokens.length > LONG_TOKENS;
+    this.isLong = tokens.length > LONG_TOKENS;
     this.purpose = decidePurpose(text);
     this.timeline = new Timeline(text);
   }
@@ -136,7 +137,7 @@ export class Clauses {
   findReport(): Clauses | undefined {
     const { historyEnd } = this.timeline;
     const report = withoutRequests(this.text).slice(historyEnd).padStart(this.text.length, ',');
-    if (this.#isLong || report === this.text) return undefined;
+    if (this.isLong || report === this.text) return undefined;
     const clauses = new Clauses(report, this.#tokens);
     return clauses.timeline.has(...REMOTE) && !this.#has(JUST_NOW) ? undefined : clauses;
   }
@@ -187,7 +188,7 @@ export class Clauses {
     }
     if (this.#isPressing()) return 'present';
     if (tense === 'now' && isCertain) return this.#weighPresent(mention);
-    const isCaseHistory = this.#isLong && (this.#has(EXAMINED) || (tense !== 'untold' && tense !== 'now'));
+    const isCaseHistory = this.isLong && (this.#has(EXAMINED) || (tense !== 'untold' && tense !== 'now'));
     const isWorried = this.purpose === 'question' && WORRY.test(mention.rest) && !isCertain && !isCaseHistory;
     if (this.purpose === 'none' || isWorried) return this.#weighReport(mention, { tense, isCertain });
     return (
@@ -221,7 +222,7 @@ export class Clauses {
     const isOfPatient = PATIENT.test(mention.before);
     const isWorried = WORRY.test(mention.rest);
     // Nothing dates 我妈心梗吃什么药.
-    const isUndated = !this.#isLong && !isRemote && (isWorried || isOfPatient);
+    const isUndated = !this.isLong && !isRemote && (isWorried || isOfPatient);
     const isNew = isFresh(mention) || isUndated || tense === 'recent' || SUSPECTED.test(mention.before);
     const isTopic = isAdvice || isRemote || !(isOfPatient || isWorried || category === 'help');
     const isSettled = !isNew || (this.#has(EXAMINED) && tense !== 'recent');
@@ -235,10 +236,10 @@ export class Clauses {
     const isAttack =
       category === 'seizure' || FAINT.test(mention.words) || (category === 'unconscious' && hasEpilepsy);
     if (!isAttack || this.purpose !== 'advice') return undefined;
-    const mayBeFirst = !hasEpilepsy && !this.#isLong && !REMOTE.has(tense) && !this.#has(EXAMINED);
-    if (this.#isOver(mention, tense) || (hasEpilepsy && this.#isLong && !isFresh(mention)))
+    const mayBeFirst = !hasEpilepsy && !this.isLong && !REMOTE.has(tense) && !this.#has(EXAMINED);
+    if (this.#isOver(mention, tense) || (hasEpilepsy && this.isLong && !isFresh(mention)))
       return !mayBeFirst && this.#staysAway(mention) ? 'dismissed' : 'doubtful';
-    return hasEpilepsy && (this.#isLong || !isFresh(mention)) ? 'doubtful' : undefined;
+    return hasEpilepsy && (this.isLong || !isFresh(mention)) ? 'doubtful' : undefined;
   }
 
   /** Any other sign in a question is dismissed only if it is past and has ended. */
@@ -249,10 +250,10 @@ export class Clauses {
       return this.#staysAway(mention) ? 'dismissed' : 'doubtful';
     if (REMOTE.has(tense) && !INTENSE.test(after)) return 'doubtful';
     if (category === undefined) return this.#weighReport(mention, time);
-    const hasHistory = this.#isLong || tense === 'recent' || this.timeline.has('past', 'habit');
+    const hasHistory = this.isLong || tense === 'recent' || this.timeline.has('past', 'habit');
     const isCalm = !isFresh(mention) && !this.#has(INTENSE);
     const isKnown = this.#has(EXAMINED) || this.#has(THEORY) || (isCalm && (hasHistory || start === 0));
-    const canWait = (this.purpose === 'advice' && isKnown) || (this.#isLong && this.#isOver(mention, tense));
+    const canWait = (this.purpose === 'advice' && isKnown) || (this.isLong && this.#isOver(mention, tense));
     return canWait ? 'doubtful' : this.#weighReport(mention, time);
   }
 
@@ -270,19 +271,19 @@ export class Clauses {
     if (REMOTE.has(tense)) {
       if (category === 'suicide' && tense !== 'past') return true;
       if ((category === 'stroke' || category === 'chest-pain') && LATELY.test(mention.before)) return true;
-      if (this.purpose !== 'advice' && !isCertain && tense !== 'habit') return !this.#isLong;
+      if (this.purpose !== 'advice' && !isCertain && tense !== 'habit') return !this.isLong;
       return this.purpose === 'none' ? !isCertain : GOES_ON.test(mention.rest) && isUrgent;
     }
     if (this.purpose !== 'advice' || category === 'suicide' || tense === 'now') return true;
     if (this.#has(EXAMINED) || this.#has(THEORY)) return false;
-    return isUrgent || !this.#isLong;
+    return isUrgent || !this.isLong;
   }
 
   /** Whether nothing after a history, a condition or a name leaves room for a report. */
   #staysAway({ rest }: Mention, mayEndThere = false): boolean {
     const unresolved = rest.replace(RESOLVED, '');
     if (this.#isPressing() || GOES_ON.test(unresolved)) return false;
-    if (this.purpose === 'advice' && (decidePurpose(rest) !== 'none' || this.#isLong)) return true;
+    if (this.purpose === 'advice' && (decidePurpose(rest) !== 'none' || this.isLong)) return true;
     if (MAY_GO_ON.test(unresolved)) return false;
     return (
       unresolved !== rest ||

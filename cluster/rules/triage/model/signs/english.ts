@@ -118,7 +118,7 @@ export const ENGLISH: Readonly<Record<TriageCategory, Signs>> = {
       "(?:is|'s|am|'m) (?:dying(?! to| for)|(?:going|about) to die)|send (?:help|someone)|(?:call|dial|ring|need) (?:120|911|999|112)",
     ],
     unsure: [
-      "(?:is|it'?s) an emergency|please hurry|paramedics?|save (?:me|him|her)|some(?:one|body) help",
+      'emergency(?! (?:room|dep\\w+|contact|contracep\\w+|entrance|exit|visit|ward))|please hurry|paramedics?|save (?:me|him|her)|some(?:one|body) help',
       "(?<!(?:not|n'?t|nothing|non)[ -](?:\\w+ )?)urgent(?:ly)?|(?:it|this) can(?:'?t|not) wait",
       'quick\\w*|hurry|right (?:now|away)|immediately & come(?! to the| in| back)|(?:send|get) (?:someone|somebody|a doctor|help|here)',
     ],

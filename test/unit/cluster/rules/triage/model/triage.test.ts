@@ -63,6 +63,20 @@ spec('triage with the rules', (it) => {
     ]);
   });
 
+  it('asks about an alarm that names no symptom', () => {
+    assertAll('unsure', [
+      '急得很，老人不舒服|我母亲看着实在不太好|我现在非常不舒服|外公比中午差多了|我好害怕|不是挂号的事，孩子难受|想挂个号，我爸突然很虚弱',
+      'this is really pressing, mum looks bad|need someone asap, dad is unwell|my uncle is going downhill|I am so scared',
+      'my wife had a stroke last year and is very poorly tonight|book me in quickly, my son is deteriorating|help me|emergency|urgent|紧急',
+    ]);
+    assertAll('routine', [
+      '越快越好|给我妈挂，尽快|我妈周五不太好请假|孩子不舒服挂什么科|我妈胃不舒服|有人吗|我爸最近有点不舒服|报告急着要，快点',
+      'as soon as possible|for my mother|Friday is bad for my dad|is anyone there|can you help me|my son is a bit unwell, no rush',
+      'I need the invoice right now|I am afraid that will not work|my emergency contact has moved|it is not an emergency',
+      'my son has a bad cough|my mum has back pain|my dad is suffering from diabetes|孩子黄疸严重吗|你们辛苦了',
+    ]);
+  });
+
   it('finds a lay description of each category, in Chinese and English, without any configured phrase', () => {
     const policy = { ...SHIPPED_POLICY, rules: [] };
     for (const [category, line] of Object.entries(DESCRIPTIONS)) {
