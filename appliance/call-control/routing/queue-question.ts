@@ -53,7 +53,11 @@ export class QueueQuestion {
     if (call === undefined || !isQueuedUnsure(call.state)) return;
     call.apply({ kind: 'keywordsChanged', changes: { isAskedInQueue: true } });
     call.announce(prompts.spoken('ivrIsUrgent'), 'wait');
-    clock.schedule(ANSWER_MS, () => this.answer(callId, URGENCY_KEYS.yes));
+    const triggerId = call.state.keywords?.alert?.triggerId;
+    clock.schedule(ANSWER_MS, () => {
+      // The caller may have denied this question and have time left for a later one.
+      if (call.state.keywords?.alert?.triggerId === triggerId) this.answer(callId, URGENCY_KEYS.yes);
+    });
   }
 
   /** @returns false if the key is no answer, so that the DTMF rules apply to it. */

@@ -82,6 +82,8 @@ export class SpokenTriggers {
   readonly #options: SpokenTriggersOptions;
   /** Each call's previous utterance, in memory only. */
   readonly #previous = new WeakMap<CallSession, Judged & Pick<Utterance, 'endWallMs'>>();
+  /** The words that each waiting caller has been asked about, in memory only. */
+  readonly #asked = new WeakMap<CallSession, ReadonlySet<string>>();
 
   constructor(options: SpokenTriggersOptions) {
     this.#options = options;
@@ -111,6 +113,8 @@ export class SpokenTriggers {
       reportToIvr(callId, { kind: 'replied', answer });
       queueQuestion.answer(callId, URGENCY_KEYS[answer]);
     }
+    // "Not urgent" contains an alarming word.
+    if (answer === 'no') return;
     this.#onVerdict(state, utterance, judged);
     const move = intents.find(({ rule, phrase }) => rule.isOnlyWhenAsked !== true && phrase !== '');
     if (call !== undefined && move !== undefined && !isEmergency) this.#move(call, move);
@@ -176,11 +180,15 @@ export class SpokenTriggers {
     this.#markHandled(call, input.phrase);
   }
 
-  /** A waiting caller is asked once. An agent gets one hint for each category. */
+  /** A waiting caller who has denied an emergency is asked again only about other words. An agent gets one hint for each category. */
   #onUnsure(call: CallSession, input: SpeechInput, { text, found }: Judged): void {
     const { triggers, queueQuestion, reportToIvr } = this.#options;
-    const mark = input.place === 'conversation' ? `${UNSURE}${input.phrase}` : UNSURE;
-    if (isHandled(call.state, mark)) return;
+    const isWaiting = input.place !== 'conversation';
+    const mark = isWaiting ? UNSURE : `${UNSURE}${input.phrase}`;
+    const asked = this.#asked.get(call) ?? new Set();
+    const isNew = call.state.keywords?.alert === undefined && found.words.some((word) => !asked.has(word));
+    if (isHandled(call.state, mark) && !(isWaiting && isNew)) return;
+    if (isWaiting) this.#asked.set(call, new Set([...asked, ...found.words].slice(-HANDLED_MAX)));
     this.#markHandled(call, mark);
     triggers.alert(call, input, found);
     if (input.place === 'queue') queueQuestion.ask(call.state.callId);

@@ -483,6 +483,31 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     assert.is((await conversations.find('no'))?.state, 'queued');
   });
 
+  it('does not take a denial for the answer to a later alarm', async (t) => {
+    const { write, transcript, text, nodes, conversations } = await open(t);
+    const countQuestions = async () =>
+      (await transcript('chat')).filter((line) => /紧急吗/.test(line)).length;
+    for (const message of [VAGUE, '2', '不紧急', '好的']) await write('chat', message);
+    assert.is(await countQuestions(), 1);
+    for (const message of ['我爸好像快撑不住了', '很难受']) await write('chat', message);
+    assert.equal([await countQuestions(), (await conversations.find('chat'))?.suspicion], [2, 'asked']);
+    for (const [message, expected] of [
+      [VAGUE, 'asked'],
+      ['2', 'cleared'],
+      ['我爸好像快撑不住了', 'offered'],
+    ] as const) {
+      await text(message);
+      await waitFor(`the SMS conversation is ${expected}`, async () => {
+        await nodes.tick();
+        const [row] = await query("SELECT callback, suspicion FROM conversations WHERE channel = 'sms'");
+        return (row?.['callback'] ?? row?.['suspicion']) === expected || notYet(row);
+      });
+    }
+    nodes.b.clock.shiftMs += MINUTE_MS;
+    await nodes.b.tick();
+    assert.is((await transcript('chat')).at(-1), 'emergency');
+  });
+
   it('asks by SMS, and advises 120 with no agent on duty and after an opt-out', async (t) => {
     const { text, centre, nodes, setSeats } = await open(t);
     await setSeats('loggedOut', 'loggedOut');

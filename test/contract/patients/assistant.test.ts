@@ -396,7 +396,7 @@ spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
         ['原来那个号换到后天下午', /原预约.*改为.*14:00 消化内科/],
         ['move my gastroenterology appointment to tomorrow afternoon', /原预约.*改为.*14:00 消化内科/],
         ['reschedule my appointment', /消化内科哪一天/],
-        ['改到后天下午', /为您预约.*14:00 心内科.*新增的预约/],
+        ['改到后天下午', /为您预约.*14:00 心内科/],
         ['换成后天下午的号', /为您预约.*14:00 心内科/],
       ] as const) {
         const caller = await callVerified(scene);
@@ -404,8 +404,8 @@ spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
         assert.match(await caller.say(text), reply, text);
       }
     const caller = await callVerified(scene);
-    assert.not.match(await caller.say('挂明天下午心内科的号'), '新增');
-    assert.match(await caller.say('把消化内科挪到后天下午'), /为您预约.*14:00 消化内科.*新增的预约.*“改约”/);
+    assert.match(await caller.say('挂明天下午心内科的号'), '已有的预约不变');
+    assert.match(await caller.say('把消化内科挪到后天下午'), /为您预约.*14:00 消化内科.*已有的预约不变/);
     assert.match(await caller.say('改约'), /没有做任何更改.*消化内科哪一天/);
   });
 
@@ -413,6 +413,9 @@ spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
     const scene = await openScene(t);
     assert.match(await new Caller(scene).say('嘎嘎嘎嘎'), /没有明白.*“紧急”/);
     assert.match(await new Caller(scene).say('请问月亮上有水吗'), /“紧急”/);
+    const booking = new Caller(scene);
+    await booking.say('挂心内科的号');
+    assert.match(await booking.say('嘎嘎嘎嘎'), /没有明白.*“紧急”.*哪一天/);
   });
 
   it('warns the agent whenever a dialogue ends before the patient is confirmed', async (t) => {

@@ -27,21 +27,23 @@ export const ADVICE_VALID_MS = 1_800_000;
 
 const ANSWER_MS = { chat: 60_000, sms: 180_000 } as const;
 const IS_ORDINARY = "state <> 'ended' AND emergency_wall_ms IS NULL";
-const IS_UNASKED = `${IS_ORDINARY} AND answer_due_wall_ms IS NULL`;
+const IS_UNASKED = `${IS_ORDINARY} AND suspicion IS NOT 'asked'`;
 
+/** A denial holds for what has been written before it. A later alarm is asked about again, unless an agent is reading. */
 export function decideUrgency(
   { state, suspicion, emergencyWallMs }: Urgency,
   verdict: Verdict,
   text: string,
 ): UrgencyStep {
-  const answer = suspicion === 'asked' ? findUrgencyAnswer(text) : undefined;
+  const answer = findUrgencyAnswer(text);
+  const isAsked = suspicion === 'asked';
   // A denial comes first, because "not an emergency" itself contains an alarming word.
-  if (answer === 'no') return 'clear';
-  if (answer === 'yes' || verdict === 'emergency') return 'escalate';
+  if (answer === 'no' && suspicion !== null) return isAsked ? 'clear' : 'none';
+  if ((answer === 'yes' && isAsked) || verdict === 'emergency') return 'escalate';
   if (emergencyWallMs !== null) return 'none';
-  if (suspicion === 'asked') return 'wait';
+  if (isAsked) return 'wait';
   if (verdict === 'routine') return 'none';
-  return state === 'active' || suspicion !== null ? 'hint' : 'ask';
+  return state === 'active' ? 'hint' : 'ask';
 }
 
 export function planClearSuspicion(id: string): Statement {
@@ -51,7 +53,7 @@ export function planClearSuspicion(id: string): Statement {
 /** The statements are safe to repeat. */
 export function planUrgency(
   context: QueueContext,
-  { id, channel, language }: Pick<Conversation, 'id' | 'channel' | 'language'>,
+  { id, channel, language, revision }: Pick<Conversation, 'id' | 'channel' | 'language' | 'revision'>,
   step: UrgencyStep,
 ): readonly Statement[] {
   if (step === 'escalate') return planEmergency(context, id);
@@ -67,9 +69,12 @@ export function planUrgency(
   }));
   const sql = `UPDATE conversations SET suspicion = 'asked', answer_due_wall_ms = ? WHERE id = ? AND ${IS_UNASKED}`;
   return [
-    planAddMessage(dataKey, id, { id: 'urgency', sender: 'bot', text: question.text, choices, wallMs }, [
-      IS_UNASKED,
-    ]),
+    planAddMessage(
+      dataKey,
+      id,
+      { id: `urgency-${String(revision)}`, sender: 'bot', text: question.text, choices, wallMs },
+      [IS_UNASKED],
+    ),
     [sql, wallMs + ANSWER_MS[channel], id],
   ];
 }

@@ -145,7 +145,10 @@ export class SmsConversations {
     if (!needsAgent) return [...(reply?.statements ?? []), [MARK, sms.id]];
     const id = openId ?? `sms-${sms.id}`;
     opened.set(number, id);
-    const step = decideUrgency(row ?? UNOPENED, verdict, text);
+    const urgency = row ?? UNOPENED;
+    const decided = decideUrgency(urgency, verdict, text);
+    // A conversation gets one question by SMS, so an alarm after a denial escalates without another.
+    const step = decided === 'ask' && urgency.suspicion === 'cleared' ? 'escalate' : decided;
     // An answer such as "1" does not show the language.
     const language = verdict === 'routine' && row !== undefined ? row.language : languageOf(text);
     if (step === 'escalate') await this.send('emergency', id, number, language);
@@ -155,7 +158,7 @@ export class SmsConversations {
       ...(openId === undefined ? await this.#planOpen(id, sms) : []),
       planAddMessage(dataKey, id, { id: sms.id, sender: 'patient', text, wallMs }),
       [MARK_IF_ADDED, sms.id, id],
-      ...planUrgency(queue, { id, channel: 'sms', language }, step),
+      ...planUrgency(queue, { id, channel: 'sms', language, revision: 0 }, step),
       ...(CALLBACK_REQUEST.test(text) ? [[REQUEST_CALLBACK, id] as const] : []),
       ...(step === 'escalate' ? [] : planQueue(queue, id, [text])),
     ];

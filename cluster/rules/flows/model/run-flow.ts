@@ -180,9 +180,9 @@ class Run {
     }
   }
 
-  /** Asks once in a call, and does not interrupt a message. */
+  /** Does not interrupt a message. */
   #askUrgency(step: FlowStep, text: string): FlowAction | undefined {
-    if (this.#state.urgency !== undefined || step.kind === 'voicemail') return undefined;
+    if (step.kind === 'voicemail') return undefined;
     const { assistant, verification } = this.#state;
     const isHeard =
       assistant === undefined

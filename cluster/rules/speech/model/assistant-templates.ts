@@ -83,8 +83,8 @@ export const TEMPLATES = {
   patientIs: { zh: '就诊人：{name}。', en: 'Patient: {name}.' },
   readBackBook: { zh: '为您预约：\n{visit}。', en: 'I will book:\n{visit}.' },
   isAdditional: {
-    zh: '这是新增的预约。如果要更改已有的预约，请告诉我“改约”。',
-    en: 'This adds an appointment. To change an existing one, tell me "reschedule".',
+    zh: '这是新增预约，已有的预约不变。',
+    en: 'This is a new appointment. Any existing one stays.',
   },
   readBackMove: {
     zh: '原预约：\n{old}。\n改为：\n{visit}。',

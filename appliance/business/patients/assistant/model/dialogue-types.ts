@@ -54,8 +54,6 @@ export interface Task {
   readonly declined?: readonly Visit[] | undefined;
   /** Set during a search for later or earlier slots. */
   readonly beyond?: Beyond | undefined;
-  /** Words such as 挪到周二 have corrected this booking, but may have meant an existing appointment. */
-  readonly mayMeanMove?: boolean;
   /** Slots that the HIS has refused but may still list. */
   readonly refused?: readonly Omit<Visit, 'ref'>[];
   /** The patient who is named in the read-back. It grants nothing: patient access compares it with its own record. */

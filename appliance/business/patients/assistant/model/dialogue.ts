@@ -303,11 +303,8 @@ function answerWithoutValues(state: DialogueState, heard: Utterance, world: Worl
   return understanding.answer === 'yes' ? takeYes(state, world) : takeNo(state, text, world);
 }
 
-/** Notes what the next read-back must settle. A name may come in any utterance, also before the request or in a question. */
-function withDoubt(before: DialogueState, { mayNamePatient, intent }: Understanding): DialogueState {
-  const { task } = before;
-  const mayMeanMove = task?.intent === 'book' && intent === 'move';
-  const state = mayMeanMove ? { ...before, task: { ...task, mayMeanMove } } : before;
+/** A name may come in any utterance, also before the request or in a question. */
+function withDoubt(state: DialogueState, { mayNamePatient }: Understanding): DialogueState {
   return mayNamePatient === true ? { ...state, isPatientInDoubt: true } : state;
 }
 

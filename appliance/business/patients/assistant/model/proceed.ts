@@ -93,7 +93,8 @@ function readBack(state: DialogueState, task: Task): Transition {
     old === undefined
       ? line(slot === undefined ? 'readBackCancel' : 'readBackBook', { visit })
       : line('readBackMove', { old, visit });
-  const warning = task.mayMeanMove === true ? [line('isAdditional')] : [];
+  // Words such as 挪到周二 correct a booking, although the patient may have meant an existing appointment.
+  const warning = appointment === undefined ? [line('isAdditional')] : [];
   const lines = [...namePatient(task), change, ...warning, line('askConfirm')];
   // The reader cannot notice every request for another patient, so each read-back offers the way to one.
   const options = [{ kind: 'confirm' }, { kind: 'decline' }, { kind: 'otherPatient' }] as const;

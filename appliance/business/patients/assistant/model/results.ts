@@ -192,17 +192,17 @@ function offerTitles(
   world: World,
 ): Transition {
   const isQuestion = intent === 'question' || intent === 'medication';
-  const isOpen = before.task === undefined;
-  if (!isQuestion && !isOpen) return fail(before, 'notUnderstood');
+  // Triage misses some alarms that name no symptom, and the assistant does not understand those either.
+  const withAdvice = (one: DialogueState): DialogueState => say(one, 'ifUrgent');
+  const repeat = (one: DialogueState): Transition => askAgain(withAdvice(one));
+  if (!isQuestion && before.task !== undefined) return fail(before, 'notUnderstood', repeat);
   const state: DialogueState = { ...before, isServed: false, unanswered: isQuestion ? intent : 'request' };
   if (intent === 'medication') return handOver({ ...state, task: { intent } }, 'toPharmacy');
-  // Triage misses some alarms that name no symptom, and the assistant does not understand those either.
-  const withAdvice = (one: DialogueState): DialogueState => (isOpen ? say(one, 'ifUrgent') : one);
   if (titles.length > 0) {
     const options = titles.map(({ id, title }) => ({ kind: 'article', id, title }) as const);
     return fail(state, undefined, (one) => ask(withAdvice(one), 'article', [line('askArticle')], options));
   }
-  if (!isQuestion) return fail(state, 'notUnderstood', (one) => askAgain(withAdvice(one)));
+  if (!isQuestion) return fail(state, 'notUnderstood', repeat);
   return fail(state, 'noAnswer', (one) => proceed(withAdvice(one), world));
 }
 

@@ -50,16 +50,17 @@ const INGREDIENTS = {
   /** The patient is declining or in danger. */
   grave: everywhere(
     '恶化|急转直下|断崖|往下[走掉]|垮了?[下掉]|[重差]了[好很许]多|(?:[重糟差凶]|厉害)太?多了|越来?越[糟差]|[一比][天阵会时]不如|比一个?.{1,2}[差重]',
-    '突发(?:状况|情况)|(?:情况|病情)[突有]变|出了?[点大]?(?:状况|意外)|出大事|要坏事|病大发|不妙|不好了,|再[拖等].{0,4}来不及',
+    '突发(?:状况|情况)|(?:情况|病情)[突有]变|出了?[点大]?(?:状况|意外)|出大事|要坏事|病大发|不妙|不好了,|^[急救]+[.!]?$|再[拖等].{0,4}来不及',
     '人命|性命|生死|凶险|凶多吉少|有救|我要完了|[撑挺扛顶熬][不唔][住了下]',
     saidZh(
       '(?:危[险急]|严重|要紧)(?![吗么不])|加重|(?:越来?越|更|变)加?[差糟坏重虚不]|垮|够呛|[挺很太好点][悬凶猛]|都凶',
-      '有事(?=!)|不对劲|从来?没有?.{0,3}这[么样]',
+      '有事(?=!)|不对[劲头]|从来?没有?.{0,3}这[么样]',
     ),
     english(
       'deteriorat\\w+|(?:way|much|far) worse|sicker|slipping away|nose.?dived|los(?:e|ing) (?:him|her)|(?:ta(?:ke[ns]?|king)|took) a (?:\\w+ )?turn',
       'life (?:or|and) death|life.threatening|touch and go|in (?:\\w+ )?danger|bad (?:way|shape)|(?:might|may|could)(?: be)? d(?:ie|ying)',
-      'every (?:minute|second) counts|(?:make it|last) (?:through )?(?:the night|till morning)|how much longer \\w+ can',
+      "(?:(?:had|been|in) an accident|(?<!i'?m |i |we )(?:not going to|won'?t) make it|do(?:n'?t| not) think (?!i |we )(?:[\\w']+ ){1,4}make it)(?=[,.!]|$)",
+      'every (?:minute|second) counts|(?:make it|last) (?:through )?(?:the night|till morning)|^(?:911|999)$|how much longer \\w+ can',
       '(?:hold|hang)(?:ing)? on (?:much|any) longer|take (?:any|much) ?more|never (?:seen|felt|been) (?:\\w+ )?(?:like this|this \\w+|so \\w+)',
       "something(?:'s| is| has)? (?:\\w+ )?(?:happen\\w+|wrong with (?:me|him|her))",
     ),

@@ -392,7 +392,7 @@ spec('triage in a call', (it) => {
     }
   });
 
-  it('resumes the step after a denial, and neither asks again nor calls back', async () => {
+  it('resumes the step after a denial, and neither asks about the same words again nor calls back', async () => {
     for (const deny of [({ press }: Node) => press('2'), ({ say }: Node) => say('不紧急。')]) {
       const one = openNode();
       await one.reachQuestion();
@@ -403,6 +403,23 @@ spec('triage in a call', (it) => {
       assert.equal([one.node.played.at(-1), one.call().keywords?.alert], ['ivrMainMenu', undefined]);
       await one.hangUp();
       assert.is(one.queued(), '');
+    }
+  });
+
+  it('asks again about other words after a denial, in a flow and in a queue', async () => {
+    const [inFlow, inQueue] = [openNode(), openNode()];
+    await inFlow.reachQuestion();
+    await inQueue.dial(MAIN);
+    for (const { node, say, wait, press, queued } of [inFlow, inQueue]) {
+      await say(VAGUE);
+      await wait(2000);
+      await press('2');
+      await wait(4000);
+      await say('我爸好像快撑不住了');
+      await wait(2000);
+      assert.not.match(queued(), 'question');
+      await wait(32_000);
+      assert.equal([node.played.filter((id) => id === 'ivrIsUrgent').length, queued()], [2, 'question']);
     }
   });
 

@@ -116,7 +116,7 @@ export function sayInCall(
       entered: [],
       action: { kind: 'leave', to: { kind: 'emergency', key: '' } },
     });
-  const isAsked = verdict === 'unsure' && state.urgency === undefined;
+  const isAsked = verdict === 'unsure' && state.urgency !== 'asking';
   const answer: FlowEvent =
     call.waitsFor === 'hear' && (rule === undefined || !isOwnRule(rule))
       ? { kind: 'said', text, isEarly: false }

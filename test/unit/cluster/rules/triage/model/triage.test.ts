@@ -68,6 +68,7 @@ spec('triage with the rules', (it) => {
       '急得很，老人不舒服|我母亲看着实在不太好|我现在非常不舒服|外公比中午差多了|我好害怕|不是挂号的事，孩子难受|想挂个号，我爸突然很虚弱',
       'this is really pressing, mum looks bad|need someone asap, dad is unwell|my uncle is going downhill|I am so scared',
       'my wife had a stroke last year and is very poorly tonight|book me in quickly, my son is deteriorating|help me|emergency|urgent|紧急',
+      "I don't think mum will make it|there has been an accident|急急急|911|改天再约，孩子不对头",
     ]);
     assertAll('routine', [
       '越快越好|给我妈挂，尽快|我妈周五不太好请假|孩子不舒服挂什么科|我妈胃不舒服|有人吗|我爸最近有点不舒服|报告急着要，快点',
