@@ -462,7 +462,13 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
   it('asks once when unsure, and either node escalates unless the patient denies it', async (t) => {
     const { write, transcript, nodes, conversations, model } = await open(t);
     model.askModel = () => new Promise(() => undefined);
-    const answers = { yes: '紧急', no: '不紧急', repeated: VAGUE, evasive: '你们几点上班' };
+    const answers = {
+      yes: '紧急',
+      yesAndMore: 'yes please hurry',
+      no: '不紧急',
+      repeated: VAGUE,
+      evasive: '你们几点上班',
+    };
     const raised = async () =>
       (
         await query(
@@ -476,10 +482,11 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     }
     await write('homophone', '我爸婚迷了');
     await nodes.tick();
-    assert.equal(await raised(), ['homophone', 'yes']);
+    assert.equal(await raised(), ['homophone', 'yes', 'yesAndMore']);
+    assert.match((await transcript('evasive')).at(-1) ?? '', '紧急请回复1');
     nodes.b.clock.shiftMs += MINUTE_MS;
     await nodes.b.tick();
-    assert.equal(await raised(), ['evasive', 'homophone', 'repeated', 'yes']);
+    assert.equal(await raised(), ['evasive', 'homophone', 'repeated', 'yes', 'yesAndMore']);
     assert.is((await conversations.find('no'))?.state, 'queued');
   });
 

@@ -22,6 +22,12 @@ export const URGENCY_QUESTION: Readonly<Record<ConversationLanguage, Record<'tex
     },
   };
 
+/** Follows the first reply in a chat that is no answer, because that reply has removed the buttons. */
+const REMINDER: Readonly<Record<ConversationLanguage, string>> = {
+  zh: '紧急请回复1，不紧急请回复2。未答复将按紧急情况处理。',
+  en: 'Please reply 1 if it is an emergency, or 2 if not. Without an answer, we treat it as one.',
+};
+
 /** An SMS with emergency advice is not sent after this time. */
 export const ADVICE_VALID_MS = 1_800_000;
 
@@ -60,13 +66,23 @@ export function planUrgency(
   if (step === 'clear') return [planClearSuspicion(id)];
   if (step === 'hint')
     return [[`UPDATE conversations SET suspicion = 'hinted' WHERE id = ? AND ${IS_ORDINARY}`, id]];
-  if (step !== 'ask') return [];
+  if (step === 'none' || (step === 'wait' && channel === 'sms')) return [];
   const { dataKey, nowWallMs: wallMs } = context;
   const question = URGENCY_QUESTION[language];
   const choices = (['yes', 'no'] as const).map((answer) => ({
     value: URGENCY_KEYS[answer],
     label: question[answer],
   }));
+  if (step === 'wait') {
+    const reminder = {
+      id: 'urgency-reminder',
+      sender: 'bot',
+      text: REMINDER[language],
+      choices,
+      wallMs,
+    } as const;
+    return [planAddMessage(dataKey, id, reminder, [`${IS_ORDINARY} AND suspicion = 'asked'`])];
+  }
   const sql = `UPDATE conversations SET suspicion = 'asked', answer_due_wall_ms = ? WHERE id = ? AND ${IS_UNASKED}`;
   return [
     planAddMessage(
