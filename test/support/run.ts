@@ -33,14 +33,13 @@ function testSources(root: string): string[] {
     .map((path) => `test/${path}`);
 }
 
-/** Runs at most `jobs` files at once, and starts no further file after `stop` is aborted. */
+/** Takes files from `waiting` and runs at most `jobs` at once. It starts no further file after `stop` is aborted. */
 async function runFiles(
-  files: readonly PlannedFile[],
+  waiting: PlannedFile[],
   jobs: number,
   run: (file: PlannedFile) => Promise<void>,
   stop: AbortSignal,
 ): Promise<void> {
-  const waiting = [...files];
   const worker = async (): Promise<void> => {
     for (let file = waiting.shift(); file !== undefined && !stop.aborted; file = waiting.shift()) {
       await run(file);
@@ -109,10 +108,14 @@ async function runAll(options: RunOptions, root: string, stop: AbortSignal): Pro
     const [first = '', ...details] = fileLines(verdict);
     print([`${progress()} ${first}`, ...details]);
   };
-  await runFiles(together, options.jobs, run, stop);
+  await runFiles([...together], options.jobs, run, stop);
   // The lab site takes the place of three files.
   const jobsLeft = Math.max(1, options.jobs - 3);
-  await Promise.all([runFiles(alone, 1, run, stop), runFiles(duringStories, jobsLeft, run, stop)]);
+  const rest = [...duringStories];
+  await Promise.all([
+    runFiles([...alone], 1, run, stop).then(() => runFiles(rest, options.jobs - jobsLeft, run, stop)),
+    runFiles(rest, jobsLeft, run, stop),
+  ]);
   if (verdicts.length === 0) {
     const other = options.suite === 'long' ? 'npm test' : 'npm run test:long';
     print([`No test file matches. Try: ${other} -- ${options.words.join(' ')}`]);
