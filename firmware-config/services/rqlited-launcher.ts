@@ -81,11 +81,28 @@ const NO_NEEDLESS_JOIN = [
   'else rm -f "$data/sole-member"; fi',
 ].join('; ');
 
+/**
+ * rqlited rewrites the `meta.json` of a finished snapshot in place. A full disk or a kill at that moment leaves the file
+ * empty, and rqlited then never starts. The snapshot's data is complete and its name holds the term and the index, so only the
+ * members come from the snapshot before it. They may be outdated, and a sole voter could then elect itself beside the
+ * real leader, so that case is left to an operator.
+ */
+const REPAIR_SNAPSHOT = [
+  'for meta in "$data"/rsnapshots/*[0-9]/meta.json; do snapshot=${meta%/*}; id=${snapshot##*/}; index=${id#*-}',
+  '[ ! -s "$meta" ] && [ -s "$snapshot.db" ] || continue',
+  'before=$(grep -l Index "$data"/rsnapshots/*[0-9]/meta.json | sort -V | tail -n 1)',
+  `grep -qs '"Suffrage":0.*"Suffrage":0' "$before" || continue`,
+  `sed -E -e 's/"ID":"[^"]*","Index":[0-9]+,"Term":[0-9]+/"ID":"'$id'","Index":'\${index%-*}',"Term":'\${id%%-*}/ ` +
+    `-e 's/"Size":[0-9]+/"Size":'$(stat -c %s "$snapshot.db")/ "$before" >"$meta.new"`,
+  `true >"$data/${FULL_SNAPSHOT_FLAG}"; sync "$meta.new"; mv "$meta.new" "$meta"`,
+  'echo "repaired the metadata of snapshot $id" >&2; done',
+].join('; ');
+
 /** The script is one line, because systemd allows no line breaks. */
 const SCRIPT = [
   'set -e; file=$1; launched=$2; data=$3; shift 3; folder=; peers=; flags=',
   `guard() { ${GUARD}; }; has_room() { ${HAS_ROOM}; }`,
-  `start() { ${NO_STATISTICS}; ${NO_NEEDLESS_JOIN}; guard "$1"; exec "$@" $flags "$data"; }`,
+  `start() { ${REPAIR_SNAPSHOT}; ${NO_STATISTICS}; ${NO_NEEDLESS_JOIN}; guard "$1"; exec "$@" $flags "$data"; }`,
   '[ ! -e "$file" ] || read -r folder peers flags <"$file"',
   // A directory that has left epoch 0 must never meet the nodes of epoch 0 again.
   '[ -n "$folder" ] || [ ! -e "$data/recovered" ] || { echo "the epoch file $file is missing" >&2; exit 1; }',

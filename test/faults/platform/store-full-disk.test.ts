@@ -1,9 +1,13 @@
 /** The launcher's care for the store's disk (docs/adr/0088). The store qualification fills the disk of a real rqlited. */
 import { execFileSync } from 'node:child_process';
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { launchRqlited } from '#firmware-config/services/rqlited-launcher.js';
 import { assert, spec } from '#test/support/spec.js';
+import { EpochNode } from '#test/support/store/epoch-node.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
+import { waitFor } from '#test/support/wait.js';
+
+const WAIT = { deadlineMs: 20_000, intervalMs: 200 };
 
 spec('a full disk under the store', { deadlineMs: 120_000 }, (it) => {
   it('leaves no working copy of a killed rqlited for the next one to find', async (t) => {
@@ -15,6 +19,56 @@ spec('a full disk under the store', { deadlineMs: 120_000 }, (it) => {
       await writeFile(`${folder}/data/epoch-1/${name}`, '');
     const [program, ...args] = launchRqlited(files, ['ls', `${folder}/data`]);
     assert.is(execFileSync(program, args, { encoding: 'utf8' }), 'raft\nraft.db\nsole-member\n');
+  });
+
+  it('starts with every write applied once after the metadata of a snapshot was left empty', async (t) => {
+    const { a, b } = await EpochNode.startSite(t);
+    const write = (sql: string) => b.store.execute([[sql]], 3000).then(() => true);
+    const untilCount = (count: number) =>
+      waitFor(
+        `node a has ${String(count)} rows`,
+        async () => (await a.store.query(['SELECT n FROM marks'], 'none', 3000)).length === count,
+        WAIT,
+      );
+    await a.powerOff();
+    a.flags = ['-raft-snap=1', '-raft-snap-int=200ms'];
+    await a.powerOn();
+    await waitFor(
+      'the store accepts writes',
+      () => write('CREATE TABLE IF NOT EXISTS marks (n INTEGER)'),
+      WAIT,
+    );
+    const snapshotAfterWrite = async (count: number, before?: string) => {
+      await write('INSERT INTO marks VALUES (1)');
+      await untilCount(count);
+      return waitFor(
+        'one finished snapshot is left',
+        async () => {
+          const [id = '', ...others] = (await readdir(a.snapshotFolder)).filter((name) =>
+            /^[\d-]+$/.test(name),
+          );
+          const meta = await readFile(`${a.snapshotFolder}/${id}/meta.json`, 'utf8');
+          return others.length === 0 && id !== before && { id, meta };
+        },
+        WAIT,
+      );
+    };
+    const older = await snapshotAfterWrite(1);
+    await snapshotAfterWrite(2, older.id);
+    await a.powerOff();
+    // This is what rqlited leaves if the disk fills up as it finishes the newest snapshot.
+    const ids = (await readdir(a.snapshotFolder)).filter((name) => /^[\d-]+\.db$/.test(name));
+    await writeFile(`${a.snapshotFolder}/${String(ids[0]).replace('.db', '')}/meta.json`, '');
+    await mkdir(`${a.snapshotFolder}/${older.id}`);
+    await writeFile(`${a.snapshotFolder}/${older.id}/meta.json`, older.meta);
+    await a.powerOn();
+    await untilCount(2);
+    await waitFor(
+      'the store accepts writes',
+      () => write('INSERT OR IGNORE INTO marks (rowid) VALUES (3)'),
+      WAIT,
+    );
+    await untilCount(3);
   });
 
   for (const hasPerl of [true, false])

@@ -31,6 +31,8 @@ export class EpochNode {
   readonly store: RqliteClient;
   /** False stands for a node service that cannot reach the others. Raft is not affected. */
   hearsReports = true;
+  /** Further flags for the next start of rqlited. */
+  flags: readonly string[] = [];
   readonly #own: Member;
   readonly #port: number;
   readonly #site: ReadonlyMap<string, EpochNode>;
@@ -62,6 +64,11 @@ export class EpochNode {
 
   get #isSingle(): boolean {
     return !this.#site.has('b');
+  }
+
+  /** The snapshots of epoch 0. */
+  get snapshotFolder(): string {
+    return `${this.#folder}/rqlite/rsnapshots`;
   }
 
   get control(): DrControl {
@@ -167,6 +174,7 @@ export class EpochNode {
         `-node-id=${id}`,
         `-http-addr=${address}:${String(this.#port)}`,
         ...TIMERS,
+        ...this.flags,
         ...this.#membership(),
         `${this.#folder}/rqlite`,
       ],
