@@ -112,7 +112,7 @@ async function prepareHost(run, command, debian) {
 }
 
 /**
- * Starts each step as soon as it can run, which saves about a minute on a fresh machine.
+ * Starts each step as soon as it can run, which shortens the first run on a fresh machine.
  * @param {Run} run
  * @param {CommandPlan} command
  * @param {Promise<void>} [host] resolves once the C compiler and the speech synthesisers are installed
