@@ -24,9 +24,12 @@ const ANSWER_MS = 30_000;
 /** An adopted call can play an announcement only once its music on hold has resumed. */
 const REPEAT_AFTER_MS = 1000;
 
-function isQueuedUnsure({ name, queuePosition, answeredWallMs, keywords }: CallState): boolean {
-  const isQueued = name === 'waiting' && queuePosition !== undefined && answeredWallMs === undefined;
-  return isQueued && keywords?.alert?.isUnsure === true;
+function isQueued({ name, queuePosition, answeredWallMs }: CallState): boolean {
+  return name === 'waiting' && queuePosition !== undefined && answeredWallMs === undefined;
+}
+
+function isQueuedUnsure(call: CallState): boolean {
+  return isQueued(call) && call.keywords?.alert?.isUnsure === true;
 }
 
 function owesAnswer(call: CallState): boolean {
@@ -35,6 +38,8 @@ function owesAnswer(call: CallState): boolean {
 
 export class QueueQuestion {
   readonly #options: QueueQuestionOptions;
+  /** Until when each caller can take a denial back with a yes. Later, its key belongs to the DTMF rules again. */
+  readonly #correctableUntilMs = new WeakMap<CallSession, number>();
 
   constructor(options: QueueQuestionOptions) {
     this.#options = options;
@@ -62,10 +67,17 @@ export class QueueQuestion {
 
   /** @returns false if the key is no answer, so that the DTMF rules apply to it. */
   answer(callId: string, key: string): boolean {
-    const { running, triggers } = this.#options;
+    const { running, triggers, clock } = this.#options;
     const call = running().get(callId);
-    if (call === undefined || !owesAnswer(call.state)) return false;
-    if (key === URGENCY_KEYS.no) return triggers.dismissAlert(callId, false);
-    return key === URGENCY_KEYS.yes && triggers.trigger(callId, { kind: 'question' })?.outcome === 'done';
+    if (call === undefined || !isQueued(call.state)) return false;
+    const isOwed = owesAnswer(call.state);
+    if (isOwed && key === URGENCY_KEYS.no) {
+      this.#correctableUntilMs.set(call, clock.monotonicMs() + ANSWER_MS);
+      return triggers.dismissAlert(callId, false);
+    }
+    const isOpen = isOwed || clock.monotonicMs() < (this.#correctableUntilMs.get(call) ?? -Infinity);
+    return (
+      isOpen && key === URGENCY_KEYS.yes && triggers.trigger(callId, { kind: 'question' })?.outcome === 'done'
+    );
   }
 }

@@ -10,7 +10,11 @@ import type { Intent } from '#cluster/rules/triage/model/classify.js';
 import { EMERGENCY_PHRASES } from '#cluster/rules/triage/model/default-phrases.js';
 import type { FlowEvent } from '#cluster/rules/flows/model/run-types.js';
 import type { Triage } from '#cluster/rules/triage/model/triage-types.js';
-import { findUrgencyAnswer, URGENCY_KEYS } from '#cluster/rules/triage/model/urgency-answer.js';
+import {
+  findUrgencyAnswer,
+  mentionsMistake,
+  URGENCY_KEYS,
+} from '#cluster/rules/triage/model/urgency-answer.js';
 import type { CallEvents } from '../calls/call-events.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { CallState } from '../calls/model/call-types.js';
@@ -116,6 +120,8 @@ export class SpokenTriggers {
     // "Not urgent" contains an alarming word.
     if (answer === 'no') return;
     this.#onVerdict(state, utterance, judged);
+    if (call !== undefined && judged.found.verdict === 'routine' && mentionsMistake(text))
+      this.#onMistake(call, judged);
     const move = intents.find(({ rule, phrase }) => rule.isOnlyWhenAsked !== true && phrase !== '');
     if (call !== undefined && move !== undefined && !isEmergency) this.#move(call, move);
     if (call !== undefined && !isEmergency)
@@ -193,6 +199,14 @@ export class SpokenTriggers {
     triggers.alert(call, input, found);
     if (input.place === 'queue') queueQuestion.ask(call.state.callId);
     else reportToIvr(call.state.callId, { kind: 'unsure', text });
+  }
+
+  /** A waiting caller who has denied an emergency and then speaks of a mistake is asked once more. */
+  #onMistake(call: CallSession, { text, found }: Judged): void {
+    const place = placeOf(call.state);
+    if (place === 'conversation' || !isHandled(call.state, UNSURE) || isUrgent(call.state)) return;
+    const input = { kind: 'speech', place, ...emergencyIntentOf(found) } as const;
+    this.#onUnsure(call, input, { text, found: { ...found, words: [UNSURE] } });
   }
 
   /** A caller who has dialled or chosen a department stays there, so only those in the main queue move to a specialty. */

@@ -515,6 +515,44 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     assert.is((await transcript('chat')).at(-1), 'emergency');
   });
 
+  it('lets a patient take a denial back, and says how', async (t) => {
+    const { write, transcript, text, dispatch, nodes, conversations } = await open(t);
+    const deny = async (id: string) => {
+      for (const message of [VAGUE, '2']) await write(id, message);
+    };
+    await deny('withAgent');
+    assert.match((await transcript('withAgent')).at(-1) ?? '', '回复1');
+    await dispatch(['1001']);
+    await write('withAgent', '是的');
+    assert.is((await conversations.find('withAgent'))?.suspicion, 'cleared');
+    await write('withAgent', '1');
+    const corrections = ['1', '是', '点错了', 'sorry, wrong button', 'sorry I meant yes'];
+    for (const correction of corrections) {
+      await deny(correction);
+      await write(correction, correction);
+    }
+    assert.is((await transcript('1')).at(-1), 'emergency');
+    for (const message of [VAGUE, '2', '1']) await text(message);
+    nodes.b.clock.shiftMs += 2 * MINUTE_MS;
+    await nodes.b.tick();
+    assert.equal(await query('SELECT id FROM conversations WHERE emergency_wall_ms IS NULL'), []);
+  });
+
+  it('raises an alarm if a patient ends a possible emergency while it is unattended', async (t) => {
+    const { write, inbox, conversations, readConditions } = await openAboveChatLimit(t);
+    const chats = { asked: [VAGUE], denied: [VAGUE, '2'], routine: ['你们几点上班'], sure: [LAY] };
+    for (const [id, messages] of Object.entries(chats)) {
+      for (const message of messages) await write(id, message);
+      await inbox.endByPatient((await conversations.find(id))!);
+      assert.is((await conversations.find(id))?.state, 'ended');
+    }
+    assert.equal(await query('SELECT ticket_id AS id, priority FROM tickets ORDER BY 1'), [
+      { id: 'unanswered-asked', priority: 'urgent' },
+      { id: 'unanswered-sure', priority: 'urgent' },
+    ]);
+    assert.match((await readConditions()).join(), 'emergencyTicketOpen');
+  });
+
   it('asks by SMS, and advises 120 with no agent on duty and after an opt-out', async (t) => {
     const { text, centre, nodes, setSeats } = await open(t);
     await setSeats('loggedOut', 'loggedOut');

@@ -7,7 +7,6 @@ import type { Conversation } from '#cluster/contracts/conversations.js';
 import {
   CONVERSATION_COLUMNS,
   planAddMessage,
-  planEndConversation,
   planOpenConversation,
   readConversation,
   encryptPhone,
@@ -34,6 +33,7 @@ export interface ChatQueue {
   handOver(id: string, known?: BotState['handOver']): Promise<void>;
   /** @returns False if the number is invalid. */
   requestCallback(id: string, number: string, mayCallBack?: boolean): Promise<boolean>;
+  endByPatient(conversation: Conversation): Promise<void>;
   judge(text: string): Promise<Verdict>;
   /** Passes an emergency message that could open no chat to a person. */
   reportUnopened(id: string, text: string): Promise<void>;
@@ -141,11 +141,9 @@ export class PatientChats {
   }
 
   async end(token: string): Promise<void> {
-    const { conversations } = this.#parts;
-    const { dataKey, clock } = this.#context;
+    const { conversations, queue } = this.#parts;
     const found = await conversations.find(conversationIdOf(token));
-    if (found === undefined || found.state === 'ended') return;
-    await conversations.write(planEndConversation(dataKey, found.id, 'patient', clock.wallMs()));
+    if (found !== undefined && found.state !== 'ended') await queue.endByPatient(found);
   }
 
   /** @throws CHAT_BUSY */
@@ -165,7 +163,7 @@ export class PatientChats {
     for (const written of following === undefined ? [text] : [text, following])
       if ((await queue.judge(written)) !== 'routine') return true;
     const found = await conversations.find(id);
-    return found !== undefined && (found.emergencyWallMs !== null || found.suspicion === 'asked');
+    return found !== undefined && (found.emergencyWallMs !== null || found.suspicion !== null);
   }
 
   async #view(conversation: Conversation, lastId: string | undefined): Promise<ChatView> {

@@ -2,7 +2,11 @@
 import type { Conversation, ConversationLanguage } from '#cluster/contracts/conversations.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { Verdict } from '#cluster/rules/triage/model/triage-types.js';
-import { findUrgencyAnswer, URGENCY_KEYS } from '#cluster/rules/triage/model/urgency-answer.js';
+import {
+  findUrgencyAnswer,
+  mentionsMistake,
+  URGENCY_KEYS,
+} from '#cluster/rules/triage/model/urgency-answer.js';
 import { planAddMessage } from '../conversations/conversation-rows.js';
 import { planEmergency, type QueueContext } from './plan-queue.js';
 
@@ -28,14 +32,24 @@ const REMINDER: Readonly<Record<ConversationLanguage, string>> = {
   en: 'Please reply 1 if it is an emergency, or 2 if not. Without an answer, we treat it as one.',
 };
 
+/** Follows a denial in a chat, so that a patient has a way back that does not depend on being understood. */
+const DENIAL_NOTED: Readonly<Record<ConversationLanguage, string>> = {
+  zh: '好的，按不紧急处理。如果选错了或情况加重，请随时回复1。',
+  en: 'Noted as not urgent. If that was a mistake or things get worse, reply 1 at any time.',
+};
+
 /** An SMS with emergency advice is not sent after this time. */
 export const ADVICE_VALID_MS = 1_800_000;
 
 const ANSWER_MS = { chat: 60_000, sms: 180_000 } as const;
 const IS_ORDINARY = "state <> 'ended' AND emergency_wall_ms IS NULL";
+const IS_ASKED = `${IS_ORDINARY} AND suspicion = 'asked'`;
 const IS_UNASKED = `${IS_ORDINARY} AND suspicion IS NOT 'asked'`;
 
-/** A denial holds for what has been written before it. A later alarm is asked about again, unless an agent is reading. */
+/**
+ * A denial holds for what has been written before it, and can be taken back. A later alarm is asked about again, unless an
+ * agent is reading.
+ */
 export function decideUrgency(
   { state, suspicion, emergencyWallMs }: Urgency,
   verdict: Verdict,
@@ -48,6 +62,12 @@ export function decideUrgency(
   if ((answer === 'yes' && isAsked) || verdict === 'emergency') return 'escalate';
   if (emergencyWallMs !== null) return 'none';
   if (isAsked) return 'wait';
+  if (suspicion === 'cleared') {
+    const isKey = text.normalize('NFKC').trim() === URGENCY_KEYS.yes;
+    // Once an agent is in the conversation, a yes usually answers the agent.
+    if (isKey) return state === 'active' ? 'ask' : 'escalate';
+    if (mentionsMistake(text) || (answer === 'yes' && state !== 'active')) return 'ask';
+  }
   if (verdict === 'routine') return 'none';
   return state === 'active' ? 'hint' : 'ask';
 }
@@ -63,11 +83,16 @@ export function planUrgency(
   step: UrgencyStep,
 ): readonly Statement[] {
   if (step === 'escalate') return planEmergency(context, id);
-  if (step === 'clear') return [planClearSuspicion(id)];
+  const { dataKey, nowWallMs: wallMs } = context;
+  if (step === 'clear') {
+    const text = DENIAL_NOTED[language];
+    const noted = { id: `denial-${String(revision)}`, sender: 'bot', text, wallMs } as const;
+    const told = channel === 'chat' ? [planAddMessage(dataKey, id, noted, [IS_ASKED])] : [];
+    return [...told, planClearSuspicion(id)];
+  }
   if (step === 'hint')
     return [[`UPDATE conversations SET suspicion = 'hinted' WHERE id = ? AND ${IS_ORDINARY}`, id]];
   if (step === 'none' || (step === 'wait' && channel === 'sms')) return [];
-  const { dataKey, nowWallMs: wallMs } = context;
   const question = URGENCY_QUESTION[language];
   const choices = (['yes', 'no'] as const).map((answer) => ({
     value: URGENCY_KEYS[answer],
@@ -81,7 +106,7 @@ export function planUrgency(
       choices,
       wallMs,
     } as const;
-    return [planAddMessage(dataKey, id, reminder, [`${IS_ORDINARY} AND suspicion = 'asked'`])];
+    return [planAddMessage(dataKey, id, reminder, [IS_ASKED])];
   }
   const sql = `UPDATE conversations SET suspicion = 'asked', answer_due_wall_ms = ? WHERE id = ? AND ${IS_UNASKED}`;
   return [

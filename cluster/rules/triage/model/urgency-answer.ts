@@ -2,23 +2,32 @@
 
 export const URGENCY_KEYS = { yes: '1', no: '2' } as const;
 
-const ANSWER_CHARACTERS_MAX = 30;
-const YES =
-  /^(?:1|(?:[是对對嗯]的?|(?:很|非常|挺)?[紧緊]?急的?|yes|yeah|itis|its|urgent|(?:an)?emergency|急[症救诊])+)$/u;
+const DENIAL_CHARACTERS_MAX = 30;
+const BARE_YES = /^(?:1|(?:[是对對嗯]的?|(?:很|非常|挺)?[紧緊]?急的?|itis|its|急[症救诊])+)$/u;
+/** A yes counts among other words, because a worried person says more than was asked. */
+const YES_WORDS =
+  /^1[\s,!]|(?:^|[\s\p{P}])(?:[是对對][的啊呀\s\p{P}]|当然)|[紧緊很]急|\b(?:yes|yeah|yep|yup|of course|urgent|emergency)\b/u;
+/** Words that deny the urgency or ask about it. A "not" about anything else leaves a yes intact. */
+const DOUBT =
+  /[不没沒][是很太算那么紧緊着著]*急|[没沒]事|(?:\bnot?|n['’]t) (?:\w+ ){0,2}(?:urgent|emergency|rush)|[?吗]$/u;
 const NO =
   /^(?:2|(?:不是?很?太?[紧緊着著]?急|不是|否|[没沒]事了?|no|(?:itis|its)?not(?:urgent|anemergency))+)$/u;
-/** 不，很急 says the opposite of 不很急, and a question denies nothing. */
-const NO_DENIAL = /[\s\p{P}啊呀][是很太紧緊着著]*急|[?？]/u;
-/** A yes counts even if more follows, unless that takes it back. */
-const OPENS_WITH_YES = /^(?:ye(?:s|ah)\b|是的|[是对對][,， ])(?!.*(?:[不没沒]|\bno|n['’]t))/iu;
+/** 不，很急 says the opposite of 不很急, 不是不急 the opposite of 不是，不急, and a question denies nothing. */
+const NO_DENIAL =
+  /[\s\p{P}啊呀][是很太紧緊着著]*急|不是\s*(?:不(?!是)|[没沒])|不是\s*不是[很太紧緊着著急]|\?/u;
+const MISTAKE =
+  /[按点點选選发發说說打回答弄搞][错錯]|[错錯]了|手滑|误[触点按]|\b(?:wrong|mistake|mis-?(?:click|tap|typ)\w*|accident(?:al)?ly|by accident|meant|oops)\b/iu;
 
 /** A denial must be the whole text: 不是，他更难受了 denies nothing. Returns undefined for a text that is no answer. */
-export function findUrgencyAnswer(text: string): keyof typeof URGENCY_KEYS | undefined {
-  if (text.length > ANSWER_CHARACTERS_MAX) return undefined;
-  const plain = text
-    .normalize('NFKC')
-    .toLowerCase()
-    .replaceAll(/[\s\p{P}啊呀]|谢谢|thanks/gu, '');
-  if (YES.test(plain) || OPENS_WITH_YES.test(text)) return 'yes';
-  return NO.test(plain) && !NO_DENIAL.test(text) ? 'no' : undefined;
+export function findUrgencyAnswer(written: string): keyof typeof URGENCY_KEYS | undefined {
+  const text = written.normalize('NFKC').toLowerCase().trim();
+  const plain = text.replaceAll(/[\s\p{P}啊呀]|谢谢|thanks/gu, '');
+  if (text.length <= DENIAL_CHARACTERS_MAX && NO.test(plain) && !NO_DENIAL.test(text)) return 'no';
+  const isBare = plain.length <= DENIAL_CHARACTERS_MAX && BARE_YES.test(plain);
+  return (isBare || YES_WORDS.test(text)) && !DOUBT.test(text) ? 'yes' : undefined;
+}
+
+/** Whether a patient who has denied an emergency may be saying that this was a slip. */
+export function mentionsMistake(text: string): boolean {
+  return MISTAKE.test(text);
 }

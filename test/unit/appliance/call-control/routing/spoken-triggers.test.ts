@@ -423,6 +423,25 @@ spec('triage in a call', (it) => {
     }
   });
 
+  it('lets a caller take a denial back, by words or soon afterwards by key 1 in a queue', async () => {
+    const correct = ({ say, wait }: Node) => say('哎呀按错了').then(() => wait(32_000));
+    for (const [number, takeBack, expected] of [
+      [IVR, correct, 'question'],
+      [MAIN, correct, 'question'],
+      [MAIN, ({ press }: Node) => press('1'), 'question'],
+      [MAIN, ({ press, wait }: Node) => wait(40_000).then(() => press('1')), 'key 1'],
+    ] as const) {
+      const one = openNode();
+      await (number === IVR ? one.reachQuestion() : one.dial(number));
+      await one.say(VAGUE);
+      await one.wait(2000);
+      await one.press('2');
+      await one.wait(2000);
+      await takeBack(one);
+      assert.is(one.queued(), expected);
+    }
+  });
+
   it('repeats the question after a takeover, and still escalates without an answer', async () => {
     const first = openNode();
     await first.reachQuestion();

@@ -237,9 +237,34 @@ spec('triage with the rules', (it) => {
 
   it('does not join "no" and "urgent" into a denial across a pause', () => {
     for (const text of ['不，很急', '不是，很紧急！', '不 紧急', '不是啊很急', '不紧急？'])
-      assert.is(findUrgencyAnswer(text), undefined, text);
-    for (const text of ['不是很急', '不是，不急，谢谢', "No, it's not urgent.", '２。'])
+      assert.is.not(findUrgencyAnswer(text), 'no', text);
+    for (const text of [
+      '不是很急',
+      '不是，不急，谢谢',
+      '不是不是',
+      '不急不急',
+      "No, it's not urgent.",
+      '２。',
+    ])
       assert.is(findUrgencyAnswer(text), 'no', text);
+  });
+
+  it('does not take a double negative for a denial', () => {
+    for (const first of ['不是', '不是 ', '不是不是', '不，不是'])
+      for (const second of ['不急', '不紧急', '不着急', '没事', '不太急啊'])
+        assert.is.not(findUrgencyAnswer(first + second), 'no', first + second);
+    assert.is.not(findUrgencyAnswer("it's not not urgent"), 'no');
+  });
+
+  it('finds a yes among other words, unless they deny the urgency or ask about it', () => {
+    const yeses = [
+      '是的，他不舒服|对，他快撑不住了|是紧急情况|紧急，快来人|很急很急，快点|是啊快点吧|当然急啊|1 快点|不，很急',
+      "Yes, I don't know what to do|yes!!! now|Yes it is, my father needs someone to look at him|yep|No, it's an emergency",
+    ];
+    const others =
+      "是的，不过不急|对不起|是我妈|什么算紧急？|10点|yes but it isn't urgent|no emergency here|yesterday";
+    for (const text of yeses.join('|').split('|')) assert.is(findUrgencyAnswer(text), 'yes', text);
+    for (const text of others.split('|')) assert.is(findUrgencyAnswer(text), undefined, text);
   });
 
   it('asks about a vague complaint, a history that may go on, and a phrase that was only nearly heard', () => {
