@@ -12,7 +12,7 @@ import type { FlowEvent } from '#cluster/rules/flows/model/run-types.js';
 import type { Triage } from '#cluster/rules/triage/model/triage-types.js';
 import {
   findUrgencyAnswer,
-  mentionsMistake,
+  mayRetractDenial,
   URGENCY_KEYS,
 } from '#cluster/rules/triage/model/urgency-answer.js';
 import type { CallEvents } from '../calls/call-events.js';
@@ -120,8 +120,8 @@ export class SpokenTriggers {
     // "Not urgent" contains an alarming word.
     if (answer === 'no') return;
     this.#onVerdict(state, utterance, judged);
-    if (call !== undefined && judged.found.verdict === 'routine' && mentionsMistake(text))
-      this.#onMistake(call, judged);
+    if (call !== undefined && judged.found.verdict === 'routine' && mayRetractDenial(text))
+      this.#onRetraction(call, judged);
     const move = intents.find(({ rule, phrase }) => rule.isOnlyWhenAsked !== true && phrase !== '');
     if (call !== undefined && move !== undefined && !isEmergency) this.#move(call, move);
     if (call !== undefined && !isEmergency)
@@ -201,8 +201,8 @@ export class SpokenTriggers {
     else reportToIvr(call.state.callId, { kind: 'unsure', text });
   }
 
-  /** A waiting caller who has denied an emergency and then speaks of a mistake is asked once more. */
-  #onMistake(call: CallSession, { text, found }: Judged): void {
+  /** A waiting caller who has denied an emergency and then takes it back is asked once more. */
+  #onRetraction(call: CallSession, { text, found }: Judged): void {
     const place = placeOf(call.state);
     if (place === 'conversation' || !isHandled(call.state, UNSURE) || isUrgent(call.state)) return;
     const input = { kind: 'speech', place, ...emergencyIntentOf(found) } as const;

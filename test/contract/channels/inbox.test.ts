@@ -526,7 +526,7 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     await write('withAgent', '是的');
     assert.is((await conversations.find('withAgent'))?.suspicion, 'cleared');
     await write('withAgent', '1');
-    const corrections = ['1', '是', '点错了', 'sorry, wrong button', 'sorry I meant yes'];
+    const corrections = ['1', '1。', '是', '点错了', '不对，是急的', 'it got worse', 'sorry, wrong button'];
     for (const correction of corrections) {
       await deny(correction);
       await write(correction, correction);
@@ -538,19 +538,33 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     assert.equal(await query('SELECT id FROM conversations WHERE emergency_wall_ms IS NULL'), []);
   });
 
-  it('raises an alarm if a patient ends a possible emergency while it is unattended', async (t) => {
-    const { write, inbox, conversations, readConditions } = await openAboveChatLimit(t);
-    const chats = { asked: [VAGUE], denied: [VAGUE, '2'], routine: ['你们几点上班'], sure: [LAY] };
-    for (const [id, messages] of Object.entries(chats)) {
-      for (const message of messages) await write(id, message);
+  it('raises an alarm for the possible emergencies that patients end unanswered; anonymous ones share a ticket', async (t) => {
+    const { write, dispatch, first, inbox, conversations, readConditions, manager } =
+      await openAboveChatLimit(t);
+    const end = async (id: string) => {
       await inbox.endByPatient((await conversations.find(id))!);
       assert.is((await conversations.find(id))?.state, 'ended');
-    }
+    };
+    for (const id of ['answered', 'assigned']) await write(id, LAY);
+    await dispatch(['1001']);
+    await first('POST conversations/answered/messages', { messageId: 'm1', text: '请拨打120' });
+    await end('answered');
+    for (const message of [VAGUE, '2']) await write('denied', message);
+    await write('routine', '你们几点上班');
+    for (const id of ['denied', 'routine']) await end(id);
+    assert.equal(await readConditions(), []);
+    await write('asked', VAGUE);
+    await write('queued', '我爸婚迷了');
+    await write('verified', VAGUE, { phone: MOBILE });
+    assert.is((await conversations.find('assigned'))?.state, 'active');
+    for (const id of ['assigned', 'asked', 'queued', 'verified']) await end(id);
     assert.equal(await query('SELECT ticket_id AS id, priority FROM tickets ORDER BY 1'), [
-      { id: 'unanswered-asked', priority: 'urgent' },
-      { id: 'unanswered-sure', priority: 'urgent' },
+      { id: 'unanswered-verified', priority: 'urgent' },
+      { id: 'unopened-assigned', priority: 'urgent' },
     ]);
-    assert.match((await readConditions()).join(), 'emergencyTicketOpen');
+    const shared = JSON.stringify(await manager('GET tickets/unopened-assigned'));
+    for (const text of [LAY, VAGUE, '我爸婚迷了']) assert.match(shared, text);
+    assert.equal(await readConditions(), ['emergencyTicketOpen 100002']);
   });
 
   it('asks by SMS, and advises 120 with no agent on duty and after an opt-out', async (t) => {

@@ -8,14 +8,15 @@ import { planOpenTicket } from '../../patients/tickets/open-ticket.js';
 import { loadSla } from '../../patients/tickets/sla.js';
 import { planEvent } from '../../patients/tickets/ticket-store.js';
 import { CALLBACK_MESSAGE_ID, readMessage, selectMessages } from '../conversations/conversation-rows.js';
+import { QUESTION_ID_PREFIX } from './plan-urgency.js';
 
 const DESCRIPTION_MAX = 4000;
-/** The emergencies that could open no chat during this time share a ticket, so that a flood opens few. */
+/** The emergencies that could open no chat, or whose chat was ended, during this time share a ticket, so that a flood opens few. */
 const UNOPENED_PERIOD_MS = 10 * MINUTE_MS;
 /** A subject is stored as text, and the language of its reader is unknown. */
 const SUBJECTS = {
   callback: '急救回拨：请立即致电 / Emergency callback: call now',
-  unopened: '超出会话限额的急救消息 / Emergency messages above the chat limit',
+  unopened: '无人应答的急救消息 / Unanswered emergency messages',
 } as const;
 const NEWEST_UNOPENED = `SELECT ticket_id FROM tickets WHERE ticket_id GLOB 'unopened-*' AND +created_wall_ms > ?
   ORDER BY +number DESC LIMIT 1`;
@@ -97,4 +98,34 @@ export async function reportUnopenedMessage(
     createdWallMs,
   });
   await store.write([ticket]);
+}
+
+/**
+ * Puts a chat that its patient ends into an urgent ticket, unless an agent has written since the last alarm: to be assigned is
+ * not to have read it. Anyone can open and end chats, so those without a proved number share a ticket.
+ */
+export async function reportIfUnanswered(
+  context: DataContext,
+  mainDepartment: string,
+  conversation: Conversation,
+): Promise<void> {
+  const { store, dataKey, clock } = context;
+  const { id, phone } = conversation;
+  const messages = (await store.read(selectMessages(id))).map((row) => readMessage(dataKey, row));
+  const alarmAt = messages.findLastIndex(
+    (one) => one.notice === 'emergency' || one.id.startsWith(QUESTION_ID_PREFIX),
+  );
+  if (messages.slice(alarmAt + 1).some(({ sender }) => sender === 'agent')) return;
+  if (phone === null) {
+    const texts = messages.filter(({ sender }) => sender === 'patient').map(({ text }) => text);
+    await reportUnopenedMessage(context, mainDepartment, {
+      id,
+      text: texts.join('\n').slice(-DESCRIPTION_MAX),
+    });
+  } else {
+    const department = conversation.department ?? mainDepartment;
+    await store.write(
+      await planConversationTicket(context, { ...conversation, department, emergencyWallMs: clock.wallMs() }),
+    );
+  }
 }

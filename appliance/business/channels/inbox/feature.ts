@@ -23,7 +23,7 @@ import type { Request } from '../../patients/specialties/model/decide-queue.js';
 import type { TriageFeature } from '../../patients/triage/feature.js';
 import type { SmsFeature } from '../sms/feature.js';
 import { planCallbackAnswer } from './conversation-store.js';
-import { planConversationTicket, reportUnopenedMessage } from './conversation-tickets.js';
+import { reportIfUnanswered, reportUnopenedMessage } from './conversation-tickets.js';
 import { endSilentConversations } from './conversation-timeouts.js';
 import { planEmergency, planQueue, type QueueContext } from './plan-queue.js';
 import { decideUrgency, planUrgency } from './plan-urgency.js';
@@ -166,16 +166,14 @@ export class InboxFeature implements Feature {
     return true;
   }
 
-  /** Ends a chat. An unattended emergency or urgency question becomes an urgent ticket. Safe to repeat. */
+  /** Ends a chat. A possible emergency that has had neither an agent's reply nor a callback goes into an urgent ticket. */
   async endByPatient(conversation: Conversation): Promise<void> {
     const { dataKey, clock } = this.#context;
-    const { id, state, suspicion, callback, emergencyWallMs } = conversation;
-    const isAttended = state === 'active' || callback === 'queued';
-    const isOwed = !isAttended && (suspicion === 'asked' || emergencyWallMs !== null);
-    await this.#conversations.write([
-      ...(isOwed ? await this.#planEmergencyTicket(conversation) : []),
-      ...planEndConversation(dataKey, id, 'patient', clock.wallMs()),
-    ]);
+    const { id, suspicion, callback, emergencyWallMs } = conversation;
+    const isAlarming = emergencyWallMs !== null || suspicion === 'asked' || suspicion === 'hinted';
+    if (isAlarming && (callback === null || callback === 'offered'))
+      await reportIfUnanswered(this.#context, mainDepartmentOf(await this.#getRouting()), conversation);
+    await this.#conversations.write(planEndConversation(dataKey, id, 'patient', clock.wallMs()));
   }
 
   /** Passes an emergency message that could open no chat to a person. Safe to repeat. */
@@ -227,16 +225,6 @@ export class InboxFeature implements Feature {
     if (state === 'ended') return;
     if (channel === 'sms') await this.#texts.send('emergency', id, phone ?? '', language);
     await this.#conversations.write(planEmergency(await this.#getQueueContext(), id));
-  }
-
-  async #planEmergencyTicket(conversation: Conversation): Promise<readonly Statement[]> {
-    const queue = await this.#getQueueContext();
-    const department = conversation.department ?? mainDepartmentOf(queue.routing);
-    const raised = { ...conversation, department, emergencyWallMs: queue.nowWallMs };
-    return [
-      ...planEmergency(queue, conversation.id),
-      ...(await planConversationTicket(this.#context, raised)),
-    ];
   }
 
   /** The deadline is in the store, so any serving node keeps it. Returns the next one. */

@@ -4,7 +4,7 @@ import type { Statement } from '#cluster/store/store-port.js';
 import type { Verdict } from '#cluster/rules/triage/model/triage-types.js';
 import {
   findUrgencyAnswer,
-  mentionsMistake,
+  mayRetractDenial,
   URGENCY_KEYS,
 } from '#cluster/rules/triage/model/urgency-answer.js';
 import { planAddMessage } from '../conversations/conversation-rows.js';
@@ -41,7 +41,10 @@ const DENIAL_NOTED: Readonly<Record<ConversationLanguage, string>> = {
 /** An SMS with emergency advice is not sent after this time. */
 export const ADVICE_VALID_MS = 1_800_000;
 
+export const QUESTION_ID_PREFIX = 'urgency-';
+
 const ANSWER_MS = { chat: 60_000, sms: 180_000 } as const;
+const YES_KEY = /^\s*[1１]+[\s\p{P}]*$/u;
 const IS_ORDINARY = "state <> 'ended' AND emergency_wall_ms IS NULL";
 const IS_ASKED = `${IS_ORDINARY} AND suspicion = 'asked'`;
 const IS_UNASKED = `${IS_ORDINARY} AND suspicion IS NOT 'asked'`;
@@ -63,10 +66,9 @@ export function decideUrgency(
   if (emergencyWallMs !== null) return 'none';
   if (isAsked) return 'wait';
   if (suspicion === 'cleared') {
-    const isKey = text.normalize('NFKC').trim() === URGENCY_KEYS.yes;
     // Once an agent is in the conversation, a yes usually answers the agent.
-    if (isKey) return state === 'active' ? 'ask' : 'escalate';
-    if (mentionsMistake(text) || (answer === 'yes' && state !== 'active')) return 'ask';
+    if (YES_KEY.test(text)) return state === 'active' ? 'ask' : 'escalate';
+    if (mayRetractDenial(text) || (answer === 'yes' && state !== 'active')) return 'ask';
   }
   if (verdict === 'routine') return 'none';
   return state === 'active' ? 'hint' : 'ask';
@@ -100,7 +102,7 @@ export function planUrgency(
   }));
   if (step === 'wait') {
     const reminder = {
-      id: 'urgency-reminder',
+      id: `${QUESTION_ID_PREFIX}reminder`,
       sender: 'bot',
       text: REMINDER[language],
       choices,
@@ -113,7 +115,7 @@ export function planUrgency(
     planAddMessage(
       dataKey,
       id,
-      { id: `urgency-${String(revision)}`, sender: 'bot', text: question.text, choices, wallMs },
+      { id: QUESTION_ID_PREFIX + String(revision), sender: 'bot', text: question.text, choices, wallMs },
       [IS_UNASKED],
     ),
     [sql, wallMs + ANSWER_MS[channel], id],

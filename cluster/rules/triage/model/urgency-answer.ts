@@ -9,14 +9,14 @@ const YES_WORDS =
   /^1[\s,!]|(?:^|[\s\p{P}])(?:[是对對][的啊呀\s\p{P}]|当然)|[紧緊很]急|\b(?:yes|yeah|yep|yup|of course|urgent|emergency)\b/u;
 /** Words that deny the urgency or ask about it. A "not" about anything else leaves a yes intact. */
 const DOUBT =
-  /[不没沒][是很太算那么紧緊着著]*急|[没沒]事|(?:\bnot?|n['’]t) (?:\w+ ){0,2}(?:urgent|emergency|rush)|[?吗]$/u;
+  /[不没沒][是很太算那么紧緊着著]*急|[没沒]事|(?:\bno(?:t|n|thing)?|n['’]t)[ -](?:\w+ ){0,2}(?:urgent|emergency|rush)|^(?!yes|是的).*[?吗]$/u;
 const NO =
   /^(?:2|(?:不是?很?太?[紧緊着著]?急|不是|否|[没沒]事了?|no|(?:itis|its)?not(?:urgent|anemergency))+)$/u;
-/** 不，很急 says the opposite of 不很急, 不是不急 the opposite of 不是，不急, and a question denies nothing. */
+/** 不，很急 says the opposite of 不很急, 不是不急 the opposite of 不是，不急, and neither a question nor a cry of "no no no" denies anything. */
 const NO_DENIAL =
-  /[\s\p{P}啊呀][是很太紧緊着著]*急|不是\s*(?:不(?!是)|[没沒])|不是\s*不是[很太紧緊着著急]|\?/u;
-const MISTAKE =
-  /[按点點选選发發说說打回答弄搞][错錯]|[错錯]了|手滑|误[触点按]|\b(?:wrong|mistake|mis-?(?:click|tap|typ)\w*|accident(?:al)?ly|by accident|meant|oops)\b/iu;
+  /[\s\p{P}啊呀][是很太紧緊着著]*急|不是\s*(?:不(?!是)|[没沒])|不是\s*不是[很太紧緊着著急]|(?:no\W+){2}no|\?/u;
+const RETRACTION =
+  /[按点點选選发發说說打回答弄搞][错錯]|[错錯]了|不对|手滑|误[触点按]|加重|严重|\b(?:worse|take \w+ back|wrong|mistake|mis-?(?:click|tap|typ)\w*|accident(?:al)?ly|by accident|meant|oops)\b/iu;
 
 /** A denial must be the whole text: 不是，他更难受了 denies nothing. Returns undefined for a text that is no answer. */
 export function findUrgencyAnswer(written: string): keyof typeof URGENCY_KEYS | undefined {
@@ -27,7 +27,7 @@ export function findUrgencyAnswer(written: string): keyof typeof URGENCY_KEYS | 
   return (isBare || YES_WORDS.test(text)) && !DOUBT.test(text) ? 'yes' : undefined;
 }
 
-/** Whether a patient who has denied an emergency may be saying that this was a slip. */
-export function mentionsMistake(text: string): boolean {
-  return MISTAKE.test(text);
+/** Whether a patient who has denied an emergency may be saying that this was a slip, or no longer holds. */
+export function mayRetractDenial(text: string): boolean {
+  return RETRACTION.test(text);
 }

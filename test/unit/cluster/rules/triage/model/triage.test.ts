@@ -259,10 +259,10 @@ spec('triage with the rules', (it) => {
   it('finds a yes among other words, unless they deny the urgency or ask about it', () => {
     const yeses = [
       '是的，他不舒服|对，他快撑不住了|是紧急情况|紧急，快来人|很急很急，快点|是啊快点吧|当然急啊|1 快点|不，很急',
-      "Yes, I don't know what to do|yes!!! now|Yes it is, my father needs someone to look at him|yep|No, it's an emergency",
+      "Yes, I don't know what to do|yes!!! now|Yes it is, my father needs someone to look at him|yep|Yes, can you hurry?|No, it's an emergency",
     ];
     const others =
-      "是的，不过不急|对不起|是我妈|什么算紧急？|10点|yes but it isn't urgent|no emergency here|yesterday";
+      "是的，不过不急|对不起|是我妈|什么算紧急？|10点|yes but it isn't urgent|no emergency here|yesterday|non-urgent|nothing urgent|no no no";
     for (const text of yeses.join('|').split('|')) assert.is(findUrgencyAnswer(text), 'yes', text);
     for (const text of others.split('|')) assert.is(findUrgencyAnswer(text), undefined, text);
   });
