@@ -526,7 +526,16 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     await write('withAgent', '是的');
     assert.is((await conversations.find('withAgent'))?.suspicion, 'cleared');
     await write('withAgent', '1');
-    const corrections = ['1', '1。', '是', '点错了', '不对，是急的', 'it got worse', 'sorry, wrong button'];
+    const corrections = [
+      '1',
+      '1。',
+      '是',
+      '点错了',
+      '不对，是急的',
+      'it got worse',
+      'sorry, 1',
+      'sorry, wrong button',
+    ];
     for (const correction of corrections) {
       await deny(correction);
       await write(correction, correction);
@@ -557,13 +566,17 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     await write('queued', '我爸婚迷了');
     await write('verified', VAGUE, { phone: MOBILE });
     assert.is((await conversations.find('assigned'))?.state, 'active');
-    for (const id of ['assigned', 'asked', 'queued', 'verified']) await end(id);
-    assert.equal(await query('SELECT ticket_id AS id, priority FROM tickets ORDER BY 1'), [
-      { id: 'unanswered-verified', priority: 'urgent' },
-      { id: 'unopened-assigned', priority: 'urgent' },
-    ]);
-    const shared = JSON.stringify(await manager('GET tickets/unopened-assigned'));
-    for (const text of [LAY, VAGUE, '我爸婚迷了']) assert.match(shared, text);
+    await first('POST conversations/assigned/messages', { messageId: 'm1', text: '您好' });
+    for (const message of ['他没有呼吸了', ...Array<string>(5).fill('快'.repeat(1000))])
+      await write('assigned', message);
+    await Promise.all(['assigned', 'asked', 'queued'].map(end));
+    await end('verified');
+    const ids = (await query('SELECT ticket_id FROM tickets ORDER BY number')).map((row) =>
+      String(row['ticket_id']),
+    );
+    assert.match(ids.join(), /^unopened-\w+,unanswered-verified$/);
+    const shared = JSON.stringify(await manager(`GET tickets/${ids[0] ?? ''}`));
+    for (const text of [LAY, VAGUE, '他没有呼吸了', '我爸婚迷了']) assert.match(shared, text);
     assert.equal(await readConditions(), ['emergencyTicketOpen 100002']);
   });
 

@@ -1,16 +1,16 @@
 /** Plans the tickets by which a person follows up a patient whom a conversation could not serve. */
 import { nowOf } from '#cluster/base/clock.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
-import type { Conversation } from '#cluster/contracts/conversations.js';
+import type { Conversation, ConversationMessage } from '#cluster/contracts/conversations.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { DataContext } from '../../base/context.js';
 import { planOpenTicket } from '../../patients/tickets/open-ticket.js';
 import { loadSla } from '../../patients/tickets/sla.js';
 import { planEvent } from '../../patients/tickets/ticket-store.js';
 import { CALLBACK_MESSAGE_ID, readMessage, selectMessages } from '../conversations/conversation-rows.js';
-import { QUESTION_ID_PREFIX } from './plan-urgency.js';
 
 const DESCRIPTION_MAX = 4000;
+const CUT = '\n……\n';
 /** The emergencies that could open no chat, or whose chat was ended, during this time share a ticket, so that a flood opens few. */
 const UNOPENED_PERIOD_MS = 10 * MINUTE_MS;
 /** A subject is stored as text, and the language of its reader is unknown. */
@@ -26,6 +26,13 @@ const IS_UNSEEN = `status = 'open'
   AND NOT EXISTS (SELECT 1 FROM alerts WHERE raised_wall_ms > ? AND json_extract(body, '$.code') = 'emergencyTicketOpen'
     AND json_extract(body, '$.params.ticket') = CAST(tickets.number AS TEXT) AND json_extract(body, '$.acknowledgement') IS NOT NULL)`;
 const HAS_EVENT = 'SELECT 1 AS found FROM ticket_events WHERE ticket_id = ? AND event_id = ?';
+
+/** A long text keeps its start too, where a patient usually says what has happened and where. */
+function describe(messages: readonly ConversationMessage[]): string {
+  const whole = messages.map(({ text }) => text).join('\n');
+  const kept = (DESCRIPTION_MAX - CUT.length) / 2;
+  return whole.length <= DESCRIPTION_MAX ? whole : whole.slice(0, kept) + CUT + whole.slice(-kept);
+}
 
 /**
  * Plans the ticket of a conversation that has ended without a reply, or whose emergency callback is not made
@@ -55,11 +62,7 @@ export async function planConversationTicket(
     phone: number,
     subject: callbackNumber === undefined ? '' : SUBJECTS.callback,
     // The ticket shows the number only masked.
-    description: written
-      .filter((message) => message.id !== CALLBACK_MESSAGE_ID)
-      .map(({ text }) => text)
-      .join('\n')
-      .slice(-DESCRIPTION_MAX),
+    description: describe(written.filter((message) => message.id !== CALLBACK_MESSAGE_ID)),
     createdBy: '',
     createdWallMs: clock.wallMs(),
   });
@@ -101,8 +104,8 @@ export async function reportUnopenedMessage(
 }
 
 /**
- * Puts a chat that its patient ends into an urgent ticket, unless an agent has written since the last alarm: to be assigned is
- * not to have read it. Anyone can open and end chats, so those without a proved number share a ticket.
+ * Puts a chat that its patient ends into an urgent ticket, unless an agent has written last: an agent who is only
+ * assigned may not have read it. Anyone can open and end chats, so those without a proved number share a ticket.
  */
 export async function reportIfUnanswered(
   context: DataContext,
@@ -112,16 +115,11 @@ export async function reportIfUnanswered(
   const { store, dataKey, clock } = context;
   const { id, phone } = conversation;
   const messages = (await store.read(selectMessages(id))).map((row) => readMessage(dataKey, row));
-  const alarmAt = messages.findLastIndex(
-    (one) => one.notice === 'emergency' || one.id.startsWith(QUESTION_ID_PREFIX),
-  );
-  if (messages.slice(alarmAt + 1).some(({ sender }) => sender === 'agent')) return;
+  if (messages.findLast(({ sender }) => sender === 'agent' || sender === 'patient')?.sender === 'agent')
+    return;
   if (phone === null) {
-    const texts = messages.filter(({ sender }) => sender === 'patient').map(({ text }) => text);
-    await reportUnopenedMessage(context, mainDepartment, {
-      id,
-      text: texts.join('\n').slice(-DESCRIPTION_MAX),
-    });
+    const text = describe(messages.filter(({ sender }) => sender === 'patient'));
+    await reportUnopenedMessage(context, mainDepartment, { id, text });
   } else {
     const department = conversation.department ?? mainDepartment;
     await store.write(

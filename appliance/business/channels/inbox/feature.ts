@@ -1,5 +1,6 @@
 /** Puts chats and SMS conversations into the queue (docs/developer/inbox.md). The panel assigns them to agents. */
 import { nowOf } from '#cluster/base/clock.js';
+import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import { DONE } from '#cluster/base/contract.js';
 import { INBOX_CONTRACT, type Conversation } from '#cluster/contracts/conversations.js';
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
@@ -45,6 +46,8 @@ export class InboxFeature implements Feature {
   readonly #routing: NumberPlanSource;
   readonly #texts: SmsConversations;
   readonly #textReader: JobRunner;
+  /** Parallel reports would each find no ticket to share. */
+  readonly #reportInTurn = createSerialQueue();
   #routingReadMs = -Infinity;
 
   constructor(
@@ -171,15 +174,17 @@ export class InboxFeature implements Feature {
     const { dataKey, clock } = this.#context;
     const { id, suspicion, callback, emergencyWallMs } = conversation;
     const isAlarming = emergencyWallMs !== null || suspicion === 'asked' || suspicion === 'hinted';
-    if (isAlarming && (callback === null || callback === 'offered'))
-      await reportIfUnanswered(this.#context, mainDepartmentOf(await this.#getRouting()), conversation);
+    if (isAlarming && (callback === null || callback === 'offered')) {
+      const department = mainDepartmentOf(await this.#getRouting());
+      await this.#reportInTurn(() => reportIfUnanswered(this.#context, department, conversation));
+    }
     await this.#conversations.write(planEndConversation(dataKey, id, 'patient', clock.wallMs()));
   }
 
   /** Passes an emergency message that could open no chat to a person. Safe to repeat. */
   async reportUnopened(id: string, text: string): Promise<void> {
     const department = mainDepartmentOf(await this.#getRouting());
-    await reportUnopenedMessage(this.#context, department, { id, text });
+    await this.#reportInTurn(() => reportUnopenedMessage(this.#context, department, { id, text }));
   }
 
   /** Applies triage to what a patient has written outside a conversation. */

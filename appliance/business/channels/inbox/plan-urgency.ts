@@ -41,8 +41,6 @@ const DENIAL_NOTED: Readonly<Record<ConversationLanguage, string>> = {
 /** An SMS with emergency advice is not sent after this time. */
 export const ADVICE_VALID_MS = 1_800_000;
 
-export const QUESTION_ID_PREFIX = 'urgency-';
-
 const ANSWER_MS = { chat: 60_000, sms: 180_000 } as const;
 const YES_KEY = /^\s*[1１]+[\s\p{P}]*$/u;
 const IS_ORDINARY = "state <> 'ended' AND emergency_wall_ms IS NULL";
@@ -102,7 +100,7 @@ export function planUrgency(
   }));
   if (step === 'wait') {
     const reminder = {
-      id: `${QUESTION_ID_PREFIX}reminder`,
+      id: 'urgency-reminder',
       sender: 'bot',
       text: REMINDER[language],
       choices,
@@ -115,7 +113,7 @@ export function planUrgency(
     planAddMessage(
       dataKey,
       id,
-      { id: QUESTION_ID_PREFIX + String(revision), sender: 'bot', text: question.text, choices, wallMs },
+      { id: `urgency-${String(revision)}`, sender: 'bot', text: question.text, choices, wallMs },
       [IS_UNASKED],
     ),
     [sql, wallMs + ANSWER_MS[channel], id],
