@@ -52,6 +52,12 @@ export interface SiteLoss {
   readonly areDisksLost: boolean;
 }
 
+interface Playback {
+  readonly callId: string;
+  readonly startedWallMs: number;
+  readonly problems: readonly string[];
+}
+
 export interface Evidence {
   readonly attempts: readonly Attempt[];
   /** A record that is not listed has no copy. */
@@ -59,7 +65,7 @@ export interface Evidence {
   /** Includes the messages that the site has sent by itself. */
   readonly received: readonly Received[];
   /** One entry for each recording that the site lists. */
-  readonly playbacks: readonly { readonly callId: string; readonly problems: readonly string[] }[];
+  readonly playbacks: readonly Playback[];
   readonly siteLosses: readonly SiteLoss[];
 }
 
@@ -71,7 +77,7 @@ export interface Violation extends Subject {
 
 export interface Verdict {
   readonly violations: readonly Violation[];
-  /** The acknowledged records that were lost with the primary site's disks, as the RPO allows. */
+  /** The records that were lost with the primary site's disks, as the RPO allows. */
   readonly lostWithinRpo: readonly Attempt[];
 }
 
@@ -86,6 +92,15 @@ function isWithinRpo(
 ): boolean {
   const leadMs = kind === 'emergency' ? RINGING_LEAD_MS : 0;
   return areDisksLost && wallMs >= fromWallMs - rpoMs - leadMs && wallMs <= toWallMs;
+}
+
+/** The talk that makes a recording due: a segment lasts 2 s, and the other nodes fetch it a second later. */
+export const OWED_AFTER_MS = 4000;
+
+/** A recording's index entry can reach the DR node before its audio. A copy that exists must always play. */
+function isLostBeforeOwed({ startedWallMs, problems }: Playback, loss: SiteLoss): boolean {
+  const isYoung = startedWallMs > loss.fromWallMs - OWED_AFTER_MS && startedWallMs <= loss.toWallMs;
+  return loss.areDisksLost && isYoung && problems.every((problem) => problem.includes('node d has no copy'));
 }
 
 function findStoreProblem({ outcome }: Attempt, copies: number): Violation['problem'] | undefined {
@@ -127,13 +142,13 @@ export function decideVerdict({ attempts, stored, received, playbacks, siteLosse
     if (mustBeReceived(attempt, found) && !receivedIds.has(idOf(attempt)))
       violations.push({ kind, key, problem: 'notSent', detail });
   }
-  for (const { callId, problems } of playbacks)
-    if (problems.length > 0)
-      violations.push({
-        kind: 'recording',
-        key: callId,
-        problem: 'doesNotPlay',
-        detail: problems.join(', '),
-      });
+  for (const playback of playbacks) {
+    const { callId: key, startedWallMs: wallMs, problems } = playback;
+    const detail = problems.join(', ');
+    if (problems.length === 0) continue;
+    if (siteLosses.some((loss) => isLostBeforeOwed(playback, loss)))
+      lostWithinRpo.push({ kind: 'recording', key, wallMs, outcome: 'unknown', detail });
+    else violations.push({ kind: 'recording', key, problem: 'doesNotPlay', detail });
+  }
   return { violations, lostWithinRpo };
 }

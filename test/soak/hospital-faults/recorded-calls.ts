@@ -8,14 +8,12 @@ import type { RecordingView } from '#web-admin/features/recording/recordings/sch
 import { filterAgentTones, SAMPLE_MS } from '../hospital/calls.js';
 import { countBy } from '../hospital/count.js';
 import { inspectRecordings, listRecordings, play } from '../hospital/recordings.js';
-import type { Attempt, Evidence, Outcome } from './checker.js';
+import { OWED_AFTER_MS, type Attempt, type Evidence, type Outcome } from './checker.js';
 import type { RecordClient, Request } from './client-log.js';
 
 export const EXTENSIONS = ['8005', '8006', '8011'];
 const MAIN_NUMBER = '01065129000';
 const FIRST_CALLER = 13_810_000_000;
-/** The talk that makes a recording due: a segment lasts 2 s, and the other nodes fetch it a second later. */
-const OWED_AFTER_MS = 4000;
 const FURTHER_TALK_MS = 3000;
 const PATIENCE_MS = 25_000;
 /** Frees the phone of a call that was lost with the site. */
@@ -69,7 +67,8 @@ export class RecordedCalls implements RecordClient {
     // A recording is listed a few seconds after its call has ended. The checker reports one that never is.
     const isLastListed = async () => (await panel.search({ number: owed.at(-1)!.key })).length > 0;
     await waitFor('the last recording is listed', isLastListed, LISTING).catch(() => undefined);
-    const inspected = await inspectRecordings(panel, await listRecordings(panel), async (recording) => {
+    const recordings = await listRecordings(panel);
+    const inspected = await inspectRecordings(panel, recordings, async (recording) => {
       const { problems, recordedCount, durationMs } = await play(panel, recording.callId);
       const caller = callerOf(recording);
       const isSilent = recordedCount === 0 && owed.some(({ key }) => key === caller);
@@ -79,7 +78,11 @@ export class RecordedCalls implements RecordClient {
         ...(durationMs > DURATION_MS_MAX ? [`it lasts ${String(durationMs)} ms`] : []),
       ];
     });
-    return [...inspected].map(([callId, problems]) => ({ callId, problems }));
+    return recordings.map(({ callId, startedWallMs }) => ({
+      callId,
+      startedWallMs,
+      problems: inspected.get(callId)!,
+    }));
   }
 
   async #call(caller: string): Promise<Outcome> {

@@ -23,7 +23,7 @@ const CLEAN: Evidence = {
   })),
   stored: SUBJECTS.map((one) => ({ ...one, copies: 1 })),
   received: SENT_KINDS.flatMap((kind) => ['1', '2'].map((key) => ({ kind, key, text: 'hello' }))),
-  playbacks: [{ callId: 'c1', problems: [] }],
+  playbacks: [{ callId: 'c1', startedWallMs: 0, problems: [] }],
   siteLosses: [],
 };
 
@@ -98,8 +98,21 @@ spec('the checker of the fault soak', (it) => {
   });
 
   it('catches a recording that does not play', () => {
-    const playbacks = [{ callId: 'c1', problems: ['corrupt'] }];
+    const playbacks = [{ callId: 'c1', startedWallMs: 0, problems: ['corrupt'] }];
     assert.equal(violationsOf({ ...CLEAN, playbacks }), ['recording c1 doesNotPlay']);
+  });
+
+  it('allows a listed recording without audio only if its disks were destroyed in its first seconds', () => {
+    const judge = (problem: string, loss: SiteLoss) => {
+      const playbacks = [{ callId: 'c1', startedWallMs: ACKNOWLEDGED_WALL_MS, problems: [problem] }];
+      const { violations, lostWithinRpo } = decideVerdict({ ...CLEAN, playbacks, siteLosses: [loss] });
+      return [violations.length, lostWithinRpo.length];
+    };
+    const noCopy = 'node a has no copy; node b has no copy; node d has no copy';
+    assert.equal(judge(noCopy, siteLoss(1900, 0)), [0, 1]);
+    assert.equal(judge(noCopy, siteLoss(4000, 0)), [1, 0], 'it was due');
+    assert.equal(judge(noCopy, siteLoss(1900, 0, false)), [1, 0], 'the disks have returned');
+    assert.equal(judge('corrupt', siteLoss(1900, 0)), [1, 0]);
   });
 
   it('allows a loss only within the RPO, and only if the disks never return', () => {
