@@ -174,7 +174,8 @@ class FaultRun {
       const describe = (kind: Kind) => [kind, this.#log.list(kind).at(-1), this.#log.unprepared.get(kind)];
       return stalled.length === 0 || notYet(stalled.map(describe));
     };
-    await waitFor('a record of every kind is acknowledged', probe, { deadlineMs: 60_000, intervalMs: 250 });
+    // After a promotion, the callbacks to lost callers go first. The lab answers none, so each holds a seat for 15 s.
+    await waitFor('a record of every kind is acknowledged', probe, { deadlineMs: 150_000, intervalMs: 250 });
   }
 
   async #finish(): Promise<void> {
