@@ -11,6 +11,12 @@ export class KeyedMutex {
     this.#tails.set(key, tail);
     return result;
   }
+
+  /** Holds all keys during the action. They are taken in sorted order, so two callers cannot deadlock. */
+  runAll<T>(keys: readonly string[], action: () => Promise<T>): Promise<T> {
+    const sorted = [...new Set(keys)].sort();
+    return sorted.reduceRight((inner, key) => () => this.run(key, inner), action)();
+  }
 }
 
 /** Runs at most `count` actions at once. */

@@ -20,6 +20,7 @@ import { CallCopier, type Peer } from './copy-call.js';
 import { DailyUsage, DiskSpace, type DiskSize } from './disk-space.js';
 import { archiveErrors } from './errors.js';
 import { ensureFolder } from './files.js';
+import { KeyedMutex } from './keyed-mutex.js';
 import { OpenParts } from './open-parts.js';
 import { panelHandlers } from './panel-handlers.js';
 import { PartReader } from './part-reader.js';
@@ -119,7 +120,10 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
     sleep,
     clock,
   };
-  const index = (callIds: readonly string[]): Promise<void> => indexCalls({ store, calls, nodeId }, callIds);
+  // A write that read a record before its erasure or key change must not reach the store after the write for that change.
+  const indexing = new KeyedMutex();
+  const index = (callIds: readonly string[]): Promise<void> =>
+    indexing.runAll(callIds, () => indexCalls({ store, calls, nodeId }, callIds));
 
   // No other loop closes the parts that this node recorded before a crash, or those of a node that has left the site.
   const closeAbandoned = async (): Promise<void> => {

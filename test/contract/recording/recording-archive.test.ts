@@ -1,4 +1,5 @@
 /** Tests the recording archive with real files, mTLS and rqlite. Replication is in test/faults, and S3 in test/interop. */
+import { once } from 'node:events';
 import { appendFileSync, existsSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ArchiveContract } from '#cluster/contracts/recorder.js';
@@ -104,7 +105,9 @@ spec('the recording index', { deadlineMs: 40_000 }, (it) => {
     await applyMigrations(client, { nowWallMs: 0, deadlineMs: 10_000 });
     let isDown = true;
     const store: StorePort = {
-      execute: (...args) => (isDown ? Promise.reject(clusterErrors.STORE_CLOSED()) : client.execute(...args)),
+      // On a busy machine, the archive's own deadline would leave a write to the next pass.
+      execute: (statements) =>
+        isDown ? Promise.reject(clusterErrors.STORE_CLOSED()) : client.execute(statements, 30_000),
       query: (...args) => client.query(...args),
     };
     const rowsOf = (sql: string) => client.query([sql], 'weak', 10_000);
@@ -139,5 +142,35 @@ spec('the recording index', { deadlineMs: 40_000 }, (it) => {
     await a.ask('erase', part.ids);
     for (const table of ['parts', 'copies', 'keys'])
       assert.equal(await rowsOf(`SELECT * FROM recording_${table}`), []);
+  });
+
+  it('does not let a slow write list a recording again after its erasure, or hold up other calls', async (t) => {
+    const verbs: string[] = [];
+    const release = new AbortController();
+    let isHeld = false;
+    const store: StorePort = {
+      execute: async ([first]) => {
+        if (!isHeld) {
+          isHeld = true;
+          await once(release.signal, 'abort');
+        }
+        if (first?.includes(part.ids.callId)) verbs.push(first[0].split(' ')[0]!);
+      },
+      query: async () => [],
+    };
+    const site = await ArchiveSite.open(t, ['a'], store);
+    t.defer(() => {
+      release.abort();
+    });
+    const a = site.node('a');
+    const part = a.record().append(1).end();
+    await waitFor('the write that lists the part has begun', () => isHeld);
+    const erased = a.ask('erase', part.ids);
+    await waitFor('the part is erased', async () => (await a.ask('parts', part.ids)).parts.length === 0);
+    await a.ask('erase', { callId: site.nextId() });
+    release.abort();
+    await erased;
+    await waitFor('both writes have ended', () => verbs.length >= 2);
+    assert.equal(verbs.slice(0, 2), ['INSERT', 'DELETE']);
   });
 });
