@@ -200,6 +200,22 @@ spec('knowledge base', { deadlineMs: DEADLINE_MS }, (it, before) => {
     assert.equal(await author.search('并发', { list: 'review' }), ['并发']);
   });
 
+  it('saves, imports and detects an outdated edit when another writer has taken the version ID', async () => {
+    const openAmongTakenIds = async (wallMs: number) => {
+      const take = `WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 999)
+        INSERT INTO article_versions (version_id, article_id, number, state, revision, changed_wall_ms, saved_wall_ms,
+          author, is_medication, category, title, keywords, html)
+        SELECT ? + i, 'taken', i, 'superseded', 1, 0, 0, '', 0, '', '', '', '' FROM n`;
+      await store.execute([[take, wallMs * 1000]], DEADLINE_MS);
+      return (await openUsers(store, wallMs)).author;
+    };
+    const outdated = await (await openAmongTakenIds(WALL_MS + 1000)).save('taken');
+    const saved = await (await openAmongTakenIds(WALL_MS + 2000)).save('free', { title: '编号' });
+    const imported = await (await openAmongTakenIds(WALL_MS + 3000)).upload('id.md', '# 编号\n\n正文');
+    await store.execute([["DELETE FROM article_versions WHERE article_id = 'taken'"]], DEADLINE_MS);
+    assert.equal([outdated.error?.code, saved.number, imported.added], ['ARTICLE_CONFLICT', 1, 1]);
+  });
+
   it("hides an article after its last day in the hospital's time zone", async () => {
     assert.is((await users.author.save('past', { expiresOn: '2031-02-30' })).error?.code, 'ARTICLE_EXPIRED');
     await users.publish('clinic', { title: '义诊', expiresOn: '2027-01-20' });

@@ -4,6 +4,7 @@ import { randomInt } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import { dayOf } from '#cluster/base/calendar.js';
 import { nowOf, type Clock } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
 import type { ResultRow, ResultRows } from '#cluster/store/result-rows.js';
 import type { SqlValue, Statement } from '#cluster/store/store-port.js';
 import type { Store } from '#cluster/store/store.js';
@@ -83,11 +84,20 @@ const MATCHES = `(SELECT rowid AS id, bm25(article_search, 10, 1, 8, 0.5, 4) AS 
   WHERE article_search MATCH ?) CROSS JOIN article_versions v ON version_id = id`;
 const SUPERSEDE = `UPDATE article_versions SET state = 'superseded', terms = NULL, revision = revision + 1,
   changed_wall_ms = ? WHERE article_id = ? AND version_id <> ?`;
+/** A version ID that is taken always makes it fail, so that `save` cannot mistake another writer's row for its own. */
 const INSERT = `INSERT INTO article_versions (version_id, article_id, number, state, revision, changed_wall_ms,
     saved_wall_ms, author, reviewer, expires_on, is_medication, is_public, category, title, keywords, html, spoken,
     examples, terms)
   SELECT ?, ?, (SELECT COALESCE(MAX(number), 0) + 1 FROM article_versions WHERE article_id = ?), ?, 1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?
-  WHERE ${LATEST} IS ?`;
+  WHERE ${LATEST} IS ? OR EXISTS (SELECT 1 FROM article_versions WHERE version_id = ?)`;
+
+/** Returns the statements that add a version under an ID. */
+type PlannedVersion = (versionId: number) => readonly Statement[];
+
+function isTakenId(error: unknown): boolean {
+  const problem = isOperatingError(error, 'STORE_REFUSED') ? String(error.details['problem']) : '';
+  return problem.includes('UNIQUE constraint failed: article_versions.version_id');
+}
 
 export class ArticleStore {
   readonly #options: ArticleStoreOptions;
@@ -175,8 +185,7 @@ export class ArticleStore {
    * @throws ARTICLE_CONFLICT if `latestVersionId` is outdated; ARTICLE_BAD_TEXT, or the store's error.
    */
   async save(version: NewVersion): Promise<number> {
-    const versionId = this.#nextVersionId();
-    await this.#write(await this.#planAdd(version, versionId));
+    const [versionId = 0] = await this.#insert([await this.#planAdd(version)]);
     const sql = 'SELECT 1 FROM article_versions WHERE version_id = ?';
     const found = await this.#options.store.readOnce([sql, versionId]);
     if (found.length === 0) throw articleErrors.ARTICLE_CONFLICT();
@@ -188,16 +197,16 @@ export class ArticleStore {
    * @throws ARTICLE_BAD_TEXT, or the store's error.
    */
   async add(versions: readonly NewVersion[]): Promise<void> {
-    let batch: Statement[] = [];
+    let batch: PlannedVersion[] = [];
     for (const version of versions) {
-      batch.push(...(await this.#planAdd(version, this.#nextVersionId())));
-      if (batch.flat().join('').length >= BATCH_CHARACTERS) {
-        await this.#write(batch);
+      batch.push(await this.#planAdd(version));
+      if (batch.flatMap((plan) => plan(0)).join('').length >= BATCH_CHARACTERS) {
+        await this.#insert(batch);
         batch = [];
       }
       await setImmediate();
     }
-    if (batch.length > 0) await this.#write(batch);
+    if (batch.length > 0) await this.#insert(batch);
   }
 
   /** Applies an action if the version's state still allows it. Publishing supersedes the published version. */
@@ -230,7 +239,19 @@ export class ArticleStore {
     return this.#lastVersionId;
   }
 
-  async #planAdd(version: NewVersion, versionId: number): Promise<readonly Statement[]> {
+  /** Returns the versions' IDs. Another writer can draw the same ID at the same time; higher ones are then tried. */
+  async #insert(plans: readonly PlannedVersion[]): Promise<readonly number[]> {
+    const drawn = plans.map((plan) => ({ plan, versionId: this.#nextVersionId() }));
+    try {
+      await this.#write(drawn.flatMap(({ plan, versionId }) => plan(versionId)));
+    } catch (error) {
+      if (!isTakenId(error)) throw error;
+      return this.#insert(plans);
+    }
+    return drawn.map(({ versionId }) => versionId);
+  }
+
+  async #planAdd(version: NewVersion): Promise<PlannedVersion> {
     // Both libraries are large, and most panels never save an article.
     const [{ sanitise }, { pinyin }] = await Promise.all([import('./sanitise.js'), import('pinyin-pro')]);
     const { articleId, title, keywords, spoken = '', examples = '' } = version;
@@ -257,8 +278,17 @@ export class ArticleStore {
       examples.trim(),
       JSON.stringify(terms),
     ];
-    return [
-      [INSERT, versionId, articleId, articleId, ...values, articleId, version.latestVersionId ?? null],
+    return (versionId) => [
+      [
+        INSERT,
+        versionId,
+        articleId,
+        articleId,
+        ...values,
+        articleId,
+        version.latestVersionId ?? null,
+        versionId,
+      ],
       [
         `${SUPERSEDE} AND state IN ('draft', 'review') AND ${LATEST} = ?`,
         nowMs,
