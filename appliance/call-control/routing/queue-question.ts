@@ -40,6 +40,8 @@ export class QueueQuestion {
   readonly #options: QueueQuestionOptions;
   /** Until when each caller can take a denial back with a yes. Later, its key belongs to the DTMF rules again. */
   readonly #correctableUntilMs = new WeakMap<CallSession, number>();
+  /** The calls that have heard the question again after a denial. */
+  readonly #repeated = new WeakSet<CallSession>();
 
   constructor(options: QueueQuestionOptions) {
     this.#options = options;
@@ -65,6 +67,24 @@ export class QueueQuestion {
     });
   }
 
+  /**
+   * Repeats the question, once, to a caller who speaks soon after a denial: the words may have taken it back without being
+   * understood. Without an answer, the denial holds.
+   */
+  offerCorrection(call: CallSession): void {
+    const { prompts, clock } = this.#options;
+    if (
+      !isQueued(call.state) ||
+      owesAnswer(call.state) ||
+      !this.#isCorrectable(call) ||
+      this.#repeated.has(call)
+    )
+      return;
+    this.#repeated.add(call);
+    this.#correctableUntilMs.set(call, clock.monotonicMs() + ANSWER_MS);
+    call.announce(prompts.spoken('ivrIsUrgent'), 'wait');
+  }
+
   /** @returns false if the key is no answer, so that the DTMF rules apply to it. */
   answer(callId: string, key: string): boolean {
     const { running, triggers, clock } = this.#options;
@@ -75,9 +95,12 @@ export class QueueQuestion {
       this.#correctableUntilMs.set(call, clock.monotonicMs() + ANSWER_MS);
       return triggers.dismissAlert(callId, false);
     }
-    const isOpen = isOwed || clock.monotonicMs() < (this.#correctableUntilMs.get(call) ?? -Infinity);
-    return (
-      isOpen && key === URGENCY_KEYS.yes && triggers.trigger(callId, { kind: 'question' })?.outcome === 'done'
-    );
+    if (!isOwed && !this.#isCorrectable(call)) return false;
+    if (key === URGENCY_KEYS.no) return this.#repeated.has(call);
+    return key === URGENCY_KEYS.yes && triggers.trigger(callId, { kind: 'question' })?.outcome === 'done';
+  }
+
+  #isCorrectable(call: CallSession): boolean {
+    return this.#options.clock.monotonicMs() < (this.#correctableUntilMs.get(call) ?? -Infinity);
   }
 }

@@ -122,6 +122,7 @@ export class SpokenTriggers {
     this.#onVerdict(state, utterance, judged);
     if (call !== undefined && judged.found.verdict === 'routine' && mayRetractDenial(text))
       this.#onRetraction(call, judged);
+    if (call !== undefined && !isUrgent(call.state)) queueQuestion.offerCorrection(call);
     const move = intents.find(({ rule, phrase }) => rule.isOnlyWhenAsked !== true && phrase !== '');
     if (call !== undefined && move !== undefined && !isEmergency) this.#move(call, move);
     if (call !== undefined && !isEmergency)

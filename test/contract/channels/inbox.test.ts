@@ -547,6 +547,34 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     assert.equal(await query('SELECT id FROM conversations WHERE emergency_wall_ms IS NULL'), []);
   });
 
+  it('tells a waiting writer that a denial still holds, whatever the words, in a chat and by SMS', async (t) => {
+    const { write, transcript, text, centre, nodes, inbox, conversations } = await open(t);
+    for (const message of [VAGUE, '2']) await write('chat', message);
+    for (const message of ['刚才看岔了', 'scratch that', '那是孩子乱摁的']) {
+      await write('chat', message);
+      // The widget repeats a request whose response was lost.
+      await inbox.onPatientMessage((await conversations.find('chat'))!, message);
+      assert.match((await transcript('chat')).slice(-2).join(), new RegExp(`${message}.*仍按不紧急.*回复1`));
+    }
+    for (const [message, reply] of [
+      [VAGUE, '紧急吗'],
+      ['2', '随时回复1'],
+      ['刚才看岔了', '仍按不紧急'],
+      ['1', '危及生命'],
+    ] as const) {
+      await text(message);
+      await waitFor(`an SMS says ${reply}`, async () => {
+        await nodes.tick();
+        return centre.smsReceived().some((sms) => sms.text.includes(reply)) || notYet(centre.smsReceived());
+      });
+    }
+    nodes.b.clock.shiftMs += 2 * MINUTE_MS;
+    await nodes.b.tick();
+    assert.is((await conversations.find('chat'))?.emergencyWallMs, null);
+    await write('chat', '1');
+    assert.is((await transcript('chat')).at(-1), 'emergency');
+  });
+
   it('raises an alarm for the possible emergencies that patients end unanswered; anonymous ones share a ticket', async (t) => {
     const { write, dispatch, first, inbox, conversations, readConditions, manager } =
       await openAboveChatLimit(t);

@@ -10,8 +10,8 @@ import {
 import { planAddMessage } from '../conversations/conversation-rows.js';
 import { planEmergency, type QueueContext } from './plan-queue.js';
 
-/** `wait`: the question is still unanswered. */
-type UrgencyStep = 'escalate' | 'ask' | 'wait' | 'clear' | 'hint' | 'none';
+/** `wait`: the question is still unanswered. `uphold`: the patient is told that the denial still holds. */
+type UrgencyStep = 'escalate' | 'ask' | 'wait' | 'clear' | 'uphold' | 'hint' | 'none';
 
 export type Urgency = Pick<Conversation, 'state' | 'suspicion' | 'emergencyWallMs'>;
 
@@ -32,10 +32,16 @@ const REMINDER: Readonly<Record<ConversationLanguage, string>> = {
   en: 'Please reply 1 if it is an emergency, or 2 if not. Without an answer, we treat it as one.',
 };
 
-/** Follows a denial in a chat, so that a patient has a way back that does not depend on being understood. */
-const DENIAL_NOTED: Readonly<Record<ConversationLanguage, string>> = {
-  zh: '好的，按不紧急处理。如果选错了或情况加重，请随时回复1。',
-  en: 'Noted as not urgent. If that was a mistake or things get worse, reply 1 at any time.',
+/** These give a patient a way back from a denial that does not depend on being understood (ADR 123). */
+export const DENIAL_REPLIES: Readonly<Record<'clear' | 'uphold', Record<ConversationLanguage, string>>> = {
+  clear: {
+    zh: '好的，按不紧急处理。如果选错了或情况加重，请随时回复1。',
+    en: 'Noted as not urgent. If that was a mistake or things get worse, reply 1 at any time.',
+  },
+  uphold: {
+    zh: '已收到，目前仍按不紧急排队。如果情况紧急，请立即拨打120并回复1。',
+    en: 'Received. You are still queued as not urgent. If it is urgent, call 120 now and reply 1.',
+  },
 };
 
 /** An SMS with emergency advice is not sent after this time. */
@@ -46,6 +52,8 @@ const YES_KEY = /^\s*[1１]+[\s\p{P}]*$/u;
 const IS_ORDINARY = "state <> 'ended' AND emergency_wall_ms IS NULL";
 const IS_ASKED = `${IS_ORDINARY} AND suspicion = 'asked'`;
 const IS_UNASKED = `${IS_ORDINARY} AND suspicion IS NOT 'asked'`;
+const HAS_WRITTEN_SINCE_DENIAL = `${IS_ORDINARY} AND suspicion = 'cleared' AND (SELECT sender FROM conversation_messages
+  WHERE conversation_id = conversations.id AND sender <> 'system' ORDER BY position DESC LIMIT 1) = 'patient'`;
 
 /**
  * A denial holds for what has been written before it, and can be taken back. A later alarm is asked about again, unless an
@@ -67,6 +75,7 @@ export function decideUrgency(
     // Once an agent is in the conversation, a yes usually answers the agent.
     if (YES_KEY.test(text)) return state === 'active' ? 'ask' : 'escalate';
     if (mayRetractDenial(text) || (answer === 'yes' && state !== 'active')) return 'ask';
+    if (verdict === 'routine' && state === 'queued') return 'uphold';
   }
   if (verdict === 'routine') return 'none';
   return state === 'active' ? 'hint' : 'ask';
@@ -84,11 +93,12 @@ export function planUrgency(
 ): readonly Statement[] {
   if (step === 'escalate') return planEmergency(context, id);
   const { dataKey, nowWallMs: wallMs } = context;
-  if (step === 'clear') {
-    const text = DENIAL_NOTED[language];
-    const noted = { id: `denial-${String(revision)}`, sender: 'bot', text, wallMs } as const;
-    const told = channel === 'chat' ? [planAddMessage(dataKey, id, noted, [IS_ASKED])] : [];
-    return [...told, planClearSuspicion(id)];
+  if (step === 'clear' || step === 'uphold') {
+    const text = DENIAL_REPLIES[step][language];
+    const reply = { id: `${step}-${String(revision)}`, sender: 'bot', text, wallMs } as const;
+    return step === 'clear'
+      ? [planAddMessage(dataKey, id, reply, [IS_ASKED]), planClearSuspicion(id)]
+      : [planAddMessage(dataKey, id, reply, [HAS_WRITTEN_SINCE_DENIAL])];
   }
   if (step === 'hint')
     return [[`UPDATE conversations SET suspicion = 'hinted' WHERE id = ? AND ${IS_ORDINARY}`, id]];

@@ -25,6 +25,7 @@ import { planQueue, type QueueContext } from './plan-queue.js';
 import {
   ADVICE_VALID_MS,
   decideUrgency,
+  DENIAL_REPLIES,
   planUrgency,
   URGENCY_QUESTION,
   type Urgency,
@@ -48,10 +49,14 @@ interface ReceivedSms {
 
 const UNOPENED: Urgency = { state: 'bot', suspicion: null, emergencyWallMs: null };
 const BATCH = 50;
-const EMERGENCY_ADVICE: Readonly<Record<ConversationLanguage, string>> = {
-  zh: '您描述的情况可能危及生命，请立即拨打120。回复1，我们马上给您回电。',
-  en: 'This may be life-threatening. Call 120 now. Reply 1 and we will call you at once.',
-};
+const REPLIES = {
+  emergency: {
+    zh: '您描述的情况可能危及生命，请立即拨打120。回复1，我们马上给您回电。',
+    en: 'This may be life-threatening. Call 120 now. Reply 1 and we will call you at once.',
+  },
+  question: { zh: URGENCY_QUESTION.zh.text, en: URGENCY_QUESTION.en.text },
+  ...DENIAL_REPLIES,
+} as const;
 /** Such a reply to a reminder or a broadcast needs no agent. A 2 does, because it may ask to cancel or to rebook. */
 const ACKNOWLEDGEMENT =
   /^[013-9]?(?:好的?|收到了?|知道了|谢谢您?|确认|ok|thanks|thank you|[\s,.!，。！])*$/iu;
@@ -153,6 +158,7 @@ export class SmsConversations {
     const language = verdict === 'routine' && row !== undefined ? row.language : languageOf(text);
     if (step === 'escalate') await this.send('emergency', id, number, language);
     if (step === 'ask') await this.send('question', id, number, language);
+    if (step === 'clear' || step === 'uphold') await this.send(step, id, number, language);
     return [
       ...(reply?.statements ?? []),
       ...(openId === undefined ? await this.#planOpen(id, sms) : []),
@@ -199,12 +205,12 @@ export class SmsConversations {
 
   /** The key allows one SMS of each kind in a conversation, so an automatic responder cannot cause a loop. */
   async send(
-    kind: 'emergency' | 'question',
+    kind: keyof typeof REPLIES,
     id: string,
     number: string,
     language: ConversationLanguage,
   ): Promise<void> {
-    const text = kind === 'emergency' ? EMERGENCY_ADVICE[language] : URGENCY_QUESTION[language].text;
+    const text = REPLIES[kind][language];
     const messages = [{ key: `${kind} ${id}`, ...draftSms(number, { text }) }];
     await this.#parts.sms
       .queue({ purpose: 'reply', validMs: ADVICE_VALID_MS, messages })

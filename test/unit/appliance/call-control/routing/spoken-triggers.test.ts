@@ -442,6 +442,27 @@ spec('triage in a call', (it) => {
     }
   });
 
+  it('repeats the question once to a queued caller who says anything soon after a denial', async () => {
+    for (const key of ['1', '2', undefined]) {
+      const { node, dial, say, wait, press, queued } = openNode();
+      await dial(MAIN);
+      const department = queued();
+      await say(VAGUE);
+      await wait(2000);
+      await press('2');
+      await wait(20_000);
+      await say('刚才看岔了');
+      await wait(20_000);
+      if (key !== undefined) await press(key);
+      await say('scratch that');
+      await wait(40_000);
+      assert.equal(
+        [node.played.filter((id) => id === 'ivrIsUrgent').length, queued()],
+        [2, key === '1' ? 'question' : department],
+      );
+    }
+  });
+
   it('repeats the question after a takeover, and still escalates without an answer', async () => {
     const first = openNode();
     await first.reachQuestion();
