@@ -383,7 +383,7 @@ spec('fraud and risk rules', { deadlineMs: 180_000 }, (it, before) => {
   it('receives a pack from the feed that the command has signed and OpenSSL verifies', async (t) => {
     const { security, panel, packs, alarms } = await open(t);
     const cwd = makeFolder(t);
-    const main = `${projectRoot}/dist/ops/cli/main.js`;
+    const main = `${projectRoot}/artefacts/programs/wardline.js`;
     const wardline = (...args: string[]): string =>
       execFileSync(process.execPath, [main, 'risk', ...args], { cwd, encoding: 'utf8' });
     const publicKey = wardline('new-key', 'key.pem').trim();

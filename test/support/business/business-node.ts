@@ -137,6 +137,8 @@ export class BusinessNode {
   readonly features: readonly Feature[];
   readonly changes: ChangeFeed;
   readonly #ranWallMs = new Map<string, number>();
+  /** What each job saw before its last successful run, and when it asked to run next. */
+  readonly #lastRuns = new Map<string, { readonly inputs: string; readonly dueWallMs: number }>();
   readonly #healthyStore: Store;
   isServing = true;
   /** `replicaOnly` is a store without a leader. `lost` also stands for a node that has died. */
@@ -194,20 +196,49 @@ export class BusinessNode {
     await this.features.find((one) => one instanceof HisFeature)!.parts.queue.drain();
   }
 
-  /** Runs every job once, in place of the scheduler. Infrequent work runs only if the clock has moved on far enough. */
+  /**
+   * Runs the jobs once, in place of the scheduler. Like the scheduler, it leaves out a job that is not due and whose topics
+   * have not changed. Infrequent work runs only if the clock has moved on far enough.
+   */
   async tick(): Promise<void> {
+    let revisions = await this.#readRevisions();
     const runJobs = async (feature: Feature): Promise<void> => {
-      for (const { name, scope, pauseMs = 0, run } of feature.jobs ?? []) {
+      for (const { name, scope, topics, pauseMs = 0, run } of feature.jobs ?? []) {
         const isRetention = name === 'retention';
         if (scope === 'site' && !this.isServing) continue;
+        const inputs = this.#inputsOf(topics, revisions);
+        const last = this.#lastRuns.get(name);
+        if (last !== undefined && last.inputs === inputs && last.dueWallMs > this.clock.wallMs()) continue;
         if (!this.#isDue(name, isRetention ? RETENTION_INTERVAL_MS : pauseMs)) continue;
         // A shifted clock stands for time that has really passed.
         if (isRetention) await confirmClock(this.#healthyStore, this.clock).catch(ignoreOutage);
-        await run().catch(ignoreOutage);
+        const { transactions } = this;
+        this.#lastRuns.delete(name);
+        await run().then((dueWallMs) => {
+          if (inputs !== undefined) this.#lastRuns.set(name, { inputs, dueWallMs: dueWallMs ?? Infinity });
+        }, ignoreOutage);
+        if (this.transactions !== transactions) revisions = await this.#readRevisions();
       }
       feature.checkConnections?.();
     };
     await Promise.all(this.features.map(runJobs));
+  }
+
+  async #readRevisions(): Promise<ReadonlyMap<string, number>> {
+    const rows = await this.#healthyStore
+      .readReplica(['SELECT topic, revision FROM change_revisions'])
+      .catch(() => []);
+    return new Map(rows.map(({ topic, revision }) => [topic, revision]));
+  }
+
+  /** Returns undefined if a change could go unnoticed. */
+  #inputsOf(
+    topics: readonly string[] | undefined,
+    revisions: ReadonlyMap<string, number>,
+  ): string | undefined {
+    const seen = topics?.map((topic) => revisions.get(topic)) ?? [];
+    if (seen.length === 0 || seen.includes(undefined)) return undefined;
+    return [this.clock.shiftMs, this.isServing, this.storeState, ...seen].join();
   }
 
   #isDue(work: string, pauseMs: number): boolean {
