@@ -516,16 +516,26 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('lets a patient take a denial back, and says how', async (t) => {
-    const { write, transcript, text, dispatch, nodes, conversations } = await open(t);
+    const { write, transcript, text, dispatch, first, nodes, conversations } = await open(t);
     const deny = async (id: string) => {
       for (const message of [VAGUE, '2']) await write(id, message);
     };
     await deny('withAgent');
     assert.match((await transcript('withAgent')).at(-1) ?? '', '回复1');
     await dispatch(['1001']);
+    await write('withAgent', '我收回刚才的话');
+    assert.match((await transcript('withAgent')).at(-1) ?? '', '仍按不紧急');
+    const assertAsked = async (message: string) => {
+      await write('withAgent', message);
+      assert.is((await conversations.find('withAgent'))?.suspicion, 'asked', message);
+      await write('withAgent', '2');
+    };
+    await assertAsked('yes it is');
+    await first('POST conversations/withAgent/messages', { messageId: 'm1', text: '是您本人吗' });
+    await assertAsked('紧急');
     await write('withAgent', '是的');
     assert.is((await conversations.find('withAgent'))?.suspicion, 'cleared');
-    await write('withAgent', '1');
+    for (const message of [VAGUE, '1']) await write('withAgent', message);
     const corrections = [
       '1',
       '1。',
@@ -575,37 +585,55 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     assert.is((await transcript('chat')).at(-1), 'emergency');
   });
 
-  it('raises an alarm for the possible emergencies that patients end unanswered; anonymous ones share a ticket', async (t) => {
+  it('raises an alarm for the possible emergencies that patients end; anonymous ones share a ticket', async (t) => {
     const { write, dispatch, first, inbox, conversations, readConditions, manager } =
       await openAboveChatLimit(t);
     const end = async (id: string) => {
       await inbox.endByPatient((await conversations.find(id))!);
       assert.is((await conversations.find(id))?.state, 'ended');
     };
-    for (const id of ['answered', 'assigned']) await write(id, LAY);
+    await write('greeted', '我妈叫不醒了');
+    await write('assigned', LAY);
     await dispatch(['1001']);
-    await first('POST conversations/answered/messages', { messageId: 'm1', text: '请拨打120' });
-    await end('answered');
+    await first('POST conversations/greeted/messages', { messageId: 'm1', text: '您好' });
     for (const message of [VAGUE, '2']) await write('denied', message);
     await write('routine', '你们几点上班');
     for (const id of ['denied', 'routine']) await end(id);
     assert.equal(await readConditions(), []);
     await write('asked', VAGUE);
-    await write('queued', '我爸婚迷了');
+    const filler = Array<string>(4).fill('你们几点上班，'.repeat(140));
+    for (const message of [...filler, '我爸婚迷了', ...filler]) await write('queued', message);
     await write('verified', VAGUE, { phone: MOBILE });
     assert.is((await conversations.find('assigned'))?.state, 'active');
     await first('POST conversations/assigned/messages', { messageId: 'm1', text: '您好' });
     for (const message of ['他没有呼吸了', ...Array<string>(5).fill('快'.repeat(1000))])
       await write('assigned', message);
-    await Promise.all(['assigned', 'asked', 'queued'].map(end));
+    await Promise.all(['assigned', 'greeted', 'asked', 'queued'].map(end));
     await end('verified');
     const ids = (await query('SELECT ticket_id FROM tickets ORDER BY number')).map((row) =>
       String(row['ticket_id']),
     );
     assert.match(ids.join(), /^unopened-\w+,unanswered-verified$/);
     const shared = JSON.stringify(await manager(`GET tickets/${ids[0] ?? ''}`));
-    for (const text of [LAY, VAGUE, '他没有呼吸了', '我爸婚迷了']) assert.match(shared, text);
+    for (const text of [LAY, VAGUE, '他没有呼吸了', '我爸婚迷了', '我妈叫不醒了']) assert.match(shared, text);
     assert.equal(await readConditions(), ['emergencyTicketOpen 100002']);
+  });
+
+  it('opens an urgent ticket if a possible emergency falls silent after a greeting', async (t) => {
+    const { write, dispatch, first, nodes } = await open(t);
+    await write('sure', LAY);
+    for (const message of [VAGUE, '2']) await write('hinted', message);
+    await dispatch(['1001']);
+    await first('POST conversations/hinted/messages', { messageId: 'm1', text: '您好' });
+    await write('hinted', VAGUE);
+    for (const id of ['sure', 'hinted'])
+      await first(`POST conversations/${id}/messages`, { messageId: 'm2', text: '请稍等' });
+    nodes.b.clock.shiftMs += 11 * MINUTE_MS;
+    await nodes.b.tick();
+    assert.equal(await query("SELECT ticket_id AS id FROM tickets WHERE priority = 'urgent' ORDER BY 1"), [
+      { id: 'unanswered-hinted' },
+      { id: 'unanswered-sure' },
+    ]);
   });
 
   it('asks by SMS, and advises 120 with no agent on duty and after an opt-out', async (t) => {
@@ -636,10 +664,11 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     );
   });
 
-  it("only hints to an agent, whose corrections become a clinician's cases", async (t) => {
+  it("only hints to an agent who has written, whose corrections become a clinician's cases", async (t) => {
     const { queueChat, write, dispatch, first, logIn, transcript, conversations } = await open(t);
     for (const id of ['hinted', 'missed']) await queueChat(id);
     await dispatch(['1001']);
+    await first('POST conversations/hinted/messages', { messageId: 'm1', text: '您好' });
     await write('hinted', VAGUE);
     assert.is((await conversations.find('hinted'))?.suspicion, 'hinted');
     assert.is((await transcript('hinted')).at(-1), VAGUE);

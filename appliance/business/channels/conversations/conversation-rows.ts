@@ -58,6 +58,10 @@ const OWN = 'FROM conversation_messages WHERE conversation_id = conversations.id
 export const UNANSWERED_WALL_MS = `(SELECT MIN(wall_ms) ${OWN} AND (sender = 'patient' OR notice = 'assigned')
   AND position >= (SELECT MAX(position) ${OWN} AND (sender = 'agent' OR notice = 'assigned')))`;
 
+/** An expression on a conversation's row: whether its agent has written. One who is only assigned may not be reading. */
+export const IS_ATTENDED = `state = 'active' AND 'agent' IS (SELECT sender ${OWN}
+  AND (sender = 'agent' OR notice = 'assigned') ORDER BY position DESC LIMIT 1)`;
+
 /** Like `UNANSWERED_WALL_MS`, but as the patient sees it: an assignment does not restart the time. */
 export const PATIENT_WAITS_WALL_MS = `(SELECT MIN(wall_ms) ${OWN} AND sender = 'patient'
   AND position > IFNULL((SELECT MAX(position) ${OWN} AND sender = 'agent'), -1))`;

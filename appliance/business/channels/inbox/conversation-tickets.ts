@@ -16,7 +16,7 @@ const UNOPENED_PERIOD_MS = 10 * MINUTE_MS;
 /** A subject is stored as text, and the language of its reader is unknown. */
 const SUBJECTS = {
   callback: '急救回拨：请立即致电 / Emergency callback: call now',
-  unopened: '无人应答的急救消息 / Unanswered emergency messages',
+  unopened: '待跟进的急救消息 / Emergency messages to follow up',
 } as const;
 const NEWEST_UNOPENED = `SELECT ticket_id FROM tickets WHERE ticket_id GLOB 'unopened-*' AND +created_wall_ms > ?
   ORDER BY +number DESC LIMIT 1`;
@@ -27,11 +27,35 @@ const IS_UNSEEN = `status = 'open'
     AND json_extract(body, '$.params.ticket') = CAST(tickets.number AS TEXT) AND json_extract(body, '$.acknowledgement') IS NOT NULL)`;
 const HAS_EVENT = 'SELECT 1 AS found FROM ticket_events WHERE ticket_id = ? AND event_id = ?';
 
-/** A long text keeps its start too, where a patient usually says what has happened and where. */
+/** Whether a message is Wardline's reaction to an alarm: the advice to call 120, or the urgency question. */
+function reactsToAlarm({ id, notice }: ConversationMessage): boolean {
+  return notice === 'emergency' || /^urgency-\d/.test(id);
+}
+
+/**
+ * Returns what the patient has written, without the callback number, which a ticket shows only masked. A text that is too
+ * long starts with the messages that raised an alarm, newest first, and loses its middle.
+ */
 function describe(messages: readonly ConversationMessage[]): string {
-  const whole = messages.map(({ text }) => text).join('\n');
+  const texts: string[] = [];
+  const alarms: string[] = [];
+  for (const message of messages) {
+    if (message.sender === 'patient' && message.id !== CALLBACK_MESSAGE_ID) texts.push(message.text);
+    else if (reactsToAlarm(message)) alarms.unshift(...texts.slice(-1));
+  }
+  const whole = texts.join('\n');
+  if (whole.length <= DESCRIPTION_MAX) return whole;
   const kept = (DESCRIPTION_MAX - CUT.length) / 2;
-  return whole.length <= DESCRIPTION_MAX ? whole : whole.slice(0, kept) + CUT + whole.slice(-kept);
+  return [...alarms, whole].join(CUT).slice(0, kept) + CUT + whole.slice(-kept);
+}
+
+/**
+ * Whether a conversation needs an urgent ticket unless an agent ends it. An agent's reply does not count, because it may be
+ * only a greeting (ADR 123).
+ */
+export function needsFollowUp({ suspicion, callback, emergencyWallMs }: Conversation): boolean {
+  const isAlarming = emergencyWallMs !== null || suspicion === 'asked' || suspicion === 'hinted';
+  return isAlarming && (callback === null || callback === 'offered');
 }
 
 /**
@@ -41,28 +65,28 @@ function describe(messages: readonly ConversationMessage[]): string {
  */
 export async function planConversationTicket(
   context: DataContext,
-  { id, channel, department, patientRef, phone, emergencyWallMs }: Conversation,
+  conversation: Conversation,
   callbackNumber?: string,
 ): Promise<readonly Statement[]> {
+  const { id, channel, department, patientRef, phone, emergencyWallMs } = conversation;
+  const isUrgent = emergencyWallMs !== null || needsFollowUp(conversation);
   const { store, dataKey, clock } = context;
   const messages = (await store.read(selectMessages(id))).map((row) => readMessage(dataKey, row));
-  const written = messages.filter(({ sender }) => sender === 'patient');
-  const typed = written.find((message) => message.id === CALLBACK_MESSAGE_ID)?.text;
+  const typed = messages.find((message) => message.id === CALLBACK_MESSAGE_ID)?.text;
   const number = callbackNumber ?? phone ?? typed ?? '';
   // An anonymous patient cannot be reached, but an emergency must still be reviewed.
-  if (number === '' && emergencyWallMs === null) return [];
+  if (number === '' && !isUrgent) return [];
   const ticket = planOpenTicket(dataKey, await loadSla(context), {
     ticketId: `unanswered-${id}`,
     type: 'enquiry',
-    priority: emergencyWallMs === null ? 'normal' : 'urgent',
+    priority: isUrgent ? 'urgent' : 'normal',
     department: department ?? '',
     channel,
     contactId: id,
     patientRef: patientRef ?? undefined,
     phone: number,
     subject: callbackNumber === undefined ? '' : SUBJECTS.callback,
-    // The ticket shows the number only masked.
-    description: describe(written.filter((message) => message.id !== CALLBACK_MESSAGE_ID)),
+    description: describe(messages),
     createdBy: '',
     createdWallMs: clock.wallMs(),
   });
@@ -103,27 +127,19 @@ export async function reportUnopenedMessage(
   await store.write([ticket]);
 }
 
-/**
- * Puts a chat that its patient ends into an urgent ticket, unless an agent has written last: an agent who is only
- * assigned may not have read it. Anyone can open and end chats, so those without a proved number share a ticket.
- */
-export async function reportIfUnanswered(
+/** Puts a chat that its patient ends into an urgent ticket. Anyone can do that, so chats without a proved number share one. */
+export async function reportEndedChat(
   context: DataContext,
   mainDepartment: string,
   conversation: Conversation,
 ): Promise<void> {
-  const { store, dataKey, clock } = context;
+  const { store, dataKey } = context;
   const { id, phone } = conversation;
-  const messages = (await store.read(selectMessages(id))).map((row) => readMessage(dataKey, row));
-  if (messages.findLast(({ sender }) => sender === 'agent' || sender === 'patient')?.sender === 'agent')
-    return;
   if (phone === null) {
-    const text = describe(messages.filter(({ sender }) => sender === 'patient'));
-    await reportUnopenedMessage(context, mainDepartment, { id, text });
+    const messages = (await store.read(selectMessages(id))).map((row) => readMessage(dataKey, row));
+    await reportUnopenedMessage(context, mainDepartment, { id, text: describe(messages) });
   } else {
     const department = conversation.department ?? mainDepartment;
-    await store.write(
-      await planConversationTicket(context, { ...conversation, department, emergencyWallMs: clock.wallMs() }),
-    );
+    await store.write(await planConversationTicket(context, { ...conversation, department }));
   }
 }

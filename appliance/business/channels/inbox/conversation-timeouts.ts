@@ -1,4 +1,4 @@
-/** Ends the queued and active conversations that have fallen silent. One that is still owed a reply becomes a ticket. */
+/** Ends the queued and active conversations that have fallen silent. One that is owed a reply or may be an emergency becomes a ticket. */
 import { nowOf } from '#cluster/base/clock.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
@@ -15,7 +15,7 @@ import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { Conversations } from '../conversations/feature.js';
-import { planConversationTicket } from './conversation-tickets.js';
+import { needsFollowUp, planConversationTicket } from './conversation-tickets.js';
 
 /** The silence after which a conversation ends, by who wrote last. */
 const SILENCE_MS = {
@@ -64,7 +64,7 @@ export async function endSilentConversations(
     if (timeoutWallMs < nowWallMs)
       statements.push(
         ...planEndConversation(dataKey, id, 'timeout', nowWallMs, ['revision = ?', revision]),
-        ...(isOwed ? await planConversationTicket(context, conversation) : []),
+        ...(isOwed || needsFollowUp(conversation) ? await planConversationTicket(context, conversation) : []),
       );
     else if (channel === 'chat' && answeredWallMs === null && row.isTold === 0)
       statements.push(planAddMessage(dataKey, id, noticeOf('busy', 'closed', nowWallMs), inState('queued')));

@@ -6,6 +6,7 @@ import { INBOX_CONTRACT, type Conversation } from '#cluster/contracts/conversati
 import { normaliseNumber } from '#cluster/base/telephone-number.js';
 import {
   CALLBACK_MESSAGE_ID,
+  IS_ATTENDED,
   planAddMessage,
   planEndConversation,
   planOpenConversation,
@@ -24,7 +25,7 @@ import type { Request } from '../../patients/specialties/model/decide-queue.js';
 import type { TriageFeature } from '../../patients/triage/feature.js';
 import type { SmsFeature } from '../sms/feature.js';
 import { planCallbackAnswer } from './conversation-store.js';
-import { reportIfUnanswered, reportUnopenedMessage } from './conversation-tickets.js';
+import { needsFollowUp, reportEndedChat, reportUnopenedMessage } from './conversation-tickets.js';
 import { endSilentConversations } from './conversation-timeouts.js';
 import { planEmergency, planQueue, type QueueContext } from './plan-queue.js';
 import { decideUrgency, planUrgency } from './plan-urgency.js';
@@ -35,6 +36,7 @@ const ROUTING_MAX_AGE_MS = 5000;
 /** The shortest national number with its area code. */
 const NATIONAL_DIGITS_MIN = 9;
 const IS_OFFERED = "callback = 'offered' AND state <> 'ended'";
+const ATTENDED = `SELECT id FROM conversations WHERE id = ? AND ${IS_ATTENDED}`;
 const ASKED = `SELECT id, answer_due_wall_ms AS dueWallMs /* number */ FROM conversations
   WHERE state IN ('bot', 'queued', 'active') AND suspicion = 'asked' AND emergency_wall_ms IS NULL ORDER BY dueWallMs`;
 
@@ -127,7 +129,11 @@ export class InboxFeature implements Feature {
     text: string,
   ): Promise<Readonly<Record<'isHandled' | 'isEmergency', boolean>>> {
     const queue = await this.#getQueueContext();
-    const step = decideUrgency(conversation, await this.#triage.judge(queue.routing, text), text);
+    const verdict = await this.#triage.judge(queue.routing, text);
+    const isAttended =
+      conversation.state === 'active' &&
+      (await this.#context.store.read([ATTENDED, conversation.id])).length > 0;
+    const step = decideUrgency({ ...conversation, isAttended }, verdict, text);
     // The bot has no answer for a patient who is unwell, even if it is no emergency.
     if (step === 'clear') await this.handOver(conversation.id);
     const statements = planUrgency(queue, conversation, step);
@@ -169,16 +175,14 @@ export class InboxFeature implements Feature {
     return true;
   }
 
-  /** Ends a chat. A possible emergency that has had neither an agent's reply nor a callback goes into an urgent ticket. */
+  /** Ends a chat. A possible emergency without a callback goes into an urgent ticket. */
   async endByPatient(conversation: Conversation): Promise<void> {
     const { dataKey, clock } = this.#context;
-    const { id, suspicion, callback, emergencyWallMs } = conversation;
-    const isAlarming = emergencyWallMs !== null || suspicion === 'asked' || suspicion === 'hinted';
-    if (isAlarming && (callback === null || callback === 'offered')) {
+    if (needsFollowUp(conversation)) {
       const department = mainDepartmentOf(await this.#getRouting());
-      await this.#reportInTurn(() => reportIfUnanswered(this.#context, department, conversation));
+      await this.#reportInTurn(() => reportEndedChat(this.#context, department, conversation));
     }
-    await this.#conversations.write(planEndConversation(dataKey, id, 'patient', clock.wallMs()));
+    await this.#conversations.write(planEndConversation(dataKey, conversation.id, 'patient', clock.wallMs()));
   }
 
   /** Passes an emergency message that could open no chat to a person. Safe to repeat. */

@@ -13,7 +13,10 @@ import { planEmergency, type QueueContext } from './plan-queue.js';
 /** `wait`: the question is still unanswered. `uphold`: the patient is told that the denial still holds. */
 type UrgencyStep = 'escalate' | 'ask' | 'wait' | 'clear' | 'uphold' | 'hint' | 'none';
 
-export type Urgency = Pick<Conversation, 'state' | 'suspicion' | 'emergencyWallMs'>;
+export interface Urgency extends Pick<Conversation, 'suspicion' | 'emergencyWallMs'> {
+  /** Whether the assigned agent has written. */
+  readonly isAttended: boolean;
+}
 
 /** The question names 120, because the patient may never read another message. */
 export const URGENCY_QUESTION: Readonly<Record<ConversationLanguage, Record<'text' | 'yes' | 'no', string>>> =
@@ -39,8 +42,8 @@ export const DENIAL_REPLIES: Readonly<Record<'clear' | 'uphold', Record<Conversa
     en: 'Noted as not urgent. If that was a mistake or things get worse, reply 1 at any time.',
   },
   uphold: {
-    zh: '已收到，目前仍按不紧急排队。如果情况紧急，请立即拨打120并回复1。',
-    en: 'Received. You are still queued as not urgent. If it is urgent, call 120 now and reply 1.',
+    zh: '已收到，目前仍按不紧急处理。如果情况紧急，请立即拨打120并回复1。',
+    en: 'Received. This is still noted as not urgent. If it is urgent, call 120 now and reply 1.',
   },
 };
 
@@ -60,7 +63,7 @@ const HAS_WRITTEN_SINCE_DENIAL = `${IS_ORDINARY} AND suspicion = 'cleared' AND (
  * agent is reading.
  */
 export function decideUrgency(
-  { state, suspicion, emergencyWallMs }: Urgency,
+  { isAttended, suspicion, emergencyWallMs }: Urgency,
   verdict: Verdict,
   text: string,
 ): UrgencyStep {
@@ -71,14 +74,14 @@ export function decideUrgency(
   if ((answer === 'yes' && isAsked) || verdict === 'emergency') return 'escalate';
   if (emergencyWallMs !== null) return 'none';
   if (isAsked) return 'wait';
+  // Once an agent has written, a 1 or a plain yes may answer the agent.
+  if (suspicion !== null && YES_KEY.test(text)) return isAttended ? 'ask' : 'escalate';
   if (suspicion === 'cleared') {
-    // Once an agent is in the conversation, a yes usually answers the agent.
-    if (YES_KEY.test(text)) return state === 'active' ? 'ask' : 'escalate';
-    if (mayRetractDenial(text) || (answer === 'yes' && state !== 'active')) return 'ask';
-    if (verdict === 'routine' && state === 'queued') return 'uphold';
+    if (mayRetractDenial(text) || (answer === 'yes' && (!isAttended || verdict !== 'routine'))) return 'ask';
+    if (verdict === 'routine' && !isAttended) return 'uphold';
   }
   if (verdict === 'routine') return 'none';
-  return state === 'active' ? 'hint' : 'ask';
+  return isAttended ? 'hint' : 'ask';
 }
 
 export function planClearSuspicion(id: string): Statement {

@@ -6,7 +6,7 @@ import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { ConversationLanguage } from '#cluster/contracts/conversations.js';
 import { LISTED } from '#cluster/store/store.js';
-import { planAddMessage, planOpenConversation } from '../conversations/conversation-rows.js';
+import { IS_ATTENDED, planAddMessage, planOpenConversation } from '../conversations/conversation-rows.js';
 import { partyHashes, decryptForDisplay } from '#cluster/store/cdr/call-numbers.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import { isOperatingError } from '#cluster/base/errors.js';
@@ -47,7 +47,7 @@ interface ReceivedSms {
   readonly wallMs: number;
 }
 
-const UNOPENED: Urgency = { state: 'bot', suspicion: null, emergencyWallMs: null };
+const UNOPENED: Urgency = { isAttended: false, suspicion: null, emergencyWallMs: null };
 const BATCH = 50;
 const REPLIES = {
   emergency: {
@@ -65,7 +65,8 @@ const CALLBACK_REQUEST = /^\s*[1１][\s\p{P}]*$/u;
 const UNMARKED = `SELECT id, created_wall_ms, sealed FROM sms_messages
   WHERE state = 'received' AND priority = 0 AND created_wall_ms > ? AND claim IS NULL
   ORDER BY created_wall_ms, id LIMIT ${String(BATCH)}` as const;
-const OPEN = `SELECT id, phone /* string */, state, language, suspicion, emergency_wall_ms AS emergencyWallMs FROM conversations
+const OPEN = `SELECT id, phone /* string */, language, suspicion, emergency_wall_ms AS emergencyWallMs,
+    ${IS_ATTENDED} AS isAttended /* number */ FROM conversations
   WHERE phone_hash IN ${LISTED} AND channel = 'sms' AND +state <> 'ended'`;
 /** Codes and links are left out, because they give access to the patient's data. */
 const LAST_SENT = `SELECT id, created_wall_ms, sealed FROM sms_messages
@@ -150,7 +151,7 @@ export class SmsConversations {
     if (!needsAgent) return [...(reply?.statements ?? []), [MARK, sms.id]];
     const id = openId ?? `sms-${sms.id}`;
     opened.set(number, id);
-    const urgency = row ?? UNOPENED;
+    const urgency = row === undefined ? UNOPENED : { ...row, isAttended: row.isAttended === 1 };
     const decided = decideUrgency(urgency, verdict, text);
     // A conversation gets one question by SMS, so an alarm after a denial escalates without another.
     const step = decided === 'ask' && urgency.suspicion === 'cleared' ? 'escalate' : decided;
