@@ -636,6 +636,18 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     ]);
   });
 
+  it('opens an urgent ticket if an agent ends a chat before the urgency question is answered', async (t) => {
+    const { write, dispatch, first } = await open(t);
+    await write('handled', LAY);
+    for (const message of [VAGUE, '2']) await write('asked', message);
+    await dispatch(['1001']);
+    await write('asked', '点错了');
+    for (const id of ['handled', 'asked']) await first(`POST conversations/${id}/end`, { disposition: '1' });
+    assert.equal(await query('SELECT ticket_id AS id, priority FROM tickets'), [
+      { id: 'unanswered-asked', priority: 'urgent' },
+    ]);
+  });
+
   it('asks by SMS, and advises 120 with no agent on duty and after an opt-out', async (t) => {
     const { text, centre, nodes, setSeats } = await open(t);
     await setSeats('loggedOut', 'loggedOut');

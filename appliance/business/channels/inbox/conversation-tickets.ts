@@ -10,7 +10,7 @@ import { planEvent } from '../../patients/tickets/ticket-store.js';
 import { CALLBACK_MESSAGE_ID, readMessage, selectMessages } from '../conversations/conversation-rows.js';
 
 const DESCRIPTION_MAX = 4000;
-const CUT = '\n……\n';
+const CUT = '\n……（有删节，请阅读完整会话 / Shortened; read the whole conversation）……\n';
 /** The emergencies that could open no chat, or whose chat was ended, during this time share a ticket, so that a flood opens few. */
 const UNOPENED_PERIOD_MS = 10 * MINUTE_MS;
 /** A subject is stored as text, and the language of its reader is unknown. */
@@ -45,7 +45,7 @@ function describe(messages: readonly ConversationMessage[]): string {
   }
   const whole = texts.join('\n');
   if (whole.length <= DESCRIPTION_MAX) return whole;
-  const kept = (DESCRIPTION_MAX - CUT.length) / 2;
+  const kept = Math.floor((DESCRIPTION_MAX - CUT.length) / 2);
   return [...alarms, whole].join(CUT).slice(0, kept) + CUT + whole.slice(-kept);
 }
 

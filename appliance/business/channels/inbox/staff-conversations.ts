@@ -28,6 +28,7 @@ import {
   planRequeue,
   type TrackedConversation,
 } from './conversation-store.js';
+import { planConversationTicket } from './conversation-tickets.js';
 import { inboxErrors } from './errors.js';
 import type { InboxMonitor } from './inbox-monitor.js';
 import type { ConversationSummary, InboxAgent, InboxView, MessageView } from './schemas.js';
@@ -292,12 +293,15 @@ export async function endConversation(
   const { dispositions } = directory();
   if (dispositions.length > 0 && dispositions.every(({ code }) => code !== disposition))
     throw badField('disposition', 'it is not a disposition code', inboxHints.disposition.en);
-  const { id } = conversation;
+  const { id, state, suspicion, emergencyWallMs } = conversation;
+  // The patient can no longer answer the urgency question, and no answer counts as a yes.
+  const isUnanswered = state !== 'ended' && suspicion === 'asked' && emergencyWallMs === null;
   const note =
     "UPDATE conversations SET disposition = ? WHERE id = ? AND state = 'ended' AND disposition IS NULL";
   await monitor.write([
     ...planEndConversation(dataKey, id, 'agent', clock.wallMs(), isUnmoved(conversation)),
     [note, disposition, id],
+    ...(isUnanswered ? await planConversationTicket(context, conversation) : []),
   ]);
   if ((await findConversation(context, id))?.state !== 'ended') throw inboxErrors.CONVERSATION_CHANGED();
 }
