@@ -75,8 +75,7 @@ spec('the check before a contact', { deadlineMs: 40_000 }, (it, before) => {
     const scene = await CampaignScene.open(t, store);
     for (const [index, text] of ['TD 谢谢', '退訂', '我要退订', '不要退订', '退订，我已经搬家了'].entries())
       await scene.centre.smsReply({ from: numberOf(index), text });
-    await waitFor('the replies are read', async () => {
-      await scene.tick();
+    await scene.untilTrue('the replies are read', async () => {
       return (
         (await store.query(["SELECT 1 FROM sms_messages WHERE claim = 'inbox'"], 'weak', 5000)).length === 5
       );
