@@ -1,4 +1,4 @@
-/** Tests today's queue metrics and quality reviews against a real rqlited and real key vaults. */
+/** Tests today's queue metrics and quality reviews against a test store and real key vaults. */
 import type { ReviewView } from '#appliance/business/workforce/quality/schemas.js';
 import { lastDays, periodOf } from '#cluster/base/calendar.js';
 import type { TodayView } from '#web-admin/features/telephony/queue-metrics/schemas.js';
@@ -25,7 +25,7 @@ const failureOf = (request: Promise<unknown>): Promise<string> =>
     (error: unknown) => (error as Error).message.split(' ')[0]!,
   );
 
-spec('supervision with a real store', { deadlineMs: 120_000 }, (it, before) => {
+spec('supervision with a test store', { deadlineMs: 120_000 }, (it, before) => {
   let site: RecordingSite;
   let agent: User;
   let supervisor: User;
@@ -80,6 +80,8 @@ spec('supervision with a real store', { deadlineMs: 120_000 }, (it, before) => {
     );
     assert.is(await offeredFor(manager), 3);
     await site.panel.clock.advance(5 * 60_000);
+    // The clock starts at the real time, and must not pass midnight.
+    site.panel.clock.jumpWall(-5 * 60_000);
     assert.is(await offeredFor(manager), 4);
   });
 
