@@ -32,6 +32,9 @@ export class HostedAgents {
       this.#getAgent(name).close();
       this.#agents.delete(name);
     },
+    closeAll: () => {
+      this.close();
+    },
     register: ({ agent, expires }) => this.#getAgent(agent).register(expires ?? EXPIRES_SECONDS),
     subscribe: ({ agent, to, event, expires }) => subscribe(this.#getAgent(agent), to, event, expires),
     notices: ({ agent }) => this.#getAgent(agent).notices,

@@ -82,6 +82,7 @@ export type UaCommand =
   | ({ readonly do: 'open' } & OpenUaCommand)
   /** Closes the user agent without any signalling, and frees its name. */
   | { readonly do: 'close'; readonly agent: string }
+  | { readonly do: 'closeAll' }
   /** Returns the final status. `expires` is in seconds and defaults to 120; 0 unregisters. */
   | { readonly do: 'register'; readonly agent: string; readonly expires?: number }
   /**

@@ -24,9 +24,11 @@ story('a patient is reminded by SMS and by a call, and confirms to the HIS with 
   const { lab, hospital } = site;
   const patient = PATIENTS.reminder;
   const calls = new Map<string, string>();
-  lab.trunk.onEvent((event) => {
-    if (event.event === 'incoming') calls.set(event.dialled.slice(-patient.phone.length), event.call);
-  });
+  t.defer(
+    lab.trunk.onEvent((event) => {
+      if (event.event === 'incoming') calls.set(event.dialled.slice(-patient.phone.length), event.call);
+    }),
+  );
   const manager = await site.panel('dutyManager');
   const { id } = await manager.post<{ id: string }>('campaigns', CAMPAIGN);
   await manager.post(`campaigns/${id}/control`, { action: 'start' });

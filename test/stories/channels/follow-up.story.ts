@@ -72,9 +72,11 @@ story(
     const { lab } = site;
     const patient = PATIENTS.followUpByKeypad;
     const calls = new Map<string, string>();
-    lab.trunk.onEvent((event) => {
-      if (event.event === 'incoming') calls.set(event.dialled.slice(-patient.phone.length), event.call);
-    });
+    t.defer(
+      lab.trunk.onEvent((event) => {
+        if (event.event === 'incoming') calls.set(event.dialled.slice(-patient.phone.length), event.call);
+      }),
+    );
     // No agent is at a panel, so the emergency report would wait in the inbox for the agent of a later story.
     const endReport = "UPDATE conversations SET state = 'ended' WHERE id LIKE 'follow-up-%'";
     t.defer(() => openSeedWriter(site.box).execute([[endReport]], 10_000));

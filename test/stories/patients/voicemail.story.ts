@@ -13,6 +13,8 @@ import { eventually, notYet } from '#test/support/wait.js';
 const PHARMACY_NUMBER = '+861065129777';
 const CALLER = '13800131101';
 const MESSAGE_MS = 3000;
+/** The built-in greeting takes 20 s. */
+const SHORT_GREETING = { 'zh-CN': '请留言。', en: 'Speak now.' };
 
 /** Gives the pharmacy a number and closes it at all hours. @returns A function that undoes this. */
 async function closePharmacy(manager: PanelSession): Promise<() => Promise<void>> {
@@ -32,7 +34,12 @@ async function closePharmacy(manager: PanelSession): Promise<() => Promise<void>
 
 story('a voicemail after hours becomes a ticket and plays under a standing grant', async (site, t) => {
   const { lab } = site;
-  t.defer(await closePharmacy(await site.panel('dutyManager')));
+  const manager = await site.panel('dutyManager');
+  for (const [language, text] of Object.entries(SHORT_GREETING)) {
+    await manager.put(`prompts/${language}/voicemail`, { text });
+    t.defer(() => manager.delete(`prompts/${language}/voicemail`));
+  }
+  t.defer(await closePharmacy(manager));
   const supervisor = await site.panel('supervisor');
 
   const call = await site.dial(PHARMACY_NUMBER, CALLER);

@@ -80,26 +80,31 @@ const paths = process.argv.slice(2).toSorted((one, other) => rankOf(one) - rankO
 for (const path of paths) await import(pathToFileURL(path).href);
 
 spec('the shared lab site', { deadlineMs: 90_000 }, (it, before) => {
+  let lab: CallLab;
+
   before(async (t) => {
     t.defer(() => box.stop());
     t.defer(() => hospital.stop());
     await box.start();
     await restoreNodes();
     await hospital.connect();
+    lab = await CallLab.open(box);
+    t.defer(() => lab.close());
   });
 
   for (const { title, needs, run } of stories) {
     it(title, async (t) => {
       if (needs !== undefined && box.site.layout === 'single')
         t.skip(`needs ${NEEDS[needs]}, which the lab has only with network namespaces`);
-      const lab = await CallLab.open(box);
-      t.defer(() => lab.close());
+      for (const farm of [lab.phones, lab.trunk]) t.defer(() => farm.command({ do: 'closeAll' }));
       const site = new HospitalSite(box, lab, hospital);
+      // Only these stories stop a node, so only they wait for the replicas, before and after.
+      if (needs !== undefined) await restoreNodes();
       await lab.openCarrier();
       // The reset can take longer than a deferred clean-up may. It must not hide the failure of the story itself.
       const failures: unknown[] = [];
       await run(site, t).catch((error: unknown) => failures.push(error));
-      await restoreNodes()
+      await (needs === undefined && failures.length === 0 ? box.failBackAll() : restoreNodes())
         .then(() => clearCalls(site))
         .catch((error: unknown) => failures.push(error));
       const defects = [...serviceFailures.splice(0), ...(await takeNewLogErrors())];
