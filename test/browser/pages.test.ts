@@ -10,10 +10,11 @@ import { CONTRACT } from '#test/support/panel/contract.js';
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 /** Viewport sizes: a laptop used as a wall board, a full HD screen and a 4K screen. */
+// The smallest is last, because the page is then redrawn at that size for the next case.
 const SCREENS = [
-  [1280, 720],
-  [1920, 1080],
   [3840, 2160],
+  [1920, 1080],
+  [1280, 720],
 ] as const;
 /** The interval at which the page renews its session. It also spans several of the page's shorter polling intervals. */
 const MINUTE_MS = 60_000;

@@ -95,7 +95,11 @@ async function runIn(folder: string, file: PlannedFile, options: RunFileOptions)
   const outputPath = join(folder, 'output.txt');
   const output = openSync(outputPath, 'w');
   const startMs = performance.now();
-  const args = ['--enable-source-maps', join(options.projectRoot, file.compiled), ...file.args];
+  const args = [
+    ...(file.isBatch === true ? [] : ['--enable-source-maps']),
+    join(options.projectRoot, file.compiled),
+    ...file.args,
+  ];
   const child = spawn(process.execPath, args, {
     cwd: options.projectRoot,
     env: { ...options.environment, WARDLINE_TEST_RESULT: resultPath },

@@ -8,6 +8,8 @@ export interface RunOptions {
   /** Whether to reuse the results of files that have already passed on this code. */
   readonly resume: boolean;
   readonly failOnSkip: boolean;
+  /** See thoroughness.ts. */
+  readonly isThorough: boolean;
   /** A file runs when its path contains one of these words. Empty selects every file. */
   readonly words: readonly string[];
   readonly junitPath: string | undefined;
@@ -40,8 +42,9 @@ export const RUN_USAGE = `Usage: npm test -- [WORD...] [options]
   WORD             run only the files whose path contains WORD; default: all
   --resume         do not repeat the files that have passed on this code; not for npm test
   --fail-on-skip   count a skipped test as a failure, as CI does
+  --thorough       use a real rqlited and the largest inputs in every test, as the other suites do
   --junit FILE     also write the result as JUnit XML
-  --timeout S      seconds per file; default: 180, or 300 for files that run alone
+  --timeout S      seconds per file; default: 180, or 300 for batches and files that run alone
   --jobs N         files to run in parallel; default: the number of cores plus two
   --seed TEXT      seed of all random numbers; default: fixed in npm test, random in test:long and test:faults
   --clips FOLDER   recordings for the speech tests of test:interop; default: the voice of the prompts
@@ -59,6 +62,7 @@ const OPTIONS = {
   long: { type: 'boolean', default: false },
   resume: { type: 'boolean', default: false },
   'fail-on-skip': { type: 'boolean', default: false },
+  thorough: { type: 'boolean', default: false },
   faults: { type: 'boolean', default: false },
   interop: { type: 'boolean', default: false },
   junit: { type: 'string' },
@@ -99,6 +103,7 @@ export function parseRunArguments(
     suite,
     resume: values.resume,
     failOnSkip: values['fail-on-skip'],
+    isThorough: values.thorough || suite !== 'main',
     words: positionals,
     junitPath: values.junit,
     timeoutMs: seconds === undefined ? undefined : seconds * 1000,

@@ -8,6 +8,8 @@ export interface PlannedFile {
   readonly compiled: string;
   readonly args: readonly string[];
   readonly timeoutMs: number;
+  /** A batch runs without source maps, which are slow to load for thousands of modules. */
+  readonly isBatch?: boolean;
 }
 
 export interface RunPlan {
@@ -21,12 +23,22 @@ export interface RunPlan {
 const STORIES = 'test/stories/';
 const STORIES_MAIN = 'dist/test/support/site/stories-main.js';
 const BATCH_MAIN = 'dist/test/support/batch-main.js';
-/** The tests that share a process with others of their folder, and how many may. */
-const UNIT_BATCHES = {
-  folder: /^test\/unit\/(?:appliance\/[^/]+|cluster|firmware-config|ops|web-admin)\//,
-  filesMax: 60,
+/**
+ * The tests that share a process in a full run, because loading and warming up their code takes about 10 s in each. A file
+ * belongs to the first batch that matches. The longest batches come first, so that all jobs end at about the same time.
+ */
+const BATCHES = {
+  'test/contract/channels': /^test\/contract\/channels\//,
+  'test/contract/patients': /^test\/contract\/patients\//,
+  'test/contract/platform+release': /^test\/contract\/(?:platform|release-[^/]+)\//,
+  'test/contract/site+telephony+tooling': /^test\/contract\/(?:site|telephony|tooling)\//,
+  'test/contract/others': /^test\/contract\//,
+  'test/unit/web-admin': /^test\/unit\/web-admin\//,
+  'test/unit/cluster+business': /^test\/unit\/(?:cluster|appliance\/business)\//,
+  'test/unit/call-control+sim': /^test\/(?:unit\/appliance\/call-control|sim)\//,
+  'test/unit/ops+firmware-config': /^test\/unit\/(?:ops|firmware-config)\//,
+  'test/unit/appliance': /^test\/unit\/appliance\//,
 };
-const CONTRACT_BATCHES = { folder: /^test\/contract\/[^/]+\//, filesMax: 8 };
 const TOGETHER_TIMEOUT_MS = 180_000;
 const ALONE_TIMEOUT_MS = 300_000;
 /** These files install whole machines, and may have to build their image, or play a script of several minutes. */
@@ -50,22 +62,8 @@ function compiledPath(source: string): string {
   return `dist/${source.replace(/\.ts$/, '.js')}`;
 }
 
-/** Combines the tests of each matching folder, because loading their libraries takes about 3 s in each process. */
-function batchesOf(files: readonly PlannedFile[], { folder, filesMax }: typeof UNIT_BATCHES): PlannedFile[] {
-  const folderOf = ({ name }: PlannedFile): string | undefined => folder.exec(name)?.[0];
-  return [...new Set(files.flatMap((file) => folderOf(file) ?? []))].flatMap((path) => {
-    const members = files.filter((file) => folderOf(file) === path);
-    const count = Math.ceil(members.length / filesMax);
-    return Array.from({ length: count }, (_, index): PlannedFile => {
-      const batch = members.filter((_file, position) => position % count === index);
-      return {
-        name: `${path}batch-${String(index + 1)}`,
-        compiled: BATCH_MAIN,
-        args: batch.map(({ compiled }) => compiled),
-        timeoutMs: Math.max(...batch.map(({ timeoutMs }) => timeoutMs)),
-      };
-    });
-  });
+function findBatch({ name }: PlannedFile): string | undefined {
+  return Object.entries(BATCHES).find(([, files]) => files.test(name))?.[0];
 }
 
 /** @param sources Paths of all `*.test.ts` and `*.story.ts` files, relative to the project. */
@@ -108,19 +106,17 @@ export function planRun(sources: readonly string[], options: RunOptions): RunPla
       ? { together: files, alone, duringStories: [] }
       : { together: [], alone, duringStories: files };
 
-  // In a full run, the tests with daemons and real timers are kept apart from the lab site.
-  const single = files.filter(
-    ({ name }) => ![UNIT_BATCHES, CONTRACT_BATCHES].some(({ folder }) => folder.test(name)),
-  );
-  // Simulations run on virtual time, so the lab site cannot disturb them.
-  const simulations = single.filter(({ name }) => name.startsWith('test/sim/'));
+  const batches = Object.keys(BATCHES).flatMap((name): PlannedFile[] => {
+    const args = files.filter((file) => findBatch(file) === name).map(({ compiled }) => compiled);
+    return args.length === 0
+      ? []
+      : [{ name, compiled: BATCH_MAIN, args, isBatch: true, timeoutMs: timeoutMs(ALONE_TIMEOUT_MS) }];
+  });
+  // The tests with daemons and real timers are kept apart from the lab site.
+  const contracts = batches.filter(({ name }) => name.startsWith('test/contract/'));
   return {
-    // The short files are last, so that all jobs end at about the same time.
-    together: [
-      ...batchesOf(files, CONTRACT_BATCHES),
-      ...single.filter((file) => !simulations.includes(file)),
-    ],
+    together: [...contracts, ...files.filter((file) => findBatch(file) === undefined)],
     alone,
-    duringStories: [...simulations, ...batchesOf(files, UNIT_BATCHES)],
+    duringStories: batches.filter((batch) => !contracts.includes(batch)),
   };
 }

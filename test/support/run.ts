@@ -1,7 +1,7 @@
 /**
  * The test runner behind `npm test` and the `test:long`, `test:faults` and `test:interop` scripts.
  *
- * Each file runs in its own process, except that a full run combines the unit or contract tests of a folder. The last line of
+ * Each file runs in its own process, except that a full run combines most unit and contract tests into batches. The last line of
  * output is `N passed, N failed, N skipped`. Exit codes: 0 when nothing failed and something passed, 1 otherwise, 2 for
  * invalid arguments or a missing tool, 130 after Ctrl-C (a second Ctrl-C exits immediately).
  */
@@ -71,8 +71,11 @@ async function runWithLogs(
   mkdirSync(logs, { recursive: true });
   const environment = {
     ...process.env,
+    // These tests download nothing, and each of their hundreds of Node processes would parse the certificates.
+    ...(options.suite === 'main' && { NODE_EXTRA_CA_CERTS: undefined }),
     WARDLINE_SEED: options.seed,
     WARDLINE_TEST_SLOWNESS: String(options.slowness),
+    WARDLINE_TEST_SHORTCUTS: options.isThorough ? '' : '1',
     WARDLINE_LOG_ARCHIVE: logs,
     WARDLINE_SPEECH_CLIPS: options.clips,
     WARDLINE_SPEECH_MODEL: options.model,
@@ -135,7 +138,9 @@ async function main(): Promise<number> {
 }
 
 try {
-  process.exit(await main());
+  const exitCode = await main();
+  // A pipe may not have taken the end of a long summary yet.
+  process.stdout.write('', () => process.exit(exitCode));
 } catch (error) {
   if (error instanceof MissingToolError) process.stderr.write(`${error.message}\n`);
   else if (error instanceof UsageError) process.stderr.write(`${error.message}\n\n${RUN_USAGE}\n`);

@@ -1,4 +1,4 @@
-/** Replies to reminders, with two nodes on a real store, a fake HIS and an SMS centre. */
+/** Replies to reminders, with two nodes on a test store, a fake HIS and an SMS centre. */
 import { readAttendance } from '#appliance/business/channels/attendance/index.js';
 import { dayOf } from '#cluster/base/calendar.js';
 import type { Appointment } from '#cluster/contracts/patient.js';
@@ -6,7 +6,7 @@ import type { StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 
 const numberOf = (index: number): string => String(13_911_110_000 + index);
 const DEPARTMENT = { code: 'ONCO', name: '肿瘤科' };
@@ -46,7 +46,7 @@ async function remind(t: TestContext, ...phones: readonly number[]) {
 
 spec('replies to reminders', { deadlineMs: 60_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it('confirms and cancels once with both nodes working, and passes every other reply to an agent', async (t) => {

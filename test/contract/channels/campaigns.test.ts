@@ -1,4 +1,4 @@
-/** Reminders and broadcasts on a real store, with two business processes that both work on every campaign. */
+/** Reminders and broadcasts on a test store, with two business processes that both work on every campaign. */
 import { readCampaigns } from '#appliance/business/channels/campaigns/index.js';
 import { countMessages, listOptOuts, setOptOut } from '#appliance/business/channels/sms/index.js';
 import { isOperatingError } from '#cluster/base/errors.js';
@@ -6,7 +6,7 @@ import { BEFORE_RESTORE } from '#cluster/store/catalogue.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { CampaignScene, HOUR_MS, REMINDER } from '#test/support/business/campaign-scene.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { waitFor } from '#test/support/wait.js';
 
 const MINUTE_MS = 60_000;
@@ -21,7 +21,7 @@ let store: StorePort;
 
 spec('campaigns', { deadlineMs: 90_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it('remind once when it is time, and follow cancelled, moved and restored appointments', async (t) => {

@@ -1,4 +1,4 @@
-/** Web chat through real listeners and business processes, on a real store. */
+/** Web chat through real listeners and business processes, on a test store. */
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { connect } from 'node:tls';
@@ -14,7 +14,7 @@ import { clientOf } from '#test/support/business/business-node.js';
 import { openChatScene, type ChatScene } from '#test/support/business/chat-scene.js';
 import { PATIENT } from '#test/support/business/his-scene.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { waitFor } from '#test/support/wait.js';
 
@@ -82,7 +82,7 @@ async function readTickets(): Promise<readonly unknown[][]> {
 
 spec('web chat', { deadlineMs: 60_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it('answers only from published public articles, and hands over after two misses', async (t) => {

@@ -1,4 +1,4 @@
-/** Clinic cancellations, with two nodes on a real store. The test plays the patients, call control and an agent. */
+/** Clinic cancellations, with two nodes on a test store. The test plays the patients, call control and an agent. */
 import { noticeOutcomeOf } from '#appliance/business/channels/campaigns/model/notice-outcome.js';
 import { readSmsSettings, saveSmsSettings, setOptOut } from '#appliance/business/channels/sms/index.js';
 import type { HisEvent } from '#appliance/business/patients/his/his-adapter.js';
@@ -11,7 +11,7 @@ import { Store } from '#cluster/store/store.js';
 import type { AgentResult } from '#cluster/schema/campaign-states.js';
 import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 
 const DEPARTMENT = { code: 'PSY', name: '精神科' };
@@ -59,7 +59,7 @@ async function open(t: TestContext, hour = 10) {
 
 spec('a clinic cancellation', { deadlineMs: 120_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it('leaves each of 60 patients in one final state, despite a lost node, and stops their reminders', async (t) => {

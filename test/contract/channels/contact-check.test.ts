@@ -1,4 +1,4 @@
-/** The check at the moment of sending, for SMS, automated calls and call lists, on a real store. */
+/** The check at the moment of sending, for SMS, automated calls and call lists, on a test store. */
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { Timestamps } from '#appliance/business/base/hl7/timestamp.js';
@@ -9,7 +9,7 @@ import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js
 import { findFreePortRange } from '#test/support/free-port.js';
 import { inboundOn, openHl7Adapter, TIME_ZONE } from '#test/support/his/hl7-peer.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
 const numberOf = (index: number): string => String(13_911_110_000 + index);
@@ -44,7 +44,7 @@ let store: StorePort;
 
 spec('the check before a contact', { deadlineMs: 40_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it('reminds only the living patient after an A08 with PID-29 and PID-30', async (t) => {

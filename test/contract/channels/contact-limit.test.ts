@@ -1,4 +1,4 @@
-/** The limit of contacts with one patient, with two nodes on a real store. */
+/** The limit of contacts with one patient, with two nodes on a test store. */
 import {
   admitContacts,
   readContactLimit,
@@ -14,7 +14,7 @@ import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js
 import { withSettings } from '#test/support/business/data-context.js';
 import { FollowUpScene } from '#test/support/business/follow-up-scene.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { openTicketPanel } from '#test/support/tickets/ticket-site.js';
 import { notYet, waitFor } from '#test/support/wait.js';
@@ -55,7 +55,7 @@ function readOutcomes(scene: CampaignScene): Promise<readonly string[]> {
 
 spec('the contact limit', { deadlineMs: 40_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it('admits exactly the limit from concurrent requests, for a day and for a week', async (t) => {

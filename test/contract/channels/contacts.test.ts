@@ -1,4 +1,4 @@
-/** The contact history and the parts of a contact, through the API on a real store. */
+/** The contact history and the parts of a contact, through the API on a test store. */
 import type { ContactSummary } from '#appliance/business/channels/contacts/schemas.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
@@ -7,7 +7,7 @@ import { resetStore } from '#test/support/business/business-node.js';
 import { planCall, planContacts } from '#test/support/panel/contact-records.js';
 import { callOf, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';
 import { assert, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { openTicketPanel, type TicketPanel, type User } from '#test/support/tickets/ticket-site.js';
 
@@ -31,7 +31,7 @@ spec('contacts', { deadlineMs: 60_000 }, (it, before) => {
     panel.store.entries.filter((one) => one.action === action).map(({ subject }) => subject);
 
   before(async (t) => {
-    ({ client: store } = await startRqlited(t));
+    store = await openTestStore(t);
     await resetStore(store);
     const query = store.query.bind(store);
     store.query = (statement, ...rest) => {

@@ -1,4 +1,4 @@
-/** Reminders and clinic cancellations under corrections, on two business processes and a real store. */
+/** Reminders and clinic cancellations under corrections, on two business processes and a test store. */
 import { dayOf } from '#cluster/base/calendar.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { seededRng, type Rng } from '#cluster/base/rng.js';
@@ -8,7 +8,7 @@ import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js
 import { line, pid } from '#test/support/his/hl7-text.js';
 import { reorderWithRepeats } from '#test/support/his/reorder.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 
 const TEXT = '{name}请于{time}到{location}，{doctor}医生。';
 const REMINDER = { smsText: TEXT, callText: TEXT };
@@ -92,7 +92,7 @@ function makeHistory(rng: Rng): readonly Step[] {
 
 spec('reminders and notices under corrections', { deadlineMs: 60_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it('names the corrected place and doctor, and corrects a reminder that has gone out', async (t) => {
@@ -162,6 +162,7 @@ spec('reminders and notices under corrections', { deadlineMs: 60_000 }, (it, bef
     scene.skipTo(22);
     await send(1, 'SIU^S14', { ...MOVED, time: '0830' });
     await send(2, 'SIU^S14', MOVED);
+    await scene.catchUp();
     await scene.until(id, { delivered: 3, waiting: 1 });
     assert.match(read(1)[1] ?? '', '08:30到西院105');
     // The HIS takes back the change before the patient has heard of it.

@@ -1,4 +1,4 @@
-/** Follow-up plans under corrections, from HL7 messages to the invitations, on two business processes and a real store. */
+/** Follow-up plans under corrections, from HL7 messages to the invitations, on two business processes and a test store. */
 import { setOptOut } from '#appliance/business/channels/sms/index.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { seededRng, type Rng } from '#cluster/base/rng.js';
@@ -9,7 +9,7 @@ import { FollowUpScene } from '#test/support/business/follow-up-scene.js';
 import { line, pid } from '#test/support/his/hl7-text.js';
 import { reorderWithRepeats } from '#test/support/his/reorder.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { openTicketPanel, type TicketPanel } from '#test/support/tickets/ticket-site.js';
 
 /** The event, the fields of PV1, each diagnosis as its code and type, and the fields of PID. */
@@ -117,7 +117,7 @@ function makeHistory(nodes: CampaignScene, rng: Rng): Record<'history' | 'final'
 
 spec('follow-up under corrections', { deadlineMs: 60_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
     await resetStore(store);
     panel = await openTicketPanel(t, store);
   });

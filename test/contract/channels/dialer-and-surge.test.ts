@@ -1,4 +1,4 @@
-/** Automated calls, the surge plan and the report link, with two nodes' business processes on one real store. */
+/** Automated calls, the surge plan and the report link, with two nodes' business processes on one test store. */
 import { jwtDecrypt } from 'jose';
 import { DialerFeature } from '#appliance/business/channels/dialer/feature.js';
 import { readOutboundResults } from '#appliance/business/channels/dialer/outbound-calls.js';
@@ -18,7 +18,7 @@ import { withSettings } from '#test/support/business/data-context.js';
 import { HisScene, PATIENT } from '#test/support/business/his-scene.js';
 import { connector } from '#test/support/loopback-connector.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { waitFor } from '#test/support/wait.js';
 
@@ -109,7 +109,7 @@ async function offer(
 
 spec('the queue of automated calls', { deadlineMs: 60_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it('hands each key out once, to one node, and never again after that node has died', async (t) => {

@@ -1,11 +1,11 @@
-/** Follow-up plans at a hospital whose encounters are polled over FHIR, on two business processes and a real store. */
+/** Follow-up plans at a hospital whose encounters are polled over FHIR, on two business processes and a test store. */
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { resetStore } from '#test/support/business/business-node.js';
 import { FollowUpScene } from '#test/support/business/follow-up-scene.js';
 import { serveHttp, type Reply } from '#test/support/business/web-adapters.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { openTicketPanel, type TicketPanel } from '#test/support/tickets/ticket-site.js';
 
 interface Stored {
@@ -84,7 +84,7 @@ async function open(t: TestContext) {
 
 spec('follow-up from FHIR encounters', { deadlineMs: 40_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
     await resetStore(store);
     panel = await openTicketPanel(t, store);
   });

@@ -1,4 +1,4 @@
-/** Follow-up plans from the HL7 feed to the record in the HIS, on two business processes, a panel and a real store. */
+/** Follow-up plans from the HL7 feed to the record in the HIS, on two business processes, a panel and a test store. */
 import type { OutcomeWeek, PlanView } from '#appliance/business/channels/follow-up/schemas.js';
 import { getMessageText, listMessages } from '#appliance/business/channels/sms/index.js';
 import { dayOf } from '#cluster/base/calendar.js';
@@ -10,7 +10,7 @@ import { resetStore } from '#test/support/business/business-node.js';
 import { FollowUpScene, PLAN, type Person } from '#test/support/business/follow-up-scene.js';
 import { stallIndexing } from '#test/support/business/stall-indexing.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { openTicketPanel, type TicketPanel } from '#test/support/tickets/ticket-site.js';
 
 const WANG: Person = { id: 'P1', name: '王珅', birth: '19500517', number: '13911110001' };
@@ -57,7 +57,7 @@ async function takeCall(scene: FollowUpScene) {
 
 spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
     await resetStore(store);
     panel = await openTicketPanel(t, store);
   });

@@ -1,4 +1,4 @@
-/** Chats and SMS conversations from the queue to their end, on a real store with two business processes. */
+/** Chats and SMS conversations from the queue to their end, on a test store with two business processes. */
 import type { InboxView, MessageView } from '#appliance/business/channels/inbox/schemas.js';
 import type { ContactView } from '#appliance/business/patients/screen-pop/schemas.js';
 import { FakeClock } from '#cluster/base/clock.js';
@@ -13,7 +13,7 @@ import { openPanel } from '#test/support/panel/open-panel.js';
 import { overloadPanel } from '#test/support/panel/overload-panel.js';
 import { FAMILY_NUMBER } from '#test/support/panel/screen-pop-site.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
@@ -93,7 +93,7 @@ async function openAboveChatLimit(t: TestContext) {
 
 spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
   before({ deadlineMs: 60_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it('routes by intent to a ready agent with an open workspace, up to the limit', async (t) => {

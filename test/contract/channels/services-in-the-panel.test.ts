@@ -1,4 +1,4 @@
-/** The panel reads and writes the features' tables itself (ADR 74). It has a real store here, and no business process. */
+/** The panel reads and writes the features' tables itself (ADR 74). It has a test store here, and no business process. */
 import { readChatSettings, saveChatSettings } from '#appliance/business/channels/chat/index.js';
 import { createAdapter } from '#appliance/business/patients/his/adapters.js';
 import type { StorePort } from '#cluster/store/store-port.js';
@@ -7,7 +7,7 @@ import { BusinessNode, resetStore } from '#test/support/business/business-node.j
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { storeSettings } from '#test/support/panel/store-settings.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 
 const DEADLINE_MS = 10_000;
@@ -44,7 +44,7 @@ async function open(t: TestContext, hasBusiness = false) {
 
 spec('services in the panel', { deadlineMs: 30_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it('serves the pages and saves settings while the business process is down', async (t) => {

@@ -16,7 +16,7 @@ import { approvePending } from '#test/support/panel/approve-pending.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { BASE_SETTINGS } from '#test/support/pki/signing-peers.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 
 const WAITS = 'PANEL_APPROVAL_REQUIRED';
@@ -101,7 +101,7 @@ async function saveAsRelease11({ a }: SmsScene, url: string): Promise<string> {
 
 spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it('send nothing abroad, by any path, until two people allow the country', async (t) => {

@@ -1,4 +1,4 @@
-/** Delivery receipts from a scripted SMPP centre and an HTTP gateway, on a real store. */
+/** Delivery receipts from a scripted SMPP centre and an HTTP gateway, on a test store. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -8,7 +8,7 @@ import { applyMigrations, MIGRATIONS } from '#cluster/store/migrations.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { SmsScene } from '#test/support/business/sms-scene.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { waitFor } from '#test/support/wait.js';
 
 const HOST = '127.0.0.1';
@@ -55,7 +55,7 @@ async function open(t: TestContext) {
 
 spec('SMS receipts', { deadlineMs: 40_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it('are kept for what release 1.0 stores before and during an upgrade', async () => {

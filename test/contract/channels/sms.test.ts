@@ -1,4 +1,4 @@
-/** SMS on a real store, with two nodes and an SMS centre that fails in every way. */
+/** SMS on a test store, with two nodes and an SMS centre that fails in every way. */
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo } from 'node:net';
 import {
@@ -14,7 +14,7 @@ import { DemoSmsCentre } from '#ops/tooling/lab/sms/demo-sms-centre.js';
 import { DEMO_SMS_LOGIN } from '#ops/tooling/lab/sms/sms-centre-contract.js';
 import { HOUR_MS, LONG_TEXT, SmsScene } from '#test/support/business/sms-scene.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { waitFor } from '#test/support/wait.js';
 
 const HOST = '127.0.0.1';
@@ -42,7 +42,7 @@ async function open(t: TestContext, more: Partial<SmsSettings> = {}) {
 
 spec('SMS', { deadlineMs: 60_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it('sends and receives a long text, reports receipts, and stores nothing in clear', async (t) => {

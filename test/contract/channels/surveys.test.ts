@@ -1,4 +1,4 @@
-/** Surveys on a real store with two nodes, an SMS centre, and the outside service as its own process over TLS. */
+/** Surveys on a test store with two nodes, an SMS centre, and the outside service as its own process over TLS. */
 import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -30,7 +30,7 @@ import { projectRoot } from '#test/support/project-files.js';
 import { RunningProgram } from '#test/support/running-program.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
@@ -187,7 +187,7 @@ function pathsOf(value: unknown, path: readonly string[] = []): string[] {
 
 spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it('keeps no name, number or patient ID at the outside service, and fetches the answer', async (t) => {

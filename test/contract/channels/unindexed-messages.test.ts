@@ -6,7 +6,7 @@ import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js
 import { NUMBER, PATIENT } from '#test/support/business/his-scene.js';
 import { stallIndexing } from '#test/support/business/stall-indexing.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { query } from '#test/support/store/sample-rows.js';
 
 const DEATH: HisEvent = { kind: 'patient', patient: { id: 'P1', isDeceased: true } };
@@ -25,7 +25,7 @@ async function queueStalled(scene: CampaignScene, event: HisEvent): Promise<() =
 
 spec('contacts while HL7 messages wait', { deadlineMs: 40_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it('holds a reminder in the SMS outbox, but not a code, and then stops it', async (t) => {

@@ -1,4 +1,4 @@
-/** The fraud and risk rules on a real store, with two business processes, a panel and call control's lists. */
+/** The fraud and risk rules on a test store, with two business processes, a panel and call control's lists. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { generateKeyPairSync } from 'node:crypto';
 import { once } from 'node:events';
@@ -22,7 +22,8 @@ import { callOf, FAMILY_NUMBER, prepareScreenPop, talkingAt } from '#test/suppor
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
+import { isThorough } from '#test/support/thoroughness.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { openTicketPanel, type User } from '#test/support/tickets/ticket-site.js';
 import type { RiskWarning } from '#appliance/business/patients/screen-pop/schemas.js';
@@ -112,7 +113,7 @@ spec('fraud and risk rules', { deadlineMs: 180_000 }, (it, before) => {
   }
 
   before({ deadlineMs: 60_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it('triggers each built-in rule at its threshold, once on two nodes', async (t) => {
@@ -222,7 +223,7 @@ spec('fraud and risk rules', { deadlineMs: 180_000 }, (it, before) => {
     assert.equal(await events(), []);
   });
 
-  it('imports 100,000 numbers, or none if a line is wrong', async (t) => {
+  it('imports a long list of numbers, or none if a line is wrong', async (t) => {
     const { manager, operator, agent, actionOf } = await open(t);
     const importCsv = (lines: readonly string[], user = manager) =>
       user<{ count: number }>('POST', 'risk/numbers/import', {
@@ -246,13 +247,18 @@ spec('fraud and risk rules', { deadlineMs: 180_000 }, (it, before) => {
     );
     assert.equal([await search({}), (await importCsv([`${SCALPER},block`], agent)).httpStatus], [[], 403]);
 
+    const count = isThorough ? 100_000 : 2500;
     const lines = Array.from(
-      { length: 100_000 },
-      (_, index) => `${String(13_512_300_000 + index)},block,2998-12-31`,
+      { length: count },
+      (_, index) => `${String(13_512_339_000 + index)},block,2998-12-31`,
     );
-    assert.is((await importCsv(lines)).count, 100_000);
+    assert.is((await importCsv(lines)).count, count);
     assert.equal(
-      [await actionOf('13512300000'), await actionOf('13512399999'), await actionOf('13512400000')],
+      [
+        await actionOf('13512339000'),
+        await actionOf(String(13_512_338_999 + count)),
+        await actionOf(String(13_512_339_000 + count)),
+      ],
       ['block', 'block', undefined],
     );
     assert.is(await actionOf(SCALPER, Date.parse('2999-01-01')), undefined);
@@ -262,13 +268,13 @@ spec('fraud and risk rules', { deadlineMs: 180_000 }, (it, before) => {
     const [entry] = await search({ number: SCALPER });
     assert.is(entry?.number, '+86135****0000');
     await manager('DELETE', `risk/numbers/${entry!.entryId}`);
-    await importCsv(['13512300000,none']);
-    assert.equal([await actionOf(SCALPER), await actionOf('13512300000')], [undefined, undefined]);
+    await importCsv(['13512339000,none']);
+    assert.equal([await actionOf(SCALPER), await actionOf('13512339000')], [undefined, undefined]);
   });
 
   it('does not revive a removed number at a failback', async (t) => {
     const { manager, actionOf } = await open(t);
-    const outdated = (await startRqlited(t)).client;
+    const outdated = await openTestStore(t);
     await resetStore(outdated);
     const other = await (
       await openTicketPanel(t, outdated, { clock: new FakeClock({ wallMs: Date.now() - DAY_MS }) })

@@ -12,7 +12,7 @@ import {
   type User,
 } from '#test/support/business/access-scene.js';
 import { assert, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import type { PopView } from '#web-admin/features/patients/screen-pop/schemas.js';
 import { exampleConsent } from '#test/support/business/example-consent.js';
 import { connector } from '#test/support/loopback-connector.js';
@@ -57,7 +57,7 @@ function listOf(header: string, rows: readonly string[]) {
 spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
   let store: StorePort;
   before(async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it("keeps a supervisor of Complaints from making a call list of other clinics' patients", async (t) => {

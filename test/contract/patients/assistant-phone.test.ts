@@ -8,7 +8,8 @@ import type { BusinessNode } from '#test/support/business/business-node.js';
 import { HisScene } from '#test/support/business/his-scene.js';
 import { IvrCaller, type Business } from '#test/support/fakes/ivr-caller.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
+import { warmUpAssistant } from '#test/support/business/warm-up.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
 const ZONE = 'Asia/Shanghai';
@@ -67,7 +68,8 @@ async function openSite(t: TestContext, canListen: boolean) {
 
 spec('booking by phone', { deadlineMs: 60_000 }, (it, before) => {
   before(async (t) => {
-    store = (await startRqlited(t)).client;
+    warmUpAssistant();
+    store = await openTestStore(t);
   });
 
   for (const canListen of [true, false])

@@ -1,4 +1,4 @@
-/** The assistant as call control uses it, with two business processes, a real store and a fake HIS. */
+/** The assistant as call control uses it, with two business processes, a test store and a fake HIS. */
 import { SEARCHES_PER_MINUTE } from '#appliance/business/patients/access/public-slots.js';
 import { readKnownFacts } from '#appliance/business/patients/assistant/index.js';
 import { writeLine } from '#appliance/business/patients/assistant/model/lines.js';
@@ -13,7 +13,8 @@ import { appointmentIn, makeSlots } from '#test/support/business/clinic-slots.js
 import { chatReply, serveModels } from '#test/support/business/fake-models.js';
 import { HisScene, PATIENT } from '#test/support/business/his-scene.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
+import { warmUpAssistant } from '#test/support/business/warm-up.js';
 import { waitFor } from '#test/support/wait.js';
 
 type Params = ParamsOf<AssistantContract['assistantTurn']>;
@@ -81,7 +82,8 @@ const writesOf = ({ his }: HisScene): readonly string[] =>
 
 spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    warmUpAssistant();
+    store = await openTestStore(t);
   });
 
   it('books in three turns apart from identification, in both languages', async (t) => {

@@ -1,4 +1,4 @@
-/** The two levels of caller identity, on a real store with two nodes and an SMS centre. */
+/** The two levels of caller identity, on a test store with two nodes and an SMS centre. */
 import { randomUUID } from 'node:crypto';
 import {
   listMessages,
@@ -13,7 +13,7 @@ import { DEMO_SMS_LOGIN } from '#ops/tooling/lab/sms/sms-centre-contract.js';
 import { DAY_MS, HisScene, INTERFACE, NUMBER, PATIENT } from '#test/support/business/his-scene.js';
 import { serveHttp } from '#test/support/business/web-adapters.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { waitFor } from '#test/support/wait.js';
 
@@ -106,7 +106,7 @@ async function openSite(t: TestContext, smsChanges: object = {}) {
 
 spec('caller identity', { deadlineMs: 30_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it('has a level for every operation of the contract', () => {

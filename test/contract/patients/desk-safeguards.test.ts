@@ -6,7 +6,7 @@ import { BusinessNode } from '#test/support/business/business-node.js';
 import { serveDeskCall } from '#test/support/business/desk-scene.js';
 import { APPOINTMENT, HisScene, INTERFACE, PATIENT } from '#test/support/business/his-scene.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 
 const OWN_NUMBER = PATIENT.phones![0]!;
 const BIRTH_DATE = '19800517';
@@ -20,7 +20,7 @@ const OTHER_DEPARTMENT = { code: 'ORTH', name: '骨科' };
 spec('safeguards of the appointment desk', { deadlineMs: 60_000 }, (it, before) => {
   let store: StorePort;
   before(async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   async function open(t: TestContext, slot = EARLIER_SLOT) {

@@ -19,7 +19,7 @@ import { APPOINTMENT, HisScene, INTERFACE, PATIENT } from '#test/support/busines
 import { openInboxScene } from '#test/support/panel/inbox-scene.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { eventually, notYet } from '#test/support/wait.js';
 
 const [FIRST, SECOND, MOTHER, SON] = [demoPatient(1), demoPatient(2), demoPatient(6), demoPatient(7)];
@@ -29,7 +29,7 @@ const timesOf = (visits: readonly Visit[]): readonly number[] => visits.map(({ s
 spec('appointment desk', { deadlineMs: 60_000 }, (it, before) => {
   let store: StorePort;
   before(async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   async function open(t: TestContext, settings: object = {}) {

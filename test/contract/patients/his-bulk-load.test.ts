@@ -1,4 +1,4 @@
-/** Loads files into a real store through two business processes, which take turns. */
+/** Loads files into a test store through two business processes, which take turns. */
 import { gzipSync } from 'node:zlib';
 import { SLICE_BYTES, type LoadedSlice } from '#cluster/contracts/his-bulk.js';
 import { encodeText } from '#appliance/business/base/hl7/charset.js';
@@ -8,7 +8,7 @@ import { HisScene } from '#test/support/business/his-scene.js';
 import { fhirConfig } from '#test/support/business/web-adapters.js';
 import { adtMessage, adtMessages, batchOf, EXPORTED_WALL_MS } from '#test/support/his/batch-file.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 
 const START = { offset: 0, line: 1 };
 const ONE = demoPatient(1);
@@ -49,7 +49,7 @@ async function namesAt(scene: HisScene, number: string): Promise<string> {
 spec('bulk load', { deadlineMs: 30_000 }, (it, before) => {
   let store: StorePort;
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it('stores every record of several slices, past one that is too large, and may be repeated', async (t) => {

@@ -1,4 +1,4 @@
-/** The patient index, the message log and the interface configuration, on a real store. */
+/** The patient index, the message log and the interface configuration, on a test store. */
 import type { HisEvent } from '#appliance/business/patients/his/his-adapter.js';
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
 import { isOperatingError } from '#cluster/base/errors.js';
@@ -18,7 +18,7 @@ import {
 } from '#test/support/business/his-scene.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { copyTables } from '#test/support/store/copy-tables.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { createSeals } from '#test/support/store/test-seals.js';
 import { waitFor } from '#test/support/wait.js';
@@ -35,7 +35,7 @@ async function count(table: string): Promise<number> {
 
 spec('the patient index', { deadlineMs: 30_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it('finds all patients of a number in any format, and forgets a number that was replaced', async (t) => {
@@ -219,7 +219,7 @@ spec('the patient index', { deadlineMs: 30_000 }, (it, before) => {
     await Promise.all([scene.a.business.stop(), scene.b.business.stop()]);
     scene.his.mode = 'up';
 
-    const { client } = await startRqlited(t);
+    const client = await openTestStore(t);
     await resetStore(client);
     const newKey = DataKey.parse(createDataKeyFile());
     const restorer = new Restorer({
@@ -247,7 +247,7 @@ spec('the patient index', { deadlineMs: 30_000 }, (it, before) => {
   });
 
   it('merges at failback the events that the DR site never received', async (t) => {
-    const { client: current } = await startRqlited(t);
+    const current = await openTestStore(t);
     await resetStore(current);
     const scene = await HisScene.open(t, store, true);
     const salvage = () => salvageRecords({ outdated: store, current }, Date.now());

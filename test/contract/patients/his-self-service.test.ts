@@ -1,4 +1,4 @@
-/** Self-service and the outbox on a real store, with two nodes and a HIS that fails in every way. */
+/** Self-service and the outbox on a test store, with two nodes and a HIS that fails in every way. */
 import type { OutboxEntry } from '#cluster/contracts/business.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { skipCode } from '#test/support/business/business-node.js';
@@ -11,7 +11,7 @@ import {
   PATIENT,
 } from '#test/support/business/his-scene.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { waitFor } from '#test/support/wait.js';
 
 let store: StorePort;
@@ -44,7 +44,7 @@ async function writeNote(scene: HisScene, text: string): Promise<OutboxEntry> {
 
 spec('self-service', { deadlineMs: 30_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it('reveals and changes nothing before the identity check of the same call', async (t) => {

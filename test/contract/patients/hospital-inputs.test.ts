@@ -1,4 +1,4 @@
-/** What real hospital systems send, from the message to the agent's card, with default settings and a real store. */
+/** What real hospital systems send, from the message to the agent's card, with default settings and a test store. */
 import { IndexKeys } from '#appliance/business/patients/his/patients/index-keys.js';
 import { encryptFields } from '#appliance/business/patients/his/patients/index-rows.js';
 import { isOperatingError } from '#cluster/base/errors.js';
@@ -12,7 +12,7 @@ import { Hl7Site } from '#test/support/his/hl7-site.js';
 import { line, obr, obx, pid } from '#test/support/his/hl7-text.js';
 import { reorderWithRepeats } from '#test/support/his/reorder.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { waitFor } from '#test/support/wait.js';
 
@@ -51,7 +51,7 @@ async function openFhirFile(t: TestContext, site: Hl7Site) {
 
 spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   it("holds a report with the IDs of two authorities until the hospital's is chosen", async (t) => {

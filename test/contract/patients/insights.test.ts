@@ -1,4 +1,4 @@
-/** From the assistant's turns to the Insights page and back to an answer, on a real store. */
+/** From the assistant's turns to the Insights page and back to an answer, on a test store. */
 import { InsightsFeature } from '#appliance/business/patients/insights/feature.js';
 import { readCounts } from '#appliance/business/patients/insights/index.js';
 import { QUESTION_LIMITS, type Turn } from '#appliance/business/patients/insights/model/insights.js';
@@ -10,7 +10,7 @@ import type { StorePort } from '#cluster/store/store-port.js';
 import { addDemoArticles } from '#ops/tooling/lab/demo/articles.js';
 import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { openTicketPanel } from '#test/support/tickets/ticket-site.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
@@ -50,7 +50,7 @@ spec("the assistant's insights", { deadlineMs: 60_000 }, (it, before) => {
   }
 
   before(async (t) => {
-    ({ client: store } = await startRqlited(t));
+    store = await openTestStore(t);
   });
 
   it('counts each contact once, across a store outage and a takeover', async (t) => {

@@ -1,4 +1,4 @@
-/** The knowledge base and the autosaved notes through the API, against a real rqlited. */
+/** The knowledge base and the autosaved notes through the API, against a test store. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import iconv from 'iconv-lite';
@@ -22,8 +22,9 @@ import { openPanel, WALL_MS, type OpenedPanel } from '#test/support/panel/open-p
 import { callOf, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { isThorough } from '#test/support/thoroughness.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 
 const DEADLINE_MS = 60_000;
 const DAY_MS = 86_400_000;
@@ -43,7 +44,7 @@ type Answer<T> = T & {
 };
 
 async function openStore(t: TestContext): Promise<StorePort> {
-  const { client } = await startRqlited(t);
+  const client = await openTestStore(t);
   await applyMigrations(client, { nowWallMs: 1, deadlineMs: DEADLINE_MS });
   return client;
 }
@@ -265,7 +266,9 @@ spec('knowledge base', { deadlineMs: DEADLINE_MS }, (it, before) => {
     );
     assert.equal(await author.search('完好', { list: 'draft' }), []);
     const folder = makeFolder(t);
-    const pack = `cd ${folder}; mkdir word; truncate -s 1G word/document.xml; zip -q1 bomb.docx word/document.xml`;
+    // Both sizes exceed the converter's heap.
+    const size = isThorough ? '1G' : '320M';
+    const pack = `cd ${folder}; mkdir word; truncate -s ${size} word/document.xml; zip -q1 bomb.docx word/document.xml`;
     await runCommand(['sh', '-ec', pack], { clock, deadlineMs: DEADLINE_MS });
     const files = {
       'bomb.docx': await readFile(`${folder}/bomb.docx`),

@@ -4,7 +4,7 @@ import type { StorePort } from '#cluster/store/store-port.js';
 import { AccessScene, PSYCHIATRIC } from '#test/support/business/access-scene.js';
 import { pid } from '#test/support/his/hl7-text.js';
 import { assert, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 
 const OWN_NUMBER = '13700000009';
 const OWN_BIRTH = '19900101';
@@ -75,7 +75,7 @@ async function identify({ nodes }: AccessScene, number: string, birth: string): 
 spec('a number from a loaded file', { deadlineMs: 30_000 }, (it, before) => {
   let store: StorePort;
   before(async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
   });
 
   for (const [attack, files] of Object.entries(ATTACKS))

@@ -1,4 +1,4 @@
-/** The queue between the acknowledgement of an HL7 message and the patient index, on two nodes and a real store. */
+/** The queue between the acknowledgement of an HL7 message and the patient index, on two nodes and a test store. */
 import { QUEUED_MAX } from '#appliance/business/patients/his/queue/queue-writer.js';
 import { salvageRecords } from '#cluster/dr/salvage.js';
 import { clusterErrors } from '#cluster/errors.js';
@@ -12,7 +12,7 @@ import { numberedUpdate, phoneOf, readAppliedNumbers } from '#test/support/his/n
 import { reorderWithRepeats } from '#test/support/his/reorder.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { copyTables } from '#test/support/store/copy-tables.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { query, run } from '#test/support/store/sample-rows.js';
 import { insertOf } from '#test/support/store/sealed-site.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
@@ -43,8 +43,8 @@ async function openStalled(t: TestContext, ...numbers: readonly number[]) {
 
 spec('the queue of HL7 messages', { deadlineMs: 30_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
-    other = (await startRqlited(t)).client;
+    store = await openTestStore(t);
+    other = await openTestStore(t);
   });
 
   it('acknowledges before indexing, shows and alarms the backlog, and lets the partner take it over', async (t) => {

@@ -21,7 +21,7 @@ import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { openPromptStore } from '#test/support/panel/open-prompt-store.js';
 import { callOf, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';
 import { assert, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 
 const WAITS = 'PANEL_APPROVAL_REQUIRED';
 const OFF = { understanding: false, notes: false, voice: false };
@@ -35,7 +35,7 @@ spec("the hospital's models", { deadlineMs: 30_000 }, (it, before) => {
   let operator: string;
 
   before({ deadlineMs: 30_000 }, async (t) => {
-    const { client } = await startRqlited(t);
+    const client = await openTestStore(t);
     await resetStore(client);
     node = new BusinessNode(t, client, createAdapter);
     server = await serveModels(t);

@@ -22,7 +22,7 @@ import { connector } from '#test/support/loopback-connector.js';
 import { planCall } from '#test/support/panel/contact-records.js';
 import { callOf, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';
 import { assert, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { openTicketPanel, type TicketPanel, type User } from '#test/support/tickets/ticket-site.js';
 
@@ -73,7 +73,7 @@ spec('numbers with the same last digits', { deadlineMs: 60_000 }, (it, before) =
     );
 
   before(async (t) => {
-    ({ client: port } = await startRqlited(t));
+    port = await openTestStore(t);
     await resetStore(port);
     store = new Store(port, clock, DEADLINE_MS);
     const query = port.query.bind(port);

@@ -1,4 +1,4 @@
-/** Specialty guidance, through the API and the business process, on a real store and the demo HIS. */
+/** Specialty guidance, through the API and the business process, on a test store and the demo HIS. */
 import { SpecialtiesFeature } from '#appliance/business/patients/specialties/feature.js';
 import { addDraftExample } from '#appliance/business/patients/specialties/index.js';
 import { proposeRows } from '#appliance/business/patients/specialties/model/offers.js';
@@ -22,7 +22,7 @@ import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { clientOf, type BusinessNode } from '#test/support/business/business-node.js';
 import { forwardDeskRequests, openDeskNodes, startDemoHis } from '#test/support/business/desk-scene.js';
 import { assert, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { openTicketPanel, type TicketPanel, type User } from '#test/support/tickets/ticket-site.js';
 
 const routing = parseRouting(exampleRouting);
@@ -73,7 +73,7 @@ spec('specialty guidance', { deadlineMs: 60_000 }, (it, before) => {
   };
 
   before({ deadlineMs: 60_000 }, async (t) => {
-    const store = (await startRqlited(t)).client;
+    const store = await openTestStore(t);
     const nodes = await openDeskNodes(t, store, (await startDemoHis(t)).config);
     node = nodes.b;
     await node.admin.store.configVersions.change(

@@ -1,4 +1,4 @@
-/** Tickets through the panel's API and the business process, on a real store. */
+/** Tickets through the panel's API and the business process, on a test store. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import type { TicketSummary, TicketView } from '#appliance/business/patients/tickets/schemas.js';
 import { FakeClock } from '#cluster/base/clock.js';
@@ -11,7 +11,7 @@ import { FakeIdentityStore } from '#test/support/panel/fake-identity-store.js';
 import { callOf, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';
 import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { seedTickets, TICKET_LIST_QUERIES } from '#test/support/tickets/seed-tickets.js';
 import { openTicketPanel, type TicketPanel, type User } from '#test/support/tickets/ticket-site.js';
@@ -63,7 +63,7 @@ spec('tickets', { deadlineMs: 120_000 }, (it, before) => {
   };
 
   before(async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
     await resetStore(store);
   });
 
@@ -317,7 +317,7 @@ spec('tickets', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it("joins an outdated replica's tickets at a failback, even if a number was reused", async (t) => {
-    const { client: outdated } = await startRqlited(t);
+    const outdated = await openTestStore(t);
     await resetStore(outdated);
     const [atDr, atPrimary] = [await start(t), await openTicketPanel(t, outdated)];
     const [dr, primary] = [await atDr.user(['dutyManager']), await atPrimary.user(['dutyManager'])];

@@ -1,4 +1,4 @@
-/** The clinical review of triage, through the API and the business process on a real store. */
+/** The clinical review of triage, through the API and the business process on a test store. */
 import { TriageFeature } from '#appliance/business/patients/triage/feature.js';
 import type { TriageApproval, TriageCase, TriageDraft } from '#appliance/business/patients/triage/schemas.js';
 import { DAY_MS } from '#cluster/base/durations.js';
@@ -10,7 +10,7 @@ import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { withChecksum } from '#firmware-config/load/config-checksum.js';
 import { BusinessNode, clientOf, resetStore } from '#test/support/business/business-node.js';
 import { assert, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { openTicketPanel, type TicketPanel, type User } from '#test/support/tickets/ticket-site.js';
 
 const TEXT = '阿公今朝交关勿灵光';
@@ -27,7 +27,7 @@ spec('the triage review', { deadlineMs: 60_000 }, (it, before) => {
     ).map(({ start }) => start);
 
   before({ deadlineMs: 60_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
     await resetStore(store);
     panel = await openTicketPanel(t, store);
     node = new BusinessNode(t, store, () => Promise.reject(new Error('this test has no HIS')));

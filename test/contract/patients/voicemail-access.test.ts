@@ -1,4 +1,4 @@
-/** Standing grants, voicemail tickets and missed calls, on a real store with real vaults. */
+/** Standing grants, voicemail tickets and missed calls, on a test store with real vaults. */
 import type { TicketView } from '#appliance/business/patients/tickets/schemas.js';
 import type { MissedCall, VoicemailView } from '#appliance/business/patients/voicemail/schemas.js';
 import { encryptCallNumbers, partyHashes } from '#cluster/store/cdr/call-numbers.js';

@@ -1,4 +1,4 @@
-/** The archive of closed records, with three nodes on a real store. test/faults/platform has its crashes and its 31 years. */
+/** The archive of closed records, with three nodes on a test store. test/faults/platform has its crashes and its 31 years. */
 import { copyFileSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { RollUp } from '#appliance/business/workforce/reports/index.js';
 import { findContactIds } from '#appliance/business/governance/sharing/index.js';
@@ -22,7 +22,7 @@ import { assert, assertRejects, spec, type TestContext } from '#test/support/spe
 import { callIdAt, planAgedCalls } from '#test/support/store/aged-calls.js';
 import { ArchiveNodes, emptyStore, openBucket } from '#test/support/store/archive-nodes.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 
 const deadlineMs = 20_000;
@@ -60,7 +60,7 @@ async function openSite(t: TestContext, client: StorePort, nodeIds?: string[]) {
 spec('the archive', { deadlineMs: 60_000 }, (it, before) => {
   let client: StorePort;
   before({ deadlineMs: 60_000 }, async (t) => {
-    ({ client } = await startRqlited(t));
+    client = await openTestStore(t);
     await applyMigrations(client, { nowWallMs: 0, deadlineMs });
   });
 

@@ -11,7 +11,7 @@ import { fhirConfig, httpConfig, serveHttp, soapConfig } from '#test/support/bus
 import { approvePending } from '#test/support/panel/approve-pending.js';
 import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 
 const WAITS = 'PANEL_APPROVAL_REQUIRED';
 
@@ -21,7 +21,7 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
   let operator: string;
 
   before({ deadlineMs: 30_000 }, async (t) => {
-    const { client } = await startRqlited(t);
+    const client = await openTestStore(t);
     await resetStore(client);
     node = new BusinessNode(t, client, createAdapter);
     panel = await openPanel({

@@ -4,7 +4,7 @@ import { findMergeRule, findTable, TABLES } from '#cluster/store/catalogue.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import type { Row, SqlValue, Statement, StorePort } from '#cluster/store/store-port.js';
 import { assert, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { addSampleRows, listFilled, query, readAllRows } from '#test/support/store/sample-rows.js';
 
 const DEADLINE_MS = 180_000;
@@ -95,7 +95,7 @@ spec('the merge rule of every table', { deadlineMs: DEADLINE_MS }, (it, before) 
   let current: StorePort;
 
   before({ deadlineMs: DEADLINE_MS }, async (t) => {
-    [{ client: outdated }, { client: current }] = await Promise.all([startRqlited(t), startRqlited(t)]);
+    [outdated, current] = await Promise.all([openTestStore(t), openTestStore(t)]);
     await Promise.all(
       [outdated, current].map((store) => applyMigrations(store, { nowWallMs: 0, deadlineMs: DEADLINE_MS })),
     );

@@ -1,4 +1,4 @@
-/** Runs the retention job on a real store. The cases that use sample rows cover a new table without a change here. */
+/** Runs the retention job on a test store. The cases that use sample rows cover a new table without a change here. */
 import { deleteExpiredRows } from '#appliance/business/base/expired-rows.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
@@ -8,7 +8,7 @@ import { applyMigrations } from '#cluster/store/migrations.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import { assert, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { addSampleRows, listFilled, query, readAllRows, run } from '#test/support/store/sample-rows.js';
 
 const clock = new RealClock();
@@ -33,7 +33,7 @@ spec('the retention job', { deadlineMs: 60_000 }, (it, before) => {
   let port: StorePort;
 
   before({ deadlineMs: 60_000 }, async (t) => {
-    ({ client: port } = await startRqlited(t));
+    port = await openTestStore(t);
     await applyMigrations(port, { nowWallMs: 0, deadlineMs: 30_000 });
   });
 

@@ -18,7 +18,7 @@ import { Person } from '#test/support/panel/person.js';
 import { demoDirectory } from '#test/support/panel/qualification-site.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { createApprover } from '#test/support/vault/test-approver.js';
 import { APPROVAL_ACTIONS, APPROVAL_KINDS } from '#web-admin/manifests.js';
 
@@ -336,7 +336,7 @@ spec('one person outside demo mode', { deadlineMs: 60_000 }, (it, before) => {
   }
 
   before(async (t) => {
-    ({ client: store } = await startRqlited(t));
+    store = await openTestStore(t);
     await applyMigrations(store, { nowWallMs: Date.now(), deadlineMs: DEADLINE_MS });
     panel = await openSite(t, store);
     attacker = await Person.confirmed(panel, ...ROLES);

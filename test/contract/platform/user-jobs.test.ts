@@ -1,4 +1,4 @@
-/** Exports as jobs, over real HTTP connections, with real workers and a real store. */
+/** Exports as jobs, over real HTTP connections, with real workers and a test store. */
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { OpenedPanel } from '#test/support/panel/open-panel.js';
 import { CONTACTS, startLargeHistory, type LargeHistory } from '#test/support/reports/large-history.js';

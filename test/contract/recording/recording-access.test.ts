@@ -1,4 +1,4 @@
-/** Tests the panel's recording API against a real store, real vaults, and Debian's gpg, tar and sox. */
+/** Tests the panel's recording API against a test store, real vaults, and Debian's gpg, tar and sox. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { decodeALaw, toneFrame } from '#cluster/base/tone.js';

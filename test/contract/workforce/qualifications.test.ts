@@ -1,4 +1,4 @@
-/** Licences and training through the panel's API, and call control's view of them, on a real store. */
+/** Licences and training through the panel's API, and call control's view of them, on a test store. */
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -27,7 +27,7 @@ import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { openTicketPanel, type User } from '#test/support/tickets/ticket-site.js';
 
 const DEADLINE_MS = 20_000;
@@ -126,7 +126,7 @@ spec('licences and training', { deadlineMs: 120_000 }, (it, before) => {
   }
 
   before(async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openTestStore(t);
     await resetStore(store);
   });
 
@@ -411,7 +411,7 @@ spec('licences and training', { deadlineMs: 120_000 }, (it, before) => {
     assert.equal(await follow(down), [0, 0]);
     assert.equal(await follow(store.query.bind(store)), [0, 1]);
     assert.equal(await follow(down), [0, 1]);
-    const empty = (await startRqlited(t)).client;
+    const empty = await openTestStore(t);
     await resetStore(empty);
     assert.equal(
       await follow((statement, level) =>

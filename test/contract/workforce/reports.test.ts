@@ -1,4 +1,4 @@
-/** Reports on a real store, through the API of two in-memory panels. Their clocks show 16:00 on 2027-01-15 in Shanghai. */
+/** Reports on a test store, through the API of two in-memory panels. Their clocks show 16:00 on 2027-01-15 in Shanghai. */
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { createInterface } from 'node:readline';

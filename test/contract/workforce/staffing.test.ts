@@ -1,4 +1,4 @@
-/** Tests the API of forecasts, rosters and suggestions with two in-memory panels on a real rqlited. */
+/** Tests the API of forecasts, rosters and suggestions with two in-memory panels on a test store. */
 import type {
   AdherenceView,
   ForecastView,
@@ -13,7 +13,7 @@ import { resetStore } from '#test/support/business/business-node.js';
 import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { answerRouting, DEMO_ROUTING, prepareStaffing } from '#test/support/staffing/staffing-site.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openTestStore } from '#test/support/store/test-store.js';
 import { openTicketPanel, type User } from '#test/support/tickets/ticket-site.js';
 
 const HOUR_MS = 3_600_000;
@@ -38,7 +38,7 @@ async function open(t: TestContext, store: StorePort, hasHistory: boolean) {
 }
 
 async function openStore(t: TestContext): Promise<StorePort> {
-  const { client } = await startRqlited(t);
+  const client = await openTestStore(t);
   await resetStore(client);
   return client;
 }

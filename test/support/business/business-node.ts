@@ -1,4 +1,4 @@
-/** Runs the features of the business process in the test's own process, on a real store. */
+/** Runs the features of the business process in the test's own process, on a test store. */
 import type { BusinessClientContext } from '#appliance/business/base/context.js';
 import type { Feature } from '#appliance/business/base/feature.js';
 import type { ChangeSignal } from '#appliance/business/channels/conversations/change-signal.js';

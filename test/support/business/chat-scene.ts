@@ -1,4 +1,4 @@
-/** Two nodes' business processes and public listeners on one real store, with a fake HIS and an SMS centre. */
+/** Two nodes' business processes and public listeners on one test store, with a fake HIS and an SMS centre. */
 import { once } from 'node:events';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import type { Server } from 'node:http';
@@ -26,6 +26,7 @@ import { BusinessNode, clientOf, resetStore } from './business-node.js';
 import { makeSlots } from './clinic-slots.js';
 import { FakeHis } from './fake-his.js';
 import { APPOINTMENT, INTERFACE, PATIENT } from './his-scene.js';
+import { warmUpAssistant } from './warm-up.js';
 
 const HOST = '127.0.0.1';
 const clock = new RealClock();
@@ -63,6 +64,7 @@ export async function openChatScene(
   store: StorePort,
   listenerClock: Clock = clock,
 ): Promise<ChatScene> {
+  warmUpAssistant();
   await resetStore(store);
   await addDemoArticles({ store: new Store(store, clock), clock, timeZone: 'Asia/Shanghai' });
   const folder = await mkdtemp(join(tmpdir(), 'wardline-chat-'));

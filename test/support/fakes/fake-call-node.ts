@@ -28,6 +28,8 @@ import { readings } from '../readings.js';
 import { noIvr, noopRecorder, noopMixing, noopTaps } from './fake-call-services.js';
 import { FakeLiveRecords } from './fake-live-records.js';
 
+const log = openLog({ name: 'test', level: 'silent' });
+
 const configs = parseExampleCalls(parseSite(exampleSite()), true);
 const SERVICE_ADDRESSES = new Map([
   ['a', '10.77.0.11'],
@@ -197,7 +199,7 @@ export class FakeCallNode {
       onReplicas: () => undefined,
       openToneParty: () => this.openToneParty(),
       rng: seededRng(id),
-      log: openLog({ name: 'test', level: 'silent' }),
+      log,
     });
     this.control.start();
   }

@@ -370,6 +370,32 @@ function optionsOf(site: Site, nodeId: string): PanelOptions {
   };
 }
 
+/**
+ * Returns an `openPanel` that adds only the routes below `/api/<resource>`, and those outside the API. Adding the other routes
+ * takes ten times as long as a typical test. A request for one of them fails the test.
+ */
+export function panelWith(...resources: readonly string[]): typeof openPanel {
+  const isLeftOut = (url: string): boolean => {
+    const [, resource] = /^\/api\/([^/?]+)/.exec(url) ?? [];
+    return resource !== undefined && !resources.includes(resource);
+  };
+  return async (setup) => {
+    const panel = await openPanel(setup);
+    const { server } = panel;
+    const whole = { ...server };
+    // A plugin's scope inherits this method, and has its own prefix.
+    server.route = function (route) {
+      return isLeftOut(route.url) ? this : whole.route.bind(this)(route);
+    };
+    server.addHook('onSend', ({ url }, _reply, _payload, done) => {
+      // Thrown here, the error would become a response that the test might take for a refusal.
+      if (isLeftOut(url)) void Promise.reject(new Error(`add the resource of ${url} to panelWith`));
+      done();
+    });
+    return panel;
+  };
+}
+
 export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   const { status = { read: () => Promise.resolve(FRESH) }, nodeId = NODE.id } = setup;
   const logged: string[] = [];

@@ -1,4 +1,4 @@
-/** What a panel needs to play recordings: a real store, audit log and two real vaults, and two in-memory recorders. */
+/** What a panel needs to play recordings: a test store, audit log and two real vaults, and two in-memory recorders. */
 import { AuditLog } from '#cluster/audit/audit-log.js';
 import { LocalLog } from '#cluster/audit/local-log.js';
 import { FakeClock, RealClock } from '#cluster/base/clock.js';
@@ -20,7 +20,7 @@ import type { RequestView } from '#web-admin/features/recording/recordings/schem
 import { createTestCa } from '../pki/test-credentials.js';
 import type { TestContext } from '../spec.js';
 import { makeFolder } from '../store/make-folder.js';
-import { startRqlited } from '../store/rqlited-group.js';
+import { openTestStore } from '../store/test-store.js';
 import { createApprover, type TestApprover } from '../vault/test-approver.js';
 import { pinKey, startTestVault } from '../vault/test-vault.js';
 import { openPanel, type PanelSetup } from './open-panel.js';
@@ -86,7 +86,7 @@ export type RecordingSite = Awaited<ReturnType<typeof startRecordingSite>>;
 export async function startRecordingSite(t: TestContext, setup: PanelSetup = {}) {
   const issue = createTestCa();
   const [credentials, recorderCredentials] = [issue('admin.a'), issue('recorder.a')];
-  const { client: store } = await startRqlited(t);
+  const store = await openTestStore(t);
   await applyMigrations(store, { nowWallMs: Date.now(), deadlineMs: DEADLINE_MS });
   const vaults = [
     await startTestVault(t, { issue, siteId: 'box', vaultId: 'v', isDemoLogin: false }),

@@ -1,4 +1,4 @@
-/** In-memory panels on a real store, with the demo hospital's directory, for the tests of reports. */
+/** In-memory panels on a test store, with the demo hospital's directory, for the tests of reports. */
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { encryptCallNumbers, partyHashes } from '#cluster/store/cdr/call-numbers.js';
@@ -9,7 +9,7 @@ import { parseExampleCalls } from '../example-calls.js';
 import { WALL_MS, type OpenedPanel, type PanelSetup } from '../panel/open-panel.js';
 import { planStep } from '../panel/supervision-site.js';
 import type { TestContext } from '../spec.js';
-import { startRqlited } from '../store/rqlited-group.js';
+import { openTestStore } from '../store/test-store.js';
 import { dataKey } from '../store/test-data-key.js';
 import { openTicketPanel, type TicketPanel } from '../tickets/ticket-site.js';
 
@@ -45,7 +45,7 @@ export const REPORT_DIRECTORY: Directory = {
 };
 
 export async function startStore(t: TestContext): Promise<StorePort> {
-  const { client } = await startRqlited(t);
+  const client = await openTestStore(t);
   await applyMigrations(client, { nowWallMs: WALL_MS, deadlineMs: STORE_MS });
   return client;
 }

@@ -1,4 +1,4 @@
-/** A panel with its partner API on loopback, a real store, audit log and vaults, and a scripted patient index. */
+/** A panel with its partner API on loopback, a test store, audit log and vaults, and a scripted patient index. */
 import { readFileSync } from 'node:fs';
 import { businessErrors } from '#appliance/business/errors.js';
 import type { PatientCard } from '#cluster/contracts/business.js';

@@ -16,6 +16,8 @@ import { openLog } from '#cluster/base/log.js';
 import { FakeCallNode, type FakeNetwork } from '../fakes/fake-call-node.js';
 import { ProcessClock } from './process-clock.js';
 
+const log = openLog({ name: 'simulation', level: 'silent' });
+
 export const NODE_IDS = ['a', 'b', 'd'] as const;
 export type NodeId = (typeof NODE_IDS)[number];
 
@@ -159,7 +161,7 @@ export class EmergencySites {
       onTaken: () => undefined,
       before: done(),
       clock: this.#clocks.get(partnerId)!,
-      log: openLog({ name: 'simulation', level: 'silent' }),
+      log,
     }).onHolder({ homeNodeId: id, holder: partnerId, generation: 2 });
     await this.clock.advance(100);
     for (const { legId, sipCallId, party } of lost.filter(({ isIncoming }) => isIncoming)) {

@@ -22,7 +22,7 @@ export interface SipPort {
   readonly port: number;
 }
 
-export const ENGINE_PROGRAM = join(projectRoot, 'dist/appliance/sip-engine/main.js');
+const ENGINE_PROGRAM = join(projectRoot, 'artefacts/programs/sip-engine.js');
 const SECRET = 'cymru';
 const READY = /^sip-engine ready control=(\S+) sip=(\S+)$/;
 
@@ -63,7 +63,7 @@ export class EngineProcess {
       words.push('--config', join(folder, 'engine.json'));
     }
     const child = new LineProcess({
-      command: [process.execPath, '--enable-source-maps', ENGINE_PROGRAM, ...words],
+      command: [process.execPath, ENGINE_PROGRAM, ...words],
       ...(options.namespace === undefined ? {} : { namespace: options.namespace }),
     });
     try {

@@ -57,6 +57,15 @@ spec('the arguments of the runner', (it) => {
     assert.is(parseRunArguments([], { WARDLINE_SEED: 'other' }, 2).seed, 'other');
   });
 
+  it('takes shortcuts only in npm test without --thorough', () => {
+    assert.equal(
+      [[], ['--thorough'], ['--long'], ['--interop']].map(
+        (args) => parseRunArguments(args, {}, 2).isThorough,
+      ),
+      [false, true, true, true],
+    );
+  });
+
   it('takes the time-out from the environment when no argument gives one', () => {
     assert.is(parseRunArguments([], { WARDLINE_TEST_TIMEOUT: '9' }, 2).timeoutMs, 9000);
   });
@@ -98,7 +107,7 @@ spec('the run plan', (it) => {
   it('combines the unit tests of a folder in a full run only, and leaves none out', () => {
     const many = Array.from({ length: 121 }, (_, index) => `test/unit/cluster/${String(index)}.test.ts`);
     const { duringStories } = planRun(many, parseRunArguments([], {}, 2));
-    assert.equal([duringStories.length, new Set(duringStories.flatMap(({ args }) => args)).size], [3, 121]);
+    assert.equal([duringStories.length, new Set(duringStories.flatMap(({ args }) => args)).size], [1, 121]);
     assert.is(planRun(many, parseRunArguments(['cluster'], {}, 2)).together.length, 121);
   });
 
@@ -112,8 +121,8 @@ spec('the run plan', (it) => {
       return [plan.together, plan.duringStories].map((files) => files.map(({ name }) => name));
     };
     assert.equal(namesByPhase([]), [
-      ['test/contract/channels/batch-1'],
-      ['test/sim/c.test.ts', 'test/unit/cluster/batch-1'],
+      ['test/contract/channels'],
+      ['test/unit/cluster+business', 'test/unit/call-control+sim'],
     ]);
     assert.equal(namesByPhase(['sms']), [[], ofFeature]);
   });
@@ -359,11 +368,11 @@ spec('the command', { deadlineMs: 30_000 }, (it, before) => {
   });
 
   it('ends with 0 and the counts when everything passed, and writes JUnit XML', async (t) => {
-    const root = makeProject(t, { 'test/unit/a.test': PASSING, 'test/sim/b.test': PASSING });
+    const root = makeProject(t, { 'test/unit/a.test': PASSING, 'test/browser/b.test': PASSING });
     const junit = join(root, 'junit.xml');
     const end = await runCommand(t, ['--root', root, '--junit', junit]);
     assert.equal([end.exitCode, end.lastLine], [0, '2 passed, 0 failed, 0 skipped'], end.output);
-    assert.match(readFileSync(junit, 'utf8'), 'name="test/sim/b.test.ts"');
+    assert.match(readFileSync(junit, 'utf8'), 'name="test/browser/b.test.ts"');
   });
 
   it('ends with 1 when a test fails, and when no file matches', async (t) => {

@@ -19,7 +19,7 @@ export interface TriageModelOptions {
 }
 
 /** One function, because the rules keep an index for each. */
-const NO_READINGS: Readings = () => undefined;
+export const NO_READINGS: Readings = () => undefined;
 const HUNG_MS = 10_000;
 /** The time that a model has to load, and the least time between two starts of the same model. */
 const RESTART_MS = 60_000;

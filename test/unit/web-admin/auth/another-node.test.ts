@@ -5,10 +5,12 @@
 import { FirstCode } from '#web-admin/auth/first-code.js';
 import { webAuthnPasskeys } from '#web-admin/auth/passkeys.js';
 import { FakeIdentityStore } from '#test/support/panel/fake-identity-store.js';
-import { FIRST_CODE, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { FIRST_CODE, panelWith, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { SoftwareAuthenticator } from '#test/support/panel/software-authenticator.js';
 import { totpCodeOf, HOST, post, type PanelResponse } from '#test/support/panel/visit.js';
 import { assert, spec } from '#test/support/spec.js';
+
+const openPanel = panelWith('passkeys', 'session');
 
 const PASSWORD = 'correct horse battery';
 const FIRST = { code: FIRST_CODE, name: 'li.na', displayName: '李娜', password: PASSWORD };

@@ -1,7 +1,9 @@
 /** Tests API keys and passkey removal. */
 import { confirm } from '#cluster/store/identity/account-trust.js';
-import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { panelWith, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
+
+const openPanel = panelWith('accounts', 'calls', 'live', 'passkeys');
 
 const API_CLIENT = { name: 'his', displayName: 'HIS', roles: ['integration'], departments: ['reception'] };
 

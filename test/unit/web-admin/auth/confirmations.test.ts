@@ -8,10 +8,12 @@ import { isUsable, planRequest, withApproval } from '#web-admin/auth/approvals.j
 import type { ApiResponse } from '#web-admin/http/contract.js';
 import { DIRECTORY_GROUPS } from '#test/support/panel/directory-contract.js';
 import { FakeEnterpriseDirectory } from '#test/support/panel/fake-enterprise-directory.js';
-import { FIRST_CODE, openPanel, type OpenedPanel, type PanelSetup } from '#test/support/panel/open-panel.js';
+import { FIRST_CODE, panelWith, type OpenedPanel, type PanelSetup } from '#test/support/panel/open-panel.js';
 import { Person } from '#test/support/panel/person.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import type { Operation } from '#ops/runner/plan.js';
+
+const openPanel = panelWith('accounts', 'approvals', 'confirmations', 'live', 'passkeys', 'session');
 
 const HOUR_MS = 3_600_000;
 const RESET = { resetSecondFactor: true };

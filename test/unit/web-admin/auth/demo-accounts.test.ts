@@ -5,9 +5,11 @@ import { ROLES } from '#cluster/schema/roles.js';
 import { DEMO_ROLES } from '#appliance/business/base/model/roles.js';
 import type { SessionView } from '#web-admin/auth/session-view.js';
 import { FakeIdentityStore } from '#test/support/panel/fake-identity-store.js';
-import { FIRST_CODE, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { FIRST_CODE, panelWith, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { post, type PanelResponse } from '#test/support/panel/visit.js';
 import { assert, spec } from '#test/support/spec.js';
+
+const openPanel = panelWith('accounts', 'approvals', 'session');
 
 const LOOPBACK = { host: '127.0.0.1:8443', origin: 'https://127.0.0.1:8443', 'x-wardline': '1' };
 

@@ -3,8 +3,10 @@ import { panelErrors } from '#web-admin/errors.js';
 import type { ExternalUser, SsoPort } from '#web-admin/auth/enterprise-port.js';
 import { FakeEnterpriseDirectory } from '#test/support/panel/fake-enterprise-directory.js';
 import { DIRECTORY_GROUPS } from '#test/support/panel/directory-contract.js';
-import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { panelWith, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
+
+const openPanel = panelWith('accounts', 'session');
 
 const [OPERATIONS, SYSTEM, SECURITY] = DIRECTORY_GROUPS.map(({ group }) => group) as [string, string, string];
 

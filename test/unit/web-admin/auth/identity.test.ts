@@ -1,7 +1,9 @@
 import { ABSOLUTE_MS, IDLE_MS } from '#web-admin/auth/session-tokens.js';
-import { FIRST_CODE, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { FIRST_CODE, panelWith, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { totpCodeOf, post, type PanelResponse } from '#test/support/panel/visit.js';
 import { assert, spec } from '#test/support/spec.js';
+
+const openPanel = panelWith('accounts', 'live', 'passkeys', 'session');
 
 const PASSWORD = 'correct horse battery';
 const FIRST = { code: FIRST_CODE, name: 'Li.Na', displayName: '李娜', password: PASSWORD };

@@ -6,10 +6,12 @@ import type { AddressInfo } from 'node:net';
 import { streamsMaxOf } from '#web-admin/http/event-stream.js';
 import { applyTopics } from '#web-admin/site-state/model/page-link.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
-import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { panelWith, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { callOf, prepareScreenPop, seatOf, talkingAt } from '#test/support/panel/screen-pop-site.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
+
+const openPanel = panelWith('stream');
 
 const MORE_THAN_KERNELS_KEEP = 20_000_000;
 

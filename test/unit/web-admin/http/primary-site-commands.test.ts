@@ -4,10 +4,12 @@ import {
   EMPTY_CONTROL,
   FRESH,
   IDLE_PANEL,
-  openPanel,
+  panelWith,
   type OpenedPanel,
 } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
+
+const openPanel = panelWith('routing', 'test-calls');
 
 const snapshot = async (nodeId: string): Promise<NodeSnapshot> => ({
   nodeId,

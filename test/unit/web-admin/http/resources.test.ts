@@ -3,8 +3,10 @@ import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { configErrors } from '#cluster/schema/errors.js';
 import type { AuditEntryView } from '#web-admin/features/platform/audit/schemas.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
-import { EMPTY_CONTROL, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { EMPTY_CONTROL, panelWith, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
+
+const openPanel = panelWith('accounts', 'approvals', 'audit', 'calls', 'live', 'settings', 'staff');
 
 interface Answered {
   readonly status: number;

@@ -4,7 +4,7 @@ import { REALISTIC } from '#test/support/sip-corpus/realistic.js';
 import { assert, spec } from '#test/support/spec.js';
 
 /** The long run with more inputs is in test/faults/telephony/sip-fuzz.test.ts. */
-const INPUTS = 20_000;
+const INPUTS = 5000;
 
 spec('SIP message fuzzing', { deadlineMs: 60_000 }, (it) => {
   it('accepts the realistic sample messages', () => {

@@ -3,7 +3,7 @@ import type { Cdr } from '#cluster/store/cdr/cdr-read-port.js';
 import { restrict } from '#cluster/store/identity/account-trust.js';
 import type { PopView } from '#web-admin/features/patients/screen-pop/schemas.js';
 import { GRANT_MS } from '#web-admin/features/patients/screen-pop/model/record-grants.js';
-import { openPanel } from '#test/support/panel/open-panel.js';
+import { panelWith } from '#test/support/panel/open-panel.js';
 import {
   callOf,
   FAMILY_NUMBER,
@@ -13,6 +13,8 @@ import {
   talkingAt,
 } from '#test/support/panel/screen-pop-site.js';
 import { assert, spec } from '#test/support/spec.js';
+
+const openPanel = panelWith('approvals', 'break-glass', 'calls');
 
 const CARD = '/api/calls/c1/patient';
 const MOTHER = '/api/calls/c1/patients/mother';

@@ -1,12 +1,14 @@
 /** Who may read a live transcript and from which node, and what the Speech page and its alarms report. */
 import { endConfirmation } from '#cluster/store/identity/account-trust.js';
 import { splitMarks } from '#web-admin/features/recording/recordings/model/split-marks.js';
-import { EMPTY_CONTROL, openPanel } from '#test/support/panel/open-panel.js';
+import { EMPTY_CONTROL, panelWith } from '#test/support/panel/open-panel.js';
 import { callOf, prepareScreenPop, seatOf, talkingAt } from '#test/support/panel/screen-pop-site.js';
 import { exampleSpeechStatus } from '#test/support/panel/example-speech.js';
 import { assert, spec } from '#test/support/spec.js';
 import type { NodeSnapshot } from '#web-admin/site-state/node-snapshot.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
+
+const openPanel = panelWith('calls', 'speech');
 
 const READY = { status: exampleSpeechStatus() };
 const lineOf = (text: string) => ({

@@ -1,6 +1,8 @@
 /** Tests operator commands: each must reach the responsible node and be recorded in the audit log. */
-import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { panelWith, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
+
+const openPanel = panelWith('addresses', 'calls', 'nodes');
 
 async function sendCommand(panel: OpenedPanel, url: string, payload?: object): Promise<readonly unknown[]> {
   const headers = panel.headers(await panel.logIn(['operations']));

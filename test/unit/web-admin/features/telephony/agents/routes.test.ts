@@ -1,5 +1,7 @@
-import { SEAT_DEFAULTS, EMPTY_CONTROL, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { SEAT_DEFAULTS, EMPTY_CONTROL, panelWith, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
+
+const openPanel = panelWith('live', 'prompts', 'seat', 'session', 'staff');
 
 async function send(
   panel: OpenedPanel,

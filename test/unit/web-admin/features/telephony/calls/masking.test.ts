@@ -1,8 +1,10 @@
 /** Checks that phone numbers are masked by role on every route that returns them. */
 import { isMasked, maskNumber } from '#cluster/base/masks.js';
 import type { Cdr } from '#cluster/store/cdr/cdr-read-port.js';
-import { openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { panelWith, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
+
+const openPanel = panelWith('calls', 'live', 'routing');
 
 const NUMBER = '+8613800130901';
 const MASKED = '+86138****0901';
