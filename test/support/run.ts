@@ -111,13 +111,17 @@ async function runAll(options: RunOptions, root: string, stop: AbortSignal): Pro
     const [first = '', ...details] = fileLines(verdict);
     print([`${progress()} ${first}`, ...details]);
   };
-  await runFiles([...together], options.jobs, run, stop);
   // The lab site takes the place of three files.
   const jobsLeft = Math.max(1, options.jobs - 3);
-  const rest = [...duringStories];
+  const labJobs = options.jobs - jobsLeft;
+  const [waiting, rest] = [[...together], [...duringStories]];
+  const beforeLab = runFiles(waiting, labJobs, run, stop);
+  const beforeRest = runFiles(waiting, jobsLeft, run, stop);
   await Promise.all([
-    runFiles([...alone], 1, run, stop).then(() => runFiles(rest, options.jobs - jobsLeft, run, stop)),
-    runFiles(rest, jobsLeft, run, stop),
+    Promise.all([beforeLab, beforeRest])
+      .then(() => runFiles([...alone], 1, run, stop))
+      .then(() => runFiles(rest, labJobs, run, stop)),
+    beforeRest.then(() => runFiles(rest, jobsLeft, run, stop)),
   ]);
   if (verdicts.length === 0) {
     const other = options.suite === 'long' ? 'npm test' : 'npm run test:long';

@@ -80,8 +80,10 @@ spec('the storage page', { deadlineMs: 60_000 }, (it, before) => {
 
   it('shows the use of a node by kind, and the nodes that have not been measured', async (t) => {
     const { panel, read, measure } = await openSite(t);
-    const { backups } = panel.parts.storageFolders;
+    const { backups, data } = panel.parts.storageFolders;
     mkdirSync(`${backups}/inner`, { recursive: true });
+    // Stands for the recordings and the database. The file system may be empty otherwise.
+    writeFileSync(`${data}/other`, Buffer.alloc(16 * MB, 1));
     writeFileSync(`${backups}/one`, Buffer.alloc(MB, 1));
     writeFileSync(`${backups}/inner/two`, Buffer.alloc(2 * MB, 1));
     assert.equal(await measure(), []);
