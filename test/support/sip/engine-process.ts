@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { projectRoot } from '../project-files.js';
+import { isThorough } from '../thoroughness.js';
 import { LineProcess, type ProcessUsage } from './line-process.js';
 
 export interface EngineOptions {
@@ -22,7 +23,10 @@ export interface SipPort {
   readonly port: number;
 }
 
-const ENGINE_PROGRAM = join(projectRoot, 'artefacts/programs/sip-engine.js');
+/** The bundle starts faster, but has no source maps. */
+const ENGINE_ARGUMENTS = isThorough
+  ? ['--enable-source-maps', join(projectRoot, 'dist/appliance/sip-engine/main.js')]
+  : [join(projectRoot, 'artefacts/programs/sip-engine.js')];
 const SECRET = 'cymru';
 const READY = /^sip-engine ready control=(\S+) sip=(\S+)$/;
 
@@ -63,7 +67,7 @@ export class EngineProcess {
       words.push('--config', join(folder, 'engine.json'));
     }
     const child = new LineProcess({
-      command: [process.execPath, ENGINE_PROGRAM, ...words],
+      command: [process.execPath, ...ENGINE_ARGUMENTS, ...words],
       ...(options.namespace === undefined ? {} : { namespace: options.namespace }),
     });
     try {
