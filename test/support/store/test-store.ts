@@ -79,7 +79,12 @@ class MemoryStore implements StorePort {
   }
 }
 
+/** Returns an in-process store without tables, for unit tests of rules that are written in SQL. */
+export function openMemoryStore(t: Pick<TestContext, 'defer'>): StorePort {
+  return new MemoryStore(t);
+}
+
 /** Returns a store without tables, which is a real rqlited in a thorough run. */
 export async function openTestStore(t: TestContext): Promise<StorePort> {
-  return isThorough ? (await startRqlited(t)).client : new MemoryStore(t);
+  return isThorough ? (await startRqlited(t)).client : openMemoryStore(t);
 }
