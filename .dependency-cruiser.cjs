@@ -517,10 +517,10 @@ module.exports = {
     {
       name: 'setup-stands-alone',
       comment:
-        'ops/tooling/setup runs before installation and compilation, so it imports only its own files and Node.js modules.',
+        'ops/tooling/setup runs before installation and compilation, so it imports only its own files and Node.js modules, except on demand.',
       severity: 'error',
       from: { path: '^ops/tooling/setup/' },
-      to: { pathNot: '^ops/tooling/setup/', dependencyTypesNot: ['core'] },
+      to: { pathNot: '^ops/tooling/setup/', dependencyTypesNot: ['core'], dynamic: false },
     },
     roomRule(
       'web-admin-imports',

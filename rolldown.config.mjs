@@ -49,9 +49,10 @@ const NEVER_SET = { 'process.env.DRACHTIO_PRESERVE_HEADER_NAMES': 'undefined' };
 
 const quieten = {
   name: 'quieten',
-  transform(code, id) {
-    if (!TALKATIVE.test(id)) return null;
-    return code.replace(DEBUG_STATEMENT, '$1$2.enabled && $2(');
+  // Without the filter, every module of every program would be copied into JavaScript and back.
+  transform: {
+    filter: { id: TALKATIVE },
+    handler: (code) => code.replace(DEBUG_STATEMENT, '$1$2.enabled && $2('),
   },
 };
 
@@ -59,7 +60,7 @@ const quieten = {
 const shapes = {
   name: 'shapes',
   generateBundle(_options, bundle) {
-    for (const chunk of Object.values(bundle)) chunk.code = shareShapes(chunk.code, this.parse(chunk.code));
+    for (const chunk of Object.values(bundle)) chunk.code = shareShapes(chunk.code);
   },
 };
 

@@ -10,7 +10,7 @@ import { performance } from 'node:perf_hooks';
 import process from 'node:process';
 import { clearInterval, setInterval } from 'node:timers';
 import { fileURLToPath } from 'node:url';
-import { planBuild, runBuild } from './build.mjs';
+import { planBuild, productFingerprint, runBuild } from './build.mjs';
 import { planCommand } from './command-plan.mjs';
 import { findMissingPackages, installDebianPackages, wantedPackages } from './debian-packages.mjs';
 import {
@@ -148,8 +148,8 @@ async function ensureBuilt(run, command) {
   await step(command, async () => {
     const plan = planBuild(FOLDER);
     if (!plan.isDue) return { line: 'build: up to date', hasWorked: false };
-    await runBuild({ run, folder: FOLDER, plan, logPath: logFile('build'), show: report });
-    return { line: `build: ${String(plan.sources.length)} sources`, hasWorked: true };
+    await runBuild(run);
+    return { line: `build: ${String(plan.changed.length)} sources`, hasWorked: true };
   });
 }
 
@@ -159,7 +159,7 @@ async function ensureBuilt(run, command) {
  */
 async function ensurePrograms(run, command) {
   await step(command, async () => {
-    const { stamp: built } = planBuild(FOLDER);
+    const built = productFingerprint(planBuild(FOLDER));
     const made = await makePrograms({ run, folder: FOLDER, built, logPath: logFile('programs') });
     return {
       line: made ? 'programs of the nodes: made' : 'programs of the nodes: up to date',

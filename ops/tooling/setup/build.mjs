@@ -1,144 +1,136 @@
 /**
- * Decides when a build is due, and removes stale output. A file in dist whose source is gone would otherwise still be
- * imported, tested and started.
+ * Keeps `dist` equal to the sources without their types. Each file is transpiled on its own, so an edit costs one file's work.
+ * Types are checked by `npm run check` (docs/adr/0124).
  */
 import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import process from 'node:process';
 import { SetupProblem } from './problem.mjs';
 
-/** TypeScript 7. The package `typescript` stays at version 5, whose API the lint tools need. */
-const COMPILER = 'node_modules/typescript-native/bin/tsc';
 const OUTPUT = 'dist';
-const STAMP = 'dist/.wardline-build';
-/** With this file tsc writes only changed outputs, and would not restore a deleted one. */
-const COMPILER_RECORD = 'dist/.tsbuildinfo';
-/** Files other than the sources that affect the build. */
+/** One line for each source whose output is current, and for each of the settings. */
+const RECORD = 'dist/.wardline-build';
+/** A change to one of these files makes every output stale. */
 const SETTINGS = ['tsconfig.json', 'package-lock.json'];
 
-/** @typedef {import('./runner.mjs').Run} Run */
-/** @typedef {{ readonly path: string, readonly size: number, readonly mtimeMs: number }} SourceFile */
-
 /**
- * @param {readonly SourceFile[]} files
- * @returns {string} a hash that changes whenever any of the files does
+ * @typedef {object} BuildPlan
+ * @property {boolean} isDue
+ * @property {ReadonlyMap<string, string>} stamps The path, size and time of each source and setting, keyed by path.
+ * @property {readonly string[]} changed The sources to transpile.
+ * @property {readonly string[]} orphans The outputs whose source is gone. They would otherwise still be imported and tested.
  */
-export function fingerprint(files) {
-  const lines = files.map((file) => `${file.path} ${String(file.size)} ${String(file.mtimeMs)}`).sort();
-  return createHash('sha256').update(lines.join('\n')).digest('hex');
-}
-
-/**
- * @param {string} source path of a source file
- * @returns {string | undefined} the path of its compiled output; undefined for a declaration file
- */
-export function outputOf(source) {
-  if (/\.d\.m?ts$/.test(source)) return undefined;
-  const match = /^(.*)\.(m?)(?:ts|js)$/.exec(source);
-  return match === null ? undefined : `${match[1] ?? ''}.${match[2] ?? ''}js`;
-}
-
-/**
- * @param {readonly string[]} outputs paths of programs and source maps in dist
- * @param {readonly string[]} sources
- * @returns {string[]} the outputs without a source
- */
-export function orphans(outputs, sources) {
-  const expected = new Set(sources.map(outputOf));
-  return outputs.filter((path) => /\.m?js(\.map)?$/.test(path) && !expected.has(path.replace(/\.map$/, '')));
-}
 
 /**
  * @param {string} folder
- * @param {string} [prefix]
- * @returns {string[]} paths of all files below, relative to folder
+ * @param {string} prefix A subfolder, which need not exist.
+ * @returns {string[]} The paths of all files below it, relative to `folder`.
  */
-function listFiles(folder, prefix = '') {
+export function listFiles(folder, prefix) {
   if (!fs.existsSync(join(folder, prefix))) return [];
   return fs.readdirSync(join(folder, prefix), { withFileTypes: true }).flatMap((entry) => {
-    const path = prefix === '' ? entry.name : `${prefix}/${entry.name}`;
+    const path = `${prefix}/${entry.name}`;
     return entry.isDirectory() ? listFiles(folder, path) : [path];
   });
 }
 
 /**
  * @param {string} folder
- * @returns {string[]} the source files that tsconfig.json includes and does not exclude
+ * @returns {string[]} All files in the folders that tsconfig.json includes.
  */
-function listSources(folder) {
+export function listProjectFiles(folder) {
   /** @type {unknown} */
-  const parsed = JSON.parse(fs.readFileSync(join(folder, 'tsconfig.json'), 'utf8'));
-  const settings = /** @type {{ include: string[], exclude?: string[] }} */ (parsed);
-  // Each exclusion is a folder; `*` matches one path segment.
-  const excluded = (settings.exclude ?? []).map((area) => new RegExp(`^${area.replaceAll('*', '[^/]+')}/`));
-  return settings.include
-    .flatMap((area) => listFiles(folder, area))
-    .filter((path) => !excluded.some((area) => area.test(path)))
-    .filter((path) => /\.m?(ts|js)$/.test(path));
+  const settings = JSON.parse(fs.readFileSync(join(folder, 'tsconfig.json'), 'utf8'));
+  return /** @type {{ include: string[] }} */ (settings).include.flatMap((area) => listFiles(folder, area));
+}
+
+/** @param {string} source */
+export function outputOf(source) {
+  return `${OUTPUT}/${source.replace(/ts$/, 'js')}`;
 }
 
 /**
  * @param {string} folder
- * @param {readonly string[]} paths
- * @returns {SourceFile[]}
- */
-function statFiles(folder, paths) {
-  return paths.map((path) => {
-    const { size, mtimeMs } = fs.statSync(join(folder, path));
-    return { path, size, mtimeMs };
-  });
-}
-
-/**
- * @param {string} folder
- * @returns {{ isDue: boolean, sources: string[], stamp: string }}
+ * @returns {BuildPlan}
  */
 export function planBuild(folder) {
-  const sources = listSources(folder);
-  const stamp = fingerprint(statFiles(folder, [...sources, ...SETTINGS]));
-  const stampPath = join(folder, STAMP);
-  const isDue = !fs.existsSync(stampPath) || fs.readFileSync(stampPath, 'utf8') !== stamp;
-  return { isDue, sources, stamp };
+  const sources = listProjectFiles(folder).filter((path) => /(?<!\.d)\.m?[jt]s$/.test(path));
+  const stamps = new Map(
+    [...SETTINGS, ...sources].map((path) => {
+      const { size, mtimeMs } = fs.statSync(join(folder, path));
+      return [path, `${path} ${String(size)} ${String(mtimeMs)}`];
+    }),
+  );
+  const recordPath = join(folder, RECORD);
+  const record = new Set(fs.existsSync(recordPath) ? fs.readFileSync(recordPath, 'utf8').split('\n') : []);
+  /** @param {string} path */
+  const isRecorded = (path) => record.has(stamps.get(path) ?? path);
+  const outputs = new Set(listFiles(folder, OUTPUT).filter((path) => /\.m?js(\.map)?$/.test(path)));
+  const changed = SETTINGS.every(isRecorded)
+    ? sources.filter((path) => !isRecorded(path) || !outputs.has(outputOf(path)))
+    : sources;
+  const expected = new Set(sources.map(outputOf));
+  const orphans = [...outputs].filter((path) => !expected.has(path.replace(/\.map$/, '')));
+  return { isDue: changed.length + orphans.length > 0, stamps, changed, orphans };
 }
 
 /**
- * Removes stale files from dist before the compiler runs.
+ * @param {BuildPlan} plan
+ * @returns {string} A hash that changes with any source that a node's programs may import.
+ */
+export function productFingerprint({ stamps }) {
+  const lines = [...stamps.values()].filter((line) => !/^(?:test|ops\/tooling\/lab)\//.test(line));
+  return createHash('sha256').update(lines.sort().join('\n')).digest('hex');
+}
+
+/**
+ * Brings `dist` up to date.
  * @param {string} folder
- * @param {readonly string[]} sources
+ * @returns {Promise<string[]>} The syntax errors. Their files stay due.
  */
-export function tidyOutput(folder, sources) {
-  const output = join(folder, OUTPUT);
-  fs.rmSync(join(folder, STAMP), { force: true });
-  const outputs = listFiles(output);
-  for (const path of orphans(outputs, sources)) {
-    // The pages have their own build, but tsc emits those that other code imports and would not emit them again.
-    const source = path.replace(/js(\.map)?$/, 'ts');
-    if (!fs.existsSync(join(folder, source))) fs.rmSync(join(output, path));
+export async function transpile(folder) {
+  // The set-up loads this module before the npm packages are installed.
+  const { transformSync } = await import('rolldown/utils');
+  const { stamps, changed, orphans } = planBuild(folder);
+  const pending = new Set(changed);
+  const writeRecord = () => {
+    const lines = [...stamps].filter(([path]) => !pending.has(path)).map(([, line]) => line);
+    fs.writeFileSync(join(folder, RECORD), lines.join('\n'));
+  };
+  fs.mkdirSync(join(folder, OUTPUT), { recursive: true });
+  // An interrupted build must not leave a half-written output on record.
+  writeRecord();
+  for (const path of orphans) fs.rmSync(join(folder, path));
+  const problems = [];
+  for (const source of changed) {
+    const { code, map, errors } = transformSync(source, fs.readFileSync(join(folder, source), 'utf8'), {
+      tsconfig: false,
+      target: 'es2023',
+      typescript: { onlyRemoveTypeImports: true },
+      sourcemap: true,
+    });
+    problems.push(...errors.map(({ message }) => message));
+    if (errors.length > 0) continue;
+    const output = join(folder, outputOf(source));
+    const outputFolder = dirname(output);
+    const sources = [relative(outputFolder, join(folder, source))];
+    fs.mkdirSync(outputFolder, { recursive: true });
+    fs.writeFileSync(`${output}.map`, JSON.stringify({ ...map, sources, sourcesContent: undefined }));
+    fs.writeFileSync(output, `${code}//# sourceMappingURL=${relative(outputFolder, output)}.map\n`);
+    pending.delete(source);
   }
-  const present = new Set(outputs);
-  const isIncomplete = sources.map(outputOf).some((path) => path !== undefined && !present.has(path));
-  if (isIncomplete) fs.rmSync(join(folder, COMPILER_RECORD), { force: true });
+  writeRecord();
+  return problems;
 }
 
 /**
- * @param {object} options
- * @param {Run} options.run
- * @param {string} options.folder
- * @param {ReturnType<typeof planBuild>} options.plan
- * @param {string} options.logPath
- * @param {(text: string) => void} options.show
- * @returns {Promise<void>}
- * @throws {SetupProblem} if compilation fails, after the compiler output has been shown
+ * Transpiles in a child process, so that the set-up, which lives as long as the command, stays small.
+ * @param {import('./runner.mjs').Run} run
+ * @throws {SetupProblem} With the syntax errors.
  */
-export async function runBuild({ run, folder, plan, logPath, show }) {
-  tidyOutput(folder, plan.sources);
-  const { code, output } = await run(process.execPath, [COMPILER, '-p', '.'], {
-    logPath,
-  });
-  if (code !== 0) {
-    show(output);
-    throw new SetupProblem('The sources do not compile: fix the compiler errors above and start again.', 1);
-  }
-  fs.writeFileSync(join(folder, STAMP), plan.stamp);
+export async function runBuild(run) {
+  const { code, output } = await run(process.execPath, ['ops/tooling/setup/build-main.mjs']);
+  if (code !== 0)
+    throw new SetupProblem(`${output}\nThe sources do not compile: fix the errors above and start again.`, 1);
 }

@@ -59,7 +59,7 @@ try {
     await unpackNpmPackages(installation);
     await compileNpmPackages(installation);
   }
-  process.exitCode = await runChecks(listChecks(run, FOLDER), { nowMs, print: console.log });
+  process.exitCode = await runChecks(listChecks(run), { nowMs, print: console.log });
 } catch (error) {
   if (error instanceof SetupProblem) console.error(error.message);
   else if (!(error instanceof Stopped)) throw error;

@@ -4,25 +4,18 @@
  * begins with anything else has neither problem.
  */
 
-/** @typedef {{ readonly type?: string, readonly start: number, readonly properties?: readonly SyntaxNode[] }} SyntaxNode */
+/**
+ * The bundler prints a literal with several properties on several lines, indented with tabs. Matching that layout saves
+ * parsing every bundle again, which takes longer than bundling it. test/contract/tooling/bundles.test.ts compares the result
+ * with the syntax trees.
+ */
+const LEADING_SPREAD = /\{\n\t+(?:\/[/*].*\n\t+)*(?=\.\.\.)/g;
 
 /**
- * @param {string} code JavaScript
- * @param {object} tree its ESTree syntax tree, with positions
+ * @param {string} code JavaScript as the bundler prints it
  * @returns {string} equivalent code with the same line numbers; spreading `null` adds nothing (ECMA-262,
  *   CopyDataProperties)
  */
-export function shareShapes(code, tree) {
-  const starts = [0];
-  /** @param {unknown} node */
-  const visit = (node) => {
-    if (typeof node !== 'object' || node === null) return;
-    const { type, properties: [first, second] = [] } = /** @type {SyntaxNode} */ (node);
-    if (type === 'ObjectExpression' && first?.type === 'SpreadElement' && second !== undefined)
-      starts.push(first.start);
-    Object.values(node).forEach(visit);
-  };
-  visit(tree);
-  starts.sort((one, other) => one - other);
-  return starts.map((start, index) => code.slice(start, starts[index + 1])).join('...null, ');
+export function shareShapes(code) {
+  return code.replace(LEADING_SPREAD, '$&...null, ');
 }

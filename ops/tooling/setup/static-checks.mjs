@@ -1,34 +1,13 @@
 /** The static checks, and how their results are reported. */
-import { planBuild, runBuild } from './build.mjs';
-import { SetupProblem } from './problem.mjs';
 
 /** @typedef {import('./runner.mjs').Run} Run */
 /** @typedef {() => Promise<{ code: number, output: string }>} Check */
 
 /**
- * Checks the types of everything but the pages by building it, so that a following `npm test` has nothing to compile.
  * @param {Run} run
- * @param {string} folder
- */
-async function build(run, folder) {
-  const plan = planBuild(folder);
-  const logPath = `${folder}/artefacts/setup/build.log`;
-  let output = '';
-  try {
-    if (plan.isDue) await runBuild({ run, folder, plan, logPath, show: (text) => (output = text) });
-    return { code: 0, output };
-  } catch (error) {
-    if (error instanceof SetupProblem) return { code: 1, output };
-    throw error;
-  }
-}
-
-/**
- * @param {Run} run
- * @param {string} folder root of the repository
  * @returns {Record<string, Check>}
  */
-export function listChecks(run, folder) {
+export function listChecks(run) {
   /** @type {(...args: string[]) => Check} */
   const script =
     (...args) =>
@@ -37,7 +16,7 @@ export function listChecks(run, folder) {
   return {
     format: script('format:check'),
     links: script('links'),
-    types: () => build(run, folder),
+    types: script('tsc', '--', '-p', '.'),
     'types of the pages': script('tsc', '--', '-p', 'web-admin/ui'),
     lint: script('lint'),
     'import rules': script('deps'),

@@ -77,6 +77,7 @@ spec('the guide "Add a feature"', { deadlineMs: 300_000 }, (it, before) => {
   it('gives a server that compiles, with routes and a job that work on a real store', async (t) => {
     const entries = ['test/support/batch-main', ...TESTS.map((path) => `${path}.test`)];
     assert.is(await compile(t, '.'), '');
+    assert.is(await failureOf(t, 'ops/tooling/setup/build-main.mjs'), '');
     assert.is(await failureOf(t, ...entries.map((path) => `dist/${path}.js`)), '');
   });
 

@@ -1,17 +1,10 @@
+import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, readFile, rm, stat, utimes, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, utimes, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import {
-  fingerprint,
-  orphans,
-  outputOf,
-  planBuild,
-  runBuild,
-  tidyOutput,
-} from '#ops/tooling/setup/build.mjs';
-import { createFakeRun, type FakeRun } from './fake-run.js';
+import { planBuild, productFingerprint, transpile } from '#ops/tooling/setup/build.mjs';
 
 async function write(folder: string, path: string, text = ''): Promise<void> {
   await mkdir(dirname(join(folder, path)), { recursive: true });
@@ -21,157 +14,74 @@ async function write(folder: string, path: string, text = ''): Promise<void> {
 async function makeRepository(t: Pick<TestContext, 'defer'>): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'build-'));
   t.defer(() => rm(folder, { recursive: true }));
-  await write(folder, 'tsconfig.json', '{ "include": ["ops", "appliance"] }');
+  await write(folder, 'tsconfig.json', '{ "include": ["ops", "test"] }');
   await write(folder, 'package-lock.json', '{}');
   await write(folder, 'ops/a.ts', 'export {};');
+  await write(folder, 'test/b.ts', 'export {};');
+  assert.equal(await transpile(folder), []);
   return folder;
 }
 
-async function build(folder: string, fake: FakeRun = createFakeRun()): Promise<string> {
-  let shown = '';
-  const show = (text: string): void => {
-    shown += text;
-  };
-  try {
-    await runBuild({ run: fake.run, folder, plan: planBuild(folder), logPath: 'log', show });
-    return 'built';
-  } catch (error) {
-    return `${shown} ${String(error)}`;
-  }
-}
-
 spec('build', (it) => {
-  it('is due initially, and then only after a change', async (t) => {
+  it('transpiles only new and changed sources', async (t) => {
     const folder = await makeRepository(t);
-    await mkdir(join(folder, 'dist'));
-    assert.ok(planBuild(folder).isDue);
-    assert.is(await build(folder), 'built');
-    assert.not.ok(planBuild(folder).isDue);
-    for (const path of [
-      'ops/a.ts',
-      'appliance/new.ts',
-      'ops/tooling/setup/b.mjs',
-      'tsconfig.json',
-      'package-lock.json',
-    ]) {
-      await write(
-        folder,
-        path,
-        path === 'tsconfig.json' ? '{ "include": ["ops",  "appliance"] }' : 'changed;',
-      );
-      assert.ok(planBuild(folder).isDue, path);
-      assert.is(await build(folder), 'built');
+    for (const path of ['ops/a.ts', 'test/new.ts', 'ops/tooling/setup/b.mjs']) {
+      await write(folder, path, 'changed;');
+      assert.equal(planBuild(folder).changed, [path]);
+      await transpile(folder);
+      assert.not.ok(planBuild(folder).isDue, path);
     }
-    await rm(join(folder, 'appliance/new.ts'));
-    assert.ok(planBuild(folder).isDue, 'a deleted source');
   });
 
-  it('is not due after a change to a non-source file', async (t) => {
+  it('transpiles everything after a change of the settings or packages', async (t) => {
     const folder = await makeRepository(t);
-    await mkdir(join(folder, 'dist'));
-    await build(folder);
-    await write(folder, 'ops/notes.md', 'x');
+    for (const path of ['tsconfig.json', 'package-lock.json']) {
+      await utimes(join(folder, path), 1, 1);
+      assert.equal(planBuild(folder).changed, ['ops/a.ts', 'test/b.ts']);
+      await transpile(folder);
+    }
+  });
+
+  it('ignores documents and declaration files', async (t) => {
+    const folder = await makeRepository(t);
+    for (const path of ['ops/notes.md', 'ops/c.d.ts', 'dist/types/ops/a.d.ts']) await write(folder, path);
     assert.not.ok(planBuild(folder).isDue);
   });
 
-  it('shows the compiler output and stays due after a failure', async (t) => {
+  it('names the place of a syntax error, and stays due', async (t) => {
     const folder = await makeRepository(t);
-    await mkdir(join(folder, 'dist'));
-    await build(folder);
-    await write(folder, 'ops/a.ts', 'export {');
-    const compiler = createFakeRun(() => ({ code: 2, output: 'ops/a.ts(1,9): error' }));
-    assert.match(await build(folder, compiler), /^ops\/a\.ts\(1,9\): error .*do not compile/);
-    assert.ok(planBuild(folder).isDue);
+    await write(folder, 'ops/a.ts', '\nconst = 1;');
+    assert.match((await transpile(folder)).join(), 'ops/a.ts:2');
+    assert.equal(planBuild(folder).changed, ['ops/a.ts']);
   });
-});
 
-spec('reverting a change after a failed build', (it) => {
-  it('leaves the build due, because dist matches neither version', async (t) => {
+  it('removes the output of a deleted source, and restores a deleted output', async (t) => {
     const folder = await makeRepository(t);
-    const source = join(folder, 'ops/a.ts');
-    await mkdir(join(folder, 'dist'));
-    const { atime, mtime } = await stat(source);
-    await utimes(source, atime, mtime);
-    await build(folder);
-    await writeFile(source, 'export {');
-    await build(
-      folder,
-      createFakeRun(() => ({ code: 2 })),
+    for (const path of ['test/b.ts', 'dist/ops/a.js']) {
+      await rm(join(folder, path));
+      assert.ok(planBuild(folder).isDue, path);
+      await transpile(folder);
+    }
+    assert.equal(
+      ['test/b.js', 'test/b.js.map', 'ops/a.js'].map((path) => existsSync(join(folder, 'dist', path))),
+      [false, false, true],
     );
-    await writeFile(source, 'export {};');
-    await utimes(source, atime, mtime);
-    assert.ok(planBuild(folder).isDue);
-  });
-});
-
-spec('output of earlier builds', (it) => {
-  it('is removed only where the source is gone', () => {
-    const outputs = [
-      'ops/a.js',
-      'ops/a.js.map',
-      'ops/gone.js',
-      'ops/gone.js.map',
-      'ops/s.mjs',
-      '.tsbuildinfo',
-    ];
-    assert.equal(orphans(outputs, ['ops/a.ts', 'ops/s.mjs', 'ops/types.d.ts']), [
-      'ops/gone.js',
-      'ops/gone.js.map',
-    ]);
   });
 
-  it('is named after its source', () => {
-    assert.is(outputOf('ops/a.test.ts'), 'ops/a.test.js');
-    assert.is(outputOf('ops/a.mts'), 'ops/a.mjs');
-    assert.is(outputOf('ops/a.mjs'), 'ops/a.mjs');
-    assert.is(outputOf('ops/a.d.ts'), undefined);
-    assert.is(outputOf('ops/a.d.mts'), undefined);
-  });
-
-  it('is fully rebuilt when part of it was deleted', async (t) => {
+  it('gives stack traces with the lines of the source', async (t) => {
     const folder = await makeRepository(t);
-    await write(folder, 'dist/.tsbuildinfo');
-    await write(folder, 'dist/ops/a.js');
-    tidyOutput(folder, ['ops/a.ts']);
-    assert.ok(existsSync(join(folder, 'dist/.tsbuildinfo')));
-    await rm(join(folder, 'dist/ops/a.js'));
-    tidyOutput(folder, ['ops/a.ts']);
-    assert.not.ok(existsSync(join(folder, 'dist/.tsbuildinfo')));
+    await write(folder, 'ops/a.ts', 'interface Unused {\n  a: 1;\n}\nthrow new Error("here" as string);');
+    await transpile(folder);
+    const { stderr } = spawnSync(process.execPath, ['--enable-source-maps', join(folder, 'dist/ops/a.js')]);
+    assert.match(String(stderr), `${folder}/ops/a.ts:4:`);
   });
 
-  it('is kept for imported files of a separately built folder', async (t) => {
+  it('makes the programs stale after a change to the product, but not to a test', async (t) => {
     const folder = await makeRepository(t);
-    await write(folder, 'pages/texts.ts');
-    for (const path of [
-      'dist/ops/a.js',
-      'dist/pages/texts.js',
-      'dist/pages/texts.js.map',
-      'dist/pages/gone.js',
-    ])
-      await write(folder, path);
-    tidyOutput(folder, ['ops/a.ts']);
-    assert.ok(existsSync(join(folder, 'dist/pages/texts.js')));
-    assert.ok(existsSync(join(folder, 'dist/pages/texts.js.map')));
-    assert.not.ok(existsSync(join(folder, 'dist/pages/gone.js')));
-  });
-
-  it('is removed for a deleted test before the compiler runs', async (t) => {
-    const folder = await makeRepository(t);
-    await write(folder, 'dist/test/unit/gone.test.js', 'x');
-    await build(folder);
-    assert.not.ok(existsSync(join(folder, 'dist/test/unit/gone.test.js')));
-    assert.is((await readFile(join(folder, 'dist/.wardline-build'), 'utf8')).length, 64);
-  });
-});
-
-spec('source fingerprint', (it) => {
-  it("depends on each file's size and time but not on the listing order", () => {
-    const [a, b] = [
-      { path: 'a.ts', size: 1, mtimeMs: 5 },
-      { path: 'b.ts', size: 2, mtimeMs: 6 },
-    ];
-    assert.is(fingerprint([a, b]), fingerprint([b, a]));
-    assert.is.not(fingerprint([a, b]), fingerprint([a, { ...b, size: 3 }]));
-    assert.is.not(fingerprint([a, b]), fingerprint([a, { ...b, mtimeMs: 7 }]));
+    const original = productFingerprint(planBuild(folder));
+    await write(folder, 'test/b.ts', 'changed;');
+    assert.is(productFingerprint(planBuild(folder)), original);
+    await utimes(join(folder, 'ops/a.ts'), 1, 1);
+    assert.is.not(productFingerprint(planBuild(folder)), original);
   });
 });

@@ -1,11 +1,12 @@
 import { execFileSync } from 'node:child_process';
-import { readFile } from 'node:fs/promises';
-import { parseAst } from 'rolldown/parseAst';
+import { transformSync } from 'rolldown/utils';
 import { shareShapes } from '#ops/tooling/setup/share-shapes.mjs';
-import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 
-const shared = (code: string): string => shareShapes(code, parseAst(code));
+/** Prints the code as the bundler does, and returns the result on one line. */
+function shared(code: string): string {
+  return shareShapes(transformSync('example.js', code).code).replaceAll(/\s+/g, ' ').trim();
+}
 
 spec('object literals that begin with a spread', (it) => {
   it('get a leading null spread, also when nested or after Chinese text', () => {
@@ -26,10 +27,5 @@ spec('object literals that begin with a spread', (it) => {
       JSON.stringify([%HaveSameMap(one, other), one])`;
     const output = execFileSync(process.execPath, ['--allow-natives-syntax', '--print', program]);
     assert.equal(JSON.parse(String(output)), [true, { a: 1, b: 2 }]);
-  });
-
-  it('keep the null spread in the bundled programs, although the bundler removes no-ops', async () => {
-    const program = await readFile(`${projectRoot}/artefacts/programs/calls.js`, 'utf8');
-    assert.ok(program.includes('...null, ...'));
   });
 });
