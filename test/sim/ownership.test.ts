@@ -11,7 +11,6 @@ import type { Rng } from '#cluster/base/rng.js';
 import { StallDamper } from '#cluster/ownership/stall-damper.js';
 import { SimulatedNode, stepPair } from '#test/support/sim/vrrp-model.js';
 import { assert, spec } from '#test/support/spec.js';
-import { isThorough } from '#test/support/thoroughness.js';
 
 const STEP_MS = 10;
 
@@ -148,7 +147,7 @@ class Simulation {
 
 spec('address ownership under random faults', { deadlineMs: 60_000 }, (it) => {
   it('ends with one settled owner and one generation on both nodes', (t) => {
-    for (let round = 0; round < (isThorough ? 300 : 100); round += 1) {
+    for (let round = 0; round < 300; round += 1) {
       const simulation = new Simulation(t.rng);
       for (let index = 0; index < 12; index += 1) {
         simulation.run(t.rng.integer(10, 1500));

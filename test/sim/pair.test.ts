@@ -4,9 +4,8 @@ import { seededRng } from '#cluster/base/rng.js';
 import { PairDay } from '#test/support/sim/pair-day.js';
 import { drawSeed, findFaultyDays, playDay } from '#test/support/sim/play-days.js';
 import { assert, spec } from '#test/support/spec.js';
-import { isThorough } from '#test/support/thoroughness.js';
 
-const DAYS = isThorough ? 80 : 30;
+const DAYS = 80;
 /** About a quarter of these days fail when a node forgets its calls. */
 const SABOTAGED_DAYS = 60;
 const DETECTIONS_MIN = 5;

@@ -10,7 +10,6 @@ import type {
 import { isFree } from '#appliance/call-control/acd/model/seat.js';
 import type { Rng } from '#cluster/base/rng.js';
 import { assert, spec } from '#test/support/spec.js';
-import { isThorough } from '#test/support/thoroughness.js';
 import { department, QueueBench } from '#test/unit/appliance/call-control/acd/model/queue-bench.js';
 
 const SEATS = 30;
@@ -263,7 +262,7 @@ spec('ACD across two nodes: one department, 30 seats', (it) => {
   });
 
   it('loses no caller when the link is cut and restored and seats reject calls', (t) => {
-    for (let day = 0; day < (isThorough ? 6 : 2); day += 1) {
+    for (let day = 0; day < 6; day += 1) {
       const pair = new Pair(t.rng, t.rng.pick(['longestIdle', 'ringAll']), t.rng.integer(0, 2));
       for (let number = 0; number < 6; number += 1) pair.seat(...seatOf(number));
       let arrived = 0;

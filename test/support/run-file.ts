@@ -8,10 +8,12 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import type { Readable } from 'node:stream';
 import { livingGroupMembers, signalGroup } from './process-group.js';
 import type { PlannedFile } from './run-plan.js';
 import type { FileEnd } from './run-verdict.js';
-import { parseFileResult } from './test-result.js';
+import { parseFileResult, type CaseResult } from './test-result.js';
 
 const STOP_GRACE_MS = 5_000;
 /** Time that child processes get to exit after the test process has exited. */
@@ -24,6 +26,8 @@ export interface RunFileOptions {
   readonly environment: NodeJS.ProcessEnv;
   /** Aborted, with the reason as text, when the whole run must stop. */
   readonly stop: AbortSignal;
+  /** Called as each test ends, without the text of its result. */
+  readonly onCase?: (result: CaseResult) => void;
   /** For tests of this module; default 5 s. */
   readonly stopGraceMs?: number;
 }
@@ -102,12 +106,15 @@ async function runIn(folder: string, file: PlannedFile, options: RunFileOptions)
   ];
   const child = spawn(process.execPath, args, {
     cwd: options.projectRoot,
-    env: { ...options.environment, WARDLINE_TEST_RESULT: resultPath },
-    // A file, not a pipe: a pipe stays open as long as any grandchild lives.
-    stdio: ['ignore', output, output],
+    env: { ...options.environment, WARDLINE_TEST_RESULT: resultPath, WARDLINE_TEST_PROGRESS_FD: '3' },
+    // The output goes to a file, because a pipe stays open as long as any grandchild lives.
+    stdio: ['ignore', output, output, 'pipe'],
     detached: true,
   });
   closeSync(output);
+  createInterface(child.stdio[3] as Readable).on('line', (line) => {
+    options.onCase?.(JSON.parse(line) as CaseResult);
+  });
   const end = exited(child);
   const stopReason = guard(child, file.timeoutMs, options);
   const { exitCode, signal } = await end;

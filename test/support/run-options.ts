@@ -1,15 +1,16 @@
 /** Parses the command line of the test runner. Pure. */
-import { parseArgs } from 'node:util';
+import { parseTestArguments, type Suite } from '#ops/tooling/setup/test-selection.mjs';
 import { parseSlowness } from './slowness.js';
 
 export interface RunOptions {
-  /** `main` is `npm test`. run-plan.ts lists the folders of the others. */
-  readonly suite: 'main' | 'long' | 'faults' | 'interop';
+  readonly suite: Suite;
   /** Whether to reuse the results of files that have already passed on this code. */
   readonly resume: boolean;
   readonly failOnSkip: boolean;
-  /** See thoroughness.ts. */
-  readonly isThorough: boolean;
+  /** Whether `openTestStore` returns SQLite in the test's process instead of rqlited. */
+  readonly isInProcess: boolean;
+  readonly hasCoverage: boolean;
+  readonly showsHelp: boolean;
   /** A file runs when its path contains one of these words. Empty selects every file. */
   readonly words: readonly string[];
   readonly junitPath: string | undefined;
@@ -30,23 +31,31 @@ export interface RunOptions {
 
 export class UsageError extends Error {}
 
-/** `npm test` draws the same random numbers on every run. */
+/** Whether the suite is one of the two tiers that CI runs. */
+export function isTier(suite: Suite): boolean {
+  return suite === 'main' || suite === 'features';
+}
+
+/** CI draws the same random numbers on every run. */
 const FIXED_SEED = 'wardline';
-/** In `npm test` a deadline only catches a hang, so it is generous enough for a busy machine. */
+/** In CI a deadline only catches a hang, so it is generous enough for a busy machine. */
 const RELAXED_SLOWNESS = '3';
 
 export const RUN_USAGE = `Usage: npm test -- [WORD...] [options]
+       npm run test:features -- [WORD...] [options]
        npm run test:long -- [WORD...] [options]
        npm run test:faults -- [WORD...] [options]
        npm run test:interop -- [WORD...] [options]
-  WORD             run only the files whose path contains WORD; default: all
-  --resume         do not repeat the files that have passed on this code; not for npm test
+  WORD             run only the files whose path contains WORD; npm test then looks in both tiers
+  --watch          run again after every change; without a WORD, run the tests that import the changed file
+  --resume         do not repeat the files that have passed on this code; for the long suites
   --fail-on-skip   count a skipped test as a failure, as CI does
-  --thorough       use a real rqlited and the largest inputs in every test, as the other suites do
+  --in-process     run the features' SQL on SQLite in the test's process, which is faster than rqlited
+  --coverage       write a report to artefacts/coverage; without a WORD, of the unit, sim and contract tests
   --junit FILE     also write the result as JUnit XML
-  --timeout S      seconds per file; default: 180, or 300 for batches and files that run alone
+  --timeout S      seconds per process, multiplied by WARDLINE_TEST_SLOWNESS; default: 300
   --jobs N         files to run in parallel; default: the number of cores plus two
-  --seed TEXT      seed of all random numbers; default: fixed in npm test, random in test:long and test:faults
+  --seed TEXT      seed of all random numbers; default: fixed, but random in test:long and test:faults
   --clips FOLDER   recordings for the speech tests of test:interop; default: the voice of the prompts
   --model MODEL    their speech model, a name or a folder; default: the best that can be downloaded
   --root FOLDER    project folder; default: the one that contains this runner`;
@@ -58,25 +67,9 @@ function wholeNumber(option: string, text: string | undefined): number | undefin
   return Number(text);
 }
 
-const OPTIONS = {
-  long: { type: 'boolean', default: false },
-  resume: { type: 'boolean', default: false },
-  'fail-on-skip': { type: 'boolean', default: false },
-  thorough: { type: 'boolean', default: false },
-  faults: { type: 'boolean', default: false },
-  interop: { type: 'boolean', default: false },
-  junit: { type: 'string' },
-  timeout: { type: 'string' },
-  jobs: { type: 'string' },
-  seed: { type: 'string' },
-  root: { type: 'string' },
-  clips: { type: 'string' },
-  model: { type: 'string' },
-} as const;
-
 function parsed(args: readonly string[]) {
   try {
-    return parseArgs({ args: [...args], options: OPTIONS, allowPositionals: true });
+    return parseTestArguments(args);
   } catch (error) {
     throw new UsageError(error instanceof Error ? error.message : String(error));
   }
@@ -91,20 +84,21 @@ export function parseRunArguments(
   environment: Readonly<Record<string, string | undefined>>,
   cores: number,
 ): RunOptions {
-  const { values, positionals } = parsed(args);
+  const { suite, words, values } = parsed(args);
   const seconds =
     wholeNumber('--timeout', values.timeout) ??
     wholeNumber('WARDLINE_TEST_TIMEOUT', environment['WARDLINE_TEST_TIMEOUT']);
-  const suite = (['interop', 'faults', 'long'] as const).find((name) => values[name]) ?? 'main';
-  if (values.resume && suite === 'main')
+  if (values.resume && isTier(suite))
     throw new UsageError('--resume is for the long suites: use npm run test:long -- --resume');
   const isLong = suite === 'long' || suite === 'faults';
   return {
     suite,
     resume: values.resume,
     failOnSkip: values['fail-on-skip'],
-    isThorough: values.thorough || suite !== 'main',
-    words: positionals,
+    isInProcess: values['in-process'],
+    hasCoverage: values.coverage,
+    showsHelp: values.help,
+    words,
     junitPath: values.junit,
     timeoutMs: seconds === undefined ? undefined : seconds * 1000,
     slowness: parseSlowness(environment['WARDLINE_TEST_SLOWNESS'] ?? (isLong ? '1' : RELAXED_SLOWNESS)),

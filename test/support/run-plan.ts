@@ -1,5 +1,7 @@
-/** Decides which test files run, their timeouts, and which of them may run in parallel. Pure. */
-import type { RunOptions } from './run-options.js';
+/** Decides which test files share a process, their timeouts, and which of them may run in parallel. Pure. */
+import { outputOf } from '#ops/tooling/setup/build.mjs';
+import { selectTests } from '#ops/tooling/setup/test-selection.mjs';
+import { isTier, type RunOptions } from './run-options.js';
 
 export interface PlannedFile {
   /** Path of the source, relative to the project. Shown in the output. */
@@ -13,110 +15,83 @@ export interface PlannedFile {
 }
 
 export interface RunPlan {
+  /** These have daemons and real timers, so they end before a lab site starts. */
   readonly together: readonly PlannedFile[];
-  /** These start a lab site or measure time, so they run one at a time, after the others. */
+  /** These start a lab site or measure time, so they run one at a time. */
   readonly alone: readonly PlannedFile[];
-  /** These run during the stories, which mostly wait. */
+  /** The unit tests and simulations run during the stories, which mostly wait. */
   readonly duringStories: readonly PlannedFile[];
 }
 
-const STORIES = 'test/stories/';
+export const STORIES = 'test/stories/';
 const STORIES_MAIN = 'dist/test/support/site/stories-main.js';
 const BATCH_MAIN = 'dist/test/support/batch-main.js';
-/**
- * The tests that share a process in a full run, because loading and warming up their code takes about 10 s in each. A file
- * belongs to the first batch that matches. The longest batches come first, so that all jobs end at about the same time.
- */
-const BATCHES = {
-  'test/contract/channels': /^test\/contract\/channels\//,
-  'test/contract/patients': /^test\/contract\/patients\//,
-  'test/contract/platform+release': /^test\/contract\/(?:platform|release-[^/]+)\//,
-  'test/contract/site+telephony+tooling': /^test\/contract\/(?:site|telephony|tooling)\//,
-  'test/contract/others': /^test\/contract\//,
-  'test/unit/web-admin': /^test\/unit\/web-admin\//,
-  'test/unit/cluster+business': /^test\/unit\/(?:cluster|appliance\/business)\//,
-  'test/unit/call-control+sim': /^test\/(?:unit\/appliance\/call-control|sim)\//,
-  'test/unit/ops+firmware-config': /^test\/unit\/(?:ops|firmware-config)\//,
-  'test/unit/appliance': /^test\/unit\/appliance\//,
-};
-const TOGETHER_TIMEOUT_MS = 180_000;
-const ALONE_TIMEOUT_MS = 300_000;
+/** In a larger run the files of a folder share a process, because loading and warming up their code takes seconds. */
+const UNBATCHED_FILES_MAX = 20;
+const BATCH_FOLDER = /^test\/(?:unit\/appliance\/(?:call-control|business)|[^/]+\/[^/]+)(?=\/)/;
+/** Keeps a batch of slow files to a few minutes, so that all jobs end at about the same time. */
+const SLOW_FILES_PER_BATCH = 10;
+const TIMEOUT_MS = 300_000;
 /** These files install whole machines, and may have to build their image, or play a script of several minutes. */
 const LONG_TESTS =
-  /^test\/package\/|\/(reports-site|key-rotation|starvation|busy-hour|overload|unattended-callers|pbx|first-patient|demo-pages|demo-call|console\/panel|console\/navigation)\./;
+  /^test\/package\/|\/(reports-site|key-rotation|starvation|busy-hour|overload|unattended-callers|pbx|first-patient|demo-pages|demo-call|console\/panel)(-browser)?\./;
 const LONG_TIMEOUT_MS = 1_800_000;
+/** These files run both tiers. */
+const WHOLE_SUITE_TIMEOUT_MS = 5_400_000;
 
-/** The files of each suite other than `npm test`, which runs the rest, including those directly in test/browser. */
-const SUITES = {
-  long: /^test\/(?:faults|integration|package|browser\/[^/]+)\//,
-  faults: /^test\/faults\//,
-  interop: /^test\/interop\//,
-};
-
-function isInSuite(source: string, suite: RunOptions['suite']): boolean {
-  if (suite === 'main') return !Object.values(SUITES).some((files) => files.test(source));
-  return SUITES[suite].test(source);
+function longTimeoutMs(source: string): number {
+  if (source.includes('/whole-suite-')) return WHOLE_SUITE_TIMEOUT_MS;
+  return LONG_TESTS.test(source) ? LONG_TIMEOUT_MS : TIMEOUT_MS;
 }
 
-function compiledPath(source: string): string {
-  return `dist/${source.replace(/\.ts$/, '.js')}`;
+function hasDaemons({ name }: PlannedFile): boolean {
+  return !/^test\/(?:unit|sim)\//.test(name);
 }
 
-function findBatch({ name }: PlannedFile): string | undefined {
-  return Object.entries(BATCHES).find(([, files]) => files.test(name))?.[0];
+function combine(files: readonly PlannedFile[]): PlannedFile[] {
+  const folders = new Map<string, PlannedFile[]>();
+  for (const file of files) {
+    const folder = BATCH_FOLDER.exec(file.name)?.[0] ?? file.name;
+    folders.set(folder, [...(folders.get(folder) ?? []), file]);
+  }
+  const batches = [...folders].flatMap(([name, members]) => {
+    const [first] = members;
+    if (first === undefined || members.length === 1) return members;
+    const count = hasDaemons(first) ? Math.ceil(members.length / SLOW_FILES_PER_BATCH) : 1;
+    return Array.from({ length: count }, (_, part) => ({
+      name: count === 1 ? name : `${name}#${String(part + 1)}`,
+      compiled: BATCH_MAIN,
+      args: members.filter((_file, index) => index % count === part).map(({ compiled }) => compiled),
+      timeoutMs: first.timeoutMs,
+      isBatch: true,
+    }));
+  });
+  return batches.sort((one, other) => other.args.length - one.args.length);
 }
 
 /** @param sources Paths of all `*.test.ts` and `*.story.ts` files, relative to the project. */
 export function planRun(sources: readonly string[], options: RunOptions): RunPlan {
-  const { suite, words, slowness } = options;
-  const timeoutMs = (defaultMs: number): number => (options.timeoutMs ?? defaultMs) * slowness;
-  const plan = (source: string, defaultMs: number): PlannedFile => ({
+  const plan = (source: string, defaultMs = TIMEOUT_MS): PlannedFile => ({
     name: source,
-    compiled: compiledPath(source),
+    compiled: outputOf(source),
     args: [],
-    timeoutMs: timeoutMs(defaultMs),
+    timeoutMs: (options.timeoutMs ?? defaultMs) * options.slowness,
   });
-  const selected = sources
-    .filter((source) => isInSuite(source, suite))
-    .filter((source) => words.length === 0 || words.some((word) => source.includes(word)))
-    .sort();
-  if (suite !== 'main')
-    return {
-      together: [],
-      duringStories: [],
-      alone: selected.map((source) =>
-        plan(source, LONG_TESTS.test(source) ? LONG_TIMEOUT_MS : ALONE_TIMEOUT_MS),
-      ),
-    };
+  const selected = selectTests(sources, options);
+  if (!isTier(options.suite)) {
+    const alone = selected.map((source) => plan(source, longTimeoutMs(source)));
+    return { together: [], alone, duringStories: [] };
+  }
 
   // All stories run in one process, so that they share one lab site.
   const stories = selected.filter((source) => source.startsWith(STORIES));
-  const site: PlannedFile = {
-    name: STORIES,
-    compiled: STORIES_MAIN,
-    args: stories.map(compiledPath),
-    timeoutMs: timeoutMs(ALONE_TIMEOUT_MS),
-  };
-  const files = selected
-    .filter((source) => !stories.includes(source))
-    .map((source) => plan(source, TOGETHER_TIMEOUT_MS));
-  const alone = stories.length === 0 ? [] : [site];
-  if (words.length > 0)
-    return stories.length === 0
-      ? { together: files, alone, duringStories: [] }
-      : { together: [], alone, duringStories: files };
-
-  const batches = Object.keys(BATCHES).flatMap((name): PlannedFile[] => {
-    const args = files.filter((file) => findBatch(file) === name).map(({ compiled }) => compiled);
-    return args.length === 0
-      ? []
-      : [{ name, compiled: BATCH_MAIN, args, isBatch: true, timeoutMs: timeoutMs(ALONE_TIMEOUT_MS) }];
-  });
-  // The tests with daemons and real timers are kept apart from the lab site.
-  const contracts = batches.filter(({ name }) => name.startsWith('test/contract/'));
+  const site = { ...plan(STORIES), compiled: STORIES_MAIN, args: stories.map(outputOf) };
+  const files = selected.filter((source) => !stories.includes(source)).map((source) => plan(source));
+  const processes = files.length > UNBATCHED_FILES_MAX ? combine(files) : files;
+  if (stories.length === 0) return { together: processes, alone: [], duringStories: [] };
   return {
-    together: [...contracts, ...files.filter((file) => findBatch(file) === undefined)],
-    alone,
-    duringStories: batches.filter((batch) => !contracts.includes(batch)),
+    together: processes.filter(hasDaemons),
+    alone: [site],
+    duringStories: processes.filter((file) => !hasDaemons(file)),
   };
 }

@@ -1,4 +1,5 @@
 /** Formats the output of the test runner as lines without line endings. Pure. */
+import { selectTests, type Selection } from '#ops/tooling/setup/test-selection.mjs';
 import type { FileVerdict } from './run-verdict.js';
 import { countCases, countsText, type CaseResult, type Counts } from './test-result.js';
 
@@ -79,11 +80,32 @@ export function totalCounts(verdicts: readonly FileVerdict[]): Counts {
   return countCases(verdicts.flatMap((verdict) => verdict.cases));
 }
 
+const SUITES = [
+  ['main', 'npm test', 'unit tests, simulations, and the main job on a lab site'],
+  ['features', 'npm run test:features', 'contract tests on rqlited, pages and the other stories; CI runs them too'],
+  ['long', 'npm run test:long', 'real failures, fuzzing and installations'],
+  ['interop', 'npm run test:interop', 'third-party peers'],
+] as const;
+
+/** Names the other commands that have matching files, so that a green run is not taken for more than it is. */
+export function scopeLines(tests: readonly string[], selection: Selection): string[] {
+  const { words } = selection;
+  const selected = new Set(selectTests(tests, selection));
+  const left = tests.filter((test) => !selected.has(test));
+  const lines = SUITES.flatMap(([suite, script, contents]) => {
+    const { length } = selectTests(selectTests(left, { suite, words: [] }), { suite, words });
+    const command = words.length === 0 ? script : `${script} -- ${words.join(' ')}`;
+    return length === 0 ? [] : `  ${command}  (${String(length)} ${length === 1 ? 'file' : 'files'}: ${contents})`;
+  });
+  return lines.length === 0 ? [] : ['', 'not in this run:', ...lines];
+}
+
 /** The last line is exactly `N passed, N failed, N skipped`. */
-export function summaryLines(verdicts: readonly FileVerdict[]): string[] {
+export function summaryLines(verdicts: readonly FileVerdict[], scope: readonly string[] = []): string[] {
   return [
     ...caseLines('skipped:', verdicts, 'skipped'),
     ...slowestLines(verdicts),
+    ...scope,
     ...caseLines('failed:', verdicts, 'failed'),
     ...logLines(verdicts),
     '',

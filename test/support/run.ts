@@ -1,36 +1,32 @@
 /**
- * The test runner behind `npm test` and the `test:long`, `test:faults` and `test:interop` scripts.
+ * The test runner behind `npm test` and the other `test:` scripts.
  *
- * Each file runs in its own process, except that a full run combines most unit and contract tests into batches. The last line of
+ * Each file runs in its own process, except that a large run combines the files of a folder into batches. The last line of
  * output is `N passed, N failed, N skipped`. Exit codes: 0 when nothing failed and something passed, 1 otherwise, 2 for
  * invalid arguments or a missing tool, 130 after Ctrl-C (a second Ctrl-C exits immediately).
  */
-import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
+import { listTests, selectTests } from '#ops/tooling/setup/test-selection.mjs';
 import { installInteropTools, MissingToolError } from './interop/tools.js';
 import { projectRoot } from './project-files.js';
+import { clearCoverage, COUNTERS_FOLDER, reportCoverage } from './run-coverage.js';
 import { runFile } from './run-file.js';
 import { RunHistory } from './run-history.js';
 import { junitXml } from './run-junit.js';
-import { parseRunArguments, RUN_USAGE, UsageError, type RunOptions } from './run-options.js';
-import { planRun, type PlannedFile } from './run-plan.js';
-import { fileLines, logFolderOf, progressText, runExitCode, summaryLines } from './run-summary.js';
+import { isTier, parseRunArguments, RUN_USAGE, UsageError, type RunOptions } from './run-options.js';
+import { planRun, STORIES, type PlannedFile } from './run-plan.js';
+import { RunProgress } from './run-progress.js';
+import { logFolderOf, runExitCode, scopeLines, summaryLines } from './run-summary.js';
 import { failSkippedCases, judgeFile, type FileVerdict } from './run-verdict.js';
-import { countCases } from './test-result.js';
+import { countCases, type CaseResult } from './test-result.js';
 
 const EXIT_USAGE = 2;
 const EXIT_INTERRUPTED = 130;
-const STILL_RUNNING_INTERVAL_MS = 30_000;
 
 function print(lines: readonly string[]): void {
   process.stdout.write(`${lines.join('\n')}\n`);
-}
-
-function testSources(root: string): string[] {
-  return readdirSync(join(root, 'test'), { recursive: true, encoding: 'utf8' })
-    .filter((path) => /^[^/]+\/.*\.(test|story)\.ts$/.test(path))
-    .map((path) => `test/${path}`);
 }
 
 /** Takes files from `waiting` and runs at most `jobs` at once. It starts no further file after `stop` is aborted. */
@@ -63,8 +59,7 @@ function stopOnSignal(): AbortSignal {
 async function runWithLogs(
   file: PlannedFile,
   options: RunOptions,
-  root: string,
-  stop: AbortSignal,
+  { root, stop, onCase }: { root: string; stop: AbortSignal; onCase: (result: CaseResult) => void },
 ): Promise<FileVerdict> {
   const logs = join(root, logFolderOf(file.name));
   rmSync(logs, { recursive: true, force: true });
@@ -72,15 +67,16 @@ async function runWithLogs(
   const environment = {
     ...process.env,
     // These tests download nothing, and each of their hundreds of Node processes would parse the certificates.
-    ...(options.suite === 'main' && { NODE_EXTRA_CA_CERTS: undefined }),
+    ...(isTier(options.suite) && { NODE_EXTRA_CA_CERTS: undefined }),
+    ...(options.hasCoverage && file.name !== STORIES && { NODE_V8_COVERAGE: join(root, COUNTERS_FOLDER) }),
     WARDLINE_SEED: options.seed,
     WARDLINE_TEST_SLOWNESS: String(options.slowness),
-    WARDLINE_TEST_SHORTCUTS: options.isThorough ? '' : '1',
+    WARDLINE_TEST_IN_PROCESS: options.isInProcess ? '1' : '',
     WARDLINE_LOG_ARCHIVE: logs,
     WARDLINE_SPEECH_CLIPS: options.clips,
     WARDLINE_SPEECH_MODEL: options.model,
   };
-  const judged = judgeFile(await runFile(file, { projectRoot: root, environment, stop }));
+  const judged = judgeFile(await runFile(file, { projectRoot: root, environment, stop, onCase }));
   const verdict = options.failOnSkip ? failSkippedCases(judged) : judged;
   if (countCases(verdict.cases).failed > 0) writeFileSync(join(logs, 'output.txt'), verdict.output);
   else rmSync(logs, { recursive: true, force: true });
@@ -88,28 +84,21 @@ async function runWithLogs(
 }
 
 async function runAll(options: RunOptions, root: string, stop: AbortSignal): Promise<FileVerdict[]> {
-  const { together, alone, duringStories } = planRun(testSources(root), options);
+  const { together, alone, duringStories } = planRun(listTests(root), options);
   const verdicts: FileVerdict[] = [];
-  const history = options.suite === 'main' ? undefined : new RunHistory(root);
-  const startMs = performance.now();
-  const total = together.length + alone.length + duringStories.length;
-  const progress = (): string => progressText(verdicts.length, total, performance.now() - startMs);
+  const history = isTier(options.suite) ? undefined : new RunHistory(root);
+  const progress = new RunProgress(together.length + alone.length + duringStories.length, print);
   const run = async (file: PlannedFile): Promise<void> => {
     const earlier = options.resume ? history?.findPassed(file.name) : undefined;
     if (earlier !== undefined) {
       verdicts.push(earlier);
-      print([`${progress()} passed earlier on this code: ${file.name}`]);
+      progress.reuse(earlier);
       return;
     }
-    const reminder = setInterval(() => {
-      print([`${progress()} still running: ${file.name}`]);
-    }, STILL_RUNNING_INTERVAL_MS);
-    const verdict = await runWithLogs(file, options, root, stop);
-    clearInterval(reminder);
+    const verdict = await runWithLogs(file, options, { root, stop, onCase: progress.start(file.name) });
     if (!stop.aborted) history?.record(verdict);
     verdicts.push(verdict);
-    const [first = '', ...details] = fileLines(verdict);
-    print([`${progress()} ${first}`, ...details]);
+    progress.finish(verdict);
   };
   // The lab site takes the place of three files.
   const jobsLeft = Math.max(1, options.jobs - 3);
@@ -123,21 +112,30 @@ async function runAll(options: RunOptions, root: string, stop: AbortSignal): Pro
       .then(() => runFiles(rest, labJobs, run, stop)),
     beforeRest.then(() => runFiles(rest, jobsLeft, run, stop)),
   ]);
-  if (verdicts.length === 0) {
-    const other = options.suite === 'long' ? 'npm test' : 'npm run test:long';
-    print([`No test file matches. Try: ${other} -- ${options.words.join(' ')}`]);
-  }
+  progress.close();
   return verdicts;
 }
 
 async function main(): Promise<number> {
   const options = parseRunArguments(process.argv.slice(2), process.env, availableParallelism());
+  if (options.showsHelp) {
+    print([RUN_USAGE]);
+    return 0;
+  }
+  const root = options.root ?? projectRoot;
+  const tests = listTests(root);
+  const scope = scopeLines(tests, options);
+  const count = selectTests(tests, options).length;
+  print(count === 0 ? ['No test file matches.'] : [`Running ${String(count)} of ${String(tests.length)} test files.`]);
+  if (options.words.length === 0) print(scope);
+  if (options.hasCoverage) clearCoverage(root);
   if (options.suite === 'interop') installInteropTools(options.words, print);
   const stop = stopOnSignal();
-  const verdicts = await runAll(options, options.root ?? projectRoot, stop);
+  const verdicts = await runAll(options, root, stop);
+  if (options.hasCoverage && count > 0 && !stop.aborted) print(reportCoverage(root));
   if (options.junitPath !== undefined) writeFileSync(options.junitPath, junitXml(verdicts));
   if (stop.aborted) print(['', `${String(stop.reason)}: the files that had not started are not counted`]);
-  print(summaryLines(verdicts));
+  print(summaryLines(verdicts, scope));
   return stop.aborted ? EXIT_INTERRUPTED : runExitCode(verdicts);
 }
 

@@ -11,11 +11,12 @@
  * at least one test and every test passed or was skipped with a reason.
  *
  * Environment: WARDLINE_SEED (repeats the random numbers of an earlier run), WARDLINE_TEST_SLOWNESS (multiplies
- * deadlines), WARDLINE_TEST_RESULT (path of the JSON result file; see test-result.ts).
+ * deadlines), WARDLINE_TEST_RESULT (path of the JSON result file; see test-result.ts), WARDLINE_TEST_PROGRESS_FD
+ * (a descriptor that gets one line of JSON as each test ends).
  */
 import { nextUvuSuite } from './uvu-deferred.js';
 import { randomBytes } from 'node:crypto';
-import { realpathSync, writeFileSync } from 'node:fs';
+import { realpathSync, writeFileSync, writeSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { suite as uvuSuite } from 'uvu';
 import { failureText } from './failure-text.js';
@@ -47,8 +48,10 @@ const LEAK_GRACE_MS = 500;
 
 const seed = process.env['WARDLINE_SEED'] ?? randomBytes(6).toString('hex');
 const resultPath = process.env['WARDLINE_TEST_RESULT'];
+const progressFd = process.env['WARDLINE_TEST_PROGRESS_FD'];
 // A test that starts another test file must not have its own result overwritten.
 delete process.env['WARDLINE_TEST_RESULT'];
+delete process.env['WARDLINE_TEST_PROGRESS_FD'];
 
 const results: CaseResult[] = [];
 const uncaughtErrors = new Set<unknown>();
@@ -132,6 +135,7 @@ class SpecBuilder {
 
 function noteResult(result: CaseResult): void {
   results.push(result);
+  if (progressFd !== undefined) writeSync(Number(progressFd), `${JSON.stringify({ ...result, text: '' })}\n`);
   if (result.status !== 'failed') return;
   // Throw a new error instead of the original, because uvu's formatter aborts the suite on errors that it does not
   // expect.

@@ -3,7 +3,7 @@
  * The two commands: installs what is missing (Debian packages, npm packages), builds what has changed, and then runs
  * the command itself. Refuses in one sentence what it cannot put right: exit code 2.
  *
- *     node ops/tooling/setup/bootstrap.mjs start|test|test:long|test:faults|test:interop|lab|bench|soak [arguments]
+ *     node ops/tooling/setup/bootstrap.mjs start|test|test:features|test:long|test:faults|test:interop|lab|bench|soak [arguments]
  */
 import { dirname, join, resolve } from 'node:path';
 import { performance } from 'node:perf_hooks';
@@ -11,8 +11,8 @@ import process from 'node:process';
 import { clearInterval, setInterval } from 'node:timers';
 import { fileURLToPath } from 'node:url';
 import { planBuild, productFingerprint, runBuild } from './build.mjs';
-import { planCommand } from './command-plan.mjs';
-import { findMissingPackages, installDebianPackages, wantedPackages } from './debian-packages.mjs';
+import { findCommandNeeds, planCommand } from './command-plan.mjs';
+import { BUILD_TOOLS, findMissingPackages, installDebianPackages, wantedPackages } from './debian-packages.mjs';
 import {
   completePath,
   findHostProblem,
@@ -35,11 +35,12 @@ import { findSudoUser, returnFiles, runThroughSudo, stopWithSudoCaller } from '.
 
 const FOLDER = resolve(dirname(fileURLToPath(import.meta.url)), '../../..');
 const NPM_CHECK_MS = 500;
+const STEP_PROGRESS_MS = 10_000;
 /** Precedes the command when root runs this script as the user who called sudo, to install npm packages and build. */
 const CHECKOUT_ONLY = '--checkout-only';
 const DISK_FULL = 'The disk is full: free some space and start again.';
 
-/** @typedef {import('./command-plan.mjs').CommandPlan} CommandPlan */
+/** @typedef {import('./command-plan.mjs').CommandPlan & { needs: ReturnType<typeof findCommandNeeds> }} CommandPlan */
 /** @typedef {import('./runner.mjs').Run} Run */
 
 /** @param {string} line */
@@ -48,17 +49,24 @@ function report(line) {
 }
 
 /**
- * Runs a step and prints its duration.
+ * Runs a step and prints its duration. A long step also says that it is still at work.
  * @param {CommandPlan} command
- * @param {() => Promise<{ line: string, hasWorked: boolean }>} action
+ * @param {string} name
+ * @param {() => Promise<string | undefined>} action returns what it has done, or undefined if nothing was due
  */
-async function step(command, action) {
+async function step(command, name, action) {
   const startMs = performance.now();
-  const { line, hasWorked } = await action();
-  const seconds = ((performance.now() - startMs) / 1000).toFixed(1).padStart(6);
+  /** @param {string} text */
+  const line = (text) => `${((performance.now() - startMs) / 1000).toFixed(1).padStart(6)} s  ${name}: ${text}`;
+  const timer = setInterval(() => {
+    report(line('in progress'));
+  }, STEP_PROGRESS_MS);
+  const done = await action().finally(() => {
+    clearInterval(timer);
+  });
   // Other commands write machine-readable output, so their steps go to standard error.
-  if (command.printsAllSteps) process.stdout.write(`${seconds} s  ${line}\n`);
-  else if (hasWorked) report(`${seconds} s  ${line}`);
+  if (command.printsAllSteps) process.stdout.write(`${line(done ?? 'up to date')}\n`);
+  else if (done !== undefined) report(line(done));
 }
 
 /**
@@ -94,16 +102,13 @@ async function inspectHost(run, command) {
  */
 async function prepareHost(run, command, debian) {
   const services = openServiceHost();
-  await step(command, async () => {
-    if (debian.length === 0) return { line: 'Debian packages: all present', hasWorked: false };
+  await step(command, 'Debian packages', async () => {
+    if (debian.length === 0) return undefined;
     await installDebianPackages({ run, missing: debian, logPath: logFile('debian'), services });
-    return {
-      line: `Debian packages: ${String(debian.length)} installed (${listNames(debian)})`,
-      hasWorked: true,
-    };
+    return `${String(debian.length)} installed (${listNames(debian)})`;
   });
-  if (!command.startsBox || (await hasNamespaces(run))) return;
-  if (!['start', 'test'].includes(command.name)) {
+  if (!command.startsBox || !command.needs.includes('root') || (await hasNamespaces(run))) return;
+  if (!['start', 'test', 'test:features'].includes(command.name)) {
     throw new SetupProblem(
       `"npm run ${command.name}" needs network namespaces, which are not available here: use a machine, a VM or a container with --privileged.`,
     );
@@ -125,70 +130,51 @@ async function prepareCheckout(run, command, host = Promise.resolve()) {
     logPath: logFile('npm'),
   };
   const isDue = installation.missing.length > 0;
-  await step(command, async () => {
-    if (!isDue) return { line: 'npm packages: all present', hasWorked: false };
+  await step(command, 'npm packages', async () => {
+    if (!isDue) return undefined;
     await unpackNpmPackages(installation);
-    return { line: 'npm packages: installed from package-lock.json', hasWorked: true };
+    return 'installed from package-lock.json';
   });
-  const built = ensureBuilt(run, command);
+  const plan = planBuild(FOLDER);
+  const built = step(command, 'build', async () => {
+    if (!plan.isDue) return undefined;
+    await runBuild(run);
+    return `${String(plan.changed.length)} transpiled`;
+  });
+  /**
+   * @param {CommandPlan['needs'][number]} need
+   * @param {string} name
+   * @param {typeof makePrograms} make
+   */
+  const ensure = async (need, name, make) => {
+    if (!command.needs.includes(need)) return;
+    const setup = { run, folder: FOLDER, built: productFingerprint(plan), logPath: logFile(need) };
+    await step(command, name, async () => ((await make(setup)) ? 'made' : undefined));
+  };
   const ready = finishAll([host, built]);
   await finishAll([
     isDue ? host.then(() => compileNpmPackages(installation)) : host,
-    built.then(() => ensurePages(run, command)),
-    ready.then(() => ensurePrograms(run, command)),
-    ready.then(() => ensurePrompts(run, command)),
+    built.then(() => ensure('pages', 'pages of the panel', makePages)),
+    ready.then(() => ensure('programs', 'programs of the nodes', makePrograms)),
+    ready.then(() => ensure('prompts', 'prompts', makePrompts)),
   ]);
 }
 
 /**
+ * Decides whether an ordinary user can run the command without sudo.
  * @param {Run} run
  * @param {CommandPlan} command
  */
-async function ensureBuilt(run, command) {
-  await step(command, async () => {
-    const plan = planBuild(FOLDER);
-    if (!plan.isDue) return { line: 'build: up to date', hasWorked: false };
-    await runBuild(run);
-    return { line: `build: ${String(plan.changed.length)} sources`, hasWorked: true };
-  });
-}
-
-/**
- * @param {Run} run
- * @param {CommandPlan} command
- */
-async function ensurePrograms(run, command) {
-  await step(command, async () => {
-    const built = productFingerprint(planBuild(FOLDER));
-    const made = await makePrograms({ run, folder: FOLDER, built, logPath: logFile('programs') });
-    return {
-      line: made ? 'programs of the nodes: made' : 'programs of the nodes: up to date',
-      hasWorked: made,
-    };
-  });
-}
-
-/**
- * Generates the prompts and music on hold, which are synthesised rather than stored in the repository.
- * @param {Run} run
- * @param {CommandPlan} command
- */
-async function ensurePrompts(run, command) {
-  await step(command, async () => {
-    const made = await makePrompts({ run, folder: FOLDER, logPath: logFile('prompts') });
-    return { line: made ? 'prompts: made' : 'prompts: all present', hasWorked: made };
-  });
-}
-
-/**
- * @param {Run} run
- * @param {CommandPlan} command
- */
-async function ensurePages(run, command) {
-  await step(command, async () => {
-    const made = await makePages({ run, folder: FOLDER, logPath: logFile('pages') });
-    return { line: made ? 'pages of the panel: made' : 'pages of the panel: up to date', hasWorked: made };
-  });
+async function canRunWithoutRoot(run, command) {
+  if (command.needs.includes('root')) return false;
+  const missing = await findMissingPackages(run, wantedPackages(command));
+  if (missing.length === 0) return true;
+  const lacksCompiler = BUILD_TOOLS.some((name) => missing.includes(name));
+  if (command.needs.length > 0 || (lacksCompiler && findMissingNpmPackages(FOLDER).length > 0)) return false;
+  report(
+    `Some Debian packages are missing (${listNames(missing)}). If a test needs one, run "npm test" once to install them.`,
+  );
+  return true;
 }
 
 /** @param {Signals} signals */
@@ -210,7 +196,8 @@ async function main() {
   process.env['PATH'] = completePath(process.env['PATH'] ?? '', process.execPath);
   const argv = process.argv.slice(2);
   const isCheckoutOnly = argv[0] === CHECKOUT_ONLY;
-  const command = planCommand(argv.slice(isCheckoutOnly ? 1 : 0));
+  const plan = planCommand(argv.slice(isCheckoutOnly ? 1 : 0));
+  const command = { ...plan, needs: findCommandNeeds(plan, FOLDER) };
   const problem = findHostProblem(readHostFacts(process));
   if (problem !== undefined) throw new SetupProblem(problem);
   const signals = new Signals(() => performance.now());
@@ -224,7 +211,12 @@ async function main() {
   const lock = new SetupLock(LOCK_PATH);
   const run = createRun({ signals, folder: FOLDER, env: process.env, lockFd: () => lock.fd, report });
   if (isCheckoutOnly) return prepareCheckout(run, command).then(() => 0);
-  if (process.getuid?.() !== 0) return runThroughSudo(signals, report);
+  const program = { signals, folder: FOLDER, main: command.main, args: command.args };
+  if (process.getuid?.() !== 0) {
+    if (!(await canRunWithoutRoot(run, command))) return runThroughSudo(signals, report);
+    await prepareCheckout(run, command);
+    return runProgram(program);
+  }
   stopWithSudoCaller(signals);
   const user = findSudoUser(FOLDER);
   try {
@@ -246,7 +238,7 @@ async function main() {
     }
     lock.release();
     signals.throwIfStopped();
-    return await runProgram({ signals, folder: FOLDER, main: command.main, args: command.args });
+    return await runProgram(program);
   } finally {
     if (user !== undefined) returnFiles(FOLDER, user);
   }

@@ -4,7 +4,7 @@
  */
 import { join, resolve } from 'node:path';
 import process from 'node:process';
-import { findMissingPackages, installDebianPackages } from './debian-packages.mjs';
+import { BUILD_TOOLS, findMissingPackages, installDebianPackages } from './debian-packages.mjs';
 import { compileNpmPackages, findMissingNpmPackages, unpackNpmPackages } from './npm-packages.mjs';
 import { SetupProblem } from './problem.mjs';
 import { openServiceHost } from './quiet-services.mjs';
@@ -15,8 +15,6 @@ import { listChecks, runChecks } from './static-checks.mjs';
 
 const FOLDER = resolve(import.meta.dirname, '../../..');
 const LOGS = join(FOLDER, 'artefacts/setup');
-/** npm compiles pkcs11js during its installation. */
-const BUILD_TOOLS = ['build-essential', 'python3'];
 
 const nowMs = () => performance.now();
 const signals = new Signals(nowMs);

@@ -1,5 +1,6 @@
-/** Maps each command of this repository to the program that runs after installation and build. Pure. */
+/** Maps each command of this repository to the program that runs after installation and build. */
 import { SetupProblem } from './problem.mjs';
+import { ALL_NEEDS, findNeeds, listTests, parseTestArguments, selectTests } from './test-selection.mjs';
 
 /**
  * @typedef {object} CommandPlan
@@ -12,6 +13,7 @@ import { SetupProblem } from './problem.mjs';
  */
 
 const TEST_RUNNER = 'dist/test/support/run.js';
+const TEST_WATCHER = 'ops/tooling/setup/watch-main.mjs';
 const LAB = 'dist/ops/tooling/lab/lab-main.js';
 const PACKAGE = 'dist/ops/tooling/package/package-main.js';
 const IMAGE = 'dist/ops/tooling/image/image-main.js';
@@ -22,7 +24,8 @@ const BENCH = 'dist/test/bench/bench-main.js';
  * @returns {Omit<CommandPlan, 'name'>}
  */
 function planTests(args) {
-  return { main: TEST_RUNNER, args, startsBox: true, isTest: true, printsAllSteps: true };
+  const main = args.includes('--watch') ? TEST_WATCHER : TEST_RUNNER;
+  return { main, args, startsBox: true, isTest: true, printsAllSteps: true };
 }
 
 /** @type {Readonly<Record<string, (args: readonly string[]) => Omit<CommandPlan, 'name'>>>} */
@@ -35,6 +38,7 @@ const COMMANDS = {
     printsAllSteps: true,
   }),
   test: (args) => planTests(args),
+  'test:features': (args) => planTests(['--features', ...args]),
   'test:long': (args) => planTests(['--long', ...args]),
   'test:faults': (args) => planTests(['--faults', ...args]),
   'test:interop': (args) => planTests(['--interop', ...args]),
@@ -70,4 +74,22 @@ export function planCommand(argv) {
     throw new SetupProblem(`There is no command "${name}": use one of ${Object.keys(COMMANDS).join(', ')}.`);
   }
   return { name, ...plan(args) };
+}
+
+/**
+ * @param {CommandPlan} command
+ * @param {string} folder root of the repository
+ * @returns {readonly import('./test-selection.mjs').Need[]} what the set-up must provide
+ */
+export function findCommandNeeds({ main, args }, folder) {
+  if (main === TEST_WATCHER) return [];
+  if (main !== TEST_RUNNER) return ALL_NEEDS;
+  let selection;
+  try {
+    selection = parseTestArguments(args);
+  } catch {
+    // The runner explains the mistake.
+    return [];
+  }
+  return selection.values.help ? [] : findNeeds(folder, selectTests(listTests(folder), selection));
 }

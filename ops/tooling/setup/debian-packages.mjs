@@ -7,6 +7,8 @@
 import { listNames, SetupProblem } from './problem.mjs';
 import { DPKG_ENVIRONMENT, withoutServiceStarts } from './quiet-services.mjs';
 
+/** npm compiles pkcs11js during its installation. */
+export const BUILD_TOOLS = ['build-essential', 'python3'];
 /**
  * Recommended packages are not needed: they are the recorder and tools for rtpengine, and the IPVS command for
  * keepalived.
@@ -34,8 +36,7 @@ const ALWAYS = [
   'e2fsprogs',
   // Gives single mode its service users without adding them to the host.
   'libnss-wrapper',
-  'build-essential',
-  'python3',
+  ...BUILD_TOOLS,
   // For the prompts.
   'gcin-voice',
   'espeak-ng',

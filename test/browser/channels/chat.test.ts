@@ -1,4 +1,5 @@
 /** The chat widget and its settings page in a browser, against real listeners and business processes. */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium, type Browser, type Locator, type Page } from 'playwright-core';
 import { readChatSettings } from '#appliance/business/channels/chat/index.js';
@@ -56,7 +57,8 @@ async function sendAsAgent(text: string): Promise<void> {
 spec('web chat in a browser', { deadlineMs: DEADLINE_MS }, (it, before) => {
   before({ deadlineMs: DEADLINE_MS }, async (t) => {
     store = (await startRqlited(t)).client;
-    scene = await openChatScene(t, store);
+    const widget = readFileSync(join(projectRoot, 'artefacts/programs/chat-widget.js'));
+    scene = await openChatScene(t, store, { widget });
     browser = await chromium.launch({
       executablePath: '/usr/bin/chromium',
       args: ['--disable-features=LocalNetworkAccessChecks'],

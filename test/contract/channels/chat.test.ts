@@ -197,7 +197,7 @@ spec('web chat', { deadlineMs: 60_000 }, (it, before) => {
   });
 
   it('escalates an emergency at every turn of random dialogues', async (t) => {
-    const scene = await openChatScene(t, store, new FakeClock());
+    const scene = await openChatScene(t, store, { listenerClock: new FakeClock() });
     const rng = seededRng('emergency');
     const phones = Array.from({ length: 7 }, (_, turns) => `1390000100${String(turns)}`);
     scene.his.patients = phones.map((phone) => ({ id: phone, birthDate: '1980-05-17', phones: [phone] }));
@@ -387,7 +387,7 @@ spec('web chat', { deadlineMs: 60_000 }, (it, before) => {
   });
 
   it('limits how often one address can fetch a long conversation', async (t) => {
-    const { a } = await openChatScene(t, store, new FakeClock());
+    const { a } = await openChatScene(t, store, { listenerClock: new FakeClock() });
     const client = new ChatClient(a.url, '203.0.113.1');
     await client.send('你好');
     const message = (index: number) =>
@@ -414,7 +414,7 @@ spec('web chat', { deadlineMs: 60_000 }, (it, before) => {
 
   it('counts every chat that one address opens in parallel', async (t) => {
     const clock = new FakeClock();
-    const { a } = await openChatScene(t, store, clock);
+    const { a } = await openChatScene(t, store, { listenerClock: clock });
     const open = (): Promise<string> => new ChatClient(a.url, '203.0.113.1').send('你好');
     const outcomes = await Promise.all(Array.from({ length: 35 }, open));
     const excess = outcomes.filter((outcome) => outcome === 'opened').length - 20;
@@ -478,7 +478,7 @@ spec('web chat', { deadlineMs: 60_000 }, (it, before) => {
   });
 
   it('limits a flood from one address, and still serves another', async (t) => {
-    const { a, configure } = await openChatScene(t, store, new FakeClock());
+    const { a, configure } = await openChatScene(t, store, { listenerClock: new FakeClock() });
     const open = (address: string): Promise<string> =>
       new ChatClient(a.url, address).send('你好').catch(() => 'refused');
     const outcomes: string[] = [];
@@ -491,7 +491,7 @@ spec('web chat', { deadlineMs: 60_000 }, (it, before) => {
   });
 
   it('calls back a patient after another address has used up its callbacks, and opens a ticket for the rest', async (t) => {
-    const { a } = await openChatScene(t, store, new FakeClock());
+    const { a } = await openChatScene(t, store, { listenerClock: new FakeClock() });
     await store.execute([['DELETE FROM tickets']], 10_000);
     const request = async (address: string, index: number): Promise<ChatClient> => {
       const client = new ChatClient(a.url, address);
@@ -513,7 +513,7 @@ spec('web chat', { deadlineMs: 60_000 }, (it, before) => {
   });
 
   it('opens a chat for an emergency when the limits are reached, and then a ticket', async (t) => {
-    const { a, configure } = await openChatScene(t, store, new FakeClock());
+    const { a, configure } = await openChatScene(t, store, { listenerClock: new FakeClock() });
     await store.execute([['DELETE FROM tickets']], 10_000);
     const open = (address: string, text: string): Promise<string> =>
       new ChatClient(a.url, address).send(text);

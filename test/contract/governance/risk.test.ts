@@ -23,7 +23,6 @@ import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { openTestStore } from '#test/support/store/test-store.js';
-import { isThorough } from '#test/support/thoroughness.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { openTicketPanel, type User } from '#test/support/tickets/ticket-site.js';
 import type { RiskWarning } from '#appliance/business/patients/screen-pop/schemas.js';
@@ -247,7 +246,7 @@ spec('fraud and risk rules', { deadlineMs: 180_000 }, (it, before) => {
     );
     assert.equal([await search({}), (await importCsv([`${SCALPER},block`], agent)).httpStatus], [[], 403]);
 
-    const count = isThorough ? 100_000 : 2500;
+    const count = 100_000;
     const lines = Array.from(
       { length: count },
       (_, index) => `${String(13_512_339_000 + index)},block,2998-12-31`,
@@ -389,7 +388,7 @@ spec('fraud and risk rules', { deadlineMs: 180_000 }, (it, before) => {
   it('receives a pack from the feed that the command has signed and OpenSSL verifies', async (t) => {
     const { security, panel, packs, alarms } = await open(t);
     const cwd = makeFolder(t);
-    const main = `${projectRoot}/artefacts/programs/wardline.js`;
+    const main = `${projectRoot}/dist/ops/cli/main.js`;
     const wardline = (...args: string[]): string =>
       execFileSync(process.execPath, [main, 'risk', ...args], { cwd, encoding: 'utf8' });
     const publicKey = wardline('new-key', 'key.pem').trim();

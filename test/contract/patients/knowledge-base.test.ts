@@ -22,7 +22,6 @@ import { openPanel, WALL_MS, type OpenedPanel } from '#test/support/panel/open-p
 import { callOf, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { isThorough } from '#test/support/thoroughness.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { openTestStore } from '#test/support/store/test-store.js';
 
@@ -267,7 +266,7 @@ spec('knowledge base', { deadlineMs: DEADLINE_MS }, (it, before) => {
     assert.equal(await author.search('完好', { list: 'draft' }), []);
     const folder = makeFolder(t);
     // Both sizes exceed the converter's heap.
-    const size = isThorough ? '1G' : '320M';
+    const size = '1G';
     const pack = `cd ${folder}; mkdir word; truncate -s ${size} word/document.xml; zip -q1 bomb.docx word/document.xml`;
     await runCommand(['sh', '-ec', pack], { clock, deadlineMs: DEADLINE_MS });
     const files = {

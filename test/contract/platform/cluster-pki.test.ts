@@ -109,7 +109,7 @@ spec('wardline ca', (it) => {
     t.defer(() => rm(cwd, { recursive: true }));
     await writeFile(`${cwd}/site.json`, withChecksum('site', parseSite(labSite())));
     const ca = (...args: string[]): string =>
-      spawnSync(process.execPath, [`${projectRoot}/artefacts/programs/wardline.js`, 'ca', ...args], {
+      spawnSync(process.execPath, [`${projectRoot}/dist/ops/cli/main.js`, 'ca', ...args], {
         cwd,
       }).stderr.toString();
     assert.is(ca('init'), '');

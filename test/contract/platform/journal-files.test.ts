@@ -1,4 +1,7 @@
-/** Contract tests for journal files: in memory, on disk and on a full disk. */
+/**
+ * Contract tests for journal files: in memory, on disk and on a full disk.
+ * @needs root
+ */
 import { execFileSync } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,7 @@
-/** Tests the compiled addon against the kernel, with node:dgram as the sender. */
+/**
+ * Tests the compiled addon against the kernel, with node:dgram as the sender.
+ * @needs programs
+ */
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { RtpReceiver } from '#appliance/recorder/capture/rtp-receiver.js';

@@ -1,5 +1,6 @@
 /**
  * Validates the rendered configs with the packaged daemons themselves, by starting each one or running its config test.
+ * @needs root
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,6 +1,7 @@
 /**
  * Tests access control for a pair's Redis instances with their rendered configs, both locally and on the replication
  * link.
+ * @needs root
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,4 +1,7 @@
-/** Loads the packet filter into a network namespace with nft, and tests what passes from a second namespace. */
+/**
+ * Loads the packet filter into a network namespace with nft, and tests what passes from a second namespace.
+ * @needs root
+ */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { RealClock } from '#cluster/base/clock.js';

@@ -1,4 +1,7 @@
-/** Root's programs against a service that has put links into its own folder. */
+/**
+ * Root's programs against a service that has put links into its own folder.
+ * @needs root
+ */
 import { chmodSync, chownSync, mkdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { Command } from 'commander';
 import { RealClock } from '#cluster/base/clock.js';

@@ -1,4 +1,7 @@
-/** How the result of the store qualification gets into a release, and how a node reads it. The suite itself is a stub. */
+/**
+ * How the result of the store qualification gets into a release, and how a node reads it. The suite itself is a stub.
+ * @needs root
+ */
 import { appendFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { RealClock } from '#cluster/base/clock.js';
 import { SUITE_PROGRAM } from '#ops/qualify/qualify-store.js';

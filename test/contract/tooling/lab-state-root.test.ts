@@ -1,3 +1,4 @@
+/** @needs root */
 import { chmod, chown, mkdir, stat, symlink } from 'node:fs/promises';
 import { prepareStateRoot } from '#ops/tooling/lab/box-owner.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';

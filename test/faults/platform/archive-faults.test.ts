@@ -1,4 +1,7 @@
-/** The archive through crashes, merges, restores, a full disk and 31 years, on real stores. */
+/**
+ * The archive through crashes, merges, restores, a full disk and 31 years, on real stores.
+ * @needs root
+ */
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { AuditLog } from '#cluster/audit/audit-log.js';

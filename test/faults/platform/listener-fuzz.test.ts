@@ -265,7 +265,7 @@ spec('fuzzing of the listeners', { deadlineMs: 120_000 }, (it, before) => {
 
   it('the chat and the survey form of the public listener', async (t) => {
     const clock = new FakeClock();
-    const { a } = await openChatScene(t, store, clock);
+    const { a } = await openChatScene(t, store, { listenerClock: clock });
     const target = { port: a.port, tls: ANY_CERTIFICATE };
     const statuses: number[] = [];
     const send = async (path: string, body: string | Buffer): Promise<string> => {
@@ -331,7 +331,7 @@ spec('fuzzing of the listeners', { deadlineMs: 120_000 }, (it, before) => {
 
   it('the signing pages of the public listener', async (t) => {
     const clock = new FakeClock();
-    const { a, centre } = await openChatScene(t, store, clock);
+    const { a, centre } = await openChatScene(t, store, { listenerClock: clock });
     const target = { port: a.port, tls: ANY_CERTIFICATE };
     const readTexts = async (): Promise<string[]> => centre.smsReceived().map(({ text }) => text);
     const example = exampleConsent(Date.now());

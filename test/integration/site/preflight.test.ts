@@ -1,4 +1,7 @@
-/** Runs the preflight check on this host, inside a network namespace whose faults the tests control. */
+/**
+ * Runs the preflight check on this host, inside a network namespace whose faults the tests control.
+ * @needs root, prompts, pages
+ */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';

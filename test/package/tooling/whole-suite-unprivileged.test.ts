@@ -1,10 +1,10 @@
 import { PrivateClone } from '#test/support/private-clone.js';
 import { assert, spec } from '#test/support/spec.js';
 
-spec('npm test below a home folder of mode 700', { deadlineMs: 1_500_000 }, (it) => {
+spec('the run of both tiers below a home folder of mode 700', { deadlineMs: 5_000_000 }, (it) => {
   it('passes with the capabilities of a default container', async (t) => {
     const clone = await PrivateClone.create(t, 'container');
-    const { code, output } = await (await clone.run(t, 'npm test')).ended();
+    const { code, output } = await (await clone.run(t, 'npm test -- test/')).ended();
     assert.is(code, 0, output.slice(-20_000));
     assert.match(output, /[1-9]\d* passed, 0 failed, [1-9]\d* skipped/);
   });

@@ -1,11 +1,34 @@
-import { isOver } from '#test/support/box/call-lab.js';
-import { MAIN_NUMBER, story } from '#test/support/site/story.js';
+import { CARRIER_HZ, isOver } from '#test/support/box/call-lab.js';
+import { isTone, RecordingClient, tonesOf } from '#test/support/panel/recording-client.js';
+import { MAIN_NUMBER, story, type StorySite } from '#test/support/site/story.js';
 import { assert } from '#test/support/spec.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const END_WRAP_UP = '*13';
+const SAMPLES_PER_MS = 8;
+
+/** Checks that a call has one recording, in which both parties are heard before and after the power cut. */
+async function assertRecordedThroughout(site: StorySite, number: string, agentHz: number, cutWallMs: number): Promise<void> {
+  const panel = await RecordingClient.open(site.box, site.addressOf('b'));
+  const callId = await waitFor(
+    'one recording has the parts of both nodes',
+    async () => {
+      const [found, ...others] = await panel.search({ number });
+      const isWhole = found !== undefined && found.startWallMs < cutWallMs && found.endedWallMs > cutWallMs;
+      return isWhole && others.length === 0 ? found.callId : notYet([found, others]);
+    },
+    { deadlineMs: 30_000, intervalMs: 300 },
+  );
+  const { caller, callee, startWallMs } = await panel.listen(callId);
+  const cut = Math.round(cutWallMs - startWallMs) * SAMPLES_PER_MS;
+  const isHeard = (channel: Int16Array, hz: number): boolean[] =>
+    [channel.subarray(0, cut), channel.subarray(cut)].map((part) => tonesOf(part).some((tone) => isTone(tone, hz)));
+  assert.equal(isHeard(caller, CARRIER_HZ), [true, true], 'the caller, before and after');
+  assert.equal(isHeard(callee, agentHz), [true, true], 'the agent, before and after');
+}
 
 story(
-  'connected, held and queued calls survive a node failure and its failback',
+  'recorded, held and queued calls survive a power cut and the failback',
   { needs: 'pair' },
   async (site) => {
     const { box, lab } = site;
@@ -22,6 +45,7 @@ story(
     await site.hearsMusic(second);
 
     await box.kill('a');
+    const cutWallMs = Date.now();
 
     await site.untilCallCount('b', 4);
     await lab.waitForTwoWayAudio(connected.caller, connected.agent);
@@ -54,5 +78,7 @@ story(
     await lab.until(lab.trunk, 'carrier', later.callerLeg, isOver, 'the caller receives a BYE');
     await lab.dialCode(phone, END_WRAP_UP);
     await site.answer(phone, queued);
+
+    await assertRecordedThroughout(site, '13800130301', phone.hz, cutWallMs);
   },
 );

@@ -1,4 +1,7 @@
-/** A file system of its own that stands for a network share. It needs root. */
+/**
+ * A file system of its own that stands for a network share. It needs root.
+ * @needs root
+ */
 import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

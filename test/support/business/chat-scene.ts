@@ -19,7 +19,6 @@ import { DemoSmsCentre } from '#ops/tooling/lab/sms/demo-sms-centre.js';
 import { DEMO_SMS_LOGIN } from '#ops/tooling/lab/sms/sms-centre-contract.js';
 import { addDemoArticles } from '#ops/tooling/lab/demo/articles.js';
 import { makeLoopbackCertificate } from '../panel/loopback-certificate.js';
-import { projectRoot } from '../project-files.js';
 import type { TestContext } from '../spec.js';
 import { waitFor } from '../wait.js';
 import { BusinessNode, clientOf, resetStore } from './business-node.js';
@@ -58,11 +57,17 @@ async function listen(t: TestContext, server: Server): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-/** @param listenerClock A clock that stands still makes the rate limits exact. */
+interface ChatSceneOptions {
+  /** A clock that stands still makes the rate limits exact. */
+  readonly listenerClock?: Clock;
+  /** The bundled script, which only a browser needs. */
+  readonly widget?: Buffer;
+}
+
 export async function openChatScene(
   t: TestContext,
   store: StorePort,
-  listenerClock: Clock = clock,
+  { listenerClock = clock, widget = Buffer.alloc(0) }: ChatSceneOptions = {},
 ): Promise<ChatScene> {
   warmUpAssistant();
   await resetStore(store);
@@ -71,7 +76,6 @@ export async function openChatScene(
   t.defer(() => rm(folder, { recursive: true }));
   const { key, certificate } = makeLoopbackCertificate(folder);
   const tls = { key: await readFile(key), cert: await readFile(certificate) };
-  const widget = await readFile(join(projectRoot, 'artefacts/programs/chat-widget.js'));
   const his = new FakeHis();
   his.patients = [PATIENT];
   his.appointments = [APPOINTMENT];

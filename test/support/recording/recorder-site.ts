@@ -1,4 +1,7 @@
-/** Real recorder processes in a network namespace of their own, with cached vault certificates and without a store. */
+/**
+ * Real recorder processes in a network namespace of their own, with cached vault certificates and without a store.
+ * @needs root, programs
+ */
 import { execFile } from 'node:child_process';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename } from 'node:path';

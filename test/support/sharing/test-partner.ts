@@ -91,7 +91,7 @@ export class TestPartner {
   witness(words: string): ReturnType<TestPartner['run']> {
     const files =
       '--cert client.pem --key client.key --signing-key signing.key --site-ca site-ca.pem --cacert server.pem';
-    const program = `"${process.execPath}" "${projectRoot}/artefacts/programs/wardline.js"`;
+    const program = `"${process.execPath}" "${projectRoot}/dist/ops/cli/main.js"`;
     return this.run(`${this.runner} ${program} witness ${words} ${files} --state witness.json`);
   }
 }

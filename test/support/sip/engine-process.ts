@@ -3,7 +3,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { projectRoot } from '../project-files.js';
-import { isThorough } from '../thoroughness.js';
 import { LineProcess, type ProcessUsage } from './line-process.js';
 
 export interface EngineOptions {
@@ -23,10 +22,7 @@ export interface SipPort {
   readonly port: number;
 }
 
-/** The bundle starts faster, but has no source maps. */
-const ENGINE_ARGUMENTS = isThorough
-  ? ['--enable-source-maps', join(projectRoot, 'dist/appliance/sip-engine/main.js')]
-  : [join(projectRoot, 'artefacts/programs/sip-engine.js')];
+const ENGINE = join(projectRoot, 'artefacts/programs/sip-engine.js');
 const SECRET = 'cymru';
 const READY = /^sip-engine ready control=(\S+) sip=(\S+)$/;
 
@@ -67,7 +63,7 @@ export class EngineProcess {
       words.push('--config', join(folder, 'engine.json'));
     }
     const child = new LineProcess({
-      command: [process.execPath, ...ENGINE_ARGUMENTS, ...words],
+      command: [process.execPath, ENGINE, ...words],
       ...(options.namespace === undefined ? {} : { namespace: options.namespace }),
     });
     try {

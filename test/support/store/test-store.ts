@@ -8,7 +8,6 @@ import { clusterErrors } from '#cluster/errors.js';
 import { refusalOf } from '#cluster/store/refusal.js';
 import type { Row, Statement, StorePort } from '#cluster/store/store-port.js';
 import type { TestContext } from '../spec.js';
-import { isThorough } from '../thoroughness.js';
 import { startRqlited } from './rqlited-group.js';
 
 /** Some statements contain the current time, so they are never used again. */
@@ -86,5 +85,5 @@ export function openMemoryStore(t: Pick<TestContext, 'defer'>): StorePort {
 
 /** Returns a store without tables, which is a real rqlited in a thorough run. */
 export async function openTestStore(t: TestContext): Promise<StorePort> {
-  return isThorough ? (await startRqlited(t)).client : openMemoryStore(t);
+  return process.env['WARDLINE_TEST_IN_PROCESS'] !== '1' ? (await startRqlited(t)).client : openMemoryStore(t);
 }

@@ -57,12 +57,10 @@ spec('the arguments of the runner', (it) => {
     assert.is(parseRunArguments([], { WARDLINE_SEED: 'other' }, 2).seed, 'other');
   });
 
-  it('takes shortcuts only in npm test without --thorough', () => {
+  it('uses rqlited unless it is asked for the in-process store', () => {
     assert.equal(
-      [[], ['--thorough'], ['--long'], ['--interop']].map(
-        (args) => parseRunArguments(args, {}, 2).isThorough,
-      ),
-      [false, true, true, true],
+      [[], ['--features'], ['--in-process']].map((args) => parseRunArguments(args, {}, 2).isInProcess),
+      [false, false, true],
     );
   });
 
@@ -92,9 +90,9 @@ spec('the run plan', (it) => {
     return [together.map(({ name }) => name), alone.flatMap((file) => [file.name, ...file.args])];
   };
 
-  it('runs test files in parallel, then all stories in one process, and no fault test', () => {
-    assert.equal(namesOf([]), [
-      ['test/unit/a.test.ts', 'test/unit/b.test.ts'],
+  it('runs all stories of a tier in one process', () => {
+    assert.equal(namesOf(['--features']), [
+      [],
       ['test/stories/', 'dist/test/stories/call.story.js', 'dist/test/stories/panel.story.js'],
     ]);
   });
@@ -104,42 +102,25 @@ spec('the run plan', (it) => {
     assert.equal(namesOf(['panel']), [[], ['test/stories/', 'dist/test/stories/panel.story.js']]);
   });
 
-  it('combines the unit tests of a folder in a full run only, and leaves none out', () => {
-    const many = Array.from({ length: 121 }, (_, index) => `test/unit/cluster/${String(index)}.test.ts`);
-    const { duringStories } = planRun(many, parseRunArguments([], {}, 2));
-    assert.equal([duringStories.length, new Set(duringStories.flatMap(({ args }) => args)).size], [1, 121]);
-    assert.is(planRun(many, parseRunArguments(['cluster'], {}, 2)).together.length, 121);
+  it('combines the files of a folder in a large run only, and leaves none out', () => {
+    for (const [folder, batches] of [['unit/cluster', 1], ['contract/site', 3]] as const) {
+      const many = Array.from({ length: 25 }, (_, index) => `test/${folder}/${String(index)}.test.ts`);
+      const { together } = planRun(many, parseRunArguments([folder], {}, 2));
+      assert.is(together.length, batches);
+      assert.equal(together.flatMap(({ args }) => args).sort(), many.map((path) => `dist/${path.slice(0, -2)}js`).sort());
+      assert.is(planRun(many, parseRunArguments(['/1'], {}, 2)).together.length, 11);
+    }
   });
 
-  it('runs no test with daemons during the stories, but every file of one feature', () => {
-    const ofFeature = ['test/contract/channels/sms.test.ts', 'test/unit/cluster/sms.test.ts'];
-    const namesByPhase = (words: string[]): string[][] => {
-      const plan = planRun(
-        [...ofFeature, 'test/sim/c.test.ts', 'test/stories/sms.story.ts'],
-        parseRunArguments(words, {}, 2),
-      );
-      return [plan.together, plan.duringStories].map((files) => files.map(({ name }) => name));
-    };
-    assert.equal(namesByPhase([]), [
-      ['test/contract/channels'],
-      ['test/unit/cluster+business', 'test/unit/call-control+sim'],
-    ]);
-    assert.equal(namesByPhase(['sms']), [[], ofFeature]);
+  it('runs no test with daemons during the stories', () => {
+    const files = ['test/contract/channels/sms.test.ts', 'test/unit/cluster/sms.test.ts'];
+    const plan = planRun([...files, 'test/stories/sms.story.ts'], parseRunArguments(['sms'], {}, 2));
+    assert.equal([plan.together, plan.duringStories].map((phase) => phase.map(({ name }) => name).join()), files);
   });
 
   it('multiplies the timeouts by the slowness factor', () => {
     const slow = parseRunArguments(['--timeout', '10'], { WARDLINE_TEST_SLOWNESS: '4' }, 2);
     assert.is(planRun(sources, slow).together[0]?.timeoutMs, 40_000);
-  });
-
-  it('runs the browser smoke test in npm test, and the tests of each domain with --long', () => {
-    const long = ['browser', 'faults', 'integration', 'package'].map((kind) => `test/${kind}/site/a.test.ts`);
-    const selected = (args: string[]): string[] => {
-      const plan = planRun([...long, 'test/browser/pages.test.ts'], parseRunArguments(args, {}, 2));
-      return [...plan.together, ...plan.alone].map(({ name }) => name);
-    };
-    assert.equal(selected([]), ['test/browser/pages.test.ts']);
-    assert.equal(selected(['--long']), long);
   });
 
   it('runs only the fault tests with --faults, one at a time', () => {
@@ -368,11 +349,11 @@ spec('the command', { deadlineMs: 30_000 }, (it, before) => {
   });
 
   it('ends with 0 and the counts when everything passed, and writes JUnit XML', async (t) => {
-    const root = makeProject(t, { 'test/unit/a.test': PASSING, 'test/browser/b.test': PASSING });
+    const root = makeProject(t, { 'test/unit/a.test': PASSING, 'test/sim/b.test': PASSING });
     const junit = join(root, 'junit.xml');
     const end = await runCommand(t, ['--root', root, '--junit', junit]);
     assert.equal([end.exitCode, end.lastLine], [0, '2 passed, 0 failed, 0 skipped'], end.output);
-    assert.match(readFileSync(junit, 'utf8'), 'name="test/browser/b.test.ts"');
+    assert.match(readFileSync(junit, 'utf8'), 'name="test/sim/b.test.ts"');
   });
 
   it('ends with 1 when a test fails, and when no file matches', async (t) => {
@@ -381,6 +362,18 @@ spec('the command', { deadlineMs: 30_000 }, (it, before) => {
     assert.equal([failed.exitCode, failed.lastLine], [1, '0 passed, 1 failed, 0 skipped']);
     const none = await runCommand(t, ['nothing', '--root', root]);
     assert.equal([none.exitCode, none.lastLine], [1, '0 passed, 0 failed, 0 skipped']);
+  });
+
+  it('says at its start and its end what it leaves to the second tier', async (t) => {
+    const root = makeProject(t, { 'test/unit/a.test': PASSING, 'test/contract/b.test': PASSING });
+    const { output } = await runCommand(t, ['--root', root]);
+    assert.match(output, /^Running 1 of 2 [^]*test:features {2}\(1 file[^]* ok [^]*test:features {2}\(1 file/);
+  });
+
+  it('reports a failed test while its file is still running', async (t) => {
+    const root = makeProject(t, { 'test/unit/a.test': PASSING.replace('ok(1)', 'ok(0)') });
+    const { output } = await runCommand(t, ['--root', root]);
+    assert.match(output, /^\[0\/1 .*\] FAIL test\/unit\/a\.test\.ts: s: passes$/m);
   });
 
   it('exits with 2 and prints the usage for an unknown option', async (t) => {

@@ -19,7 +19,7 @@ spec('wardline vault', { deadlineMs: 60_000 }, (it) => {
     const socket = await vault.serveConsole();
     const run = (args: readonly string[], input = ''): Promise<{ isOk: boolean; output: string }> =>
       new Promise((resolve) => {
-        const words = [`${projectRoot}/artefacts/programs/wardline.js`, 'vault', ...args, '--socket', socket];
+        const words = [`${projectRoot}/dist/ops/cli/main.js`, 'vault', ...args, '--socket', socket];
         execFile(process.execPath, words, (error, stdout, stderr) => {
           resolve({ isOk: error === null, output: stdout + stderr });
         }).stdin!.end(input);

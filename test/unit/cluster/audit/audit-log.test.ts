@@ -73,7 +73,7 @@ async function verifyOffline(path: string, logId: string, earlierPath?: string):
 }
 
 function wardline(...args: readonly string[]): { readonly status: number | null; readonly text: string } {
-  const command = [join(projectRoot, 'artefacts/programs/wardline.js'), 'audit', 'verify', ...args];
+  const command = [join(projectRoot, 'dist/ops/cli/main.js'), 'audit', 'verify', ...args];
   const { status, stdout, stderr } = spawnSync(process.execPath, command, { encoding: 'utf8' });
   return { status, text: stdout + stderr };
 }

@@ -1,4 +1,7 @@
-/** `wardline understand` without the encoder. test/interop/triage-model.test.ts installs a real one. */
+/**
+ * `wardline understand` without the encoder. test/interop/triage-model.test.ts installs a real one.
+ * @needs prompts
+ */
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { readRequests } from '#ops/assistant/request-file.js';

@@ -1,4 +1,7 @@
-/** `wardline triage` without a model. test/interop/triage-model.test.ts installs a real one. */
+/**
+ * `wardline triage` without a model. test/interop/triage-model.test.ts installs a real one.
+ * @needs prompts
+ */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { FakeClock } from '#cluster/base/clock.js';

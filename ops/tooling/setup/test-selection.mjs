@@ -1,0 +1,133 @@
+/** Decides which test files a command line selects, and what they need. The set-up and the test runner both ask. */
+import * as fs from 'node:fs';
+import { dirname, join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { listFiles } from './build.mjs';
+
+/** @typedef {'main' | 'features' | 'long' | 'faults' | 'interop'} Suite `main` is `npm test`. */
+/** @typedef {{ readonly suite: Suite, readonly words: readonly string[] }} Selection */
+/** @typedef {(typeof ALL_NEEDS)[number]} Need */
+
+/** What a command may need besides the npm packages and the transpiled sources. */
+export const ALL_NEEDS = /** @type {const} */ (['root', 'programs', 'prompts', 'pages']);
+
+/** test/support/run-options.ts describes them. */
+const OPTIONS = /** @type {const} */ ({
+  features: { type: 'boolean', default: false },
+  long: { type: 'boolean', default: false },
+  faults: { type: 'boolean', default: false },
+  interop: { type: 'boolean', default: false },
+  resume: { type: 'boolean', default: false },
+  'fail-on-skip': { type: 'boolean', default: false },
+  'in-process': { type: 'boolean', default: false },
+  coverage: { type: 'boolean', default: false },
+  watch: { type: 'boolean', default: false },
+  help: { type: 'boolean', default: false },
+  junit: { type: 'string' },
+  timeout: { type: 'string' },
+  jobs: { type: 'string' },
+  seed: { type: 'string' },
+  root: { type: 'string' },
+  clips: { type: 'string' },
+  model: { type: 'string' },
+});
+
+const WITHOUT_DAEMONS = /^test\/(?:unit|sim)\//;
+/** The product's main job: a recorded call that survives a power cut, an emergency, and a promotion. */
+const MAIN_STORIES = /^test\/stories\/(?:site\/node-failure|telephony\/emergency|site\/dr-promotion)\.story/;
+/** The lab's services run from bundles, which have no source maps, so the stories would add no coverage. */
+const COVERAGE_WORDS = ['test/unit/', 'test/sim/', 'test/contract/'];
+
+/** A test module has a need if it names that output of the build, or has a `@needs` tag. */
+const SIGNS = {
+  root: /@needs .*root/,
+  programs: /@needs .*programs|projectRoot\W+artefacts\/programs/,
+  prompts: /@needs .*prompts|projectRoot\W+artefacts\/prompts/,
+  pages: /@needs .*pages|projectRoot\W+artefacts\/(?:panel(?!-)|demo-page)/,
+};
+
+/**
+ * @param {readonly string[]} args The arguments of the test runner.
+ * @throws {TypeError} For an unknown option or a missing value.
+ */
+export function parseTestArguments(args) {
+  const { values, positionals } = parseArgs({ args: [...args], options: OPTIONS, allowPositionals: true });
+  const named = /** @type {const} */ (['interop', 'faults', 'long', 'features']).find((name) => values[name]);
+  const words = values.coverage && positionals.length === 0 ? COVERAGE_WORDS : positionals;
+  return { suite: /** @type {Suite} */ (named ?? 'main'), words, values };
+}
+
+/**
+ * @param {string} folder
+ * @returns {string[]} The paths of all `*.test.ts` and `*.story.ts` files, relative to `folder`.
+ */
+export function listTests(folder) {
+  return listFiles(folder, 'test').filter((path) => /\.(?:test|story)\.ts$/.test(path));
+}
+
+/**
+ * @param {string} test
+ * @returns {Suite} A file in a folder that is not named here belongs to the second tier, so it runs in CI.
+ */
+export function suiteOf(test) {
+  if (WITHOUT_DAEMONS.test(test) || MAIN_STORIES.test(test)) return 'main';
+  if (/^test\/(?:faults|integration|package)\//.test(test)) return 'long';
+  return test.startsWith('test/interop/') ? 'interop' : 'features';
+}
+
+/**
+ * @param {readonly string[]} tests
+ * @param {Selection} selection `npm test` looks for words in both tiers, so that one word selects a whole feature.
+ * @returns {string[]} Sorted.
+ */
+export function selectTests(tests, { suite, words }) {
+  const suites = suite === 'main' && words.length > 0 ? ['main', 'features'] : [suite];
+  return tests
+    .filter((test) => (suite === 'faults' ? test.startsWith('test/faults/') : suites.includes(suiteOf(test))))
+    .filter((test) => words.length === 0 || words.some((word) => test.includes(word)))
+    .sort();
+}
+
+/**
+ * @param {string} path Of a source file, relative to the project.
+ * @param {string} text Its content.
+ * @returns {string[]} The project's files from which it imports more than types.
+ */
+function importsOf(path, text) {
+  return [...text.matchAll(/^(?:import|export) (?!type )[^;]*?'([#.][^']+\.m?js)';/gm)].map(([, name = '']) =>
+    (name.startsWith('#') ? name.slice(1) : join(dirname(path), name)).replace(/\.js$/, '.ts'),
+  );
+}
+
+/**
+ * @param {string} folder
+ * @param {readonly string[]} tests
+ * @returns {readonly Need[]} What these tests, and the test modules that they import, need.
+ */
+export function findNeeds(folder, tests) {
+  const modules = new Set(tests.filter((test) => !WITHOUT_DAEMONS.test(test)));
+  if ([...modules].some((test) => !/^test\/(?:contract|browser)\//.test(test))) return ALL_NEEDS;
+  /** @type {string[]} */
+  const texts = [];
+  for (const path of modules) {
+    if (!path.startsWith('test/') || !fs.existsSync(join(folder, path))) continue;
+    const text = fs.readFileSync(join(folder, path), 'utf8');
+    texts.push(text);
+    for (const imported of importsOf(path, text)) modules.add(imported);
+  }
+  return ALL_NEEDS.filter((need) => texts.some((text) => SIGNS[need].test(text)));
+}
+
+/**
+ * @param {string} folder
+ * @param {readonly string[]} changed Paths relative to `folder`.
+ * @returns {string[]} The unit tests, simulations and contract tests that are among these files or import one directly.
+ */
+export function findDirectTests(folder, changed) {
+  return listTests(folder)
+    .filter((test) => WITHOUT_DAEMONS.test(test) || test.startsWith('test/contract/'))
+    .filter((test) => {
+      const imports = importsOf(test, fs.readFileSync(join(folder, test), 'utf8'));
+      return changed.some((path) => path === test || imports.includes(path));
+    });
+}
