@@ -1,5 +1,5 @@
 /**
- * The project's import rules, one rule per entry of the import table. test/integration/tooling/import-rule-examples.test.ts injects each
+ * The project's import rules, one rule per entry of the import table. test/contract/tooling/import-rule-examples.test.ts injects each
  * violation in turn and checks that the matching rule reports it.
  *
  *    cluster <- firmware-config <- appliance | ops <- web-admin        (test sees everything)

@@ -82,7 +82,11 @@ export function totalCounts(verdicts: readonly FileVerdict[]): Counts {
 
 const SUITES = [
   ['main', 'npm test', 'unit tests, simulations, and the main job on a lab site'],
-  ['features', 'npm run test:features', 'contract tests on rqlited, pages and the other stories; CI runs them too'],
+  [
+    'features',
+    'npm run test:features',
+    'contract tests on rqlited, pages and the other stories; CI runs them too',
+  ],
   ['long', 'npm run test:long', 'real failures, fuzzing and installations'],
   ['interop', 'npm run test:interop', 'third-party peers'],
 ] as const;
@@ -95,7 +99,9 @@ export function scopeLines(tests: readonly string[], selection: Selection): stri
   const lines = SUITES.flatMap(([suite, script, contents]) => {
     const { length } = selectTests(selectTests(left, { suite, words: [] }), { suite, words });
     const command = words.length === 0 ? script : `${script} -- ${words.join(' ')}`;
-    return length === 0 ? [] : `  ${command}  (${String(length)} ${length === 1 ? 'file' : 'files'}: ${contents})`;
+    return length === 0
+      ? []
+      : `  ${command}  (${String(length)} ${length === 1 ? 'file' : 'files'}: ${contents})`;
   });
   return lines.length === 0 ? [] : ['', 'not in this run:', ...lines];
 }

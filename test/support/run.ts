@@ -126,7 +126,11 @@ async function main(): Promise<number> {
   const tests = listTests(root);
   const scope = scopeLines(tests, options);
   const count = selectTests(tests, options).length;
-  print(count === 0 ? ['No test file matches.'] : [`Running ${String(count)} of ${String(tests.length)} test files.`]);
+  print(
+    count === 0
+      ? ['No test file matches.']
+      : [`Running ${String(count)} of ${String(tests.length)} test files.`],
+  );
   if (options.words.length === 0) print(scope);
   if (options.hasCoverage) clearCoverage(root);
   if (options.suite === 'interop') installInteropTools(options.words, print);

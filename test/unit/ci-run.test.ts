@@ -13,7 +13,9 @@ function runCi(t: TestContext, main: string, features: string): unknown[] {
   cpSync(`${projectRoot}/.ci`, `${folder}/.ci`, { recursive: true });
   const npm = `#!/bin/sh\ncase "$*" in test*--fail-on-skip) ${main};; *test:features*--fail-on-skip) ${features};; esac\n`;
   writeFileSync(`${folder}/npm`, npm, { mode: 0o755 });
-  const { status, stdout } = spawnSync('bash', [`${folder}/.ci/run`], { env: { PATH: `${folder}:/usr/bin:/bin` } });
+  const { status, stdout } = spawnSync('bash', [`${folder}/.ci/run`], {
+    env: { PATH: `${folder}:/usr/bin:/bin` },
+  });
   return [status, String(stdout).trimEnd().split('\n').at(-1)];
 }
 

@@ -12,7 +12,12 @@ import { clearInterval, setInterval } from 'node:timers';
 import { fileURLToPath } from 'node:url';
 import { planBuild, productFingerprint, runBuild } from './build.mjs';
 import { findCommandNeeds, planCommand } from './command-plan.mjs';
-import { BUILD_TOOLS, findMissingPackages, installDebianPackages, wantedPackages } from './debian-packages.mjs';
+import {
+  BUILD_TOOLS,
+  findMissingPackages,
+  installDebianPackages,
+  wantedPackages,
+} from './debian-packages.mjs';
 import {
   completePath,
   findHostProblem,
@@ -57,7 +62,8 @@ function report(line) {
 async function step(command, name, action) {
   const startMs = performance.now();
   /** @param {string} text */
-  const line = (text) => `${((performance.now() - startMs) / 1000).toFixed(1).padStart(6)} s  ${name}: ${text}`;
+  const line = (text) =>
+    `${((performance.now() - startMs) / 1000).toFixed(1).padStart(6)} s  ${name}: ${text}`;
   const timer = setInterval(() => {
     report(line('in progress'));
   }, STEP_PROGRESS_MS);

@@ -19,7 +19,11 @@ spec('the bundled programs', { deadlineMs: 60_000 }, (it) => {
             beginnings.push(code.slice(first.start, first.start + 80));
         },
       }).visit(parseSync(name, code).program);
-      assert.equal(beginnings.filter((text) => !text.startsWith(NULL_SPREAD)), [], name);
+      assert.equal(
+        beginnings.filter((text) => !text.startsWith(NULL_SPREAD)),
+        [],
+        name,
+      );
       assert.is(code.split(NULL_SPREAD).length - 1, beginnings.length, name);
     }
   });

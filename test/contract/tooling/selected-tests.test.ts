@@ -22,7 +22,16 @@ spec('selected tests', { deadlineMs: 90_000 }, (it, before) => {
   let folder: string;
 
   function start(t: TestContext, ...args: string[]): RunningProgram {
-    const program = new RunningProgram('unshare', ['--mount', 'sh', '-c', RUN, folder, projectRoot, process.execPath, ...args]);
+    const program = new RunningProgram('unshare', [
+      '--mount',
+      'sh',
+      '-c',
+      RUN,
+      folder,
+      projectRoot,
+      process.execPath,
+      ...args,
+    ]);
     program.endWith(t, 'SIGTERM');
     return program;
   }

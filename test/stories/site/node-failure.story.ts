@@ -8,13 +8,18 @@ const END_WRAP_UP = '*13';
 const SAMPLES_PER_MS = 8;
 
 /** Checks that a call has one recording, in which both parties are heard before and after the power cut. */
-async function assertRecordedThroughout(site: StorySite, number: string, agentHz: number, cutWallMs: number): Promise<void> {
+async function assertRecordedThroughout(
+  site: StorySite,
+  number: string,
+  agentHz: number,
+  cutWallMs: number,
+): Promise<void> {
   const panel = await RecordingClient.open(site.box, site.addressOf('b'));
   const callId = await waitFor(
     'one recording has the parts of both nodes',
     async () => {
       const [found, ...others] = await panel.search({ number });
-      const isWhole = found !== undefined && found.startWallMs < cutWallMs && found.endedWallMs > cutWallMs;
+      const isWhole = found !== undefined && found.startedWallMs < cutWallMs && found.endedWallMs > cutWallMs;
       return isWhole && others.length === 0 ? found.callId : notYet([found, others]);
     },
     { deadlineMs: 30_000, intervalMs: 300 },
@@ -22,7 +27,9 @@ async function assertRecordedThroughout(site: StorySite, number: string, agentHz
   const { caller, callee, startWallMs } = await panel.listen(callId);
   const cut = Math.round(cutWallMs - startWallMs) * SAMPLES_PER_MS;
   const isHeard = (channel: Int16Array, hz: number): boolean[] =>
-    [channel.subarray(0, cut), channel.subarray(cut)].map((part) => tonesOf(part).some((tone) => isTone(tone, hz)));
+    [channel.subarray(0, cut), channel.subarray(cut)].map((part) =>
+      tonesOf(part).some((tone) => isTone(tone, hz)),
+    );
   assert.equal(isHeard(caller, CARRIER_HZ), [true, true], 'the caller, before and after');
   assert.equal(isHeard(callee, agentHz), [true, true], 'the agent, before and after');
 }

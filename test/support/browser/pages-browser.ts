@@ -1,6 +1,6 @@
 /**
  * Runs the pages in a real browser against an in-memory panel. Each test supplies the site state that it needs, and
- * start-up takes only seconds. console/panel.test.ts covers the workflows that need a whole site.
+ * start-up takes only seconds. test/integration/console/panel-browser.test.ts covers the workflows that need a whole site.
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -85,5 +85,7 @@ export function openMemoryStore(t: Pick<TestContext, 'defer'>): StorePort {
 
 /** Returns a store without tables, which is a real rqlited in a thorough run. */
 export async function openTestStore(t: TestContext): Promise<StorePort> {
-  return process.env['WARDLINE_TEST_IN_PROCESS'] !== '1' ? (await startRqlited(t)).client : openMemoryStore(t);
+  return process.env['WARDLINE_TEST_IN_PROCESS'] !== '1'
+    ? (await startRqlited(t)).client
+    : openMemoryStore(t);
 }

@@ -103,11 +103,17 @@ spec('the run plan', (it) => {
   });
 
   it('combines the files of a folder in a large run only, and leaves none out', () => {
-    for (const [folder, batches] of [['unit/cluster', 1], ['contract/site', 3]] as const) {
+    for (const [folder, batches] of [
+      ['unit/cluster', 1],
+      ['contract/site', 3],
+    ] as const) {
       const many = Array.from({ length: 25 }, (_, index) => `test/${folder}/${String(index)}.test.ts`);
       const { together } = planRun(many, parseRunArguments([folder], {}, 2));
       assert.is(together.length, batches);
-      assert.equal(together.flatMap(({ args }) => args).sort(), many.map((path) => `dist/${path.slice(0, -2)}js`).sort());
+      assert.equal(
+        together.flatMap(({ args }) => args).sort(),
+        many.map((path) => `dist/${path.slice(0, -2)}js`).sort(),
+      );
       assert.is(planRun(many, parseRunArguments(['/1'], {}, 2)).together.length, 11);
     }
   });
@@ -115,7 +121,10 @@ spec('the run plan', (it) => {
   it('runs no test with daemons during the stories', () => {
     const files = ['test/contract/channels/sms.test.ts', 'test/unit/cluster/sms.test.ts'];
     const plan = planRun([...files, 'test/stories/sms.story.ts'], parseRunArguments(['sms'], {}, 2));
-    assert.equal([plan.together, plan.duringStories].map((phase) => phase.map(({ name }) => name).join()), files);
+    assert.equal(
+      [plan.together, plan.duringStories].map((phase) => phase.map(({ name }) => name).join()),
+      files,
+    );
   });
 
   it('multiplies the timeouts by the slowness factor', () => {
@@ -367,7 +376,10 @@ spec('the command', { deadlineMs: 30_000 }, (it, before) => {
   it('says at its start and its end what it leaves to the second tier', async (t) => {
     const root = makeProject(t, { 'test/unit/a.test': PASSING, 'test/contract/b.test': PASSING });
     const { output } = await runCommand(t, ['--root', root]);
-    assert.match(output, /^Running 1 of 2 [^]*test:features {2}\(1 file[^]* ok [^]*test:features {2}\(1 file/);
+    assert.match(
+      output,
+      /^Running 1 of 2 [^]*test:features {2}\(1 file[^]* ok [^]*test:features {2}\(1 file/,
+    );
   });
 
   it('reports a failed test while its file is still running', async (t) => {

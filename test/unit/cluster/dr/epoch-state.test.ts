@@ -1,4 +1,4 @@
-/** The decisions about epochs and promotion. test/faults/platform/store-epochs.test.ts runs them against rqlited. */
+/** The decisions about epochs and promotion. test/contract/platform/store-epochs.test.ts runs them against rqlited. */
 import type { DrStatus, EpochState } from '#cluster/contracts/node-service.js';
 import { decideAfterReport, FIRST_EPOCH, renderLaunch } from '#cluster/dr/epoch-state.js';
 import { assertMayPromote } from '#cluster/dr/preconditions.js';

@@ -1,6 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { findCommandNeeds, planCommand } from '#ops/tooling/setup/command-plan.mjs';
-import { findDirectTests, listTests, parseTestArguments, selectTests } from '#ops/tooling/setup/test-selection.mjs';
+import {
+  findDirectTests,
+  listTests,
+  parseTestArguments,
+  selectTests,
+} from '#ops/tooling/setup/test-selection.mjs';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 
@@ -24,13 +29,15 @@ spec('the selection of tests', (it) => {
   it('has a promotion, a power cut and an emergency in the first tier', () => {
     assert.equal(
       select().filter((path) => path.endsWith('.story.ts')),
-      ['site/dr-promotion', 'site/node-failure', 'telephony/emergency'].map((name) => `test/stories/${name}.story.ts`),
+      ['site/dr-promotion', 'site/node-failure', 'telephony/emergency'].map(
+        (name) => `test/stories/${name}.story.ts`,
+      ),
     );
   });
 
   it('finds a word in both tiers for npm test', () => {
-    assert.is(foldersOf(select('tickets')), 'browser,contract,stories,unit');
-    assert.is(foldersOf(select('--features', 'tickets')), 'browser,contract,stories');
+    assert.is(foldersOf(select('campaigns')), 'browser,contract,stories,unit');
+    assert.is(foldersOf(select('--features', 'campaigns')), 'browser,contract,stories');
   });
 
   it('finds the tests that import a changed file, and a changed test itself', () => {

@@ -1,4 +1,4 @@
-/** Checks who may see which patient. test/browser/patients/screen-pop.test.ts covers what needs a site. */
+/** Checks who may see which patient. test/integration/patients/screen-pop-browser.test.ts covers what needs a site. */
 import type { Cdr } from '#cluster/store/cdr/cdr-read-port.js';
 import { restrict } from '#cluster/store/identity/account-trust.js';
 import type { PopView } from '#web-admin/features/patients/screen-pop/schemas.js';
