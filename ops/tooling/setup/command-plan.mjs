@@ -14,6 +14,7 @@ import { ALL_NEEDS, findNeeds, listTests, parseTestArguments, selectTests } from
 
 const TEST_RUNNER = 'dist/test/support/run.js';
 const TEST_WATCHER = 'ops/tooling/setup/watch-main.mjs';
+const MUTATION = 'dist/test/mutation/main.js';
 const LAB = 'dist/ops/tooling/lab/lab-main.js';
 const PACKAGE = 'dist/ops/tooling/package/package-main.js';
 const IMAGE = 'dist/ops/tooling/image/image-main.js';
@@ -42,6 +43,7 @@ const COMMANDS = {
   'test:long': (args) => planTests(['--long', ...args]),
   'test:faults': (args) => planTests(['--faults', ...args]),
   'test:interop': (args) => planTests(['--interop', ...args]),
+  'test:mutation': (args) => ({ ...planTests(args), main: MUTATION }),
   lab: (args) => ({ main: LAB, args, startsBox: false, isTest: false, printsAllSteps: false }),
   'sip-engine': (args) => ({
     main: 'dist/appliance/sip-engine/main.js',
@@ -82,7 +84,7 @@ export function planCommand(argv) {
  * @returns {readonly import('./test-selection.mjs').Need[]} what the set-up must provide
  */
 export function findCommandNeeds({ main, args }, folder) {
-  if (main === TEST_WATCHER) return [];
+  if (main === TEST_WATCHER || main === MUTATION) return [];
   if (main !== TEST_RUNNER) return ALL_NEEDS;
   let selection;
   try {
