@@ -178,9 +178,14 @@ export class Accesses {
     }
     if (key === undefined) throw refusal(UNREADABLE);
     const sessionKey = key;
-    const keys = segments.map((segment) => releaseSegmentKey(access, sessionKey, segment));
-    access.sessionKeys.set(packet, { key, usedMs: clock.monotonicMs() });
-    return keys;
+    try {
+      const keys = segments.map((segment) => releaseSegmentKey(access, sessionKey, segment));
+      access.sessionKeys.set(packet, { key, usedMs: clock.monotonicMs() });
+      return keys;
+    } finally {
+      // The key of a refused request is not cached, so no sweep would wipe it.
+      if (!access.sessionKeys.has(packet)) key.fill(0);
+    }
   }
 
   signExport(peer: string, { accessId, digest }: Request<'signExport'>): string {
