@@ -8,10 +8,13 @@ import { getAnyNumber } from './compose-sms.js';
 import type { OptOut } from './schemas.js';
 import { LIST_MAX, matchNumber, openContent, OPTIONAL_PRIORITY, SMS_FIELD } from './sms-rows.js';
 
+/** A gateway may repeat a reply after the patient has sent another. Without a reply's ID, this is true. */
+const IS_NEW = 'NOT EXISTS (SELECT 1 FROM sms_messages reply WHERE reply.id = ?)';
 const OPT_OUT = `INSERT OR REPLACE INTO sms_opt_outs (number_hash, is_opted_out, changed_by, wall_ms, sealed)
-  VALUES (?, ?, ?, ?, ?)`;
+  SELECT ?, ?, ?, ?, ? WHERE ${IS_NEW}`;
+const DROP_ENTRY = `DELETE FROM sms_opt_outs WHERE number_hash = ? AND ${IS_NEW}`;
 const DROP_WAITING = `UPDATE sms_messages SET state = 'optedOut'
-  WHERE number_hash IN ${LISTED} AND +state = 'waiting' AND priority >= ?`;
+  WHERE number_hash IN ${LISTED} AND +state = 'waiting' AND priority >= ? AND ${IS_NEW}`;
 
 /**
  * Lists up to 200 entries, most recent first.
@@ -41,25 +44,28 @@ export async function setOptOut(
   wish: { readonly number: string; readonly isOptedOut: boolean; readonly by: string },
 ): Promise<void> {
   const number = getAnyNumber(await readNumberPlan(context.store), wish.number);
-  await context.store.write(planOptOut(context, number, wish.isOptedOut, wish.by));
+  await context.store.write(planOptOut(context, number, wish.isOptedOut, { by: wish.by }));
 }
 
 /**
  * @param number In E.164 form.
- * @param by Null for the patient's own reply.
+ * @param source The user who records the wish, or the patient's own reply. Store the reply after these statements.
  */
 export function planOptOut(
   { dataKey, clock }: DataContext,
   number: string,
   isOptedOut: boolean,
-  by: string | null,
+  source: { readonly by?: string; readonly replyId?: string },
 ): readonly Statement[] {
+  const { by = null, replyId = null } = source;
   const hashes = dataKey.hashes(number);
   const encrypted = dataKey.encrypt(SMS_FIELD, JSON.stringify({ number }));
   // An entry under another data key must not outlive its replacement.
   const changes: readonly Statement[] = [
-    [OPT_OUT, hashes[0] ?? '', Number(isOptedOut), by, nowOf(clock), encrypted],
-    ...hashes.slice(1).map((hash): Statement => ['DELETE FROM sms_opt_outs WHERE number_hash = ?', hash]),
+    [OPT_OUT, hashes[0] ?? '', Number(isOptedOut), by, nowOf(clock), encrypted, replyId],
+    ...hashes.slice(1).map((hash): Statement => [DROP_ENTRY, hash, replyId]),
   ];
-  return isOptedOut ? [...changes, [DROP_WAITING, JSON.stringify(hashes), OPTIONAL_PRIORITY]] : changes;
+  return isOptedOut
+    ? [...changes, [DROP_WAITING, JSON.stringify(hashes), OPTIONAL_PRIORITY, replyId]]
+    : changes;
 }

@@ -109,8 +109,8 @@ export class SmsInbox implements InboundSink {
     const encrypted = dataKey.encrypt(SMS_FIELD, JSON.stringify({ number, text }));
     const isOptedOut = findOptOut(text)?.isOptedOut;
     return [
+      ...(isOptedOut === undefined ? [] : planOptOut(this.#context, number, isOptedOut, { replyId: id })),
       [ADD, id, dataKey.hashes(number)[0] ?? '', nowOf(this.#context.clock), encrypted],
-      ...(isOptedOut === undefined ? [] : planOptOut(this.#context, number, isOptedOut, null)),
     ];
   }
 
