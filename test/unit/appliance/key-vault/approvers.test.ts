@@ -1,91 +1,10 @@
-import { createHash, generateKeyPairSync, sign, type KeyObject } from 'node:crypto';
-import { isoCBOR } from '@simplewebauthn/server/helpers';
-import { canonicalize } from 'json-canonicalize';
-import { isValidApproval } from '#appliance/key-vault/access/verify-approval.js';
+import { generateKeyPairSync } from 'node:crypto';
 import type { ApproverCredential, RetentionChange } from '#cluster/contracts/key-vault.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { createApprover, type TestApprover } from '#test/support/vault/test-approver.js';
+import { createPasskey } from '#test/support/vault/test-passkey.js';
 import type { TestVault } from '#test/support/vault/test-vault.js';
 import { assertRefused, START_WALL_MS, VaultScene } from '#test/support/vault/vault-scene.js';
-
-const sha256 = (data: string | Buffer): Buffer => createHash('sha256').update(data).digest();
-
-function coseKeyOf(publicKey: KeyObject): string {
-  const jwk = publicKey.export({ format: 'jwk' });
-  const bytes = (name: 'x' | 'y' | 'n' | 'e'): Uint8Array =>
-    Uint8Array.from(Buffer.from(jwk[name]!, 'base64url'));
-  const map = new Map<number, number | Uint8Array>();
-  if (jwk.kty === 'EC') map.set(1, 2).set(3, -7).set(-1, 1).set(-2, bytes('x')).set(-3, bytes('y'));
-  else if (jwk.kty === 'OKP') map.set(1, 1).set(3, -8).set(-1, 6).set(-2, bytes('x'));
-  else map.set(1, 3).set(3, -257).set(-1, bytes('n')).set(-2, bytes('e'));
-  return Buffer.from(isoCBOR.encode(map)).toString('base64url');
-}
-
-function createPasskey(
-  { publicKey, privateKey }: { publicKey: KeyObject; privateKey: KeyObject },
-  { flags = 0x05, ...clientData }: { flags?: number; type?: string; origin?: string } = {},
-): TestApprover {
-  const credentialId = 'passkey-1';
-  return {
-    credential: {
-      kind: 'passkey',
-      credentialId,
-      accountId: 'paula',
-      accountName: 'paula',
-      publicKey: coseKeyOf(publicKey),
-    },
-    sign: (statement) => {
-      const challenge = sha256(canonicalize(statement)).toString('base64url');
-      const json = JSON.stringify({
-        type: 'webauthn.get',
-        challenge,
-        origin: 'https://panel.example:8443',
-        ...clientData,
-      });
-      const authenticatorData = Buffer.concat([sha256('panel.example'), Buffer.of(flags, 0, 0, 0, 0)]);
-      const algorithm = privateKey.asymmetricKeyType === 'ed25519' ? null : 'sha256';
-      return {
-        credentialId,
-        signature: sign(algorithm, Buffer.concat([authenticatorData, sha256(json)]), privateKey).toString(
-          'base64url',
-        ),
-        assertion: {
-          authenticatorData: authenticatorData.toString('base64url'),
-          clientDataJSON: Buffer.from(json).toString('base64url'),
-        },
-      };
-    },
-  };
-}
-
-spec('passkey approvals', (it) => {
-  const statement = { kind: 'grant' };
-  const p256 = generateKeyPairSync('ec', { namedCurve: 'P-256' });
-  const isValid = ({ credential, sign: signStatement }: TestApprover, signed: object = statement): boolean =>
-    isValidApproval(credential, statement, signStatement(signed));
-
-  it('accepts ES256, EdDSA and RS256', () => {
-    for (const pair of [
-      p256,
-      generateKeyPairSync('ed25519'),
-      generateKeyPairSync('rsa', { modulusLength: 2048 }),
-    ])
-      assert.ok(isValid(createPasskey(pair)), pair.publicKey.asymmetricKeyType);
-  });
-
-  it('rejects another statement, key, ceremony or origin, and an unverified user', () => {
-    assert.not(isValid(createPasskey(p256), { kind: 'other' }));
-    assert.not(
-      isValid(
-        createPasskey({ ...generateKeyPairSync('ec', { namedCurve: 'P-256' }), publicKey: p256.publicKey }),
-      ),
-    );
-    assert.not(isValid(createPasskey(p256, { type: 'webauthn.create' })));
-    assert.not(isValid(createPasskey(p256, { origin: 'https://evil.panel.example' })));
-    assert.not(isValid(createPasskey(p256, { origin: 'not a URL' })));
-    assert.not(isValid(createPasskey(p256, { flags: 0x01 })));
-  });
-});
 
 spec("the key vault's approvers", { deadlineMs: 30_000 }, (it, before) => {
   const scene = new VaultScene();

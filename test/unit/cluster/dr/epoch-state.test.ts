@@ -1,7 +1,6 @@
-/** The decisions about epochs and promotion. test/contract/platform/store-epochs.test.ts runs them against rqlited. */
-import type { DrStatus, EpochState } from '#cluster/contracts/node-service.js';
-import { decideAfterReport, FIRST_EPOCH, renderLaunch } from '#cluster/dr/epoch-state.js';
-import { assertMayPromote } from '#cluster/dr/preconditions.js';
+/** The decisions about epochs. test/contract/platform/store-epochs.test.ts runs them against rqlited. */
+import type { EpochState } from '#cluster/contracts/node-service.js';
+import { decideAfterReport, FIRST_EPOCH, isLaunchCurrent, renderLaunch } from '#cluster/dr/epoch-state.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const SERVING: EpochState = {
@@ -55,6 +54,30 @@ spec('a node that hears from another', (it) => {
     assert.is(decideAfterReport(voter, { ...SERVING, phase: 'handingBack' }, true).isFenced, false);
   });
 
+  it('keeps its directory and compares its whole replica if a promotion interrupts its merge', () => {
+    const next = { ...SERVING, epoch: 2 };
+    const merging = { ...REPLICA, epoch: 2, storeMode: 'salvage' };
+    assert.equal(decideAfterReport({ ...REPLICA, storeMode: 'salvage' }, next, true), merging);
+    assert.equal(decideAfterReport(REPLICA, next, true), { ...merging, replicatedWallMs: 7 });
+  });
+
+  it('is fenced in every phase in which the DR site may take calls', () => {
+    const phases = ['waiting', 'promoting', 'serving', 'returning', 'handingBack'] as const;
+    for (const own of [FIRST_EPOCH, REPLICA, { ...REPLICA, isFenced: false }])
+      assert.equal(
+        phases.filter((phase) => decideAfterReport(own, { ...SERVING, phase }, true).isFenced),
+        ['promoting', 'serving', 'returning'],
+      );
+  });
+
+  it('follows an unfenced voter of the primary site into the vote, but not out of the fence', () => {
+    const voter = { ...FIRST_EPOCH, epoch: 1 };
+    assert.equal(decideAfterReport(REPLICA, voter, false), { ...REPLICA, storeMode: 'voter' });
+    assert.is(decideAfterReport(REPLICA, { ...voter, isFenced: true }, false), REPLICA);
+    assert.is(decideAfterReport(REPLICA, { ...voter, storeMode: 'replica' }, false), REPLICA);
+    assert.is(decideAfterReport(REPLICA, voter, false, true), REPLICA, 'a single site has one voter');
+  });
+
   it('never uses the Raft port of one of the previous three epochs, or of epoch 0', () => {
     const topology = { own: { id: 'd', address: 'h' }, peers: [], raftPort: 4002, raftLoopback: 'l' };
     const ports = [1, 2, 3, 4, 5].map(
@@ -64,45 +87,53 @@ spec('a node that hears from another', (it) => {
   });
 });
 
-spec('the preconditions of a promotion', (it) => {
-  const own = { ...FIRST_EPOCH, wallMs: 0, isStoreReady: false };
-  const peer = { nodeId: 'a', silentMs: 9000, clockAheadMs: 0, report: null };
-  const LOST: DrStatus = {
-    nodeId: 'd',
-    isDrNode: true,
-    layout: 'pair+dr',
-    own,
-    peers: [peer],
-    hasLeader: false,
-    outOfSyncMs: 9000,
-    newestCallWallMs: null,
-    storeBytes: 2 ** 30,
-    freeBytes: 2 ** 32,
-  };
-  const refusalOf = (change: Partial<DrStatus>, isOverride = false): unknown => {
-    try {
-      assertMayPromote({ ...LOST, ...change }, isOverride);
-      return undefined;
-    } catch (error) {
-      return (error as { code?: unknown }).code;
-    }
-  };
+spec('the launch line of rqlited', (it) => {
+  const peers = ['b', 'd'].map((id) => ({ id, address: `host-${id}`, location: '' }));
+  const topology = { own: { id: 'a', address: 'host-a' }, peers, raftPort: 4002, raftLoopback: 'lo' };
+  const render = (changes: Partial<EpochState>, layout = {}) =>
+    renderLaunch({ ...REPLICA, epoch: 2, ...changes }, { ...topology, ...layout });
+  const flags = (id: string, port: number) =>
+    `-node-id=${id} -raft-addr=lo:${port} -raft-adv-addr=host-a:${port} -bootstrap-expect=0`;
+  const alone = (id: string, port: number) =>
+    `[{"id":"${id}","address":"host-a:${port}","non_voter":false}] ${flags(id, port)} -join=`;
+  const JOIN = '-join=host-b:4005,host-d:4005 -join-attempts=100000000 -join-interval=2s';
 
-  it('need an override while a node or its store responds', () => {
-    assert.is(refusalOf({}), undefined);
-    for (const change of [{ hasLeader: true }, { peers: [{ ...peer, report: own }] }])
-      assert.equal([refusalOf(change), refusalOf(change, true)], ['DR_SITE_ANSWERS', undefined]);
+  it('is empty before the first promotion', () => {
+    assert.is(render({ epoch: 0 }), '');
   });
 
-  it('cannot be overridden for a full disk, a missing witness or a second promotion', () => {
-    assert.is(refusalOf({ freeBytes: 2 ** 31 }, true), 'DR_DISK_FULL');
-    assert.is(refusalOf({ layout: 'two-two-one' }, true), 'DR_NO_QUORUM');
-    assert.is(refusalOf({ own: { ...own, phase: 'promoting' } }, true), 'DR_ALREADY_PROMOTED');
+  it('recovers a promoted store as its only voter', () => {
+    assert.is(render({ storeMode: 'sole', folderEpoch: 0 }), `. ${alone('a.2', 4005)}`);
   });
 
-  it('allow a new promotion when the site is lost again during a failback', () => {
-    const returning = { own: { ...own, phase: 'returning' as const } };
-    assert.is(refusalOf(returning), undefined);
-    assert.is(refusalOf({ ...returning, hasLeader: true }), 'DR_ALREADY_PROMOTED');
+  it('opens an outdated store alone, on private ports', () => {
+    assert.is(
+      render({ storeMode: 'salvage' }),
+      `epoch-1 ${alone('a.2.salvage', 4012)} -http-addr=host-a:4011`,
+    );
+  });
+
+  it('joins the voters of the epoch, with a vote only as a voter', () => {
+    assert.is(render({}), `epoch-1 - ${flags('a.2', 4006)} ${JOIN} -raft-non-voter`);
+    assert.is(render({ storeMode: 'voter', isFenced: false }), `epoch-1 - ${flags('a.2', 4005)} ${JOIN}`);
+  });
+
+  it('lets the voter of a single site start alone after the failback, which needs no restart', () => {
+    const single = { isSingle: true };
+    const replica = render({ isFenced: false }, single);
+    const before = render({ storeMode: 'voter' }, single);
+    const after = render({ storeMode: 'voter', isFenced: false }, single);
+    assert.equal(
+      [replica, before, after].map((line) => line.includes(JOIN)),
+      [true, true, false],
+    );
+    assert.equal(
+      [replica, before, after].map((line) => isLaunchCurrent(line, after)),
+      [false, true, true],
+    );
+    assert.equal(
+      [`${before} -raft-non-voter`, before, after].map((line) => isLaunchCurrent(line, before)),
+      [false, true, false],
+    );
   });
 });

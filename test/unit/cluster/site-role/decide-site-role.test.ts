@@ -35,6 +35,10 @@ const CASES: readonly (readonly [string, Partial<SiteRoleView>, string])[] = [
     'full',
   ],
   ['the DR site returns to standby', { before: 'fenced', drSite: 'waiting' }, 'full'],
+  ['the DR site is being promoted', { before: 'full', drSite: 'promoting', isConfirmed: true }, 'isolated'],
+  ['the DR site is being promoted again', { before: 'fenced', drSite: 'promoting' }, 'fenced'],
+  ['it has waited long enough for the DR node of a single site', { hasWaitedEnough: true }, 'full'],
+  ['it has waited for a DR node that was active', { before: 'fenced', hasWaitedEnough: true }, 'fenced'],
 ];
 
 spec("a node's site role", (it) => {

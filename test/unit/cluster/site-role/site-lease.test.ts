@@ -1,124 +1,258 @@
-/** The lease of the two-two-one layout, with one node of each site on virtual time. */
+/** The lease of the two-two-one layout (docs/adr/0059), with one node of each site on virtual time. */
+import { setImmediate } from 'node:timers/promises';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
-import type { EpochState } from '#cluster/contracts/node-service.js';
+import type { PeerStatus } from '#cluster/contracts/node-service.js';
 import { FIRST_EPOCH } from '#cluster/dr/epoch-state.js';
 import { SiteLease } from '#cluster/site-role/site-lease.js';
-import type { Statement, StorePort } from '#cluster/store/store-port.js';
-import { assert, assertRejects, spec } from '#test/support/spec.js';
+import type { StorePort } from '#cluster/store/store-port.js';
+import { FakeEpochFile } from '#test/support/fakes/fake-epoch-file.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { run } from '#test/support/store/sample-rows.js';
+import { openTables, putRows, readLines } from '#test/support/store/test-tables.js';
+
+const log = openLog({ name: 'test', level: 'silent' });
+const NEVER_HEARD: PeerStatus = { nodeId: 'second', silentMs: null, clockAheadMs: 0, report: null };
+const STANDBY: PeerStatus = {
+  ...NEVER_HEARD,
+  silentMs: 0,
+  report: { ...FIRST_EPOCH, wallMs: 0, isStoreReady: true },
+};
 
 class Sites {
-  readonly clock = new FakeClock();
-  readonly row = { renewals: 0, phase: 'waiting', promotion_id: '', is_drill: 0 };
+  readonly clock = new FakeClock({ monotonicMs: 500_000 });
+  readonly port: StorePort;
   readonly hasQuorum = { a: true, d: true };
   /** When the sites last heard from each other; undefined while they do. */
   silentSinceMs: number | undefined;
-  drState: EpochState = FIRST_EPOCH;
-  beforeWrite: (sql: string) => void = () => undefined;
-  readonly primary = this.#open('a');
-  readonly dr = this.#open('d');
+  /** How each site sees the other site's second node, if that differs from the first. */
+  secondNode: PeerStatus | undefined;
+  beforeWrite: () => unknown = () => undefined;
+  readonly file = new FakeEpochFile();
+  readonly primary = this.createLease('a');
+  readonly dr = this.createLease('d');
+  #requests = 0;
+
+  static async open(t: TestContext): Promise<Sites> {
+    const sites = new Sites(await openTables(t, ['site_lease']));
+    await putRows(sites.port, 'site_lease', { id: 1, phase: 'waiting' });
+    sites.primary.start();
+    sites.dr.start();
+    await sites.#settle();
+    return sites;
+  }
+
+  private constructor(port: StorePort) {
+    this.port = port;
+  }
+
+  /** Advances the clock. The store's responses take no virtual time. */
+  async pass(durationMs: number): Promise<void> {
+    for (let passedMs = 0; passedMs < durationMs; passedMs += 500) {
+      await this.clock.advance(500);
+      await this.#settle();
+    }
+  }
 
   cutPrimarySiteOff(): void {
     this.hasQuorum.a = false;
     this.silentSinceMs = this.clock.monotonicMs();
   }
 
-  #apply([sql, ...values]: Statement): void {
-    const { row } = this;
-    this.beforeWrite(sql);
-    if (sql.includes('renewals + 1')) row.renewals += 1;
-    else if (sql.endsWith("phase = 'waiting'")) row.phase = 'waiting';
-    else if (!sql.includes('renewals = ?')) row.phase = String(values[0]);
-    else if (values[1] === row.renewals) Object.assign(row, { phase: 'serving', promotion_id: values[0] });
+  setRow(assignment: string): Promise<void> {
+    return this.#request('d', () => run(this.port, [`UPDATE site_lease SET ${assignment}`]));
   }
 
-  #open(nodeId: 'a' | 'd'): SiteLease {
-    const { clock } = this;
-    const attempt = <T>(act: () => T): Promise<T> =>
-      this.hasQuorum[nodeId] ? Promise.resolve(act()) : Promise.reject(new Error('no leader'));
-    const store: StorePort = {
-      query: () => attempt(() => [{ ...this.row }]),
-      execute: (statements) =>
-        attempt(() => {
-          for (const one of statements) this.#apply(one);
-        }),
-    };
-    const readState = (): EpochState => this.drState;
-    const lease = new SiteLease({
+  createLease(nodeId: 'a' | 'd'): SiteLease {
+    const { clock, file } = this;
+    return new SiteLease({
       nodeId,
       isDrNode: nodeId === 'd',
-      store,
-      file: {
-        get state() {
-          return readState();
+      store: {
+        query: (...request) => this.#request(nodeId, () => this.port.query(...request)),
+        execute: async (...request) => {
+          if (this.hasQuorum[nodeId]) await this.beforeWrite();
+          await this.#request(nodeId, () => this.port.execute(...request));
         },
-        update: async (change) => void (this.drState = change(this.drState)),
       },
+      file,
       readOtherSite: async () => {
         const silentMs = clock.monotonicMs() - (this.silentSinceMs ?? clock.monotonicMs());
-        const report = silentMs < 6000 ? { ...this.drState, wallMs: 0, isStoreReady: false } : null;
-        return [{ nodeId: 'other', silentMs, clockAheadMs: 0, report }];
+        const report = silentMs < 6000 ? { ...file.state, wallMs: 0, isStoreReady: false } : null;
+        const first = { nodeId: 'first', silentMs, clockAheadMs: 0, report };
+        return [first, this.secondNode ?? first];
       },
       clock,
-      log: openLog({ name: 'test', level: 'silent' }),
+      log,
     });
-    lease.start();
-    return lease;
+  }
+
+  async #request<T>(nodeId: 'a' | 'd', send: () => Promise<T>): Promise<T> {
+    if (!this.hasQuorum[nodeId]) throw new Error('no leader');
+    this.#requests += 1;
+    return send().finally(() => (this.#requests -= 1));
+  }
+
+  async #settle(): Promise<void> {
+    do await setImmediate();
+    while (this.#requests > 0);
   }
 }
 
 spec('the site lease', (it) => {
-  it('ends at a cut-off primary site more than 10 s before the DR site promotes itself', async () => {
-    const sites = new Sites();
-    await sites.clock.advance(30_000);
+  it('ends at a cut-off primary site more than 10 s before the DR site promotes itself', async (t) => {
+    const sites = await Sites.open(t);
+    await sites.pass(30_000);
     sites.cutPrimarySiteOff();
-    await sites.clock.advance(9500);
+    await sites.pass(9500);
     assert.is(await sites.primary.findDrRole(), 'waiting');
-    await sites.clock.advance(500);
+    await sites.pass(500);
     assert.is(await sites.primary.findDrRole(), 'promoting');
-    await sites.clock.advance(10_500);
-    assert.is(sites.drState.phase, 'waiting');
-    await sites.clock.advance(2000);
-    assert.equal([sites.drState.phase, sites.drState.promotionId], ['serving', 'automatic.d.31']);
+    await sites.pass(10_500);
+    assert.is(sites.file.state.phase, 'waiting');
+    await sites.pass(2000);
+    assert.equal([sites.file.state.phase, sites.file.state.promotionId], ['serving', 'automatic.d.31']);
     sites.hasQuorum.a = true;
-    await sites.clock.advance(2000);
+    await sites.pass(2000);
     assert.is(await sites.primary.findDrRole(), 'serving');
   });
 
-  it('changes nothing while only the store of the primary site, or only the link between the sites, fails', async () => {
+  it('changes nothing while only the store of the primary site, or only the link between the sites, fails', async (t) => {
     for (const isStoreBroken of [true, false]) {
-      const sites = new Sites();
+      const sites = await Sites.open(t);
       if (isStoreBroken) sites.hasQuorum.a = false;
       else sites.silentSinceMs = sites.clock.monotonicMs();
-      await sites.clock.advance(40_000);
-      assert.equal([await sites.primary.findDrRole(), sites.drState.phase], ['waiting', 'waiting']);
+      await sites.pass(40_000);
+      assert.equal([await sites.primary.findDrRole(), sites.file.state.phase], ['waiting', 'waiting']);
     }
   });
 
-  it('does not promote after a renewal at the last moment', async () => {
-    const sites = new Sites();
+  it('does not promote after a renewal at the last moment', async (t) => {
+    const sites = await Sites.open(t);
     sites.cutPrimarySiteOff();
-    sites.beforeWrite = () => void (sites.row.renewals += 1);
-    await sites.clock.advance(30_000);
-    assert.is(sites.drState.phase, 'waiting');
+    sites.beforeWrite = () => sites.setRow(`renewals = ${sites.clock.monotonicMs()}`);
+    await sites.pass(30_000);
+    assert.is(sites.file.state.phase, 'waiting');
   });
 
-  it('keeps a DR site serving without a quorum, until two people give the service back to the primary site', async () => {
-    const sites = new Sites();
+  it('keeps a DR site serving without a quorum, until two people give the service back to the primary site', async (t) => {
+    const sites = await Sites.open(t);
     await sites.dr.update((state) => ({ ...state, phase: 'serving' }));
     await sites.primary.confirm();
-    assert.is(sites.row.phase, 'serving', 'the DR site still responds');
+    assert.equal(
+      await readLines(sites.port, 'SELECT phase FROM site_lease'),
+      ['serving'],
+      'the DR site still responds',
+    );
     sites.hasQuorum.d = false;
     sites.silentSinceMs = sites.clock.monotonicMs();
-    await sites.clock.advance(30_000);
+    await sites.pass(30_000);
     await assertRejects(
       sites.dr.update((state) => state),
       /no quorum/,
     );
-    assert.equal([await sites.primary.findDrRole(), sites.drState.phase], ['serving', 'serving']);
+    assert.equal([await sites.primary.findDrRole(), sites.file.state.phase], ['serving', 'serving']);
     await sites.primary.confirm();
     sites.hasQuorum.d = true;
-    await sites.clock.advance(2000);
-    assert.equal([await sites.primary.findDrRole(), sites.drState.phase], ['waiting', 'waiting']);
+    await sites.pass(2000);
+    assert.equal([await sites.primary.findDrRole(), sites.file.state.phase], ['waiting', 'waiting']);
+  });
+
+  it('promotes 21 s after the later of the last renewal and the last response', async (t) => {
+    for (const isStoreLostFirst of [true, false]) {
+      const sites = await Sites.open(t);
+      sites.secondNode = NEVER_HEARD;
+      sites.cutPrimarySiteOff();
+      await sites.pass(5000);
+      if (isStoreLostFirst) sites.silentSinceMs = sites.clock.monotonicMs() + 1000;
+      else await sites.setRow('renewals = 70, is_drill = 1');
+      await sites.pass(1000 + 20_500);
+      assert.is(sites.file.state.phase, 'waiting');
+      await sites.pass(500);
+      assert.equal([sites.file.state.phase, sites.file.state.isDrill], ['serving', false]);
+    }
+  });
+
+  it('waits anew if the phase changes at the last moment', async (t) => {
+    const sites = await Sites.open(t);
+    sites.cutPrimarySiteOff();
+    sites.beforeWrite = () => sites.setRow("phase = 'handingBack'");
+    await sites.pass(40_000);
+    assert.is(sites.file.state.phase, 'handingBack');
+    await sites.pass(5000);
+    assert.is(sites.file.state.phase, 'serving');
+  });
+
+  it('counts from before a slow renewal was sent', async (t) => {
+    const sites = await Sites.open(t);
+    sites.beforeWrite = () => sites.clock.sleep(1500);
+    await sites.pass(1000 + 1500);
+    sites.cutPrimarySiteOff();
+    await sites.pass(8000);
+    assert.is(await sites.primary.findDrRole(), 'waiting');
+    await sites.pass(500);
+    assert.is(await sites.primary.findDrRole(), 'promoting');
+  });
+
+  it('is not replaced by the word of one DR node, unless that one serves', async (t) => {
+    const sites = await Sites.open(t);
+    sites.hasQuorum.a = false;
+    sites.secondNode = NEVER_HEARD;
+    await sites.pass(25_000);
+    assert.equal([await sites.primary.findDrRole(), sites.file.state.phase], ['promoting', 'waiting']);
+    await sites.dr.update((state) => ({ ...state, phase: 'serving' }));
+    assert.is(await sites.primary.findDrRole(), 'serving');
+  });
+
+  it('leaves a restarted node its role for 10 s', async (t) => {
+    const sites = await Sites.open(t);
+    sites.cutPrimarySiteOff();
+    const restarted = sites.createLease('a');
+    await sites.pass(9500);
+    assert.is(await restarted.findDrRole(), undefined);
+    await sites.pass(500);
+    assert.is(await restarted.findDrRole(), 'promoting');
+  });
+
+  it('honours a confirmation only until the next renewal', async (t) => {
+    const sites = await Sites.open(t);
+    sites.cutPrimarySiteOff();
+    await sites.pass(10_000);
+    await sites.primary.confirm();
+    assert.is(await sites.primary.findDrRole(), undefined);
+    sites.hasQuorum.a = true;
+    await sites.pass(1000);
+    sites.hasQuorum.a = false;
+    await sites.pass(10_000);
+    assert.is(await sites.primary.findDrRole(), 'promoting');
+  });
+
+  it('keeps a manual promotion as it is, against a confirmation and the end of the lease', async (t) => {
+    const sites = await Sites.open(t);
+    const drill = { phase: 'serving', promotionId: 'drill-1', isDrill: true } as const;
+    await sites.dr.update((state) => ({ ...state, ...drill, epoch: 9 }));
+    sites.secondNode = STANDBY;
+    await sites.primary.confirm();
+    sites.secondNode = undefined;
+    sites.cutPrimarySiteOff();
+    await sites.pass(25_000);
+    assert.equal(sites.file.state, { ...FIRST_EPOCH, ...drill });
+  });
+
+  it('does not overwrite a phase that the other DR node has just changed', async (t) => {
+    const sites = await Sites.open(t);
+    sites.beforeWrite = () => sites.setRow("phase = 'serving'");
+    await assertRejects(
+      sites.dr.update((state) => ({ ...state, phase: 'promoting' })),
+      /rqlited/,
+    );
+    assert.is(sites.file.state.phase, 'serving');
+  });
+
+  it('is not renewed after a stop', async (t) => {
+    const sites = await Sites.open(t);
+    sites.primary.stop();
+    await sites.pass(2000);
+    assert.equal(await readLines(sites.port, 'SELECT renewals FROM site_lease'), ['1']);
   });
 });

@@ -1,7 +1,7 @@
 import { FakeClock } from '#cluster/base/clock.js';
 import type { DrServices, SiteNodeState } from '#ops/dr/dr-steps.js';
 import { failbackSteps } from '#ops/dr/failback-plan.js';
-import { assert, spec } from '#test/support/spec.js';
+import { assert, assertRejects, spec } from '#test/support/spec.js';
 
 const SERVING = { canServe: true, isIsolated: false, takesCalls: true, backlog: 0 };
 const SILENT = { canServe: false, isIsolated: true, takesCalls: false, backlog: 0 };
@@ -36,4 +36,30 @@ spec('a failback whose primary site is lost again', (it) => {
   it('stops waiting for the calls at the DR site, so that a promotion can start', async () => {
     assert.equal(await loseSiteDuring('finishDrCalls'), ['running', 'done']);
   });
+});
+
+spec('a failback', (it) => {
+  for (const [stepId, state, problem] of [
+    ['checkRejoined', { canServe: false }, /node b .*call handling is not running/],
+    ['restoreVoters', {}, /node b .*not a voter/],
+    ['handBack', { isIsolated: true }, /node b .*still fenced/],
+    ['returnToStandby', {}, /carrier/],
+    ['replayJournals', { backlog: 1 }, /node b .*journal/],
+  ] as const)
+    it(`does not pass ${stepId} before its condition holds on every node`, async () => {
+      const clock = new FakeClock();
+      const peers = [{ nodeId: 'b', report: { epoch: 1, isStoreReady: true, storeMode: 'replica' } }];
+      const services = {
+        clock,
+        node: async () => ({ isDrNode: true, own: { epoch: 1, phase: 'serving' }, peers }),
+        calls: async () => ({ registeredTrunkIds: ['carrier'] }),
+        readSiteNodes: () => [
+          { nodeId: 'a', ...SERVING },
+          { nodeId: 'b', ...SERVING, ...state },
+        ],
+      };
+      const step = failbackSteps(services as unknown as DrServices).find(({ id }) => id === stepId)!;
+      const context = { operationId: 'op', params: {}, findings: {}, signal: new AbortController().signal };
+      await Promise.all([assertRejects(step.run(context), problem), clock.advance(step.deadlineMs)]);
+    });
 });

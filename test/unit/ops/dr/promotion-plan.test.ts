@@ -2,6 +2,7 @@ import { FakeClock } from '#cluster/base/clock.js';
 import type { DrServices } from '#ops/dr/dr-steps.js';
 import { promotionPlan } from '#ops/dr/promotion-plan.js';
 import type { Findings, StepContext } from '#ops/runner/plan.js';
+import { findErrorCode } from '#test/support/error-code.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 
 /** Runs one step against a store that stops after 5 s, and is ready again after a minute. */
@@ -53,5 +54,46 @@ spec('promotion with a slow store', (it) => {
 
   it('reports a small store that does not recover', async () => {
     await assertRejects(runStep('recoverStore', { recordEvidence: { storeMib: 1 } }), /has not recovered/);
+  });
+});
+
+spec('the safeguards of a promotion', (it) => {
+  function start(id: string, services: object, params = {}): Promise<unknown> {
+    const clock = new FakeClock();
+    const step = promotionPlan({ clock, ...services } as unknown as DrServices)
+      .steps(params)
+      .find((one) => one.id === id)!;
+    const context = { operationId: 'o', params, findings: {}, signal: new AbortController().signal };
+    return Promise.all([step.run(context), clock.advance(step.deadlineMs)]);
+  }
+
+  it('override a responding primary site only on request', async () => {
+    const requests: unknown[] = [];
+    const node = async (...request: unknown[]) => requests.push(request);
+    for (const params of [{}, { isOverride: 'false' }, { isOverride: 'true' }])
+      await start('fenceSite', { node }, params);
+    assert.equal(
+      requests,
+      [false, false, true].map((isOverride) => ['promote', { promotionId: 'o', isOverride }]),
+    );
+  });
+
+  it('place no test call while a node of the primary site takes calls', async () => {
+    const readSiteNodes = () => [
+      { nodeId: 'a', takesCalls: false },
+      { nodeId: 'b', takesCalls: true },
+    ];
+    assert.is(await findErrorCode(() => start('placeSiteTestCall', { readSiteNodes })), 'DR_NODE_NOT_FENCED');
+  });
+
+  it('report no success unless callers can get through', async () => {
+    const services = {
+      node: async () => ({}),
+      calls: async () => ({ isServing: false, unregisteredTrunkIds: ['carrier'], outcome: 'noAudio' }),
+      readSiteNodes: () => [],
+    };
+    assert.is(await findErrorCode(() => start('openCalls', services)), 'DR_NOT_READY');
+    assert.is(await findErrorCode(() => start('registerTrunks', services)), 'DR_TRUNK_NOT_READY');
+    assert.is(await findErrorCode(() => start('placeSiteTestCall', services)), 'DR_TEST_CALL_FAILED');
   });
 });
