@@ -1,12 +1,15 @@
 /** Role groups, and which callers an account may see. Route permissions are in each feature's routes.ts. Pure. */
 import type { Role } from '#cluster/schema/roles.js';
 
-/** Roles that may change routing, settings, agents and prompts, and operate nodes. */
+/** Roles that may change routing, settings, agents and prompts, and run drills, restores and upgrades. */
 export const OPERATOR_ROLES = [
   'operations',
   'dutyManager',
   'systemAdministrator',
 ] as const satisfies readonly Role[];
+
+/** Roles that may inspect, drain, restart and reboot a node, and move its service address. */
+export const NODE_OPERATOR_ROLES = ['operations', 'systemAdministrator'] as const satisfies readonly Role[];
 
 /** Roles that may confirm an account, and review what root did alone at the console. */
 export const CONFIRMER_ROLES = [

@@ -1,27 +1,28 @@
+import { readFileSync } from 'node:fs';
+import { CONFIRMED } from '#cluster/store/identity/account-trust.js';
+import { hashApiKey } from '#web-admin/auth/api-keys.js';
 import { isAllowed } from '#web-admin/http/access.js';
 import type { ContractKey } from '#web-admin/http/contract.js';
 import type { Endpoint } from '#web-admin/http/endpoint.js';
 import { callerScopeOf, isInScope } from '#appliance/business/base/model/roles.js';
 import { ROLES } from '#cluster/schema/roles.js';
 import { EMPTY_CONTROL, openPanel, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 import { CONTRACT } from '#test/support/panel/contract.js';
 
-/** Routes that need no authentication. Review any addition to this list carefully. */
-const PUBLIC = [
-  'GET /api/session',
-  'GET /api/sms/callback',
-  'GET /api/status',
-  'GET /healthz',
-  'GET /provision/:file',
-  'GET /provision/:key/:file',
-  'POST /api/session',
-  'POST /api/session/demo',
-  'POST /api/session/enrolment',
-  'POST /api/session/first',
-  'POST /api/session/sso',
-  'POST /api/session/sso/answer',
-];
+const TABLE_PATH = 'test/unit/web-admin/http/route-roles.txt';
+const STAFF = ROLES.filter((role) => role !== 'wallBoard' && role !== 'integration');
+const TABLE = readFileSync(`${projectRoot}/${TABLE_PATH}`, 'utf8')
+  .split('\n')
+  .filter((line) => line !== '' && !line.startsWith('#'))
+  .map((line) => {
+    const [method, path, ...words] = line.split(/ +/);
+    return {
+      key: `${method} ${path}` as ContractKey,
+      words: words.flatMap((word) => (word === 'staff' ? STAFF : word)),
+    };
+  });
 /** Routes that serve pages and are not in the API contract. */
 const PAGES = ['GET /', 'GET /status', 'GET /api/openapi.json'];
 /** Routes that Swagger UI adds. */
@@ -40,19 +41,120 @@ const endpointOf = (key: ContractKey): Endpoint => CONTRACT[key];
 
 function requestOf(key: ContractKey) {
   const [method = '', path = ''] = key.split(' ');
-  return { method: method as 'GET' | 'POST' | 'PATCH' | 'DELETE', url: path.replaceAll(/:\w+/g, '1') };
+  // A valid stream request never completes. The query is validated after the access check.
+  const query = key === 'GET /api/stream' ? '?format=invalid' : '';
+  return {
+    method: method as 'GET' | 'POST' | 'PATCH' | 'DELETE',
+    url: path.replaceAll(/:\w+/g, '1') + query,
+    ...(method === 'GET' || method === 'DELETE' ? {} : { payload: {} }),
+  };
 }
 
-async function ask(panel: OpenedPanel, key: ContractKey, cookie?: string): Promise<number> {
-  const { method, url } = requestOf(key);
-  const payload = method === 'GET' || method === 'DELETE' ? {} : { payload: {} };
-  const answer = await panel.server.inject({ method, url, headers: panel.headers(cookie), ...payload });
+async function ask(panel: OpenedPanel, key: ContractKey, cookie: string): Promise<number> {
+  const answer = await panel.server.inject({ ...requestOf(key), headers: panel.headers(cookie) });
   return answer.statusCode;
 }
 
+interface Caller {
+  readonly name: string;
+  /** The words of the table that admit this caller, besides `public`. */
+  readonly words: readonly string[];
+  /** A role that admits this caller only on a line with `+unconfirmed`. */
+  readonly unconfirmedRole?: string;
+  /** The words of the routes that know who this caller is, and so refuse with 403 instead of 401. */
+  readonly knownTo: readonly string[];
+  readonly logIn: (panel: OpenedPanel) => Promise<Record<string, string>>;
+}
+
+async function openAccount({ identity, logIn }: OpenedPanel, role: string, fields: object) {
+  const cookie = await logIn([role], ['reception']);
+  const { account } = (await identity.findSession(cookie.split('=')[1]!))!;
+  return { cookie, account: await identity.change(account, fields, 'test') };
+}
+
+const withSession =
+  (role: string, fields: object): Caller['logIn'] =>
+  async (panel) => ({
+    cookie: (await openAccount(panel, role, fields)).cookie,
+  });
+
+const withApiKey =
+  (fields: object): Caller['logIn'] =>
+  async (panel) => {
+    await openAccount(panel, 'integration', { ...fields, keyHash: hashApiKey('the-key') });
+    return { authorization: 'Bearer the-key' };
+  };
+
+const UNCONFIRMED = { trust: { ...CONFIRMED, state: 'unconfirmed', isRestricted: true } };
+const CALLERS: readonly Caller[] = [
+  ...ROLES.map((role): Caller => ({
+    name: role,
+    words: [role, 'anyone', 'owner'],
+    knownTo: ROLES,
+    logIn: async (panel) => ({ cookie: await panel.logIn([role], ['reception']) }),
+  })),
+  { name: 'a visitor without a login', words: [], knownTo: [], logIn: async () => ({}) },
+  { name: 'an API key', words: ['integration'], knownTo: ROLES, logIn: withApiKey({}) },
+  {
+    name: 'an unconfirmed API key',
+    words: [],
+    unconfirmedRole: 'integration',
+    knownTo: ROLES,
+    logIn: withApiKey(UNCONFIRMED),
+  },
+  {
+    name: 'an unconfirmed agent',
+    words: ['anyone', 'owner'],
+    unconfirmedRole: 'agent',
+    knownTo: ROLES,
+    logIn: withSession('agent', UNCONFIRMED),
+  },
+  {
+    name: 'a user with an assigned password',
+    words: ['anyone'],
+    knownTo: [...ROLES, 'owner'],
+    logIn: withSession('dutyManager', { isPasswordGiven: true }),
+  },
+  {
+    name: 'a login without its second factor',
+    words: ['twoFactor'],
+    knownTo: [],
+    async logIn(panel) {
+      const { account } = await openAccount(panel, 'dutyManager', {});
+      const subject = { ...account, sessionId: account.accountId, startedWallMs: panel.clock.wallMs() };
+      return {
+        cookie: `__Host-wardline-two-factor=${await panel.identity.options.tokens.issue('twoFactor', subject)}`,
+      };
+    },
+  },
+  {
+    name: "another node's panel",
+    words: ['peer'],
+    knownTo: [],
+    logIn: async ({ identity }) => ({ authorization: `Bearer ${await identity.options.tokens.issuePeer()}` }),
+  },
+];
+
+type Verdict = 'admitted' | 401 | 403;
+
+function expectedVerdict(caller: Caller, words: readonly string[]): Verdict {
+  const admitting = ['public', ...caller.words, words.includes('+unconfirmed') && caller.unconfirmedRole];
+  if (words.some((word) => admitting.includes(word))) return 'admitted';
+  return words.some((word) => caller.knownTo.includes(word)) ? 403 : 401;
+}
+
 spec('route authorisation', { deadlineMs: 60_000 }, (it) => {
-  it('only the listed routes are public', () => {
-    assert.equal(KEYS.filter((key) => endpointOf(key).access === 'public').sort(), PUBLIC);
+  it('the role table has one line for each route', () => {
+    const listed = TABLE.map(({ key }) => key);
+    const edits = [
+      ...KEYS.filter((key) => !listed.includes(key)).map(
+        (key) => `Review and add: ${key} ${[endpointOf(key).access].flat().join(' ')}`,
+      ),
+      ...listed
+        .filter((key, index) => !KEYS.includes(key) || listed.indexOf(key) < index)
+        .map((key) => `Remove: ${key}`),
+    ];
+    assert.ok(edits.length === 0, [`Edit ${TABLE_PATH}.`, ...edits].join('\n'));
   });
 
   it('the server registers exactly the contract routes and the pages', async () => {
@@ -68,31 +170,25 @@ spec('route authorisation', { deadlineMs: 60_000 }, (it) => {
     assert.is(found.length, KEYS.length + PAGES.length + SWAGGER_UI.length);
   });
 
-  it('every non-public route rejects unauthenticated requests', async () => {
-    const panel = await openPanel();
-    for (const key of KEYS) {
-      const isPublic = PUBLIC.includes(key);
-      const status = await ask(panel, key);
-      assert.is(status === 401, !isPublic || status === 401, key);
-      if (!isPublic) assert.is(status, 401, key);
-    }
-  });
-
-  for (const role of ROLES)
-    it(`${role} can access exactly the routes that list the role`, async () => {
+  for (const caller of CALLERS)
+    it(`${caller.name} can call exactly the routes that the role table allows`, async () => {
       const panel = await openPanel();
-      let cookie = await panel.logIn([role], ['reception']);
-      for (const key of KEYS) {
-        const { access } = endpointOf(key);
-        // An authorised stream request never completes.
-        if (key === 'GET /api/stream' && typeof access !== 'string' && access.includes(role)) continue;
-        const status = await ask(panel, key, cookie);
-        if (access === 'peer' || access === 'twoFactor') assert.is(status, 401, key);
-        else if (typeof access !== 'string' && !access.includes(role)) assert.is(status, 403, key);
-        else assert.ok(status !== 403 && (status !== 401 || access === 'public'), `${key} ${String(status)}`);
+      let credentials = await caller.logIn(panel);
+      const differences: string[] = [];
+      for (const { key, words } of TABLE) {
+        const headers = { ...panel.headers(), ...credentials };
+        const { statusCode } = await panel.server.inject({ ...requestOf(key), headers });
+        const verdict = statusCode === 401 || statusCode === 403 ? statusCode : 'admitted';
+        const expected = expectedVerdict(caller, words);
+        if (verdict !== expected) differences.push(`${key}: ${verdict} instead of ${expected}`);
         // These routes revoke the token, so log in again.
-        if (key.startsWith('DELETE /api/session')) cookie = await panel.logIn([role], ['reception']);
+        if (key.startsWith('DELETE /api/session') && verdict === 'admitted')
+          credentials = await caller.logIn(panel);
       }
+      assert.ok(
+        differences.length === 0,
+        [`The server differs from ${TABLE_PATH}.`, ...differences].join('\n'),
+      );
     });
 
   it('a wall board gets the site snapshot but no personal data', async () => {

@@ -1,7 +1,7 @@
 /** Routes and scheduled tasks for the page of one node. */
 import Type from 'typebox';
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
-import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { NODE_OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { flag, frozen, strict, text } from '#appliance/business/base/schemas.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { routeWith } from '#web-admin/http/route.js';
@@ -114,14 +114,14 @@ const route = routeWith<Parts, ReturnType<typeof setUp>>();
 export const routes = {
   'GET /api/nodes/:node': route({
     summary: "Get a node's versions, clock, certificates, capacity and forecasts",
-    access: OPERATOR_ROLES,
+    access: NODE_OPERATOR_ROLES,
     params,
     response: MachineView,
     handle: ({ site, params }) => readMachine(site, params.node),
   }),
   'GET /api/nodes/:node/usage': route({
     summary: "Get the history of a node's CPU, memory, disk and network usage",
-    access: OPERATOR_ROLES,
+    access: NODE_OPERATOR_ROLES,
     params,
     query: Type.Object(
       { range: Type.Enum(['hour', 'day', 'month'], { description: hints.interval.en }) },
@@ -132,7 +132,7 @@ export const routes = {
   }),
   'GET /api/nodes/:node/services/:service/log': route({
     summary: "Get the end of a service's log, without secrets and patient data",
-    access: OPERATOR_ROLES,
+    access: NODE_OPERATOR_ROLES,
     params: Type.Object({ node, service: text(32, hints.serviceName.en) }, strict),
     response: Type.Object({ text: Type.String() }),
     async handle({ site, params: { node, service }, audit }) {
@@ -143,7 +143,7 @@ export const routes = {
   }),
   'GET /api/nodes/:node/support-bundle': route({
     summary: "Download a node's state and logs as gzipped JSON, without secrets and patient data",
-    access: OPERATOR_ROLES,
+    access: NODE_OPERATOR_ROLES,
     params,
     response: Type.String(),
     produces: 'application/gzip',
@@ -155,7 +155,7 @@ export const routes = {
   }),
   'POST /api/nodes/:node/capacity': route({
     summary: 'Measure the call capacity of a drained node',
-    access: OPERATOR_ROLES,
+    access: NODE_OPERATOR_ROLES,
     params,
     response: Capacity,
     async handle({ site, params: { node }, audit }) {
@@ -169,7 +169,7 @@ export const routes = {
   }),
   'POST /api/nodes/:node/restart': route({
     summary: 'Drain a node, restart its services or reboot it, and return it to service',
-    access: OPERATOR_ROLES,
+    access: NODE_OPERATOR_ROLES,
     priority: 'essential',
     params,
     body: Type.Object(

@@ -3,7 +3,7 @@ import type { FastifyReply } from 'fastify';
 import Type from 'typebox';
 import { DirectoryView, type Directory } from '#appliance/business/base/directory.js';
 import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
-import { isWallBoard, CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
+import { isWallBoard, CONSOLE_ACTOR, NODE_OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { flag, opaqueObject, strict, text } from '#appliance/business/base/schemas.js';
 import type { MethodName } from '#cluster/base/contract.js';
 import { every } from '#cluster/base/every.js';
@@ -236,7 +236,7 @@ export const routes = {
   }),
   'POST /api/addresses/:homeNodeId/move': route({
     summary: "Move a node's service address to its partner without packet loss",
-    access: ['operations', 'systemAdministrator'],
+    access: NODE_OPERATOR_ROLES,
     priority: 'essential',
     params: Type.Object({ homeNodeId: text(8, hints.homeNode.en) }, strict),
     async handle({ live, settings, commands, peers, params, audit }) {
@@ -254,7 +254,7 @@ export const routes = {
   }),
   'POST /api/nodes/:node/drain': route({
     summary: 'Drain a node (it accepts only emergency calls) or end the drain',
-    access: ['operations', 'systemAdministrator'],
+    access: NODE_OPERATOR_ROLES,
     priority: 'essential',
     params: Type.Object({ node: text(8, requestHints.nodeId.en) }, strict),
     body: Type.Object({ isDraining: flag }, strict),
@@ -270,7 +270,7 @@ export const routes = {
   }),
   'POST /api/nodes/:node/services/:service/restart': route({
     summary: 'Restart a service on a node; calls continue',
-    access: ['operations', 'systemAdministrator'],
+    access: NODE_OPERATOR_ROLES,
     priority: 'essential',
     params: Type.Object(
       {

@@ -1,3 +1,4 @@
+import { NODE_OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { type UiFeature, SITE_OPERATORS } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { NODE_APPROVALS } from '../model/approvals.ts';
@@ -14,8 +15,8 @@ export const nodes: UiFeature = {
       component: lazyPage(() => import('./nodes-page.tsx')),
       isLive: true,
       actions: [
-        { title: 'drain.start', roles: ['operations', 'systemAdministrator'] },
-        { title: 'restart.choose', roles: ['operations', 'systemAdministrator'] },
+        { title: 'drain.start', roles: NODE_OPERATOR_ROLES },
+        { title: 'restart.choose', roles: NODE_OPERATOR_ROLES },
       ],
     },
   ],

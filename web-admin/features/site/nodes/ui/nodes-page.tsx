@@ -2,6 +2,7 @@
 import { App, Button, Card, Dropdown, Popconfirm, Skeleton, Space, Tag } from 'antd';
 import { memo, type ReactNode } from 'react';
 import { useRoute } from 'wouter';
+import { NODE_OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { RESTARTABLE, type RestartableService } from '#firmware-config/schema/restartable.ts';
 import type { SiteSnapshot, SnapshotNode } from '#web-admin/site-state/site-snapshot.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
@@ -165,7 +166,7 @@ function Addresses({
   readonly snapshot: SiteSnapshot;
 }): ReactNode {
   const t = useTexts();
-  const mayMove = useHasRole('operations', 'systemAdministrator');
+  const mayMove = useHasRole(...NODE_OPERATOR_ROLES);
   const pair = snapshot.nodes.filter(({ location }) => location === 'site').length > 1;
   const held = snapshot.addresses.filter(({ holder }) => holder === node.nodeId);
   return (
@@ -250,7 +251,7 @@ function NodeCard({
   readonly snapshot: SiteSnapshot;
 }): ReactNode {
   const { t, dateTime } = useTranslator();
-  const mayOperate = useHasRole('operations', 'systemAdministrator');
+  const mayOperate = useHasRole(...NODE_OPERATOR_ROLES);
   const severity = severityOf(node);
   const title = (
     <>
