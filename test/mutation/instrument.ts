@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Instrumenter } from '@stryker-mutator/instrumenter';
-import ts from 'typescript';
+import { transformSync } from 'rolldown/utils';
 import { projectRoot } from '#test/support/project-files.js';
 
 export interface Mutant {
@@ -38,14 +38,10 @@ export async function instrument(
     [...texts].map(([name, content]) => ({ name, content, mutate: true })),
     { plugins: null, excludedMutations: [], ignorers: [] },
   );
-  const compilerOptions = {
-    target: ts.ScriptTarget.ES2023,
-    module: ts.ModuleKind.ESNext,
-    verbatimModuleSyntax: true,
-  };
+  const options = { tsconfig: false, target: 'es2023', typescript: { onlyRemoveTypeImports: true } };
   return {
     modules: Object.fromEntries(
-      files.map(({ name, content }) => [compiledUrlOf(name), ts.transpile(content, compilerOptions)]),
+      files.map(({ name, content }) => [compiledUrlOf(name), transformSync(name, content, options).code]),
     ),
     mutants: mutants.map(({ id, fileName: source, location: { start, end }, replacement }) => {
       const lines = texts.get(source)?.split('\n') ?? [];

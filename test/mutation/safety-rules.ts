@@ -40,6 +40,7 @@ export const SAFETY_RULES: Readonly<Record<string, SafetyArea>> = {
       'test/unit/appliance/call-control/acd/model/assign-conversations.test.ts',
       'test/unit/appliance/call-control/acd/model/capped-callbacks.test.ts',
       'test/unit/appliance/call-control/acd/model/dispatch-state.test.ts',
+      'test/unit/appliance/call-control/acd/model/emergency-ladder.test.ts',
       'test/unit/appliance/call-control/callbacks/callback-limits.test.ts',
       'test/unit/appliance/call-control/calls/model/call-attendance.test.ts',
       'test/unit/appliance/call-control/calls/model/call-emergency.test.ts',

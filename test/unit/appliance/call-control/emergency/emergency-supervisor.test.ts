@@ -55,7 +55,7 @@ class Scene {
       clock: this.clock,
       log,
     } as never);
-    events.emit('stateChanged', { call } as never);
+    events.emit('stateChanged', { call });
   }
 
   get agentsElsewhere() {
@@ -99,6 +99,7 @@ spec('the emergency supervisor', (it) => {
   it('waits 30 s instead while a phone rings here or elsewhere, and during a takeover', async () => {
     const scenes = [new Scene(REQUEUED), new Scene(REQUEUED), new Scene(REQUEUED)] as const;
     scenes[0].apply({ kind: 'seatOffered', offerId: 'o', seatId: 's1' });
+    scenes[0].others.set('dr', 'busy');
     scenes[1].others.set('dr', 'free');
     scenes[2].acd.do({ kind: 'takingOver', isTakingOver: true });
     for (const scene of scenes)
@@ -176,5 +177,17 @@ spec('the emergency supervisor', (it) => {
       await scene.pass(1);
       assert.is(scene.state.name, name);
     }
+  });
+
+  it('keeps another node ringing when a seat becomes free here, and adds none while an agent is being connected', async () => {
+    const scene = new Scene(REQUEUED);
+    scene.others.set('dr', 'free');
+    await scene.pass(0);
+    scene.state = { ...scene.state, name: 'connecting' };
+    scene.others.set('b', 'free');
+    await scene.pass(250);
+    scene.acd.seat('s1');
+    await scene.pass(250);
+    assert.equal(scene.applied, ['externalRequested']);
   });
 });

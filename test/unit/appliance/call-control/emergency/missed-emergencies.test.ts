@@ -1,10 +1,11 @@
 import { AbandonedEmergencies } from '#appliance/call-control/callbacks/abandoned-emergencies.js';
-import type { CallState } from '#appliance/call-control/calls/model/call-types.js';
+import { CallbackCalls } from '#appliance/call-control/callbacks/callback-calls.js';
+import type { CallEvent, CallState } from '#appliance/call-control/calls/model/call-types.js';
 import { RejectedEmergencies } from '#appliance/call-control/inbound/rejected-emergencies.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { assert, spec } from '#test/support/spec.js';
-import { ORDINARY, RINGING, TALKING, TRANSFERRED } from './call-states.js';
+import { ORDINARY, POSITION, RINGING, TALKING, TRANSFERRED } from './call-states.js';
 
 const log = openLog({ name: 'test', level: 'silent' });
 
@@ -64,5 +65,51 @@ spec('the alarm for abandoned emergencies', (it) => {
     assert.equal(abandoned.alarms, [{ code: 'emergencyAbandonBurst', detail: '5' }]);
     await clock.advance(1);
     assert.equal(abandoned.alarms, []);
+  });
+});
+
+spec('an emergency caller who has gone', (it) => {
+  /** @param onTheLine A call from the same number. */
+  function open(onTheLine?: CallState) {
+    const done: string[] = [];
+    const session = { state: onTheLine, apply: ({ kind }: CallEvent) => done.push(kind) };
+    const calls = new CallbackCalls({
+      calls: {
+        find: (fits: (call: CallState) => boolean) => (onTheLine && fits(onTheLine) ? session : undefined),
+      },
+      callbacks: {
+        isForCaller: () => true,
+        requestForLostCall: (_call: CallState, reason = 'lost') => done.push(reason),
+        requestForRejectedCall: () => done.push('rejected'),
+      },
+    } as never);
+    return { calls, done };
+  }
+
+  for (const [situation, call, ended, expected] of [
+    ['is called back after hanging up unanswered', RINGING, {}, ['abandoned']],
+    ['is called back without the cap after being left alone', TRANSFERRED, {}, ['lost']],
+    ['is called back after being cut off', TALKING, { isLost: true }, ['lost']],
+    ['is not called back after a conversation', TALKING, {}, []],
+    ['is left to the node that has offered the call', { ...RINGING, handedOverBy: 'b' }, {}, []],
+    ["is left to the SIP engine's fallback", RINGING, { cause: 'sent elsewhere' }, []],
+  ] as const)
+    it(situation, () => {
+      const { calls, done } = open();
+      calls.onCallerGone(call, ended as never);
+      assert.equal(done, expected);
+    });
+
+  it('gets the emergency on a new call instead of a callback', () => {
+    const again = { ...RINGING, callId: 'again', queuePosition: { ...POSITION, trigger: undefined } };
+    for (const [onTheLine, expected] of [
+      [RINGING, ['abandoned', 'rejected']],
+      [again, ['emergencyRaised']],
+    ] as const) {
+      const { calls, done } = open(onTheLine);
+      calls.onMissedCall(RINGING);
+      calls.onEmergencyRejected(RINGING, false);
+      assert.equal(done, expected);
+    }
   });
 });

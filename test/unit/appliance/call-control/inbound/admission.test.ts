@@ -117,4 +117,12 @@ spec('admission control', (it) => {
       needsCdr: true,
     });
   });
+
+  it('reports a DR site as serving once it has left standby', () => {
+    const nodes = [{ isDrSite: true }, { isDrSite: true, isStandby: () => true }, { isDrSite: false }];
+    assert.equal(
+      nodes.map((node) => open(node).isDrServing),
+      [true, false, false],
+    );
+  });
 });

@@ -3,10 +3,10 @@ import { randomUUID } from 'node:crypto';
 import type { AgentCall } from '#appliance/business/patients/access/agent-call.js';
 import { CallerIdentity } from '#appliance/business/patients/access/caller-identity.js';
 import { accessErrors } from '#appliance/business/patients/access/errors.js';
-import { isOperatingError } from '#cluster/base/errors.js';
 import { clusterErrors } from '#cluster/errors.js';
 import { openTableContext } from '#test/support/business/table-context.js';
-import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { findErrorCode } from '#test/support/error-code.js';
+import { assert, spec, type TestContext } from '#test/support/spec.js';
 
 const CALL = {
   callId: 'c1',
@@ -24,7 +24,6 @@ const cardOf = (ref: string, birthDate: string) => ({
   patient: { id: ref, birthDate },
 });
 const [MOTHER, SON] = [cardOf('mother', '1980-05-17'), cardOf('son', '2010-02-03')];
-const hasCode = (code: string) => (error: unknown) => isOperatingError(error) && error.code === code;
 
 async function open(t: TestContext, cards = [SON, MOTHER]) {
   const context = await openTableContext(t, ['desk_identity_checks']);
@@ -64,7 +63,7 @@ spec("an agent's identity check", (it) => {
       isRelative: false,
       showsDetails: false,
     });
-    await assertRejects(identity.get(CALL, 'son'), hasCode('DESK_NOT_CONFIRMED'));
+    assert.is(await findErrorCode(() => identity.get(CALL, 'son')), 'DESK_NOT_CONFIRMED');
     assert.equal(audited, [
       [
         'li',
@@ -84,7 +83,7 @@ spec("an agent's identity check", (it) => {
     assert.is(await identity.check(CALL, '20100203', false), 'ambiguous');
     assert.is(await identity.find(CALL), undefined);
     screen.selected = SON;
-    await assertRejects(identity.get(CALL, 'son'), hasCode('DESK_NOT_CONFIRMED'));
+    assert.is(await findErrorCode(() => identity.get(CALL, 'son')), 'DESK_NOT_CONFIRMED');
   });
 
   it('holds only for its call, its agent and its patient, also after a merge', async (t) => {
@@ -135,7 +134,7 @@ spec("an agent's identity check", (it) => {
       Array.from({ length: 7 }, () => identity.check(CALL, WRONG, false)),
     );
     assert.is(guesses.filter(({ status }) => status === 'fulfilled').length, 5);
-    await assertRejects(identity.check(TRANSFERRED, RIGHT, false), hasCode('DESK_ATTEMPTS_USED'));
+    assert.is(await findErrorCode(() => identity.check(TRANSFERRED, RIGHT, false)), 'DESK_ATTEMPTS_USED');
     assert.is(await identity.check({ ...CALL, callId: 'c2' }, RIGHT, false), 'confirmed');
     assert.is(await register(), 'done');
   });
@@ -147,8 +146,8 @@ spec('the registration of a first-time patient', (it) => {
     for (let count = 0; count < 3; count += 1) await register();
     assert.is((await identity.get(CALL, 'son')).method, 'registration');
     assert.equal(audited[0], ['li', 'patientRegistered', 'c1', 'done', { patient: 'son' }]);
-    await assertRejects(register(), hasCode('PATIENT_SEARCH_LIMIT'));
-    await assertRejects(register({ ...CALL, isAnswered: false }), hasCode('PATIENT_NOT_SERVED'));
+    assert.is(await findErrorCode(() => register()), 'PATIENT_SEARCH_LIMIT');
+    assert.is(await findErrorCode(() => register({ ...CALL, isAnswered: false })), 'PATIENT_NOT_SERVED');
   });
 
   it('confirms no patient if it fails or its outcome is unknown', async (t) => {
@@ -157,7 +156,7 @@ spec('the registration of a first-time patient', (it) => {
     assert.is(await register(), 'unknown');
     assert.equal(audited, [['li', 'patientRegistered', 'c1', 'failed', { hisOutcome: 'unknown' }]]);
     his.answer = () => Promise.reject(accessErrors.PATIENT_NO_GRANT());
-    await assertRejects(register(), hasCode('PATIENT_NO_GRANT'));
+    assert.is(await findErrorCode(() => register()), 'PATIENT_NO_GRANT');
     assert.is(await identity.find(CALL), undefined);
   });
 });

@@ -80,4 +80,14 @@ spec('assigning conversations', (it) => {
   it('never returns a conversation to the agent who has transferred it', () => {
     assert.equal(assign([{ excludedAgentId: '0' }], [{}]), []);
   });
+
+  it('gives an emergency to a ready agent with the fewest conversations, and keeps its department', () => {
+    const agents: Agent[] = [
+      { state: 'loggedOut' },
+      { state: 'notReady', takesEmergencies: true },
+      { active: 2 },
+      { active: 1 },
+    ];
+    assert.equal(assign([{ emergencyWallMs: 1, departmentId: 'closed' }], agents), ['0>3 closed']);
+  });
 });

@@ -232,3 +232,56 @@ spec('routing dry run', (it) => {
     assert.equal(report.emergenciesLost, ['3']);
   });
 });
+
+spec('the route of an emergency', (it) => {
+  const target = { departmentId: 'appointments', priority: 2, skills: [] };
+  const config: RoutingConfig = {
+    ...CONFIG,
+    numbers: [
+      { ...target, id: 'urgent', number: '1001', isEmergency: true, flowId: 'menu' },
+      { ...target, id: 'ivr', number: '1002', isEmergency: false, flowId: 'menu' },
+      { ...target, id: 'plain', number: '1003', isEmergency: false },
+    ],
+    departments: CONFIG.departments.map(({ closedTo, ...department }) => department),
+    callers: [],
+    otherwise: target,
+  };
+  const ruleOf = (dialled: string, divertedFrom: readonly string[], at = THURSDAY_NOON) =>
+    decideRoute(config, { dialled, divertedFrom, caller: '', at }).reason.ruleId;
+
+  it('skips the business hours and the IVR, unlike an ordinary call', () => {
+    assert.equal(route('1001', { config, at: THURSDAY_NIGHT }), {
+      kind: 'queue',
+      ...target,
+      isEmergency: true,
+      reason: { key: 'route.number', ruleId: 'urgent', values: { number: '1001' } },
+    });
+    assert.equal(route('1002', { config, at: THURSDAY_NIGHT }), {
+      kind: 'closed',
+      departmentId: 'appointments',
+      flow: { flowId: 'menu', ...target },
+      reason: { key: 'route.closed', ruleId: 'ivr', values: { number: '1002' } },
+    });
+  });
+
+  it('applies if the emergency number is anywhere on the path of a diverted call', () => {
+    assert.equal(
+      [ruleOf('1001', ['1003']), ruleOf('1003', ['1001']), ruleOf('1003', ['1002', '1001'])],
+      ['urgent', 'urgent', 'urgent'],
+    );
+  });
+
+  it('leaves any other diverted call to the first number on its path that can answer', () => {
+    assert.is(ruleOf('1002', ['1009', '1003']), 'plain');
+    assert.is(ruleOf('1009', ['1003', '1002'], THURSDAY_NIGHT), 'ivr');
+  });
+
+  it('does not apply to a number without a rule', () => {
+    assert.equal(route('1009', { config }), {
+      kind: 'queue',
+      ...target,
+      isEmergency: false,
+      reason: { key: 'route.otherwise', ruleId: undefined, values: { number: '1009' } },
+    });
+  });
+});

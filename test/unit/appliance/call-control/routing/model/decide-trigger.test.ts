@@ -92,3 +92,52 @@ spec("the agent's hot key", (it) => {
     assert.is(decision.action.kind, 'emergency');
   });
 });
+
+spec('emergency triggers', (it) => {
+  const action = { kind: 'emergency' } as const;
+  const rule = { id: 'own', keywords: ['胸痛'], action, confidenceMin: 0.2 };
+  const ordinary = {
+    ...CONFIG,
+    dtmf: [],
+    keywords: CONFIG.keywords.filter((one) => one.action.kind !== 'emergency'),
+  };
+  const text = { kind: 'text', text: '我要投诉，我爸胸痛', source: 'agent', confidence: 0.5 } as const;
+
+  it('need no rule for the announced key, or for a question that was not denied', () => {
+    assert.equal(decideTrigger(ordinary, { kind: 'key', key: '*', isEmergencyKey: true }), {
+      action,
+      reason: { key: 'trigger.key', ruleId: undefined, values: { key: '*' } },
+    });
+    assert.equal(decideTrigger(ordinary, { kind: 'question' }), {
+      action,
+      reason: { key: 'trigger.question', ruleId: undefined, values: {} },
+    });
+  });
+
+  it("put a built-in sign before another keyword, under the hospital's emergency rule if it has one", () => {
+    const builtIn = decideTrigger(ordinary, text);
+    assert.equal([builtIn.action, builtIn.reason.ruleId], [action, 'triage']);
+    assert.is(
+      decideTrigger({ ...ordinary, keywords: [...ordinary.keywords, rule] }, text).reason.ruleId,
+      'own',
+    );
+  });
+
+  it('follow the rule of a spoken phrase', () => {
+    assert.equal(decideTrigger(ordinary, { kind: 'speech', place: 'queue', rule, phrase: '胸痛' }), {
+      action,
+      reason: { key: 'trigger.word', ruleId: 'own', values: { word: '胸痛' } },
+    });
+  });
+
+  it("are not hidden by another department's rule for the key", () => {
+    const dtmf = [
+      { id: 'other', key: '1', departmentId: 'complaints', action: { kind: 'callback' } },
+      { id: 'all', key: '1', action },
+    ] as const;
+    assert.equal(decideTrigger({ ...CONFIG, dtmf }, { kind: 'key', key: '1', departmentId: 'fever' }), {
+      action,
+      reason: { key: 'trigger.key', ruleId: 'all', values: { key: '1' } },
+    });
+  });
+});

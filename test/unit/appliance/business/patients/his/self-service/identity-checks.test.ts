@@ -309,4 +309,17 @@ spec("the IVR's one-time code", (it) => {
     assert.equal(await verify({ ...FROM_STRANGER, callId: 'c2' }), NOT_VERIFIED);
     assert.equal(await listRefusals(), ['c1 callerCodeNotSent', 'c2 callerCodeNotSent']);
   });
+
+  it('is entered before the stored check names the patient', async (t) => {
+    const { verify, enter, store } = await open(t);
+    const listRefs = async () =>
+      (await store.read(['SELECT patient_ref FROM his_identity_checks ORDER BY rowid'])).map(
+        (row) => row.patient_ref,
+      );
+    await verify();
+    await verify(FROM_STRANGER);
+    assert.equal(await listRefs(), ['wang', null]);
+    await enter();
+    assert.equal(await listRefs(), ['wang', 'wang']);
+  });
 });
