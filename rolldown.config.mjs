@@ -1,9 +1,9 @@
 /**
- * Bundles each program of a node into one file. Loading a thousand small files is half of the start-up time, which
+ * Bundles each program of a node, and the lab's larger ones. Loading a thousand small files is half of the start-up time, which
  * callers wait for after a process crash.
  */
 import { execFileSync } from 'node:child_process';
-import { resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { shareShapes } from './ops/tooling/setup/share-shapes.mjs';
 
 const here = import.meta.dirname;
@@ -37,6 +37,32 @@ const PROGRAMS = {
   wardline: 'ops/cli/main',
 };
 
+/**
+ * In these services, code behind an `import()` goes into separate files, so that a start does not parse it. The files lie
+ * next to the program, because workers are found through `import.meta.url`. The other programs stay one file each.
+ */
+const SPLIT = [
+  'admin',
+  'business',
+  'calls',
+  'host',
+  'mixer',
+  'node',
+  'public',
+  'recorder',
+  'shadow',
+  'vault',
+];
+
+/** ops/tooling/lab/lab-programs.ts locates them. */
+const LAB_PROGRAMS = [
+  'lab-main',
+  'machine/machine-main',
+  'his/his-main',
+  'demo/seed-main',
+  'demo/agents-main',
+];
+
 /** These packages serialise whole messages for `debug` on every call, even when debugging is off. */
 const TALKATIVE = /node_modules\/(?:drachtio-srf|rtpengine-client)\//;
 const DEBUG_STATEMENT = /^(\s*)(debug(?:Socket)?)\(/gm;
@@ -53,6 +79,15 @@ const quieten = {
   transform: {
     filter: { id: TALKATIVE },
     handler: (code) => code.replace(DEBUG_STATEMENT, '$1$2.enabled && $2('),
+  },
+};
+
+/** axios, which rqlite-js uses, prepares its unused fetch adapter as it loads. That makes Node compile its whole fetch client. */
+const lazyFetch = {
+  name: 'lazy-fetch',
+  transform: {
+    filter: { id: /node_modules\/axios\// },
+    handler: (code) => code.replace(/^getFetch\(\);$/m, ''),
   },
 };
 
@@ -93,8 +128,7 @@ const widget = {
   logLevel: 'silent',
 };
 
-const programs = Object.entries(PROGRAMS).map(([name, main]) => ({
-  input: resolve(here, `dist/${main}.js`),
+const common = {
   platform: 'node',
   // These packages load files from their own folders: WebAssembly, native addons and static assets.
   external: [
@@ -113,16 +147,38 @@ const programs = Object.entries(PROGRAMS).map(([name, main]) => ({
     'openpgp',
   ],
   output: {
-    file: resolve(here, `artefacts/programs/${name}.js`),
     format: 'esm',
-    codeSplitting: false,
+    // A running lab site may load a file of a newer build, in which short names would mean something else.
+    minifyInternalExports: false,
     // V8 keeps the source in memory, with two bytes for each character if any one of them is not Latin-1.
     comments: { legal: true, annotation: false, jsdoc: false },
     minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
   },
   transform: { define: NEVER_SET },
-  plugins: [quieten, ...(name === 'recorder' ? [udpBatch] : []), shapes],
+  plugins: [quieten, lazyFetch, shapes],
   logLevel: 'silent',
+};
+
+const programs = Object.entries(PROGRAMS).map(([name, main]) => ({
+  ...common,
+  input: { [name]: resolve(here, `dist/${main}.js`) },
+  output: {
+    ...common.output,
+    dir: resolve(here, 'artefacts/programs'),
+    codeSplitting: SPLIT.includes(name),
+    chunkFileNames: `${name}.[name].js`,
+  },
+  plugins: [...(name === 'recorder' ? [udpBatch] : []), ...common.plugins],
+}));
+
+const lab = LAB_PROGRAMS.map((main) => ({
+  ...common,
+  input: resolve(here, `dist/ops/tooling/lab/${main}.js`),
+  output: {
+    ...common.output,
+    dir: resolve(here, 'artefacts/lab'),
+    chunkFileNames: `${basename(main)}.[name].js`,
+  },
 }));
 
 /** The installer goes onto the ISO, not into the package. */
@@ -134,4 +190,4 @@ const installer = {
   logLevel: 'silent',
 };
 
-export default [...programs, widget, installer];
+export default [...programs, ...lab, widget, installer];

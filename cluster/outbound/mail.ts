@@ -1,5 +1,4 @@
 /** Sends e-mail through the connector. This is the only file that imports nodemailer. */
-import { createTransport } from 'nodemailer';
 import type { Connector, Destination } from './connector.js';
 
 interface MailServer extends Destination {
@@ -30,6 +29,7 @@ export async function sendMail(
   mail: Mail,
   signal: AbortSignal,
 ): Promise<readonly unknown[]> {
+  const { createTransport } = await import('nodemailer');
   const connection = await connector.connect({ host, port }, signal);
   try {
     const options = {

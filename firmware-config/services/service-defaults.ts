@@ -129,7 +129,7 @@ export const RETURNS_FREE_MEMORY = {
 } as const;
 
 /**
- * Returns the command for a Wardline program. Each is bundled into one file (rolldown.config.mjs), which halves its
+ * Returns the command for a Wardline program. Each is bundled (rolldown.config.mjs), which halves its
  * start time.
  */
 export function ourProgram(

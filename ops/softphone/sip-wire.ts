@@ -1,12 +1,17 @@
 /** SIP transport of a user agent: a UDP socket, or inbound and outbound TCP or TLS connections. */
 import { createSocket, type Socket } from 'node:dgram';
 import { connect as connectTcp, createServer, isIPv4, type Server, type Socket as TcpSocket } from 'node:net';
-import { connect as connectTls, createSecureContext, createServer as createTlsServer } from 'node:tls';
+import {
+  connect as connectTls,
+  createSecureContext,
+  createServer as createTlsServer,
+  type SecureContext,
+} from 'node:tls';
 import { RecentMap } from './recent-map.js';
 import { takeFromStream } from './sip-text.js';
 
 /** One TLS context shared by all connections, because a hundred phones reconnect after a takeover. */
-const INSECURE_TLS_OPTIONS = { rejectUnauthorized: false, secureContext: createSecureContext() };
+let secureContext: SecureContext | undefined;
 const REPEATED_MAX = 1000;
 /** Limit on unanswered requests per connection, sized for a phone with many concurrent calls. */
 const UNANSWERED_MAX = 50;
@@ -152,7 +157,13 @@ class StreamWire implements Wire {
   #connect(to: HostPort): TcpSocket {
     const options = { host: to.address, port: to.port, localAddress: this.#options.local.address };
     const socket =
-      this.protocol === 'tls' ? connectTls({ ...options, ...INSECURE_TLS_OPTIONS }) : connectTcp(options);
+      this.protocol === 'tls'
+        ? connectTls({
+            ...options,
+            rejectUnauthorized: false,
+            secureContext: (secureContext ??= createSecureContext()),
+          })
+        : connectTcp(options);
     this.#track(socket, to);
     socket.setTimeout(PING_MS, () => socket.write('\r\n\r\n'));
     socket.on('close', () => {

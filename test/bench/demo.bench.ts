@@ -66,7 +66,7 @@ export function run(context: BenchContext): Promise<void> {
     });
     defer(() => browser.close());
     const startMs = clock.monotonicMs();
-    const command = [`${projectRoot}/dist/ops/tooling/lab/lab-main.js`, 'start', '--box', BOX_ID];
+    const command = [`${projectRoot}/artefacts/lab/lab-main.js`, 'start', '--box', BOX_ID];
     const demo = new RunningProgram(process.execPath, command).endWith({ defer }, 'SIGINT');
     await demo.shows(/Start here/, START_MS);
     add('readyMs', clock.monotonicMs() - startMs);

@@ -1,10 +1,5 @@
 /** Passkeys (WebAuthn) for 2FA. This is the only server file that imports @simplewebauthn/server. */
-import {
-  generateAuthenticationOptions,
-  generateRegistrationOptions,
-  verifyAuthenticationResponse,
-  verifyRegistrationResponse,
-} from '@simplewebauthn/server';
+import type { AuthenticationResponseJSON, RegistrationResponseJSON } from '@simplewebauthn/server';
 import type { AccountRecord, PasskeyRecord } from '#cluster/store/identity/identity-port.js';
 
 /**
@@ -36,16 +31,16 @@ export interface PasskeysPort {
   ): Promise<boolean>;
 }
 
-type RegistrationResponse = Parameters<typeof verifyRegistrationResponse>[0]['response'];
-type LoginResponse = Parameters<typeof verifyAuthenticationResponse>[0]['response'];
+/** The library would slow down every start of the panel. */
+const loadWebAuthn = () => import('@simplewebauthn/server');
 
 function bytesOf(base64url: string): Uint8Array<ArrayBuffer> {
   return Uint8Array.from(Buffer.from(base64url, 'base64url'));
 }
 
 export const webAuthnPasskeys: PasskeysPort = {
-  registrationOptions: (account, { host }) =>
-    generateRegistrationOptions({
+  registrationOptions: async (account, { host }) =>
+    (await loadWebAuthn()).generateRegistrationOptions({
       rpName: 'Wardline',
       rpID: host,
       userName: account.name,
@@ -55,17 +50,18 @@ export const webAuthnPasskeys: PasskeysPort = {
       authenticatorSelection: { residentKey: 'preferred', userVerification: 'required' },
     }),
 
-  loginOptions: (account, { host }) =>
-    generateAuthenticationOptions({
+  loginOptions: async (account, { host }) =>
+    (await loadWebAuthn()).generateAuthenticationOptions({
       rpID: host,
       allowCredentials: account.passkeys.map(({ id }) => ({ id })),
       userVerification: 'required',
     }),
 
   findRegistered: async (response, challenge, { host, origin }) => {
+    const { verifyRegistrationResponse } = await loadWebAuthn();
     try {
       const { registrationInfo } = await verifyRegistrationResponse({
-        response: response as RegistrationResponse,
+        response: response as RegistrationResponseJSON,
         expectedChallenge: challenge,
         expectedOrigin: origin,
         expectedRPID: host,
@@ -84,9 +80,10 @@ export const webAuthnPasskeys: PasskeysPort = {
     const id = (response as { id?: unknown } | null)?.id;
     const passkey = account.passkeys.find((one) => one.id === id);
     if (passkey === undefined) return false;
+    const { verifyAuthenticationResponse } = await loadWebAuthn();
     try {
       const { verified } = await verifyAuthenticationResponse({
-        response: response as LoginResponse,
+        response: response as AuthenticationResponseJSON,
         expectedChallenge: challenge,
         expectedOrigin: origin,
         expectedRPID: host,

@@ -6,7 +6,6 @@
  */
 import { existsSync } from 'node:fs';
 import { cp, readdir } from 'node:fs/promises';
-import { fileURLToPath } from 'node:url';
 import type { Clock } from '#cluster/base/clock.js';
 import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
@@ -49,6 +48,7 @@ import { stateFolderOf } from './state-folder.js';
 import type { Impairment } from './wan/impairment.js';
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
 import type { NodeServices, ServiceArgs } from './demo/node-services.js';
+import { LAB_PROGRAMS } from './lab-programs.js';
 
 export interface SiteSecrets {
   readonly ca: DerivedCertificate;
@@ -127,8 +127,6 @@ function demonstrationHospital({ site, hasDemoLogin = false, guestNetwork }: Box
   return { routing, telephony: hasDemoLogin ? linkDemoAgent(telephony) : telephony };
 }
 
-const program = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
-
 export class Box {
   readonly site: Site;
   readonly plan: BoxPlan;
@@ -159,7 +157,7 @@ export class Box {
       clock: options.clock,
       nodeProgram: options.nodeProgram,
       report: options.report,
-      shuttleProgram: program('./wan/shuttle-main.js'),
+      shuttleProgram: LAB_PROGRAMS.shuttle,
       seed: options.boxId,
       wan: options.wan,
     });
@@ -612,7 +610,7 @@ export class Box {
       namespace: getSpace(this.plan, spaceId).namespace,
       stateFolder: `${this.stateFolder}/${spaceId}`,
       dataFolder: this.#options.existingData?.folderOf(spaceId),
-      supervisorProgram: program('./machine/machine-main.js'),
+      supervisorProgram: LAB_PROGRAMS.machine,
       nodeProgram,
       configs: {
         root,

@@ -5,7 +5,6 @@
  *     node dist/ops/tooling/lab/lab-main.js kill a [--box ID]
  */
 import { resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { RealClock } from '#cluster/base/clock.js';
 import { isOperatingError, describeErrorChain } from '#cluster/base/errors.js';
 import { systemRng } from '#cluster/base/rng.js';
@@ -16,8 +15,8 @@ import { runLabCommand, runWardline } from './command/lab-client.js';
 import { parseStartArguments, START_HELP } from './command/start-arguments.js';
 import { StopRequest } from './command/stop-request.js';
 import { LiveLines } from './traffic/live-lines.js';
+import { CHECKOUT } from './lab-programs.js';
 
-const projectRoot = fileURLToPath(new URL('../../../..', import.meta.url));
 const clock = new RealClock();
 const stop = new StopRequest();
 
@@ -41,7 +40,7 @@ function listenForStop(): void {
 async function prepareSpeech(model: string): Promise<RecogniserSetting> {
   const { installLabModel } = await import('../../speech/install-recogniser.js');
   const { HF_ENDPOINT: hub } = process.env;
-  return installLabModel(model, { wardline: resolve(projectRoot), hub, print, clock });
+  return installLabModel(model, { wardline: resolve(CHECKOUT), hub, print, clock });
 }
 
 async function start(argv: readonly string[]): Promise<void> {
@@ -61,7 +60,7 @@ async function start(argv: readonly string[]): Promise<void> {
   const { runStart } = await import('./command/run-start.js');
   const { RQLITED, WARDLINE_LOG_ARCHIVE } = process.env;
   const isNamed = RQLITED !== undefined && RQLITED !== '';
-  const rqlited = findRqlited(RQLITED, projectRoot);
+  const rqlited = findRqlited(RQLITED, CHECKOUT);
   const warning = await findRtpengineWarning(clock);
   if (warning !== undefined) print(`Warning: ${warning}`);
   await runStart({
@@ -72,7 +71,7 @@ async function start(argv: readonly string[]): Promise<void> {
     rqlited,
     ...(isNamed ? { rqlitedMajor: await readRqlitedMajor(rqlited, clock) } : {}),
     nodeProgram: process.execPath,
-    projectRoot,
+    projectRoot: CHECKOUT,
     logArchive: WARDLINE_LOG_ARCHIVE,
     clock,
     stop,

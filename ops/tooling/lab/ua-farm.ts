@@ -2,13 +2,13 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import { fileURLToPath } from 'node:url';
 import type { Clock } from '#cluster/base/clock.js';
 import { NODE_FLAGS } from '#firmware-config/services/service-defaults.js';
 import { withHighPriority, diesWithParent, inNamespace } from './shell.js';
 import type { HostPort } from '../../softphone/sip-wire.js';
 import type { OpenUaCommand, CallCommand, Totals, UaEvent, UaCommand } from '../../softphone/ua-commands.js';
 import type { CallReport } from '../../softphone/ua-call.js';
+import { LAB_PROGRAMS } from './lab-programs.js';
 
 interface PendingCommand {
   readonly resolve: (result: unknown) => void;
@@ -34,8 +34,7 @@ export class UaFarm {
    * @param namespace If undefined, the process runs in the current namespace.
    */
   static async start(namespace: string | undefined, clock: Clock): Promise<UaFarm> {
-    const program = fileURLToPath(new URL('./ua-main.js', import.meta.url));
-    const argv = diesWithParent(withHighPriority([process.execPath, ...NODE_FLAGS, program]));
+    const argv = diesWithParent(withHighPriority([process.execPath, ...NODE_FLAGS, LAB_PROGRAMS.userAgents]));
     const [command, ...args] = namespace === undefined ? argv : inNamespace(namespace, argv);
     const child = spawn(command, args, { stdio: ['pipe', 'pipe', 'inherit'], detached: true });
     const farm = new UaFarm(child, clock);

@@ -77,10 +77,10 @@ export function planBuild(folder) {
 
 /**
  * @param {BuildPlan} plan
- * @returns {string} A hash that changes with any source that a node's programs may import.
+ * @returns {string} A hash that changes with any source that the bundled programs may import.
  */
 export function productFingerprint({ stamps }) {
-  const lines = [...stamps.values()].filter((line) => !/^(?:test|ops\/tooling\/lab)\//.test(line));
+  const lines = [...stamps.values()].filter((line) => !line.startsWith('test/'));
   return createHash('sha256').update(lines.sort().join('\n')).digest('hex');
 }
 

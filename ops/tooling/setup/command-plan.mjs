@@ -15,7 +15,7 @@ import { ALL_NEEDS, findNeeds, listTests, parseTestArguments, selectTests } from
 const TEST_RUNNER = 'dist/test/support/run.js';
 const TEST_WATCHER = 'ops/tooling/setup/watch-main.mjs';
 const MUTATION = 'dist/test/mutation/main.js';
-const LAB = 'dist/ops/tooling/lab/lab-main.js';
+const LAB = 'artefacts/lab/lab-main.js';
 const PACKAGE = 'dist/ops/tooling/package/package-main.js';
 const IMAGE = 'dist/ops/tooling/image/image-main.js';
 const BENCH = 'dist/test/bench/bench-main.js';

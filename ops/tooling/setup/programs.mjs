@@ -1,6 +1,6 @@
 /** Bundles the programs of a node from the compiler output whenever that has changed (rolldown.config.mjs). */
 import * as fs from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import process from 'node:process';
 import { SetupProblem } from './problem.mjs';
 
@@ -29,7 +29,9 @@ export async function makePrograms({ run, folder, built, logPath }) {
   const stamp = [built, ...inputs.map((path) => fs.readFileSync(join(folder, path), 'utf8'))].join('\n');
   const stampPath = join(folder, STAMP);
   if (fs.existsSync(stampPath) && fs.readFileSync(stampPath, 'utf8') === stamp) return false;
-  fs.rmSync(stampPath, { force: true });
+  // A file that the bundler no longer writes must not reach a package.
+  fs.rmSync(dirname(stampPath), { recursive: true, force: true });
+  fs.mkdirSync(dirname(stampPath), { recursive: true });
   const args = ['node_modules/rolldown/bin/cli.mjs', '--config', CONFIG];
   const { code } = await run(process.execPath, args, { logPath });
   if (code !== 0)

@@ -27,4 +27,13 @@ spec('the bundled programs', { deadlineMs: 60_000 }, (it) => {
       assert.is(code.split(NULL_SPREAD).length - 1, beginnings.length, name);
     }
   });
+
+  it("prepare no fetch adapter for the store's client at the start", () => {
+    const code = readFileSync(`${PROGRAMS}/calls.js`, 'utf8');
+    assert.ok(
+      code.includes('const getFetch ='),
+      'axios has changed: review lazyFetch in rolldown.config.mjs',
+    );
+    assert.not.ok(/^\s*getFetch\(\);$/m.test(code));
+  });
 });

@@ -15,7 +15,7 @@ import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
 const clock = new RealClock();
-const LAB = join(projectRoot, 'dist/ops/tooling/lab/lab-main.js');
+const LAB = join(projectRoot, 'artefacts/lab/lab-main.js');
 const id = (letter: string): string => `t${letter}${String(systemRng().integer(0, 99_999))}`;
 const [first, second, killed] = [id('a'), id('b'), id('k')];
 const lan = `t${String(systemRng().integer(0, 99_999))}`;

@@ -23,7 +23,7 @@ const COUNT_SOUND = `{
 }`;
 
 export async function startDemo(scope: Scope, ...options: string[]) {
-  const words = [`${projectRoot}/dist/ops/tooling/lab/lab-main.js`, 'start', ...options];
+  const words = [`${projectRoot}/artefacts/lab/lab-main.js`, 'start', ...options];
   const lab = new RunningProgram(process.execPath, words).endWith(scope, 'SIGINT');
   // The lab has its own session, so Ctrl-C does not reach it.
   process.once('exit', () => lab.child.kill('SIGINT'));

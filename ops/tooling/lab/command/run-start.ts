@@ -328,7 +328,12 @@ class BoxStart {
    * for the assistant's data, which a visitor needs at once. Never rejects: `#startDemo` adds what is missing.
    */
   #addHistory(): Promise<string> {
-    const signal = AbortSignal.any([this.#stopDemo.signal, AbortSignal.timeout(HISTORY_TIMEOUT_MS)]);
+    // Node 20 collects an AbortSignal.timeout that only AbortSignal.any refers to, and it then never fires.
+    const late = new AbortController();
+    this.#options.clock.schedule(HISTORY_TIMEOUT_MS, () => {
+      late.abort();
+    });
+    const signal = AbortSignal.any([this.#stopDemo.signal, late.signal]);
     return seedDemo(this.#box, ['specialties', 'articles', 'surveys', 'history'], signal).then(
       () => 'demo data: 90 days of history',
       () => 'demo data: the history continues in the background',

@@ -2,7 +2,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
-import { fileURLToPath } from 'node:url';
 import type { Clock } from '#cluster/base/clock.js';
 import { every } from '#cluster/base/every.js';
 import { opsErrors } from '../../../errors.js';
@@ -10,6 +9,7 @@ import { getSpace } from '../box-plan.js';
 import type { Box } from '../box.js';
 import { diesWithParent, inNamespace, withNiceness } from '../shell.js';
 import type { DemoPart } from './parts.js';
+import { LAB_PROGRAMS } from '../lab-programs.js';
 
 /** Once the demo has users, the nodes get the CPU first. */
 const NICENESS = 10;
@@ -24,8 +24,13 @@ async function runOn(
   signal?: AbortSignal,
   niceness = NICENESS,
 ): Promise<void> {
-  const path = fileURLToPath(new URL(program, import.meta.url));
-  const command = [process.execPath, path, `${box.stateFolder}/${nodeId}`, await box.rootOf(nodeId), ...args];
+  const command = [
+    process.execPath,
+    program,
+    `${box.stateFolder}/${nodeId}`,
+    await box.rootOf(nodeId),
+    ...args,
+  ];
   const { namespace } = getSpace(box.plan, nodeId);
   const [file, ...words] = diesWithParent(withNiceness(niceness, inNamespace(namespace, command)));
   const child = spawn(file, words, { stdio: ['ignore', 'ignore', 'pipe'], detached: true, signal });
@@ -40,7 +45,7 @@ async function runOn(
  * @throws LAB_FAULT_FAILED with each part that is missing, LAB_NODE_OFF
  */
 export function seedDemo(box: Box, parts: readonly DemoPart[] | 'all', signal?: AbortSignal): Promise<void> {
-  return runOn(box, box.site.nodes[0]?.id ?? '', './seed-main.js', parts === 'all' ? [] : parts, signal, 0);
+  return runOn(box, box.site.nodes[0]?.id ?? '', LAB_PROGRAMS.seed, parts === 'all' ? [] : parts, signal, 0);
 }
 
 /**
@@ -64,7 +69,7 @@ async function seedWhileOn(box: Box, nodeId: string, clock: Clock, stop: AbortSi
     if (!box.isOn(nodeId)) attempt.abort();
   });
   try {
-    await runOn(box, nodeId, './seed-main.js', [], signal);
+    await runOn(box, nodeId, LAB_PROGRAMS.seed, [], signal);
     return true;
   } catch (error) {
     if (signal.aborted || !box.isOn(nodeId)) return false;
@@ -79,6 +84,6 @@ export function startDemoAgents(box: Box, clock: Clock, signal: AbortSignal): vo
   const nodes = box.site.nodes.filter(({ role }) => role === 'full');
   every(RESTART_MS, { clock, signal, startsNow: true }, async () => {
     for (const { id } of nodes)
-      if (!signal.aborted) await runOn(box, id, './agents-main.js', [], signal).catch(() => undefined);
+      if (!signal.aborted) await runOn(box, id, LAB_PROGRAMS.agents, [], signal).catch(() => undefined);
   });
 }

@@ -5,13 +5,13 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage } from 'node:http';
 import { json } from 'node:stream/consumers';
-import { fileURLToPath } from 'node:url';
 import { understand } from '#cluster/rules/assistant/model/understand.js';
 import { findSpecialty } from '#cluster/rules/specialties/model/catalogue.js';
 import { Voice } from '#cluster/rules/speech/voice.js';
 import { DEMO_MODELS_PORT } from './his-contract.js';
+import { CHECKOUT } from '../lab-programs.js';
 
-const PROMPTS = fileURLToPath(new URL('../../../../../artefacts/prompts', import.meta.url));
+const PROMPTS = `${CHECKOUT}artefacts/prompts`;
 
 interface Request {
   readonly input?: string;

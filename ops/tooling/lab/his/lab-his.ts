@@ -1,7 +1,6 @@
 /** Starts the demo HIS next to a lab site, and configures it as the site's HL7 interface. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { fileURLToPath } from 'node:url';
 import type { Clock } from '#cluster/base/clock.js';
 import { createClient, socketClient, type Client, type Contract } from '#cluster/base/contract.js';
 import { HL7_PORTS } from '#cluster/schema/hl7-ports.js';
@@ -12,8 +11,8 @@ import { diesWithParent, inNamespace } from '../shell.js';
 import { DEMO_SMS_LOGIN, DEMO_SMS_PORT, type SmsCentreContract } from '../sms/sms-centre-contract.js';
 import type { DemoHisSettings } from './demo-his.js';
 import { DEMO_MODELS_PORT, type DemoHisContract } from './his-contract.js';
+import { LAB_PROGRAMS } from '../lab-programs.js';
 
-const PROGRAM = fileURLToPath(new URL('./his-main.js', import.meta.url));
 const CONFIGURE_TIMEOUT_MS = 30_000;
 const RETRY_MS = 250;
 const REQUEST_DEADLINE_MS = 120_000;
@@ -79,7 +78,7 @@ export class LabHis {
       ),
       timeZone: site.timeZone,
     };
-    const command = [process.execPath, PROGRAM, this.#socket, JSON.stringify(settings)];
+    const command = [process.execPath, LAB_PROGRAMS.his, this.#socket, JSON.stringify(settings)];
     const [program, ...args] = diesWithParent(inNamespace(namespace, command));
     const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'], detached: true });
     this.#child = child;

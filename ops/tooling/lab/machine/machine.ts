@@ -90,7 +90,8 @@ export class Machine {
   async powerOn(): Promise<void> {
     const { namespace, supervisorProgram, nodeProgram, stateFolder, dataFolder } = this.#options;
     await writeFile(this.#layout.configs, JSON.stringify(this.#options.configs));
-    const supervisor = [nodeProgram, '--enable-source-maps', supervisorProgram, stateFolder];
+    // supervisor.ts explains the option.
+    const supervisor = [nodeProgram, '--use-openssl-ca', supervisorProgram, stateFolder];
     const boot = ['sh', '-c', BOOT_SCRIPT, 'init', dataFolder ?? this.#layout.disk, ...supervisor];
     const isolate = [
       'unshare',

@@ -6,11 +6,11 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import type { Server, Socket } from 'node:net';
-import { fileURLToPath } from 'node:url';
 import type { Clock } from '#cluster/base/clock.js';
 import { opsErrors } from '../../../errors.js';
 import { diesWithParent, inNamespace } from '../shell.js';
 import { createStreamProxy, type StreamProxyLimits } from './stream-proxy.js';
+import { LAB_PROGRAMS } from '../lab-programs.js';
 
 /** The argument of panel-hub-main.ts. */
 export interface PanelHubArguments {
@@ -39,7 +39,6 @@ export interface PanelListen {
 export const LOOPBACK = '127.0.0.1';
 export const EVERY_ADDRESS = '0.0.0.0';
 
-const PROGRAM = fileURLToPath(new URL('./panel-hub-main.js', import.meta.url));
 const RESTART_DELAY_MS = 500;
 const PORTS_TRIED = 50;
 const REFUSAL = 'The connection to the box is not open. See: npm run lab -- status\n';
@@ -85,7 +84,7 @@ export class PanelForwarder {
    */
   async #spawn(): Promise<void> {
     const { hubNamespace, hub, nodeProgram, clock } = this.#options;
-    const command = [nodeProgram, '--enable-source-maps', PROGRAM, JSON.stringify(hub)];
+    const command = [nodeProgram, '--enable-source-maps', LAB_PROGRAMS.panelHub, JSON.stringify(hub)];
     const [program, ...args] = diesWithParent(inNamespace(hubNamespace, command));
     const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'ignore'], detached: true });
     this.#child = child;
