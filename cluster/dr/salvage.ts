@@ -8,6 +8,7 @@ import { findMergeRule, findTable } from '../store/catalogue.js';
 import { isLater, isUnmerged, valuesOf } from '../store/compare-rows.js';
 import { queryRows } from '../store/result-rows.js';
 import type { Row, Statement, StorePort } from '../store/store-port.js';
+import { writeWithReceipt } from '../store/write-with-retry.js';
 import { ALWAYS, type MergeRule } from '../store/table-rules.js';
 import { HOLD_UNFINISHED } from './held-work.js';
 import { dropOtherPeople, dropRemoved, flattenMerges, planConflict } from './merge-patients.js';
@@ -174,7 +175,7 @@ export async function salvageRecords(
         rule.isJoined?.(row) === true ? planConflict(table.name, row, known) : [],
       );
       const statements = [...plans.flat(), ...conflicts];
-      if (statements.length > 0) await current.execute(statements, DEADLINE_MS);
+      if (statements.length > 0) await writeWithReceipt(current, statements, DEADLINE_MS);
       mergedRows += plans.length;
     }
     if (table.name === 'his_patients') await flattenMerges(current);

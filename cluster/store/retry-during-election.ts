@@ -11,7 +11,8 @@ const PAUSE_MS = 250;
 
 /**
  * Runs `work`, retrying while the store is unavailable or has no leader.
- * @param work Must be idempotent, because a request whose response was lost may have been executed.
+ * @param work Must be idempotent, because a request whose response was lost may have been executed. For a write, use
+ *   `writeWithRetry`.
  * @throws The last error from `work`.
  */
 export async function retryDuringElection<T>(clock: Clock, work: () => Promise<T>): Promise<T> {

@@ -7,6 +7,7 @@ import { SCAN_DEADLINE_MS } from './query-batcher.js';
 import { queryRows, type ResultRow, type ResultRows } from './result-rows.js';
 import { retryDuringElection } from './retry-during-election.js';
 import type { ReadLevel, Statement, StorePort } from './store-port.js';
+import { writeWithRetry } from './write-with-retry.js';
 
 const DEADLINE_MS = 5000;
 /** How long a read waits for the leader if the replica can answer instead. */
@@ -43,12 +44,20 @@ export class Store {
     return store;
   }
 
-  /** Executes one transaction, which must be safe to repeat: it is retried during an election. */
-  write(statements: readonly Statement[]): Promise<void> {
-    return retryDuringElection(this.#clock, () => this.writeOnce(statements));
+  /**
+   * Executes one transaction. It is retried during an election, and applied at most once. If this rejects, the transaction
+   * may still have been committed.
+   * @param writeId For a caller that may itself repeat the write. Of the recent writes with one ID, only the first is applied.
+   */
+  write(statements: readonly Statement[], writeId?: string): Promise<void> {
+    return writeWithRetry(this.port, statements, {
+      clock: this.#clock,
+      deadlineMs: this.#deadlineMs,
+      writeId,
+    });
   }
 
-  /** Executes one transaction without a retry. If this rejects, the transaction may still have been committed. */
+  /** Executes one transaction without a retry. It must be idempotent: if this rejects, it may still have been committed. */
   writeOnce(statements: readonly Statement[]): Promise<void> {
     return this.port.execute(statements, this.#deadlineMs);
   }

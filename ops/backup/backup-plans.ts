@@ -7,7 +7,7 @@ import { DataKey } from '#cluster/store/data-key.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { queryRows } from '#cluster/store/result-rows.js';
-import { retryDuringElection } from '#cluster/store/retry-during-election.js';
+import { writeWithRetry } from '#cluster/store/write-with-retry.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { Findings, Params, Plan, Step, StepContext } from '../runner/plan.js';
 import type { BackupCopies } from './backup-copies.js';
@@ -59,7 +59,7 @@ async function checkStore(
     WHERE name = ? AND value = ?`;
   const name = `marker ${host.nodeId}`;
   try {
-    await retryDuringElection(clock, () => store.execute([[SET, name, marker]], STORE_TIMEOUT_MS));
+    await writeWithRetry(store, [[SET, name, marker]], { clock, deadlineMs: STORE_TIMEOUT_MS });
     for (const endMs = clock.monotonicMs() + CATCH_UP_MS; clock.monotonicMs() < endMs;) {
       const [row] = await queryRows(replica, [sql, name, marker], 'none', STORE_TIMEOUT_MS);
       if (row !== undefined) return row.bytes;

@@ -26,6 +26,7 @@ import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { rehash } from '#cluster/store/lookup-hashes.js';
 import { adoptRows } from '#cluster/store/proofs.js';
 import { retryDuringElection } from '#cluster/store/retry-during-election.js';
+import { writeWithRetry } from '#cluster/store/write-with-retry.js';
 import type { Row, SqlValue, Statement, StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
@@ -91,14 +92,16 @@ export class Restorer {
 
   constructor(options: RestorerOptions) {
     const { store, dataKey, clock, signal } = options;
-    const retry = <T>(work: () => Promise<T>): Promise<T> => {
-      signal.throwIfAborted();
-      return retryDuringElection(clock, work);
-    };
     this.#options = options;
     this.#store = {
-      query: (...request) => retry(() => store.query(...request)),
-      execute: (...request) => retry(() => store.execute(...request)),
+      query: (...request) => {
+        signal.throwIfAborted();
+        return retryDuringElection(clock, () => store.query(...request));
+      },
+      execute: (statements, deadlineMs) => {
+        signal.throwIfAborted();
+        return writeWithRetry(store, statements, { clock, deadlineMs });
+      },
     };
     this.#ownKeyId = dataKey.encrypt('calls.caller', '').split(':')[1];
   }

@@ -6,6 +6,7 @@ import type { ConfigVersion } from '../../contracts/call-control-config.js';
 import { clusterErrors } from '../../errors.js';
 import { queryRows, type ResultRow, type ResultRows } from '../result-rows.js';
 import { retryDuringElection } from '../retry-during-election.js';
+import { writeWithRetry } from '../write-with-retry.js';
 import type { ReadLevel, Statement, StorePort } from '../store-port.js';
 import type { TableRow } from '../table-rows.js';
 import type { ConfigVersionsPort, StoredConfig } from './config-versions-port.js';
@@ -261,7 +262,7 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
 
   #execute(statements: readonly Statement[]): Promise<void> {
     const { store, clock, deadlineMs } = this.#options;
-    return retryDuringElection(clock, () => store.execute(statements, deadlineMs));
+    return writeWithRetry(store, statements, { clock, deadlineMs });
   }
 
   /** Reads from the leader, retrying during an election. Used just before and after a write. */

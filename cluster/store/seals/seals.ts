@@ -8,6 +8,7 @@ import { isOperatingError } from '../../base/errors.js';
 import { clusterErrors } from '../../errors.js';
 import { CIPHERTEXT, type DataKeyPort, type EncryptedField } from '../data-key-port.js';
 import { retryDuringElection } from '../retry-during-election.js';
+import { writeWithRetry } from '../write-with-retry.js';
 import type { ReadLevel, Row, Statement, StorePort } from '../store-port.js';
 import { isHarmlessHistory } from './check-history.js';
 import type { Ledger } from './ledger.js';
@@ -181,7 +182,7 @@ export class Seals {
       );
       const conditions = condition === undefined ? [] : [condition];
       const statements = planWrite(this.#getKey(), version, lastSeqOf(before.seals), conditions);
-      await retryDuringElection(clock, () => store.execute(statements, DEADLINE_MS));
+      await writeWithRetry(store, statements, { clock, deadlineMs: DEADLINE_MS });
       const now = await this.#readRow(table, id);
       const body = JSON.stringify(version);
       if (!now.seals.some((one) => one.body === body)) {

@@ -36,6 +36,7 @@ import { SURGE_TABLES } from './surge.js';
 import { SURVEYS_TABLES } from './surveys.js';
 import { TICKETS_TABLES } from './tickets.js';
 import { TRIAGE_TABLES } from './triage.js';
+import { WRITE_RECEIPTS_TABLES } from './write-receipts.js';
 
 /** Add a feature at the end: shared migrations and the `beforeRestore` statements run in this order. */
 export const FEATURE_TABLES = [
@@ -76,4 +77,5 @@ export const FEATURE_TABLES = [
   FOLLOW_UP_TABLES,
   INSIGHTS_TABLES,
   ASSISTANT_FACTS_TABLES,
+  WRITE_RECEIPTS_TABLES,
 ] as const;

@@ -15,7 +15,7 @@ import { openPanel } from '#test/support/panel/open-panel.js';
 import { seedPanel } from '#test/support/panel/seed-panel.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openRqlitedStore } from '#test/support/store/test-store.js';
 import { run } from '#test/support/store/sample-rows.js';
 
 const MB = 1e6;
@@ -24,7 +24,7 @@ spec('the storage page', { deadlineMs: 60_000 }, (it, before) => {
   let port: StorePort;
 
   before({ deadlineMs: 60_000 }, async (t) => {
-    ({ client: port } = await startRqlited(t));
+    port = await openRqlitedStore(t);
     await applyMigrations(port, { nowWallMs: 0, deadlineMs: 30_000 });
   });
 

@@ -16,7 +16,7 @@ import { openPanel, WALL_MS } from '#test/support/panel/open-panel.js';
 import { ProfileServices } from '#test/support/panel/profile-services.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openRqlitedStore } from '#test/support/store/test-store.js';
 import { createSeals } from '#test/support/store/test-seals.js';
 import { seedTickets } from '#test/support/tickets/seed-tickets.js';
 
@@ -35,7 +35,7 @@ class HurriedClock extends FakeClock {
 }
 
 async function openSite(t: TestContext) {
-  const { client } = await startRqlited(t);
+  const client = await openRqlitedStore(t);
   await resetStore(client);
   const hooks: { beforeWrite: (statements: readonly Statement[]) => Promise<void> } = {
     beforeWrite: () => Promise.resolve(),

@@ -258,8 +258,8 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
     assert.is(await press(), 'PANEL_APPROVAL_REQUIRED');
     await scene.approve(harmless.smsText);
     // The draft changes after the panel has checked the approval, and before the campaign starts.
-    scene.nodes.site.a.beforeWrite = async ([statement]) => {
-      if (statement?.[0].includes('started_wall_ms') === true)
+    scene.nodes.site.a.beforeWrite = async (statements) => {
+      if (statements.some(([sql]) => sql.includes('started_wall_ms')))
         await scene.nodes.site.b.panel('editCampaign', {
           id,
           settings: { ...LINK_SMS, channels: ['sms'], departmentId: 'cardiology', owner: 'department' },

@@ -160,6 +160,14 @@ spec('caller identity', { deadlineMs: 30_000 }, (it, before) => {
     );
   });
 
+  it('counts a guess once when call control repeats its request', async (t) => {
+    const { ask, askForCode } = await openSite(t);
+    const code = await askForCode('call');
+    for (const requestKey of ['first', 'first', 'second', 'second'])
+      assert.is(await ask('enterCode', 'call', { code: '1', requestKey }), 'wrong');
+    assert.is(await ask('enterCode', 'call', { code }), 'verified');
+  });
+
   it('accepts a code once, in its own call and for five minutes, and sends three an hour', async (t) => {
     const { scene, ask, askForCode } = await openSite(t);
     const [code, late] = [await askForCode('one'), await askForCode('two')];

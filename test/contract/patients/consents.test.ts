@@ -28,7 +28,7 @@ import { BASE_SETTINGS, SigningPeers } from '#test/support/pki/signing-peers.js'
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { ArchiveNodes } from '#test/support/store/archive-nodes.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openRqlitedStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { createSeals } from '#test/support/store/test-seals.js';
 
@@ -99,7 +99,7 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
   }
 
   before(async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openRqlitedStore(t);
     peers = await SigningPeers.start(makeFolder(t));
     t.defer(() => peers.close());
   });
@@ -272,7 +272,7 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
     const receipt = await patient.sign();
     await countersign(id);
     await scene.until('it is complete', async () => (await statusOf(id)).state === 'complete');
-    const { client: copy } = await startRqlited(t);
+    const copy = await openRqlitedStore(t);
     await resetStore(copy);
     const restore = (backup: StorePort, into: StorePort) =>
       new Restorer({

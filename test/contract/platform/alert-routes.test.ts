@@ -3,7 +3,7 @@ import { applyMigrations } from '#cluster/store/migrations.js';
 import type { Alert } from '#web-admin/features/platform/alerts/schemas.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openRqlitedStore } from '#test/support/store/test-store.js';
 
 const CHANNELS = '/api/alert-channels';
 const COMMON = { name: 'Duty', language: 'zh', severity: 'warning', isEnabled: true };
@@ -30,7 +30,7 @@ const ALERT: Alert = {
 };
 
 async function open(t: TestContext) {
-  const { client: database } = await startRqlited(t);
+  const database = await openRqlitedStore(t);
   await applyMigrations(database, { nowWallMs: 0, deadlineMs: 10_000 });
   const connect = async () => {
     const panel = await openPanel({ database });

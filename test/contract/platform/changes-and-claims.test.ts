@@ -6,7 +6,7 @@ import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openRqlitedStore } from '#test/support/store/test-store.js';
 import { waitFor } from '#test/support/wait.js';
 
 const DEADLINE_MS = 10_000;
@@ -40,7 +40,7 @@ spec('changes and claims', { deadlineMs: 30_000 }, (it, before) => {
   }
 
   before({ deadlineMs: 60_000 }, async (t) => {
-    ({ client: store } = await startRqlited(t));
+    store = await openRqlitedStore(t);
     await resetStore(store);
   });
 

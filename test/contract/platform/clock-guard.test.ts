@@ -5,7 +5,7 @@ import { applyMigrations } from '#cluster/store/migrations.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import { assert, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openRqlitedStore } from '#test/support/store/test-store.js';
 
 const YEARS_MS = 20 * 365 * DAY_MS;
 
@@ -13,7 +13,7 @@ spec('the clock guard', { deadlineMs: 30_000 }, (it, before) => {
   let port: StorePort;
 
   before({ deadlineMs: 60_000 }, async (t) => {
-    ({ client: port } = await startRqlited(t));
+    port = await openRqlitedStore(t);
     await applyMigrations(port, { nowWallMs: 0, deadlineMs: 30_000 });
   });
 

@@ -41,7 +41,7 @@ import { Store } from '#cluster/store/store.js';
 import { BusinessNode, clientOf, resetStore } from '#test/support/business/business-node.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openRqlitedStore } from '#test/support/store/test-store.js';
 import { query, run } from '#test/support/store/sample-rows.js';
 import { DEADLINE_MS, insertOf, readRowMaker } from '#test/support/store/sealed-site.js';
 import { createSeals } from '#test/support/store/test-seals.js';
@@ -272,7 +272,7 @@ async function attempt(t: TestContext, { isUsed }: Probe): Promise<string> {
 
 spec('forged rows', { deadlineMs: 60_000 }, (it, before) => {
   before({ deadlineMs: 60_000 }, async (t) => {
-    ({ client: store } = await startRqlited(t));
+    store = await openRqlitedStore(t);
     await resetStore(store);
     const log = openLog({ name: 'test', level: 'silent' });
     context = { store: new Store(store, clock), dataKey, clock, log, accounts: { nameOf: String } } as never;

@@ -11,7 +11,7 @@ const DEADLINE_MS = 180_000;
 /** A trigger moves each row to `audit_inbox`. */
 const ALWAYS_EMPTY = ['panel_audit'];
 /** Triggers count the merge's own writes in these. */
-const COUNTERS = ['change_revisions', 'risk_revision'];
+const COUNTERS = ['change_revisions', 'risk_revision', 'write_receipts'];
 
 /** Accounts are merged by their content: a disabled one wins. */
 const ACCOUNT = { revision: 1, changedWallMs: 1, roles: [], departments: [] };

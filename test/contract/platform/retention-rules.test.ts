@@ -65,7 +65,7 @@ spec('the retention job', { deadlineMs: 60_000 }, (it, before) => {
         return level === 'none' && rows.length === 0 ? [{}] : rows;
       },
       execute: (statements, deadlineMs) => {
-        changed.add(/^(?:DELETE FROM|UPDATE) (\w+)/.exec(statements[0]![0])?.[1]);
+        changed.add(/^(?:DELETE FROM|UPDATE) (\w+)/.exec(statements.at(-1)![0])?.[1]);
         return port.execute(statements, deadlineMs);
       },
     });

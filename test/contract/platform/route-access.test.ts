@@ -12,7 +12,7 @@ import { requestFor, ROUTES } from '#test/support/fuzz/requests.js';
 import { openWholePanel } from '#test/support/fuzz/whole-panel.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openRqlitedStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { CONTRACT } from '#test/support/panel/contract.js';
 
@@ -25,7 +25,7 @@ let store: StorePort;
 
 spec('access to every route', { deadlineMs: 120_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
-    store = (await startRqlited(t)).client;
+    store = await openRqlitedStore(t);
   });
 
   it('accepts each kind of credential only on the routes for which it is meant', async (t) => {

@@ -16,7 +16,7 @@ import {
 } from '#test/support/recording/archive-checks.js';
 import { ArchiveSite } from '#test/support/recording/archive-site.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openRqlitedStore } from '#test/support/store/test-store.js';
 import { waitFor } from '#test/support/wait.js';
 
 spec('the archive of one node', { deadlineMs: 20_000 }, (it) => {
@@ -101,7 +101,7 @@ spec('the archive of one node', { deadlineMs: 20_000 }, (it) => {
 
 spec('the recording index', { deadlineMs: 40_000 }, (it) => {
   it('catches up after a store outage, and follows key changes and erasure', async (t) => {
-    const { client } = await startRqlited(t);
+    const client = await openRqlitedStore(t);
     await applyMigrations(client, { nowWallMs: 0, deadlineMs: 10_000 });
     let isDown = true;
     const store: StorePort = {

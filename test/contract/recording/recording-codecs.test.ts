@@ -5,14 +5,14 @@ import type { CodecsView } from '#web-admin/features/recording/retention/schemas
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { ProfileServices } from '#test/support/panel/profile-services.js';
 import { assert, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openRqlitedStore } from '#test/support/store/test-store.js';
 
 const URL = '/api/retention/codecs';
 const ALL_OPUS = { emergency: 'opus', outpatient: 'opus', inpatient: 'opus' };
 
 spec('the codecs of the retention classes', { deadlineMs: 60_000 }, (it) => {
   it('change to G.711 at any time, and to Opus only when every node and vault can read it', async (t) => {
-    const { client: database } = await startRqlited(t);
+    const database = await openRqlitedStore(t);
     await applyMigrations(database, { nowWallMs: 0, deadlineMs: 30_000 });
     const services = new ProfileServices(['a', 'b']);
     const panel = await openPanel({ database, archives: services.archives, vaults: services.vaults });

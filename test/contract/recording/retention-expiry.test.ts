@@ -15,7 +15,7 @@ import {
 } from '#test/support/recording/custody-site.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openRqlitedStore } from '#test/support/store/test-store.js';
 import { createSeals, sealPlainRows } from '#test/support/store/test-seals.js';
 import { DAY_MS } from '#test/support/vault/vault-scene.js';
 import { notYet, waitFor } from '#test/support/wait.js';
@@ -300,7 +300,7 @@ spec('the expiry job', { deadlineMs: 240_000 }, (it) => {
   it('waits after a promotion until each old node has merged its holds or is declared lost', async (t) => {
     const site = await CustodySite.open(t);
     const [expired, held] = [await site.record('emergency'), await site.record('emergency')];
-    const { client: outdated } = await startRqlited(t);
+    const outdated = await openRqlitedStore(t);
     await applyMigrations(outdated, { nowWallMs: 0, deadlineMs: 10_000 });
     await outdated.execute(
       [["INSERT INTO legal_holds VALUES ('h', ?, NULL, NULL, '', '', '', 1, NULL)", held.callId]],

@@ -15,7 +15,7 @@ import type { OpenedPanel } from '#test/support/panel/open-panel.js';
 import { Person } from '#test/support/panel/person.js';
 import { totpCodeOf } from '#test/support/panel/visit.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openRqlitedStore } from '#test/support/store/test-store.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 import { dataKey, DEADLINE_MS, loadDump, NOW_WALL_MS, openSite } from './open-site.js';
 
@@ -54,7 +54,7 @@ spec('an upgraded 1.1 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
   let sent: readonly string[];
 
   before({ deadlineMs: 60_000 }, async (t) => {
-    const { client: store } = await startRqlited(t);
+    const store = await openRqlitedStore(t);
     await loadDump(store);
     await applyMigrations(store, { nowWallMs: NOW_WALL_MS, deadlineMs: DEADLINE_MS });
     ({ panel } = await openSite(t, store));

@@ -22,7 +22,7 @@ import { queryRows } from '#cluster/store/result-rows.js';
 import { readings } from '#test/support/readings.js';
 import { assert, spec } from '#test/support/spec.js';
 import { ArchiveNodes } from '#test/support/store/archive-nodes.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openRqlitedStore } from '#test/support/store/test-store.js';
 import { rotateStore } from '#test/support/store/rotate-store.js';
 import { createSeals } from '#test/support/store/test-seals.js';
 import { notYet, waitFor } from '#test/support/wait.js';
@@ -91,7 +91,7 @@ spec('the store of a 1.1 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
   const loaded: Awaited<ReturnType<typeof readKeys>>[] = [];
 
   before({ deadlineMs: 60_000 }, async (t) => {
-    [{ client: store }, { client: newStore }] = await Promise.all([startRqlited(t), startRqlited(t)]);
+    [store, newStore] = await Promise.all([openRqlitedStore(t), openRqlitedStore(t)]);
     const dump = readFixture('store.sql');
     await loadDump(store, dump);
     for (const table of dump.match(/(?<=^CREATE (VIRTUAL )?TABLE )\w+/gm)!)
@@ -124,7 +124,7 @@ spec('the store of a 1.1 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     assert.equal(await readLeftovers(store, NOW_WALL_MS), []);
     const approve = `UPDATE approvals SET json = json_set(json, '$.state', 'approved', '$.details.approval', ?)
       WHERE json ->> 'kind' = 'recordingAccess'`;
-    const { client: copy } = await startRqlited(t);
+    const copy = await openRqlitedStore(t);
     await loadDump(copy);
     await copy.execute(
       [['UPDATE voicemail_grants SET revoked_wall_ms = NULL'], [approve, '{}']],

@@ -9,11 +9,11 @@ import { findProgress } from '#ops/backup/target/target-status.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openRqlitedStore } from '#test/support/store/test-store.js';
 import type { BackupsView, TargetView } from '#web-admin/features/site/backups/schemas.js';
 
 async function open(t: TestContext) {
-  const { client } = await startRqlited(t);
+  const client = await openRqlitedStore(t);
   await applyMigrations(client, { nowWallMs: 0, deadlineMs: 10_000 });
   const dataFolder = makeFolder(t);
   mkdirSync(`${dataFolder}/admin/backups`, { recursive: true });

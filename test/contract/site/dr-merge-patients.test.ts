@@ -8,7 +8,7 @@ import { Hl7Site } from '#test/support/his/hl7-site.js';
 import { line, obr, obx, pid } from '#test/support/his/hl7-text.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { copyTables } from '#test/support/store/copy-tables.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openRqlitedStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { createSeals } from '#test/support/store/test-seals.js';
 import { waitFor } from '#test/support/wait.js';
@@ -70,8 +70,8 @@ async function open(t: TestContext) {
 
 spec('merging two patient indexes', { deadlineMs: 60_000 }, (it, before) => {
   before({ deadlineMs: 60_000 }, async (t) => {
-    const [first, second] = await Promise.all([startRqlited(t), startRqlited(t)]);
-    stores = { outdated: first.client, current: second.client };
+    const [outdated, current] = await Promise.all([openRqlitedStore(t), openRqlitedStore(t)]);
+    stores = { outdated, current };
   });
 
   for (const [one, other] of [

@@ -13,7 +13,7 @@ import { resetStore } from '#test/support/business/business-node.js';
 import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { copyTables } from '#test/support/store/copy-tables.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openRqlitedStore } from '#test/support/store/test-store.js';
 
 const DEADLINE_MS = 10_000;
 const SPLIT_WALL_MS = Date.now();
@@ -79,7 +79,7 @@ const OUTBOXES = {
 
 spec('merging an outdated replica', { deadlineMs: 60_000 }, (it, before) => {
   before({ deadlineMs: 60_000 }, async (t) => {
-    [{ client: outdated }, { client: current }] = await Promise.all([startRqlited(t), startRqlited(t)]);
+    [outdated, current] = await Promise.all([openRqlitedStore(t), openRqlitedStore(t)]);
   });
 
   for (const [table, [active, done, columns, values]] of Object.entries(OUTBOXES))

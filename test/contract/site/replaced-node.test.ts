@@ -2,7 +2,7 @@ import { RealClock } from '#cluster/base/clock.js';
 import { FailoverStore } from '#cluster/store/failover-store.js';
 import { publishNode } from '#cluster/store/identity/publish-node.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openRqlitedStore } from '#test/support/store/test-store.js';
 import { createSeals, identityOver } from '#test/support/store/test-seals.js';
 
 const keysOf = (machine: string) => ({
@@ -14,7 +14,7 @@ const keysOf = (machine: string) => ({
 
 spec('a machine that replaces a node while the DR site is promoted', { deadlineMs: 30_000 }, (it) => {
   it("publishes its panel's keys although it is fenced, and writes nothing else", async (t) => {
-    const { client } = await startRqlited(t);
+    const client = await openRqlitedStore(t);
     const open = (isFenced: boolean) =>
       new FailoverStore({ stores: [client], clock: new RealClock(), isClosed: async () => isFenced });
     const [serving, fenced] = [open(false), open(true)];

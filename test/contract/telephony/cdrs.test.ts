@@ -13,7 +13,7 @@ import {
 import { RqliteCallbacks } from '#appliance/call-control/cdr/rqlite-callbacks.js';
 import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
 import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versions.js';
-import type { RqliteClient } from '#cluster/store/rqlite-client.js';
+import type { StorePort } from '#cluster/store/store-port.js';
 import { OutboxCdrs } from '#appliance/call-control/cdr/outbox-cdrs.js';
 import { FakeCdrs } from '#test/support/fakes/fake-call-records.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
@@ -24,7 +24,7 @@ import {
   keepsVersions,
 } from '#test/support/store/config-versions-contract.js';
 import { call, openParts, whenWritten } from '#test/support/store/cdr-writing.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openRqlitedStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 
 const clock = new RealClock();
@@ -38,8 +38,8 @@ interface Subject {
   readonly whenWritten: () => Promise<unknown>;
 }
 
-async function openReal(t: TestContext): Promise<Subject & { readonly client: RqliteClient }> {
-  const { client } = await startRqlited(t);
+async function openReal(t: TestContext): Promise<Subject & { readonly client: StorePort }> {
+  const client = await openRqlitedStore(t);
   const parts = await openParts(t, client);
   return {
     client,
@@ -311,7 +311,7 @@ for (const describe of [
 
 spec('store tables', { deadlineMs: 60_000 }, (it) => {
   it('can be migrated concurrently and repeatedly', async (t) => {
-    const { client } = await startRqlited(t);
+    const client = await openRqlitedStore(t);
     const latest = MIGRATIONS.length + 1;
     const more = { version: latest, statements: ['ALTER TABLE calls ADD COLUMN later TEXT'] };
     const options = { nowWallMs: 5, deadlineMs: DEADLINE_MS, migrations: [...MIGRATIONS, more] };
@@ -333,7 +333,7 @@ spec('store tables', { deadlineMs: 60_000 }, (it) => {
   });
 
   it('keep the row with the higher generation and revision, in any arrival order', async (t) => {
-    const { client } = await startRqlited(t);
+    const client = await openRqlitedStore(t);
     await applyMigrations(client, { nowWallMs: 5, deadlineMs: DEADLINE_MS });
     const row = {
       call_id: 'c1',
@@ -383,7 +383,7 @@ spec('store tables', { deadlineMs: 60_000 }, (it) => {
   });
 
   it('hold config versions with one active, and support rollback', async (t) => {
-    const { client } = await startRqlited(t);
+    const client = await openRqlitedStore(t);
     await applyMigrations(client, { nowWallMs: 5, deadlineMs: DEADLINE_MS });
     const configVersions = new RqliteConfigVersions({ store: client, clock, deadlineMs: DEADLINE_MS });
     await keepsVersions(configVersions);
@@ -392,7 +392,7 @@ spec('store tables', { deadlineMs: 60_000 }, (it) => {
   });
 
   it('refuse every change of a config while an upgrade runs or is being undone', async (t) => {
-    const { client } = await startRqlited(t);
+    const client = await openRqlitedStore(t);
     await applyMigrations(client, { nowWallMs: 5, deadlineMs: DEADLINE_MS });
     const versions = new RqliteConfigVersions({ store: client, clock, deadlineMs: DEADLINE_MS });
     const setOperation = (kind: string, state: string): Promise<void> =>
@@ -426,7 +426,7 @@ spec('store tables', { deadlineMs: 60_000 }, (it) => {
   });
 
   it('keep the first version of a config when another node adds one too', async (t) => {
-    const { client } = await startRqlited(t);
+    const client = await openRqlitedStore(t);
     await applyMigrations(client, { nowWallMs: 5, deadlineMs: DEADLINE_MS });
     await keepsTheFirst(new RqliteConfigVersions({ store: client, clock, deadlineMs: DEADLINE_MS }));
   });

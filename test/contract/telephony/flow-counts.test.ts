@@ -4,11 +4,11 @@ import { Store } from '#cluster/store/store.js';
 import { countCalls } from '#web-admin/features/telephony/flows/count-calls.js';
 import { assert, spec } from '#test/support/spec.js';
 import { call, openParts, whenWritten } from '#test/support/store/cdr-writing.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openRqlitedStore } from '#test/support/store/test-store.js';
 
 spec('IVR call counts', { deadlineMs: 60_000 }, (it) => {
   it('count each call of the flow and the period once per step', async (t) => {
-    const { client } = await startRqlited(t);
+    const client = await openRqlitedStore(t);
     const parts = await openParts(t, client);
     const { records } = parts;
     const calls = [

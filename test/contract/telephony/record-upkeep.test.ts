@@ -5,7 +5,7 @@ import { planCallStatements } from '#appliance/call-control/cdr/plan-call-statem
 import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
 import { RqliteRecordUpkeep } from '#cluster/store/cdr/rqlite-cdr-upkeep.js';
 import { assert, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openRqlitedStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 
 const DEADLINE_MS = 3000;
@@ -34,7 +34,7 @@ const ROW: CallRow = {
 
 spec('CDR housekeeping', { deadlineMs: 60_000 }, (it) => {
   it('closes abandoned CDRs, and lets a returning node correct them', async (t) => {
-    const { client: store } = await startRqlited(t);
+    const store = await openRqlitedStore(t);
     await applyMigrations(store, { nowWallMs: 5, deadlineMs: DEADLINE_MS });
     const write = async (row: Partial<CallRow> & Pick<CallRow, 'call_id'>): Promise<void> => {
       const { call_id, opened_wall_ms = 5 } = row;

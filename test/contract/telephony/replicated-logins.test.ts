@@ -5,14 +5,14 @@ import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versio
 import { applyMigrations } from '#cluster/store/migrations.js';
 import { withChecksum } from '#firmware-config/load/config-checksum.js';
 import { assert, spec } from '#test/support/spec.js';
-import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { openRqlitedStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 
 const deadlineMs = 20_000;
 
 spec('the logins in a replica', { deadlineMs: 60_000 }, (it) => {
   it('do not include an agent whom its active staff config has removed', async (t) => {
-    const { client: store } = await startRqlited(t);
+    const store = await openRqlitedStore(t);
     await applyMigrations(store, { nowWallMs: 0, deadlineMs });
     const recovery = new RqliteSiteRecovery({ store, dataKey, deadlineMs });
     const listAgents = async () => (await recovery.findReplicatedLogins()).map(({ agentId }) => agentId);

@@ -14,7 +14,7 @@ import { findSchemaMismatches } from '../panel/find-schema-mismatches.js';
 import { openPanel, type OpenedPanel, type PanelSetup } from '../panel/open-panel.js';
 import { assert, type TestContext } from '../spec.js';
 import { ArchiveNodes } from '../store/archive-nodes.js';
-import { startRqlited } from '../store/rqlited-group.js';
+import { openRqlitedStore } from '../store/test-store.js';
 import { createApprover, type TestApprover } from '../vault/test-approver.js';
 import { peerVaultOf, type TestVault } from '../vault/test-vault.js';
 import { DAY_MS, VaultScene, type TestPart } from '../vault/vault-scene.js';
@@ -67,7 +67,7 @@ export class CustodySite {
     setup: Pick<PanelSetup, 'dataFolder' | 'archiveFolder'> = {},
   ): Promise<CustodySite> {
     const site = new CustodySite();
-    const { client } = await startRqlited(t);
+    const client = await openRqlitedStore(t);
     await applyMigrations(client, { nowWallMs: 0, deadlineMs: 10_000 });
     site.store = client;
     site.records = new ArchiveNodes(t, client, ['a']);

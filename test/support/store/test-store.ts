@@ -1,91 +1,67 @@
-/**
- * The store for tests of a feature's rules. They send thousands of small requests, and the HTTP to rqlited costs several times
- * as much as the SQL. `npm test` therefore runs their SQL in the test's own process (docs/adr/0124).
- */
+/** The stores for tests of a feature's rules. Each fails its test if the product sends a write that is not safe to repeat. */
 import { setImmediate } from 'node:timers/promises';
-import sqlite from 'node-sqlite3-wasm';
-import { clusterErrors } from '#cluster/errors.js';
-import { refusalOf } from '#cluster/store/refusal.js';
-import type { Row, Statement, StorePort } from '#cluster/store/store-port.js';
+import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import type { TestContext } from '../spec.js';
+import { MemoryDatabase } from './memory-database.js';
+import { isCalledByProduct, RepeatCheck } from './repeat-check.js';
 import { startRqlited } from './rqlited-group.js';
 
-/** Some statements contain the current time, so they are never used again. */
-const PREPARED_MAX = 1000;
+/** As on the wire, undefined and Infinity become null. */
+const asReceived = <T>(request: T): T => JSON.parse(JSON.stringify(request)) as T;
 
-/** SQLite in memory, with the transactions and errors of `RqliteClient`. */
-class MemoryStore implements StorePort {
-  readonly #database = new sqlite.Database();
-  readonly #prepared = new Map<string, sqlite.Statement>();
-
-  constructor(t: Pick<TestContext, 'defer'>) {
-    // The default of rqlited.
-    this.#database.exec('PRAGMA foreign_keys = OFF');
-    t.defer(() => {
-      for (const sql of this.#prepared.keys()) this.#forget(sql);
-      this.#database.close();
-    });
-  }
-
-  async execute(statements: readonly Statement[]): Promise<void> {
-    await this.#transact(statements, 'COMMIT');
-  }
-
-  async query(statement: Statement): Promise<readonly Row[]> {
-    // A query cannot write in rqlited either.
-    const [rows = []] = await this.#transact([statement], 'ROLLBACK');
-    return rows;
-  }
-
-  /** The request and the response each take a turn of the event loop, so that concurrent callers interleave. */
-  async #transact(statements: readonly Statement[], end: 'COMMIT' | 'ROLLBACK'): Promise<Row[][]> {
-    // As on the wire, undefined and Infinity become null.
-    const received = JSON.parse(JSON.stringify(statements)) as Statement[];
+/** The request and the response each take a turn of the event loop, so that concurrent callers interleave. */
+async function respond<T>(work: () => T): Promise<T> {
+  await setImmediate();
+  try {
+    return work();
+  } finally {
     await setImmediate();
-    if (!this.#database.isOpen) throw clusterErrors.STORE_CLOSED();
-    try {
-      this.#run(['BEGIN']);
-      const results = received.map((statement) => this.#run(statement));
-      this.#run([end]);
-      return results;
-    } finally {
-      if (this.#database.inTransaction) this.#run(['ROLLBACK']);
-      await setImmediate();
-    }
   }
+}
 
-  #run([sql, ...values]: Statement): Row[] {
-    // The binding would keep the old column names of a prepared `SELECT *`.
-    if (/^(?:ALTER|DROP) /.test(sql) || this.#prepared.size > PREPARED_MAX)
-      for (const known of this.#prepared.keys()) this.#forget(known);
-    try {
-      const prepared = this.#prepared.get(sql) ?? this.#database.prepare(sql);
-      this.#prepared.set(sql, prepared);
-      return prepared.all(values);
-    } catch (error) {
-      this.#forget(sql);
-      throw refusalOf(sql, (error as Error).message);
-    }
-  }
-
-  #forget(sql: string): void {
-    try {
-      this.#prepared.get(sql)?.finalize();
-    } catch {
-      // SQLite repeats the error of the statement's last run.
-    }
-    this.#prepared.delete(sql);
-  }
+/** Returns a function that receives a write, and returns another that commits and repeats it. */
+function createWriter(t: Pick<TestContext, 'defer'>, database: MemoryDatabase) {
+  const check = new RepeatCheck(t, database);
+  return (statements: readonly Statement[]) => {
+    const received = asReceived(statements);
+    const isRepeated = isCalledByProduct();
+    return (): void => {
+      database.commit(received);
+      if (isRepeated) check.repeat(received);
+    };
+  };
 }
 
 /** Returns an in-process store without tables, for unit tests of rules that are written in SQL. */
 export function openMemoryStore(t: Pick<TestContext, 'defer'>): StorePort {
-  return new MemoryStore(t);
+  const database = new MemoryDatabase(t);
+  const receive = createWriter(t, database);
+  return {
+    execute: (statements) => respond(receive(statements)),
+    // A query cannot write in rqlited either.
+    query: (statement) => respond(() => database.rollBackAfter(() => database.run(asReceived(statement)))),
+  };
 }
 
-/** Returns a store without tables, which is a real rqlited in a thorough run. */
+/** Returns a real rqlited without tables. Writes are repeated on a copy in memory, which costs no Raft round trip. */
+export async function openRqlitedStore(t: TestContext): Promise<StorePort> {
+  const { client } = await startRqlited(t);
+  const receive = createWriter(t, new MemoryDatabase(t));
+  return {
+    execute: async (statements, deadlineMs) => {
+      const applyToCopy = receive(statements);
+      await client.execute(statements, deadlineMs);
+      try {
+        applyToCopy();
+      } catch {
+        // Concurrent writes may reach the copy in another order, in which one of them is refused.
+      }
+    },
+    query: (...request) => client.query(...request),
+  };
+}
+
+/** Returns a store without tables, which is a real rqlited unless the runner was given `--in-process`. */
 export async function openTestStore(t: TestContext): Promise<StorePort> {
-  return process.env['WARDLINE_TEST_IN_PROCESS'] !== '1'
-    ? (await startRqlited(t)).client
-    : openMemoryStore(t);
+  return process.env['WARDLINE_TEST_IN_PROCESS'] === '1' ? openMemoryStore(t) : openRqlitedStore(t);
 }

@@ -371,7 +371,7 @@ export class ArticleStore {
 
   async #write(statements: readonly Statement[]): Promise<void> {
     const { store, clock } = this.#options;
-    await store.writeOnce(statements);
+    await store.write(statements);
     this.#freshUntilMs = clock.monotonicMs() + FRESH_MS;
   }
 

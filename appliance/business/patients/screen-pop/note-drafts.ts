@@ -15,7 +15,8 @@ export const DRAFT_PREFIX = 'draft-';
 const SAVE = `INSERT INTO call_notes (note_id, call_id, patient_ref, author, wall_ms, text, is_open)
   VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (note_id) DO UPDATE SET patient_ref = excluded.patient_ref,
     wall_ms = MAX(excluded.wall_ms, wall_ms + 1), text = excluded.text, is_open = excluded.is_open
-  WHERE author = excluded.author AND call_id = excluded.call_id`;
+  WHERE author = excluded.author AND call_id = excluded.call_id
+    AND (patient_ref, text, is_open) IS NOT (excluded.patient_ref, excluded.text, excluded.is_open)`;
 const OPEN = `SELECT note_id, call_id, patient_ref, text FROM call_notes
   WHERE is_open = 1 AND author = ? AND wall_ms >= ? ORDER BY wall_ms`;
 

@@ -1,6 +1,8 @@
 /** Counts the authorities and the unusable values that each interface sends. A crash loses the last few seconds. */
+import { randomUUID } from 'node:crypto';
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { InputCount } from '#cluster/contracts/his-review.js';
+import type { Statement } from '#cluster/store/store-port.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import type { Tally } from '../his-adapter.js';
 
@@ -19,16 +21,20 @@ const ADD = `INSERT INTO his_input_counts (interface_id, day, kind, name, count,
 const LIST = `SELECT interface_id AS interfaceId, kind, name, SUM(count) AS count /* number */, MAX(wall_ms) AS lastWallMs /* number */
   FROM his_input_counts GROUP BY 1, 2, 3 ORDER BY 1, 2, 4 DESC, 3`;
 
+type Context = Pick<FeatureContext, 'store' | 'clock' | 'isServing'>;
+
 export class InputCounts {
-  readonly #context: FeatureContext;
+  readonly #context: Context;
   /** What has not been written yet. */
   readonly #counters = new Map<
     string,
     Pick<InputCount, 'interfaceId' | 'kind' | 'name'> & { count: number }
   >();
+  /** A batch whose write failed may have been committed, so it is sent again unchanged and under the same ID. */
+  #batch: { readonly id: string; readonly statements: readonly Statement[] } | undefined;
   #flushing: Promise<unknown> = Promise.resolve();
 
-  constructor(context: FeatureContext) {
+  constructor(context: Context) {
     this.#context = context;
   }
 
@@ -54,16 +60,31 @@ export class InputCounts {
   }
 
   async #write(): Promise<void> {
-    const { store, clock, isServing } = this.#context;
-    const due = [...this.#counters.values()]
-      .filter(({ count }) => count > 0)
-      .map((one) => [one, one.count] as const);
-    if (due.length === 0 || !isServing()) return;
+    const { clock, isServing } = this.#context;
+    if (!isServing()) return;
+    await this.#sendBatch();
+    const due = [...this.#counters.values()].filter(({ count }) => count > 0);
+    if (due.length === 0) return;
     const wallMs = Math.floor(clock.wallMs());
     const day = Math.floor(wallMs / DAY_MS);
-    await store.write(
-      due.map(([{ interfaceId, kind, name }, count]) => [ADD, interfaceId, day, kind, name, count, wallMs]),
-    );
-    for (const [counter, count] of due) counter.count -= count;
+    this.#batch = {
+      id: randomUUID(),
+      statements: due.map(({ interfaceId, kind, name, count }) => [
+        ADD,
+        interfaceId,
+        day,
+        kind,
+        name,
+        count,
+        wallMs,
+      ]),
+    };
+    for (const counter of due) counter.count = 0;
+    await this.#sendBatch();
+  }
+
+  async #sendBatch(): Promise<void> {
+    if (this.#batch !== undefined) await this.#context.store.write(this.#batch.statements, this.#batch.id);
+    this.#batch = undefined;
   }
 }

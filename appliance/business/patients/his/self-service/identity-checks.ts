@@ -186,10 +186,20 @@ export class IdentityChecks {
       return this.#refuse(callId, 'callerCodeFailed');
     const isRight =
       (await this.#parts.patientMessages.wasCodeSent(smsKeyOf(check.id))) && code === this.#codeOf(check.id);
-    await store.write([
-      [USE_CODE, requestKey, this.#prove({ ...check, level: 'verified' }), check.id, isRight],
-      [COUNT_GUESS, check.id],
-    ]);
+    // Call control repeats its request after a takeover. The code is part of the ID, so a repeated key gains no free guess.
+    const writeId = this.#parts.keys.hash(
+      'codeGuess',
+      check.id,
+      requestKey,
+      isRight ? 'right' : `wrong ${code}`,
+    );
+    await store.write(
+      [
+        [USE_CODE, requestKey, this.#prove({ ...check, level: 'verified' }), check.id, isRight],
+        [COUNT_GUESS, check.id],
+      ],
+      writeId,
+    );
     const after = await this.#findLast(callId);
     if (after?.code_request === requestKey) return { outcome: 'verified' };
     const mayRetry = after?.code_request === null && after.code_guesses < CODE_GUESSES;

@@ -13,7 +13,7 @@ async function expire(brokenTable?: string) {
   const port: StorePort = {
     query: async (_statement, level) => (level === 'none' ? [{ wallMs: clock.wallMs() }] : []),
     execute: async (statements) => {
-      const table = /^(?:DELETE FROM|UPDATE) (\w+)/.exec(statements[0]![0])?.[1];
+      const table = /^(?:DELETE FROM|UPDATE) (\w+)/.exec(statements.at(-1)![0])?.[1];
       if (table === brokenTable) throw new Error('timed out');
       emptied.push(table);
     },
