@@ -55,6 +55,21 @@ spec('the emergency ladder', (it) => {
     });
   });
 
+  it('starts when a waiting call becomes an emergency, not when it was queued', () => {
+    const bench = benchWith(
+      { other: { ...OTHER, departmentIds: [] }, seat: {}, phone: UNATTENDED },
+      { reserve: 1 },
+    );
+    bench.arrive('e');
+    bench.pass(3000);
+    bench.do({ kind: 'emergencyRaised', callId: 'e', trigger: 'key 1' });
+    assert.equal(timelineOf(bench), {
+      3000: 'offer e seat',
+      10_000: 'offer e other',
+      22_000: 'offer e phone, ringExternal e',
+    });
+  });
+
   it('rings unattended phones and the external number within a second if no agent can be reached', () => {
     const bench = benchWith({ phone: UNATTENDED, away: { isReachable: false } });
     bench.arrive('e', LIVE);
