@@ -18,6 +18,8 @@ import { projectRoot } from '../project-files.js';
 
 const FOLDER = join(projectRoot, 'artefacts/interop');
 export const WEED = join(FOLDER, 'seaweedfs/bin/weed');
+export const ACTIONLINT = join(FOLDER, 'actionlint/bin/actionlint');
+export const SHELLCHECK = join(FOLDER, 'actionlint/bin/shellcheck');
 export const GOSOP = join(FOLDER, 'gosop');
 /** A folder of JAR files. */
 export const HAPI_FHIR = join(FOLDER, 'hapi-fhir/lib');
@@ -72,10 +74,18 @@ function run(program: string, args: readonly string[], cwd = FOLDER): string {
   }
 }
 
-function installSeaweedFs(): void {
-  const prefix = join(FOLDER, 'seaweedfs');
+function installFromConda(folder: string, ...packages: readonly string[]): void {
+  const prefix = join(FOLDER, folder);
   rmSync(prefix, { recursive: true, force: true });
-  run('micromamba', ['create', '-y', '-p', prefix, '--override-channels', '-c', 'conda-forge', 'seaweedfs']);
+  run('micromamba', ['create', '-y', '-p', prefix, '--override-channels', '-c', 'conda-forge', ...packages]);
+}
+
+function installSeaweedFs(): void {
+  installFromConda('seaweedfs', 'seaweedfs');
+}
+
+function installActionlint(): void {
+  installFromConda('actionlint', 'actionlint', 'shellcheck');
 }
 
 /**
@@ -243,18 +253,7 @@ function installWhisper(): void {
 }
 
 function installLlamaCpp(): void {
-  const prefix = join(FOLDER, 'llama.cpp');
-  rmSync(prefix, { recursive: true, force: true });
-  run('micromamba', [
-    'create',
-    '-y',
-    '-p',
-    prefix,
-    '--override-channels',
-    '-c',
-    'conda-forge',
-    'llama.cpp=*=cpu*',
-  ]);
+  installFromConda('llama.cpp', 'llama.cpp=*=cpu*');
 }
 
 function installModelServers(): void {
@@ -299,6 +298,7 @@ function readSelected(words: readonly string[]): string {
 /** Each entry is a file that the tool has, its name, its installation, and a word in every test that needs it. */
 const TOOLS: readonly (readonly [string, string, () => void, string])[] = [
   [WEED, 'SeaweedFS from conda-forge', installSeaweedFs, 'WEED'],
+  [ACTIONLINT, 'actionlint and ShellCheck from conda-forge', installActionlint, 'ACTIONLINT'],
   [HAPI_FHIR, "HAPI FHIR's validator from Maven Central", installHapiFhir, 'HAPI_FHIR'],
   [join(MEDPLUM, 'package-lock.json'), 'Medplum from npm', installMedplum, 'MEDPLUM'],
   [join(SMS_TOOLS, 'usr'), 'Kannel and Net::SMPP from Debian', installSmsTools, 'SMS_TOOLS'],
