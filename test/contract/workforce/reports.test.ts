@@ -161,14 +161,14 @@ spec('reports', { deadlineMs: 120_000 }, (it, before) => {
   it('recovers when a slow node overwrites newer roll-ups', async () => {
     const call = { at: '2026-04-01T10:00:00+08:00', waitSeconds: 9 };
     await store.execute(planCall({ ...call, id: 'slow-1' }), STORE_MS);
+    const delayed: Parameters<StorePort['execute']>[] = [];
     const slow: StorePort = {
       query: (...args) => store.query(...args),
-      execute: async (...args) => {
-        await addCalls({ ...call, id: 'slow-2' });
-        await store.execute(...args);
-      },
+      execute: async (...args) => void delayed.push(args),
     };
     await new RollUp(contextIn('Asia/Shanghai', slow)).step();
+    await addCalls({ ...call, id: 'slow-2' });
+    for (const args of delayed) await store.execute(...args);
     assert.is((await reportOf('2026-04-01')).totals.offered, 1);
     await b.runTask('report-roll-up');
     assert.is((await reportOf('2026-04-01')).totals.offered, 2);

@@ -18,7 +18,7 @@ const WRITTEN_TABLE = /(?<=\b(?:INTO|UPDATE(?: OR \w+)?|DELETE FROM)\s+"?)\w+/gi
 const PRODUCT_FRAME =
   /^(?!.*\/(test|node_modules)\/|.*\/store\/(failover-)?store\.).*\/(appliance|cluster|ops|web-admin)\//m;
 
-/** The rows that a test inserts to set its scene need not be safe to repeat. */
+/** A test's own writes need not be safe to repeat, except in a hook that the product calls. */
 export function isCalledByProduct(): boolean {
   return PRODUCT_FRAME.test(new Error('caller').stack?.replaceAll(projectRoot, '') ?? '');
 }
