@@ -114,6 +114,7 @@ export class RetentionScene {
   /** Runs before a request such as `w destroyKey`, `b status` or `backup`, which fails if the hook throws. */
   readonly hooks = new Map<string, () => unknown>();
   readonly audited: unknown[][] = [];
+  readonly readLevels: string[] = [];
   readonly approvals: object[] = [];
   readonly port: StorePort;
   readonly deps: PanelDependencies;
@@ -136,6 +137,11 @@ export class RetentionScene {
         return structuredClone((methods as Record<string, (params: never) => unknown>)[method]!(params));
       };
       return { id, location: 'primary', ask: ask as never };
+    };
+    const query = port.query.bind(port);
+    port.query = (statement, level, deadlineMs) => {
+      this.readLevels.push(level);
+      return query(statement, level, deadlineMs);
     };
     this.port = port;
     this.deps = {

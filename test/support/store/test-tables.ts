@@ -5,6 +5,8 @@ import type { TestContext } from '../spec.js';
 import { query, run } from './sample-rows.js';
 import { openMemoryStore } from './test-store.js';
 
+/** Ends a loop over pages that would otherwise run until the test's deadline. */
+const READS_MAX = 300;
 const DEFINITION = /^(?:(?:CREATE|ALTER) TABLE|CREATE (?:UNIQUE )?INDEX \w+\s+ON) (?:IF NOT EXISTS )?(\w+)/;
 
 /** Creates the tables and their indexes, but no triggers. This is much faster than applying all migrations. */
@@ -19,7 +21,15 @@ export async function openTables(t: TestContext, tables: readonly string[]): Pro
     port,
     wanted.map((sql) => sql.replace(/^DROP INDEX (?!IF )/, '$&IF EXISTS ')),
   );
-  return port;
+  let reads = 0;
+  return {
+    ...port,
+    query: async (...request) => {
+      reads += 1;
+      if (reads > READS_MAX) throw new Error(`more than ${READS_MAX} reads in one test`);
+      return port.query(...request);
+    },
+  };
 }
 
 /** Adds or replaces rows. A required column that a row leaves out is empty or 0. */

@@ -17,10 +17,9 @@ function reportOf(changes: Partial<EpochReport> = {}): EpochReport {
   return { ...FIRST_EPOCH, wallMs: NOW, isStoreReady: true, ...changes };
 }
 
-function start(nodeId: 'a' | 'd', state: Partial<EpochState> = {}) {
+function start(nodeId: 'a' | 'd', state: Partial<EpochState> = {}, reports = new Map<string, EpochReport>()) {
   const clock = new FakeClock({ wallMs: NOW, monotonicMs: 500_000 });
   const file = new FakeEpochFile(state);
-  const reports = new Map<string, EpochReport>();
   const fences: boolean[] = [];
   const writes: [store: string, statements: readonly Statement[]][] = [];
   const rqlited = {
@@ -29,14 +28,17 @@ function start(nodeId: 'a' | 'd', state: Partial<EpochState> = {}) {
     isWritable: true,
     members: ['d.1 Voter', 'a.1.salvage Voter'],
     restarts: 0,
+    tables: [] as object[],
+    onWrite: (): unknown => undefined,
   };
   const storeOf = (id: string) =>
     ({
       isReady: async () => rqlited.isReady,
       isMember: async (raftId: string, suffrage: string) => rqlited.members.includes(`${raftId} ${suffrage}`),
-      query: async () => [],
+      query: async ([sql]: Statement) => (sql.includes('sqlite_master') ? rqlited.tables : []),
       execute: async (statements: readonly Statement[]) => {
         if (!rqlited.isWritable) throw new Error('disk full');
+        rqlited.onWrite();
         writes.push([id, statements]);
       },
     }) as never;
@@ -77,6 +79,32 @@ spec('a node of the primary site', (it) => {
     assert.equal(fences, [true, false]);
   });
 
+  it('holds its own unfinished work before a merge, except in a drill', async () => {
+    for (const [target, isHeld] of [
+      [{ mustHoldWork: false }, true],
+      [{ storeMode: 'voter' }, true],
+      [{ isDrill: true }, false],
+    ] as const) {
+      const reports = new Map([['d', reportOf({ ...PROMOTED, ...target })]]);
+      const { clock, file, writes, rqlited } = start('a', {}, reports);
+      rqlited.tables = [{ tab: 'campaign_recipients', name: 'id', pk: 1 }];
+      await clock.advance(1000);
+      assert.is(file.state.storeMode, 'replica');
+      assert.equal(writes.slice(0, -1), isHeld ? [['outdated', HOLD_UNFINISHED]] : []);
+    }
+  });
+
+  it('merges only a recovered store, and again if another promotion overtakes the merge', async () => {
+    const { clock, file, writes, rqlited } = start('a', {}, new Map([['d', reportOf(PROMOTED)]]));
+    rqlited.isReady = false;
+    await clock.advance(1000);
+    assert.equal(writes, []);
+    rqlited.isReady = true;
+    rqlited.onWrite = () => (file.state = { ...file.state, epoch: 2 });
+    await clock.advance(1000);
+    assert.equal([file.state.epoch, file.state.storeMode, file.state.folderEpoch], [2, 'salvage', 0]);
+  });
+
   it('leaves its old store only after merging it into a ready voter of the new epoch', async () => {
     const { clock, file, reports, writes, rqlited, keeper } = start('a', { epoch: 1, storeMode: 'salvage' });
     for (const unfit of [
@@ -102,10 +130,16 @@ spec('a node of the primary site', (it) => {
     rqlited.members = ['a.1 Nonvoter'];
     await clock.advance(500);
     assert.equal([keeper.report().isStoreReady, keeper.report().problem], [true, undefined]);
+    assert.is(writes.length, 1);
   });
 });
 
 spec('the DR node', (it) => {
+  it('asks a peer before it first reports it as silent', async () => {
+    const { keeper } = start('d', {}, new Map([['a', reportOf()]]));
+    assert.equal((await keeper.peers())[0]!.report, reportOf());
+  });
+
   it('counts a peer as running for 6 s after its last response', async () => {
     const { clock, reports, keeper } = start('d');
     const report = reportOf({ wallMs: NOW + 700 });

@@ -1,5 +1,6 @@
 import { dropErased } from '#cluster/dr/merge-protections.js';
 import { assert, spec } from '#test/support/spec.js';
+import { run } from '#test/support/store/sample-rows.js';
 import { openTables, putRows, readLines } from '#test/support/store/test-tables.js';
 
 spec('a merge or a restore', (it) => {
@@ -11,14 +12,15 @@ spec('a merge or a restore', (it) => {
       'recording_copies',
       'rewrapped_calls',
     ]);
-    const firstPage = Array.from({ length: 1000 }, (_, index) => ({
-      call_id: String(index),
-      erased_wall_ms: 60,
-    }));
+    // These fill the first page.
+    await run(ledger, [
+      `WITH RECURSIVE n(i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM n WHERE i < 999)
+        INSERT INTO expired_recordings SELECT i, 0, 0, '', 0, 60 FROM n`,
+    ]);
     await putRows(
       ledger,
       'expired_recordings',
-      ...firstPage,
+
       { call_id: 'erased', erased_wall_ms: 50 },
       { call_id: 'earlier', erased_wall_ms: 49 },
       { call_id: 'planned', expired_wall_ms: 60 },

@@ -69,7 +69,10 @@ class Sites {
       nodeId,
       isDrNode: nodeId === 'd',
       store: {
-        query: (...request) => this.#request(nodeId, () => this.port.query(...request)),
+        query: async (statement, level, deadlineMs) => {
+          if (level === 'none') throw new Error('a replica may be stale');
+          return this.#request(nodeId, () => this.port.query(statement, level, deadlineMs));
+        },
         execute: async (...request) => {
           if (this.hasQuorum[nodeId]) await this.beforeWrite();
           await this.#request(nodeId, () => this.port.execute(...request));
@@ -247,6 +250,24 @@ spec('the site lease', (it) => {
       /rqlited/,
     );
     assert.is(sites.file.state.phase, 'serving');
+  });
+
+  it('returns to the primary site on a confirmation that the responding DR nodes agree with', async (t) => {
+    const sites = await Sites.open(t);
+    await sites.setRow("phase = 'serving'");
+    await sites.primary.confirm();
+    assert.equal(await readLines(sites.port, 'SELECT phase FROM site_lease'), ['waiting']);
+  });
+
+  it('tells a DR node of a real promotion that has followed a drill', async (t) => {
+    const sites = await Sites.open(t);
+    await sites.dr.update((state) => ({ ...state, phase: 'serving', promotionId: 'drill', isDrill: true }));
+    await sites.setRow("promotion_id = 'real', is_drill = 0");
+    await sites.pass(1000);
+    const { state } = sites.file;
+    assert.equal([state.promotionId, state.isDrill], ['real', false]);
+    await sites.pass(1000);
+    assert.is(sites.file.state, state, 'an unchanged lease is not written to the disk');
   });
 
   it('is not renewed after a stop', async (t) => {

@@ -88,6 +88,7 @@ spec('a second person', (it) => {
     });
 
   it('is none of those who have prepared the request', () => {
+    assertSecondPerson(open().identity, { ...PEOPLE, request: undefined, subject: 's' });
     for (const approverId of PEOPLE.requesterIds)
       assert.throws(() => {
         assertSecondPerson(open().identity, { ...PEOPLE, approverId, subject: 's' });
@@ -140,6 +141,7 @@ spec('work that needs an approval', (it) => {
     cache.approvals = [APPROVED];
     assert.equal(await Promise.all([send(), send()]), [undefined, REQUIRED]);
     assert.equal(done, ['wang']);
+    assert.equal(cache.approvals.at(-1)!.details, { subject: 'text', usedOn: 'a' });
   });
 
   it('keeps its approval if it fails', async () => {

@@ -70,6 +70,7 @@ spec('the authorisation of a request', (it) => {
           `${String(access)} with ${name}`,
         );
       }
+    assert.is((await decide(['integration'], {}, {}, '/metrics')).code, 'PANEL_NOT_LOGGED_IN');
     assert.is((await decide(undefined, {}, {}, '/index.html')).code, undefined);
   });
 
@@ -94,6 +95,13 @@ spec('the authorisation of a request', (it) => {
         ['PANEL_NOT_ALLOWED', [['li', 'notAllowed', 'GET /api/patients', 'refused', {}]]],
       );
     }
+  });
+
+  it('does not honour a role that awaits confirmation', async () => {
+    const { code } = await decide(['auditor'], session, {
+      trust: { ...CONFIRMED, pendingRoles: ['auditor'] },
+    });
+    assert.is(code, 'PANEL_NOT_CONFIRMED');
   });
 
   it('lets a user with an assigned password do little but change it', async () => {

@@ -50,7 +50,11 @@ async function findLeft(t: TestContext, rows: Record<string, readonly Row[]>, sq
     },
     clock,
   );
-  clock.sleep = async () => undefined;
+  let pauses = 0;
+  clock.sleep = async () => {
+    pauses += 1;
+    assert.is(pauses, 1, 'no test needs more than two batches');
+  };
   await deleteExpiredRows({ store, clock, isServing: () => isServing });
   return readLines(port, sql);
 }

@@ -53,6 +53,7 @@ spec('the contact limit', (it) => {
       { key: 'neighbour', number: 'next door', patientRef: 'neighbour' },
     ]);
     assert.equal([...held.keys()].toSorted(), ['anyone at home', 'mother at work', 'neighbour']);
+    assert.is(held.get('mother at work'), context.clock.wallMs() + 7 * DAY_MS);
   });
 
   it('is 5 a day and 20 a week until it is saved, or a lower SMS limit', async (t) => {

@@ -27,6 +27,7 @@ function open(requesterId = 'li') {
   let job: { run: () => Promise<void> };
   const parts = {
     ...fake,
+    log: { debug: () => undefined },
     credentials: async () => panel,
     seals: { readWithHistory: async () => stored.map((record) => ({ json: JSON.stringify(record) })) },
     vaults: { all: [{ status: undefined }, { status: { breakGlass: atVault } }] },
@@ -44,7 +45,7 @@ function open(requesterId = 'li') {
       body: { note: 'justified' },
     }) as never;
   return {
-    ...fake,
+    ...parts,
     atVault,
     stored,
     readAlarms: () => job.run().then(alarms),
@@ -94,6 +95,12 @@ spec('a break-glass access', (it) => {
     await review('security');
     assert.equal(await readAlarms(), alarmOf(2, 1000));
     assert.is(await review('security'), 'PANEL_NOT_FOUND');
+  });
+
+  it('raises the alarm while the store is unreachable', async () => {
+    const { seals, readAlarms } = open();
+    seals.readWithHistory = () => Promise.reject(new Error('no leader'));
+    assert.equal(await readAlarms(), alarmOf(1));
   });
 
   it('stays reviewed after a restart, and the review is audited', async () => {

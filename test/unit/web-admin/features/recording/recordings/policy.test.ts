@@ -70,6 +70,15 @@ spec('the recording policies', { deadlineMs: 30_000 }, (it) => {
     }
   });
 
+  it('decide nothing about a grant that does not fit the schema', async () => {
+    const decide = await loadPolicy();
+    const account = { accountId: 'me', roles: ROLES, departments: [] };
+    assert.throws(
+      () => decide(account, ask('play', { expiresWallMs: 'never' as never })),
+      /could not decide/,
+    );
+  });
+
   it('name the policy that forbids an action, whatever roles the account combines', async () => {
     const account = { accountId: 'me', roles: ROLES, departments: [] };
     assert.equal((await loadPolicy())(account, ask('approve')), {

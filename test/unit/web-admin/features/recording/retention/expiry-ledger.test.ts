@@ -141,6 +141,36 @@ spec('the expiry ledger', (it) => {
     assert.equal(await ledger.findUnerased(), [{ callId: 'second', cause: 'keyDestroyed' }]);
   });
 
+  it('leaves a rewrapped recording that was not overdue to expire with its new key', async (t) => {
+    const scene = await RetentionScene.open(t);
+    await scene.record('call', { key: 'other' });
+    await putRows(scene.port, 'rewrapped_calls', { call_id: 'call', is_overdue: 0, is_confirmed: 1 });
+    await scene.ledger.condemnReleased(CUTOFF);
+    assert.not(await scene.ledger.hasErasures(CUTOFF));
+  });
+
+  it("lets no erased recording hold up the other vault's key", async (t) => {
+    const scene = await RetentionScene.open(t);
+    await scene.record('call');
+    await putRows(scene.port, 'expired_recordings', { call_id: 'call', erased_wall_ms: 1 });
+    await putRows(scene.port, 'rewrapped_calls', { call_id: 'call' });
+    await scene.hold({ fromWallMs: 1, toWallMs: NOW });
+    assert.equal((await plan(scene)).keys, ['v due']);
+  });
+
+  it('never decides by a stale replica or a deposed leader', async (t) => {
+    const { ledger, readLevels } = await RetentionScene.open(t);
+    await Promise.all([
+      ledger.findPlanned(),
+      ledger.readPauseWallMs(),
+      ledger.listUnmergedNodes(),
+      ledger.hasErasures(CUTOFF),
+      ledger.findUnconfirmed(),
+      ledger.findUnerased(),
+    ]);
+    assert.equal([...new Set(readLevels)], ['strong']);
+  });
+
   it('cancels only the named plans, and never a destruction or an erasure', async (t) => {
     const { ledger, port } = await RetentionScene.open(t);
     for (const name of ['cancelled', 'destroyed', 'planned']) {
