@@ -25,6 +25,10 @@ function assertLeft({ vaults, recorders }: RetentionScene, left: typeof UNTOUCHE
 }
 
 const OBSTACLES: Readonly<Record<string, readonly [RegExp, (scene: RetentionScene) => unknown]>> = {
+  'archived recordings cannot be recalled': [
+    /no archive/,
+    ({ port }) => Object.assign(port, { archive: { recall: () => Promise.reject(new Error('no archive')) } }),
+  ],
   'the clock has jumped': [
     /clock has jumped/,
     ({ port }) => putRows(port, 'clock_guard', { id: 1, wall_ms: NOW - 8 * DAY_MS }),
@@ -220,6 +224,7 @@ spec('the expiry job', (it) => {
       { fromWallMs: 1, toWallMs: START },
     ]) {
       const scene = await open(t);
+      for (const { holdId } of await scene.holds.list()) await scene.holds.release(holdId, 'wang');
       await scene.hold(scope);
       await putRows(scene.port, 'expired_recordings', { call_id: 'expired' });
       scene.clock.jumpWall(-1);
