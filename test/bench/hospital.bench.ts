@@ -1,5 +1,5 @@
 /**
- * Measures the busiest hour of a 65-agent site (docs/developer/testing.md). Two nodes and their users do not fit on two
+ * Measures the busiest hour of a 65-agent site (docs/developer/benchmarks.md). Two nodes and their users do not fit on two
  * cores, so a pair gives only its CPU time, and a single node with the whole load gives what the users wait for. The soak
  * test of the same name checks for lost data instead.
  */

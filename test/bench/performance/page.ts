@@ -14,7 +14,7 @@ const INTRODUCTION = `All figures are from the [lab](developer/lab.md), on one v
 Its speed varies by a factor of about two from day to day. **Nothing has been measured on dedicated servers or in a hospital yet.**`;
 
 const TARGETS_TEXT = `The rest of this page lists every target, including those that are missed. The median is the middle sample; 95% of the samples are within the p95, and 99% within the p99.
-A quick run has fewer samples, and gives rough figures. [Testing](developer/testing.md#recording-a-result) explains how to repeat a measurement, and
+A quick run has fewer samples, and gives rough figures. [Benchmarks](developer/benchmarks.md#recording-a-result) explains how to repeat a measurement, and
 [CPU profile](developer/cpu-profile.md) where the time goes.`;
 
 function quantityText(value: number, unit = ''): string {

@@ -29,7 +29,7 @@ export const SECTIONS: readonly Section[] = [
   {
     title: 'The busiest hour',
     text:
-      '[The hospital benchmark](developer/testing.md#the-hospital-benchmark) has 65 agents, 1,000 calls an hour, 20 chats and HL7 traffic, and records in G.711. The times are from ' +
+      '[The hospital benchmark](developer/benchmarks.md#the-hospital-benchmark) has 65 agents, 1,000 calls an hour, 20 chats and HL7 traffic, and records in G.711. The times are from ' +
       "one node that carries all of it, and count only if 30% of a core stays unused. A request that fails counts as 10,000 ms. CPU time is divided by that of the callers' " +
       "simulator, SIPp, which removes the machine's changing speed.",
     targets: [
