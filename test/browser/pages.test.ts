@@ -376,7 +376,6 @@ spec('API reference page', { deadlineMs: 180_000 }, (it) => {
     t.defer(() => pages.close());
     const { page } = pages;
     // Swagger UI is a 2 MB script, which starts slowly on a busy machine.
-    page.setDefaultTimeout(60_000);
     await page.goto('https://panel.example/healthz');
     const { paths, ...rest } = await page.evaluate(async () => {
       const response = await fetch('/api/json');

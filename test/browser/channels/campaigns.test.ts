@@ -58,7 +58,6 @@ spec('campaigns in the panel', { deadlineMs: 200_000 }, (it, before) => {
       database,
     });
     t.defer(() => pages.close());
-    pages.page.setDefaultTimeout(30_000);
     for (const method of Object.keys(CAMPAIGNS_CONTRACT))
       pages.panel.answers.set(method, scene.site.a.business.panelMethods[method]);
     await pages.goTo('reminders');

@@ -68,7 +68,6 @@ spec('clinic cancellations in the panel', { deadlineMs: 120_000 }, (it, before) 
       database,
     });
     t.defer(() => pages.close());
-    pages.page.setDefaultTimeout(60_000);
     for (const method of [...Object.keys(CAMPAIGNS_CONTRACT), ...Object.keys(CLINIC_CONTRACT)])
       pages.panel.answers.set(method, scene.site.a.business.panelMethods[method]);
     await pages.goTo('clinic-cancellations');

@@ -49,7 +49,6 @@ spec('conversations in a browser', { deadlineMs: 120_000 }, (it, before) => {
       height: 768,
     });
     t.defer(() => pages.close());
-    pages.page.setDefaultTimeout(30_000);
     await pages.panel.server.ready();
     scene = await openInboxScene(t, database, pages.panel);
     await scene.queueChat('chat', '孩子明天上午复查，需要空腹吗？', {

@@ -80,7 +80,6 @@ spec('the surge plan in the panel', { deadlineMs: 120_000 }, (it, before) => {
     await database.execute(ROWS, 10_000);
     pages = await PagesBrowser.open({ roles: ['dutyManager'], width: 1366, height: 768, database });
     t.defer(() => pages.close());
-    pages.page.setDefaultTimeout(30_000);
     const { answers, live } = pages.panel;
     await storeSettings(pages.panel, 'surge', PLAN);
     answers.set('surgeLoad', { load: { waitSeconds: 204, trunkPercent: 72 } });

@@ -72,7 +72,6 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
       clock: new FakeClock({ wallMs: Date.now() }),
     });
     t.defer(() => pages.close());
-    pages.page.setDefaultTimeout(60_000);
     const { answers, commands, live } = pages.panel;
     for (const name of ['reloadSettings', 'surveyServiceStatus'])
       answers.set(name, () => node.business.panelMethods[name]!(commands.at(-1)!.params));

@@ -26,7 +26,6 @@ spec('the go-live check in the panel', { deadlineMs: 120_000 }, (it) => {
     });
     t.defer(() => pages.close());
     const { page, panel } = pages;
-    page.setDefaultTimeout(60_000);
     await panel.server.ready();
     const site = new SimulatedGoLiveSite(vault);
     panel.operations.register(GO_LIVE_KIND, site.plan());

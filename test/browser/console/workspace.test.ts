@@ -84,7 +84,6 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
       height: 768,
     });
     t.defer(() => pages.close());
-    pages.page.setDefaultTimeout(15_000);
     await pages.panel.identity.logInToDemo('agent');
     site = await prepareScreenPop(pages.panel);
     site.his.verifiedRef = 'mother';

@@ -38,7 +38,6 @@ spec('the Cryptography page', { deadlineMs: 120_000 }, (it) => {
     });
     t.defer(() => pages.close());
     const { page, panel } = pages;
-    page.setDefaultTimeout(30_000);
     const open = async (language: string): Promise<void> => {
       await pages.goTo('cryptography');
       await pages.setLanguage(language);

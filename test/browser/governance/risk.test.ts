@@ -44,7 +44,6 @@ spec('fraud and risk rules in a browser', { deadlineMs: 200_000 }, (it, before) 
       clock: new FakeClock({ wallMs: Date.now() }),
     });
     t.defer(() => pages.close());
-    pages.page.setDefaultTimeout(20_000);
     pages.panel.answers.set('directory', { ...EXAMPLE_DIRECTORY, numberPlan: exampleRouting.numberPlan });
     await pages.panel.live.refreshDirectory();
     await seedPanel(pages.panel, 'risk');

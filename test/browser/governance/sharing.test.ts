@@ -52,7 +52,6 @@ spec('data sharing in a browser', { deadlineMs: 200_000 }, (it, before) => {
       partnerPort: await findFreePort(),
     });
     t.defer(() => pages.close());
-    pages.page.setDefaultTimeout(30_000);
     answerPatients(pages.panel);
     await pages.panel.server.inject({
       method: 'POST',

@@ -9,7 +9,6 @@ import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { HisScene } from '#test/support/business/his-scene.js';
 import { adtMessage, adtMessages, batchOf, EXPORTED_WALL_MS } from '#test/support/his/batch-file.js';
 import { projectRoot } from '#test/support/project-files.js';
-import { scaledMs } from '#test/support/slowness.js';
 import { assert, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -25,7 +24,6 @@ spec('the bulk load page', { deadlineMs: 90_000 }, (it) => {
     const pages = await PagesBrowser.open({ roles: ['operations'], height: 900, zone: 'Europe/Berlin' });
     t.defer(() => pages.close());
     const { page, panel } = pages;
-    page.setDefaultTimeout(scaledMs(10_000));
     for (const method of ['interfaces', 'reviews', 'inputCounts'] as const)
       panel.answers.set(method, () => a.panel(method));
     panel.answers.set('loadSlice', async (request: ParamsOf<HisBulkContract['loadSlice']>) => {

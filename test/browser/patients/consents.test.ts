@@ -76,7 +76,6 @@ spec('electronic signatures in a browser', { deadlineMs: 120_000 }, (it, before)
       clock,
     });
     t.defer(() => pages.close());
-    pages.page.setDefaultTimeout(20_000);
     scene.connect(pages.panel);
     await pages.goTo('consents');
     await pages.setLanguage('en');

@@ -21,7 +21,6 @@ spec('the Insights page in a browser', { deadlineMs: DEADLINE_MS }, (it, before)
     await resetStore(database);
     pages = await PagesBrowser.open({ roles: ['dutyManager'], database, width: 1366, height: 1380 });
     t.defer(() => pages.close());
-    pages.page.setDefaultTimeout(60_000);
     // The page chooses its days by the real time.
     const { panel } = pages;
     const clock = new RealClock();

@@ -62,7 +62,6 @@ spec('knowledge base and notes in a browser', { deadlineMs: DEADLINE_MS }, (it, 
     pages = await PagesBrowser.open({ roles, database, hasDemoLogin: true, width: 1366, height: 768 });
     t.defer(() => pages.close());
     const { panel, page } = pages;
-    page.setDefaultTimeout(20_000);
     page.on('dialog', (dialog) => void dialog.accept());
     await panel.identity.logInToDemo('supervisor');
     await seedPanel(panel, 'articles');

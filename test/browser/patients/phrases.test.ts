@@ -65,7 +65,6 @@ spec('phrases in the panel', { deadlineMs: 120_000 }, (it, before) => {
     };
     pages = await PagesBrowser.open({ roles: ['dutyManager'], width: 1366, height: 768, database, prompts });
     t.defer(() => pages.close());
-    pages.page.setDefaultTimeout(30_000);
     const { answers, commands, live } = pages.panel;
     answers.set('directory', { ...EXAMPLE_DIRECTORY, departments: exampleRouting.departments });
     answers.set('routing', { version: 1, config: parseRouting(exampleRouting), refused: null });

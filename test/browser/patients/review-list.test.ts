@@ -7,7 +7,6 @@ import { Hl7Site } from '#test/support/his/hl7-site.js';
 import { pid } from '#test/support/his/hl7-text.js';
 import { callOf, prepareScreenPop, seatOf, talkingAt } from '#test/support/panel/screen-pop-site.js';
 import { projectRoot } from '#test/support/project-files.js';
-import { scaledMs } from '#test/support/slowness.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 
@@ -27,7 +26,6 @@ async function open(t: TestContext, ...roles: string[]) {
   const pages = await PagesBrowser.open({ roles, height: 900 });
   t.defer(() => pages.close());
   const { page } = pages;
-  page.setDefaultTimeout(scaledMs(10_000));
   const shoot = (name: string) =>
     page.screenshot({ path: `${projectRoot}/artefacts/panel-shots/${name}.png`, animations: 'disabled' });
   return { pages, page, shoot };

@@ -29,7 +29,6 @@ spec('the specialty table in a browser', { deadlineMs: 120_000 }, (it) => {
     });
     t.defer(() => pages.close());
     const { page, panel } = pages;
-    page.setDefaultTimeout(30_000);
     const clinics = [...DEMO_CLINICS, { code: 'VIP', name: '特需门诊' }].map((department) => ({
       department,
     }));

@@ -96,7 +96,6 @@ spec('tickets in a browser', { deadlineMs: 240_000 }, (it, before) => {
       clock: new FakeClock({ wallMs: Date.now() }),
     });
     t.defer(() => pages.close());
-    pages.page.setDefaultTimeout(DEADLINE_MS);
     await ensureDemoAccount(pages.panel.identity, 'agent');
     report = (await prepareScreenPop(pages.panel)).show;
     const agents = EXAMPLE_DIRECTORY.agents.map((one) =>

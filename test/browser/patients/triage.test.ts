@@ -31,7 +31,6 @@ spec('the triage review in a browser', { deadlineMs: 120_000 }, (it) => {
     });
     t.defer(() => pages.close());
     const { page, panel } = pages;
-    page.setDefaultTimeout(30_000);
     panel.answers.set('directory', { ...EXAMPLE_DIRECTORY, departments });
     panel.answers.set('triageModelState', 'notInstalled');
     await panel.live.refreshDirectory();

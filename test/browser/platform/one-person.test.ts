@@ -29,7 +29,6 @@ spec('what one person may not do alone', { deadlineMs: 120_000 }, (it, before) =
     await resetStore(database);
     pages = await PagesBrowser.open({ roles: ['operations'], width: 1366, height: 1100, database });
     t.defer(() => pages.close());
-    pages.page.setDefaultTimeout(60_000);
   });
 
   it('leads an operator from the to-do to a new callback token, which is shown once', async () => {

@@ -10,7 +10,6 @@ spec('the Hardware page', { deadlineMs: 120_000 }, (it) => {
     const pages = await PagesBrowser.open({ roles: ['operations'], width: 1366, height: 900 });
     t.defer(() => pages.close());
     const { page, panel } = pages;
-    page.setDefaultTimeout(60_000);
     panel.answers.set('hardwareStatus', {
       ...HEALTHY,
       power: { ...HEALTHY.power, reading: { ...ON_MAINS, supply: 'battery', chargePercent: 81 } },

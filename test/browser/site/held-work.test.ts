@@ -48,7 +48,6 @@ spec('held work in the panel', { deadlineMs: 120_000 }, (it) => {
     });
     t.defer(() => pages.close());
     const { page, panel } = pages;
-    page.setDefaultTimeout(60_000);
     panel.answers.set('d drStatus', PROMOTED);
     const hasAlarm = async () => (await panel.live.snapshot()).alarms.some(({ code }) => code === 'workHeld');
     await panel.server.ready();

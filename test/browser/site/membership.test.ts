@@ -22,7 +22,6 @@ spec('adding a machine in the browser', (it) => {
       const pages = await PagesBrowser.open({ roles: ['operations'] });
       t.defer(() => pages.close());
       const { page, panel } = pages;
-      page.setDefaultTimeout(60_000);
       const show = (...invitations: object[]) =>
         panel.answers.set('membership', {
           isManaged: true,

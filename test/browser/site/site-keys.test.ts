@@ -11,7 +11,6 @@ spec('the Site keys page', { deadlineMs: 120_000 }, (it) => {
     const pages = await PagesBrowser.open({ roles: ['securityAdministrator'], width: 1366, height: 900 });
     t.defer(() => pages.close());
     const { page, panel } = pages;
-    page.setDefaultTimeout(60_000);
     const open = async (language: string): Promise<void> => {
       await pages.goTo('site-keys');
       await pages.setLanguage(language);

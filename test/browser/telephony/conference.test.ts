@@ -28,7 +28,6 @@ async function open(t: TestContext, role: string, ownAgentId: string) {
   });
   t.defer(() => pages.close());
   const { page, panel } = pages;
-  page.setDefaultTimeout(30_000);
   const directory = staffDirectory(ownAgentId);
   const departments = directory.departments.map((one) => ({ ...one, hasOnCall: true }));
   const states = ['talking', 'ready', 'ready', 'wrapUp', 'notReady', 'ready'];

@@ -80,7 +80,6 @@ spec('the flow editor', { deadlineMs: 120_000 }, (it, before) => {
     });
     t.defer(() => pages.close());
     // Loading the editor is slow on a busy machine.
-    pages.page.setDefaultTimeout(30_000);
     const { answers, commands, live } = pages.panel;
     answers.set('directory', { ...EXAMPLE_DIRECTORY, departments: exampleRouting.departments });
     answers.set('routing', { version: 1, config: parseRouting(exampleRouting), refused: null });

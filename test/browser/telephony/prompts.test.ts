@@ -8,7 +8,6 @@ spec('the prompt dialog', { deadlineMs: 120_000 }, (it) => {
     const pages = await PagesBrowser.open({ roles: ['operations'], prompts: openPromptStore(t).prompts });
     t.defer(() => pages.close());
     const { page } = pages;
-    page.setDefaultTimeout(40_000);
     await pages.goTo('prompts');
     await page.getByRole('button', { name: '新建提示音' }).click();
     await page.getByPlaceholder('visiting-hours').fill('doctor');

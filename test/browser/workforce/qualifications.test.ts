@@ -45,7 +45,6 @@ spec('licences and training in a browser', { deadlineMs: 200_000 }, (it, before)
       clock,
     });
     t.defer(() => pages.close());
-    pages.page.setDefaultTimeout(30_000);
     await ensureDemoAccount(pages.panel.identity, 'agent');
     pages.panel.answers.set('directory', demoDirectory(accounts));
     await pages.panel.live.refreshDirectory();

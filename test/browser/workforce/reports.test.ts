@@ -62,7 +62,6 @@ spec('reports in a browser', { deadlineMs: 180_000 }, (it, before) => {
       height: 768,
     });
     t.defer(() => pages.close());
-    pages.page.setDefaultTimeout(20_000);
     await setDirectory(pages.panel);
     await seedPanel(pages.panel, 'surveys', 'history');
     await pages.page.clock.setSystemTime(WALL_MS);

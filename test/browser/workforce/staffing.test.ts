@@ -58,7 +58,6 @@ spec('staffing in a browser', { deadlineMs: 240_000 }, (it, before) => {
       clock,
     });
     t.defer(() => pages.close());
-    pages.page.setDefaultTimeout(60_000);
     await prepareStaffing(pages.panel);
     await seedPanel(pages.panel, 'history', 'rosters');
   });

@@ -139,7 +139,6 @@ spec('supervision in a browser', { deadlineMs: 240_000 }, (it, before) => {
       height: 768,
     });
     t.defer(() => pages.close());
-    pages.page.setDefaultTimeout(DEADLINE_MS);
     await ensureDemoAccount(pages.panel.identity, 'supervisor');
     await addStaff(pages.panel, '1007');
     await seedPanel(pages.panel, 'reviews');

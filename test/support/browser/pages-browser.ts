@@ -14,7 +14,7 @@ import { EXAMPLE_DIRECTORY, exampleSnapshot } from './example-snapshot.js';
 const CHROMIUM = '/usr/bin/chromium';
 const PANEL = 'https://panel.example';
 const PAGES = join(projectRoot, 'artefacts/panel');
-const STEP_MS = 10_000;
+const STEP_MS = 30_000;
 
 /** Replaces `EventSource` in the page. It emits the events passed to `emit`, and a heartbeat every 500 ms. */
 const STREAM = `
