@@ -153,7 +153,11 @@ spec('web chat in a browser', { deadlineMs: DEADLINE_MS }, (it, before) => {
       await say(page, /\d{6}/.exec(await waitFor('the code arrives', sms))![0]);
       await shown(page, texts.birth).waitFor();
       await page.clock.install();
-      await page.clock.pauseAt(Date.now() + 1000);
+      // A running clock could pass the moment of the pause before the browser gets the command.
+      const pauseWallMs = Date.now();
+      await page.clock.setFixedTime(pauseWallMs);
+      await page.clock.pauseAt(pauseWallMs);
+      await page.clock.setSystemTime(pauseWallMs);
       await say(page, '1975-03-02');
       // Two taps are not always reported as a double click, so the new button must not be usable at once.
       assert.ok(await button(page, texts.confirm).isDisabled());
