@@ -1,6 +1,6 @@
 import { CARRIER_HZ, isOver } from '#test/support/box/call-lab.js';
 import { isTone, RecordingClient, tonesOf } from '#test/support/panel/recording-client.js';
-import { MAIN_NUMBER, story, type StorySite } from '#test/support/site/story.js';
+import { EMERGENCY_NUMBER, MAIN_NUMBER, story, type StorySite } from '#test/support/site/story.js';
 import { assert } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
@@ -35,10 +35,13 @@ async function assertRecordedThroughout(
 }
 
 story(
-  'recorded, held and queued calls survive a power cut and the failback',
+  'recorded, connected, held and queued calls survive a power cut and the failback',
   { needs: 'pair' },
   async (site) => {
     const { box, lab } = site;
+    // This site records only emergencies by itself.
+    const emergencyPhone = await site.logInAgent('8001');
+    const recorded = await site.answer(emergencyPhone, await site.dial(EMERGENCY_NUMBER, '13800130305'));
     const phone = await site.logInAgent('8005');
     const connected = await site.answer(phone, await site.dial(MAIN_NUMBER, '13800130301'));
     const held = await site.answer(
@@ -54,8 +57,8 @@ story(
     await box.kill('a');
     const cutWallMs = Date.now();
 
-    await site.untilCallCount('b', 4);
-    await lab.waitForTwoWayAudio(connected.caller, connected.agent);
+    await site.untilCallCount('b', 5);
+    for (const { caller, agent } of [recorded, connected]) await lab.waitForTwoWayAudio(caller, agent);
     await Promise.all([held.callerLeg, first, second].map((leg) => site.hearsMusic(leg)));
     assert.is(await lab.phones.command({ do: 'hold', call: held.agentLeg, isHolding: false }), 200);
     await lab.waitForTwoWayAudio(held.caller, held.agent);
@@ -67,7 +70,7 @@ story(
     assert.equal(await site.endReasons('13800130301', 'b'), ['completed']);
 
     // Calls that arrive while the node is off move to it as well.
-    await lab.trunk.command({ do: 'hangUp', call: second });
+    for (const call of [recorded.callerLeg, second]) await lab.trunk.command({ do: 'hangUp', call });
     await site.untilCallCount('b', 2);
     await lab.dialCode(phone, END_WRAP_UP);
     const later = await site.answer(phone, await site.dial(MAIN_NUMBER, '13800130401'));
@@ -86,6 +89,6 @@ story(
     await lab.dialCode(phone, END_WRAP_UP);
     await site.answer(phone, queued);
 
-    await assertRecordedThroughout(site, '13800130301', phone.hz, cutWallMs);
+    await assertRecordedThroughout(site, '13800130305', emergencyPhone.hz, cutWallMs);
   },
 );
