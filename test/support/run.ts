@@ -126,6 +126,8 @@ async function main(): Promise<number> {
   const tests = listTests(root);
   const scope = scopeLines(tests, options);
   const count = selectTests(tests, options).length;
+  const unknown = options.words.find((word) => !tests.some((test) => test.includes(word)));
+  if (count > 0 && unknown !== undefined) throw new UsageError(`No test file has "${unknown}" in its path.`);
   print(
     count === 0
       ? ['No test file matches.']

@@ -131,6 +131,5 @@ export async function transpile(folder) {
  */
 export async function runBuild(run) {
   const { code, output } = await run(process.execPath, ['ops/tooling/setup/build-main.mjs']);
-  if (code !== 0)
-    throw new SetupProblem(`${output}\nThe sources do not compile: fix the errors above and start again.`, 1);
+  if (code !== 0) throw new SetupProblem(`${output}\nThe build has failed: fix the errors above.`, 1);
 }

@@ -53,8 +53,10 @@ const SIGNS = {
 export function parseTestArguments(args) {
   const { values, positionals } = parseArgs({ args: [...args], options: OPTIONS, allowPositionals: true });
   const named = /** @type {const} */ (['interop', 'faults', 'long', 'features']).find((name) => values[name]);
-  const words = values.coverage && positionals.length === 0 ? COVERAGE_WORDS : positionals;
-  return { suite: /** @type {Suite} */ (named ?? 'main'), words, values };
+  // A shell completes `./test/...`, and an editor gives absolute paths.
+  const given = positionals.map((word) => word.replace(/^[./].*?(?<=\/)(?=test\/)/, ''));
+  const words = values.coverage && given.length === 0 ? COVERAGE_WORDS : given;
+  return { suite: named ?? /** @type {const} */ ('main'), words, values };
 }
 
 /**

@@ -55,7 +55,9 @@ async function runTests() {
       await ended(child);
       child = undefined;
     } else if (paths.length > 0) {
-      console.log(`No test imports ${paths.join(', ')}. To choose the tests: npm run test:watch -- WORD`);
+      console.log(
+        `No test imports ${paths.join(', ')} directly. To choose the tests: npm run test:watch -- WORD`,
+      );
     }
   } while (changed.size > 0);
   console.log('Waiting for a change. Press Ctrl-C to stop.');

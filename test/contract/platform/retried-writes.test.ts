@@ -88,7 +88,9 @@ spec('a retried write', { deadlineMs: 60_000 }, (it, before) => {
     const { configVersions } = store;
     for (const json of ['{"a":1}', '{"a":2}']) await configVersions.add('routing', json, 'li');
     network.losses = 1;
-    network.duringLoss = () => configVersions.activate('routing', 2, 'wang');
+    network.duringLoss = async () => {
+      await configVersions.activate('routing', 2, 'wang');
+    };
     await Promise.allSettled([configVersions.activate('routing', 1, 'li')]);
     assert.is((await configVersions.findActive('routing'))?.version, 2);
   });

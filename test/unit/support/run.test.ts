@@ -388,6 +388,19 @@ spec('the command', { deadlineMs: 30_000 }, (it, before) => {
     assert.match(output, /^\[0\/1 .*\] FAIL test\/unit\/a\.test\.ts: s: passes$/m);
   });
 
+  it('refuses a mistyped word among others, but takes the paths that a shell or an editor gives', async (t) => {
+    const root = makeProject(t, { 'test/unit/a.test': PASSING });
+    const end = await runCommand(t, [
+      './test/unit/a',
+      `${root}/test/unit/a.test.ts`,
+      'tikets',
+      '--root',
+      root,
+    ]);
+    assert.is(end.exitCode, 2);
+    assert.match(end.output, 'No test file has "tikets"');
+  });
+
   it('exits with 2 and prints the usage for an unknown option', async (t) => {
     const end = await runCommand(t, ['--no-such-option']);
     assert.is(end.exitCode, 2);
