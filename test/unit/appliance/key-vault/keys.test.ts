@@ -199,6 +199,14 @@ spec('the tokens of the site and the DR site', { deadlineMs: 30_000 }, (it, befo
     await dr.console('pinPeer', { fingerprint: await fingerprintOf(site), custodians });
     await scene.assertPlays(site, part, await dr.panel('rewrap', request));
   });
+
+  it('refuses to rewrap to a vault whose keys differ from the pinned ones', async () => {
+    rmSync(`${site.folder}/tokens`, { recursive: true });
+    await site.restart();
+    await site.console('init', { custodians, pin: pinOf(site), isReplacingLostToken: true });
+    const request = { keyPacket: part.keyPackets[1]!, toVaultId: 'v', retentionClass: 'emergency' } as const;
+    await assertRefused(dr, dr.panel('rewrap', request), /not pinned/);
+  });
 });
 
 spec('the life of an encryption key', { deadlineMs: 30_000 }, (it, before) => {

@@ -80,6 +80,16 @@ spec('API client', (it) => {
     assert.is(await statusOf(panel, second, '/api/live'), 401);
   });
 
+  it('loses access when its account is disabled', async () => {
+    const fixture = await openFixture();
+    const { panel, accountId } = fixture;
+    const key = await makeKey(fixture);
+    assert.is(await statusOf(panel, key, '/api/live'), 200);
+    const account = panel.identity.options.cache.findAccount(accountId)!;
+    await panel.identity.replace({ ...account, isDisabled: true }, 'test');
+    assert.is(await statusOf(panel, key, '/api/live'), 401);
+  });
+
   it('can use its key even if the account has an assigned password', async () => {
     const fixture = await openFixture();
     const { panel, accountId } = fixture;

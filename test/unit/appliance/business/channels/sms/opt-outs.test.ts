@@ -94,6 +94,16 @@ spec('an opt-out', (it) => {
     assert.equal([await listOptOuts(context), await listBarred()], [[], []]);
   });
 
+  it('stops the waiting messages that were queued under an older data key', async (t) => {
+    const { context, queue, wish, listStopped } = await open(t);
+    const [older, newer] = [createDataKeyFile(), createDataKeyFile()];
+    context.dataKey = DataKey.parse(older);
+    await queue();
+    context.dataKey = DataKey.parse(newer + older);
+    await wish(true);
+    assert.equal(await listStopped(), OPTIONAL);
+  });
+
   it('is not undone when the gateway repeats an earlier reply', async (t) => {
     const { context, listBarred } = await open(t);
     const inbox = new SmsInbox(context as never, (written) => written);
