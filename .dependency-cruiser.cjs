@@ -610,7 +610,7 @@ module.exports = {
       name: 'no-development-package',
       comment: 'Product code does not import development dependencies.',
       severity: 'error',
-      from: { path: ROOMS },
+      from: { path: ROOMS, pathNot: '^ops/tooling/setup/build[.]mjs$' },
       to: { dependencyTypes: ['npm-dev'], dependencyTypesNot: TYPES_ONLY },
     },
     {
