@@ -39,6 +39,19 @@ spec('a failback whose primary site is lost again', (it) => {
 });
 
 spec('a failback', (it) => {
+  it('returns the DR site to standby only after the checks and the hand-back have succeeded', () => {
+    const steps = failbackSteps({} as DrServices);
+    const earlier = steps.slice(
+      0,
+      steps.findIndex(({ id }) => id === 'returnToStandby'),
+    );
+    assert.equal(
+      earlier.filter((step) => step.continuesOnFailure !== true).map(({ id }) => id),
+      ['checkRejoined', 'restoreVoters', 'handBack'],
+    );
+    assert.is(steps.find((step) => step.isPointOfNoReturn === true)?.id, 'restoreVoters');
+  });
+
   for (const [stepId, state, problem] of [
     ['checkRejoined', { canServe: false }, /node b .*call handling is not running/],
     ['restoreVoters', {}, /node b .*not a voter/],

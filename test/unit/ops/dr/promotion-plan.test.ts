@@ -78,6 +78,17 @@ spec('the safeguards of a promotion', (it) => {
     );
   });
 
+  it('let it run without a quorum, but neither skip nor undo the fencing', () => {
+    const plan = promotionPlan({} as DrServices);
+    const steps = plan.steps({});
+    assert.equal([plan.isLocal, plan.isUrgent], [true, true]);
+    assert.is(steps.find((step) => step.isPointOfNoReturn === true)?.id, 'fenceSite');
+    assert.equal(
+      steps.filter((step) => step.continuesOnFailure === true).map(({ id }) => id),
+      ['stopOldStore', 'registerTrunks'],
+    );
+  });
+
   it('place no test call while a node of the primary site takes calls', async () => {
     const readSiteNodes = () => [
       { nodeId: 'a', takesCalls: false },

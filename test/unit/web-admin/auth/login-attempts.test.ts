@@ -1,5 +1,6 @@
 import {
   ACCOUNT_RULES,
+  ADDRESS_RULES,
   lockedForMs,
   recordSuccess,
   recordFailure,
@@ -20,6 +21,20 @@ spec('failed login attempts', (it) => {
   it('are free at first, then cause a lockout that doubles up to its maximum', () => {
     const locks = [1, 2, 3, 4, 5, 6].map((count) => lockedForMs(wrongs(count), 'li', 0));
     assert.equal(locks, [0, 0, 1000, 2000, 3000, 3000]);
+  });
+
+  it('lock an account after 5 and an address after 31, for 30 s to 15 minutes, even if each lockout is waited out', () => {
+    for (const [rules, limit] of [
+      [ACCOUNT_RULES, 5],
+      [ADDRESS_RULES, 31],
+    ] as const) {
+      let attempts: LoginAttempts = new Map();
+      const seconds = Array.from({ length: limit + 6 }, (_, index) => {
+        attempts = recordFailure(attempts, 'li', rules, index * 901_000);
+        return lockedForMs(attempts, 'li', index * 901_000) / 1000;
+      });
+      assert.equal(seconds.slice(limit - 2), [0, 30, 60, 120, 240, 480, 900, 900]);
+    }
   });
 
   it('lock only their own subject, and only for the lockout period', () => {

@@ -45,6 +45,33 @@ spec('session token', (it) => {
     }
   });
 
+  it('lasts 30 minutes, at most until 12 hours after the login, and five minutes before 2FA', async () => {
+    const { tokens } = openTokens();
+    for (const [audience, ageMinutes, leftMinutes] of [
+      ['session', 1, 30],
+      ['session', 713, 7],
+      ['twoFactor', 1, 5],
+    ] as const) {
+      const startedWallMs = WALL_MS - ageMinutes * 60_000;
+      const token = await tokens.issue(audience, {
+        accountId: 'li',
+        sessionId: 's',
+        revision: 1,
+        startedWallMs,
+      });
+      assert.is((await tokens.find(audience, token))?.expiresWallMs, WALL_MS + leftMinutes * 60_000);
+    }
+  });
+
+  it('lets neither a user nor another node pose as a node', async () => {
+    const { tokens, signAsBefore } = openTokens();
+    const find = (claims: object) =>
+      tokens.findPeer(signAsBefore({ aud: 'peer', sub: 'a', exp: WALL_MS / 1000 + 30, ...claims }));
+    assert.is(await find({}), 'a');
+    for (const claims of [{ aud: 'session' }, { sub: 'b' }, { sub: 'b', iss: 'b' }, { exp: undefined }])
+      assert.is(await find(claims), undefined, JSON.stringify(claims));
+  });
+
   it('carries a valid-since time that is separate from its issue time', async () => {
     const { tokens } = openTokens();
     const subject = { accountId: 'li', sessionId: 's', revision: 1, startedWallMs: WALL_MS - 2000 };
