@@ -465,3 +465,64 @@ spec('callbacks', (it) => {
     assert.is(await after.take(), 'INVITE n1-0 from 13800138000');
   });
 });
+
+spec('emergency callbacks', (it) => {
+  const via = { trunkId: 'main', homeNodeId: 'a' };
+  const request = { ...via, number: PATIENT.number, ofCallId: 'c1' };
+  const cutOff = {
+    callId: 'c1',
+    callbackNumber: PATIENT.number,
+    dialled: '1',
+    department: 'appointments',
+    priority: 0,
+    isEmergency: true,
+    openedWallMs: 5,
+  };
+  const sources: Record<string, (desk: CallbackService) => void> = {
+    'a dropped conversation': (desk) =>
+      desk.requestForLostCall(callOf(PATIENT, { queuePosition: undefined, isEmergency: true })),
+    'a CDR': (desk) => desk.requestForCutOffCall(cutOff, via),
+    'a chat': (desk) => desk.requestForConversation('appointments', request),
+    'another node': (desk) => desk.requestForOtherNode('appointments', 5, { ...request, reason: 'lost' }),
+  };
+
+  for (const [source, create] of Object.entries(sources))
+    it(`from ${source} ring at once in a closed department, also after a takeover or a power cut`, async () => {
+      const [first, partner, rebooted] = [new Bench(), new Bench(), new Bench()];
+      for (const bench of [first, partner, rebooted])
+        bench.closedUntilWallMs = bench.clock.wallMs() + 3_600_000;
+      create(first.desk);
+      partner.desk.restore(Object.values(first.queue.state.entries));
+      rebooted.desk.restoreFromStore({ ...first.notes[0], generation: 1 } as never);
+      for (const bench of [first, partner, rebooted]) {
+        bench.seat();
+        assert.is(await bench.take(), `INVITE n${bench === partner ? 1 : 2}-0 from 13800138000`);
+        assert.is(bench.desk.awaitsEmergency(PATIENT.number), true);
+      }
+    });
+
+  it('dial a barred number that was cut off, but not one that was typed in a chat', () => {
+    const bench = new Bench();
+    bench.isBarred = true;
+    assert.is(bench.desk.requestForConversation('appointments', request), false);
+    assert.is(bench.desk.requestForCutOffCall(cutOff, via), true);
+  });
+
+  it("survive another patient's call, and make the patient's own next call an emergency", () => {
+    const { desk } = new Bench();
+    const other = callOf({ ...PATIENT, number: '13900139000' });
+    desk.requestForCutOffCall(cutOff, via);
+    desk.onAnswered(other);
+    assert.is(desk.inheritPosition(other, queuePosition).trigger, undefined);
+    assert.is(desk.inheritPosition(callOf(PATIENT), queuePosition).trigger, 'lost');
+  });
+
+  it('stay at the DR site on failback if they are recent', () => {
+    const { desk } = new Bench();
+    desk.requestForCutOffCall(cutOff, via);
+    desk.giveBack({ keepsEmergenciesAfterWallMs: 4 });
+    assert.is(desk.awaitsEmergency(PATIENT.number), true);
+    desk.giveBack({ keepsEmergenciesAfterWallMs: 5 });
+    assert.is(desk.awaitsEmergency(PATIENT.number), false);
+  });
+});
