@@ -54,7 +54,7 @@ export const RUN_USAGE = `Usage: npm test -- [WORD...] [options]
   --coverage       write a report to artefacts/coverage; without a WORD, of the unit, sim and contract tests
   --junit FILE     also write the result as JUnit XML
   --timeout S      seconds per process, multiplied by WARDLINE_TEST_SLOWNESS; default: 300
-  --jobs N         files to run in parallel; default: the number of cores plus two
+  --jobs N         files to run in parallel; default: the number of cores plus one
   --seed TEXT      seed of all random numbers; default: fixed, but random in test:long and test:faults
   --clips FOLDER   recordings for the speech tests of test:interop; default: the voice of the prompts
   --model MODEL    their speech model, a name or a folder; default: the best that can be downloaded
@@ -102,8 +102,8 @@ export function parseRunArguments(
     junitPath: values.junit,
     timeoutMs: seconds === undefined ? undefined : seconds * 1000,
     slowness: parseSlowness(environment['WARDLINE_TEST_SLOWNESS'] ?? (isLong ? '1' : RELAXED_SLOWNESS)),
-    // Contract tests mostly wait for their daemons, so two more files keep the cores busy.
-    jobs: wholeNumber('--jobs', values.jobs) ?? cores + 2,
+    // Contract tests often wait for their daemons, so one more file keeps the cores busy.
+    jobs: wholeNumber('--jobs', values.jobs) ?? cores + 1,
     seed: values.seed ?? environment['WARDLINE_SEED'] ?? (isLong ? undefined : FIXED_SEED),
     root: values.root,
     ...(values.clips === undefined ? {} : { clips: values.clips }),
