@@ -11,7 +11,7 @@ COPY . .
 # The build compares file times, and a layer keeps only whole seconds, so each start would otherwise build again.
 RUN find . -type f -exec touch --date="@$(date +%s)" {} + \
   && npm start -- --help \
-  && rm -rf /var/lib/apt/lists/* /root/.npm
+  && rm -rf /var/lib/apt/lists/* ~/.npm
 
 # The nodes' disks. There is no EXPOSE, because "run -P" would publish the ports to the whole network.
 VOLUME /var/tmp
