@@ -11,14 +11,6 @@ export interface Violation {
 
 /** Returns the serious and critical violations. */
 export async function findViolations(page: Page): Promise<readonly Violation[]> {
-  const violations = await inspect(page);
-  // A page that changes while axe-core reads it yields a text's old colour on its new background. A real fault remains.
-  return violations.length > 0 && violations.every(({ id }) => id === 'color-contrast')
-    ? inspect(page)
-    : violations;
-}
-
-async function inspect(page: Page): Promise<readonly Violation[]> {
   // Wait for transitions to finish, because intermediate colours would falsify contrast checks.
   await page.waitForFunction(() => {
     const { document } = globalThis as unknown as {
