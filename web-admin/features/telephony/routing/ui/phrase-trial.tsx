@@ -38,7 +38,7 @@ function Outcome(props: { readonly result: Triage<KeywordRule>; readonly routing
   if (result.category !== undefined && (result.source !== 'phrase' || !result.isEmergency))
     return (
       <>
-        <Tag color={result.isEmergency ? 'red' : 'purple'}>
+        <Tag color={result.isEmergency ? 'red' : 'processing'}>
           {t(result.isEmergency ? 'rule.emergency' : 'phrases.unsure')}
         </Tag>{' '}
         {t('phrases.byPhrase', {
