@@ -135,6 +135,14 @@ export class RqliteClient implements StorePort {
     return results.map(({ rows }) => (Array.isArray(rows) ? (rows as Row[]) : []));
   });
 
+  /**
+   * Returns the index of the last log entry that has reached SQLite. `appliedIndex` also counts entries that are still queued.
+   * @throws STORE_UNAVAILABLE
+   */
+  async readDatabaseIndex(deadlineMs: number): Promise<number> {
+    return Number(fieldsOf(fieldsOf(await this.#send('/status', deadlineMs))['store'])['fsm_index'] ?? 0);
+  }
+
   /** True when the node has a leader and has caught up with it. */
   async isReady(deadlineMs: number): Promise<boolean> {
     try {

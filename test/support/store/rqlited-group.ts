@@ -1,5 +1,5 @@
 /** Runs one or three real rqlited processes on loopback, which tests can kill and restart. */
-import { spawn, type ChildProcess } from 'node:child_process';
+import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { RealClock } from '#cluster/base/clock.js';
 import { RqliteClient } from '#cluster/store/rqlite-client.js';
@@ -46,6 +46,12 @@ export class Rqlited {
       return this.client.isReady(500);
     };
     await waitFor('rqlited is ready', poll, options);
+  }
+
+  /** Changes the SQLite file without the Raft log, so that this replica differs from the others. */
+  tamper(sql: string): void {
+    const script = 'import sqlite3, sys; sqlite3.connect(sys.argv[1], timeout=10).executescript(sys.argv[2])';
+    execFileSync('python3', ['-c', script, `${this.folder}/db.sqlite`, sql]);
   }
 
   async kill(): Promise<void> {
