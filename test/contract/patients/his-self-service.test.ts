@@ -137,6 +137,23 @@ spec('self-service', { deadlineMs: 30_000 }, (it, before) => {
     assert.is((await scene.cards())[0]?.appointments[0]?.status, 'cancelled');
   });
 
+  it('keeps a cancellation when a list that the HIS made before it is stored after it', async (t) => {
+    const scene = await HisScene.open(t, store);
+    await scene.a.panel('putInterface', { config: { ...INTERFACE, deadlineMs: 4000 }, by: 'test' });
+    await scene.b.tick();
+    const request = await scene.reachAppointment('call');
+    scene.his.beforeAnswer = async (name) => {
+      if (name === 'appointments') await scene.a.call('cancelAppointment', request);
+    };
+    await scene.b.call('nextAppointments', { callId: 'call' });
+    assert.is((await scene.cards())[0]?.appointments[0]?.status, 'cancelled');
+
+    scene.his.beforeAnswer = () => undefined;
+    scene.his.appointments = [APPOINTMENT];
+    await scene.b.call('nextAppointments', { callId: 'call' });
+    assert.is((await scene.cards())[0]?.appointments[0]?.status, 'booked', 'a later list still counts');
+  });
+
   it('learns from the HIS that the cancellation of a node that died took effect', async (t) => {
     const scene = await HisScene.open(t, store);
     const request = await scene.reachAppointment('call');

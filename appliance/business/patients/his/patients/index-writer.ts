@@ -50,6 +50,11 @@ export interface IndexChange {
   readonly receivedWallMs?: number;
   /** Marks what the HIS has just returned or confirmed, which overrides whatever is stored. */
   readonly isCurrent?: boolean;
+  /**
+   * When the HIS was asked for a current list. The list may be older than a value that has been stored since, such as a
+   * cancellation that the other node has sent meanwhile. For such a value, the time of the event decides.
+   */
+  readonly askedWallMs?: number;
   /** A reviewer's decision, which takes the place of the identity check. See `resolveReview`. */
   readonly verdict?: 'confirm' | 'replace' | undefined;
   /** Present if the events come from a file. It is the ID of the account that has loaded it, or empty if that is unknown. */
@@ -62,6 +67,7 @@ export interface IndexChange {
 interface Draft extends Pick<IndexChange, 'verdict' | 'loadedBy' | 'confirmedPhone'> {
   readonly eventWallMs: number;
   readonly isCurrent: boolean;
+  readonly askedWallMs: number | null;
   readonly nowWallMs: number;
   readonly findRow: (ref: string) => DraftRow | undefined;
   readonly listRows: () => readonly DraftRow[];
@@ -95,8 +101,12 @@ const PUT_REPORT = `INSERT INTO his_items (ref, patient_ref, kind, day, fields, 
 const PUT_HOLDER = `INSERT INTO his_items (ref, patient_ref, kind, day, fields, event_wall_ms, changed_wall_ms)
   VALUES (?, ?, 'holder', ?, ?, ?, ?) ON CONFLICT (ref) DO UPDATE SET patient_ref = excluded.patient_ref,
   day = COALESCE(excluded.day, day), ${IF_UNCHANGED}`;
-/** Whether the event is at least as recent as the one that last stated the field with this name. */
-const isLatest = (name: string): string => `(? OR fields ->> ${name} IS NULL
+/**
+ * Whether the event is at least as recent as the one that last stated the field with this name. Takes `isCurrent` and
+ * `askedWallMs`. No query lasts as long as the margin, so a value with a later time was stored under a wrong clock.
+ */
+const isLatest = (name: string): string => `(fields ->> ${name} IS NULL
+  OR (? AND IFNULL((fields -> 'stated' -> ${name} ->> 1) - ?, -1) NOT BETWEEN 0 AND ${String(CLOCK_MARGIN_MS)})
   OR excluded.event_wall_ms >= IFNULL(fields -> 'stated' -> ${name} ->> 0, event_wall_ms))`;
 /** Each field has the value of the latest event that states it, in whatever order the events arrive. */
 const MERGE_FIELDS = `fields = json_patch(fields, (
@@ -155,13 +165,16 @@ export function patientIdOf(event: HisEvent): string {
 function predictMerge(
   row: DraftRow | undefined,
   fields: object,
-  { eventWallMs, nowWallMs, isCurrent }: Draft,
+  { eventWallMs, nowWallMs, isCurrent, askedWallMs }: Draft,
 ): DraftRow {
   const earlier = JSON.parse(row?.fields ?? '{}') as ItemFields;
   const rowWallMs = row?.event_wall_ms ?? 0;
-  const latest = Object.entries(fields).filter(
-    ([name]) => isCurrent || !(name in earlier) || eventWallMs >= (earlier.stated?.[name]?.[0] ?? rowWallMs),
-  );
+  const latest = Object.entries(fields).filter(([name]) => {
+    const [statedWallMs, storedWallMs] = earlier.stated?.[name] ?? [rowWallMs, 0];
+    const isOvertaken =
+      askedWallMs !== null && storedWallMs >= askedWallMs && storedWallMs <= askedWallMs + CLOCK_MARGIN_MS;
+    return !(name in earlier) || (isCurrent && !isOvertaken) || eventWallMs >= statedWallMs;
+  });
   const stated = {
     ...earlier.stated,
     ...Object.fromEntries(latest.map(([name]) => [name, [eventWallMs, nowWallMs]])),
@@ -212,12 +225,16 @@ export class IndexWriter {
   plan(change: IndexChange, rows: Map<string, DraftRow>): readonly Statement[] {
     const nowWallMs = Math.floor(this.#context.clock.wallMs());
     const { events, isCurrent = false, eventWallMs = nowWallMs, verdict, loadedBy, confirmedPhone } = change;
+    const { askedWallMs = null } = change;
+    // A confirmation wins against a list that was asked for in the same millisecond.
+    const currentWallMs = askedWallMs === null ? nowWallMs : askedWallMs - 1;
     const written = new Map<string, DraftRow>();
     const draft: Draft = {
       eventWallMs: isCurrent
-        ? nowWallMs - CLOCK_MARGIN_MS
+        ? currentWallMs - CLOCK_MARGIN_MS
         : Math.min(Math.floor(eventWallMs), change.receivedWallMs ?? nowWallMs),
       isCurrent,
+      askedWallMs,
       nowWallMs,
       verdict,
       loadedBy,
@@ -330,7 +347,7 @@ export class IndexWriter {
   }
 
   #putItem(event: ItemEvent, draft: Draft): Statement {
-    const { eventWallMs, isCurrent, nowWallMs } = draft;
+    const { eventWallMs, isCurrent, askedWallMs, nowWallMs } = draft;
     const { item, wallMs } = itemOf(event);
     const [ref, patientRef] = [this.#itemRef(event), this.#keys.patientRef(event.patientId)];
     const fields = encryptFields(this.#context.dataKey, 'his_items.fields', item);
@@ -349,7 +366,9 @@ export class IndexWriter {
       eventWallMs,
       nowWallMs,
       isCurrent,
+      askedWallMs,
       isCurrent,
+      askedWallMs,
     ];
   }
 

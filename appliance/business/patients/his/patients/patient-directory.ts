@@ -155,7 +155,13 @@ export class PatientDirectory {
           RESULTS_MAX,
         );
         const statements = writer.planListEnd(kind, indexed.ref, events, askedWallMs);
-        await ingest.submit({ interfaceId: link.config.id, events, isCurrent: true, statements });
+        await ingest.submit({
+          interfaceId: link.config.id,
+          events,
+          isCurrent: true,
+          askedWallMs,
+          statements,
+        });
       }));
     const items = await (deadline === undefined ? this.replica : this.latest).listItems(indexed, kind);
     if (isFresh) return { items, asOfWallMs: askedWallMs, isStale: false };
