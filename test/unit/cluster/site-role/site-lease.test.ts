@@ -176,7 +176,7 @@ spec('the site lease', (it) => {
     }
   });
 
-  it('waits anew if the phase changes at the last moment', async (t) => {
+  it('restarts the wait if the phase changes just before the takeover is written', async (t) => {
     const sites = await Sites.open(t);
     sites.cutPrimarySiteOff();
     sites.beforeWrite = () => sites.setRow("phase = 'handingBack'");

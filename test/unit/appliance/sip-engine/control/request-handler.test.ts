@@ -183,8 +183,9 @@ spec('RequestHandler', (it) => {
   it('stops reading an endless response', async (t) => {
     let isClosed = false;
     const service = await startService(t, (response) => {
-      const pour = (): void => {
-        if (!response.destroyed) response.write('x'.repeat(10_000), pour);
+      // Node 24 fails each write to a reset socket in the next tick, so writing on would starve the event loop.
+      const pour = (error?: Error | null): void => {
+        if (!error && !response.destroyed) response.write('x'.repeat(10_000), pour);
       };
       response.on('close', () => (isClosed = true));
       pour();
