@@ -230,6 +230,7 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
   it('let an agent log in at a phone where the previous agent is still logged in', async () => {
     await pages.goTo('seat', { seats: exampleSeats({ 8002: '1002' }) });
     await pages.page.getByLabel('分机', { exact: true }).click();
+    await pages.page.locator('.ant-select-item-option').nth(2).waitFor();
     const offered = await pages.page.locator('.ant-select-item-option').allInnerTexts();
     assert.is(offered.length, 3);
     assert.match(offered[1] ?? '', /8002.*李娜/);

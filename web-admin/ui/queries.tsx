@@ -1,5 +1,6 @@
 /** Reads from the API through TanStack Query. */
 import {
+  notifyManager,
   QueryClient,
   QueryClientProvider,
   useQuery,
@@ -14,6 +15,10 @@ import { requestJson, toApiError, urlOf, type AnyInput, type ApiError, type Inpu
 
 const RECOVERY_INTERVAL_MS = 3000;
 const SERVICE_UNAVAILABLE = 503;
+
+// By default, new data reaches the components in a timer, which a busy browser runs after the next click. A form that has
+// awaited its reload would then be saved again with the previous revision, and be refused as another user's change.
+notifyManager.setScheduler(queueMicrotask);
 
 function createQueryClient(): QueryClient {
   return new QueryClient({

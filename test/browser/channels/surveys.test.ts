@@ -57,7 +57,7 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
   }
 
   async function save(): Promise<void> {
-    await Promise.all([pages.page.waitForResponse('**/api/surveys/settings'), click('Save')]);
+    await pages.submit('**/api/surveys/settings', () => click('Save'));
   }
 
   before({ deadlineMs: 120_000 }, async (t) => {

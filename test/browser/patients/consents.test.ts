@@ -98,7 +98,7 @@ spec('electronic signatures in a browser', { deadlineMs: 120_000 }, (it, before)
       'Time-stamp service address': timeStampUrl,
     };
     for (const [label, value = ''] of Object.entries(values)) await fill(label, value);
-    await Promise.all([pages.page.waitForResponse('**/api/consents/settings'), button('Save').click()]);
+    await pages.submit('**/api/consents/settings', () => button('Save').click());
     await approvePending(pages.panel);
     await button('Save').click();
     await pages.page.locator('.ant-form-item-explain-error').getByText('Fill in this field').waitFor();

@@ -149,8 +149,7 @@ spec('supervision in a browser', { deadlineMs: 240_000 }, (it, before) => {
     const { page, panel } = pages;
     panel.live.helpRequests.open('1004', ['appointments']);
     await inspect('supervisor', 'supervisor', () => page.locator('.chart canvas').waitFor());
-    await button('Acknowledge').click();
-    await page.waitForLoadState('networkidle');
+    await pages.submit('**/agents/1004/help', () => button('Acknowledge').click());
     panel.answers.set('commandSeat', { outcome: 'readyOk' });
     await button('Set state 陈静').click();
     await page.getByRole('menuitem', { name: 'Ready', exact: true }).click();
@@ -222,6 +221,11 @@ spec('supervision in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await inspect('quality-form', 'quality', () =>
       tab(2).then(() => page.locator('.quality-form').waitFor()),
     );
+    // A busy browser handles the second click before its timers. That save must still have the new revision.
+    await page.evaluate(`{
+      const schedule = setTimeout;
+      globalThis.setTimeout = (run, delayMs, ...rest) => schedule(run, delayMs === 0 ? 3000 : delayMs, ...rest);
+    }`);
     for (const passMark of ['85', '90']) {
       await page.getByLabel('Pass mark').fill(passMark);
       const reloaded = page.waitForResponse(
@@ -232,6 +236,7 @@ spec('supervision in a browser', { deadlineMs: 240_000 }, (it, before) => {
       await page.locator('.ant-btn-loading').waitFor({ state: 'detached' });
       assert.match(await (await reloaded).text(), `"passMark":${passMark}`);
     }
+    await page.reload();
   });
 
   it('lets an agent ask for help with the keyboard', async () => {

@@ -175,6 +175,12 @@ export class PagesBrowser {
     );
   }
 
+  /** Waits until the page has handled the response to a click. Until then the button is busy, and ignores another one. */
+  async submit(url: string, click: () => Promise<void>): Promise<void> {
+    await Promise.all([this.page.waitForResponse(url), click()]);
+    await this.page.locator('.ant-btn-loading').first().waitFor({ state: 'detached' });
+  }
+
   /** Sets the UI language, as the language button does, and reloads the page. */
   async setLanguage(language: string): Promise<void> {
     await this.page.evaluate(`localStorage.setItem('wardline.language', '${language}')`);

@@ -79,7 +79,7 @@ function MapEditor({
   const save = (change: Partial<ClinicMap>): Promise<unknown> =>
     callApi('POST /api/clinic-map', {
       body: { ...saved, ...change } as Body<'POST /api/clinic-map'>,
-    }).finally(() => void reload());
+    }).finally(reload);
   const saveClinic = (clinic: Clinic): Promise<unknown> => {
     const clinics = [...saved.clinics.filter(({ code }) => code !== clinic.code), clinic];
     return save({ clinics: clinics.toSorted((a, b) => a.code.localeCompare(b.code)) });
