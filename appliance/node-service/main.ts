@@ -27,7 +27,7 @@ import {
 import { findPartner, virtualRouterId } from '#firmware-config/derive/site-nodes.js';
 import { readConfigs, type Configs } from '#firmware-config/load/read-config.js';
 import { epochFiles } from '#firmware-config/paths/epoch-files.js';
-import { raftLoopback } from '#firmware-config/services/rqlited-arguments.js';
+import { storeTopology } from '#firmware-config/services/rqlited-arguments.js';
 import { liveStateFiles } from '#firmware-config/paths/live-state-files.js';
 import { restartFolder } from '#firmware-config/paths/restart-commands.js';
 import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
@@ -39,6 +39,9 @@ import { vrrpFiles, vrrpInstance } from '#firmware-config/paths/vrrp-files.js';
 import { DrControl } from '#cluster/dr/dr-control.js';
 import { EpochFile } from '#cluster/dr/epoch-file.js';
 import { EpochKeeper } from '#cluster/dr/epoch-keeper.js';
+import { MemberFiles } from '#cluster/dr/member-files.js';
+import { MemberKeeper } from '#cluster/dr/member-keeper.js';
+import { StoreControl } from '#cluster/dr/store-control.js';
 import { SiteLease } from '#cluster/site-role/site-lease.js';
 import { clusterErrors } from '#cluster/errors.js';
 import {
@@ -73,6 +76,7 @@ import { VrrpListener } from '#cluster/ownership/vrrp-listener.js';
 import { VrrpNotify } from '#cluster/ownership/vrrp-notify.js';
 import { DrQueryClient, drRoleOf, serveDrQueries, type DrQueryOptions } from '#cluster/site-role/dr-query.js';
 import { SiteRoleMonitor } from '#cluster/site-role/site-role-monitor.js';
+import { compareReplica } from '#cluster/store/compare-replica.js';
 import { openStore, openStoreNode } from '#cluster/store/open-store.js';
 
 const HEALTH_INTERVAL_MS = 1000;
@@ -187,6 +191,7 @@ function trackConnections(context: NodeContext, ownership: Ownership, records: R
 interface Epochs {
   readonly keeper: EpochKeeper;
   readonly control: DrControl;
+  readonly storeControl: StoreControl;
   /** Only in the two-two-one layout. */
   readonly lease: SiteLease | undefined;
 }
@@ -210,34 +215,34 @@ async function openEpochs(
     clock,
     log,
   };
-  const { rqliteRaft: raftPort } = site.ports;
-  const peers = site.nodes.filter(({ id, role }) => id !== own.id && role === 'full');
-  const topology = {
-    own,
-    peers,
-    raftPort,
-    raftLoopback: raftLoopback(site, node),
-    isSingle: site.layout === 'single',
-  };
+  const topology = storeTopology(site, node);
+  const { peers, raftPort } = topology;
   const files = epochFiles(node);
   const file = new EpochFile(files.epoch, topology);
   await file.open();
   const opening = { site, login: storeLogin(node, 'node'), clock };
   const store = openStoreNode(own, opening);
-  const peerStores = new Map(peers.map((peer) => [peer.id, openStoreNode(peer, opening)]));
+  const others = site.nodes.filter(({ id }) => id !== own.id);
+  const peerStores = new Map(others.map((other) => [other.id, openStoreNode(other, opening)]));
+  const common = {
+    nodeId: own.id,
+    file,
+    members: new MemberFiles(files),
+    storeOf: (nodeId: string) => peerStores.get(nodeId) ?? store,
+    restartStore: () => restart(context, 'rqlited'),
+    clock,
+    log,
+  };
   const salvageSite = { ...site, ports: { rqliteHttp: salvagePorts(raftPort).http } };
   const queries = new DrQueryClient(link);
   const keeper = new EpochKeeper({
-    file,
+    ...common,
     topology,
+    takeOver: (epoch) => storeControl.takeOver(epoch),
     launchedFile: files.launched,
     queryPeer: ({ address }) => queries.query(address),
-    storeOf: (nodeId) => peerStores.get(nodeId) ?? store,
     outdatedStore: openStoreNode(own, { ...opening, site: salvageSite }),
-    restartStore: () => restart(context, 'rqlited'),
     onFenceChanged,
-    clock,
-    log,
   });
   const otherIds = peers.filter(({ location }) => location !== own.location).map(({ id }) => id);
   const shared = {
@@ -267,7 +272,14 @@ async function openEpochs(
   serveDrQueries(link, () => keeper.report());
   keeper.start();
   lease?.start();
-  return { keeper, control, lease };
+  new MemberKeeper({
+    ...common,
+    raftPort,
+    recentStatuses: () => replicas.responding,
+    compare: compareReplica,
+  }).start();
+  const storeControl: StoreControl = new StoreControl({ ...common, nodes: site.nodes, keeper });
+  return { keeper, control, storeControl, lease };
 }
 
 /** Starts the site role monitor. Returns undefined on a DR node, whose role is its phase. */
@@ -582,7 +594,7 @@ async function main(): Promise<void> {
   const late: { ownership?: Ownership | null; siteRole?: SiteRoleMonitor | undefined } = {};
   const replicas = openReplicaMonitor(context);
   const epochs = await openEpochs(context, replicas, (isFenced) => late.siteRole?.onFenceChanged(isFenced));
-  const { keeper, control: dr, lease } = epochs;
+  const { keeper, control: dr, storeControl, lease } = epochs;
   // Determine the site role before publishing anything to the partner: two nodes that boot together must not vouch for
   // each other.
   const siteRole = await openSiteRole(context, epochs, () => late.ownership?.isPartnerFull === true);
@@ -615,6 +627,10 @@ async function main(): Promise<void> {
     drStatus: () => dr.status(),
     promote: ({ promotionId, isOverride, isDrill }) =>
       dr.promote(promotionId, isOverride, isDrill).then(() => keeper.report()),
+    checkStoreLoss: ({ hostId }) => storeControl.checkLoss(hostId).then(() => null),
+    rebuildReplica: () => storeControl.rebuild().then(() => keeper.report()),
+    takeOverStore: ({ epoch }) => storeControl.takeOver(epoch).then(() => keeper.report()),
+    settleStore: ({ requiredId }) => storeControl.settle(requiredId),
     advanceDr: ({ phase }) => dr.advance(phase).then(() => keeper.report()),
   };
   const methods = implement(NODE_SERVICE_CONTRACT, handlers, ({ field, expected }) =>

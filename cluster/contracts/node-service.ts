@@ -1,6 +1,6 @@
 /** The contract of the node service's admin socket. An invalid parameter is rejected with NODE_BAD_COMMAND. */
 import { method } from '../base/contract.js';
-import { boolean, oneOf, optional, string, text } from '../base/params.js';
+import { boolean, integer, oneOf, optional, string, text } from '../base/params.js';
 
 /** cluster/ownership/ownership-state.ts describes the states. */
 export type OwnershipStateName =
@@ -63,6 +63,16 @@ export interface EpochState {
    */
   readonly mustHoldWork?: boolean;
   readonly salvage?: SalvageReport;
+  /** The epoch began with a takeover that lost no acknowledged write, so no unfinished work is held. */
+  readonly isLossless?: boolean;
+  /** The primary node of a single site has yet to receive its vote from the DR node. */
+  readonly mustJoin?: boolean;
+}
+
+/** The node that must become the sole voter, and the epoch that this ends. */
+export interface StoreTakeOver {
+  readonly nodeId: string;
+  readonly epoch: number;
 }
 
 /** What a node tells the other nodes. */
@@ -70,6 +80,12 @@ export interface EpochReport extends EpochState {
   readonly wallMs: number;
   /** rqlited runs with the identity that the state requires, has a leader and has caught up. */
   readonly isStoreReady: boolean;
+  /** The member that rqlited was last seen to start as. Release 1.2 does not report it. */
+  readonly raftId?: string;
+  /** That member started empty, and has not been found equal to the leader's yet. */
+  readonly isLearner?: boolean;
+  /** What an operation on this node asks of another node. */
+  readonly takeOver?: StoreTakeOver;
   /** Why the node is not making progress. */
   readonly problem?: string;
 }
@@ -220,6 +236,17 @@ export const NODE_SERVICE_CONTRACT = {
     isOverride: boolean,
     isDrill: optional(boolean),
   }).returns<EpochReport>(),
+  /** Refuses if no other running node has a complete copy of the store. */
+  checkStoreLoss: method({ hostId: string }).returns<null>(),
+  /** Sets this node's Raft directory aside, and rejoins as a learner. Refuses for the only or the newest copy. */
+  rebuildReplica: method({}).returns<EpochReport>(),
+  /** Ends `epoch`, with this node as the sole voter of the next. Every other node must respond. */
+  takeOverStore: method({ epoch: integer(0) }).returns<EpochReport>(),
+  /**
+   * Returns null if `requiredId` and every running node are the members that they should be, or the takeover that it
+   * has started. Otherwise it fails with STORE_NOT_SETTLED.
+   */
+  settleStore: method({ requiredId: optional(string) }).returns<StoreTakeOver | null>(),
   /** Moves a promoted DR node to a later phase. */
   advanceDr: method({
     phase: oneOf('serving', 'returning', 'handingBack', 'waiting'),

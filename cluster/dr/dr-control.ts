@@ -127,8 +127,12 @@ export class DrControl {
    * @throws The errors of `assertMayPromote`, and DR_EPOCH_FILE.
    */
   async promote(promotionId: string, isOverride: boolean, isDrill = false): Promise<void> {
-    const { file, lease = file } = this.#options;
+    const { file, lease = file, keeper } = this.#options;
     const status = await this.status();
+    if (status.own.isLearner === true && lease === file && status.own.promotionId !== promotionId) {
+      assertMayPromote(status, isOverride);
+      await keeper.acceptLearner();
+    }
     await lease.update((state) => {
       if (state.promotionId === promotionId) return state;
       assertMayPromote({ ...status, own: { ...status.own, ...state } }, isOverride);

@@ -1,11 +1,12 @@
 /**
- * The epoch file. Its first line starts rqlited and its second holds the state, so that a power cut cannot leave the
- * two in disagreement. A node that has never seen a promotion has no such file.
+ * The epoch file. Its first and third lines start rqlited and its second holds the state, so that a power cut cannot leave
+ * them in disagreement. A node that has never seen a promotion has no such file.
  */
 import { findFileText, replaceFile } from '../base/durable-file.js';
+import { renderLearnerFlags, type StoreTopology } from '../base/epoch-ports.js';
 import type { EpochState } from '../contracts/node-service.js';
 import { drErrors } from './errors.js';
-import { FIRST_EPOCH, renderLaunch, type StoreTopology } from './epoch-state.js';
+import { FIRST_EPOCH, renderLaunch } from './epoch-state.js';
 
 /** The user of rqlited reads the file. */
 const MODE = 0o644;
@@ -32,11 +33,11 @@ export class EpochFile {
   /** @throws DR_EPOCH_FILE */
   async open(): Promise<void> {
     try {
-      const [launch, json] = (await findFileText(this.#path))?.split('\n') ?? [];
-      if (launch === undefined) return;
-      this.#state = JSON.parse(json ?? '') as EpochState;
+      const text = await findFileText(this.#path);
+      if (text === undefined) return;
+      this.#state = JSON.parse(text.split('\n')[1] ?? '') as EpochState;
       // The site config may have changed an address or a port.
-      if (launch !== this.launch) await this.update((state) => ({ ...state }));
+      if (text !== this.#render(this.#state)) await this.update((state) => ({ ...state }));
     } catch (error) {
       throw drErrors.DR_EPOCH_FILE({ what: 'read', path: this.#path, problem: String(error) }, error);
     }
@@ -51,13 +52,17 @@ export class EpochFile {
     const done = this.#queue.then(async () => {
       const state = change(this.#state);
       if (state === this.#state) return;
-      const text = `${renderLaunch(state, this.#topology)}\n${JSON.stringify(state)}\n`;
-      await replaceFile(this.#path, text, { mode: MODE }).catch((error: unknown) => {
+      await replaceFile(this.#path, this.#render(state), { mode: MODE }).catch((error: unknown) => {
         throw drErrors.DR_EPOCH_FILE({ what: 'write', path: this.#path, problem: String(error) }, error);
       });
       this.#state = state;
     });
     this.#queue = done.catch(() => undefined);
     return done;
+  }
+
+  #render(state: EpochState): string {
+    const learner = state.storeMode === 'salvage' ? '-' : renderLearnerFlags(this.#topology, state.epoch);
+    return `${renderLaunch(state, this.#topology)}\n${JSON.stringify(state)}\n${learner}\n`;
   }
 }

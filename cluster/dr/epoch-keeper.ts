@@ -5,14 +5,16 @@
  */
 import { findFileText } from '../base/durable-file.js';
 import type { Clock } from '../base/clock.js';
+import type { StoreTopology } from '../base/epoch-ports.js';
 import { describeErrorChain } from '../base/errors.js';
 import { every } from '../base/every.js';
 import type { Log } from '../base/log.js';
-import type { EpochReport, PeerStatus } from '../contracts/node-service.js';
+import type { EpochReport, EpochState, PeerStatus, StoreTakeOver } from '../contracts/node-service.js';
 import type { RqliteClient } from '../store/rqlite-client.js';
 import type { EpochFile } from './epoch-file.js';
-import { decideAfterReport, isLaunchCurrent, raftIdOf, type StoreTopology } from './epoch-state.js';
+import { decideAfterReport, decideForLayout, isLaunchCurrent, raftIdOf } from './epoch-state.js';
 import { HOLD_UNFINISHED, planEndMerge } from './held-work.js';
+import type { LaunchedMember, MemberFiles } from './member-files.js';
 import { salvageRecords } from './salvage.js';
 
 type Peer = StoreTopology['peers'][number];
@@ -22,6 +24,7 @@ export interface EpochKeeperOptions {
   readonly topology: StoreTopology;
   /** The file in which the launcher notes the line that rqlited was started from. */
   readonly launchedFile: string;
+  readonly members: Pick<MemberFiles, 'find' | 'order'>;
   /** Never rejects. */
   readonly queryPeer: (peer: Peer) => Promise<EpochReport | undefined>;
   /** Returns the rqlited of this or another node. */
@@ -31,6 +34,8 @@ export interface EpochKeeperOptions {
   readonly restartStore: () => Promise<unknown>;
   /** Called when a report fences this node or ends its fencing. */
   readonly onFenceChanged: (isFenced: boolean) => void;
+  /** Called while another node asks this one to end that epoch. */
+  readonly takeOver: (epoch: number) => Promise<void>;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -53,6 +58,8 @@ export class EpochKeeper {
   #restart: { readonly launch: string; readonly atMs: number } | undefined;
   /** The launch line under which the store was last found ready. */
   #readyLaunch: string | undefined;
+  #request: { readonly takeOver: StoreTakeOver; readonly untilMs: number } | undefined;
+  #member: LaunchedMember | undefined;
   #problem: string | undefined;
   #firstPoll: Promise<unknown> = Promise.resolve();
 
@@ -65,9 +72,10 @@ export class EpochKeeper {
     const loop = { clock, signal: this.#stopping.signal };
     const noteProblem = this.#noteProblem.bind(this);
     this.#firstPoll = Promise.all(topology.peers.map((peer) => this.query(peer)));
+    this.#readMember().catch(noteProblem);
     // Each peer has its own loop, so that a dead one does not make the others look silent.
     for (const peer of topology.peers)
-      every(POLL_INTERVAL_MS, loop, () => this.query(peer).catch(noteProblem));
+      every(POLL_INTERVAL_MS, loop, () => this.#poll(peer).catch(noteProblem));
     every(WORK_INTERVAL_MS, loop, () => this.#work().catch(noteProblem));
   }
 
@@ -77,10 +85,15 @@ export class EpochKeeper {
 
   report(): EpochReport {
     const { file, clock } = this.#options;
+    const request = this.#request;
     return {
       ...file.state,
       wallMs: Math.floor(clock.wallMs()),
       isStoreReady: this.#readyLaunch === file.launch,
+      ...(request !== undefined && clock.monotonicMs() < request.untilMs
+        ? { takeOver: request.takeOver }
+        : {}),
+      ...(this.#member && { raftId: this.#member.raftId, isLearner: this.#member.isLearner }),
       ...(this.#problem === undefined ? {} : { problem: this.#problem }),
     };
   }
@@ -102,6 +115,25 @@ export class EpochKeeper {
       const report = silentMs < SILENCE_MS ? heard.report : null;
       return { nodeId: id, silentMs, clockAheadMs: heard.clockAheadMs, report };
     });
+  }
+
+  /** Returns a new report of this or another node, or undefined if it does not respond or is a witness. */
+  async findReport(nodeId: string): Promise<EpochReport | undefined> {
+    const { own, peers } = this.#options.topology;
+    const peer = peers.find(({ id }) => id === nodeId);
+    return nodeId === own.id ? this.report() : peer && this.query(peer);
+  }
+
+  /** Passes an operation's request on with the next reports. The panels cannot reach each other without a store. */
+  requestTakeOver(takeOver: StoreTakeOver): void {
+    this.#request = { takeOver, untilMs: this.#options.clock.monotonicMs() + SILENCE_MS };
+  }
+
+  /** Lets a learner be promoted with what it has received so far. */
+  async acceptLearner(): Promise<void> {
+    const { members } = this.#options;
+    const member = await members.find();
+    if (member?.isLearner === true) await members.order('accept', member);
   }
 
   /** Queries a peer and follows its report. Never rejects. */
@@ -131,10 +163,17 @@ export class EpochKeeper {
    * @throws STORE_UNAVAILABLE, STORE_NO_LEADER
    */
   async giveUpVote(): Promise<void> {
-    const { file, topology, storeOf } = this.#options;
+    const { topology, storeOf } = this.#options;
+    const { raftId } = await storeOf(topology.own.id).raftStatus(STORE_TIMEOUT_MS);
     // Once removed, this node's rqlited knows no leader, so a repeated request must go to the other node.
-    for (const { id } of topology.peers)
-      await storeOf(id).removeMember(raftIdOf(topology.own.id, file.state), REMOVE_TIMEOUT_MS);
+    for (const { id } of topology.peers) await storeOf(id).removeMember(raftId, REMOVE_TIMEOUT_MS);
+  }
+
+  async #poll(peer: Peer): Promise<void> {
+    const { file, topology, takeOver } = this.#options;
+    const request = (await this.query(peer))?.takeOver;
+    if (request?.nodeId === topology.own.id && request.epoch === file.state.epoch)
+      await takeOver(request.epoch);
   }
 
   #noteProblem(error: unknown): void {
@@ -143,25 +182,59 @@ export class EpochKeeper {
     this.#problem = problem;
   }
 
+  /** Returns whether this node's store is a learner. */
+  async #readMember(): Promise<boolean> {
+    this.#member = await this.#options.members.find();
+    return this.#member?.isLearner === true;
+  }
+
   async #work(): Promise<void> {
     const { file, topology, storeOf, outdatedStore } = this.#options;
+    const wasLearner = await this.#readMember();
+    await file.update((current) => decideForLayout(current, topology));
     const { state, launch } = file;
     if (state.epoch === 0) return;
     const isSalvage = state.storeMode === 'salvage';
+    if (isSalvage && wasLearner) return this.#salvage();
     const store = isSalvage ? outdatedStore : storeOf(topology.own.id);
     const isReady = (await this.#ensureLaunched()) && (await store.isReady(STORE_TIMEOUT_MS));
     const suffrage = state.storeMode === 'replica' ? 'Nonvoter' : 'Voter';
     const isMember =
-      isReady && (await store.isMember(raftIdOf(topology.own.id, state), suffrage, STORE_TIMEOUT_MS));
-    if (isMember && state.storeMode === 'sole' && state.mustHoldWork === true) await this.#takeOver(store);
+      isReady &&
+      (await store.isMember(raftIdOf(topology.own.id, state), suffrage, STORE_TIMEOUT_MS)) &&
+      !(await this.#readMember());
+    if (isMember && state.storeMode === 'sole' && state.mustHoldWork === true) await this.#inherit(store);
+    // A takeover has no failback that would make the node an ordinary voter.
+    if (isMember && state.storeMode === 'sole' && state.phase === 'waiting')
+      return this.#change(state, { storeMode: 'voter' });
     this.#readyLaunch = isMember && !isSalvage ? launch : undefined;
+    await this.#dropSurplusVote();
     if (!isMember) return;
+    if (state.mustJoin === true) await this.#change(state, { mustJoin: false });
     if (isSalvage) await this.#salvage();
     this.#problem = undefined;
   }
 
+  /** Applies changes unless another change has come first. */
+  #change(before: EpochState, changes: Partial<EpochState>): Promise<void> {
+    return this.#options.file.update((state) => (state === before ? { ...state, ...changes } : state));
+  }
+
+  /** The standby DR node of a single site has a vote only after a takeover, or after the site has shrunk. */
+  async #dropSurplusVote(): Promise<void> {
+    const { file, topology } = this.#options;
+    const { state } = file;
+    const isDrOfSingle = topology.isSingle === true && topology.peers[0]?.location === 'site';
+    if (!isDrOfSingle || state.epoch === 0 || state.phase !== 'waiting' || state.storeMode !== 'voter')
+      return;
+    const primary = (await this.peers())[0]?.report;
+    if (primary?.epoch !== state.epoch || primary.storeMode !== 'voter' || !primary.isStoreReady) return;
+    await this.giveUpVote();
+    await this.#change(state, { storeMode: 'replica' });
+  }
+
   /** Notes which nodes have records to merge, and holds the work that they may have done. */
-  async #takeOver(store: RqliteClient): Promise<void> {
+  async #inherit(store: RqliteClient): Promise<void> {
     const { file, topology, clock } = this.#options;
     const { epoch, isDrill } = file.state;
     if (this.#readyLaunch !== file.launch) {
@@ -191,14 +264,18 @@ export class EpochKeeper {
 
   async #salvage(): Promise<void> {
     const { file, topology, storeOf, outdatedStore, log } = this.#options;
-    const { epoch, replicatedWallMs } = file.state;
+    const before = file.state;
+    const { epoch, replicatedWallMs, isLossless = false } = before;
     const target = (await this.peers()).find(
       ({ report }) => report?.epoch === epoch && report.isStoreReady && report.storeMode !== 'replica',
     );
     if (target === undefined) return;
     const stores = { outdated: outdatedStore, current: storeOf(target.nodeId) };
     const isDrill = target.report?.storeMode === 'sole' && target.report.mustHoldWork === true;
-    const salvage = await salvageRecords(stores, replicatedWallMs, isDrill);
+    // A learner has nothing to merge. The records of the node's former disk stay missing until an operator gives them up.
+    if (this.#member?.isLearner === true)
+      return this.#change(before, { storeMode: 'replica', folderEpoch: epoch });
+    const salvage = await salvageRecords(stores, replicatedWallMs, isDrill || isLossless);
     await stores.current.execute([planEndMerge(topology.own.id, 'merged')], WRITE_TIMEOUT_MS);
     log.info(salvage, 'merged the outdated replica into the store');
     await file.update((state) =>

@@ -1,7 +1,7 @@
 /**
  * The durable DR state of a node, and the decisions about it (continuity rule 22, docs/adr/0055). Pure.
  *
- * The epoch counts promotions. Each epoch has its own Raft port and node IDs, so rqlited processes of different epochs
+ * The epoch counts promotions and takeovers (docs/adr/0126). Each epoch has its own Raft port and node IDs, so rqlited processes of different epochs
  * cannot reach each other.
  *
  *     DR node:      waiting ──► promoting ──► serving ──► returning ──► handingBack ──► waiting
@@ -11,7 +11,7 @@
  *
  * In the single layout the DR node ends a failback as a replica, so that the primary node is the only voter again.
  */
-import { epochPorts, salvagePorts } from '../base/epoch-ports.js';
+import { epochPorts, renderJoinFlags, salvagePorts, type StoreTopology } from '../base/epoch-ports.js';
 import type { DrPhase, EpochState } from '../contracts/node-service.js';
 
 /** Whether the primary site may serve the hospital while the DR site is in this phase. */
@@ -49,6 +49,7 @@ export function decideAfterReport(
       phase: 'waiting',
       isFenced: isFromDrNode ? isFenced : other.isFenced,
       replicatedWallMs: isNext ? other.replicatedWallMs : 0,
+      ...(isNext && other.isLossless === true ? { isLossless: true } : {}),
     };
   }
   // The DR node itself, when it has been rebuilt, follows the voters of the primary site.
@@ -56,22 +57,26 @@ export function decideAfterReport(
     ? other.phase === 'returning' || !isFenced
     : !isSingle && other.storeMode === 'voter' && !other.isFenced;
   const storeMode = own.storeMode === 'replica' && mayVote ? 'voter' : own.storeMode;
+  if (isSingle && storeMode !== own.storeMode) return { ...own, isFenced, storeMode, mustJoin: true };
   return storeMode === own.storeMode && isFenced === own.isFenced ? own : { ...own, isFenced, storeMode };
 }
 
-/** Returns a node's Raft ID from epoch 1 on. */
+/** Returns the state of a node whose site may have gained or lost machines since the state was saved. */
+export function decideForLayout(state: EpochState, { peers, hasLease }: StoreTopology): EpochState {
+  if (hasLease === true && state.storeMode === 'replica') return { ...state, storeMode: 'voter' };
+  return state.isFenced && !peers.some(({ location }) => location === 'dr')
+    ? { ...state, isFenced: false }
+    : state;
+}
+
+/** Returns a node's Raft ID from epoch 1 on. The launcher appends the tag of the Raft directory. */
 export function raftIdOf(nodeId: string, { epoch, storeMode }: EpochState): string {
   return `${nodeId}.${String(epoch)}${storeMode === 'salvage' ? '.salvage' : ''}`;
 }
 
-export interface StoreTopology {
-  readonly own: { readonly id: string; readonly address: string };
-  readonly peers: readonly { readonly id: string; readonly address: string; readonly location: string }[];
-  readonly raftPort: number;
-  /** The address at which rqlited listens behind its Raft guard. */
-  readonly raftLoopback: string;
-  /** The layout is single, whose DR node votes only while it is promoted. */
-  readonly isSingle?: boolean;
+/** Returns the epoch of a Raft ID, such as `a`, `a.2` or `a.2.5f03c1de`. */
+export function epochOfRaftId(raftId: string): number {
+  return Number(raftId.split('.')[1] ?? 0);
 }
 
 /**
@@ -88,7 +93,8 @@ export function renderLaunch(state: EpochState, topology: StoreTopology): string
   const [id, address] = [raftIdOf(own.id, state), `${own.address}:${port}`];
   const isAlone = storeMode === 'sole' || storeMode === 'salvage';
   // After a failback, the only voter of a single site must start without its DR node.
-  const joins = !isAlone && !(isSingle && storeMode === 'voter' && !isFenced);
+  const isOnlyVoter = isSingle && storeMode === 'voter' && !isFenced && state.mustJoin !== true;
+  const joins = !isAlone && !isOnlyVoter && peers.length > 0;
   return [
     folderEpoch === 0 ? '.' : `epoch-${String(folderEpoch)}`,
     isAlone ? JSON.stringify([{ id, address, non_voter: false }]) : '-',
@@ -97,10 +103,8 @@ export function renderLaunch(state: EpochState, topology: StoreTopology): string
     `-raft-adv-addr=${address}`,
     // Two empty nodes must never bootstrap a cluster of their own.
     '-bootstrap-expect=0',
-    `-join=${joins ? peers.map((peer) => `${peer.address}:${String(voter)}`).join(',') : ''}`,
-    // rqlited exits after its last attempt, and a quorum may be missing for days.
-    ...(joins ? ['-join-attempts=100000000', '-join-interval=2s'] : []),
-    ...(storeMode === 'replica' ? ['-raft-non-voter'] : []),
+    ...(joins ? renderJoinFlags(topology, epoch) : ['-join=']),
+    ...(storeMode === 'replica' && joins ? ['-raft-non-voter'] : []),
     ...(storeMode === 'salvage' ? [`-http-addr=${own.address}:${String(salvage.http)}`] : []),
   ].join(' ');
 }

@@ -35,6 +35,55 @@ export const drErrors = defineErrors({
       zh: '数据库尚未恢复（技术细节：{problem}）。节点会持续重试，话单暂存在本地日志中。',
     },
   },
+  STORE_ONLY_COPY: {
+    message: 'node {node} may have the only complete copy of the store',
+    action:
+      'Start the other nodes, and wait until one has caught up. If no copy is left, rebuild the site from a backup. Nothing was changed.',
+    retryable: false,
+    status: 409,
+    page: {
+      zh: '节点 {node} 上的可能是数据库唯一完整的副本，未做任何更改。请启动其他节点并等待同步完成；如已没有完整副本，请从备份重建站点。',
+    },
+  },
+  STORE_NEWEST_COPY: {
+    message: 'node {node} has the newest copy of the store',
+    action: 'Keep the copy of that node, and rebuild the others from it. Nothing was changed.',
+    retryable: false,
+    status: 409,
+    page: { zh: '节点 {node} 上的数据库副本最新，未做任何更改。请保留该副本，并用它重建其他节点。' },
+  },
+  STORE_COPY_INCOMPLETE: {
+    message: 'node {node} has no complete copy of the store',
+    action: 'Wait until it has caught up, or choose another node. Nothing was changed.',
+    retryable: false,
+    status: 409,
+    page: { zh: '节点 {node} 没有完整的数据库副本，未做任何更改。请等待同步完成，或选择其他节点。' },
+  },
+  STORE_NODE_SILENT: {
+    message: 'node {node} does not respond, so its store may still be accepting writes',
+    action: 'Start that node, or replace or remove it. Nothing was changed.',
+    retryable: true,
+    status: 409,
+    page: { zh: '节点 {node} 无响应，其数据库可能仍在接受写入，未做任何更改。请启动、更换或移除该节点。' },
+  },
+  STORE_NEEDS_MAJORITY: {
+    message: 'no node can become the sole voter in the two-two-one layout',
+    action: 'Bring back three of the five voters, or restore a backup. Nothing was changed.',
+    retryable: false,
+    status: 409,
+    page: {
+      zh: '双灾备节点加仲裁节点的布局不允许单个节点接管数据库。请恢复五个投票节点中的三个，或从备份恢复。',
+    },
+  },
+  STORE_NOT_SETTLED: {
+    message: 'the store of node {node} is not ready: {problem}',
+    action: 'Check the node and its network link on the Nodes page. It keeps trying by itself.',
+    retryable: true,
+    status: 409,
+    page: {
+      zh: '节点 {node} 的数据库尚未就绪（技术细节：{problem}）。请在“节点”页面检查该节点及其网络，节点会自动重试。',
+    },
+  },
   DR_NO_QUORUM: {
     message: 'the DR site has no quorum, which promotion and failback need in the two-two-one layout',
     action: 'Restore the witness or another node. The DR site keeps its present role meanwhile.',

@@ -17,7 +17,7 @@ export function assertIsDrNode({ nodeId, isDrNode, layout, peers }: DrStatus): v
 
 /**
  * A failback that has lost its quorum may be replaced by a new promotion.
- * @throws DR_ALREADY_PROMOTED, DR_DISK_FULL, DR_NO_QUORUM, DR_SITE_ANSWERS, and the errors of `assertIsDrNode`.
+ * @throws DR_ALREADY_PROMOTED, DR_DISK_FULL, DR_NO_QUORUM, DR_SITE_ANSWERS, STORE_COPY_INCOMPLETE, and the errors of `assertIsDrNode`.
  */
 export function assertMayPromote(status: DrStatus, isOverride: boolean): void {
   const { own, peers, hasLeader, storeBytes, freeBytes } = status;
@@ -37,6 +37,9 @@ export function assertMayPromote(status: DrStatus, isOverride: boolean): void {
     ...(hasLeader && !isAutomatic ? ['the store has a quorum'] : []),
   ];
   if (evidence.length > 0 && !isOverride) throw drErrors.DR_SITE_ANSWERS({ evidence: evidence.join(', ') });
+  // Part of the store is better than none, but must not replace a complete one that is running.
+  if (evidence.length > 0 && !isAutomatic && own.isLearner === true)
+    throw drErrors.STORE_COPY_INCOMPLETE({ node: status.nodeId });
 }
 
 export type RejoinState = 'silent' | 'outdated' | 'merging' | 'catchingUp' | 'replica' | 'voter';

@@ -20,8 +20,17 @@ import { QueryBatcher, SCAN_DEADLINE_MS } from './query-batcher.js';
 import { refusalOf } from './refusal.js';
 import type { ReadLevel, Row, Statement, StorePort } from './store-port.js';
 
-export interface RaftStatus {
+export interface RaftMember {
+  readonly raftId: string;
   readonly nodeId: string;
+  /** The advertised Raft address, with its port. */
+  readonly address: string;
+  readonly isVoter: boolean;
+}
+
+export interface RaftStatus extends Omit<RaftMember, 'isVoter'> {
+  /** The latest membership in this node's log. Empty until it has joined. */
+  readonly members: readonly RaftMember[];
   /** Leader, Follower, Candidate, Shutdown. */
   readonly state: string;
   readonly term: number;
@@ -30,6 +39,7 @@ export interface RaftStatus {
   readonly appliedIndex: number;
   /** The last entry received, which may not be committed yet. */
   readonly lastLogIndex: number;
+  readonly lastLogTerm: number;
 }
 
 export interface StoreCredentials {
@@ -58,7 +68,7 @@ function textOf(value: unknown): string {
   return typeof value === 'string' ? value : '';
 }
 
-/** After a promotion, a Raft ID is the node ID followed by a dot and the epoch (cluster/dr/epoch-state.ts). */
+/** A Raft ID is the node ID, followed by the epoch and the tag of the Raft directory (docs/adr/0126). */
 function nodeIdOf(raftId: unknown): string {
   return textOf(raftId).replace(/[.].*/, '');
 }
@@ -158,13 +168,27 @@ export class RqliteClient implements StorePort {
     const body = fieldsOf(await this.#send('/status', deadlineMs));
     const store = fieldsOf(body['store']);
     const raft = fieldsOf(store['raft']);
+    const members = Array.isArray(store['nodes']) ? store['nodes'].map(fieldsOf) : [];
+    // After a recovery or a received snapshot, the log may be empty.
+    const last = (field: string): number =>
+      Math.max(Number(raft[`last_log_${field}`] ?? 0), Number(raft[`last_snapshot_${field}`] ?? 0));
     return {
       nodeId: nodeIdOf(store['node_id']),
+      raftId: textOf(store['node_id']),
+      address: textOf(store['addr']),
+      members: members.map(({ id, addr, suffrage }) => ({
+        raftId: textOf(id),
+        nodeId: nodeIdOf(id),
+        address: textOf(addr),
+        // rqlite 10 reports it in lower case.
+        isVoter: textOf(suffrage).toLowerCase() === 'voter',
+      })),
       state: textOf(raft['state']),
       term: Number(raft['term'] ?? 0),
       leaderId: nodeIdOf(fieldsOf(store['leader'])['node_id']),
       appliedIndex: Number(raft['applied_index'] ?? 0),
-      lastLogIndex: Number(raft['last_log_index'] ?? 0),
+      lastLogIndex: last('index'),
+      lastLogTerm: last('term'),
     };
   }
 
@@ -176,14 +200,11 @@ export class RqliteClient implements StorePort {
     return textOf(fieldsOf(fieldsOf(await this.#send('/status', deadlineMs))['build'])['version']);
   }
 
-  /** True when rqlited runs under this Raft ID, and its cluster has a member with that ID and suffrage. */
+  /** True when rqlited runs under this Raft ID with any tag, and is a member of its cluster with that suffrage. */
   async isMember(raftId: string, suffrage: 'Voter' | 'Nonvoter', deadlineMs: number): Promise<boolean> {
-    const body = await this.#send('/status', deadlineMs).catch(() => undefined);
-    const { node_id: ownId, nodes } = fieldsOf(fieldsOf(body)['store']);
-    const members = Array.isArray(nodes) ? nodes.map(fieldsOf) : [];
-    const found = textOf(members.find((one) => one['id'] === raftId)?.['suffrage']);
-    // rqlite 10 reports it in lower case.
-    return ownId === raftId && found.toLowerCase() === suffrage.toLowerCase();
+    const status = await this.raftStatus(deadlineMs).catch(() => undefined);
+    const own = status?.members.find((one) => one.raftId === status.raftId);
+    return own?.isVoter === (suffrage === 'Voter') && `${own.raftId}.`.startsWith(`${raftId}.`);
   }
 
   /**

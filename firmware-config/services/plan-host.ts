@@ -1,4 +1,5 @@
 /** Plans the host service, which does the few things that need root. Pure. */
+import { epochFiles } from '../paths/epoch-files.js';
 import { hostFiles, membershipFolder } from '../paths/host-files.js';
 import type { NodeConfig } from '../schema/node.js';
 import { ADMIN_USER, COMMON, ourCommand, OUT_OF_MEMORY } from './service-defaults.js';
@@ -31,5 +32,16 @@ export function planHost(node: NodeConfig): ServiceSpec {
       { path: membershipFolder(node), mode: 0o700, owner: 'root', group: 'root' },
     ],
     writablePaths: [runFolder, folder, membershipFolder(node)],
+  };
+}
+
+/** A witness has no node service, so its host service tells rqlited its identity (ops/host/witness-store.ts). */
+export function planWitnessHost(node: NodeConfig): ServiceSpec {
+  const host = planHost(node);
+  const { folder } = epochFiles(node);
+  return {
+    ...host,
+    directories: [...host.directories, { path: folder, mode: 0o755, owner: 'root', group: 'root' }],
+    writablePaths: [...host.writablePaths, folder],
   };
 }

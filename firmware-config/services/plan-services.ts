@@ -9,10 +9,11 @@
  *
  * Every machine also runs the host service.
  */
+import { renderLearnerFlags } from '#cluster/base/epoch-ports.js';
 import { findPartner, getHost, getNode, type Site } from '../derive/site-nodes.js';
 import { findVault } from '../derive/vaults.js';
 import { dataPath } from '../paths/data-folders.js';
-import { raftGuardArguments, rqlitedArguments } from './rqlited-arguments.js';
+import { raftGuardArguments, rqlitedArguments, storeTopology } from './rqlited-arguments.js';
 import type { NodeConfig } from '../schema/node.js';
 import { epochFiles } from '../paths/epoch-files.js';
 import { liveStateFiles } from '../paths/live-state-files.js';
@@ -22,7 +23,7 @@ import { restartFolder } from '../paths/restart-commands.js';
 import { rqlitedFiles } from '../paths/store-files.js';
 import { installCertificate } from './own-certificate.js';
 import { BUSINESS_USER, planBusiness } from './plan-business.js';
-import { planHost } from './plan-host.js';
+import { planHost, planWitnessHost } from './plan-host.js';
 import { planMixer } from './plan-mixer.js';
 import { planPublic } from './plan-public.js';
 import { planRecorder, planVault } from './plan-recording.js';
@@ -94,7 +95,11 @@ function planRqlited(site: Site, node: NodeConfig): ServiceSpec {
     ...COMMON,
     name: 'rqlited',
     description: 'durable state, replicated by Raft',
-    command: launchRqlited(epochs, [node.paths.rqlited, ...rqlitedArguments(site, node)]),
+    command: launchRqlited(
+      epochs,
+      [node.paths.rqlited, ...rqlitedArguments(site, node)],
+      renderLearnerFlags(storeTopology(site, node), 0),
+    ),
     prepare: [grantSecrets('rqlite', http.key, raft.key, users)],
     user: 'rqlite',
     group: 'rqlite',
@@ -345,7 +350,7 @@ function planPanel(site: Site, node: NodeConfig): ServiceSpec {
 /** @throws CONFIG_INVALID when the site has no such node */
 export function planServices(site: Site, node: NodeConfig): readonly ServiceSpec[] {
   const { role, location } = getHost(site, node.nodeId);
-  if (role === 'witness') return [planRaftGuard(site, node), planRqlited(site, node), planHost(node)];
+  if (role === 'witness') return [planRaftGuard(site, node), planRqlited(site, node), planWitnessHost(node)];
   if (role === 'vault') return [planVault(node), planHost(node)];
   const hasPartner = findPartner(site, node.nodeId) !== undefined;
   return [

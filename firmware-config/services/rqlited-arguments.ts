@@ -1,6 +1,6 @@
 /** Command-line arguments for rqlited and its Raft guard. Pure. */
-import { lastEpochRaftPort } from '#cluster/base/epoch-ports.js';
-import { votersOf } from '#cluster/base/site-layout.js';
+import { lastEpochRaftPort, type StoreTopology } from '#cluster/base/epoch-ports.js';
+import { layoutOf, votersOf } from '#cluster/base/site-layout.js';
 import { getNode, type Site } from '../derive/site-nodes.js';
 import { dataPath } from '../paths/data-folders.js';
 import { rqlitedFiles } from '../paths/store-files.js';
@@ -14,6 +14,18 @@ const HEARTBEAT_RENAMED_IN = 10;
 /** Where rqlited listens behind its guard. It differs between nodes, so that tests can run several on one host. */
 export function raftLoopback(site: Site, node: NodeConfig): string {
   return `127.0.1.${String(site.nodes.findIndex(({ id }) => id === node.nodeId) + 101)}`;
+}
+
+/** Returns the addresses from which a node's Raft identity in any epoch is rendered. */
+export function storeTopology(site: Site, node: NodeConfig): StoreTopology {
+  return {
+    own: getNode(site, node.nodeId),
+    peers: site.nodes.filter(({ id, role }) => id !== node.nodeId && role === 'full'),
+    raftPort: site.ports.rqliteRaft,
+    raftLoopback: raftLoopback(site, node),
+    isSingle: layoutOf(site.nodes) === 'single',
+    hasLease: site.layout === 'two-two-one',
+  };
 }
 
 /** Returns the arguments for cluster/store/raft-guard-main.ts. */

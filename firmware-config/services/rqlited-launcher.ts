@@ -1,7 +1,8 @@
 /**
  * Starts rqlited with the identity of the node's epoch (continuity rule 22). The first line of the epoch file names the
  * Raft directory, the peers to recover with, and flags that override the configured ones (cluster/dr/epoch-state.ts).
- * Without the file, rqlited starts as configured. It runs only while its disk has room (docs/adr/0088). Pure.
+ * Its third line has the flags of a learner. Without the file, rqlited starts as configured.
+ * It runs only while its disk has room (docs/adr/0088). Pure.
  */
 import { FAULTY_RQLITED, FULL_SNAPSHOT_FLAG } from '#cluster/base/snapshot-fault.js';
 import { STORE_RESERVE } from '#cluster/base/store-reserve.js';
@@ -66,14 +67,56 @@ const WATCH_DISK = [
 const NO_STATISTICS = '! "$1" -h 2>&1 | grep -q auto-optimize-int || flags="$flags -auto-optimize-int=0h"';
 
 /**
- * From 8.37.1 on, the only member of a cluster exits if it is started with `-join`, as the first node is when its site grows.
- * A node that has run without `-join` is a member under that ID and address, so it never needs to join under them.
- * If a flag is repeated, its last value counts.
+ * The Raft ID ends in a random tag that is kept in the Raft directory, so a store that has lost its state has lost its
+ * ID too (docs/adr/0126). Unless the site is being founded, it starts as a learner. cluster/dr/member-files.ts writes the
+ * orders. The new tag is written after the old files have been moved, so a power cut in between repeats the move.
  */
-const NO_NEEDLESS_JOIN = [
+const CHOOSE_MEMBER = [
+  'orders=${file%/*}; tag=$(cat "$data/tag" 2>/dev/null || echo original)',
+  'is_ordered() { [ "$(cat "$orders/$1" 2>/dev/null)" = "$tag" ]; }',
+  'new_tag() { tag=$(od -An -N4 -tx4 /dev/urandom | tr -d " "); echo "$tag" >"$data/tag.new"',
+  'sync "$data/tag.new" "$data"; mv "$data/tag.new" "$data/tag"; sync "$data"; }',
+  'is_lost() { [ ! -s "$data/raft.db" ] && { [ -n "$folder" ] || [ -e "$orders/founded" ]; }; }',
+  'if [ "$learner" != - ] && { is_ordered rebuild || is_lost; }',
+  // Only the last unverified copy is kept, because a learner may be rebuilt many times.
+  'then aside=$root/set-aside/$tag; [ ! -e "$data/learner" ] || { aside=$root/set-aside/learner; rm -rf "$aside"; }',
+  'for entry in "$data"/*; do case ${entry##*/} in "*"|tag|learner|raft|epoch-*|set-aside|lost+found) ;; ' +
+    '*) mkdir -p "$aside"; mv --backup=numbered "$entry" "$aside/" ;; esac; done',
+  'rm -f "$data/raft/peers.json"; true >"$data/learner"; new_tag',
+  'elif [ ! -s "$data/raft.db" ] && [ ! -e "$data/rsnapshots" ]; then new_tag; fi',
+  '! is_ordered accept || rm -f "$data/learner"',
+  'role=member; [ ! -e "$data/learner" ] || role=learner',
+  '[ $role = member ] || [ -n "$learner" ] || { echo "waiting for the node service to update $file" >&2; exit 1; }',
+  '[ $role = member ] || [ "$learner" = - ] || flags="$flags $learner"',
+].join('; ');
+
+/** If a flag is repeated, its last value counts. */
+const READ_IDENTITY = [
   'last=; join=; id=; address=',
   'for word in "$@" $flags; do case $last in -join|-node-id|-raft-adv-addr) word=$last=$word ;; esac; last=$word',
   'case $word in -join=*) join=$word ;; -node-id=*) id=$word ;; -raft-adv-addr=*) address=$word ;; esac; done',
+  '[ "$tag" = original ] || { [ -n "$folder" ] || id=$id.0; id=$id.$tag; flags="$flags $id"; }',
+  'echo "${id#*=} $tag $role" >"$launched.new"; chmod 644 "$launched.new"; mv "$launched.new" "$launched.member"',
+].join('; ');
+
+/**
+ * Makes the node the sole voter, once in each epoch: a second recovery would drop the members that have joined since. The
+ * peers are therefore compared only up to their first comma, which leaves out the address.
+ */
+const RECOVER = [
+  'recovered=$(cat "$data/recovered" 2>/dev/null || true)',
+  'if [ "${peers:--}" != - ] && [ "${peers%%,*}" != "${recovered%%,*}" ]',
+  'then if [ -s "$data/raft.db" ] && [ $role = member ]',
+  `then printf '[{"id":"%s","address":"%s","non_voter":false}]' "\${id#*=}" "\${address#*=}" >"$data/raft/peers.json"`,
+  'sync "$data/raft/peers.json" "$data/raft"; fi',
+  'echo "$peers" >"$data/recovered"; sync "$data/recovered" "$data"; fi',
+].join('; ');
+
+/**
+ * From 8.37.1 on, the only member of a cluster exits if it is started with `-join`, as the first node is when its site grows.
+ * A node that has run without `-join` is a member under that ID and address, so it never needs to join under them.
+ */
+const NO_NEEDLESS_JOIN = [
   'if [ "$id $address" = "$(cat "$data/sole-member" 2>/dev/null)" ] && [ -e "$data/raft.db" ]',
   'then flags="$flags -bootstrap-expect=0 -join="',
   'elif [ -z "$join" ] || [ "$join" = -join= ]',
@@ -100,30 +143,44 @@ const REPAIR_SNAPSHOT = [
 
 /** The script is one line, because systemd allows no line breaks. */
 const SCRIPT = [
-  'set -e; file=$1; launched=$2; data=$3; shift 3; folder=; peers=; flags=',
+  'set -e; file=$1; launched=$2; root=$3; data=$3; learner=$4; shift 4; folder=; peers=; flags=',
   `guard() { ${GUARD}; }; has_room() { ${HAS_ROOM}; }`,
-  `start() { ${REPAIR_SNAPSHOT}; ${NO_STATISTICS}; ${NO_NEEDLESS_JOIN}; guard "$1"; exec "$@" $flags "$data"; }`,
-  '[ ! -e "$file" ] || read -r folder peers flags <"$file"',
+  '[ ! -e "$file" ] || { read -r folder peers flags; read -r state; [ -z "$folder" ] || read -r learner || true; } <"$file"',
   // A directory that has left epoch 0 must never meet the nodes of epoch 0 again.
   '[ -n "$folder" ] || [ ! -e "$data/recovered" ] || { echo "the epoch file $file is missing" >&2; exit 1; }',
   'echo "$folder $peers $flags" >"$launched"; chmod 644 "$launched"; mkdir -p "$data"',
   // A recovery would replay the log on top of what an interrupted one has left. The others are copies that only take up room.
   'for name in recovery.db rqlite-restore- rqlite-backup- rqlite-boot- rqlite-vacuum-; do rm -f "$data/$folder/$name"*; done',
   WATCH_DISK,
-  '[ -n "$folder" ] || start "$@"',
-  'data=$data/$folder; mkdir -p "$data/raft"',
-  // Recover only once per identity: a second recovery would drop the members that have joined since.
-  '[ "$peers" = - ] || [ "$peers" = "$(cat "$data/recovered" 2>/dev/null)" ] || { ' +
-    '[ ! -e "$data/raft.db" ] || { echo "$peers" >"$data/raft/peers.json"; sync "$data/raft/peers.json" "$data/raft"; }; ' +
-    'echo "$peers" >"$data/recovered"; sync "$data/recovered" "$data"; }',
-  'start "$@"',
+  '[ -z "$folder" ] || { data=$data/$folder; mkdir -p "$data/raft"; }',
+  CHOOSE_MEMBER,
+  REPAIR_SNAPSHOT,
+  READ_IDENTITY,
+  RECOVER,
+  NO_STATISTICS,
+  NO_NEEDLESS_JOIN,
+  'guard "$1"; exec "$@" $flags "$data"',
 ].join('; ');
 
-/** @param command rqlited and its arguments, the last of which is the data directory. */
+/**
+ * @param command rqlited and its arguments, the last of which is the data directory.
+ * @param learnerFlags The result of `renderLearnerFlags` for the first epoch.
+ */
 export function launchRqlited(
   files: { readonly epoch: string; readonly launched: string },
   command: Command,
+  learnerFlags = '-',
 ): Command {
   const data = command.at(-1) ?? '';
-  return ['/bin/sh', '-c', SCRIPT, 'sh', files.epoch, files.launched, data, ...command.slice(0, -1)];
+  return [
+    '/bin/sh',
+    '-c',
+    SCRIPT,
+    'sh',
+    files.epoch,
+    files.launched,
+    data,
+    learnerFlags,
+    ...command.slice(0, -1),
+  ];
 }

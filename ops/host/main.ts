@@ -53,6 +53,8 @@ async function main(): Promise<void> {
     clock,
     log,
   };
+  if (site.nodes.some(({ id, role }) => id === node.nodeId && role === 'witness'))
+    await (await import('./witness-store.js')).keepWitnessStore(context);
   const guards = startGuards(context);
   const network = networkMethods(context, WARDLINE_LAB_MACHINE !== undefined);
   const handlers: Handlers<HostContract> = {

@@ -27,7 +27,6 @@ import { unitName } from '#firmware-config/render/systemd-unit.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { planServices } from '#firmware-config/services/plan-services.js';
 import { CALLS_USER } from '#firmware-config/services/plan-telephony.js';
-import { prepareStoreRecovery } from './recover-store.js';
 import { repairSnapshot } from './repair-snapshot.js';
 import { findStoredLeftovers } from './stored-leftovers.js';
 import { planRestarts } from './plan-restarts.js';
@@ -151,7 +150,6 @@ async function applyState(state: SiteState, node: NodeConfig, run: Run, clock: C
   if (paths.includes(TIME_SOURCES_FILE)) await run('systemctl', 'try-restart', 'chrony');
   await run('systemctl', 'reload-or-restart', PACKET_FILTER);
 
-  await prepareStoreRecovery(state, node, clock);
   const restarts = planRestarts(planServices(state.site, node), paths);
   await run('systemctl', 'reset-failed', 'wardline-*');
   // A service that fails must not have the others restarted again at every retry.

@@ -172,11 +172,12 @@ export const membershipErrors = defineErrors({
     retryable: false,
     page: { zh: '该站点的密钥库可能已有密钥。密钥库主机须在密钥仪式之前添加。' },
   },
-  JOIN_AFTER_PROMOTION: {
-    message: 'a site that has had a DR promotion cannot grow to two DR nodes and a witness',
-    action: 'Keep the current layout. Its machines can still be replaced.',
+  JOIN_WHILE_PROMOTED: {
+    message: 'a second DR node cannot be added while the DR site serves the hospital',
+    action: 'Fail back first. Machines can be replaced and removed meanwhile.',
     retryable: false,
-    page: { zh: '发生过灾备切换的站点不能扩展为双灾备节点加仲裁节点的布局。' },
+    status: 409,
+    page: { zh: '灾备站点提供服务期间不能添加第二个灾备节点，请先回切。在此期间仍可更换或移除主机。' },
   },
   REMOVAL_HOST_RUNNING: {
     message: '{hostId} is still running',
@@ -211,13 +212,6 @@ export const membershipErrors = defineErrors({
     page: {
       zh: '移除该主机后，其余主机无法构成有效的站点。请依次移除仲裁节点、灾备站点密钥库主机、第二个灾备节点，再移除其他主机；或者更换该主机。',
     },
-  },
-  REMOVAL_AFTER_PROMOTION: {
-    message: 'a node cannot be removed from a site that has had a DR promotion',
-    action: 'Replace the machine instead. Nothing was changed.',
-    retryable: false,
-    status: 409,
-    page: { zh: '发生过灾备切换的站点不能移除节点，请改为更换主机。' },
   },
   UPGRADE_SNAPSHOT_FAILED: {
     message: 'the store could not save a full snapshot: {problem}',

@@ -1,16 +1,10 @@
 /** Computes the site config and the membership that result from removing a machine (ADR 117). */
-import { layoutOf, votersOf } from '#cluster/base/site-layout.js';
+import { layoutOf } from '#cluster/base/site-layout.js';
 import { getHost, type Site } from '#firmware-config/derive/site-nodes.js';
 import { findVault } from '#firmware-config/derive/vaults.js';
 import { membershipErrors } from './errors.js';
 import { revokeHost } from './grow-site.js';
 import type { FullState } from './state-files.js';
-
-export interface Removal {
-  readonly next: FullState;
-  /** The members to remove from the store's Raft group, in this order, before `next` is applied. */
-  readonly raftIds: readonly string[];
-}
 
 async function planSiteWithout(site: Site, hostId: string): Promise<Site> {
   // A vault's exports open only under its own ID, so another machine could not take over its keys.
@@ -28,29 +22,16 @@ async function planSiteWithout(site: Site, hostId: string): Promise<Site> {
 }
 
 /** @throws REMOVAL_HOLDS_VAULT, REMOVAL_OUT_OF_ORDER, CONFIG_INVALID */
-export async function planRemoval(state: FullState, hostId: string): Promise<Removal> {
-  const { role, address, serviceAddress } = getHost(state.site, hostId);
+export async function planRemoval(state: FullState, hostId: string): Promise<FullState> {
+  const { address, serviceAddress } = getHost(state.site, hostId);
   const site = await planSiteWithout(state.site, hostId);
   const revision = state.revision + 1;
-  const voterIds = votersOf(site.nodes).map(({ id }) => id);
-  // The DR node of a site that becomes `single` loses its vote. It leaves the group, and joins again from another port.
-  const demotedIds = votersOf(state.site.nodes)
-    .map(({ id }) => id)
-    .filter((id) => id !== hostId && !voterIds.includes(id));
-  const hasLostQuorum = state.site.layout === 'pair' && role === 'full';
   return {
-    raftIds: role === 'vault' || hasLostQuorum ? [] : [hostId, ...demotedIds],
-    next: {
-      ...state,
-      ...revokeHost(state, hostId),
-      revision,
-      site,
-      publicKeys: Object.fromEntries(Object.entries(state.publicKeys).filter(([id]) => id !== hostId)),
-      removed: [
-        ...(state.removed ?? []).filter((one) => one.address !== address),
-        { address, serviceAddress },
-      ],
-      storeRecovery: hasLostQuorum ? revision : state.storeRecovery,
-    },
+    ...state,
+    ...revokeHost(state, hostId),
+    revision,
+    site,
+    publicKeys: Object.fromEntries(Object.entries(state.publicKeys).filter(([id]) => id !== hostId)),
+    removed: [...(state.removed ?? []).filter((one) => one.address !== address), { address, serviceAddress }],
   };
 }

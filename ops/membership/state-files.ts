@@ -66,8 +66,6 @@ export interface SiteState {
   readonly rotation?: Rotation | undefined;
   /** The addresses of the machines that were removed. Only on full nodes. */
   readonly removed?: readonly { readonly address: string; readonly serviceAddress?: string | undefined }[];
-  /** The latest revision that removed half of a pair, and so left the store without a quorum. Only on full nodes. */
-  readonly storeRecovery?: number | undefined;
   /** Only on full nodes. */
   readonly secrets?: SiteSecrets;
   /** Only on witnesses and vault hosts, which cannot issue their own. */

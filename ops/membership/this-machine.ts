@@ -1,11 +1,13 @@
 /** The steps on the local machine that the first node and a joining machine share. */
 import { existsSync } from 'node:fs';
-import { mkdir, stat } from 'node:fs/promises';
+import { chmod, mkdir, stat } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
 import type { Clock } from '#cluster/base/clock.js';
 import { runCommand } from '#cluster/base/run-command.js';
+import { MemberFiles } from '#cluster/dr/member-files.js';
+import { epochFiles } from '#firmware-config/paths/epoch-files.js';
 import { DEFAULTS } from '#firmware-config/schema/defaults.js';
-import { getHost, type Site } from '#firmware-config/derive/site-nodes.js';
+import { getHost, hostsOf, type Site } from '#firmware-config/derive/site-nodes.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { decideHostProblems } from '#firmware-config/preflight/decide-host-problems.js';
 import { readHostFacts } from '#firmware-config/preflight/read-host-facts.js';
@@ -100,6 +102,12 @@ export async function saveAdmission(node: NodeConfig, { state, seeds }: Admissio
     const content = seeds[name];
     if (content !== undefined)
       await replaceRendered({ path: `${config}/${name}`, content, isSecret: name !== 'routing.json' });
+  }
+  // Only the first machine may found a store. The user of rqlited must be able to see that this is another one.
+  if (hostsOf(state.site).length > 1) {
+    const files = epochFiles(node);
+    await new MemberFiles(files).markFounded();
+    await chmod(files.folder, 0o755);
   }
   await stateFile(node).write(state);
 }

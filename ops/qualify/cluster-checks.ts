@@ -49,7 +49,11 @@ const growth: Check = async (site) => {
   await restartAll([a], 'SIGTERM');
   await site.append(a, 5);
   const b = await site.add('b', a.site);
+  await b.members.markFounded();
   await b.start();
+  await awaitMember(site, b, 'b', false);
+  await b.accept();
+  await restartAll([b], 'SIGTERM');
   await awaitMember(site, b, 'b', true);
   await site.append(b, 5);
   await site.verify(a, b);
@@ -102,14 +106,14 @@ const promotion: Check = async (site) => {
     await awaitMember(site, a, raftIdOf(a.id, state), state.storeMode === 'voter');
     await site.append(a, 5);
     await site.verify(d, a);
+    await a.accept();
   }
   await d.enter(inEpoch('voter', 0));
   await site.verify(d, a);
 
   // At the failback of a single site, the DR node leaves the group.
-  await site.until('the DR node is removed', () =>
-    a.store.removeMember(raftIdOf(d.id, inEpoch('voter', 0)), REQUEST_DEADLINE_MS),
-  );
+  const { raftId } = await d.store.raftStatus(REQUEST_DEADLINE_MS);
+  await site.until('the DR node is removed', () => a.store.removeMember(raftId, REQUEST_DEADLINE_MS));
   await d.stop('SIGKILL');
   await site.verify(a);
 };

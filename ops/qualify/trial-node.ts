@@ -1,14 +1,15 @@
 /** One rqlited under test, with the launcher, arguments and certificates of a real node. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import type { Clock } from '#cluster/base/clock.js';
-import { lastEpochRaftPort, salvagePorts } from '#cluster/base/epoch-ports.js';
+import { lastEpochRaftPort, renderLearnerFlags, salvagePorts } from '#cluster/base/epoch-ports.js';
 import type { EpochState } from '#cluster/contracts/node-service.js';
-import { renderLaunch } from '#cluster/dr/epoch-state.js';
+import { EpochFile } from '#cluster/dr/epoch-file.js';
+import { MemberFiles } from '#cluster/dr/member-files.js';
 import { downloadDatabase } from '#cluster/store/database-file.js';
 import { openStoreNode, readStoreEndpoint } from '#cluster/store/open-store.js';
 import type { RqliteClient } from '#cluster/store/rqlite-client.js';
@@ -16,7 +17,11 @@ import { getNode, type Site } from '#firmware-config/derive/site-nodes.js';
 import { epochFiles } from '#firmware-config/paths/epoch-files.js';
 import { storeLogin, type StoreUser } from '#firmware-config/paths/store-files.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
-import { raftLoopback, rqlitedArguments } from '#firmware-config/services/rqlited-arguments.js';
+import {
+  raftLoopback,
+  rqlitedArguments,
+  storeTopology,
+} from '#firmware-config/services/rqlited-arguments.js';
 import { launchRqlited } from '#firmware-config/services/rqlited-launcher.js';
 
 /** rqlited keeps 20 log entries instead of 10,240, and takes a snapshot only for a backup. */
@@ -73,12 +78,11 @@ export class TrialNode {
   async start(flags: readonly string[] = []): Promise<void> {
     const files = epochFiles(this.config);
     await mkdir(files.runFolder, { recursive: true });
-    const [program, ...args] = launchRqlited(files, [
-      this.config.paths.rqlited,
-      ...FLAGS,
-      ...flags,
-      ...rqlitedArguments(this.site, this.config),
-    ]);
+    const [program, ...args] = launchRqlited(
+      files,
+      [this.config.paths.rqlited, ...FLAGS, ...flags, ...rqlitedArguments(this.site, this.config)],
+      renderLearnerFlags(storeTopology(this.site, this.config), 0),
+    );
     const launch = (): void => {
       const child = spawn(program, args, { stdio: ['ignore', 'ignore', 'pipe'] });
       let log = '';
@@ -112,17 +116,19 @@ export class TrialNode {
   /** Restarts rqlited with the identity that the node service gives it in this DR state. */
   async enter(state: EpochState): Promise<void> {
     const { site, config } = this;
-    const files = epochFiles(config);
-    const launch = renderLaunch(state, {
-      own: getNode(site, this.id),
-      peers: site.nodes.filter(({ id }) => id !== this.id),
-      raftPort: site.ports.rqliteRaft,
-      raftLoopback: raftLoopback(site, config),
-    });
     await this.stop('SIGTERM');
-    await mkdir(files.folder, { recursive: true });
-    await writeFile(files.epoch, `${launch}\n`);
+    await new EpochFile(epochFiles(config).epoch, storeTopology(site, config)).update(() => state);
     await this.start();
+  }
+
+  get members(): MemberFiles {
+    return new MemberFiles(epochFiles(this.config));
+  }
+
+  /** Makes a learner an ordinary member from its next start on. */
+  async accept(): Promise<void> {
+    const member = await this.members.find();
+    if (member !== undefined) await this.members.order('accept', member);
   }
 
   /** Returns the replica as an SQLite file. rqlited takes a snapshot first. */

@@ -16,7 +16,7 @@ spec('a full disk under the store', { deadlineMs: 120_000 }, (it) => {
     await writeFile(files.epoch, 'epoch-1 -\n');
     await mkdir(`${folder}/data/epoch-1`, { recursive: true });
     for (const name of ['raft.db', 'recovery.db', 'recovery.db-wal', 'rqlite-restore-123'])
-      await writeFile(`${folder}/data/epoch-1/${name}`, '');
+      await writeFile(`${folder}/data/epoch-1/${name}`, 'x');
     const [program, ...args] = launchRqlited(files, ['ls', `${folder}/data`]);
     assert.is(execFileSync(program, args, { encoding: 'utf8' }), 'raft\nraft.db\nsole-member\n');
   });

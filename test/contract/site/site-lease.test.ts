@@ -54,6 +54,8 @@ spec('the site lease on a real store', { deadlineMs: 90_000 }, (it, before) => {
     const file = new EpochFile(`${folder}/epoch`, topology);
     const roleFile = `${folder}/role`;
     const keeper = new EpochKeeper({
+      members: { find: async () => undefined, order: async () => undefined },
+      takeOver: async () => undefined,
       file,
       topology,
       launchedFile: '',

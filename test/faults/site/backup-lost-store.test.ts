@@ -49,7 +49,11 @@ spec('a store that is lost on all nodes', { deadlineMs: 280_000 }, (it) => {
     };
     await panel.post('accounts', later);
 
-    const move = ['sh', '-c', 'cd /var/lib/wardline && sync && mv rqlite rqlite-before && sync'];
+    const move = [
+      'sh',
+      '-c',
+      'cd /var/lib/wardline && sync && mv rqlite rqlite-before && rm node/founded && sync',
+    ];
     for (const id of NODES) await run(diesWithParent(await box.commandOn(id, move)), { clock });
     await Promise.all(NODES.map((id) => box.kill(id)));
     // A node cannot fail back while the others are still booting.

@@ -1,15 +1,28 @@
-/** One node's store on loopback: a real rqlited, started by the production launcher, with its epoch keeper. */
+/** One node's store on loopback: a real rqlited, started by the production launcher, with the node service's keepers. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { RealClock } from '#cluster/base/clock.js';
-import { lastEpochRaftPort, salvagePorts } from '#cluster/base/epoch-ports.js';
+import {
+  lastEpochRaftPort,
+  renderLearnerFlags,
+  salvagePorts,
+  type StoreTopology,
+} from '#cluster/base/epoch-ports.js';
 import { openLog } from '#cluster/base/log.js';
 import { DrControl } from '#cluster/dr/dr-control.js';
 import { EpochFile } from '#cluster/dr/epoch-file.js';
 import { EpochKeeper } from '#cluster/dr/epoch-keeper.js';
-import { RqliteClient } from '#cluster/store/rqlite-client.js';
+import { layoutOf, votersOf } from '#cluster/base/site-layout.js';
+import { MemberFiles } from '#cluster/dr/member-files.js';
+import { MemberKeeper } from '#cluster/dr/member-keeper.js';
+import { StoreControl } from '#cluster/dr/store-control.js';
+import { every } from '#cluster/base/every.js';
+import { createSerialQueue } from '#cluster/base/serial-queue.js';
+import { compareReplica } from '#cluster/store/compare-replica.js';
+import { RqliteClient, type RaftStatus } from '#cluster/store/rqlite-client.js';
 import { launchRqlited } from '#firmware-config/services/rqlited-launcher.js';
+import { RaftLink } from './raft-link.js';
 import { RQLITED } from './test-rqlited.js';
 import { archiveOutput } from '../daemon-logs.js';
 import { findFreePortRange } from '../free-port.js';
@@ -25,45 +38,128 @@ const TIMERS = ['-raft-timeout=500ms', '-raft-election-timeout=500ms', '-raft-le
 const clock = new RealClock();
 const log = openLog({ name: 'epoch', level: 'error' });
 
-type Member = (typeof NODES)[number];
+const loopbackOf = (address: string): string => address.replace('127.0.0.', '127.0.1.');
+
+type NodeId = (typeof NODES)[number]['id'];
+
+interface Running {
+  readonly keeper: EpochKeeper;
+  readonly control: DrControl;
+  readonly storeControl: StoreControl;
+  readonly stopping: AbortController;
+}
 
 export class EpochNode {
+  readonly id: NodeId;
+  readonly location: string;
   readonly store: RqliteClient;
+  /** Only in a site that started `alone`. Elsewhere the nodes connect directly, which costs less. */
+  readonly link: RaftLink | undefined;
   /** False stands for a node service that cannot reach the others. Raft is not affected. */
   hearsReports = true;
   /** Further flags for the next start of rqlited. */
   flags: readonly string[] = [];
-  readonly #own: Member;
   readonly #port: number;
-  readonly #site: ReadonlyMap<string, EpochNode>;
+  readonly #site: Map<string, EpochNode>;
+  readonly #httpAddress: string;
+  #raftAddress: string;
   #folder: string;
   #child: ChildProcess | undefined;
-  #running: { readonly keeper: EpochKeeper; readonly control: DrControl } | undefined;
+  #running: Running | undefined;
 
-  private constructor(t: TestContext, own: Member, port: number, site: ReadonlyMap<string, EpochNode>) {
-    this.#own = own;
+  private constructor(
+    t: TestContext,
+    id: NodeId,
+    port: number,
+    site: Map<string, EpochNode>,
+    hasLink: boolean,
+  ) {
+    const { address, location } = NODES.find((one) => one.id === id)!;
+    this.id = id;
+    this.location = location;
+    this.#httpAddress = address;
+    this.#raftAddress = address;
     this.#port = port;
-    this.#site = site;
+    this.#site = site.set(id, this);
     this.#folder = makeFolder(t);
-    this.store = new RqliteClient({ host: own.address, port, access: 'plain', clock });
-    t.defer(() => this.powerOff());
+    this.store = new RqliteClient({ host: address, port, access: 'plain', clock });
+    this.link = hasLink ? new RaftLink(address, loopbackOf(address), port + 1) : undefined;
+    t.defer(() => this.powerOff().then(() => this.link?.close()));
   }
 
-  /** A single site has no node b. */
+  /** Starts nodes that found the store together. A single site has no node b. */
   static async startSite(
     t: TestContext,
-    layout: 'pair+dr' | 'single' = 'pair+dr',
-  ): Promise<Readonly<Record<Member['id'], EpochNode>>> {
+    layout: 'pair+dr' | 'pair' | 'single' | 'alone' = 'pair+dr',
+    flags: readonly string[] = [],
+  ): Promise<Readonly<Record<NodeId, EpochNode>>> {
     const port = await findFreePortRange(12);
     const site = new Map<string, EpochNode>();
-    for (const own of NODES.filter(({ id }) => layout !== 'single' || id !== 'b'))
-      site.set(own.id, new EpochNode(t, own, port, site));
+    const ids = { 'pair+dr': 'abd', pair: 'ab', single: 'ad', alone: 'a' }[layout];
+    for (const { id } of NODES)
+      if (ids.includes(id)) new EpochNode(t, id, port, site, layout === 'alone').flags = flags;
     for (const node of site.values()) await node.powerOn();
-    return Object.fromEntries(site) as Record<Member['id'], EpochNode>;
+    return Object.fromEntries(site) as Record<NodeId, EpochNode>;
   }
 
-  get #isSingle(): boolean {
-    return !this.#site.has('b');
+  /** The nodes of this node's site. */
+  get nodes(): readonly EpochNode[] {
+    return [...this.#site.values()];
+  }
+
+  get #topology(): StoreTopology {
+    const describe = (node: EpochNode) => ({
+      id: node.id,
+      address: node.#raftAddress,
+      location: node.location,
+    });
+    return {
+      own: describe(this),
+      peers: this.nodes.filter((node) => node !== this).map(describe),
+      isSingle: layoutOf(this.nodes) === 'single',
+      raftPort: this.#port + 1,
+      raftLoopback: this.link === undefined ? this.#raftAddress : loopbackOf(this.#raftAddress),
+    };
+  }
+
+  get #files() {
+    return { epoch: `${this.#folder}/epoch`, launched: `${this.#folder}/launched` };
+  }
+
+  get members(): MemberFiles {
+    return new MemberFiles(this.#files);
+  }
+
+  get dataFolder(): string {
+    return `${this.#folder}/rqlite`;
+  }
+
+  /** Adds a node to the site, as an admission does. */
+  async admit(t: TestContext, id: NodeId): Promise<EpochNode> {
+    const node = new EpochNode(t, id, this.#port, this.#site, this.link !== undefined);
+    node.flags = this.flags;
+    await node.members.markFounded();
+    await this.applySite();
+    await node.powerOn();
+    return node;
+  }
+
+  async leaveSite(): Promise<void> {
+    await this.powerOff();
+    this.#site.delete(this.id);
+    await this.applySite();
+  }
+
+  /** Changes the Raft address, from the next `applySite` on. */
+  readdress(): void {
+    this.#raftAddress = this.#raftAddress.replace('127.0.0.', '127.0.3.');
+  }
+
+  /** Restarts the running nodes with the current list of nodes. */
+  async applySite(): Promise<void> {
+    const running = this.nodes.filter((node) => node.#running !== undefined);
+    for (const node of running) await node.powerOff();
+    for (const node of running) await node.powerOn();
   }
 
   /** The snapshots of epoch 0. */
@@ -72,8 +168,12 @@ export class EpochNode {
   }
 
   get control(): DrControl {
-    if (this.#running === undefined) throw new Error(`node ${this.#own.id} is off`);
+    if (this.#running === undefined) throw new Error(`node ${this.id} is off`);
     return this.#running.control;
+  }
+
+  get storeControl(): StoreControl {
+    return this.#running!.storeControl;
   }
 
   async readRole(): Promise<string> {
@@ -86,45 +186,49 @@ export class EpochNode {
   }
 
   async powerOn(): Promise<void> {
-    const [own, raftPort] = [this.#own, this.#port + 1];
-    const topology = {
-      own,
-      peers: NODES.filter(({ id }) => id !== own.id && this.#site.has(id)),
-      isSingle: this.#isSingle,
-      raftPort,
-      raftLoopback: own.address,
-    };
+    const topology = this.#topology;
+    const { raftPort } = topology;
     const file = new EpochFile(`${this.#folder}/epoch`, topology);
     this.#spawn();
     await file.open();
-    const keeper: EpochKeeper = new EpochKeeper({
+    const stopping = new AbortController();
+    const inTurn = createSerialQueue();
+    const common = {
+      nodeId: this.id,
       file,
+      members: this.members,
+      storeOf: (id: string) => this.#site.get(id)?.store ?? this.store,
+      restartStore: () =>
+        inTurn(async () => {
+          const isOn = (): boolean => !stopping.signal.aborted;
+          if (isOn()) await this.#end('SIGTERM');
+          if (isOn()) this.#spawn();
+        }),
+      clock,
+      log,
+    };
+    const keeper: EpochKeeper = new EpochKeeper({
+      ...common,
       topology,
+      takeOver: (epoch) => storeControl.takeOver(epoch),
       launchedFile: `${this.#folder}/launched`,
       queryPeer: ({ id }) => {
         const peer = this.#site.get(id);
         const isReachable = peer !== undefined && this.hearsReports && peer.hearsReports;
         return Promise.resolve(isReachable ? peer.#running?.keeper.report() : undefined);
       },
-      storeOf: (id) => this.#site.get(id)?.store ?? this.store,
       outdatedStore: new RqliteClient({
-        host: own.address,
+        host: this.#raftAddress,
         port: salvagePorts(raftPort).http,
         access: 'plain',
         clock,
       }),
-      restartStore: async () => {
-        await this.#end('SIGTERM');
-        if (this.#running?.keeper === keeper) this.#spawn();
-      },
       onFenceChanged: () => undefined,
-      clock,
-      log,
     });
     const control = new DrControl({
-      nodeId: own.id,
-      isDrNode: own.location === 'dr',
-      layout: this.#isSingle ? 'single' : 'pair+dr',
+      nodeId: this.id,
+      isDrNode: this.location === 'dr',
+      layout: layoutOf(this.nodes)!,
       file,
       keeper,
       readOtherSite: () => keeper.peers(),
@@ -134,41 +238,46 @@ export class EpochNode {
       readFreeBytes: () => Promise.resolve(2 ** 40),
       clock,
     });
-    this.#running = { keeper, control };
+    const storeControl: StoreControl = new StoreControl({ ...common, nodes: this.nodes, keeper });
+    this.#running = { keeper, control, storeControl, stopping };
+    const statuses = new Map<string, RaftStatus>();
+    for (const { id, store } of this.nodes)
+      every(1000, { clock, signal: stopping.signal }, () =>
+        store.raftStatus(2000).then(
+          (status) => statuses.set(id, status),
+          () => statuses.delete(id),
+        ),
+      );
+    new MemberKeeper({ ...common, raftPort, recentStatuses: () => statuses, compare: compareReplica }).start(
+      stopping.signal,
+    );
     keeper.start();
   }
 
   async powerOff(): Promise<void> {
     this.#running?.keeper.stop();
+    this.#running?.stopping.abort();
     this.#running = undefined;
     await this.#end('SIGKILL');
   }
 
   /** As firmware-config/services/rqlited-arguments.ts has it. */
   #membership(): readonly string[] {
-    const { address, location } = this.#own;
-    const at = (host: string, port = this.#port + 1): string => `${host}:${String(port)}`;
-    if (!this.#isSingle)
-      return [
-        `-raft-addr=${at(address)}`,
-        '-bootstrap-expect=3',
-        `-join=${NODES.map((node) => at(node.address)).join(',')}`,
-      ];
-    if (location === 'site') return [`-raft-addr=${at(address)}`];
-    return [
-      `-raft-addr=${at(address, lastEpochRaftPort(this.#port + 1))}`,
-      '-raft-non-voter',
-      '-join-attempts=1000',
-      '-join-interval=500ms',
-      `-join=${at(NODES[0].address)}`,
-    ];
+    const { own, raftPort, raftLoopback } = this.#topology;
+    const voters = votersOf(this.nodes);
+    const port = voters.includes(this) ? raftPort : lastEpochRaftPort(raftPort);
+    const addresses = [`-raft-addr=${raftLoopback}:${port}`, `-raft-adv-addr=${own.address}:${port}`];
+    const join = `-join=${voters.map((node) => `${node.#raftAddress}:${raftPort}`).join(',')}`;
+    if (!voters.includes(this))
+      return [...addresses, '-raft-non-voter', '-join-attempts=1000', '-join-interval=500ms', join];
+    return voters.length === 1 ? addresses : [...addresses, `-bootstrap-expect=${voters.length}`, join];
   }
 
   #spawn(): void {
-    const { id, address } = this.#own;
+    const [id, address] = [this.id, this.#httpAddress];
     mkdirSync(`${this.#folder}/rqlite`, { recursive: true });
     const [program, ...args] = launchRqlited(
-      { epoch: `${this.#folder}/epoch`, launched: `${this.#folder}/launched` },
+      this.#files,
       [
         RQLITED,
         `-node-id=${id}`,
@@ -178,6 +287,7 @@ export class EpochNode {
         ...this.#membership(),
         `${this.#folder}/rqlite`,
       ],
+      renderLearnerFlags(this.#topology, 0),
     );
     this.#child = archiveOutput(spawn(program, args), `rqlited-${id}`);
   }
@@ -187,6 +297,9 @@ export class EpochNode {
     if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
     const ended = once(child, 'exit');
     child.kill(signal);
+    // As the unit's stop timeout does.
+    const timer = clock.schedule(5000, () => child.kill('SIGKILL'));
     await ended;
+    timer.cancel();
   }
 }

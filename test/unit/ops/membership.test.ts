@@ -251,7 +251,7 @@ spec('joining a site', (it) => {
     await panel.removeHost({ hostId: 'b' });
     await panel.removeHost({ hostId: 'b' });
     const state = await getFullState(a.node);
-    assert.equal([state.revision, state.site.layout, state.storeRecovery], [3, 'single', 3]);
+    assert.equal([state.revision, state.site.layout], [3, 'single']);
     assert.is.not(state.secrets.storeKey, secrets.storeKey);
 
     Object.assign(credentials, credentialsOf(a, state));
@@ -280,19 +280,19 @@ spec('joining a site', (it) => {
     await assertRejects(async () => panel.removeHost({ hostId: 'b' }), /d does not respond either/);
   });
 
-  it('takes the vote from the DR node of a site that shrinks to one node', async (t) => {
+  it('gives a site that shrinks the layout of its remaining nodes', async (t) => {
     const { a, join } = await openSite(t);
     await join(PARTNER, await makeMachine(t, 'b'));
     await join(DR_NODE, await makeMachine(t, 'd'));
     const summarise = async (hostId: string) => {
-      const { raftIds, next } = await planRemoval(await getFullState(a.node), hostId);
-      return [raftIds, next.site.layout, next.site.locations.length, next.storeRecovery];
+      const next = await planRemoval(await getFullState(a.node), hostId);
+      return [next.site.layout, next.site.locations.length];
     };
-    assert.equal(await summarise('b'), [['b', 'd'], 'single', 2, undefined]);
-    assert.equal(await summarise('d'), [['d'], 'pair', 1, undefined]);
+    assert.equal(await summarise('b'), ['single', 2]);
+    assert.equal(await summarise('d'), ['pair', 1]);
     const second = { ...DR_NODE, hostId: 'e', address: '127.78.0.2', serviceAddress: '127.78.0.12' };
     await join(second, await makeMachine(t, 'e'));
-    assert.equal(await summarise('e'), [['e'], 'pair+dr', 2, undefined]);
+    assert.equal(await summarise('e'), ['pair+dr', 2]);
     await assertRejects(summarise('b'), /no valid site without b/);
   });
 });

@@ -48,7 +48,9 @@ function start(nodeId: 'a' | 'd', state: Partial<EpochState> = {}, reports = new
   const keeper = new EpochKeeper({
     file: file as never,
     topology: { own: { id: nodeId, address: nodeId }, peers, raftPort: 4002, raftLoopback: 'lo' },
+    takeOver: async () => undefined,
     launchedFile: '',
+    members: { find: async () => undefined, order: async () => undefined },
     queryPeer: async ({ id }) => reports.get(id),
     storeOf,
     outdatedStore: storeOf('outdated'),

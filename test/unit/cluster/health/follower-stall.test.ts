@@ -10,6 +10,10 @@ const LEADER: RaftStatus = {
   leaderId: 'a',
   appliedIndex: 20_000,
   lastLogIndex: 20_000,
+  raftId: 'a',
+  address: '',
+  members: [],
+  lastLogTerm: 1,
 };
 const STALLED: RaftStatus = { ...LEADER, nodeId: 'b', state: 'Follower', lastLogIndex: 19_990 };
 

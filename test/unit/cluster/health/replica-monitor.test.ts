@@ -23,6 +23,10 @@ spec('the replica monitor', (it) => {
             leaderId: 'a',
             appliedIndex: hasRestarted ? 0 : appliedIndex,
             lastLogIndex: appliedIndex,
+            raftId: 'a',
+            address: '',
+            members: [],
+            lastLogTerm: 1,
           };
         },
       },
@@ -77,6 +81,10 @@ spec('the replica monitor', (it) => {
         leaderId: 'a',
         appliedIndex: deadlines.length,
         lastLogIndex: 0,
+        raftId: 'a',
+        address: '',
+        members: [],
+        lastLogTerm: 1,
       };
     };
     const replica = { id: 'a', store: { raftStatus } };
@@ -107,6 +115,10 @@ spec('the replica monitor', (it) => {
       leaderId: 'a',
       appliedIndex: store.index,
       lastLogIndex: store.index,
+      raftId: 'a',
+      address: '',
+      members: [],
+      lastLogTerm: 1,
     });
     const raftStatus = async () => {
       store.polls += 1;

@@ -68,10 +68,13 @@ const REVIEWED: Readonly<Record<string, string>> = {
   'ops/console/save-files.ts (2)': "root's own mount point and folder",
   'ops/host/support-bundle.ts (1)': 'sockets',
   'ops/host/usage-monitor.ts (3)': 'a socket, and the free space of the top folders',
+  'ops/host/witness-store.ts (4)':
+    "writes to a folder that is root's on a witness, and reads only a Raft ID from rqlited's",
   'ops/init/packaged-machine.ts (4)':
     'sockets, a file in the config folder, and the PIN, which is written as the owner',
   'ops/init/setup-files.ts (3)': "root's own folders",
-  'ops/membership/this-machine.ts (1)': "root's own top folder",
+  'ops/membership/this-machine.ts (2)':
+    "root's own top folder, and the node's folder before any service has run",
   'ops/membership/repair-snapshot.ts (2)': 'reads and writes as the owner',
   'ops/network/change-files.ts (2)': "the top folder and the host service's folder, which are root's",
   'ops/reset/copy-check.ts (4)': 'only lists and reads, and prints no content',

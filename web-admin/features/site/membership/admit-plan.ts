@@ -10,6 +10,7 @@ import {
   ABSENCE_MS,
   DEADLINE_MS,
   PATIENCE_MS,
+  settleStoreStep,
   waitForIdleStep,
   waitForSync,
   type ChangeServices,
@@ -57,6 +58,7 @@ class Admission {
         isPointOfNoReturn: true,
       })),
       step(`startHost:${node}`, (context) => this.#start(context)),
+      ...(joinRole === 'vault' ? [] : [settleStoreStep(this.#site, node)]),
       ...(joinRole === 'full' ? forFullNode : []),
       patiently(`enterService:${node}`, (context) => this.#enterService(context)),
     ];

@@ -97,6 +97,11 @@ export const messages = {
     zh: '在 {node} 上应用新的站点配置',
   },
   'operationStep.startHost': { en: 'Configure and start {node}', zh: '配置并启动 {node}' },
+  'operationStep.settleStore': { en: 'Update the members of the store', zh: '更新数据库集群成员' },
+  'finding.storeKeptBy': {
+    en: 'The store had no quorum, and continues from the copy on {value}',
+    zh: '数据库已无法定多数，现以 {value} 上的副本继续运行',
+  },
   'operationStep.synchronise': { en: 'Synchronise the store to {node}', zh: '向 {node} 同步数据库' },
   'operationStep.selfTestHost': { en: 'Place a self-test call on {node}', zh: '在 {node} 上进行自检呼叫' },
   'operationStep.enterService': { en: 'Put {node} into service', zh: '将 {node} 投入服务' },

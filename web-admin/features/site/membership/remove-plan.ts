@@ -9,6 +9,7 @@ import {
   ABSENCE_MS,
   DEADLINE_MS,
   PATIENCE_MS,
+  settleStoreStep,
   waitForIdleStep,
   waitForSync,
   type ChangeServices,
@@ -35,6 +36,7 @@ function listSteps(services: ChangeServices, params: Params): readonly Step[] {
         return {};
       }),
     ),
+    settleStoreStep(site),
     step(`synchronise:${own}`, (context) =>
       retryFor(site.clock, PATIENCE_MS, context.signal, () => checkStore(site, own, context)),
     ),

@@ -28,10 +28,11 @@ const SHOWN_MS = 3_600_000;
 const node = SiteNodeSchema.properties;
 const params = Type.Object({ invitationId: text(64, hints.tokenId.en) });
 
-/** Refuses the changes that the site config allows, but that would lose keys or a vote. */
+/** Refuses the changes that the site config allows, but that would lose keys or the store. */
 async function assertHarmless(
-  { vaults, commands, live }: Parts,
+  { vaults, commands }: Parts,
   kind: InvitationStatus['kind'],
+  newHostId: string,
 ): Promise<void> {
   if (kind === 'vault' || kind === 'drVault') {
     const location = kind === 'vault' ? 'site' : 'dr';
@@ -40,13 +41,11 @@ async function assertHarmless(
     if (current !== undefined && current.status?.state !== 'uninitialised')
       throw membershipErrors.JOIN_VAULT_HAS_KEYS({ hostId });
   }
-  const hasDr = live.siteSnapshot().nodes.some(({ location }) => location === 'dr');
-  if (
-    hasDr &&
-    (kind === 'dr' || kind === 'witness') &&
-    (await commands.ask('node', 'drStatus')).own.epoch > 0
-  )
-    throw membershipErrors.JOIN_AFTER_PROMOTION();
+  if (kind === 'replacement') await commands.ask('node', 'checkStoreLoss', { hostId: newHostId });
+  if (kind !== 'dr') return;
+  // With a second DR node, the phase would come from the store's lease, which knows nothing of this promotion.
+  const { own } = await commands.ask('node', 'drStatus');
+  if (own.isFenced || own.phase !== 'waiting') throw membershipErrors.JOIN_WHILE_PROMOTED();
 }
 
 async function findOperationId({ operations, clock }: Parts): Promise<string | null> {
@@ -109,7 +108,7 @@ export const routes = {
       expiresWallMs: Type.Number(),
     }),
     async handle({ parts, host, body, audit }) {
-      await assertHarmless(parts, body.kind);
+      await assertHarmless(parts, body.kind, body.hostId);
       const created = await host('invite', body);
       audit('joinTokenCreated', body.hostId, {
         joinId: created.invitationId,
@@ -144,7 +143,7 @@ export const routes = {
       const { hosts, invitations } = await host('membership');
       const invitation = invitations.find(({ invitationId }) => invitationId === params.invitationId);
       if (invitation?.words !== body.words) throw membershipErrors.JOIN_NOT_WAITING();
-      if (invitation.state === 'waiting') await assertHarmless(parts, invitation.kind);
+      if (invitation.state === 'waiting') await assertHarmless(parts, invitation.kind, invitation.host.id);
       const others = hosts
         .map(({ id }) => id)
         .filter((id) => id !== settings.node && id !== invitation.host.id);
@@ -173,11 +172,7 @@ export const routes = {
     async handle({ parts, settings, operations, host, account, body: { hostId, mayInterrupt } }) {
       await host('checkRemoval', { hostId });
       const { hosts } = await host('membership');
-      // From the first promotion on, the store's members have other IDs, and the DR node leads every change of them.
-      const isNode = hosts.some(({ id, role }) => id === hostId && role !== 'vault');
-      const hasDr = hosts.some(({ location }) => location === 'dr');
-      if (isNode && hasDr && (await parts.commands.ask('node', 'drStatus')).own.epoch > 0)
-        throw membershipErrors.REMOVAL_AFTER_PROMOTION();
+      await parts.commands.ask('node', 'checkStoreLoss', { hostId });
       const others = hosts.map(({ id }) => id).filter((id) => id !== settings.node && id !== hostId);
       const { operationId } = await operations.start({
         kind: REMOVAL_KIND,

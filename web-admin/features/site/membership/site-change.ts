@@ -2,8 +2,9 @@
 import type { Client } from '#cluster/base/contract.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { MembershipContract } from '#cluster/contracts/membership.js';
+import { drErrors } from '#cluster/dr/errors.js';
 import { membershipErrors } from '#ops/membership/errors.js';
-import type { Step } from '#ops/runner/plan.js';
+import type { Findings, Step } from '#ops/runner/plan.js';
 import { retryFor, type DrillSite } from '../drills/drill-site.js';
 
 export interface ChangeServices {
@@ -18,6 +19,8 @@ export const DEADLINE_MS = PATIENCE_MS + 30_000;
 /** Longer than a restart of a host service. */
 export const ABSENCE_MS = 20_000;
 
+/** A learner may have to fetch the whole store over a WAN. */
+const CATCH_UP_MS = 900_000;
 const IDLE_WAIT_MS = 600_000;
 const POLL_INTERVAL_MS = 500;
 
@@ -32,6 +35,29 @@ export function waitForIdleStep(site: DrillSite): Step {
           throw membershipErrors.JOIN_CALLS_IN_PROGRESS();
         return {};
       }),
+  };
+}
+
+/**
+ * Waits until each running node is the member of the store that it should be. If the change has made a quorum impossible,
+ * the node with the newest copy first becomes the sole voter (docs/adr/0126).
+ * @param requiredId A node that must not be absent.
+ */
+export function settleStoreStep(site: DrillSite, requiredId?: string): Step {
+  return {
+    id: 'settleStore',
+    deadlineMs: CATCH_UP_MS + 30_000,
+    run: ({ signal }) => {
+      let findings: Findings = {};
+      return retryFor(site.clock, CATCH_UP_MS, signal, async () => {
+        const { node } = site.snapshot();
+        const takeOver = await site.command(node, 'node', 'settleStore', { requiredId: requiredId ?? node });
+        if (takeOver === null) return findings;
+        const { nodeId } = takeOver;
+        findings = { storeKeptBy: nodeId.toUpperCase() };
+        throw drErrors.STORE_NOT_SETTLED({ node: nodeId, problem: 'it is becoming the sole voter' });
+      });
+    },
   };
 }
 

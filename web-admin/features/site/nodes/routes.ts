@@ -92,7 +92,14 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
     'controlService',
   ]),
   business: new Set<MethodName<Contracts['business']>>(['status', 'testInterface', 'testInterfaces']),
-  node: new Set<MethodName<Contracts['node']>>(['move', 'restart', 'confirm', 'drStatus']),
+  node: new Set<MethodName<Contracts['node']>>([
+    'move',
+    'restart',
+    'confirm',
+    'drStatus',
+    'rebuildReplica',
+    'takeOverStore',
+  ]),
   shadow: new Set<MethodName<Contracts['shadow']>>(['runStep', 'removeInstance']),
 };
 

@@ -20,7 +20,7 @@ const PrimaryNodeView = Type.Object({
 export const PromotionView = Type.Object({
   drNodeId: Type.String(),
   isAutomatic: Type.Boolean({ description: 'The DR site promotes itself (the two-two-one layout).' }),
-  epoch: Type.Integer({ description: 'The number of promotions so far.' }),
+  epoch: Type.Integer({ description: 'The number of promotions, and of takeovers of the store, so far.' }),
   phase: Type.Enum(['waiting', 'promoting', 'serving', 'returning', 'handingBack']),
   nodes: Type.Array(PrimaryNodeView),
   hasQuorum: Type.Boolean(),

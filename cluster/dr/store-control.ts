@@ -1,0 +1,118 @@
+/** The commands with which an operation changes the members of the store (docs/adr/0126). Each is safe to repeat. */
+import { layoutOf, votersOf } from '../base/site-layout.js';
+import type { StoreTakeOver } from '../contracts/node-service.js';
+import type { RqliteClient } from '../store/rqlite-client.js';
+import type { EpochFile } from './epoch-file.js';
+import type { EpochKeeper } from './epoch-keeper.js';
+import { drErrors } from './errors.js';
+import type { MemberFiles } from './member-files.js';
+import { assertDispensable, checkTakeOver, decideSettlement, type StoreCopy } from './raft-members.js';
+
+export interface StoreControlOptions {
+  readonly nodeId: string;
+  /** All nodes of the site, including this one and a witness. */
+  readonly nodes: readonly { readonly id: string; readonly location: string }[];
+  readonly file: EpochFile;
+  readonly members: MemberFiles;
+  readonly keeper: Pick<EpochKeeper, 'findReport' | 'requestTakeOver'>;
+  readonly storeOf: (nodeId: string) => RqliteClient;
+}
+
+const STATUS_TIMEOUT_MS = 1500;
+const REMOVE_TIMEOUT_MS = 3000;
+
+export class StoreControl {
+  readonly #options: StoreControlOptions;
+
+  constructor(options: StoreControlOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Checks that the site can do without the store of a machine that is switched off.
+   * @throws STORE_ONLY_COPY
+   */
+  async checkLoss(hostId: string): Promise<void> {
+    assertDispensable(await this.#survey(({ id }) => id !== hostId), hostId);
+  }
+
+  /**
+   * Has this node's Raft directory set aside, and the node rejoin as a learner. It does not wait for either.
+   * @throws STORE_ONLY_COPY, STORE_NEWEST_COPY, STORE_NOT_SETTLED
+   */
+  async rebuild(): Promise<void> {
+    const { nodeId, file, members } = this.#options;
+    const member = await members.find();
+    if (member === undefined)
+      throw drErrors.STORE_NOT_SETTLED({ node: nodeId, problem: 'rqlited is stopped, or its disk is full' });
+    if (member.isLearner) return;
+    const own = await this.#survey(({ id }) => id === nodeId);
+    assertDispensable([...own, ...(await this.#survey(({ id }) => id !== nodeId))], nodeId);
+    if (file.state.storeMode !== 'salvage') return members.order('rebuild', member);
+    // An outdated directory that cannot be merged stays where it is, like that of any earlier epoch.
+    await file.update((state) =>
+      state.storeMode === 'salvage' ? { ...state, storeMode: 'replica', folderEpoch: state.epoch } : state,
+    );
+  }
+
+  /**
+   * Starts the next epoch with this node as its sole voter. The other nodes then merge their records and rejoin.
+   * @param epoch The epoch to end. Nothing happens if it has ended already.
+   * @throws STORE_NEEDS_MAJORITY, DR_EPOCH_FILE, and the errors of `checkTakeOver`.
+   */
+  async takeOver(epoch: number): Promise<void> {
+    const { nodeId, nodes, file } = this.#options;
+    if (layoutOf(nodes) === 'two-two-one') throw drErrors.STORE_NEEDS_MAJORITY();
+    const copies = await this.#survey();
+    await file.update((state) => {
+      if (state.epoch !== epoch) return state;
+      const isLossless = checkTakeOver(copies, nodeId);
+      return {
+        ...state,
+        epoch: epoch + 1,
+        storeMode: 'sole',
+        isFenced: false,
+        replicatedWallMs: 0,
+        isLossless,
+        isDrill: state.phase !== 'waiting' && state.isDrill === true,
+        mustHoldWork: !isLossless || (state.phase !== 'waiting' && state.mustHoldWork === true),
+      };
+    });
+  }
+
+  /**
+   * Removes the members that have left the site, and checks the others.
+   * @returns Null once every running node is the member that it should be, or the takeover that it has started.
+   * @throws STORE_NOT_SETTLED until then, STORE_UNAVAILABLE, STORE_NO_LEADER
+   */
+  async settle(requiredId = this.#options.nodeId): Promise<StoreTakeOver | null> {
+    const step = decideSettlement(await this.#survey(), requiredId);
+    if (step.next === 'done') return null;
+    if (step.next === 'takeOver') {
+      const takeOver = { nodeId: step.nodeId, epoch: step.epoch };
+      if (step.nodeId === this.#options.nodeId) await this.takeOver(step.epoch);
+      else this.#options.keeper.requestTakeOver(takeOver);
+      return takeOver;
+    }
+    if (step.next === 'remove')
+      await this.#options.storeOf(step.nodeId).removeMember(step.raftId, REMOVE_TIMEOUT_MS);
+    const problem = step.next === 'wait' ? step.problem : `it is removing ${step.raftId}`;
+    throw drErrors.STORE_NOT_SETTLED({ node: step.nodeId, problem });
+  }
+
+  #survey(isWanted: (node: { readonly id: string }) => boolean = () => true): Promise<StoreCopy[]> {
+    const { nodes, keeper, storeOf } = this.#options;
+    return Promise.all(
+      nodes.filter(isWanted).map(async (node) => {
+        const [report, status] = await Promise.all([
+          keeper.findReport(node.id),
+          storeOf(node.id)
+            .raftStatus(STATUS_TIMEOUT_MS)
+            .catch(() => undefined),
+        ]);
+        const hasVote = votersOf(nodes).includes(node);
+        return { nodeId: node.id, location: node.location, hasVote, report, status };
+      }),
+    );
+  }
+}
