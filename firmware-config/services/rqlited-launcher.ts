@@ -145,7 +145,7 @@ const REPAIR_SNAPSHOT = [
 const SCRIPT = [
   'set -e; file=$1; launched=$2; root=$3; data=$3; learner=$4; shift 4; folder=; peers=; flags=',
   `guard() { ${GUARD}; }; has_room() { ${HAS_ROOM}; }`,
-  '[ ! -e "$file" ] || { read -r folder peers flags; read -r state; [ -z "$folder" ] || read -r learner || true; } <"$file"',
+  '[ ! -e "$file" ] || { read -r folder peers flags; read -r state || true; [ -z "$folder" ] || read -r learner || true; } <"$file"',
   // A directory that has left epoch 0 must never meet the nodes of epoch 0 again.
   '[ -n "$folder" ] || [ ! -e "$data/recovered" ] || { echo "the epoch file $file is missing" >&2; exit 1; }',
   'echo "$folder $peers $flags" >"$launched"; chmod 644 "$launched"; mkdir -p "$data"',

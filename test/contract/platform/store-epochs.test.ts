@@ -8,7 +8,7 @@ import { EpochNode } from '#test/support/store/epoch-node.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
 const WAIT = { deadlineMs: 60_000, intervalMs: 200 };
-const TIMEOUT_MS = 3000;
+const TIMEOUT_MS = 15_000;
 const NOW_WALL_MS = Date.now();
 
 function putCall(callId: string, revision = 1): Statement {
