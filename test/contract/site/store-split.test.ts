@@ -13,7 +13,7 @@ import { eventually, Ledger, settle, TIMEOUT_MS } from '#test/support/store/memb
 const PAUSE_MS = 2500;
 const COMPACTING = ['-raft-snap=32', '-raft-snap-int=200ms'];
 const CASES = [
-  ['a b', 'a', 'young', 120],
+  ['a b', 'a', 'young', 180],
   ['a b', 'a', 'young', 10],
   ['a b', 'b', 'young', 250],
   ['a b', 'a', 'compacted', 200],
