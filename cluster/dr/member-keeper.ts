@@ -69,7 +69,13 @@ export class MemberKeeper {
   async #work(): Promise<void> {
     const { nodeId, file, members } = this.#options;
     const member = await members.find();
-    if (member === undefined || file.state.storeMode === 'salvage') return;
+    // The epoch keeper is about to end a member of an earlier epoch.
+    if (
+      member === undefined ||
+      member.raftId.includes('.salvage') ||
+      epochOfRaftId(member.raftId) !== file.state.epoch
+    )
+      return;
     if (await members.hasOrder(member)) return this.#restartFor(member);
     if (member.isLearner) return this.#examineLearner(member);
     if (!this.#isFounded) {

@@ -52,11 +52,12 @@ spec('a store that has lost its state', { deadlineMs: 240_000 }, (it) => {
       await lost.powerOn();
       const rejoin = async () => {
         // With a quorum, the nodes need no operation.
-        if (!voterIds.includes('d')) assert.is(await settle(survivor, lost), survivor.id.toUpperCase());
+        const keptBy = voterIds.includes('d') ? undefined : await settle(survivor, lost);
         await eventually('it votes again', async () =>
           assert.is(await survivor.storeControl.settle(lostId), null),
         );
         await ledger.assertOneStore(a, voterIds);
+        assert.is(keptBy, voterIds.includes('d') ? undefined : survivor.id.toUpperCase());
       };
       await Promise.race([split, rejoin()]);
       assert.ok(lost.link!.hasPaused);
