@@ -277,17 +277,17 @@ function openServices(
   { site, own, clock }: Parts,
   certificate: ClusterCertificate<Credentials>,
 ): { readonly vaults: Vaults; readonly archives: Archives } {
-  type Host = Readonly<Record<'id' | 'location' | 'address', string>>;
-  const distance = ({ id, location }: Host): number =>
-    Number(id !== own.id) + Number(location !== own.location);
+  type Host = Readonly<Record<'id' | 'location' | 'address', string> & { hostId?: string }>;
+  const distance = ({ id, hostId = id, location }: Host): number =>
+    Number(hostId !== own.id) + Number(location !== own.location);
   const connect = <C extends Contract>(
     service: 'recorder' | 'vault',
     hosts: readonly Host[],
   ): ServiceHost<C>[] =>
     hosts
       .toSorted((a, b) => distance(a) - distance(b))
-      .map(({ id, location, address }) => {
-        const target = { peer: { service, hostId: id }, address, port: site.ports[service] };
+      .map(({ id, hostId = id, location, address }) => {
+        const target = { peer: { service, hostId }, address, port: site.ports[service] };
         let current: { readonly credentials: Credentials; readonly client: Client<Contract> } | undefined;
         const ask = createClient<C>(async (method, params) => {
           const credentials = await certificate.get();
@@ -298,7 +298,7 @@ function openServices(
             };
           return current.client(method, params);
         });
-        return { id, location, ask };
+        return { id, hostId, location, ask };
       });
   const fullNodes = site.nodes.filter(({ role }) => role === 'full');
   return {
@@ -329,8 +329,8 @@ function openAudit(
         id,
         ask: createClient<AuditPeerContract>((...request) => peers.audit(id, ...request)),
       })),
-    vaults: vaults.all.map(({ id, ask }) => ({
-      id,
+    vaults: vaults.all.map(({ hostId, ask }) => ({
+      id: hostId,
       readHeads: async () => (await ask('status')).auditHeads,
     })),
     store,

@@ -347,6 +347,7 @@ async function openDurable(
   const changes = new ChangeFeed(database).start(clock);
   dataKey.follow(database, changes, { clock, log });
   const store = await openRecords({
+    siteNodeIds: site.nodes.map(({ id }) => id),
     dataKey,
     node: own.id,
     folder,

@@ -38,13 +38,14 @@ function findPeerVault(site: Site, ownId: string, credentials: Credentials): Pee
   if (other === undefined) return undefined;
   const client = mtlsClient<KeyVaultContract>({
     credentials,
-    peer: { service: 'vault', hostId: other.id },
+    peer: { service: 'vault', hostId: other.hostId },
     address: other.address,
     port: site.ports.vault,
     deadlineMs: PEER_DEADLINE_MS,
   });
   return {
     id: other.id,
+    hostId: other.hostId,
     fetchCertificates: () => client('certificates'),
     fetchSm2Key: async (fingerprint) => (await client('sm2Key', { fingerprint })).publicKey,
   };
@@ -63,7 +64,7 @@ async function main(): Promise<void> {
   const config = findVault(site, node.nodeId);
   if (config === undefined) throw vaultErrors.VAULT_NOT_CONFIGURED({ hostId: node.nodeId });
   const clock = new RealClock();
-  const log = openLog({ name: 'vault', node: config.id });
+  const log = openLog({ name: 'vault', node: config.hostId });
   const credentials = await followCredentials(pkiFiles(node, 'vault'), clock);
   const { folder, socket } = vaultFiles(node);
   process.umask(0o077);

@@ -159,6 +159,7 @@ function describe(parts: Parts): VaultStatus {
     keys,
     retentionYears: retention.years,
     readsOpus: true,
+    hasOfferedExport: parts.keyExports.hasOffer,
     approvers: approvers.list(),
     auditHeads: witness.heads,
     breakGlass: accesses.breakGlass,
@@ -349,7 +350,7 @@ export function createVault(options: VaultOptions): Vault {
     const isNode = nodeIds.includes(hostId);
     const isPanel = service === 'admin' && isNode;
     const isEncrypter =
-      (service === 'recorder' && isNode) || (service === 'vault' && hostId === peerVault?.id);
+      (service === 'recorder' && isNode) || (service === 'vault' && hostId === peerVault?.hostId);
     const methods = Object.entries(
       implement(KEY_VAULT_CONTRACT, panelHandlers(parts, peer), invalidParam),
     ).filter(([method]) => isPanel || (isEncrypter && PUBLIC_KEYS.has(method)));

@@ -68,12 +68,12 @@ interface RecorderContext extends Configs {
 
 function createKeySupply({ site, node, credentials, clock, log }: RecorderContext): KeySupply {
   const vaults = new Map(
-    vaultsOf(site).map(({ id, address }) => [
+    vaultsOf(site).map(({ id, hostId, address }) => [
       id,
       credentials &&
         mtlsClient<KeyVaultContract>({
           credentials,
-          peer: { service: 'vault', hostId: id },
+          peer: { service: 'vault', hostId },
           address,
           port: site.ports.vault,
           deadlineMs: VAULT_DEADLINE_MS,

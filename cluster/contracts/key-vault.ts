@@ -160,6 +160,8 @@ export interface VaultStatus {
   readonly retentionYears: Readonly<Record<RetentionClass, number>>;
   /** Absent in a release that refuses the key of an Opus segment. */
   readonly readsOpus?: true;
+  /** A panel has offered an export, which the custodians can restore. Absent in release 1.2. */
+  readonly hasOfferedExport?: boolean;
   readonly approvers: readonly ApproverState[];
   /** The newest head of each audit log that the vault has seen, with the vault's signature. */
   readonly auditHeads: readonly { readonly head: TreeHead; readonly signature: Signature }[];

@@ -1,6 +1,6 @@
 /** The host service's methods for adding, replacing and removing the machines and keys of a site. They are part of host.ts. */
 import { method, type ParamsOf } from '../base/contract.js';
-import { integer, oneOf, optional, text } from '../base/params.js';
+import { boolean, integer, oneOf, optional, text } from '../base/params.js';
 
 export const INVITATION_KINDS = ['node', 'dr', 'witness', 'vault', 'drVault', 'replacement'] as const;
 
@@ -91,7 +91,7 @@ export const MEMBERSHIP_CONTRACT = {
   /** Checks that a machine can be removed now, and changes nothing. */
   checkRemoval: method({ hostId: text(8) }).returns<null>(),
   /** Writes the next revision of the site config, without the machine. It is safe to repeat, and cannot be undone. */
-  removeHost: method({ hostId: text(8) }).returns<null>(),
+  removeHost: method({ hostId: text(8), keepsServiceAddress: optional(boolean) }).returns<null>(),
   /** Has a host, which may be this one, apply this node's revision. It returns at once; repeat it to see the result. */
   syncHost: method({ hostId: text(8) }).returns<SyncStatus>(),
   rotationStatus: method({}).returns<RotationStatus>(),

@@ -64,7 +64,16 @@ const PROBLEMS: Readonly<Record<Exclude<RejoinState, 'voter'>, string>> = {
 };
 
 /**
- * @param needed The state that every node of the primary site must have reached.
+ * Returns the nodes that a failback goes ahead without. In two-two-one, a dead node cannot be removed, and the store has
+ * its quorum without it, so one primary node is enough.
+ */
+export function listAbsentNodeIds({ layout, peers }: DrStatus): readonly string[] {
+  const silentIds = peers.filter(({ report }) => report === null).map(({ nodeId }) => nodeId);
+  return layout === 'two-two-one' && silentIds.length < peers.length ? silentIds : [];
+}
+
+/**
+ * @param needed The state that the nodes of the primary site must have reached.
  * @throws DR_NOT_PROMOTED, DR_NODE_NOT_REJOINED, and the errors of `assertIsDrNode`.
  */
 export function assertMayFailBack(status: DrStatus, needed: 'replica' | 'voter'): void {
@@ -72,7 +81,7 @@ export function assertMayFailBack(status: DrStatus, needed: 'replica' | 'voter')
   if (status.own.phase === 'waiting') throw drErrors.DR_NOT_PROMOTED();
   for (const peer of status.peers) {
     const state = decideRejoinState(peer, status.own.epoch);
-    if (state === 'voter' || state === needed) continue;
+    if (state === 'voter' || state === needed || listAbsentNodeIds(status).includes(peer.nodeId)) continue;
     const problem = peer.report?.problem ?? PROBLEMS[state];
     throw drErrors.DR_NODE_NOT_REJOINED({ node: peer.nodeId, problem });
   }

@@ -3,6 +3,7 @@ import { isIPv4 } from 'node:net';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { fillHint } from '#cluster/base/text-table.js';
 import { withDevices } from '../derive/devices.js';
+import type { Site } from '../derive/site-nodes.js';
 import { withStaff, type Staff } from '../derive/staff.js';
 import { withChecksum } from '../load/config-checksum.js';
 import { findLeadingZeros } from '../schema/leading-zeros.js';
@@ -11,7 +12,7 @@ import type { Telephony } from '#cluster/schema/telephony.js';
 import { checkDuplicates } from '../validate/check-lists.js';
 import { checkAgainstSchema } from '#cluster/schema/check-schema.js';
 import { configHints } from '#cluster/schema/hints.js';
-import { checkTelephony, type TelephonyContext } from '../validate/check-telephony.js';
+import { checkTelephony, findUnknownNodes, type TelephonyContext } from '../validate/check-telephony.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 
 const HOST_NAME = /^([a-z\d]([a-z\d-]{0,61}[a-z\d])?\.)*[a-z]([a-z\d-]{0,61}[a-z\d])?$/i;
@@ -19,12 +20,16 @@ const HOST_NAME = /^([a-z\d]([a-z\d-]{0,61}[a-z\d])?\.)*[a-z]([a-z\d-]{0,61}[a-z
 /**
  * Finds what a user must not enter, but what does not stop a node whose telephony.json has always had it.
  */
-function findEntryProblems({ seats, trunks, phoneNetworks, unpinnedNetworks }: Devices): Problem[] {
+function findEntryProblems(
+  { seats, trunks, phoneNetworks, unpinnedNetworks }: Devices,
+  site: Site,
+): Problem[] {
   const addresses = trunks.map(
     ({ host, port, transport, user }) =>
       `${user === undefined ? '' : `${user}@`}${host.toLowerCase()}:${String(port)} ${transport}`,
   );
   return [
+    ...findUnknownNodes(seats, site),
     ...findLeadingZeros({ trunks, phoneNetworks, unpinnedNetworks }, ''),
     ...checkDuplicates('trunks', 'host', addresses, configHints.duplicateTrunk.en),
     ...trunks.flatMap(({ host }, index) =>
@@ -59,10 +64,10 @@ export function parseDevices(input: unknown): Devices {
 }
 
 /** Returns the entry problems that `before` did not have. */
-export function findNewEntryProblems(devices: Devices, before: Devices): Problem[] {
+export function findNewEntryProblems(devices: Devices, before: Devices, site: Site): Problem[] {
   const textOf = ({ problem }: Problem): string => problem.replace(/\[\d+\]$/, '');
-  const known = new Set(findEntryProblems(before).map(textOf));
-  return findEntryProblems(devices).filter((one) => !known.has(textOf(one)));
+  const known = new Set(findEntryProblems(before, site).map(textOf));
+  return findEntryProblems(devices, site).filter((one) => !known.has(textOf(one)));
 }
 
 export interface DevicesToCheck {
@@ -83,7 +88,7 @@ export function checkDevicesChange(
 ): string {
   const devices = parseDevices(config);
   const problems = [
-    ...(before === undefined ? [] : findNewEntryProblems(devices, before)),
+    ...(before === undefined ? [] : findNewEntryProblems(devices, before, context.site)),
     ...checkTelephony(withStaff(withDevices(telephony, devices), staff), context),
   ];
   if (problems.length > 0) throw invalidConfig('devices', problems);

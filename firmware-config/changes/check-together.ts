@@ -39,7 +39,7 @@ export function checkTogether(
   const { config, problems } = checkAgainstSchema(SettingsSchema, settings);
   if (problems.length > 0) throw invalidConfig('settings', problems);
   const devices = parseDevices(devicesInput);
-  const entered = before === undefined ? [] : findNewEntryProblems(devices, before);
+  const entered = before === undefined ? [] : findNewEntryProblems(devices, before, site);
   if (entered.length > 0) throw invalidConfig('devices', entered);
   const served = withSettings(withStaff(withDevices(given, devices), staff as Staff), config as Settings);
   const telephony = parseTelephony(withoutOrphanedQueues(served, routing), { routing, site });

@@ -40,9 +40,11 @@ export function dispatchNodeOfSeat(
   { dispatchNode, extension }: Pick<TelephonySeat, 'dispatchNode' | 'extension'>,
   nodes: readonly string[],
 ): string {
+  // A seat may prefer a node of the other site, or one that has been removed.
+  if (dispatchNode !== undefined && nodes.includes(dispatchNode)) return dispatchNode;
   let sum = 0;
   for (const digit of extension) sum += Number(digit);
-  return dispatchNode ?? nodes[sum % nodes.length] ?? '';
+  return nodes[sum % nodes.length] ?? '';
 }
 
 /** Returns the department for calls that no other takes, most likely the switchboard. */

@@ -16,6 +16,7 @@ import { checkSignIn } from '../validate/check-sign-in.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 import { SiteConfigSchema, type SiteNode } from '../schema/site.js';
 import type { Site } from '../derive/site-nodes.js';
+import { vaultsOf } from '../derive/vaults.js';
 
 function checkLocations(site: Site): Problem[] {
   const problems: Problem[] = [];
@@ -137,7 +138,7 @@ function checkVaults(site: Site): Problem[] {
     ...site.locations.map(({ gateway }) => gateway),
     ...site.nodes.flatMap(({ address, serviceAddress }) => [address, serviceAddress]),
   ];
-  return vaults.flatMap(({ id, location, address }, index): Problem[] => {
+  return vaults.flatMap(({ id, vaultId, location, address }, index): Problem[] => {
     const report = (field: string, problem: string, fix: string): Problem[] => [
       { path: `vaults[${String(index)}].${field}`, problem, fix },
     ];
@@ -146,6 +147,12 @@ function checkVaults(site: Site): Problem[] {
       return report('location', `"${location}" already has a vault`, 'List one vault for each location.');
     if (earlier.some((other) => other.id === id))
       return report('id', `"${id}" is listed twice`, configHints.separateVaultHost.en);
+    if (vaultsOf(site).some((other) => other.location !== location && other.id === vaultId))
+      return report(
+        'vaultId',
+        `both vaults would be named "${String(vaultId)}"`,
+        configHints.uniqueNodeName.en,
+      );
     if (countNodesAt(site.nodes, location) === 0)
       return report('location', `"${location}" has no node`, 'Remove this vault.');
     const node = site.nodes.find((candidate) => candidate.id === id);

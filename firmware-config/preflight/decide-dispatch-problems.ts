@@ -1,7 +1,8 @@
 /**
- * Reports departments that only one node serves (find-one-sided.ts) to the author of the config. A node still accepts
- * such a config, because there may be few seats and it worked before. Pure.
+ * Reports unknown nodes, and departments that only one node serves (find-one-sided.ts), to the author of the config. A
+ * node still accepts such a config, because there may be few seats and it worked before. Pure.
  */
+import { findUnknownNodes } from '../validate/check-telephony.js';
 import { findOneSided, type ServingConfigs } from '../validate/find-one-sided.js';
 import type { Problem } from '#cluster/schema/problems.js';
 import type { Site } from '../derive/site-nodes.js';
@@ -11,7 +12,7 @@ export function decideDispatchProblems(site: Site, calls: ServingConfigs): reado
     .filter(({ location, role }) => location === 'site' && role === 'full')
     .map(({ id }) => id)
     .toSorted();
-  return findOneSided(nodes, calls).map(({ departmentId, node, seatIndex, isOfEmergencies }) => {
+  const oneSided = findOneSided(nodes, calls).map(({ departmentId, node, seatIndex, isOfEmergencies }) => {
     const other = nodes.find((id) => id !== node) ?? '';
     const whose = isOfEmergencies
       ? `that takes emergency calls for "${departmentId}"`
@@ -22,4 +23,6 @@ export function decideDispatchProblems(site: Site, calls: ServingConfigs): reado
       fix: `Set "dispatchNode": "${other}" on this seat or another of these seats.`,
     };
   });
+  const unknown = findUnknownNodes(calls.telephony.seats, site);
+  return [...unknown.map((one) => ({ ...one, path: `telephony.${one.path}` })), ...oneSided];
 }

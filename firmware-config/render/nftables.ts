@@ -196,7 +196,10 @@ function fullNodeRules(site: Site, node: NodeConfig): string[] {
 /** Opens a vault's port to the full nodes and the other vault. */
 function vaultRules(site: Site, hostId: string): string[] {
   if (findVault(site, hostId) === undefined) return [];
-  const clients = [...site.nodes.filter(({ role }) => role === 'full'), ...vaultsOf(site)];
+  const clients = [
+    ...site.nodes.filter(({ role }) => role === 'full'),
+    ...vaultsOf(site).map(({ hostId: id, address }) => ({ id, address })),
+  ];
   const addresses = new Set(clients.filter(({ id }) => id !== hostId).map(({ address }) => address));
   if (addresses.size === 0) return [];
   return [`    ip saddr { ${[...addresses].join(', ')} } tcp dport ${String(site.ports.vault)} accept`];

@@ -55,6 +55,13 @@ const VaultSchema = Type.Object(
     location: Type.Enum(['site', 'dr'], {
       description: fillHint(requestHints.use, { choices: '"site" or "dr"' }),
     }),
+    /** The vault's ID, if it has moved here from a removed machine. Default: `id`. */
+    vaultId: Type.Optional(
+      Type.String({
+        pattern: '^[a-z][a-z0-9]{0,7}$',
+        description: "Enter the vault's ID from its ceremony record.",
+      }),
+    ),
     /** Only for a separate host. */
     address: Type.Optional(address("Enter the vault host's address as an IPv4 address such as 10.77.0.1.")),
     /** The PKCS#11 module of a hardware token. Default: SoftHSM2, with its token in the vault's data folder. */

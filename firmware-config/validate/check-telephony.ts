@@ -95,7 +95,27 @@ function* trunkReferences({ trunks, emergencyExternal }: Telephony, routing: Rou
   }
 }
 
-function checkReferences(telephony: Telephony, { routing, site }: TelephonyContext): Problem[] {
+/**
+ * Finds the seats that prefer a node which the site lacks. This is only for what a person enters: a stored config must
+ * stay valid when a node is removed.
+ */
+export function findUnknownNodes(
+  seats: readonly Pick<Telephony['seats'][number], 'dispatchNode'>[],
+  site: Site,
+): Problem[] {
+  const nodes = site.nodes.filter(({ role }) => role === 'full').map(({ id }) => id);
+  return seats.flatMap(({ dispatchNode }, index) =>
+    dispatchNode === undefined || nodes.includes(dispatchNode)
+      ? []
+      : {
+          path: at('seats', index, 'dispatchNode'),
+          problem: `there is no full node "${dispatchNode}"`,
+          fix: fillHint(configHints.optionalChoice, { choices: nodes.join(', ') }),
+        },
+  );
+}
+
+function checkReferences(telephony: Telephony, { routing }: TelephonyContext): Problem[] {
   const missing = (
     what: string,
     references: Iterable<Reference>,
@@ -106,11 +126,6 @@ function checkReferences(telephony: Telephony, { routing, site }: TelephonyConte
       id === undefined || known.includes(id) ? [] : [{ path, problem: `there is no ${what} "${id}"`, fix }],
     );
   const idsOf = (all: readonly { readonly id: string }[]): string[] => all.map(({ id }) => id);
-  const nodes = idsOf(site.nodes.filter(({ role }) => role === 'full'));
-  const dispatching = telephony.seats.map(({ dispatchNode }, index) => ({
-    path: at('seats', index, 'dispatchNode'),
-    id: dispatchNode,
-  }));
   return [
     ...missing(
       'department',
@@ -123,12 +138,6 @@ function checkReferences(telephony: Telephony, { routing, site }: TelephonyConte
       trunkReferences(telephony, routing),
       idsOf(telephony.trunks),
       configHints.unknownTrunk.en,
-    ),
-    ...missing(
-      'full node',
-      dispatching,
-      nodes,
-      fillHint(configHints.optionalChoice, { choices: nodes.join(', ') }),
     ),
   ];
 }

@@ -3,8 +3,10 @@ import { Option, type Command } from 'commander';
 import { RealClock } from '#cluster/base/clock.js';
 import { socketClient, type Client } from '#cluster/base/contract.js';
 import type { VaultConsoleContract } from '#cluster/contracts/vault-console.js';
+import { dataPath } from '#firmware-config/paths/data-folders.js';
 import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import { opsErrors } from '../errors.js';
+import { storePin } from '../init/stored-pin.js';
 import { readSecret } from './read-secret.js';
 import {
   formatApprovers,
@@ -94,6 +96,20 @@ function addKeyCommands(group: Command): void {
     async (vault) => vault('unseal', { pin: await readPin(false) }),
     () => 'The vault is unlocked.',
   ).alias('unseal');
+  addCommand(
+    group,
+    'store-pin',
+    'unlock, and keep the PIN on this disk so that the vault unlocks itself (reads the PIN from standard input)',
+    async (vault) => {
+      const pin = await readPin(false);
+      // Only a new login shows that the PIN is right.
+      await vault('seal');
+      const result = await vault('unseal', { pin });
+      await storePin(dataPath(DEFAULTS.paths, 'vault'), pin, new RealClock());
+      return result;
+    },
+    () => 'The vault is unlocked, and its PIN is stored.',
+  );
   addCommand(
     group,
     'rotate',

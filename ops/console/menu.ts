@@ -37,6 +37,10 @@ export function listMenu(parts: LoginParts & { readonly clock: Clock }): readonl
   };
   const ifConfirmed = (warning: string, action: () => boolean) => async () =>
     /^y/i.test(await ask(`${warning} Continue? (yes/no)`)) && action();
+  const restoreKeys = async (): Promise<boolean> =>
+    (await withCustodians('restore')()) &&
+    wardline('vault', 'approvers', 'list') &&
+    wardline('vault', 'unlock');
   const power = (verb: string) =>
     ifConfirmed('Calls that no partner takes over are dropped.', () => terminal.run(['systemctl', verb]));
 
@@ -52,8 +56,15 @@ export function listMenu(parts: LoginParts & { readonly clock: Clock }): readonl
     },
     { title: 'Pin the other vault', run: () => pin(['pin-peer'], 'Fingerprint in its ceremony record') },
     { title: 'Show the recovery code', run: withCustodians('recovery-code') },
-    { title: 'Restore the keys', run: withCustodians('restore') },
+    { title: 'Restore the keys', run: restoreKeys },
     { title: 'Save the recovery kit', run: () => saveKit(terminal, clock) },
+    {
+      title: 'Store the PIN',
+      run: ifConfirmed(
+        'The vault then unlocks itself, but a copy of this disk can decrypt every recording.',
+        () => wardline('vault', 'store-pin'),
+      ),
+    },
   ];
   const accounts: readonly MenuEntry[] = [
     { title: "Founders' codes", run: () => wardline('account', 'founders') },

@@ -4,7 +4,7 @@
  */
 import type { DrStatus } from '#cluster/contracts/node-service.js';
 import { drErrors } from '#cluster/dr/errors.js';
-import { assertMayFailBack } from '#cluster/dr/preconditions.js';
+import { assertMayFailBack, listAbsentNodeIds } from '#cluster/dr/preconditions.js';
 import type { Findings, Plan, Step } from '../runner/plan.js';
 import { retry, retryingStep, type DrServices, type SiteNodeState } from './dr-steps.js';
 
@@ -12,12 +12,13 @@ import { retry, retryingStep, type DrServices, type SiteNodeState } from './dr-s
 const LAST_CALLS_MS = 300_000;
 
 /** @throws DR_NODE_NOT_REJOINED */
-function assertEvery(
-  { readSiteNodes }: DrServices,
+async function assertEvery(
+  { node, readSiteNodes }: DrServices,
   isFine: (node: SiteNodeState) => boolean,
   problem: string,
-): void {
-  const other = readSiteNodes().find((node) => !isFine(node));
+): Promise<void> {
+  const absentIds = listAbsentNodeIds(await node('drStatus'));
+  const other = readSiteNodes().find((one) => !isFine(one) && !absentIds.includes(one.nodeId));
   if (other !== undefined) throw drErrors.DR_NODE_NOT_REJOINED({ node: other.nodeId, problem });
 }
 
@@ -69,14 +70,14 @@ export function failbackSteps(services: DrServices, rejoinMs = 20_000): readonly
     retryingStep(services, 'checkRejoined', rejoinMs, async () => {
       const status = await node('drStatus');
       assertMayFailBack(status, 'replica');
-      assertEvery(services, ({ canServe }) => canServe, 'its call handling is not running');
+      await assertEvery(services, ({ canServe }) => canServe, 'its call handling is not running');
       return isAutomatic === true ? {} : describeSalvage(status);
     }),
     ...(isAutomatic === true ? [] : [restoreVoters]),
     {
       ...retryingStep(services, 'handBack', 60_000, async () => {
         await node('advanceDr', { phase: 'handingBack' });
-        assertEvery(services, ({ isIsolated }) => !isIsolated, 'it is still fenced');
+        await assertEvery(services, ({ isIsolated }) => !isIsolated, 'it is still fenced');
         return {};
       }),
       isPointOfNoReturn: true,
@@ -92,13 +93,13 @@ export function failbackSteps(services: DrServices, rejoinMs = 20_000): readonly
       }),
       continuesOnFailure: true,
     },
-    retryingStep(services, 'replayJournals', 300_000, () => {
-      assertEvery(
+    retryingStep(services, 'replayJournals', 300_000, async () => {
+      await assertEvery(
         services,
         ({ backlog }) => backlog === 0,
         'its journal is still being written to the store',
       );
-      return Promise.resolve({});
+      return {};
     }),
     waitForLastCalls(services),
   ];

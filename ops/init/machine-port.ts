@@ -8,6 +8,7 @@ import type { SetupResult } from './contract.js';
 export interface Membership {
   readonly node: NodeConfig;
   readonly admission: Admission;
+  /** The machine has a new vault, which needs a key ceremony. */
   readonly hasVault: boolean;
 }
 

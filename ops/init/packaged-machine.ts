@@ -4,7 +4,6 @@ import { request } from 'node:https';
 import type { Clock } from '#cluster/base/clock.js';
 import { socketClient } from '#cluster/base/contract.js';
 import { describeErrorChain, isOperatingError, OperatingError } from '#cluster/base/errors.js';
-import { runAsOwner } from '#cluster/base/run-as-owner.js';
 import type { AccountsContract } from '#cluster/contracts/accounts.js';
 import type { CallControlContract } from '#cluster/contracts/call-control.js';
 import type { HostContract } from '#cluster/contracts/host.js';
@@ -33,6 +32,7 @@ import type { Credentials } from './answers.js';
 import type { SetupProblem, SetupResult } from './contract.js';
 import { firstCodeOf, planFirstNode } from './first-node.js';
 import type { SetupMachine } from './machine-port.js';
+import { storePin } from './stored-pin.js';
 import { formatCeremony } from './vault-text.js';
 
 const DEADLINE_MS = 60_000;
@@ -114,10 +114,7 @@ async function holdCeremony(node: NodeConfig, keys: Credentials['keys'], clock: 
         : error;
     });
   }
-  if (isPinStored) {
-    const script = 'umask 077 && cat > "$0/pin.new" && sync "$0/pin.new" && mv "$0/pin.new" "$0/pin"';
-    await runAsOwner(folder, ['sh', '-c', script, folder], { clock, input: pin });
-  }
+  if (isPinStored) await storePin(folder, pin, clock);
   return {
     ceremony: formatCeremony(await vault('ceremonyRecord', { custodians })),
     recoveryCode: (await vault('recoveryCode', { custodians })).code,
@@ -147,7 +144,9 @@ export function packagedMachine(clock: Clock): SetupMachine {
         onWaiting,
         clock,
       });
-      return { node, admission, hasVault: findVault(admission.state.site, node.nodeId) !== undefined };
+      const hasVault =
+        findVault(admission.state.site, node.nodeId) !== undefined && admission.inheritsVault !== true;
+      return { node, admission, hasVault };
     },
     async saveMembership({ node, admission }) {
       // The state is written last, and may have been followed by a newer revision.

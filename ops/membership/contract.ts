@@ -21,6 +21,8 @@ export interface Admission {
   readonly state: SiteState;
   /** The contents of a full node's initial call configs, keyed by file name. */
   readonly seeds: Readonly<Record<string, string>>;
+  /** The machine takes over an existing vault, so its setup must not generate new keys. */
+  readonly inheritsVault?: boolean;
 }
 
 const key = text(500);

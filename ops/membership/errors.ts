@@ -194,13 +194,15 @@ export const membershipErrors = defineErrors({
     status: 409,
     page: { zh: '另有主机无响应，请先修复或更换，再移除主机。未做任何更改。（{message}）' },
   },
-  REMOVAL_HOLDS_VAULT: {
-    message: "{hostId} runs the primary site's key vault",
-    action: 'Replace the machine instead, and restore the keys on the new one. Nothing was changed.',
+  HOST_HAS_ONLY_COPY: {
+    message: '{hostId} may have the only copy of: {list}',
+    action:
+      'Start it, and wait until the other machines and the backup target have copies. If it is beyond repair, confirm the loss in the dialog ("acceptsLoss"). Nothing was changed.',
     retryable: false,
     status: 409,
-    field: 'hostId',
-    page: { zh: '该主机运行主站点的密钥库，不能移除。请改为更换主机，并在新主机上恢复密钥。' },
+    page: {
+      zh: '该主机上可能存有某些数据的唯一副本。请将其开机，等待其他主机和备份目标完成复制；如已无法修复，请在对话框中确认放弃这些数据。未做任何更改。（{message}）',
+    },
   },
   REMOVAL_OUT_OF_ORDER: {
     message: 'the other machines would form no valid site without {hostId}',

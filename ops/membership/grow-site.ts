@@ -40,8 +40,12 @@ export async function planSite(site: Site, request: InvitationRequest): Promise<
   const { parseSite } = await import('#firmware-config/load/parse-site.js');
   const location = LOCATIONS[kind];
   const parse = (config: object): Site => parseSite(JSON.parse(JSON.stringify(config)));
-  if (kind === 'vault' || kind === 'drVault')
-    return parse({ ...site, vaults: [...(site.vaults ?? []), { id, location, address }] });
+  if (kind === 'vault' || kind === 'drVault') {
+    // A vault that has moved to a node moves on to the new host. A second vault host is refused.
+    const moved = site.vaults?.find((vault) => vault.location === location && vault.address === undefined);
+    const others = site.vaults?.filter((vault) => vault !== moved) ?? [];
+    return parse({ ...site, vaults: [...others, { ...moved, id, location, address }] });
+  }
   const nodes = [
     ...site.nodes.map((node) =>
       node.location === location && node.serviceAddress === node.address

@@ -9,6 +9,7 @@ import type { ParamsOf } from '#cluster/base/contract.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { InvitationRequest, InvitationStatus } from '#cluster/contracts/membership.js';
 import { getHost, hostsOf, type Site } from '#firmware-config/derive/site-nodes.js';
+import { findVault } from '#firmware-config/derive/vaults.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import type { Admission, JoinContract, Versions } from './contract.js';
 import { membershipErrors } from './errors.js';
@@ -137,7 +138,10 @@ export class Invitations {
       const content = await findFileText(`${node.paths.config}/${name}`);
       if (content !== undefined) seeds[name] = content;
     }
-    return { state: stateFor(state, invitation.host.id, clock.wallMs()), seeds };
+    const vault = findVault(state.site, invitation.host.id);
+    const inheritsVault =
+      vault !== undefined && (invitation.kind === 'replacement' || vault.vaultId !== undefined);
+    return { state: stateFor(state, invitation.host.id, clock.wallMs()), seeds, inheritsVault };
   }
 
   /**

@@ -105,7 +105,8 @@ export class MembershipService {
         await checkRemoval(removal, hostId);
         return null;
       },
-      removeHost: ({ hostId }) => done(() => removeHost(removal, hostId)),
+      removeHost: ({ hostId, keepsServiceAddress }) =>
+        done(() => removeHost(removal, hostId, keepsServiceAddress)),
       syncHost: ({ hostId }) => this.#syncHost(hostId),
       rotationStatus: async () => describeRotation(await stateFile(this.#options.node).find()),
       checkRotation: async () => {

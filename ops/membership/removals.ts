@@ -1,7 +1,7 @@
 /** Removes a machine that is switched off or has been reset. Calls must not overlap with other changes of the site. */
-import { existsSync } from 'node:fs';
+import { isDrServing } from '#cluster/site-role/site-role-monitor.js';
 import { hostsOf } from '#firmware-config/derive/site-nodes.js';
-import { readCallConfigs } from '#firmware-config/load/read-config.js';
+import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { membershipErrors } from './errors.js';
 import { planRemoval } from './shrink-site.js';
@@ -14,20 +14,24 @@ export interface RemovalOptions {
 }
 
 /** @throws REMOVAL_..., CONFIG_INVALID */
-export async function checkRemoval(options: RemovalOptions, hostId: string): Promise<FullState> {
+export async function checkRemoval(
+  options: RemovalOptions,
+  hostId: string,
+  keepsServiceAddress = false,
+): Promise<FullState> {
   const { node, isRunning } = options;
   const state = await getFullState(node);
-  const next = await planRemoval(state, hostId);
+  const next = await planRemoval(state, hostId, keepsServiceAddress);
   const hostIds = hostsOf(state.site).map(({ id }) => id);
   const running = await Promise.all(hostIds.map(isRunning));
   if (running[hostIds.indexOf(hostId)] === true) throw membershipErrors.REMOVAL_HOST_RUNNING({ hostId });
   // A second absence suggests a network fault, in which the machine may be alive and serving calls.
-  const absentId = hostIds.find((id, index) => id !== hostId && running[index] !== true);
-  if (absentId !== undefined) throw membershipErrors.REMOVAL_HOST_DOWN({ hostId: absentId });
-  // A seat may name the node. Every later apply would then fail.
-  const { config } = node.paths;
-  const paths = { telephony: `${config}/telephony.json`, routing: `${config}/routing.json` };
-  if (existsSync(paths.telephony)) await readCallConfigs(paths, next.site);
+  // Once the DR site serves, the primary site is known to be lost, and its nodes are fenced if they return.
+  const lostLocation = isDrServing(siteRoleFile(node)) ? 'site' : undefined;
+  const absent = hostsOf(state.site).find(
+    ({ id, location }, index) => id !== hostId && location !== lostLocation && running[index] !== true,
+  );
+  if (absent !== undefined) throw membershipErrors.REMOVAL_HOST_DOWN({ hostId: absent.id });
   return next;
 }
 
@@ -35,7 +39,11 @@ export async function checkRemoval(options: RemovalOptions, hostId: string): Pro
  * Writes the next revision. It is safe to repeat, and cannot be undone.
  * @throws The errors of `checkRemoval`.
  */
-export async function removeHost(options: RemovalOptions, hostId: string): Promise<void> {
+export async function removeHost(
+  options: RemovalOptions,
+  hostId: string,
+  keepsServiceAddress = false,
+): Promise<void> {
   if ((await getFullState(options.node)).publicKeys[hostId] === undefined) return;
-  await stateFile(options.node).write(await checkRemoval(options, hostId));
+  await stateFile(options.node).write(await checkRemoval(options, hostId, keepsServiceAddress));
 }

@@ -1,15 +1,17 @@
-/** Finds out whether a machine has the only copy of a recording or key. Whatever cannot be read counts as the only copy. */
+/** Finds out whether a machine has the only copy of a recording, file or key. Whatever cannot be read counts as the only copy. */
 import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import type { Clock } from '#cluster/base/clock.js';
-import { createClient, type Client, type Contract } from '#cluster/base/contract.js';
+import { createClient, socketClient, type Client, type Contract } from '#cluster/base/contract.js';
 import { findFileText, ifMissing } from '#cluster/base/durable-file.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import { fieldsOf, findJson } from '#cluster/base/json.js';
+import type { FileCopiesContract } from '#cluster/contracts/file-copies.js';
 import { readCredentials } from '#cluster/pki/credentials.js';
 import { mtlsClient } from '#cluster/pki/mtls-rpc.js';
 import { openStoreNode } from '#cluster/store/open-store.js';
 import { dataPath } from '#firmware-config/paths/data-folders.js';
+import { panelFiles } from '#firmware-config/paths/panel-files.js';
 import { pkiFiles, recorderFiles, vaultFiles } from '#firmware-config/paths/recording-files.js';
 import { storeLogin } from '#firmware-config/paths/store-files.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
@@ -23,6 +25,7 @@ import { assertKeysAreCopied, type KeyFacts } from './key-copies.js';
 import { RecordingCopies, type RecorderPeer } from './recording-copies.js';
 
 const DEADLINE_MS = 10_000;
+const FILES_DEADLINE_MS = 120_000;
 /** Their files are encrypted with the site's keys, and may have copies that outlive this machine. */
 const HISTORY_FOLDERS = ['admin/attachments', 'admin/backups', 'archive'] as const;
 
@@ -47,6 +50,7 @@ export class CopyCheck {
   readonly #clock: Clock;
   readonly #onProgress: (done: number, days: number) => void;
   #recordings: RecordingCopies | undefined;
+  #areFilesCopied = false;
 
   constructor(node: NodeConfig, clock: Clock, onProgress: (done: number, days: number) => void) {
     this.#node = node;
@@ -56,7 +60,7 @@ export class CopyCheck {
 
   /**
    * A second run asks the other nodes only about the days whose recordings have changed.
-   * @throws RESET_ONLY_RECORDING, RESET_ONLY_SITE_KEYS, RESET_ONLY_VAULT_KEYS, RESET_CANNOT_TELL
+   * @throws RESET_ONLY_RECORDING, RESET_ONLY_FILES, RESET_ONLY_SITE_KEYS, RESET_ONLY_VAULT_KEYS, RESET_CANNOT_TELL
    */
   async run(): Promise<void> {
     try {
@@ -81,6 +85,7 @@ export class CopyCheck {
     });
     this.#recordings ??= new RecordingCopies(recorderFiles(node).folder, others.map(recorderOf));
     const partCount = await this.#recordings.check(this.#onProgress);
+    if (others.length > 0) await this.#checkFiles();
     const history = await Promise.all(HISTORY_FOLDERS.map((name) => hasFiles(dataPath(node.paths, name))));
     const vaultKeysWallMs = await findVaultKeysWallMs(node);
     const isUnusedSite = others.length === 0 && partCount === 0 && !history.includes(true);
@@ -92,6 +97,21 @@ export class CopyCheck {
       target: needsTarget ? await this.#readTarget(state) : 'this machine belongs to no site',
       nowWallMs: this.#clock.wallMs(),
     });
+  }
+
+  /** Only the panel can ask the other panels. It has stopped before the second run, so its first answer stands. */
+  async #checkFiles(): Promise<void> {
+    const node = this.#node;
+    const folders = [dataPath(node.paths, 'archive'), dataPath(node.paths, 'admin/attachments')];
+    if (this.#areFilesCopied || !(await Promise.all(folders.map(hasFiles))).includes(true)) return;
+    const panel = socketClient<FileCopiesContract>({
+      path: panelFiles(node).socket,
+      deadlineMs: FILES_DEADLINE_MS,
+      clock: this.#clock,
+    });
+    const list = (await panel('countUncopiedFiles')).map(({ kind, count }) => `${kind} (${String(count)})`);
+    if (list.length > 0) throw resetErrors.RESET_ONLY_FILES({ list: list.join(', ') });
+    this.#areFilesCopied = true;
   }
 
   async #findSiteKeys(state: SiteState, others: readonly SiteNode[]): Promise<KeyFacts['siteKeys']> {

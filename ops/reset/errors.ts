@@ -10,6 +10,11 @@ export const resetErrors = defineErrors({
     retryable: true,
     note: 'A reset would erase what may be the only copy of a recording.',
   },
+  RESET_ONLY_FILES: {
+    message: 'no other node confirms a copy of these files: {list}',
+    action: `Start the other nodes, and try again when they have copied the files. Nothing was erased. ${DESTROY}`,
+    retryable: true,
+  },
   RESET_ONLY_VAULT_KEYS: {
     message: "the keys of this machine's vault may have no other copy: {problem}",
     action: `Show the vault's recovery code, unlock the vault, and wait until the Backups page shows the keys on the backup target. Nothing was erased. ${DESTROY}`,

@@ -2,6 +2,7 @@
 import type { RpcParams } from '#cluster/base/local-rpc.js';
 import type { CallControlContract } from '#cluster/contracts/call-control.js';
 import type { ArgsOf, MethodName, ResultOf } from '#cluster/base/contract.js';
+import type { FileCopiesContract } from '#cluster/contracts/file-copies.js';
 import type { HostContract } from '#cluster/contracts/host.js';
 import type { NodeServiceContract } from '#cluster/contracts/node-service.js';
 import type { OpenBusinessContract } from '#cluster/contracts/patient-access.js';
@@ -20,7 +21,12 @@ export interface Contracts {
   /** Only on DR nodes. */
   readonly shadow: ShadowContract;
   /** The panel itself. */
-  readonly admin: BackupContract & TargetContract & OperationsContract & DrContract & DrillsContract;
+  readonly admin: BackupContract &
+    TargetContract &
+    OperationsContract &
+    DrContract &
+    DrillsContract &
+    FileCopiesContract;
 }
 
 export type Service = keyof Contracts;

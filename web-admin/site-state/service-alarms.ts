@@ -34,7 +34,7 @@ const CRITICAL: ReadonlySet<string> = new Set([
 export function watchedServices(archives: Archives, vaults: Vaults): readonly WatchedService[] {
   return [
     ...archives.all.map((one) => ({ ...one, name: 'recorder' as const })),
-    ...vaults.all.map((one) => ({ ...one, name: 'vault' as const })),
+    ...vaults.all.map((one) => ({ ...one, id: one.hostId, name: 'vault' as const })),
   ];
 }
 

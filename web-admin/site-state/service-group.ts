@@ -7,8 +7,10 @@ import type { KeyVaultContract, VaultStatus } from '#cluster/contracts/key-vault
 import type { ArchiveContract, RecorderStatus } from '#cluster/contracts/recorder.js';
 
 export interface ServiceHost<C extends Contract> {
-  /** A node ID, or the ID of a vault host. */
+  /** A node ID, or the ID of a vault. */
   readonly id: string;
+  /** The machine that runs it. Default: `id`. */
+  readonly hostId?: string;
   readonly location: string;
   /** Throws the service's own error, PKI_PEER_UNREACHABLE, or PKI_UNREADABLE if the panel has no certificate. */
   readonly ask: Client<C>;
@@ -23,7 +25,8 @@ export interface ServiceState<Status> {
   readonly sinceWallMs: number;
 }
 
-export type RemoteService<C extends Contract, Status> = ServiceHost<C> & ServiceState<Status>;
+export type RemoteService<C extends Contract, Status> = ServiceHost<C> &
+  ServiceState<Status> & { readonly hostId: string };
 
 export interface ServiceGroupOptions<C extends Contract, Status> {
   /** In order of preference: this node, its location, then the other location. */
@@ -43,7 +46,13 @@ export class ServiceGroup<C extends Contract, Status> {
     this.#options = options;
     const sinceWallMs = options.clock.wallMs();
     for (const host of options.hosts)
-      this.#services.set(host.id, { ...host, status: undefined, problem: undefined, sinceWallMs });
+      this.#services.set(host.id, {
+        hostId: host.id,
+        ...host,
+        status: undefined,
+        problem: undefined,
+        sinceWallMs,
+      });
   }
 
   /** Every service, nearest first. */
@@ -80,7 +89,7 @@ export class ServiceGroup<C extends Contract, Status> {
     const before = this.#services.get(host.id);
     const isUnchanged = (before?.status === undefined) === (result.status === undefined);
     const sinceWallMs = before !== undefined && isUnchanged ? before.sinceWallMs : clock.wallMs();
-    this.#services.set(host.id, { ...host, ...result, sinceWallMs });
+    this.#services.set(host.id, { hostId: host.id, ...host, ...result, sinceWallMs });
   }
 }
 

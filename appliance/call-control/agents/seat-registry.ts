@@ -37,11 +37,6 @@ export interface SeatRegistryOptions {
   readonly node: string;
   /** If undefined, this node dispatches all seats. */
   readonly partner: string | undefined;
-  /**
-   * True on the DR site, which also dispatches the hospital's seats for callers who reach no other node (continuity
-   * rule 19e).
-   */
-  readonly isDrSite: boolean;
   readonly isPartnerUp: () => boolean;
   /** Whether the call is on this node. */
   readonly isOurCall: (callId: string) => boolean;
@@ -534,8 +529,7 @@ export class SeatRegistry {
   }
 
   #homeNodeIdOf(seat: TelephonySeat): string {
-    const isPrimarySiteSeat = this.#options.isDrSite && !this.nodes.includes(seat.dispatchNode ?? '');
-    return dispatchNodeOfSeat(isPrimarySiteSeat ? { extension: seat.extension } : seat, this.nodes);
+    return dispatchNodeOfSeat(seat, this.nodes);
   }
 
   #isOurs({ homeNodeId }: SeatEntry): boolean {

@@ -24,6 +24,7 @@ import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 
 export interface OpenRecordsOptions {
   readonly node: string;
+  readonly siteNodeIds: readonly string[];
   readonly folder: string;
   readonly store: StorePort;
   readonly dataKey: DataKeyPort;
@@ -92,7 +93,7 @@ export async function openRecords(options: OpenRecordsOptions): Promise<OpenedRe
     records,
     lastAliveWallMs,
     callbacks: new RqliteCallbacks(read),
-    recovery: new RqliteSiteRecovery(read),
+    recovery: new RqliteSiteRecovery({ ...read, siteNodeIds: options.siteNodeIds }),
     past: new RqliteCdrs(read),
     configVersions: new RqliteConfigVersions({ ...read, clock }),
     tables: store,

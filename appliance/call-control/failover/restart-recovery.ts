@@ -42,7 +42,7 @@ export interface RestoreOptions {
   readonly node: string;
   readonly liveRecords: Pick<LiveRecordsPort, 'all'>;
   readonly control: {
-    readonly seats: Pick<SeatRegistry, 'batch' | 'callBegan' | 'pins' | 'restore'>;
+    readonly seats: Pick<SeatRegistry, 'batch' | 'callBegan' | 'nodes' | 'pins' | 'restore'>;
     readonly admission: Pick<Admission, 'drain'>;
   };
   /**
@@ -117,9 +117,11 @@ export async function restoreLiveState(options: RestoreOptions): Promise<LeftCal
       const gone = new Set(
         calls.filter(({ homeNodeId }) => isUnavailable(homeNodeId)).map(({ callId }) => callId),
       );
-      // A callback request belongs to no call.
+      // A callback request belongs to no call. One of a removed node comes back from the store (site-recovery.ts).
       const isOutdated = ([id, { callback }]: readonly [string, QueueEntry]): boolean =>
-        callback === undefined ? gone.has(id) : isUnavailable(callback.homeNodeId);
+        callback === undefined
+          ? gone.has(id)
+          : isUnavailable(callback.homeNodeId) || !control.seats.nodes.includes(callback.homeNodeId);
       return {
         homeNodeIds:
           holdings.length === 0 ? undefined : new Set(homeNodeIds.map(({ homeNodeId }) => homeNodeId)),

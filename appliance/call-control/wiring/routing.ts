@@ -22,7 +22,7 @@ export function wireSeats(
   later: Later,
 ): Pick<Parts, 'acd' | 'eligibility' | 'seats'> {
   const { calls, legs } = parts;
-  const { node, telephony, isDrSite, observer, liveRecords, clock, log } = options;
+  const { node, telephony, observer, liveRecords, clock, log } = options;
   const acd = new Acd({
     node,
     settings: options.dispatch,
@@ -55,7 +55,6 @@ export function wireSeats(
     telephony,
     node,
     partner: options.partner?.id,
-    isDrSite,
     isPartnerUp: () => later().partner.isUp,
     isOurCall: (callId) => calls.sessions.has(callId),
     listener: {

@@ -74,6 +74,10 @@ export class KeyExports {
     return existsSync(this.#pathOf('recovery-code'));
   }
 
+  get hasOffer(): boolean {
+    return existsSync(this.#pathOf('offered-exports'));
+  }
+
   /** Creates the code on first use. Until then nothing is exported, because no custodian could open it. */
   showCode(custodians: readonly string[]): string {
     this.#options.journal.append({ type: 'recoveryCodeShown', custodians });

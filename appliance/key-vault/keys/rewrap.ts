@@ -15,6 +15,7 @@ import type { Retention } from './retention.js';
 
 export interface PeerVault {
   readonly id: string;
+  readonly hostId: string;
   readonly fetchCertificates: () => Promise<VaultCertificates>;
   readonly fetchSm2Key: (fingerprint: string) => Promise<string>;
 }

@@ -8,6 +8,7 @@ import type { CallStore } from './call-store.js';
 import { bytesOf } from './merge-parts.js';
 
 const STORE_DEADLINE_MS = 3000;
+const SCAN_DEADLINE_MS = 30_000;
 
 /** A node that has only a shorter version of the part must not overwrite the row of a longer one. */
 const UPSERT_PART = `INSERT INTO recording_parts
@@ -64,6 +65,14 @@ function planCall(nodeId: string, callId: string, record: CallRecord): readonly 
     [`DELETE FROM recording_keys WHERE ${OF_CALL}`, callId],
     ['DELETE FROM recording_parts WHERE call_id = ?', callId],
   ];
+}
+
+/**
+ * Deletes the copies that the index lists for a node. They may have been on the disk of the machine that it replaces.
+ * @throws The errors of `StorePort`.
+ */
+export function forgetCopies(store: StorePort, nodeId: string): Promise<void> {
+  return store.execute([['DELETE FROM recording_copies WHERE holder = ?', nodeId]], SCAN_DEADLINE_MS);
 }
 
 /** @throws The errors of `StorePort`. */

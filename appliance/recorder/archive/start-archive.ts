@@ -26,7 +26,7 @@ import { panelHandlers } from './panel-handlers.js';
 import { PartReader } from './part-reader.js';
 import { PartWriters } from './part-writers.js';
 import { Progress } from './progress.js';
-import { indexCalls } from './recording-index.js';
+import { forgetCopies, indexCalls } from './recording-index.js';
 import { Repair } from './repair.js';
 import { Puller, Supplier } from './replication.js';
 import { S3Config } from './s3-config.js';
@@ -124,6 +124,10 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
   const indexing = new KeyedMutex();
   const index = (callIds: readonly string[]): Promise<void> =>
     indexing.runAll(callIds, () => indexCalls({ store, calls, nodeId }, callIds));
+  const indexFromLog = async (callIds: readonly string[]): Promise<void> => {
+    if (progress.position('index') === 0) await forgetCopies(store, nodeId);
+    await index(callIds);
+  };
 
   // No other loop closes the parts that this node recorded before a crash, or those of a node that has left the site.
   const closeAbandoned = async (): Promise<void> => {
@@ -164,7 +168,7 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
     repair,
     s3Config,
     jobs: {
-      index: repeat('index', POLL_MS, () => progress.consume('index', BATCH_CALLS, index)),
+      index: repeat('index', POLL_MS, () => progress.consume('index', BATCH_CALLS, indexFromLog)),
       s3: [
         repeat('move to S3', RETRY_MS, () => s3.moveNext()),
         repeat('erase in S3', RETRY_MS, () =>

@@ -17,6 +17,8 @@ export interface ImmutableFiles {
   readonly kind: string;
   /** Lists the files whose SHA-256 starts with this hexadecimal digit, according to the store. */
   list(firstDigit: string): Promise<readonly ImmutableFile[]>;
+  /** Returns the SHA-256 of each file that this node has, without reading any. */
+  listLocal(): Promise<ReadonlySet<string>>;
   /** Returns the content from wherever the site has it, or undefined if it has no intact copy. */
   open(sha256: string): Promise<AsyncIterable<Uint8Array> | readonly Uint8Array[] | undefined>;
   /** Whether this node needs no copy from the target. */

@@ -59,3 +59,50 @@ spec('adding a machine in the browser', (it) => {
     },
   );
 });
+
+spec('removing a machine in the browser', (it) => {
+  it(
+    "lists the machine's only copies, and shows what its vault needs",
+    { deadlineMs: 200_000 },
+    async (t) => {
+      const pages = await PagesBrowser.open({ roles: ['operations'] });
+      t.defer(() => pages.close());
+      const { page } = pages;
+      const view = {
+        isManaged: true,
+        hosts: [A, INVITATION.host],
+        needsServiceAddress: [],
+        invitations: [],
+        vaultSteps: [{ vaultId: 'a', hostId: 'b', otherHostId: null, step: 'restore' }],
+        operationId: null,
+      };
+      await page.route('**/api/membership', (route) => route.fulfill({ json: view }));
+      await page.route(/only-copies\?hostId=a&change=removal/, (route) =>
+        route.fulfill({ json: [{ kind: 'keys', count: 7 }] }),
+      );
+      await page.route('**/api/membership/removals', (route) =>
+        route.fulfill({ json: { operationId: 'one' } }),
+      );
+      await pages.goTo('nodes');
+      await page.getByText('请在 B 上恢复密钥库 A 的密钥').waitFor();
+      await page.getByRole('button', { name: '移除主机' }).click();
+      await page.click('#hostId');
+      await page.getByTitle('A (10.77.0.1)').click();
+      await page.getByText('7 段录音的解密密钥').waitFor();
+      await page.getByLabel('A 已无法修复').check();
+      await page.getByLabel('保留其虚拟IP').check();
+      await page.screenshot({ path: `${projectRoot}/artefacts/panel-shots/membership-removal.png` });
+      const [request] = await Promise.all([
+        page.waitForRequest('**/api/membership/removals'),
+        page.getByRole('button', { name: '永久移除' }).click(),
+      ]);
+      assert.equal(request.postDataJSON(), {
+        hostId: 'a',
+        acceptsLoss: true,
+        keepsServiceAddress: true,
+        mayInterrupt: false,
+      });
+      assert.equal(pages.errors, []);
+    },
+  );
+});

@@ -150,7 +150,7 @@ spec('the recording index', { deadlineMs: 40_000 }, (it) => {
     let isHeld = false;
     const store: StorePort = {
       execute: async ([first]) => {
-        if (!isHeld) {
+        if (!isHeld && first?.includes(part.ids.callId)) {
           isHeld = true;
           await once(release.signal, 'abort');
         }

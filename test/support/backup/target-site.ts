@@ -60,6 +60,10 @@ class MemoryFiles implements ImmutableFiles {
     return this.rows.filter(({ sha256 }) => sha256.startsWith(firstDigit));
   }
 
+  async listLocal(): Promise<ReadonlySet<string>> {
+    return new Set(this.contents.keys());
+  }
+
   async open(sha256: string): Promise<readonly Buffer[] | undefined> {
     const content = this.contents.get(sha256);
     return content && [content];

@@ -4,8 +4,8 @@ import { notYet, waitFor } from '../wait.js';
 import type { ConsoleCommand, Container } from './container.js';
 import { SLOW } from './operator.js';
 
-/** What agetty runs. A container has no virtual terminal, so `script` provides one. */
-const START = 'exec script -qfc /usr/share/wardline-appliance/start-console /dev/null';
+/** What agetty runs. */
+const START = '/usr/share/wardline-appliance/start-console';
 const PASSWORD = 'a console password 9';
 
 export class MachineConsole {
@@ -13,9 +13,18 @@ export class MachineConsole {
   /** The length of the output that `read` has passed. */
   #seen = 0;
 
-  constructor(t: Pick<TestContext, 'defer'>, machine: Container) {
-    this.#terminal = machine.start(START, null);
+  constructor(t: Pick<TestContext, 'defer'>, machine: Container, command = START) {
+    // A container has no virtual terminal, so `script` provides one.
+    this.#terminal = machine.start(`exec script -qfc '${command}' /dev/null`, null);
     t.defer(() => this.#terminal.kill());
+  }
+
+  /** Logs in to the same menu on a machine that has only the package. */
+  static async openOnDebian(t: Pick<TestContext, 'defer'>, machine: Container): Promise<MachineConsole> {
+    await machine.run('chpasswd', `root:${PASSWORD}\n`);
+    const terminal = new MachineConsole(t, machine, 'wardline console');
+    await terminal.logIn();
+    return terminal;
   }
 
   /** Waits for new output, and returns the pattern's first group. */

@@ -59,6 +59,7 @@ export class Operator {
   readonly #site: ContainerSite;
   readonly #cookies: string;
   #founderCode: string | undefined;
+  #login = { name: '', password: '', key: '' };
   #curlOptions: readonly string[] = [];
 
   constructor(site: ContainerSite, joinKey: string, name = ANSWERS.administrator.name) {
@@ -100,9 +101,34 @@ export class Operator {
     return colleague;
   }
 
+  /** Adds an auditor, whom a node's console confirms, and logs in. This ends the set-up mode. */
+  async addAuditor(node: Container): Promise<Operator> {
+    const [name, password] = ['zhao.lei', 'a chosen password 6'];
+    const account = { name, displayName: '赵磊', roles: ['auditor'], departments: [] };
+    const { enrolmentCode: code } = await this.call('POST /api/accounts', account);
+    const auditor = new Operator(this.#site, '', name);
+    await auditor.call('POST /api/session/enrolment', { name, code, password });
+    await auditor.#logIn({ name, password });
+    const [, checkCode = ''] =
+      /"checkCode":"(.+?)"/.exec(JSON.stringify(await auditor.call('GET /api/session'))) ?? [];
+    await node.run(`wardline account confirm ${name} --by ${this.#login.name} --check-code ${checkCode}`);
+    return auditor;
+  }
+
+  /** Returns a new session on the panel of another node. A code works once, so call it at most every 30 s. */
+  async logInAt(address: string): Promise<Operator> {
+    const { name, password, key } = this.#login;
+    const other = await this.connectTo(address);
+    other.#login = this.#login;
+    await other.call('POST /api/session', { name, password });
+    await other.call('POST /api/session/totp', { code: totpCode(key, totpStepOf(clock.wallMs())) });
+    return other;
+  }
+
   async #logIn({ name, password }: Readonly<Record<'name' | 'password', string>>): Promise<void> {
     await this.call('POST /api/session', { name, password });
     const { key } = await this.call('POST /api/session/totp/enrol', {});
+    this.#login = { name, password, key };
     await this.call('POST /api/session/totp', {
       code: totpCode(key, totpStepOf(clock.wallMs())),
     });
@@ -141,6 +167,13 @@ export class Operator {
     return JSON.parse(text) as ApiResponse<K>;
   }
 
+  async download(path: string): Promise<Buffer> {
+    const file = `${this.#site.folder}/download-${randomUUID()}`;
+    const options = [...this.#curlOptions, '-b', this.#cookies, '-o', file];
+    await this.#site.runInRouter(['curl', '-fskS', ...options, `${PANEL_URL}${path}`]);
+    return readFile(file);
+  }
+
   startJoin(machine: Container, token: string, joinKey = this.joinKey): ConsoleCommand {
     return machine.start(GUIDE_COMMANDS.join.replace('TOKEN', token), `${joinKey}\n`);
   }
@@ -151,11 +184,13 @@ export class Operator {
    */
   async admit(invitationId: string, joining: ConsoleCommand): Promise<number> {
     const words = await waitForOutput(joining, /Verification words: (.*)\n/);
-    const { operationId } = await this.call(
-      'POST /api/membership/invitations/:invitationId/admit',
-      { words },
-      invitationId,
-    );
+    const admit = (more = {}) =>
+      this.call('POST /api/membership/invitations/:invitationId/admit', { words, ...more }, invitationId);
+    // A machine that a test replaces is beyond repair.
+    const { operationId } = await admit().catch((error: unknown) => {
+      if (!String(error).includes('HOST_HAS_ONLY_COPY')) throw error;
+      return admit({ acceptsLoss: true });
+    });
     return this.waitForAdmission(operationId, joining);
   }
 

@@ -64,7 +64,7 @@ export class CustodySite {
   static async open(
     t: TestContext,
     isDemoLogin = true,
-    setup: Pick<PanelSetup, 'dataFolder' | 'archiveFolder'> = {},
+    setup: Pick<PanelSetup, 'dataFolder' | 'archiveFolder' | 'attachmentFolder'> = {},
   ): Promise<CustodySite> {
     const site = new CustodySite();
     const client = await openRqlitedStore(t);

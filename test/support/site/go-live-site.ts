@@ -224,7 +224,15 @@ export class SimulatedGoLiveSite {
   #open(): GoLiveSite {
     const { clock } = this;
     const { panel: ask } = this.#vault;
-    const vault = { id: 'v', location: 'site', ask, status: undefined, problem: undefined, sinceWallMs: NOW };
+    const vault = {
+      id: 'v',
+      hostId: 'v',
+      location: 'site',
+      ask,
+      status: undefined,
+      problem: undefined,
+      sinceWallMs: NOW,
+    };
     const vaults = this.hasVault ? [vault] : [];
     const backlog = [{ target: 'b', parts: 1, oldestAgeMs: this.recordingWaitMs }];
     const query = async ([, name]: readonly unknown[]) => {

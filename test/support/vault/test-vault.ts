@@ -59,6 +59,7 @@ export function peerVaultOf(
 ): VaultOptions['peerVault'] {
   return {
     id,
+    hostId: id,
     fetchCertificates: () => getClient()('certificates'),
     fetchSm2Key: async (fingerprint) => (await getClient()('sm2Key', { fingerprint })).publicKey,
   };

@@ -1,12 +1,15 @@
 /** Joining and replacing hosts, with real host services on loopback addresses. Only `wardline apply` is left out. */
 import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { RealClock } from '#cluster/base/clock.js';
 import type { InvitationRequest } from '#cluster/contracts/membership.js';
 import type { Credentials } from '#cluster/pki/credentials.js';
 import { mtlsClient } from '#cluster/pki/mtls-rpc.js';
 import { getHost } from '#firmware-config/derive/site-nodes.js';
+import { vaultsOf } from '#firmware-config/derive/vaults.js';
+import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
+import { planSite } from '#ops/membership/grow-site.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { createClusterCa, issueCertificate } from '#firmware-config/secrets/cluster-ca.js';
@@ -71,7 +74,7 @@ async function makeMachine(t: TestContext, nodeId: string) {
   const folder = await mkdtemp(`${tmpdir()}/wardline-membership-`);
   t.defer(() => rm(folder, { recursive: true }));
   const keys = mapKeys(createPrivatePem);
-  const node = parseNode({ version: 1, nodeId, paths: { data: folder, config: folder } });
+  const node = parseNode({ version: 1, nodeId, paths: { data: folder, config: folder, run: folder } });
   return { node, keys, publicKeys: mapKeys((service) => toPublicPem(keys[service])) };
 }
 
@@ -245,7 +248,7 @@ spec('joining a site', (it) => {
     const { a, secrets, panel, credentials, opened, open, join } = await openSite(t);
     const b = await makeMachine(t, 'b');
     await join(PARTNER, b);
-    await assertRejects(async () => panel.removeHost({ hostId: 'a' }), /key vault/);
+    await assertRejects(async () => panel.removeHost({ hostId: 'a' }), /a is still running/);
     await panel.checkRemoval({ hostId: 'b' });
     assert.is((await getFullState(a.node)).revision, 2);
     await panel.removeHost({ hostId: 'b' });
@@ -262,6 +265,44 @@ spec('joining a site', (it) => {
     assert.equal(opened, [PARTNER.address]);
     await (await open(b)).service.maintain();
     assert.is(await revokedFile(b.node).find(), true);
+  });
+
+  it('removes the first node, whose vault and service address move to its partner', async (t) => {
+    const { a, join } = await openSite(t);
+    await join(PARTNER, await makeMachine(t, 'b'));
+    const placesOf = (site: SiteState['site']) =>
+      vaultsOf(site).map(({ id, hostId }) => `${id} on ${hostId}`);
+    const next = await planRemoval(await getFullState(a.node), 'a', true);
+    assert.equal(placesOf(next.site), ['a on b']);
+    assert.is(getHost(next.site, 'b').serviceAddress, '127.77.0.11');
+    assert.equal(next.removed, [{ address: '127.77.0.1', serviceAddress: PARTNER.serviceAddress }]);
+    assert.ok(issueFiles(next, 'b', Date.now()).files.some(({ path }) => path === '/vault.pem'));
+
+    assert.equal(placesOf(await planSite(next.site, { ...PARTNER, hostId: 'a', address: '127.77.0.1' })), [
+      'a on b',
+    ]);
+    await assertRejects(planSite(next.site, { ...DR_NODE, hostId: 'a' }), /both vaults would be named "a"/);
+    const withHost = await planSite(next.site, VAULT);
+    assert.equal(placesOf(withHost), ['a on v']);
+    assert.equal(placesOf((await planRemoval({ ...next, site: withHost }, 'v')).site), ['a on b']);
+  });
+
+  it('removes one of two dead primary nodes only while the DR site serves', async (t) => {
+    const { open, join } = await openSite(t);
+    const d = await makeMachine(t, 'd');
+    await join(PARTNER, await makeMachine(t, 'b'));
+    const state = await join(DR_NODE, d);
+    // Nothing listens on this port, so node a looks dead too.
+    await stateFile(d.node).write({
+      ...state,
+      site: { ...state.site, ports: { ...state.site.ports, host: 1025 } },
+    });
+    const panel = (await open(d)).service.handlers;
+    await assertRejects(async () => panel.removeHost({ hostId: 'b' }), /a does not respond either/);
+    await mkdir(`${d.node.paths.run}/node`, { recursive: true });
+    await writeFile(siteRoleFile(d.node), 'serving');
+    await panel.removeHost({ hostId: 'b' });
+    assert.is((await getFullState(d.node)).site.layout, 'single');
   });
 
   it('does not remove a machine that is running, or while another one is down', async (t) => {

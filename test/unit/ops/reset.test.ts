@@ -4,6 +4,8 @@ import { dirname } from 'node:path';
 import { RealClock } from '#cluster/base/clock.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import type { TargetStatus } from '#ops/backup/target/target-status.js';
+import { serveRpc } from '#cluster/base/local-rpc.js';
+import { panelFiles } from '#firmware-config/paths/panel-files.js';
 import { CopyCheck } from '#ops/reset/copy-check.js';
 import { assertKeysAreCopied, type KeyFacts } from '#ops/reset/key-copies.js';
 import { MachineReset } from '#ops/reset/machine-reset.js';
@@ -119,6 +121,29 @@ spec('the keys of a machine that is to be reset', (it) => {
       assert.throws(() => {
         assertKeysAreCopied({ ...copied, ...change });
       }, message);
+  });
+
+  it('keeps archive files until the panel confirms their copies', async (t) => {
+    const folder = makeFolder(t);
+    const node = parseNode({ version: 1, nodeId: 'a', paths: { data: folder, config: folder, run: folder } });
+    const check = new CopyCheck(node, new RealClock(), ignore);
+    const site = { nodes: ['a', 'b'].map((id) => ({ id, role: 'full' })), ports: {} };
+    write(folder, {
+      '/site/state.json': JSON.stringify({ site }),
+      '/archive/one.sqlite': '',
+      '/admin/other': '',
+    });
+    await assertRejects(check.run(), /cannot tell/);
+    const uncopied = [{ kind: 'archive', count: 1 }];
+    const panel = await serveRpc(panelFiles(node).socket, { countUncopiedFiles: () => uncopied });
+    try {
+      await assertRejects(check.run(), /archive \(1\)/);
+      uncopied.length = 0;
+      await check.run();
+    } finally {
+      await panel.close();
+    }
+    await check.run();
   });
 
   it('gives up the keys of an unused site, but not those of one with a backup', async (t) => {

@@ -138,3 +138,17 @@ spec('the preconditions of a failback', (it) => {
     assert.is(await findErrorCode(failBack(voter, 'voter', { isDrNode: false })), 'DR_WRONG_NODE');
   });
 });
+
+spec('a failback onto one of two nodes', (it) => {
+  it('is allowed in two-two-one, whose dead node cannot be removed', async () => {
+    const refusalOf = (layout: string, report: EpochReport | null) =>
+      findErrorCode(() => {
+        const peers = [peer, { ...peer, nodeId: 'b', report }];
+        assertMayFailBack({ ...LOST, layout, peers, own: { ...own, phase: 'serving' } }, 'voter');
+      });
+    const running = { ...own, isStoreReady: true };
+    assert.is(await refusalOf('two-two-one', running), undefined);
+    assert.is(await refusalOf('two-two-one', null), 'DR_NODE_NOT_REJOINED');
+    assert.is(await refusalOf('pair+dr', running), 'DR_NODE_NOT_REJOINED');
+  });
+});

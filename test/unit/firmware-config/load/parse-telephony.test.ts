@@ -122,7 +122,6 @@ const BETWEEN_FIELDS: readonly Refusal[] = [
     'routing.outbound[0].trunkIds[1]',
     (all) => (all.trunks[1]!['id'] = 'spare'),
   ],
-  ['an unknown dispatch node', 'seats[3].dispatchNode', (all) => (all.seats[3]!['dispatchNode'] = 'z')],
   [
     'no seat that takes emergencies',
     'seats',

@@ -137,6 +137,7 @@ export class AttachmentFiles {
     return {
       kind: 'attachments',
       list: (firstDigit) => listFilesOfDigit(this.#parts.context, firstDigit),
+      listLocal: () => this.#folder.list(),
       open: async (sha256) => {
         const content = await this.find(sha256);
         return content && [content];

@@ -28,6 +28,7 @@ export function archiveForBackup({ register, copies }: Archive): ImmutableFiles 
       });
       return [...listed, ...removed].filter(({ sha256 }) => sha256.startsWith(firstDigit));
     },
+    listLocal: async () => new Set((await copies.readNotes()).keys()),
     open: async (sha256) => {
       const file = (await findFile(sha256)) ?? (await copies.readNotes()).get(sha256)?.manifest;
       const path = file && (await copies.open(file, true).catch(() => undefined));

@@ -7,6 +7,7 @@ export const messages = {
     en: 'Each recording is encrypted to both key vaults, so either can serve playback. Their private keys never leave their tokens.',
     zh: '每段录音都同时用两个密钥库的公钥加密，任一密钥库均可提供回放。私钥始终保存在令牌内。',
   },
+  'vault.host': { en: 'Runs on {node}', zh: '运行于 {node}' },
   'vault.title': { en: 'Key vault {id}', zh: '密钥库 {id}' },
   'vault.software': { en: 'Software token', zh: '软件令牌' },
   'vault.hardware': { en: 'Hardware token', zh: '硬件令牌' },
@@ -48,8 +49,8 @@ export const messages = {
     zh: '请在密钥库主机的控制台选择“Key vault → Unlock”，或运行“wardline vault unlock”。',
   },
   'vaultNext.uninitialised': {
-    en: 'Hold the key ceremony: two custodians choose Key vault → Key ceremony at the vault host’s console, or run “wardline vault init”.',
-    zh: '请由两名密钥保管人在密钥库主机的控制台选择“Key vault → Key ceremony”，或运行“wardline vault init”，完成密钥生成仪式。',
+    en: 'If a machine was replaced or removed, restore the keys as System → Nodes shows. Otherwise hold the key ceremony: two custodians choose Key vault → Key ceremony at the vault host’s console, or run “wardline vault init”.',
+    zh: '如刚更换或移除了主机，请按“系统 → 节点”页的提示恢复密钥。否则请由两名密钥保管人在密钥库主机的控制台选择“Key vault → Key ceremony”，或运行“wardline vault init”，完成密钥生成仪式。',
   },
   'vaultNext.tokenMissing': {
     en: 'Connect or restore the token, and check the module and token label in the site config.',

@@ -63,8 +63,9 @@ export const routes = {
     access: KEY_READER_ROLES,
     response: frozen(Type.Array(VaultView)),
     handle: ({ vaults }) =>
-      vaults.all.map(({ id, location, status, problem = null }) => ({
+      vaults.all.map(({ id, hostId, location, status, problem = null }) => ({
         vaultId: id,
+        hostId,
         location,
         state: status?.state ?? 'unreachable',
         problem,

@@ -60,6 +60,7 @@ export type ApprovalKeyView = Frozen<Static<typeof ApprovalKeyView>>;
 
 export const VaultView = Type.Object({
   vaultId: Type.String(),
+  hostId: Type.String({ description: 'The machine that runs it.' }),
   location: Type.String(),
   state: Type.String({
     description: 'unsealed, sealed, uninitialised, tokenMissing, wrongPin or unreachable',

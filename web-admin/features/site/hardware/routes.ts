@@ -42,7 +42,7 @@ interface Machine {
 
 function listMachines({ live, vaults, settings }: Parts): readonly Machine[] {
   const { nodes } = live.siteSnapshot();
-  const ids = new Set([...nodes.map(({ nodeId }) => nodeId), ...vaults.all.map(({ id }) => id)]);
+  const ids = new Set([...nodes.map(({ nodeId }) => nodeId), ...vaults.all.map(({ hostId }) => hostId)]);
   return [...ids].map((id) => ({
     id,
     isRemoteNode: id !== settings.node && nodes.some(({ nodeId, role }) => nodeId === id && role === 'full'),

@@ -4,6 +4,7 @@
  */
 import { membershipErrors } from '#ops/membership/errors.js';
 import type { Findings, Params, Plan, Step, StepContext } from '#ops/runner/plan.js';
+import type { SnapshotNode } from '#web-admin/site-state/site-snapshot.js';
 import { assertHealthy, placeSelfTest, retryFor, type DrillSite } from '../drills/drill-site.js';
 import { checkStore } from '../drills/health-check.js';
 import {
@@ -15,6 +16,17 @@ import {
   waitForSync,
   type ChangeServices,
 } from './site-change.js';
+
+/** A new node is not at fault for a dead partner, or for being fenced while the DR site serves. */
+function withoutExpectedFaults(node: SnapshotNode, nodes: readonly SnapshotNode[]): SnapshotNode {
+  const isPartnerDown = nodes.some(({ location, state }) => location === node.location && state === 'silent');
+  const isStandingBy = node.isFenced && nodes.some(({ isDrServing }) => isDrServing);
+  return {
+    ...node,
+    ...(isPartnerDown ? { aloneSinceWallMs: null, unheldSinceWallMs: null } : {}),
+    ...(isStandingBy ? { isFenced: false, isolatedSinceWallMs: null } : {}),
+  };
+}
 
 class Admission {
   readonly #site: DrillSite;
@@ -95,10 +107,12 @@ class Admission {
     const { nodes, addresses } = await poll(signal);
     const isUp =
       this.#params['joinRole'] === 'vault'
-        ? (await vaults.refresh()).some(({ id, status }) => id === node && status !== undefined)
+        ? (await vaults.refresh()).some(({ hostId, status }) => hostId === node && status !== undefined)
         : nodes.some(({ nodeId }) => nodeId === node);
     if (!isUp) throw membershipErrors.JOIN_NOT_READY({ hostId: node });
-    assertHealthy(nodes.filter(({ nodeId }) => nodeId === node));
+    const admitted = nodes.filter(({ nodeId }) => nodeId === node);
+    assertHealthy(admitted.map((one) => withoutExpectedFaults(one, nodes)));
+    if (admitted.some(({ isFenced }) => isFenced)) return { awaitsFailback: node.toUpperCase() };
     // The restarts may have moved other addresses too.
     const away = addresses.filter(
       ({ homeNodeId, holder }) =>

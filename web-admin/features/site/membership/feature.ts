@@ -4,11 +4,18 @@ import { routes, setUp } from './routes.js';
 
 const NEEDS = [
   'archives',
+  'backupHost',
   'clock',
   'commands',
+  'connector',
+  'dataKey',
+  'hooks',
   'live',
+  'log',
   'operations',
   'peers',
+  'schedule',
+  'seals',
   'settings',
   'store',
   'vaults',

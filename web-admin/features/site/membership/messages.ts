@@ -22,8 +22,8 @@ export const messages = {
   'membership.hostId': { en: 'Name, such as b', zh: '名称（如 b）' },
   'membership.replaced': { en: 'Machine to replace', zh: '要更换的主机' },
   'membership.replacementHint': {
-    en: 'Give the new machine the same IP address. The old machine is revoked for good. Keys in a vault on it do not move to the new one.',
-    zh: '新主机须使用相同的 IP 地址。旧主机将被永久吊销，其密钥库中的密钥不会转移到新主机。',
+    en: 'Give the new machine the same IP address. The old machine is revoked for good. If it ran a key vault, two custodians must restore the keys afterwards, with the recovery code and the PIN.',
+    zh: '新主机须使用相同的 IP 地址。旧主机将被永久吊销。如其运行密钥库，之后须由两名保管人凭恢复码和 PIN 恢复密钥。',
   },
   'membership.address': { en: "The machine's IP address", zh: '主机 IP 地址' },
   'membership.serviceAddress': {
@@ -78,9 +78,88 @@ export const messages = {
     zh: '如该主机仍可运行，请先将其排空，并在其控制台上重置；重置会检查其录音和密钥是否另有副本。如已故障，请确认其已关机。',
   },
   'membership.removeEffects': {
-    en: "Its service address stops answering, so move the phones and carriers that use it. The site's services restart: new calls may fail for some seconds, and a vault without a stored PIN is locked.",
-    zh: '其虚拟IP将不再响应，请调整使用该地址的话机和运营商。站点各服务将重启，数秒内新呼叫可能失败；未保存 PIN 的密钥库将被锁定。',
+    en: "Its service address stops answering, so move the phones and carriers that use it. A key vault on it moves to another node of its location, where two custodians must restore the keys. The site's services restart: new calls may fail for some seconds, and a vault without a stored PIN is locked.",
+    zh: '其虚拟IP将不再响应，请调整使用该地址的话机和运营商。其上的密钥库将迁至同一站点的其他节点，须由两名保管人恢复密钥。站点各服务将重启，数秒内新呼叫可能失败；未保存 PIN 的密钥库将被锁定。',
   },
+  'membership.keepsServiceAddress': {
+    en: 'Keep its service address: {node} continues on it, and gives up its own instead',
+    zh: '保留其虚拟IP：{node} 改用该地址，并停用自己原有的虚拟IP',
+  },
+  'membership.checkingCopies': {
+    en: 'Checking for data that only this machine has…',
+    zh: '正在检查仅存于该主机的数据…',
+  },
+  'membership.allCopied': {
+    en: 'The site knows of no recording or file that needs {node}.',
+    zh: '未发现依赖 {node} 的录音或文件。',
+  },
+  'membership.onlyCopies': {
+    en: '{node} may have the only copy of:',
+    zh: '{node} 上可能存有以下数据的唯一副本：',
+  },
+  'membership.onlyCopiesNext': {
+    en: 'If you can, start the machine, and wait until the other machines and the backup target have copies. Otherwise keep its disks. Recordings and files that the backup target has can be brought back on the Backups page.',
+    zh: '如有可能，请将其开机，等待其他主机和备份目标完成复制；否则请保留其硬盘。备份目标上已有的录音和文件可在“备份”页取回。',
+  },
+  'membership.acceptsLoss': {
+    en: '{node} is beyond repair: continue without this data',
+    zh: '{node} 已无法修复，放弃这些数据并继续',
+  },
+  'onlyCopy.keys': { en: 'the vault keys for {count} recording part(s)', zh: '{count} 段录音的解密密钥' },
+  'onlyCopy.recordings': { en: 'at least {count} recording part(s)', zh: '至少 {count} 段录音' },
+  'onlyCopy.archive': { en: '{count} archive file(s)', zh: '{count} 个归档文件' },
+  'onlyCopy.attachments': { en: '{count} attachment(s)', zh: '{count} 个附件' },
+  'onlyCopy.unmerged': {
+    en: 'the last call records, recordings and legal holds from before the DR promotion',
+    zh: '灾备切换前最后的话单、录音和法律保全',
+  },
+  'onlyCopy.unknown': {
+    en: 'any of its data, because the store or a recorder did not answer the check',
+    zh: '其任何数据（数据库或录音服务未响应检查）',
+  },
+  'vaultStep.findBackup': {
+    en: 'Key vault {vault} on {node} is empty, and no backup of its keys has been found',
+    zh: '{node} 上的密钥库 {vault} 为空，且尚未找到其密钥备份',
+  },
+  'vaultStep.findBackup.next': {
+    en: 'Check on the Backups page that the backup target works, and wait a minute. Only if the keys have no backup, two custodians choose Key vault → Key ceremony at the console of {node}, and then Show the recovery code and Pin an approver’s key. Earlier recordings can then be recovered only through another vault.',
+    zh: '请在“备份”页确认备份目标可用，并等待一分钟。仅当密钥确无备份时，才由两名保管人在 {node} 的控制台选择“Key vault → Key ceremony”，再选择“Show the recovery code”和“Pin an approver’s key”。此后，早先的录音只能通过另一个密钥库恢复。',
+  },
+  'vaultStep.restore': {
+    en: 'Restore the keys of key vault {vault} on {node}',
+    zh: '请在 {node} 上恢复密钥库 {vault} 的密钥',
+  },
+  'vaultStep.restore.next': {
+    en: 'The encrypted backup is ready on {node}. Two custodians choose Key vault → Restore the keys at its console, or run “wardline vault restore”, and enter the recovery code and the PIN of vault {vault}. Do not hold a new key ceremony.',
+    zh: '加密的密钥备份已送达 {node}。请两名保管人在其控制台选择“Key vault → Restore the keys”（或运行“wardline vault restore”），并输入密钥库 {vault} 的恢复码和 PIN。请勿重新举行密钥仪式。',
+  },
+  'vaultStep.unlock': { en: 'Unlock key vault {vault} on {node}', zh: '请解锁 {node} 上的密钥库 {vault}' },
+  'vaultStep.unlock.next': {
+    en: 'The custodians choose Key vault → Unlock at the console of {node}, and enter the PIN.',
+    zh: '请保管人在 {node} 的控制台选择“Key vault → Unlock”，并输入 PIN。',
+  },
+  'vaultStep.reencrypt': {
+    en: 'Key vault {vault} has new keys, and cannot decrypt earlier recordings yet',
+    zh: '密钥库 {vault} 已使用新密钥，尚不能解密早先的录音',
+  },
+  'vaultStep.reencrypt.next': {
+    en: 'At the consoles of {other} and {node}, two custodians choose Key vault → Pin the other vault. Re-encryption starts within ten minutes, and the Keys page shows its progress.',
+    zh: '请两名保管人分别在 {other} 和 {node} 的控制台选择“Key vault → Pin the other vault”。重新加密将在十分钟内开始，进度见“密钥”页。',
+  },
+  'vaultStep.onlyVault': {
+    en: 'Until then, no recording can be played, and a new node does not record its calls.',
+    zh: '在此之前无法播放任何录音，新节点上的通话也不会被录音。',
+  },
+  'operationStep.forgetCopies': {
+    en: 'Remove {node} from the index of the recordings',
+    zh: '从录音索引中移除 {node}',
+  },
+  'finding.awaitsFailback': {
+    en: '{value} stays fenced until you fail back on the DR promotion page',
+    zh: '在“灾备切换”页回切之前，{value} 保持隔离',
+  },
+  'auditDetail.acceptedLoss': { en: 'Accepted loss: {value}', zh: '确认放弃：{value}' },
+  'auditDetail.keepsServiceAddress': { en: 'Keeps the service address: {value}', zh: '保留虚拟IP：{value}' },
   'operationKind.removeHost': { en: 'Removal of {node}', zh: '移除 {node}' },
   'operationStep.revokeHost': {
     en: 'Revoke {node}, and take it out of the store',
@@ -123,6 +202,7 @@ export const messages = {
 
 export const hints = {
   purpose: { en: 'Choose the purpose of the machine.', zh: '请选择主机用途。' },
+  siteChange: { en: 'Use "replacement" or "removal".', zh: '请使用“replacement”或“removal”。' },
   tokenId: { en: 'Use the ID of a join token.', zh: '请使用加入令牌的编号。' },
   verificationWords: { en: 'Enter the verification words.', zh: '请填写校验词。' },
 } as const satisfies TextTable;

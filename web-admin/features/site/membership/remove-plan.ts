@@ -18,11 +18,12 @@ import {
 function listSteps(services: ChangeServices, params: Params): readonly Step[] {
   const { site, host } = services;
   const { node: hostId = '', joinHosts = '', mayInterrupt } = params;
+  const keepsServiceAddress = params['keepsServiceAddress'] === 'true';
   const hosts = joinHosts.split(' ');
   const [own = '', ...others] = hosts;
   const step = (id: string, run: Step['run']): Step => ({ id, deadlineMs: DEADLINE_MS, run });
   const revoke = step(`revokeHost:${hostId}`, async ({ signal }) => {
-    await retryFor(site.clock, ABSENCE_MS, signal, () => host('removeHost', { hostId }));
+    await retryFor(site.clock, ABSENCE_MS, signal, () => host('removeHost', { hostId, keepsServiceAddress }));
     // Hosts with the old and the new secrets cannot work together, so all change at once.
     await Promise.allSettled(others.map((other) => host('syncHost', { hostId: other })));
     return {};
@@ -32,14 +33,18 @@ function listSteps(services: ChangeServices, params: Params): readonly Step[] {
     { ...revoke, isPointOfNoReturn: true },
     ...hosts.map((id) =>
       step(`configureHost:${id}`, async ({ signal }) => {
-        await waitForSync(services, id, false, signal);
-        return {};
+        // While the DR site serves, the rest of the primary site may be gone too.
+        return (await waitForSync(services, id, id !== own, signal)) ? {} : { absentHost: id.toUpperCase() };
       }),
     ),
     settleStoreStep(site),
     step(`synchronise:${own}`, (context) =>
       retryFor(site.clock, PATIENCE_MS, context.signal, () => checkStore(site, own, context)),
     ),
+    step(`forgetCopies:${hostId}`, async () => {
+      await site.store.within(PATIENCE_MS).write([['DELETE FROM recording_copies WHERE holder = ?', hostId]]);
+      return {};
+    }),
   ];
 }
 

@@ -6,6 +6,8 @@ import Type from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { flag, strict, text } from '#appliance/business/base/schemas.js';
 import { createClient } from '#cluster/base/contract.js';
+import { fillHint, type TextTable } from '#cluster/base/text-table.js';
+import { FILE_COPIES_CONTRACT } from '#cluster/contracts/file-copies.js';
 import {
   INVITATION_KINDS,
   type InvitationStatus,
@@ -13,13 +15,16 @@ import {
 } from '#cluster/contracts/membership.js';
 import { LocationSchema, SiteNodeSchema } from '#firmware-config/schema/site.js';
 import { membershipErrors } from '#ops/membership/errors.js';
+import type { Params } from '#ops/runner/plan.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { openDrillSite } from '../drills/routes.js';
 import { admitPlan } from './admit-plan.js';
 import type { Parts } from './feature.js';
-import { hints } from './messages.js';
+import { hints, messages } from './messages.js';
+import { collectionsOf, findOnlyCopies, findUncopiedFiles } from './only-copies.js';
 import { removePlan } from './remove-plan.js';
-import { MembershipView } from './schemas.js';
+import { MembershipView, OnlyCopy } from './schemas.js';
+import { listVaultSteps, offerToEmptyVaults } from './vault-recovery.js';
 
 const KIND = 'admit';
 const REMOVAL_KIND = 'removeHost';
@@ -36,16 +41,40 @@ async function assertHarmless(
 ): Promise<void> {
   if (kind === 'vault' || kind === 'drVault') {
     const location = kind === 'vault' ? 'site' : 'dr';
-    const hostId = vaults.all.find((one) => one.location === location)?.id;
-    const current = (await vaults.refresh()).find(({ id }) => id === hostId);
+    const current = (await vaults.refresh()).find((one) => one.location === location);
     if (current !== undefined && current.status?.state !== 'uninitialised')
-      throw membershipErrors.JOIN_VAULT_HAS_KEYS({ hostId });
+      throw membershipErrors.JOIN_VAULT_HAS_KEYS({ hostId: current.hostId });
   }
   if (kind === 'replacement') await commands.ask('node', 'checkStoreLoss', { hostId: newHostId });
   if (kind !== 'dr') return;
   // With a second DR node, the phase would come from the store's lease, which knows nothing of this promotion.
   const { own } = await commands.ask('node', 'drStatus');
   if (own.isFenced || own.phase !== 'waiting') throw membershipErrors.JOIN_WHILE_PROMOTED();
+}
+
+/**
+ * @returns The parameter that puts an accepted loss into the operation's audit entry.
+ * @throws HOST_HAS_ONLY_COPY, also if the check fails.
+ */
+async function checkCopies(
+  parts: Parts,
+  hostId: string,
+  isRemoval: boolean,
+  acceptsLoss = false,
+): Promise<Params> {
+  const copies = await findOnlyCopies(parts, hostId, isRemoval).catch((error: unknown) => {
+    parts.log.warn({ err: error, hostId }, 'cannot tell whether a machine has the only copy of anything');
+    return [{ kind: 'unknown', count: 1 }];
+  });
+  if (copies.length === 0) return {};
+  const texts: TextTable = messages;
+  const list = copies
+    .map(({ kind, count }) =>
+      fillHint(texts[`onlyCopy.${kind}`] ?? messages['onlyCopy.unknown'], { count: String(count) }),
+    )
+    .join('; ');
+  if (!acceptsLoss) throw membershipErrors.HOST_HAS_ONLY_COPY({ hostId, list });
+  return { acceptedLoss: list };
 }
 
 async function findOperationId({ operations, clock }: Parts): Promise<string | null> {
@@ -66,6 +95,16 @@ export function setUp(parts: Parts) {
   const services = { site: openDrillSite(parts), host };
   operations.register(KIND, admitPlan(services));
   operations.register(REMOVAL_KIND, removePlan(services));
+  operations.addCommands(FILE_COPIES_CONTRACT, {
+    listLocalFiles: async ({ kind, firstDigit }) => {
+      const local = await collectionsOf(parts)
+        .find((one) => one.kind === kind)
+        ?.listLocal();
+      return [...(local ?? [])].filter((sha256) => sha256.startsWith(firstDigit));
+    },
+    countUncopiedFiles: () => findUncopiedFiles(parts, parts.settings.node),
+  });
+  parts.schedule({ name: 'vault-exports', cron: '*/15 * * * * *', run: () => offerToEmptyVaults(parts) });
   return { host };
 }
 
@@ -83,9 +122,23 @@ export const routes = {
         hosts: [...hosts],
         needsServiceAddress: [...needsServiceAddress],
         invitations: [...invitations],
+        vaultSteps: isManaged ? await listVaultSteps(parts) : [],
         operationId: isManaged ? await findOperationId(parts) : null,
       };
     },
+  }),
+  'GET /api/membership/only-copies': route({
+    summary: 'List what the site would give up by replacing or removing a machine',
+    access: OPERATOR_ROLES,
+    query: Type.Object(
+      {
+        hostId: node.id,
+        change: Type.Enum(['replacement', 'removal'], { description: hints.siteChange.en }),
+      },
+      strict,
+    ),
+    response: Type.Array(OnlyCopy),
+    handle: ({ parts, query }) => findOnlyCopies(parts, query.hostId, query.change === 'removal'),
   }),
   'POST /api/membership/invitations': route({
     summary: 'Create a join token, which is valid for one machine and 30 minutes',
@@ -135,6 +188,7 @@ export const routes = {
       {
         words: text(100, hints.verificationWords.en),
         mayInterrupt: Type.Optional(flag),
+        acceptsLoss: Type.Optional(flag),
       },
       strict,
     ),
@@ -144,6 +198,8 @@ export const routes = {
       const invitation = invitations.find(({ invitationId }) => invitationId === params.invitationId);
       if (invitation?.words !== body.words) throw membershipErrors.JOIN_NOT_WAITING();
       if (invitation.state === 'waiting') await assertHarmless(parts, invitation.kind, invitation.host.id);
+      const isRevoking = invitation.state === 'waiting' && invitation.kind === 'replacement';
+      const loss = isRevoking ? await checkCopies(parts, invitation.host.id, false, body.acceptsLoss) : {};
       const others = hosts
         .map(({ id }) => id)
         .filter((id) => id !== settings.node && id !== invitation.host.id);
@@ -157,6 +213,7 @@ export const routes = {
           joinWords: body.words,
           joinHosts: [settings.node, ...others].join(' '),
           mayInterrupt: String(body.mayInterrupt === true),
+          ...loss,
         },
         participants: [account.name],
         actor: account.accountId,
@@ -167,10 +224,20 @@ export const routes = {
   'POST /api/membership/removals': route({
     summary: 'Remove a machine that is switched off or has been reset, as an operation',
     access: OPERATOR_ROLES,
-    body: Type.Object({ hostId: node.id, mayInterrupt: Type.Optional(flag) }, strict),
+    body: Type.Object(
+      {
+        hostId: node.id,
+        mayInterrupt: Type.Optional(flag),
+        acceptsLoss: Type.Optional(flag),
+        keepsServiceAddress: Type.Optional(flag),
+      },
+      strict,
+    ),
     response: Type.Object({ operationId: Type.String() }),
-    async handle({ parts, settings, operations, host, account, body: { hostId, mayInterrupt } }) {
+    async handle({ parts, settings, operations, host, account, body }) {
+      const { hostId, mayInterrupt, acceptsLoss, keepsServiceAddress } = body;
       await host('checkRemoval', { hostId });
+      const loss = await checkCopies(parts, hostId, true, acceptsLoss);
       const { hosts } = await host('membership');
       await parts.commands.ask('node', 'checkStoreLoss', { hostId });
       const others = hosts.map(({ id }) => id).filter((id) => id !== settings.node && id !== hostId);
@@ -180,6 +247,8 @@ export const routes = {
           node: hostId,
           joinHosts: [settings.node, ...others].join(' '),
           mayInterrupt: String(mayInterrupt === true),
+          keepsServiceAddress: String(keepsServiceAddress === true),
+          ...loss,
         },
         participants: [account.name],
         actor: account.accountId,

@@ -10,6 +10,14 @@ const HostView = Type.Object({
   address: Type.String(),
 });
 
+export const OnlyCopy = Type.Object({
+  kind: Type.String({ description: 'keys, recordings, archive, attachments or unmerged' }),
+  count: Type.Integer({
+    description: 'Recording parts for keys and recordings, promotions for unmerged, and otherwise files.',
+  }),
+});
+export type OnlyCopy = Static<typeof OnlyCopy>;
+
 export const MembershipView = Type.Object({
   isManaged: Type.Boolean({ description: 'False if the site was not set up with "wardline init".' }),
   hosts: Type.Array(HostView),
@@ -25,6 +33,17 @@ export const MembershipView = Type.Object({
       expiresWallMs: Type.Number(),
       words: Type.String({ description: 'The verification words; empty until the machine has connected.' }),
     }),
+  ),
+  vaultSteps: Type.Array(
+    Type.Object({
+      vaultId: Type.String(),
+      hostId: Type.String(),
+      otherHostId: nullable(
+        Type.String({ description: 'The machine of the other vault, unless that has no keys.' }),
+      ),
+      step: Type.Enum(['findBackup', 'restore', 'unlock', 'reencrypt']),
+    }),
+    { description: 'The next step for each vault that waits for its custodians.' },
   ),
   operationId: nullable(Type.String({ description: 'The latest admission or removal of the last hour.' })),
 });

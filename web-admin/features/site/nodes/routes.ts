@@ -72,6 +72,7 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
     'panelInstance',
     'clusterCertificate',
     'readMarker',
+    'listLocalFiles',
   ]),
   host: new Set<MethodName<Contracts['host']>>([
     'setMediaNetworks',

@@ -88,7 +88,9 @@ async function finishUpgrade(
   const locked = (await site.vaults.refresh()).filter(({ status }) => status?.state === 'sealed');
   return {
     isCleanedUp: results.every(Boolean),
-    ...(locked.length === 0 ? {} : { sealedVaults: locked.map(({ id }) => id.toUpperCase()).join(', ') }),
+    ...(locked.length === 0
+      ? {}
+      : { sealedVaults: locked.map(({ hostId }) => hostId.toUpperCase()).join(', ') }),
   };
 }
 

@@ -21,10 +21,9 @@ const SEAT_OF_A = 'seat-8005';
 function openRegistry(
   noted: string[] = [],
   log = openLog({ name: 'test', level: 'silent' }),
-  topology: Pick<SeatRegistryOptions, 'node' | 'partner' | 'isDrSite'> = {
+  topology: Pick<SeatRegistryOptions, 'node' | 'partner'> = {
     node: 'b',
     partner: 'a',
-    isDrSite: false,
   },
 ) {
   const clock = new FakeClock();
@@ -61,15 +60,15 @@ function openRegistry(
 
 spec('seats at the DR site', (it) => {
   it('are all dispatched by the DR node, including those assigned to a primary-site node', async () => {
-    const { registry } = openRegistry([], undefined, { node: 'd', partner: undefined, isDrSite: true });
+    const { registry } = openRegistry([], undefined, { node: 'd', partner: undefined });
     const login = { kind: 'login', agentId: '1006', pin: examplePin('1006') } as const;
     assert.is(await registry.command(SEAT, login), 'loginOk');
     assert.ok(registry.areAllOurs);
   });
 
   it('are divided between the nodes when it has two', () => {
-    const d = openRegistry([], undefined, { node: 'd', partner: 'e', isDrSite: true }).registry;
-    const e = openRegistry([], undefined, { node: 'e', partner: 'd', isDrSite: true }).registry;
+    const d = openRegistry([], undefined, { node: 'd', partner: 'e' }).registry;
+    const e = openRegistry([], undefined, { node: 'e', partner: 'd' }).registry;
     for (const { id } of telephony.seats) assert.is(d.dispatches(id), !e.dispatches(id), id);
   });
 });

@@ -76,6 +76,26 @@ spec('restart recovery on node a, which held its address in generation 3', (it) 
     assert.equal(await restored(holding('a', 5)), [[], ['c'], []]);
   });
 
+  it("leaves a removed node's callback requests to the recovery from the store", async () => {
+    const liveRecords = new FakeLiveRecords();
+    for (const id of ['a', 'b']) {
+      const entry = { callId: id, departmentId: 'reception', priority: 0, skills: [], arrivedWallMs: 0 };
+      liveRecords.put('queueEntry', id, {
+        ...openEntry({ ...entry, mediaNode: 'a' }, 0),
+        callback: { homeNodeId: id },
+      });
+    }
+    const { entries, outdated } = await restoreLiveState({
+      node: 'a',
+      liveRecords,
+      clock: new FakeClock(),
+      log: openLog({ name: 'test', level: 'silent' }),
+      control: { seats: { nodes: ['a'], batch: () => undefined } } as unknown as RestoreOptions['control'],
+      holdings: () => Promise.resolve([holding('a', 1)]),
+    });
+    assert.equal([[...entries.keys()], [...outdated.entries.keys()]], [['a'], ['b']]);
+  });
+
   it('repeats the takeover if the previous process crashed during its first one', async () => {
     assert.equal(await restored(holding('a', 2), false), [[], ['c'], []]);
     assert.equal(

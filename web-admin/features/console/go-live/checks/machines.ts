@@ -26,7 +26,7 @@ const COPY_ALARMS = new Set([
 
 function listHosts(site: GoLiveSite): readonly string[] {
   const nodes = site.snapshot().nodes.map(({ nodeId }) => nodeId);
-  return [...new Set([...nodes, ...site.vaults.all.map(({ id }) => id)])];
+  return [...new Set([...nodes, ...site.vaults.all.map(({ hostId }) => hostId)])];
 }
 
 /** A witness or vault host has no panel, so this node's host service asks it. */

@@ -101,6 +101,9 @@ function Vault({ vault, missingParts, done }: VaultProps): ReactNode {
       title={
         <>
           {t('vault.title', { id: vaultId.toUpperCase() })} · {codeText(t, 'location', vault.location)}{' '}
+          {vault.hostId === vaultId ? null : (
+            <Tag>{t('vault.host', { node: vault.hostId.toUpperCase() })}</Tag>
+          )}
           <Tag color={isReady ? 'green' : 'red'}>{codeText(t, 'vaultState', state)}</Tag>
         </>
       }

@@ -14,7 +14,9 @@ import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
 import type { MembershipView } from '../schemas.ts';
 import { InviteForm } from './invite-form.tsx';
+import { OnlyCopiesField } from './only-copies-field.tsx';
 import { RemoveForm } from './remove-form.tsx';
+import { VaultSteps } from './vault-steps.tsx';
 
 const POLL_INTERVAL_MS = 2000;
 
@@ -73,13 +75,13 @@ function Invitation(props: {
       ) : null}
       {state === 'waiting' ? shownWords : null}
       {isAdmitting ? (
-        <FormFrame<{ readonly mayInterrupt: boolean }>
+        <FormFrame<{ readonly mayInterrupt: boolean; readonly acceptsLoss?: boolean }>
           title={t('membership.admitTitle', { node: host.id.toUpperCase() })}
           initial={{ mayInterrupt: false }}
-          send={({ mayInterrupt }) =>
+          send={(values) =>
             callApi('POST /api/membership/invitations/:invitationId/admit', {
               params,
-              body: { words, mayInterrupt },
+              body: { words, ...values },
             }).then(refresh)
           }
           close={() => {
@@ -89,6 +91,9 @@ function Invitation(props: {
         >
           {shownWords}
           <p>{t('membership.admitHint')}</p>
+          {kind === 'replacement' && state === 'waiting' ? (
+            <OnlyCopiesField hostId={host.id} change="replacement" />
+          ) : null}
           <CheckboxField name="mayInterrupt" label={t('membership.mayInterrupt')} />
         </FormFrame>
       ) : null}
@@ -130,6 +135,7 @@ function Membership(): ReactNode {
       <QueryResult query={query}>
         {(view) => (
           <>
+            <VaultSteps steps={view.vaultSteps} />
             {view.invitations.length > 0 ? null : (
               <div className="hint">{t(view.isManaged ? 'membership.empty' : 'membership.unmanaged')}</div>
             )}
