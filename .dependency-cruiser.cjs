@@ -115,6 +115,7 @@ const LAYER_FOLDERS = {
     'drill',
     'membership',
     'network',
+    'addresses',
     'report',
     'init',
     'installer',

@@ -6,6 +6,7 @@
 import { method } from '../base/contract.js';
 import { HARDWARE_CONTRACT } from './hardware.js';
 import { MEMBERSHIP_CONTRACT } from './membership.js';
+import { ADDRESS_CONTRACT } from './addresses.js';
 import { NETWORK_CONTRACT } from './network.js';
 import { array, number, oneOf, text } from '../base/params.js';
 import { UPGRADE_CONTRACT } from './upgrade.js';
@@ -96,6 +97,7 @@ export const HOST_CONTRACT = {
   ...HARDWARE_CONTRACT,
   ...MEMBERSHIP_CONTRACT,
   ...NETWORK_CONTRACT,
+  ...ADDRESS_CONTRACT,
   ...UPGRADE_CONTRACT,
   /** Replaces the addresses and networks from which the firewall admits media. They survive a reload and a reboot. */
   setMediaNetworks: method({ networks: array(text(18)) }).returns<null>(),

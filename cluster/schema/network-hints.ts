@@ -47,8 +47,16 @@ export const networkHints = {
     zh: '请填写与各站点业务子网均不重叠的网段。',
   },
   networkMemberAddress: {
-    en: 'Keep {address}. For another address, remove the machine from the site, reset it and join it again.',
-    zh: '请保留 {address}。如需更换地址，请将该机器移出站点，重置后重新加入。',
+    en: 'Keep {address}. For another address, use System → IP addresses.',
+    zh: '请保留 {address}。如需更换地址，请前往“系统 → IP 地址”。',
+  },
+  addressStillInUse: {
+    en: 'Enter an unused address. To reuse this one, free it in one change and take it in the next.',
+    zh: '请填写未被占用的地址。如需沿用此地址，请先通过一次变更将其释放，再在下一次变更中使用。',
+  },
+  subnetOfManagement: {
+    en: 'Enter a subnet that overlaps no management network, or first change that on the Network page.',
+    zh: '请填写与管理网段不重叠的子网，或先在“网络”页修改管理接口。',
   },
   networkNeedsService: { en: 'Configure the service interface too.', zh: '请同时配置业务接口。' },
   networkUnmanaged: {

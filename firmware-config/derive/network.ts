@@ -2,7 +2,8 @@
 import { salvagePorts } from '#cluster/base/epoch-ports.js';
 import { HL7_PORTS } from '#cluster/schema/hl7-ports.js';
 import type { NetworkLink, NetworkSettings } from '#cluster/schema/network.js';
-import type { Site } from './site-nodes.js';
+import { isHostIn, parseSubnet } from './ipv4.js';
+import { getHost, type Site } from './site-nodes.js';
 
 export const NO_NETWORK_SETTINGS: NetworkSettings = { dnsServers: [], timeServers: [], openings: [] };
 
@@ -15,6 +16,20 @@ export const SETUP_PORT = 8442;
 /** `10.20.0.11/24` -> `10.20.0.11` */
 export function withoutPrefix(address: string): string {
   return address.replace(/\/\d+$/, '');
+}
+
+export interface HostNetwork {
+  /** With its prefix length. */
+  readonly address: string;
+  readonly gateway: string;
+}
+
+/** Returns what the site config says of a machine's interface: nothing for a vault host outside its location's subnet. */
+export function findHostNetwork(site: Site, hostId: string): HostNetwork | undefined {
+  const host = getHost(site, hostId);
+  const location = site.locations.find(({ id }) => id === host.location);
+  if (location === undefined || !isHostIn(parseSubnet(location.subnet), host.address)) return undefined;
+  return { address: location.subnet.replace(/^[\d.]+/, host.address), gateway: location.gateway };
 }
 
 export function haveSamePorts(one: NetworkLink, other: NetworkLink): boolean {

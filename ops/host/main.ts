@@ -28,7 +28,7 @@ import { labManager } from './lab-manager.js';
 import { openMembership } from './membership.js';
 import { mediaNetworks } from './media-networks.js';
 import { machineMethods } from './machine-methods.js';
-import { networkMethods } from './network.js';
+import { openNetwork } from './network.js';
 import { serviceControl } from './service-control.js';
 import { systemdManager } from './systemd-manager.js';
 import { usageMonitor } from './usage-monitor.js';
@@ -56,7 +56,7 @@ async function main(): Promise<void> {
   if (site.nodes.some(({ id, role }) => id === node.nodeId && role === 'witness'))
     await (await import('./witness-store.js')).keepWitnessStore(context);
   const guards = startGuards(context);
-  const network = networkMethods(context, WARDLINE_LAB_MACHINE !== undefined);
+  const network = openNetwork(context, WARDLINE_LAB_MACHINE !== undefined);
   const handlers: Handlers<HostContract> = {
     ...serviceControl(context),
     ...(await openMembership(context, () => inspectHost(context, guards), network)),

@@ -2,6 +2,11 @@
 import { runCommand } from '#cluster/base/run-command.js';
 import { createClient, implement, type Client, type Handlers } from '#cluster/base/contract.js';
 import { every } from '#cluster/base/every.js';
+import {
+  MACHINE_ADDRESS_CONTRACT,
+  type AddressContract,
+  type MachineAddressContract,
+} from '#cluster/contracts/addresses.js';
 import { HARDWARE_PEER_CONTRACT, type HardwareContract } from '#cluster/contracts/hardware.js';
 import type { HostInspection } from '#cluster/contracts/host.js';
 import type { MembershipContract } from '#cluster/contracts/membership.js';
@@ -12,23 +17,37 @@ import { getHost } from '#firmware-config/derive/site-nodes.js';
 import { pkiFiles } from '#firmware-config/paths/recording-files.js';
 import { JOINING_SET } from '#firmware-config/render/nftables.js';
 import { planServices } from '#firmware-config/services/plan-services.js';
+import { machineAddressMethods } from '../addresses/machine-addresses.js';
+import { siteAddressMethods } from '../addresses/site-addresses.js';
 import { INSPECTION_PEER_CONTRACT, UPGRADE_PEER_CONTRACT, type Versions } from '../membership/contract.js';
 import { applyCommand, readVersions } from '../membership/installed.js';
 import { invalidParam, MembershipService } from '../membership/membership-service.js';
-import { stateFile } from '../membership/state-files.js';
+import { keepOwnAddress } from '../membership/own-address.js';
+import { isApplied, stateFile } from '../membership/state-files.js';
+import type { MachineNetwork } from '../network/machine-network.js';
 import { UpgradeService } from '../upgrade/upgrade-service.js';
 import { openHardware } from './hardware.js';
 import type { HostContext, HostHandlers } from './host-context.js';
+import { networkMethods } from './network.js';
 
 const MAINTENANCE_INTERVAL_MS = 10_000;
 const VERSIONS_CACHE_MS = 60_000;
 
+type MachineContract = NetworkContract & MachineAddressContract;
+
+/** Does nothing while `wardline apply` or a network change is in charge of the interface. */
+async function keepAddress({ node, clock }: HostContext, network: MachineNetwork): Promise<void> {
+  const state = await stateFile(node).get();
+  if (state.moved === undefined || !(await isApplied(node, state)) || (await network.isChanging())) return;
+  await keepOwnAddress(state, node, (...command) => runCommand(command, { clock }));
+}
+
 export async function openMembership(
   context: HostContext,
   inspect: () => Promise<HostInspection>,
-  network: Handlers<NetworkContract>,
+  network: MachineNetwork,
 ): Promise<
-  Handlers<HardwareContract & MembershipContract & NetworkContract & UpgradeContract> &
+  Handlers<AddressContract & HardwareContract & MembershipContract & NetworkContract & UpgradeContract> &
     HostHandlers<'inspectHost'>
 > {
   const { site, node, manager, clock, log } = context;
@@ -41,17 +60,18 @@ export async function openMembership(
       return undefined;
     });
   let cached: { readonly versions: Versions; readonly atMs: number } | undefined;
+  const openFirewall = async (address: string): Promise<void> => {
+    const element = (timeout: string): string =>
+      `element inet wardline ${JOINING_SET} { ${address}${timeout} }`;
+    // Adding an element that exists would not extend its timeout.
+    const input = `add ${element('')}\ndelete ${element('')}\nadd ${element(' timeout 1m')}\n`;
+    await runCommand(['/usr/sbin/nft', '-f', '-'], { clock, input });
+  };
   const service = new MembershipService({
     node,
     credentials,
     startApply: () => manager.startApply(applyCommand(node)),
-    openFirewall: async (address) => {
-      const element = (timeout: string): string =>
-        `element inet wardline ${JOINING_SET} { ${address}${timeout} }`;
-      // Adding an element that exists would not extend its timeout.
-      const input = `add ${element('')}\ndelete ${element('')}\nadd ${element(' timeout 1m')}\n`;
-      await runCommand(['/usr/sbin/nft', '-f', '-'], { clock, input });
-    },
+    openFirewall,
     readVersions: async () => {
       if (cached === undefined || clock.monotonicMs() - cached.atMs > VERSIONS_CACHE_MS)
         cached = { versions: await readVersions(clock), atMs: clock.monotonicMs() };
@@ -72,20 +92,32 @@ export async function openMembership(
       (await manager.status(required)).filter(({ state }) => state !== 'running').map(({ name }) => name),
     refreshIssuedFiles: () => service.refreshIssuedFiles(),
   });
-  const ownNetwork = implement(NETWORK_CONTRACT, network, invalidParam);
-  const networkOf = async ({ hostId }: { readonly hostId: string }): Promise<Client<NetworkContract>> =>
+  const ownNetwork = {
+    ...implement(NETWORK_CONTRACT, networkMethods(network), invalidParam),
+    ...implement(
+      MACHINE_ADDRESS_CONTRACT,
+      machineAddressMethods({ node, network, openFirewall }),
+      invalidParam,
+    ),
+  };
+  const networkOf = async ({ hostId }: { readonly hostId: string }): Promise<Client<MachineContract>> =>
     hostId === node.nodeId
       ? createClient((name, params) => Promise.resolve(ownNetwork[name]?.(params)))
       : service.connect(hostId);
-  const anyNetwork: Handlers<NetworkContract> = {
+  const anyNetwork: Handlers<MachineContract> = {
     networkStatus: async (params) => (await networkOf(params))('networkStatus', params),
     checkNetwork: async (params) => (await networkOf(params))('checkNetwork', params),
     changeNetwork: async (params) => (await networkOf(params))('changeNetwork', params),
     settleNetwork: async (params) => (await networkOf(params))('settleNetwork', params),
+    checkAddresses: async (params) => (await networkOf(params))('checkAddresses', params),
+    tryAddresses: async (params) => (await networkOf(params))('tryAddresses', params),
+    probeAddresses: async (params) => (await networkOf(params))('probeAddresses', params),
+    endAddressTrial: async (params) => (await networkOf(params))('endAddressTrial', params),
   };
   const hardware = await openHardware(context, (hostId) => service.connect(hostId));
   const handlers = {
     ...anyNetwork,
+    ...siteAddressMethods(node, service),
     ...hardware.forPanel,
     ...service.handlers,
     ...upgrade.handlers,
@@ -107,6 +139,9 @@ export async function openMembership(
     log.error({ err: error }, 'cannot serve the other hosts; retrying');
   });
   every(MAINTENANCE_INTERVAL_MS, { clock, startsNow: true }, async () => {
+    await keepAddress(context, network).catch((error: unknown) => {
+      log.warn({ err: error }, 'cannot give this machine its address; retrying');
+    });
     if (!server.listening) server.listen(site.ports.host, getHost(site, node.nodeId).address);
     await service.maintain().catch((error: unknown) => {
       log.warn({ err: error }, "cannot update this host's membership; retrying");

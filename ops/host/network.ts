@@ -23,9 +23,12 @@ function openLabNetwork({ node: { paths }, clock, log }: HostContext): MachineNe
   return new MachineNetwork({ paths, isAppliance: false, startJob, readUptimeMs, clock });
 }
 
+export function openNetwork(context: HostContext, isLab: boolean): MachineNetwork {
+  return isLab ? openLabNetwork(context) : openMachineNetwork(context.clock, context.node.paths);
+}
+
 /** The handlers ignore `hostId`. `openMembership` sends a request for another machine to that machine. */
-export function networkMethods(context: HostContext, isLab: boolean): Handlers<NetworkContract> {
-  const network = isLab ? openLabNetwork(context) : openMachineNetwork(context.clock, context.node.paths);
+export function networkMethods(network: MachineNetwork): Handlers<NetworkContract> {
   return {
     networkStatus: () => network.status(),
     checkNetwork: ({ settings }) => network.check(settings).then(() => null),

@@ -29,6 +29,7 @@ import { planServices } from '#firmware-config/services/plan-services.js';
 import { CALLS_USER } from '#firmware-config/services/plan-telephony.js';
 import { repairSnapshot } from './repair-snapshot.js';
 import { findStoredLeftovers } from './stored-leftovers.js';
+import { takeOwnAddress } from './own-address.js';
 import { planRestarts } from './plan-restarts.js';
 import {
   isRenewalDue,
@@ -148,6 +149,7 @@ async function applyState(state: SiteState, node: NodeConfig, run: Run, clock: C
   if (paths.some((path) => path.startsWith('/etc/sysctl.d/')))
     await run('systemctl', 'restart', 'systemd-sysctl');
   if (paths.includes(TIME_SOURCES_FILE)) await run('systemctl', 'try-restart', 'chrony');
+  await takeOwnAddress(state, node, run);
   await run('systemctl', 'reload-or-restart', PACKET_FILTER);
 
   const restarts = planRestarts(planServices(state.site, node), paths);
@@ -159,14 +161,14 @@ async function applyState(state: SiteState, node: NodeConfig, run: Run, clock: C
   await dropFormerAddresses(state, node, run);
 }
 
-/** A node that has taken over from its partner still has the partner's service address when that is removed. */
+/** A node may still hold a service address that has been changed, or that of a partner that has been removed. */
 async function dropFormerAddresses(
-  { site, removed = [] }: SiteState,
+  { site, removed = [], moved = [] }: SiteState,
   node: NodeConfig,
   run: Run,
 ): Promise<void> {
   const used = hostsOf(site).flatMap(({ address, serviceAddress }) => [address, serviceAddress]);
-  for (const { serviceAddress } of removed)
+  for (const { serviceAddress } of [...removed, ...moved])
     if (serviceAddress !== undefined && !used.includes(serviceAddress))
       await run('ip', 'address', 'flush', 'dev', node.interface, 'to', `${serviceAddress}/32`);
 }

@@ -1,5 +1,6 @@
 /** The contracts of the host service's network port. */
 import { method } from '#cluster/base/contract.js';
+import type { MachineAddressContract } from '#cluster/contracts/addresses.js';
 import type { HardwarePeerContract } from '#cluster/contracts/hardware.js';
 import type { HostInspection } from '#cluster/contracts/host.js';
 import { MEMBERSHIP_CONTRACT, type SyncStatus } from '#cluster/contracts/membership.js';
@@ -89,6 +90,7 @@ export const INSPECTION_PEER_CONTRACT = { inspect: method({}).returns<HostInspec
 /** Everything that one host service can ask of another. */
 export type HostPeerContract = PeerContract &
   NetworkContract &
+  MachineAddressContract &
   HardwarePeerContract &
   UpgradePeerContract &
   typeof INSPECTION_PEER_CONTRACT;

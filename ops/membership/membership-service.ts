@@ -38,9 +38,11 @@ import {
   getFullState,
   isRenewalDue,
   outcomeFile,
+  proposalFile,
   revokedFile,
   stateFile,
   stateFor,
+  type FullState,
   type SiteState,
 } from './state-files.js';
 
@@ -137,6 +139,26 @@ export class MembershipService {
   /** @throws SITE_NOT_MANAGED, CONFIG_INVALID if the site has no such host. */
   async connect(hostId: string): Promise<Client<HostPeerContract>> {
     return this.#clientOf(await stateFile(this.#options.node).get(), hostId);
+  }
+
+  /**
+   * Writes the next revision, and has the other hosts fetch it before they or this node leave their addresses.
+   * @param change Returns undefined if the revision has been written already.
+   */
+  async revise(change: (state: FullState) => Promise<Partial<FullState> | undefined>): Promise<void> {
+    const { node } = this.#options;
+    const former = await this.#inTurn(async () => {
+      const state = await getFullState(node);
+      const changed = await change(state);
+      if (changed === undefined) return undefined;
+      await stateFile(node).write({ ...state, ...changed, revision: state.revision + 1 });
+      return state;
+    });
+    if (former === undefined) return;
+    const others = hostsOf(former.site).filter(({ id }) => id !== node.nodeId);
+    await Promise.allSettled(
+      others.map(({ id }) => this.#clientOf(former, id)('sync', { revision: former.revision + 1 })),
+    );
   }
 
   /** On a witness or vault host, fetches its certificates and passwords again. */
@@ -272,6 +294,8 @@ export class MembershipService {
           networkStatus: 2 * PEER_DEADLINE_MS,
           checkNetwork: 3 * PEER_DEADLINE_MS,
           changeNetwork: 3 * PEER_DEADLINE_MS,
+          tryAddresses: 2 * PEER_DEADLINE_MS,
+          probeAddresses: 2 * PEER_DEADLINE_MS,
           inspect: 3 * PEER_DEADLINE_MS,
           advanceUpgrade: 3 * PEER_DEADLINE_MS,
           advanceRotation: 3 * PEER_DEADLINE_MS,
@@ -298,9 +322,16 @@ export class MembershipService {
   async #fetchFromAll(revision?: number, isRequested = false): Promise<void> {
     const { node, log } = this.#options;
     const state = await stateFile(node).get();
+    const proposal = await proposalFile(node).find();
+    // The others may have moved to the proposed addresses while this machine was off.
+    const proposed = proposal?.revision === state.revision ? { ...state, site: proposal.site } : state;
+    const sources = state.site.nodes.flatMap(({ id, address }) => [
+      { id, known: state },
+      ...(getHost(proposed.site, id).address === address ? [] : [{ id, known: proposed }]),
+    ]);
     await Promise.all(
-      state.site.nodes.map(({ id }) =>
-        this.#fetch(state, id, revision ?? state.revision, isRequested).catch(async (error: unknown) => {
+      sources.map(({ id, known }) =>
+        this.#fetch(known, id, revision ?? state.revision, isRequested).catch(async (error: unknown) => {
           if (!isOperatingError(error) || error.code !== 'PKI_REVOKED') return;
           log.error({ err: error }, 'this machine was replaced; stopping all services');
           await this.#inTurn(() => revokedFile(node).write(true));
@@ -334,12 +365,14 @@ export class MembershipService {
 
   /**
    * Includes expired tokens, so that their users get an answer instead of a timeout. A removed machine that starts again
-   * must learn that it is revoked, or it would take over the service address of its former partner.
+   * must learn that it is revoked, or it would take over the service address of its former partner. A machine that has
+   * missed a change of addresses asks for it from its former address.
    */
   async #openFirewall(): Promise<void> {
     const { node, openFirewall } = this.#options;
     const invited = (await this.#invitations.list()).map(({ host }) => host);
-    const { removed = [] } = await stateFile(node).get();
-    for (const { address } of [...invited, ...removed]) await openFirewall(address);
+    const { removed = [], moved = [] } = await stateFile(node).get();
+    for (const { address } of [...invited, ...removed, ...moved])
+      if (address !== undefined) await openFirewall(address);
   }
 }

@@ -54,6 +54,16 @@ interface Rotation {
   readonly revokedCount: number;
 }
 
+/** What a machine had before a change of addresses. */
+export interface FormerAddresses {
+  readonly changeId: string;
+  readonly hostId: string;
+  /** Both are present if its address, its prefix length or its gateway has changed. */
+  readonly address?: string;
+  readonly gateway?: string;
+  readonly serviceAddress?: string | undefined;
+}
+
 export interface SiteState {
   /** A host takes any higher revision from a full node. */
   readonly revision: number;
@@ -62,6 +72,8 @@ export interface SiteState {
   /** Keyed by host ID. */
   readonly publicKeys: Readonly<Record<string, HostKeys>>;
   readonly revoked: Members['revoked'];
+  /** Oldest first. */
+  readonly moved?: readonly FormerAddresses[] | undefined;
   /** The latest rotation of the site's keys. */
   readonly rotation?: Rotation | undefined;
   /** The addresses of the machines that were removed. Only on full nodes. */
@@ -117,6 +129,15 @@ export const outcomeFile = (node: NodeConfig): StateFile<ApplyOutcome> => new St
 /** It exists once a member has told this machine that it was replaced. */
 export const revokedFile = (node: NodeConfig): StateFile<true> => new StateFile(node, 'revoked');
 
+/** The site config that may follow `revision`. A machine that misses a change of addresses finds the others by it. */
+export const proposalFile = (node: NodeConfig): StateFile<Pick<SiteState, 'revision' | 'site'>> =>
+  new StateFile(node, 'proposal');
+
+export async function isApplied(node: NodeConfig, { revision }: SiteState): Promise<boolean> {
+  const outcome = await outcomeFile(node).find();
+  return outcome?.revision === revision && outcome.problem === undefined;
+}
+
 /** @throws SITE_NOT_MANAGED, also on a witness or vault host. */
 export async function getFullState(node: NodeConfig): Promise<FullState> {
   const state = await stateFile(node).get();
@@ -169,7 +190,7 @@ export function issueFiles(state: FullState, hostId: string, nowWallMs: number):
 /** Returns the state that a host may have: a witness or vault host gets only its own certificates and passwords. */
 export function stateFor(state: FullState, hostId: string, nowWallMs: number): SiteState {
   if (state.site.nodes.some(({ id, role }) => id === hostId && role === 'full')) return state;
-  const { revision, site, timeServer, publicKeys, revoked, rotation } = state;
+  const { revision, site, timeServer, publicKeys, revoked, rotation, moved } = state;
   return {
     revision,
     site,
@@ -177,6 +198,7 @@ export function stateFor(state: FullState, hostId: string, nowWallMs: number): S
     publicKeys,
     revoked,
     rotation,
+    moved,
     issued: issueFiles(state, hostId, nowWallMs),
   };
 }

@@ -4,15 +4,18 @@
  */
 import { link, mkdir, mkdtemp, rename, rm } from 'node:fs/promises';
 import { findFileText, findJsonFile, ifMissing, replaceFile, syncPath } from '#cluster/base/durable-file.js';
+import type { AddressFault } from '#cluster/contracts/addresses.js';
 import type { NetworkChange } from '#cluster/contracts/network.js';
 import type { NetworkSettings } from '#cluster/schema/network.js';
 import { dataPath } from '#firmware-config/paths/data-folders.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
-import type { NetworkState } from './network-port.js';
+import type { AddressTrial, NetworkState } from './network-port.js';
 
 export interface ChangeRequest {
   readonly changeId: string;
   readonly settings: NetworkSettings;
+  /** If it is present, `settings` are the present ones. */
+  readonly trial?: AddressTrial;
   readonly confirmSeconds: number;
   readonly startedWallMs: number;
 }
@@ -21,6 +24,8 @@ export interface ChangeRequest {
 export interface ChangeProgress extends Pick<NetworkChange, 'phase' | 'reason' | 'problem'> {
   /** What an undo restores. */
   readonly before?: NetworkState | undefined;
+  /** Why the change could not be applied. */
+  readonly fault?: AddressFault;
   /** Not a wall time, because a new time server may step the clock. */
   readonly deadlineUptimeMs?: number;
 }

@@ -16,6 +16,11 @@ export const networkErrors = defineErrors({
     status: 409,
     page: { zh: '此网络变更当前不在等待确认。请查看其状态；若已撤销，请重新变更。' },
   },
+  NETWORK_ADDRESS_IN_USE: {
+    message: 'another device answers for {address}',
+    action: 'Choose an unused address.',
+    retryable: false,
+  },
   NETWORK_NO_GATEWAY: {
     message: 'gateway {gateway} does not answer on {device}',
     action: 'Check the ports, the VLAN and the bond mode against the configuration of the switch.',

@@ -24,9 +24,10 @@ import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { replaceRendered } from '../membership/apply.js';
 import { applyCommand } from '../membership/installed.js';
 import { stateFile } from '../membership/state-files.js';
+import { answerProbes, endAddressTrial, startAddressTrial } from './address-trial.js';
 import { networkErrors } from './errors.js';
 import type { NetworkPlan, NetworkPort, NetworkState } from './network-port.js';
-import { findDefaultRoute, readLinks, type Run } from './read-links.js';
+import { findDefaultRoute, readLinks, type Run } from '../membership/read-links.js';
 
 export type Member = Pick<Configs, 'site' | 'node'>;
 
@@ -89,6 +90,10 @@ export class LinuxNetwork implements NetworkPort {
 
   async apply({ after, probe }: NetworkPlan): Promise<void> {
     const { clock } = this.#options;
+    if (after.trial !== undefined) {
+      await startAddressTrial(after.trial, this.#run);
+      return answerProbes(after.trial);
+    }
     await this.#writeFiles(after);
     // The user may be connected by the management interface, and would not notice that calls are cut off.
     const endMs = clock.monotonicMs() + GATEWAY_WAIT_MS;
@@ -101,6 +106,7 @@ export class LinuxNetwork implements NetworkPort {
   }
 
   async restore(before: NetworkState): Promise<void> {
+    if (before.trial !== undefined) return endAddressTrial(before.trial, this.#run);
     await this.#writeFiles(before);
     if (!touchesInterfaces(before)) return this.#reloadDaemons(before);
     // Repeating the undo would cut the network each time. "wardline apply" loads the firewall too, and the host service

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { uptime } from 'node:os';
 import type { Clock } from '#cluster/base/clock.js';
 import { runCommand } from '#cluster/base/run-command.js';
+import type { AddressFault } from '#cluster/contracts/addresses.js';
 import type { NetworkChange, NetworkStatus } from '#cluster/contracts/network.js';
 import { networkHints } from '#cluster/schema/network-hints.js';
 import type { NetworkSettings } from '#cluster/schema/network.js';
@@ -10,11 +11,12 @@ import { invalidConfig } from '#cluster/schema/problems.js';
 import { readNetwork } from '#firmware-config/load/read-network.js';
 import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
-import { ChangeFiles, type StoredChange, type Verdict } from './change-files.js';
+import { ChangeFiles, type ChangeRequest, type StoredChange, type Verdict } from './change-files.js';
 import { networkErrors } from './errors.js';
 import { findMember } from './linux-network.js';
 import { isAbandoned } from './network-job.js';
-import { findDefaultRoute, readLinks, readTimeSources, type Run } from './read-links.js';
+import type { AddressTrial } from './network-port.js';
+import { findDefaultRoute, readLinks, readTimeSources, type Run } from '../membership/read-links.js';
 
 export interface MachineNetworkOptions {
   readonly paths: NodeConfig['paths'];
@@ -54,13 +56,50 @@ export class MachineNetwork {
     return { isAppliance, settings, ports, addresses, gateway, timeSources, change: change ?? null };
   }
 
-  /** Returns the latest change. */
+  /** Returns the latest change, unless that is a trial of addresses, which must not be confirmed. */
   async findChange(): Promise<NetworkChange | undefined> {
+    const change = await this.#findLatest();
+    return change === undefined || change.request.trial !== undefined ? undefined : this.#describe(change);
+  }
+
+  async isChanging(): Promise<boolean> {
+    return (await this.#files.findCurrent()) !== undefined;
+  }
+
+  /** Whether a change would be refused now. */
+  async isBusy(): Promise<boolean> {
+    await this.#findLatest();
+    return this.#isUpgrading() || this.isChanging();
+  }
+
+  /**
+   * Starts a trial of addresses, or returns its state. One that has been interrupted or has run out starts again.
+   * @throws NETWORK_BUSY
+   */
+  async runTrial(changeId: string, trial: AddressTrial): Promise<{ isReady: boolean; fault?: AddressFault }> {
+    const latest = await this.#findLatest();
+    if (latest?.request.changeId === changeId) {
+      const { phase, fault } = latest.progress ?? {};
+      if (fault !== undefined) return { isReady: false, fault };
+      if (phase !== 'undone') return { isReady: phase === 'waiting' && latest.verdict === undefined };
+    }
+    const settings = await readNetwork(this.#options.paths);
+    await this.#start({ changeId, settings, trial, confirmSeconds: CONFIRM_SECONDS });
+    return { isReady: false };
+  }
+
+  /** Does not wait for the undo. */
+  async endTrial(changeId: string): Promise<void> {
+    if ((await this.#files.findCurrent())?.request.changeId === changeId)
+      await this.#files.proposeVerdict('undo');
+  }
+
+  async #findLatest(): Promise<StoredChange | undefined> {
     const { startJob, clock } = this.#options;
     const change = await this.#files.findLatest();
     // The job closes such a request, which would otherwise block every later change.
     if (change !== undefined && isAbandoned(change, clock.wallMs())) await startJob();
-    return change && this.#describe(change);
+    return change;
   }
 
   /** @throws CONFIG_INVALID */
@@ -97,12 +136,19 @@ export class MachineNetwork {
    * @throws CONFIG_INVALID, NETWORK_BUSY
    */
   async change(changeId: string, input: unknown, confirmSeconds = CONFIRM_SECONDS): Promise<void> {
-    const { paths, startJob, clock } = this.#options;
     if ((await this.findChange())?.changeId === changeId) return;
-    const settings = await this.check(input);
-    // An upgrade may return to a release that cannot undo the change.
-    if (existsSync(`${paths.wardline}.previous`)) throw networkErrors.NETWORK_BUSY();
-    const request = { changeId, settings, confirmSeconds, startedWallMs: Math.floor(clock.wallMs()) };
+    await this.#start({ changeId, settings: await this.check(input), confirmSeconds });
+  }
+
+  /** An upgrade may return to a release that cannot undo a change. */
+  #isUpgrading(): boolean {
+    return existsSync(`${this.#options.paths.wardline}.previous`);
+  }
+
+  async #start(change: Omit<ChangeRequest, 'startedWallMs'>): Promise<void> {
+    const { startJob, clock } = this.#options;
+    if (this.#isUpgrading()) throw networkErrors.NETWORK_BUSY();
+    const request = { ...change, startedWallMs: Math.floor(clock.wallMs()) };
     if (!(await this.#files.create(request))) throw networkErrors.NETWORK_BUSY();
     await startJob();
   }

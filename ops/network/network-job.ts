@@ -5,6 +5,7 @@
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
+import type { AddressFault } from '#cluster/contracts/addresses.js';
 import type { ChangeFiles, ChangeProgress, ChangeRequest, StoredChange } from './change-files.js';
 import type { NetworkPort } from './network-port.js';
 
@@ -25,12 +26,21 @@ export function isAbandoned({ request, progress }: StoredChange, nowWallMs: numb
   return progress === undefined && nowWallMs - request.startedWallMs > REQUEST_AGE_MS_MAX;
 }
 
+function toFault(error: unknown, problem: string): AddressFault {
+  if (isOperatingError(error) && error.code === 'NETWORK_NO_GATEWAY')
+    return { kind: 'noGateway', subject: String(error.details['gateway']) };
+  if (isOperatingError(error) && error.code === 'NETWORK_ADDRESS_IN_USE')
+    return { kind: 'inUse', subject: String(error.details['address']) };
+  return { kind: 'failed', subject: problem };
+}
+
 /** Returns what to restore, and why, in case the verdict is not to keep the change. */
 async function runTrial(options: NetworkJobOptions, request: ChangeRequest): Promise<ChangeProgress> {
   const { files, machine, readUptimeMs, clock } = options;
   let before: ChangeProgress['before'];
   try {
-    const plan = await machine.plan(request.settings);
+    const tried = request.trial && { files: {}, trial: request.trial };
+    const plan = tried === undefined ? await machine.plan(request.settings) : { before: tried, after: tried };
     await files.saveProgress({ phase: 'applying', before: plan.before });
     before = plan.before;
     await machine.apply(plan);
@@ -43,8 +53,10 @@ async function runTrial(options: NetworkJobOptions, request: ChangeRequest): Pro
     }
     return { phase: 'undoing', before, reason: 'unconfirmed' };
   } catch (error) {
-    const reason = isOperatingError(error) && error.code === 'NETWORK_NO_GATEWAY' ? 'noGateway' : 'failed';
-    return { phase: 'undoing', before, reason, problem: describeErrorChain(error).slice(0, 1000) };
+    const problem = describeErrorChain(error).slice(0, 1000);
+    const fault = toFault(error, problem);
+    const reason = fault.kind === 'noGateway' ? 'noGateway' : 'failed';
+    return { phase: 'undoing', before, reason, problem, fault };
   }
 }
 

@@ -1,5 +1,17 @@
 /** What the network job needs from the machine. */
 import type { NetworkSettings } from '#cluster/schema/network.js';
+import type { HostNetwork } from '#firmware-config/derive/network.js';
+
+/** A change that only tries new addresses, and is always undone (address-trial.ts). */
+export interface AddressTrial {
+  readonly device: string;
+  /** No other device may answer for these. */
+  readonly newAddresses: readonly string[];
+  /** Absent if only the service address changes. */
+  readonly network?: HostNetwork | undefined;
+  /** The host service's port. */
+  readonly port: number;
+}
 
 /** The part of a machine's configuration that a change touches. */
 export interface NetworkState {
@@ -7,6 +19,7 @@ export interface NetworkState {
   readonly files: Readonly<Record<string, string | null>>;
   /** The `interface` of a member's node config, if the change rebuilds the interfaces. */
   readonly interface?: string | undefined;
+  readonly trial?: AddressTrial;
 }
 
 export interface NetworkPlan {

@@ -18,6 +18,7 @@ export { machines } from './site/machines/feature.js';
 export { network } from './site/network/feature.js';
 export { hardware } from './site/hardware/feature.js';
 export { membership } from './site/membership/feature.js';
+export { addresses } from './site/addresses/feature.js';
 export { promotion } from './site/promotion/feature.js';
 export { backups } from './site/backups/feature.js';
 export { upgrade } from './site/upgrade/feature.js';

@@ -9,6 +9,7 @@ export { seals } from '../features/platform/seals/ui/feature.ts';
 export { drStatus } from '../features/site/dr-status/ui/feature.ts';
 export { drills } from '../features/site/drills/ui/feature.ts';
 export { hardware } from '../features/site/hardware/ui/feature.ts';
+export { addresses } from '../features/site/addresses/ui/feature.ts';
 export { promotion } from '../features/site/promotion/ui/feature.ts';
 export { backups } from '../features/site/backups/ui/feature.ts';
 export { network } from '../features/site/network/ui/feature.ts';

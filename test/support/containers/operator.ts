@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { copyFile, readFile, rename } from 'node:fs/promises';
 import type { Operation } from '#ops/runner/plan.js';
 import { totpCode, totpStepOf } from '../panel/totp-code.js';
+import { listChanges } from '#web-admin/features/site/addresses/model/list-changes.js';
 import type { ApiResponse, Body, ContractKey } from '#web-admin/http/contract.js';
 import { notYet, waitFor } from '../wait.js';
 import { CARRIER_ADDRESS, clock, type BuiltPackage, type ContainerSite } from './container-site.js';
@@ -28,6 +29,7 @@ export const ANSWERS = {
 };
 
 type InvitationBody = Body<'POST /api/membership/invitations'>;
+type AddressBody = Body<'POST /api/addresses/changes'>;
 
 export const PARTNER: InvitationBody = {
   kind: 'node',
@@ -60,7 +62,9 @@ export class Operator {
   readonly #cookies: string;
   #founderCode: string | undefined;
   #login = { name: '', password: '', key: '' };
-  #curlOptions: readonly string[] = [];
+  #address = new URL(PANEL_URL).hostname;
+  /** Where the panel is going, if its address is being changed. */
+  #otherAddress: string | undefined;
 
   constructor(site: ContainerSite, joinKey: string, name = ANSWERS.administrator.name) {
     this.#site = site;
@@ -137,7 +141,7 @@ export class Operator {
   /** Returns the same session on the panel of another node. */
   async connectTo(address: string): Promise<Operator> {
     const other = new Operator(this.#site, this.joinKey, randomUUID());
-    other.#curlOptions = ['--connect-to', `::${address}:`];
+    other.#address = address;
     await copyFile(this.#cookies, other.#cookies);
     return other;
   }
@@ -158,8 +162,10 @@ export class Operator {
     const session = ['-b', this.#cookies, '-c', jar, '-H', 'X-Wardline: 1'];
     const data = body === undefined ? [] : ['-H', 'Content-Type: application/json', '--data-binary', '@-'];
     const url = `${PANEL_URL}${path.replace(/:\w+|$/, parameter)}`;
+    await this.#followPanel();
+    const target = ['--connect-to', `::${this.#address}:`];
     const text = await this.#site.runInRouter(
-      ['curl', '-skS', '-m', '20', '-X', method, ...this.#curlOptions, ...session, ...data, url],
+      ['curl', '-skS', '-m', '20', '-X', method, ...target, ...session, ...data, url],
       JSON.stringify(body ?? ''),
     );
     await rename(jar, this.#cookies);
@@ -169,9 +175,19 @@ export class Operator {
 
   async download(path: string): Promise<Buffer> {
     const file = `${this.#site.folder}/download-${randomUUID()}`;
-    const options = [...this.#curlOptions, '-b', this.#cookies, '-o', file];
+    const options = ['--connect-to', `::${this.#address}:`, '-b', this.#cookies, '-o', file];
     await this.#site.runInRouter(['curl', '-fskS', ...options, `${PANEL_URL}${path}`]);
     return readFile(file);
+  }
+
+  async #followPanel(): Promise<void> {
+    const address = this.#otherAddress;
+    if (address === undefined) return;
+    const target = `TCP:${address}:${new URL(PANEL_URL).port},connect-timeout=1`;
+    const answer = await this.#site
+      .runInRouter(['socat', '-u', 'OPEN:/dev/null', target])
+      .catch(() => undefined);
+    if (answer !== undefined) [this.#address, this.#otherAddress] = [address, undefined];
   }
 
   startJoin(machine: Container, token: string, joinKey = this.joinKey): ConsoleCommand {
@@ -209,6 +225,40 @@ export class Operator {
       return found.endedWallMs === undefined ? notYet(JSON.stringify(unusual)) : found;
     };
     return waitFor('the operation has ended', probe, { deadlineMs: 420_000, intervalMs: 2000 });
+  }
+
+  /**
+   * Starts a change of addresses, and returns the ID of its operation.
+   * @param colleague Approves it. It is needed once the second founder has enrolled.
+   */
+  async startReaddress(request: AddressBody, colleague?: Operator): Promise<string> {
+    const start = () => this.call('POST /api/addresses/changes', request);
+    const { operationId, plan } = await start().catch(async (error: unknown) => {
+      if (colleague === undefined || !String(error).includes('PANEL_APPROVAL_REQUIRED')) throw error;
+      const approve = async () => {
+        const approvals = await colleague.call('GET /api/approvals');
+        const asked = approvals.find(({ kind, state }) => kind === 'changeNetwork' && state === 'pending');
+        if (asked === undefined) return notYet(approvals);
+        await colleague.call(
+          'POST /api/approvals/:approvalId/decision',
+          { decision: 'approve' },
+          asked.approvalId,
+        );
+        return true;
+      };
+      await waitFor('the change is approved', approve, SLOW);
+      return waitFor('the change has started', start, SLOW);
+    });
+    for (const operator of colleague === undefined ? [this] : [this, colleague]) {
+      const move = listChanges(plan).find(({ from }) => from === operator.#address);
+      operator.#otherAddress = move?.to;
+    }
+    return operationId;
+  }
+
+  /** Gives machines new addresses, and returns the operation once it has ended. The session follows its panel. */
+  async readdress(request: AddressBody, colleague?: Operator): Promise<Operation> {
+    return this.waitForOperation(await this.startReaddress(request, colleague));
   }
 
   /** Uploads a package, or another file, for an upgrade. */

@@ -14,6 +14,8 @@ import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { createClusterCa, issueCertificate } from '#firmware-config/secrets/cluster-ca.js';
 import { planServices } from '#firmware-config/services/plan-services.js';
+import { machineAddressMethods } from '#ops/addresses/machine-addresses.js';
+import { siteAddressMethods } from '#ops/addresses/site-addresses.js';
 import { parseFirstNodeAnswers } from '#ops/init/answers.js';
 import { changeDevices } from '#firmware-config/changes/change-devices.js';
 import { devicesOf } from '#firmware-config/derive/devices.js';
@@ -335,6 +337,48 @@ spec('joining a site', (it) => {
     await join(second, await makeMachine(t, 'e'));
     assert.equal(await summarise('e'), ['pair+dr', 2]);
     await assertRejects(summarise('b'), /no valid site without b/);
+  });
+});
+
+spec('a change of addresses', { deadlineMs: 30_000 }, (it) => {
+  it('reaches a machine that was off when the only node that it knows moved', async (t) => {
+    const { a, site, panel, credentials, opened, open, join } = await openSite(t);
+    const v = await makeMachine(t, 'v');
+    await join(VAULT, v);
+    for (const { invitationId } of (await panel.membership({})).invitations)
+      await panel.removeInvitation({ invitationId });
+    const hosts = [
+      { hostId: 'a', address: '127.77.0.3' },
+      { hostId: 'v', address: '127.77.0.41' },
+    ];
+    const change = { hostId: 'v', changeId: 'one', revision: 2, request: { location: 'site', hosts } };
+    const done = () => Promise.resolve();
+    const network = { isBusy: async () => false, runTrial: async () => ({ isReady: true }), endTrial: done };
+    const machine = machineAddressMethods({ node: v.node, network, openFirewall: done });
+    await machine.tryAddresses(change);
+    assert.is((await machine.probeAddresses(change)).fault?.kind, 'unreachable');
+
+    const moved = await open(a);
+    const server = moved.service.createServer(moved.credentials);
+    await once(server.listen(site.ports.host, '127.77.0.3'), 'listening');
+    t.defer(() => server.close().closeAllConnections());
+    assert.equal(await machine.probeAddresses(change), {});
+    const { commitAddresses } = siteAddressMethods(a.node, moved.service);
+    await commitAddresses(change);
+    await commitAddresses(change);
+    await assertRejects(async () => commitAddresses({ ...change, changeId: 'two' }), /has changed since/);
+
+    // The server at the former address no longer answers any member.
+    Object.assign(credentials, { members: { pins: {}, revoked: [] } });
+    opened.length = 0;
+    await moved.service.maintain();
+    assert.ok(opened.includes('127.77.0.40'));
+    await (await open(v)).service.maintain();
+    const state = await stateFile(v.node).get();
+    assert.equal(
+      [state.revision, getHost(state.site, 'v').address, state.moved?.length],
+      [3, '127.77.0.41', 2],
+    );
   });
 });
 

@@ -166,3 +166,34 @@ spec('a network change', { deadlineMs: 30_000 }, (it) => {
       }
     });
 });
+
+spec('a trial of addresses', { deadlineMs: 30_000 }, (it) => {
+  const trial = { device: 'eth0', newAddresses: ['10.77.0.3'], port: 1 };
+
+  it('waits for another change, cannot be confirmed, and undoes itself', async (t) => {
+    const { machine } = await openMachine(t);
+    await assertRejects(machine.network.runTrial('two', trial), /in progress/);
+    await machine.run();
+    const seen: unknown[] = [];
+    machine.onStep = async (step) => {
+      if (step === 'restore') seen.push(step);
+      if (step !== 'waiting') return;
+      seen.push(await machine.network.runTrial('two', trial));
+      await machine.network.settle('two', 'keep').catch(() => seen.push('refused'));
+    };
+    await machine.network.runTrial('two', trial);
+    assert.equal(seen, [{ isReady: true }, 'refused', 'restore']);
+  });
+
+  it('starts again after it has run out, but reports a failure', async (t) => {
+    const { machine } = await openMachine(t);
+    await machine.run();
+    await machine.network.runTrial('two', trial);
+    machine.onStep = (step) => {
+      if (step === 'apply') throw networkErrors.NETWORK_ADDRESS_IN_USE({ address: '10.77.0.3' });
+    };
+    await machine.network.runTrial('two', trial);
+    const { fault } = await machine.network.runTrial('two', trial);
+    assert.equal(fault, { kind: 'inUse', subject: '10.77.0.3' });
+  });
+});

@@ -1,0 +1,16 @@
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
+import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+
+export const addresses: UiFeature = {
+  pages: [
+    {
+      route: 'addresses',
+      entry: 'system',
+      position: 16,
+      title: 'nav.addresses',
+      component: lazyPage(() => import('./addresses-page.tsx')),
+      roles: OPERATOR_ROLES,
+    },
+  ],
+};
