@@ -30,6 +30,15 @@ export const membershipErrors = defineErrors({
       zh: '有主机无法应用站点配置。请在该主机上查看“systemctl --failed”和日志，然后运行“wardline apply”。（{message}）',
     },
   },
+  SITE_CHANGE_FENCED: {
+    message: 'this node is fenced while the DR node {hostId} serves the hospital',
+    action: "Add, replace or remove the machine in the DR node's panel. Nothing was changed.",
+    retryable: false,
+    status: 409,
+    page: {
+      zh: '灾备站点正在提供服务，本节点已隔离。请在灾备节点的管理面板中添加、更换或移除主机。未做任何更改。',
+    },
+  },
   ROTATION_HOST_NOT_READY: {
     message: '{hostId} does not respond, runs an older release, or has not applied the latest change',
     action:

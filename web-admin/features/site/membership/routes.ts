@@ -24,6 +24,7 @@ import { hints, messages } from './messages.js';
 import { collectionsOf, findOnlyCopies, findUncopiedFiles } from './only-copies.js';
 import { removePlan } from './remove-plan.js';
 import { MembershipView, OnlyCopy } from './schemas.js';
+import { assertMayChangeHere } from './site-change.js';
 import { listVaultSteps, offerToEmptyVaults } from './vault-recovery.js';
 
 const KIND = 'admit';
@@ -35,10 +36,11 @@ const params = Type.Object({ invitationId: text(64, hints.tokenId.en) });
 
 /** Refuses the changes that the site config allows, but that would lose keys or the store. */
 async function assertHarmless(
-  { vaults, commands }: Parts,
+  { vaults, commands, live }: Parts,
   kind: InvitationStatus['kind'],
   newHostId: string,
 ): Promise<void> {
+  assertMayChangeHere(live.siteSnapshot());
   if (kind === 'vault' || kind === 'drVault') {
     const location = kind === 'vault' ? 'site' : 'dr';
     const current = (await vaults.refresh()).find((one) => one.location === location);
@@ -236,6 +238,7 @@ export const routes = {
     response: Type.Object({ operationId: Type.String() }),
     async handle({ parts, settings, operations, host, account, body }) {
       const { hostId, mayInterrupt, acceptsLoss, keepsServiceAddress } = body;
+      assertMayChangeHere(parts.live.siteSnapshot());
       await host('checkRemoval', { hostId });
       const loss = await checkCopies(parts, hostId, true, acceptsLoss);
       const { hosts } = await host('membership');

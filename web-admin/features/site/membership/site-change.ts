@@ -5,6 +5,7 @@ import type { MembershipContract } from '#cluster/contracts/membership.js';
 import { drErrors } from '#cluster/dr/errors.js';
 import { membershipErrors } from '#ops/membership/errors.js';
 import type { Findings, Step } from '#ops/runner/plan.js';
+import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { retryFor, type DrillSite } from '../drills/drill-site.js';
 
 export interface ChangeServices {
@@ -23,6 +24,17 @@ export const ABSENCE_MS = 20_000;
 const CATCH_UP_MS = 900_000;
 const IDLE_WAIT_MS = 600_000;
 const POLL_INTERVAL_MS = 500;
+
+/**
+ * A fenced node cannot write to the store, so its operation would fail after the point of no return. It may still replace
+ * or remove a DR node that has died.
+ * @throws SITE_CHANGE_FENCED
+ */
+export function assertMayChangeHere({ node, nodes }: SiteSnapshot): void {
+  const serving = nodes.find(({ isDrServing, state }) => isDrServing && state === 'fresh');
+  if (serving !== undefined && nodes.some(({ nodeId, isFenced }) => nodeId === node && isFenced))
+    throw membershipErrors.SITE_CHANGE_FENCED({ hostId: serving.nodeId });
+}
 
 export function waitForIdleStep(site: DrillSite): Step {
   return {

@@ -1,7 +1,8 @@
 import { FakeClock } from '#cluster/base/clock.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { admitPlan } from '#web-admin/features/site/membership/admit-plan.js';
-import type { ChangeServices } from '#web-admin/features/site/membership/site-change.js';
+import { assertMayChangeHere, type ChangeServices } from '#web-admin/features/site/membership/site-change.js';
+import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 
 const A = {
   nodeId: 'a',
@@ -57,5 +58,17 @@ spec('the last step of an admission', (it) => {
       enterService(FENCED_AND_ALONE, B, D),
       /partner link, call replication, isolated, fenced/,
     );
+  });
+});
+
+spec('a change of the machines while the DR site serves', (it) => {
+  it("must be made in the DR node's panel, unless that node has died", () => {
+    const check = (node: string, state: string) => () => {
+      const nodes = [FENCED_AND_ALONE, { ...D, isDrServing: true, state }];
+      assertMayChangeHere({ node, nodes } as unknown as SiteSnapshot);
+    };
+    assert.throws(check('a', 'fresh'), /DR node d serves/);
+    check('d', 'fresh')();
+    check('a', 'silent')();
   });
 });
