@@ -6,8 +6,16 @@ import type { buildPackage, PackageOptions } from '#ops/tooling/package/build-pa
 import { projectRoot } from '../project-files.js';
 
 const RELEASES = {
-  '1.0': { commit: '3ea1f434e932a3d8f80c410a7646f5bb392b1996', builtAt: '2026-12-27T00:00:00Z' },
-  '1.1': { commit: '2782383f6e90879426c8aaba23088e6ffc07fbe6', builtAt: '2026-12-29T00:00:00Z' },
+  '1.0': {
+    commit: '3ea1f434e932a3d8f80c410a7646f5bb392b1996',
+    builtAt: '2026-12-27T00:00:00Z',
+    builder: 'ops/package',
+  },
+  '1.2': {
+    commit: 'c8fc8387b25f6c729efed57392c2a63d91044206',
+    builtAt: '2026-12-31T00:00:00Z',
+    builder: 'ops/tooling/package',
+  },
 };
 const BUILD_DEADLINE_MS = 30 * 60_000;
 /** The type check would take most of the time, and does not change the output. */
@@ -26,15 +34,14 @@ export async function buildPastRelease(
   release: PastRelease,
   options: PackageOptions,
 ): ReturnType<typeof buildPackage> {
-  const { commit, builtAt } = RELEASES[release];
+  const { commit, builtAt, builder } = RELEASES[release];
   const folder = `/var/cache/wardline-test/release-${release}`;
   if (!existsSync(`${folder}/built`))
     await run(['sh', '-c', BUILD, projectRoot, commit, folder], {
       clock: options.clock,
       deadlineMs: BUILD_DEADLINE_MS,
     });
-  // This is the builder's path in both past releases.
-  const old = (await import(`${folder}/dist/ops/package/build-package.js`)) as {
+  const old = (await import(`${folder}/dist/${builder}/build-package.js`)) as {
     buildPackage: typeof buildPackage;
   };
   // If two builds have the same version number, the later one counts as the newer release.

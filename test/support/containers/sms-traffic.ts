@@ -13,25 +13,34 @@ const GATEWAY = `require('node:http').createServer(({ url }, response) => {
   response.end('ok');
 }).listen(8080, '10.77.0.254')`;
 
-type Staff = Readonly<Record<'operator' | 'colleague' | 'dutyManager' | 'securityAdministrator', Operator>>;
+type Staff = Readonly<
+  Record<'operator' | 'colleague' | 'dutyManager' | 'complianceOfficer' | 'securityAdministrator', Operator>
+>;
+
+/** Sends a request that needs a second person, has it approved, and sends it again. */
+function withApproval<T>(approver: Operator, kind: string, send: () => Promise<T>): Promise<T> {
+  return send().catch(async (error: unknown) => {
+    const request = (await approver.call('GET /api/approvals')).find(
+      (one) => one.kind === kind && one.state === 'pending',
+    );
+    if (request === undefined) throw error;
+    await approver.call(
+      'POST /api/approvals/:approvalId/decision',
+      { decision: 'approve' },
+      request.approvalId,
+    );
+    return send();
+  });
+}
 
 async function enableSms({ operator, colleague }: Staff): Promise<void> {
   const { settings, version } = await operator.call('GET /api/sms/settings');
   const gateway = { kind: 'http', url: 'http://10.77.0.254:8080/?to={number}&text={text}' };
   const body = { ...settings, version, gateway, isEnabled: true, signature: '示范医院', perSecond: 1 };
-  await operator.call('POST /api/sms/settings', body).catch(async (error: unknown) => {
-    const request = (await operator.call('GET /api/approvals')).find(({ kind }) => kind === 'smsDestination');
-    if (request === undefined) throw error;
-    await colleague.call(
-      'POST /api/approvals/:approvalId/decision',
-      { decision: 'approve' },
-      request.approvalId,
-    );
-    await operator.call('POST /api/sms/settings', body);
-  });
+  await withApproval(colleague, 'smsDestination', () => operator.call('POST /api/sms/settings', body));
 }
 
-async function startCampaign(dutyManager: Operator): Promise<string> {
+async function startCampaign({ dutyManager, complianceOfficer }: Staff): Promise<string> {
   const numbers = Array.from({ length: RECIPIENTS }, (_, index) => 13_911_110_000 + index);
   const { id } = await dutyManager.call('POST /api/campaigns', {
     name: '复诊提醒',
@@ -43,9 +52,12 @@ async function startCampaign(dutyManager: Operator): Promise<string> {
     validHours: 24,
     csvBase64: Buffer.from(['number', ...numbers].join('\n')).toString('base64'),
   });
-  const start = () =>
-    dutyManager.call('POST /api/campaigns/:id/control', { action: 'start' }, id).catch(notYet);
-  await waitFor('the campaign has started', start, SLOW);
+  const start = () => dutyManager.call('POST /api/campaigns/:id/control', { action: 'start' }, id);
+  await waitFor(
+    'the campaign has started',
+    () => withApproval(complianceOfficer, 'campaign', start).catch(notYet),
+    SLOW,
+  );
   return id;
 }
 
@@ -60,9 +72,15 @@ export async function startSmsTraffic(t: TestContext, site: ContainerSite, staff
   const { dutyManager, securityAdministrator } = staff;
   const account = { name: 'his', displayName: 'HIS', roles: ['integration'], departments: [] };
   const { accountId } = await securityAdministrator.call('POST /api/accounts', account);
-  const { key } = await securityAdministrator.call('POST /api/accounts/:accountId/key', {}, accountId);
+  const { key, checkCode } = await securityAdministrator.call(
+    'POST /api/accounts/:accountId/key',
+    {},
+    accountId,
+  );
+  for (const founder of [staff.operator, staff.colleague])
+    await founder.call('POST /api/accounts/:accountId/confirmation', { checkCode }, accountId);
   await enableSms(staff);
-  const campaignId = await startCampaign(dutyManager);
+  const campaignId = await startCampaign(staff);
   let requests = 0;
 
   /** The API key's SMS arrives, the campaign reaches further recipients, and none has had a second SMS. */

@@ -1,14 +1,14 @@
-/** An upgrade from the real release 1.1 that is aborted while the pair runs both releases. */
-import { startRelease11Site, type Release11Site } from '#test/support/containers/release-1.1-site.js';
+/** An upgrade from the real release 1.2 that is aborted while the pair runs both releases. */
+import { startRelease12Site, type Release12Site } from '#test/support/containers/release-1.2-site.js';
 import { assertConnected, callEmergency } from '#test/support/containers/telephones.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
-spec('a rollback to 1.1', { deadlineMs: 480_000 }, (it, before) => {
-  let site: Release11Site;
+spec('a rollback to 1.2', { deadlineMs: 480_000 }, (it, before) => {
+  let site: Release12Site;
 
   before({ deadlineMs: 1_200_000 }, async (t) => {
-    site = await startRelease11Site(t, 3);
+    site = await startRelease12Site(t, 3);
   });
 
   it('keeps an emergency call connected, locks nobody out and stops no campaign', async () => {
@@ -30,7 +30,7 @@ spec('a rollback to 1.1', { deadlineMs: 480_000 }, (it, before) => {
       await waitFor('one node is upgraded', readOutcome, { deadlineMs: 300_000, intervalMs: 1000 }),
       true,
     );
-    // The other node would reject this setting.
+    // The other node might reject a configuration that the new release has saved.
     const { options } = await operator.call('GET /api/devices');
     const emergencyExternal = { trunkIds: [], number: '120', isDeclined: true };
     await assertRejects(

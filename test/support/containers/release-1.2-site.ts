@@ -1,4 +1,4 @@
-/** A pair that release 1.1 has installed, with accounts made through its API, and what must hold after an upgrade. */
+/** A pair that release 1.2 has installed, with accounts made through its API, and what must hold after an upgrade. */
 import { totpCode, totpStepOf } from '../panel/totp-code.js';
 import { assert, type TestContext } from '../spec.js';
 import { clock, ContainerSite, type BuiltPackage } from './container-site.js';
@@ -56,10 +56,10 @@ async function addPeople(site: ContainerSite, printed: string): Promise<readonly
   return people;
 }
 
-export async function startRelease11Site(t: TestContext, agents: number) {
+export async function startRelease12Site(t: TestContext, agents: number) {
   const site = await ContainerSite.start();
   t.defer(() => site.stop());
-  const old = await site.buildPackage('1.1');
+  const old = await site.buildPackage('1.2');
   const farm = await startCarrier(site);
   t.defer(() => farm.stop());
   const [a, b, current] = await Promise.all([
@@ -83,6 +83,7 @@ export async function startRelease11Site(t: TestContext, agents: number) {
     operator,
     colleague,
     dutyManager: sessionOf('dutyManager'),
+    complianceOfficer: sessionOf('complianceOfficer'),
     securityAdministrator: sessionOf('securityAdministrator'),
   });
 
@@ -144,4 +145,4 @@ export async function startRelease11Site(t: TestContext, agents: number) {
   };
 }
 
-export type Release11Site = Awaited<ReturnType<typeof startRelease11Site>>;
+export type Release12Site = Awaited<ReturnType<typeof startRelease12Site>>;
