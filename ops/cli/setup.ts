@@ -13,6 +13,7 @@ import { describeErrorChain, OperatingError } from '#cluster/base/errors.js';
 import { configErrors } from '#cluster/schema/errors.js';
 import { findRtpengineWarning } from '#firmware-config/preflight/rtpengine-version.js';
 import type { SetupContract, SetupResult, SetupView, StepId } from '../init/contract.js';
+import { formatReleaseProgress } from '../init/release-text.js';
 import { openSetup } from '../init/setup-client.js';
 import { SETUP_FILES } from '../init/setup-files.js';
 import { membershipErrors } from '../membership/errors.js';
@@ -23,6 +24,7 @@ import { readSecret } from './read-secret.js';
 type SetupClient = Client<SetupContract>;
 
 const POLL_INTERVAL_MS = 500;
+const RESTART_MS_MAX = 120_000;
 
 const STEP_TITLES: Readonly<Record<StepId, string>> = {
   admission: 'Admission',
@@ -99,22 +101,40 @@ function formatResult(result: SetupResult): string[] {
   return [...(ceremony === undefined ? [] : keys), ...site];
 }
 
+/** Waits for the service if it is restarting, as it does with the site's release. */
+async function readView(setup: SetupClient): Promise<SetupView> {
+  const endMs = clock.monotonicMs() + RESTART_MS_MAX;
+  for (;;) {
+    try {
+      return await setup('view');
+    } catch (error) {
+      if (clock.monotonicMs() > endMs) throw error;
+      await clock.sleep(POLL_INTERVAL_MS);
+    }
+  }
+}
+
+function findStatus({ waiting, release }: SetupView): string | undefined {
+  if (waiting === undefined) return release && formatReleaseProgress(release);
+  return [
+    `This machine will be "${waiting.hostId}". Verification words: ${waiting.words}`,
+    'Click Admit in the panel if it shows the same words. Waiting...',
+  ].join('\n');
+}
+
 /** Waits until no step is running. @throws The reason for which the machine was not admitted. */
-async function follow(setup: SetupClient): Promise<SetupView> {
-  for (let hasShownWords = false; ;) {
-    const view = await setup('view');
-    const { phase, problem, waiting } = view;
+async function follow(setup: SetupClient, answers: unknown): Promise<SetupView> {
+  for (let last: SetupView | undefined; ;) {
+    const view = await (last?.release === undefined ? setup('view') : readView(setup));
+    const { phase, problem, release } = view;
     if (problem !== undefined) throw new OperatingError({ ...problem, details: {} });
     if (phase === 'done') return view;
-    if (waiting === undefined || hasShownWords) {
-      await clock.sleep(POLL_INTERVAL_MS);
-      continue;
-    }
-    hasShownWords = true;
-    await print(
-      `This machine will be "${waiting.hostId}". Verification words: ${waiting.words}`,
-      'Click Admit in the panel if it shows the same words. Waiting...',
-    );
+    // The service kept the PIN only in memory, and has lost it with its restart.
+    if (last?.release !== undefined && release === undefined) await setup('install', { answers });
+    const status = findStatus(view);
+    if (status !== undefined && status !== (last && findStatus(last))) await print(status);
+    last = view;
+    await clock.sleep(POLL_INTERVAL_MS);
   }
 }
 
@@ -122,7 +142,7 @@ async function install(setup: SetupClient, answers: unknown): Promise<void> {
   if ((await setup('view')).phase !== 'new')
     await print('Continuing the setup that was started earlier, with its answers.');
   await setup('install', { answers });
-  const { steps, result } = await follow(setup);
+  const { steps, result } = await follow(setup, answers);
   const outcomes = steps.map(({ id, state, problem }) => {
     const failure = problem === undefined ? 'not run' : `FAILED: ${problem.message}`;
     return `${STEP_TITLES[id]}: ${state === 'done' ? 'ok' : failure}`;

@@ -69,6 +69,7 @@ export async function readScreenFacts(clock: Clock): Promise<ScreenFacts> {
       url: notice.url,
       fingerprint: notice.fingerprint,
       phase: notice.phase,
+      release: notice.release,
       words: notice.words,
       hasProblem: notice.problem !== undefined,
     },

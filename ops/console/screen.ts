@@ -4,6 +4,8 @@
  */
 import type { VaultStatus } from '#cluster/contracts/key-vault.js';
 import type { NodeServiceStatus } from '#cluster/contracts/node-service.js';
+import type { ReleaseProgress } from '../init/contract.js';
+import { formatReleaseProgress } from '../init/release-text.js';
 
 export interface MemberFacts {
   readonly siteId: string;
@@ -23,6 +25,7 @@ export interface SetupFacts {
   readonly url: string;
   readonly fingerprint: string;
   readonly phase: 'new' | 'waiting' | 'installing' | 'done';
+  readonly release?: ReleaseProgress | undefined;
   readonly words?: string | undefined;
   readonly hasProblem: boolean;
 }
@@ -55,6 +58,10 @@ const SETUP_PHASES: Readonly<Record<SetupFacts['phase'], string>> = {
   installing: 'The setup is running.',
   done: 'Open the wizard to finish the setup.',
 };
+
+function describeSetup({ phase, release }: SetupFacts): string {
+  return release === undefined ? SETUP_PHASES[phase] : formatReleaseProgress(release);
+}
 
 function listMemberProblems(member: MemberFacts): readonly string[] {
   const { isRevoked, stoppedServices: stopped, node, vaultState, role } = member;
@@ -119,7 +126,7 @@ export function renderScreen(facts: ScreenFacts): readonly string[] {
       addresses.map(({ name, cidr }) => `${cidr} on ${name}`),
     ),
     ...field('Panel', member?.panelUrls ?? []),
-    ...field('Setup', setup ? [setup.url, SETUP_PHASES[setup.phase]] : []),
+    ...field('Setup', setup ? [setup.url, describeSetup(setup)] : []),
     ...field('Certificate', setup ? [setup.fingerprint] : []),
     ...field('Words', setup?.phase === 'waiting' ? [setup.words ?? ''] : []),
     ...field('Health', problems.length > 0 ? problems : ["OK. The panel shows the site's alarms."]),

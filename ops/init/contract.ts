@@ -1,4 +1,7 @@
-/** The contracts of the setup service, which the wizard, the `wardline` command and the console screen use. */
+/**
+ * The contracts of the setup service, which the wizard, the `wardline` command and the console screen use. These stay
+ * open while a joining machine changes its release, so a later release may only add to the contracts (ADR 130).
+ */
 import { method } from '#cluster/base/contract.js';
 import { anyValue, boolean, integer, text } from '#cluster/base/params.js';
 import type { Problem } from '#cluster/schema/problems.js';
@@ -55,6 +58,13 @@ export interface SetupResult {
   readonly founderCodes?: readonly string[];
 }
 
+/** A joining machine is getting the site's release. */
+export interface ReleaseProgress {
+  readonly version: string;
+  /** How much is downloaded. At 100, the package is verified and installed, and the service then restarts. */
+  readonly percent: number;
+}
+
 export interface SetupView {
   /** `waiting` is for an operator's admission. In `done`, no step is running, but some may have failed. */
   readonly phase: 'new' | 'waiting' | 'installing' | 'done';
@@ -62,6 +72,9 @@ export interface SetupView {
   readonly problem?: SetupProblem | undefined;
   /** The name that the site gives this machine, and the words to compare, while it is waiting. */
   readonly waiting?: { readonly hostId: string; readonly words: string } | undefined;
+  /** A token has just been entered, and the site has not accepted it yet. */
+  readonly isApplying: boolean;
+  readonly release?: ReleaseProgress | undefined;
   readonly steps: readonly SetupStep[];
   /** The machine has joined with a vault, and its key ceremony has not been started. */
   readonly offersCeremony: boolean;
@@ -77,6 +90,7 @@ export interface SetupNotice {
   /** The SHA-256 fingerprint of the wizard's certificate. */
   readonly fingerprint: string;
   readonly phase: SetupView['phase'];
+  readonly release?: ReleaseProgress | undefined;
   readonly words?: string | undefined;
   readonly problem?: string | undefined;
 }

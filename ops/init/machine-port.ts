@@ -2,7 +2,7 @@
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import type { Admission } from '../membership/contract.js';
 import type { Credentials, FirstNodeAnswers, JoinAnswers } from './answers.js';
-import type { SetupResult } from './contract.js';
+import type { ReleaseProgress, SetupResult } from './contract.js';
 
 /** Everything that makes the machine a member of a site. */
 export interface Membership {
@@ -12,8 +12,8 @@ export interface Membership {
   readonly hasVault: boolean;
 }
 
-/** A join token, and the proof that this machine was given the join key. */
-export type Application = Readonly<Record<'token' | 'proof', string>>;
+/** A join token, the proof that this machine was given the join key, and the proof that it expects from the site. */
+export type Application = Readonly<Record<'token' | 'proof' | 'siteProof', string>>;
 
 export interface SetupMachine {
   /**
@@ -23,6 +23,11 @@ export interface SetupMachine {
   planFirstNode(answers: FirstNodeAnswers): Promise<{ membership: Membership; result: SetupResult }>;
   /** @throws JOIN_TOKEN_INVALID, SITE_ALREADY_MEMBER */
   prepareApplication(join: JoinAnswers['join']): Promise<Application>;
+  /**
+   * Returns if the machine has the site's release. Otherwise it installs that, and restarts the service.
+   * @throws JOIN_..., PKI_PEER_UNREACHABLE
+   */
+  ensureRelease(application: Application, onProgress: (progress: ReleaseProgress) => void): Promise<void>;
   /** @throws JOIN_..., PKI_PEER_UNREACHABLE, SITE_HOST_UNFIT */
   awaitAdmission(
     application: Application,

@@ -111,12 +111,13 @@ function createHandlers(setup: Setup, { code, certificate }: WizardAccess): Hand
     },
     notice: async () => {
       const { address = 'localhost' } = await readSetupDefaults(clock);
-      const { phase, waiting, problem, steps } = setup.view;
+      const { phase, release, waiting, problem, steps } = setup.view;
       return {
         url: `https://${address}:${String(SETUP_PORT)}/`,
         code,
         fingerprint: new X509Certificate(certificate).fingerprint256,
         phase,
+        release,
         words: waiting?.words,
         problem: (problem ?? steps.find((step) => step.problem !== undefined)?.problem)?.message,
       };

@@ -4,6 +4,7 @@ import { request } from 'node:https';
 import type { Clock } from '#cluster/base/clock.js';
 import { socketClient } from '#cluster/base/contract.js';
 import { describeErrorChain, isOperatingError, OperatingError } from '#cluster/base/errors.js';
+import { runCommand } from '#cluster/base/run-command.js';
 import type { AccountsContract } from '#cluster/contracts/accounts.js';
 import type { CallControlContract } from '#cluster/contracts/call-control.js';
 import type { HostContract } from '#cluster/contracts/host.js';
@@ -17,7 +18,7 @@ import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { membershipErrors } from '../membership/errors.js';
 import { readVersions } from '../membership/installed.js';
 import { requestAdmission } from '../membership/join-client.js';
-import { signClaim } from '../membership/join-key.js';
+import { signClaim, siteProofOf, verifierOf } from '../membership/join-key.js';
 import { getFullState, stateFile } from '../membership/state-files.js';
 import {
   assertUnused,
@@ -28,14 +29,18 @@ import {
   saveAdmission,
 } from '../membership/this-machine.js';
 import { parseToken } from '../membership/token.js';
+import { adoptRelease } from './adopt-release.js';
 import type { Credentials } from './answers.js';
-import type { SetupProblem, SetupResult } from './contract.js';
+import type { ReleaseProgress, SetupProblem, SetupResult } from './contract.js';
 import { firstCodeOf, planFirstNode } from './first-node.js';
-import type { SetupMachine } from './machine-port.js';
 import { storePin } from './stored-pin.js';
+import type { Application, SetupMachine } from './machine-port.js';
+import { SETUP_FILES } from './setup-files.js';
 import { formatCeremony } from './vault-text.js';
 
 const DEADLINE_MS = 60_000;
+/** An old image may need years of Debian's updates. */
+const INSTALL_DEADLINE_MS = 1_200_000;
 const RETRY_MS = 1000;
 
 /** Repeats a probe that returns a problem, while the services find each other. */
@@ -121,6 +126,36 @@ async function holdCeremony(node: NodeConfig, keys: Credentials['keys'], clock: 
   };
 }
 
+async function ensureRelease(
+  application: Application,
+  onProgress: (progress: ReleaseProgress) => void,
+  clock: Clock,
+): Promise<void> {
+  const node = packagedNode();
+  const hasChanged = await adoptRelease({
+    ...application,
+    node,
+    publicKeys: await ensureKeys(node),
+    versions: await readVersions(clock),
+    path: SETUP_FILES.package,
+    run: (...command) => runCommand(command, { clock, deadlineMs: INSTALL_DEADLINE_MS }),
+    onProgress,
+    clock,
+  });
+  if (!hasChanged) return;
+  // cloud-init may be waiting for this setup, and the unit would wait for cloud-init.
+  const restart = [
+    'systemctl',
+    'restart',
+    '--job-mode=ignore-dependencies',
+    'wardline-setup.service',
+  ] as const;
+  // The restart ends the command as well as this process, which must not take that for a failure of the setup.
+  await runCommand(restart, { clock, deadlineMs: DEADLINE_MS }).catch(() => undefined);
+  // If the command has failed, systemd restarts the service for this status.
+  process.exit(1);
+}
+
 export function packagedMachine(clock: Clock): SetupMachine {
   const callsOf = ({ paths }: NodeConfig) =>
     socketClient<CallControlContract>({
@@ -133,8 +168,9 @@ export function packagedMachine(clock: Clock): SetupMachine {
     async prepareApplication({ token, joinKey }) {
       await assertUnused();
       const claim = { ...parseToken(token), publicKeys: await ensureKeys(packagedNode()) };
-      return { token, proof: signClaim(joinKey, claim) };
+      return { token, proof: signClaim(joinKey, claim), siteProof: siteProofOf(verifierOf(joinKey), claim) };
     },
+    ensureRelease: (application, onProgress) => ensureRelease(application, onProgress, clock),
     async awaitAdmission(application, onWaiting) {
       const { admission, checked: node } = await requestAdmission({
         ...application,

@@ -12,6 +12,8 @@ export const SETUP_FILES = {
   /** Written by the installer or by cloud-init. */
   answers: `${folder}/answers.json`,
   progress: `${folder}/progress.json`,
+  /** The site's release, while a joining machine downloads and installs it. */
+  package: `${folder}/package.deb`,
   /** The CA and the data key of an earlier site. */
   recovered: `${folder}/recovered.json`,
   socket: '/run/wardline-setup/setup.sock',

@@ -12,9 +12,10 @@ import type { Log } from '#cluster/base/log.js';
 import type { Problem } from '#cluster/schema/problems.js';
 import { membershipErrors } from '../membership/errors.js';
 import type { Answers, Credentials, FirstNodeAnswers, JoinAnswers } from './answers.js';
-import type { SetupProblem, SetupResult, SetupStep, SetupView, StepId } from './contract.js';
+import type { ReleaseProgress, SetupProblem, SetupResult, SetupStep, SetupView, StepId } from './contract.js';
 import type { Application, Membership, SetupMachine } from './machine-port.js';
 
+/** On a machine that joins, the site's release continues from what the release of the image has saved (ADR 130). */
 export interface Progress {
   readonly steps: readonly SetupStep[];
   /** Every step has had its turn, so a restart does not run the failed ones again. */
@@ -60,6 +61,7 @@ export class Setup {
   #credentials: Credentials = {};
   #problem: SetupProblem | undefined;
   #waiting: SetupView['waiting'];
+  #release: SetupView['release'];
   #isPlanning = false;
   #running: Promise<void> | undefined;
   /** Tells the request that has started a join whether the site has accepted the token. */
@@ -77,6 +79,8 @@ export class Setup {
       phase: this.#phase,
       problem: this.#problem,
       waiting: this.#waiting,
+      isApplying: this.#applicant !== undefined,
+      release: this.#release,
       steps,
       offersCeremony: application !== undefined && membership?.hasVault === true && !hasKeysStep,
       mayFinish:
@@ -141,6 +145,7 @@ export class Setup {
         this.#options.log.error({ err: error }, 'cannot save the progress of the setup');
         this.#problem = toProblem(error);
         this.#applicant?.reject(error);
+        this.#applicant = undefined;
       })
       .finally(() => {
         this.#running = undefined;
@@ -201,6 +206,7 @@ export class Setup {
         (error: unknown) => ({ error }),
       );
       this.#waiting = undefined;
+      this.#release = undefined;
       if ('change' in outcome) {
         await this.#saveStep({ id, state: 'done' }, outcome.change);
         continue;
@@ -222,7 +228,7 @@ export class Setup {
     return this.#get().steps.find(({ state }) => state === 'pending')?.id;
   }
 
-  /** A machine that was not admitted is unchanged, and can take another token. */
+  /** A machine that was not admitted is no member, and can take another token. */
   async #startOver(error: unknown): Promise<void> {
     await this.#save(undefined);
     // The request that started the join reports the error, if it is still open.
@@ -252,13 +258,22 @@ export class Setup {
 
   async #awaitAdmission(application: Application): Promise<Membership> {
     const { machine, clock } = this.#options;
-    const endMs = clock.monotonicMs() + SPONSOR_WAIT_MS;
+    let endMs = clock.monotonicMs() + SPONSOR_WAIT_MS;
+    const onAccepted = (): void => {
+      this.#applicant?.resolve();
+      this.#applicant = undefined;
+    };
+    const onProgress = (release: ReleaseProgress): void => {
+      this.#release = release;
+      endMs = clock.monotonicMs() + SPONSOR_WAIT_MS;
+      onAccepted();
+    };
     for (;;) {
       try {
+        await machine.ensureRelease(application, onProgress);
         return await machine.awaitAdmission(application, (hostId, words) => {
           this.#waiting = { hostId, words };
-          this.#applicant?.resolve();
-          this.#applicant = undefined;
+          onAccepted();
         });
       } catch (error) {
         // A person who has just entered the token wants the error at once.

@@ -26,6 +26,15 @@ export interface Admission {
   readonly inheritsVault?: boolean;
 }
 
+/** The signed package of the site's release. */
+export interface ReleaseOffer {
+  readonly version: string;
+  readonly bytes: number;
+  readonly sha256: string;
+  /** See join-key.ts. */
+  readonly siteProof: string;
+}
+
 const key = text(500);
 const applicant = {
   secret: text(32),
@@ -46,9 +55,16 @@ const applicant = {
   }),
 };
 
-/** For a machine that has no certificate yet. */
+/**
+ * For a machine that has no certificate yet. A spare calls the first three methods with the release of its image, which
+ * may be years older or newer than the site's, so they must never change (ADR 130).
+ */
 export const JOIN_CONTRACT = {
   identity: method({}).returns<SponsorIdentity>(),
+  /** Returns null if the machine has the site's release already. */
+  offerRelease: method(applicant).returns<ReleaseOffer | null>(),
+  /** Returns an empty chunk at the end. */
+  readRelease: method({ ...applicant, offset: integer(0) }).returns<{ readonly base64: string }>(),
   /** Returns what the machine would become, so that it can check itself. The token is not used up. */
   preview: method(applicant).returns<{ readonly hostId: string; readonly site: Site }>(),
   /** Binds the token to the machine's keys. Returns null until the machine is admitted. */

@@ -134,10 +134,49 @@ export const membershipErrors = defineErrors({
     },
   },
   JOIN_VERSION_MISMATCH: {
-    message: 'this machine has {name} {found}, but the site runs {wanted}',
-    action: 'Install the same version and try again. The token stays valid.',
+    message: 'the new machine has release {found}, but the site runs {wanted}',
+    action:
+      "Enter the token on it again, so that it fetches the site's release. If it has release 1.2 or older, install it from a later image first.",
     retryable: false,
-    page: { zh: '新主机的软件版本与站点不一致，请安装相同版本。（{message}）' },
+    page: {
+      zh: '新主机的版本与站点不一致。请在新主机上重新输入令牌，它会自动获取站点的版本；若其版本为 1.2 或更早，请先用较新的镜像重装。（{message}）',
+    },
+  },
+  JOIN_DEBIAN_MISMATCH: {
+    message: 'the new machine has {name} {found}, but the site runs {wanted}',
+    action:
+      "Install it with the site's release of Debian, or from an image that has it. The token stays valid.",
+    retryable: false,
+    page: {
+      zh: '新主机的 Debian 版本与站点不一致。请用与站点相同的 Debian 版本或相应镜像重装，令牌仍然有效。（{message}）',
+    },
+  },
+  JOIN_NO_PACKAGE: {
+    message: 'this machine needs release {version}, and node {hostId} has no signed package of it',
+    action:
+      "Upload that package on the Upgrade page of that node's panel, start no upgrade, and enter the token again. Or install the package on this machine.",
+    retryable: false,
+    page: {
+      zh: '生成令牌的节点没有站点当前版本的签名安装包。请在该节点管理面板的“升级”页上传该安装包（无需开始升级），再重新输入令牌；或直接在本机安装该安装包。（{message}）',
+    },
+  },
+  JOIN_RELEASE_REFUSED: {
+    message: "this machine does not trust the site's release {version}: {problem}",
+    action:
+      'Install it from an image of that release. If the vendor has changed its key, you can instead copy the new public key to /etc/wardline/release-keys.pem. Nothing was installed.',
+    retryable: false,
+    page: {
+      zh: '站点提供的安装包未通过本机校验，未安装任何内容。请用该版本的镜像重装本机；若厂商更换了密钥，也可将新公钥复制到 /etc/wardline/release-keys.pem。（{message}）',
+    },
+  },
+  JOIN_RELEASE_FAILED: {
+    message: "the site's release {version} could not be installed: {problem}",
+    action:
+      'Correct this and enter the token again, or install this machine from an image of that release. The site was not changed.',
+    retryable: false,
+    page: {
+      zh: '无法安装站点的版本，站点未做任何更改。请排除原因后重新输入令牌，或用该版本的镜像重装本机。（{message}）',
+    },
   },
   JOIN_CLOCK_WRONG: {
     message: "this machine's clock differs from the site's by {seconds} s",

@@ -3,18 +3,20 @@
  * must also know the site's join key, which the panel never sees. Calls must not overlap.
  */
 import { randomBytes } from 'node:crypto';
+import { stat } from 'node:fs/promises';
 import { findFileText } from '#cluster/base/durable-file.js';
 import type { Clock } from '#cluster/base/clock.js';
 import type { ParamsOf } from '#cluster/base/contract.js';
-import { sha256Of } from '#cluster/base/sha256.js';
+import { hashFile, sha256Of } from '#cluster/base/sha256.js';
 import type { InvitationRequest, InvitationStatus } from '#cluster/contracts/membership.js';
 import { getHost, hostsOf, type Site } from '#firmware-config/derive/site-nodes.js';
 import { findVault } from '#firmware-config/derive/vaults.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
-import type { Admission, JoinContract, Versions } from './contract.js';
+import { findActivePackage, readPackageChunk } from '../release/package-files.js';
+import type { Admission, JoinContract, ReleaseOffer, Versions } from './contract.js';
 import { membershipErrors } from './errors.js';
 import { admitHost, planSite } from './grow-site.js';
-import { isClaimProven } from './join-key.js';
+import { isClaimProven, siteProofOf, type JoinClaim } from './join-key.js';
 import {
   fingerprintOfPem,
   getFullState,
@@ -52,6 +54,7 @@ export const SEED_FILES = ['telephony.json', 'routing.json', 'trunk-password'];
 const VALID_MS = 30 * 60_000;
 /** An expired token is remembered for this long, so that its user gets a precise error. */
 const REMEMBERED_MS = 86_400_000;
+const RENEWAL_INTERVAL_MS = 60_000;
 const CLOCK_TOLERANCE_MS = 60_000;
 
 export class Invitations {
@@ -115,18 +118,47 @@ export class Invitations {
     await this.#file.write((await this.#read()).filter((one) => one.invitationId !== invitationId));
   }
 
+  /** @throws The errors of `join`, with JOIN_NO_PACKAGE instead of JOIN_VERSION_MISMATCH. */
+  async offerRelease(applicant: Applicant): Promise<ReleaseOffer | null> {
+    const { state, claim } = await this.#authenticate(applicant);
+    const { wardline: version } = await this.#options.readVersions();
+    if (applicant.versions.wardline === version) return null;
+    const path = await this.#getPackage();
+    return {
+      version,
+      bytes: (await stat(path)).size,
+      sha256: await hashFile(path),
+      siteProof: siteProofOf(state.secrets.joinVerifier, claim),
+    };
+  }
+
+  /** @throws The errors of `offerRelease`. */
+  async readRelease(applicant: Applicant, offset: number): Promise<{ readonly base64: string }> {
+    const { invitation } = await this.#authenticate(applicant);
+    // A download over a slow WAN must not use up the token's time.
+    const expiresWallMs = Math.floor(this.#options.clock.wallMs()) + VALID_MS;
+    if (expiresWallMs - invitation.expiresWallMs > RENEWAL_INTERVAL_MS)
+      await this.#save({ ...invitation, expiresWallMs });
+    return readPackageChunk(await this.#getPackage(), offset);
+  }
+
   /** @throws The errors of `join`, and CONFIG_INVALID if the site has changed since the token was created. */
   async preview(applicant: Applicant): Promise<{ hostId: string; site: Site }> {
     const { invitation, state } = await this.#authenticate(applicant);
+    await this.#assertRelease(applicant.versions);
     const site = isAdmitted(state, invitation) ? state.site : await planSite(state.site, invitation.request);
     return { hostId: invitation.host.id, site };
   }
 
-  /** @throws JOIN_TOKEN_..., JOIN_KEY_WRONG, JOIN_VERSION_MISMATCH, JOIN_CLOCK_WRONG */
+  /** @throws JOIN_TOKEN_..., JOIN_KEY_WRONG, JOIN_VERSION_MISMATCH, JOIN_DEBIAN_MISMATCH, JOIN_CLOCK_WRONG */
   async join(applicant: Applicant): Promise<Admission | null> {
     const { node, clock } = this.#options;
     const { invitation, state, publicKeys } = await this.#authenticate(applicant);
-    if (invitation.state === 'issued') {
+    await this.#assertRelease(applicant.versions);
+    // The site may have been upgraded while the machine was waiting, and the machine has followed it.
+    const hasFollowed =
+      invitation.state === 'waiting' && invitation.versions?.wardline !== applicant.versions.wardline;
+    if (invitation.state === 'issued' || hasFollowed) {
       const words = verificationWords(invitation.secretHash, publicKeys);
       await this.#save({ ...invitation, state: 'waiting', words, publicKeys, versions: applicant.versions });
     }
@@ -151,7 +183,8 @@ export class Invitations {
   async check(invitationId: string): Promise<string> {
     const invitation = await this.#getWaiting(invitationId);
     const state = await getFullState(this.#options.node);
-    await this.#assertVersions(invitation.versions);
+    await this.#assertDebian(invitation.versions);
+    await this.#assertRelease(invitation.versions);
     if (isAdmitted(state, invitation)) return invitation.versions.wardline;
     await planSite(state.site, invitation.request);
     if (invitation.kind === 'replacement') await this.#assertOff(invitation.host.id);
@@ -211,16 +244,30 @@ export class Invitations {
     if (await this.#options.isRunning(hostId)) throw membershipErrors.JOIN_HOST_RUNNING({ hostId });
   }
 
-  async #assertVersions(versions: Versions): Promise<void> {
+  async #getPackage(): Promise<string> {
+    const { node, readVersions } = this.#options;
+    const { wardline: version } = await readVersions();
+    const path = await findActivePackage(node, version);
+    if (path === undefined) throw membershipErrors.JOIN_NO_PACKAGE({ hostId: node.nodeId, version });
+    return path;
+  }
+
+  async #assertRelease({ wardline: found }: Versions): Promise<void> {
+    const { wardline: wanted } = await this.#options.readVersions();
+    if (found !== wanted) throw membershipErrors.JOIN_VERSION_MISMATCH({ found, wanted });
+  }
+
+  /** The site's package cannot mend this difference, so it is reported before any download. */
+  async #assertDebian(versions: Versions): Promise<void> {
     const own = await this.#options.readVersions();
-    for (const name of ['wardline', 'redis', 'rtpengine'] as const)
+    for (const name of ['redis', 'rtpengine'] as const)
       if (versions[name] !== own[name])
-        throw membershipErrors.JOIN_VERSION_MISMATCH({ name, found: versions[name], wanted: own[name] });
+        throw membershipErrors.JOIN_DEBIAN_MISMATCH({ name, found: versions[name], wanted: own[name] });
   }
 
   async #authenticate(
     applicant: Applicant,
-  ): Promise<{ invitation: Invitation; state: FullState; publicKeys: HostKeys }> {
+  ): Promise<{ invitation: Invitation; state: FullState; publicKeys: HostKeys; claim: JoinClaim }> {
     const { node, clock } = this.#options;
     const secretHash = sha256Of(applicant.secret);
     const invitation = (await this.#read()).find((one) => one.secretHash === secretHash);
@@ -239,11 +286,11 @@ export class Invitations {
       JSON.stringify(invitation.publicKeys) !== JSON.stringify(publicKeys)
     )
       throw membershipErrors.JOIN_TOKEN_USED();
-    await this.#assertVersions(applicant.versions);
+    await this.#assertDebian(applicant.versions);
     const offsetMs = Math.abs(applicant.wallMs - clock.wallMs());
     if (offsetMs > CLOCK_TOLERANCE_MS)
       throw membershipErrors.JOIN_CLOCK_WRONG({ seconds: Math.round(offsetMs / 1000) });
-    return { invitation, state, publicKeys };
+    return { invitation, state, publicKeys, claim };
   }
 }
 

@@ -2,7 +2,7 @@
 import { request } from 'node:https';
 import type { Clock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
-import type { Client } from '#cluster/base/contract.js';
+import type { Client, ParamsOf } from '#cluster/base/contract.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { pkiErrors } from '#cluster/pki/errors.js';
 import { mtlsClient } from '#cluster/pki/mtls-rpc.js';
@@ -13,19 +13,24 @@ import { membershipErrors } from './errors.js';
 import type { HostKeys } from './state-files.js';
 import { parseToken, pinOf, verificationWords, type JoinToken, type SponsorIdentity } from './token.js';
 
-export interface JoinOptions<Checked> {
+export interface ApplicantOptions {
   readonly token: string;
   /** From `signClaim`. Unlike the join key, it is of no use to another machine, and may be saved. */
   readonly proof: string;
   readonly publicKeys: HostKeys;
   readonly versions: Versions;
-  /** Checks that this machine can be that host. If it throws, the token stays unused. */
-  readonly check: (site: Site, hostId: string) => Promise<Checked>;
-  readonly onWaiting: (hostId: string, words: string) => void;
   readonly clock: Clock;
 }
 
+export interface JoinOptions<Checked> extends ApplicantOptions {
+  /** Checks that this machine can be that host. If it throws, the token stays unused. */
+  readonly check: (site: Site, hostId: string) => Promise<Checked>;
+  readonly onWaiting: (hostId: string, words: string) => void;
+}
+
 const DEADLINE_MS = 10_000;
+/** Enough for half a MiB over a slow WAN, and for the site to hash its package. */
+const RELEASE_DEADLINE_MS = 60_000;
 const POLL_INTERVAL_MS = 1000;
 /** The other side restarts while it applies the new site config. */
 const SILENCE_MS_MAX = 300_000;
@@ -58,7 +63,8 @@ function fetchIdentity({ address, port }: JoinToken): Promise<Partial<{ result: 
   );
 }
 
-async function connect(token: JoinToken): Promise<Client<JoinContract>> {
+/** @throws JOIN_TOKEN_INVALID, PKI_PEER_UNREACHABLE */
+export async function connectToSponsor(token: JoinToken): Promise<Client<JoinContract>> {
   const { result: identity } = await fetchIdentity(token);
   if (identity === undefined || pinOf(identity) !== token.pin)
     throw membershipErrors.JOIN_TOKEN_INVALID({
@@ -76,7 +82,20 @@ async function connect(token: JoinToken): Promise<Client<JoinContract>> {
     address: token.address,
     port: token.port,
     deadlineMs: DEADLINE_MS,
+    methodDeadlinesMs: { offerRelease: RELEASE_DEADLINE_MS, readRelease: RELEASE_DEADLINE_MS },
   });
+}
+
+/** Returns the parameters with which the machine authenticates a request that it sends now. */
+export function applicantOf(options: ApplicantOptions): ParamsOf<JoinContract['join']> {
+  const { token, proof, publicKeys, versions, clock } = options;
+  return {
+    secret: parseToken(token).secret,
+    proof,
+    publicKeys,
+    versions,
+    wallMs: Math.floor(clock.wallMs()),
+  };
 }
 
 /**
@@ -86,25 +105,18 @@ async function connect(token: JoinToken): Promise<Client<JoinContract>> {
 export async function requestAdmission<Checked>(
   options: JoinOptions<Checked>,
 ): Promise<{ readonly admission: Admission; readonly checked: Checked }> {
-  const { proof, publicKeys, versions, clock } = options;
+  const { publicKeys, clock } = options;
   const token = parseToken(options.token);
-  const sponsor = await connect(token);
-  const applicant = () => ({
-    secret: token.secret,
-    proof,
-    publicKeys,
-    versions,
-    wallMs: Math.floor(clock.wallMs()),
-  });
-  const { hostId, site } = await sponsor('preview', applicant());
+  const sponsor = await connectToSponsor(token);
+  const { hostId, site } = await sponsor('preview', applicantOf(options));
   const checked = await options.check(site, hostId);
-  let admission = await sponsor('join', applicant());
+  let admission = await sponsor('join', applicantOf(options));
   options.onWaiting(hostId, verificationWords(sha256Of(token.secret), publicKeys));
   let answeredMs = clock.monotonicMs();
   while (admission === null) {
     await clock.sleep(POLL_INTERVAL_MS);
     try {
-      admission = await sponsor('join', applicant());
+      admission = await sponsor('join', applicantOf(options));
       answeredMs = clock.monotonicMs();
     } catch (error) {
       const isSilent = isOperatingError(error) && error.code === 'PKI_PEER_UNREACHABLE';

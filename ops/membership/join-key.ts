@@ -2,7 +2,15 @@
  * The site's join key, which a person types at the console of every machine that joins. It never leaves that machine:
  * a panel could show a forged token that leads to itself. The machine signs with a key pair derived from it instead.
  */
-import { createPrivateKey, createPublicKey, randomBytes, sign, verify, type KeyObject } from 'node:crypto';
+import {
+  createHmac,
+  createPrivateKey,
+  createPublicKey,
+  randomBytes,
+  sign,
+  verify,
+  type KeyObject,
+} from 'node:crypto';
 import { formatCode, normaliseCode } from '#cluster/base/base32.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { HostKeys } from './state-files.js';
@@ -26,12 +34,13 @@ function bytesOf({ secret, pin, publicKeys }: JoinClaim): Buffer {
   return Buffer.from(JSON.stringify([secret, pin, publicKeys]));
 }
 
+export function verifierOf(joinKey: string): string {
+  return createPublicKey(privateKeyOf(joinKey)).export({ format: 'pem', type: 'spki' }).toString();
+}
+
 export function createJoinKey(): { readonly joinKey: string; readonly joinVerifier: string } {
   const joinKey = formatCode(randomBytes(16));
-  const joinVerifier = createPublicKey(privateKeyOf(joinKey))
-    .export({ format: 'pem', type: 'spki' })
-    .toString();
-  return { joinKey, joinVerifier };
+  return { joinKey, joinVerifier: verifierOf(joinKey) };
 }
 
 export function signClaim(joinKey: string, claim: JoinClaim): string {
@@ -40,4 +49,12 @@ export function signClaim(joinKey: string, claim: JoinClaim): string {
 
 export function isClaimProven(joinVerifier: string, claim: JoinClaim, proof: string): boolean {
   return verify(null, bytesOf(claim), joinVerifier, Buffer.from(proof, 'base64'));
+}
+
+/**
+ * Shows a machine that its token leads to the site of its join key, before it lets that site choose its release. Only
+ * root on a full node can read the verifier, and a signature does not reveal it.
+ */
+export function siteProofOf(joinVerifier: string, claim: JoinClaim): string {
+  return createHmac('sha256', joinVerifier).update(bytesOf(claim)).digest('hex');
 }

@@ -126,6 +126,8 @@ export class MembershipService {
       JOIN_CONTRACT,
       {
         identity: () => invitations.identity(),
+        offerRelease: (applicant) => invitations.offerRelease(applicant),
+        readRelease: (request) => this.#inTurn(() => invitations.readRelease(request, request.offset)),
         preview: (applicant) => invitations.preview(applicant),
         join: (applicant) => this.#inTurn(() => invitations.join(applicant)),
       },

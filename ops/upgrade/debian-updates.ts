@@ -1,4 +1,5 @@
 /** Installs the Debian updates that a release carries (ADR 119). The release's signature covers them. */
+import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 
@@ -49,4 +50,17 @@ export async function installDebianUpdates(
   } finally {
     await rm(state, { recursive: true, force: true });
   }
+}
+
+/** Runs `installDebianUpdates` for a release's folder, if this machine was installed from an image. */
+export async function updateAppliance(
+  release: string,
+  run: (...command: [string, ...string[]]) => Promise<string>,
+): Promise<boolean> {
+  const repository = `${release}/${DEBIAN_UPDATES_FOLDER}`;
+  // A hospital that runs its own Debian also decides about its updates.
+  if (!existsSync('/etc/wardline-appliance') || !existsSync(repository)) return false;
+  const hasChanged = await installDebianUpdates(repository, run);
+  if (hasChanged) await writeFile(REBOOT_REQUIRED_FILE, '');
+  return hasChanged;
 }

@@ -3,7 +3,6 @@ import { readlink } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { findFileText } from '#cluster/base/durable-file.js';
 import type { UpgradeRequest } from '#cluster/contracts/upgrade.js';
-import { hostFiles } from '#firmware-config/paths/host-files.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { StateFile } from '../membership/state-files.js';
 import { compareVersions, RELEASE_KEYS_FILE } from '../release/release.js';
@@ -14,19 +13,20 @@ import { upgradeErrors } from './errors.js';
 export const requestFile = (node: NodeConfig): StateFile<UpgradeRequest> =>
   new StateFile(node, 'upgrade-request');
 
-/** Only a verified package is moved here. */
-export const packagePath = (node: NodeConfig): string => `${hostFiles(node).folder}/package.deb`;
-
 export async function readActiveVersion(node: NodeConfig): Promise<string> {
   return basename(await readlink(node.paths.wardline));
 }
 
 /**
  * Verifies a package against this machine's release keys, which only root can change.
- * @returns Its version, which is that of the active release or newer.
+ * @returns Its version, which is that of the active release or newer, unless `mayBeOlder` is set.
  * @throws UPGRADE_NO_KEY, UPGRADE_BAD_SIGNATURE, UPGRADE_NOT_NEWER, UPGRADE_LAB_ONLY
  */
-export async function verifyPackage(node: NodeConfig, path: string): Promise<string> {
+export async function verifyPackage(
+  node: NodeConfig,
+  path: string,
+  { mayBeOlder = false } = {},
+): Promise<string> {
   const keys = parseReleaseKeys(
     (await findFileText(`${node.paths.config}/${RELEASE_KEYS_FILE}`)) ??
       (await findFileText(`${node.paths.wardline}/${RELEASE_KEYS_FILE}`)) ??
@@ -37,7 +37,8 @@ export async function verifyPackage(node: NodeConfig, path: string): Promise<str
   if (version === undefined) throw upgradeErrors.UPGRADE_BAD_SIGNATURE();
   const active = await readActiveVersion(node);
   // An older release is signed too, and may have known vulnerabilities.
-  if (compareVersions(version, active) < 0) throw upgradeErrors.UPGRADE_NOT_NEWER({ version, active });
+  if (!mayBeOlder && compareVersions(version, active) < 0)
+    throw upgradeErrors.UPGRADE_NOT_NEWER({ version, active });
   if (version.endsWith('.lab') && !active.endsWith('.lab')) throw upgradeErrors.UPGRADE_LAB_ONLY({ version });
   return version;
 }

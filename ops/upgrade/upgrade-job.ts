@@ -2,9 +2,8 @@
  * The part of an upgrade that changes a machine. It runs as root in wardline-upgrade.service, because it stops the host
  * service and writes outside its sandbox. Each phase is on disk before its work starts.
  */
-import { readdir, rename, rm, symlink } from 'node:fs/promises';
-import { dirname } from 'node:path';
-import { findFileText, syncPath } from '#cluster/base/durable-file.js';
+import { readdir, rm } from 'node:fs/promises';
+import { findFileText } from '#cluster/base/durable-file.js';
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
@@ -13,9 +12,11 @@ import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { replaceRendered } from '../membership/apply.js';
 import { applyCommand } from '../membership/installed.js';
 import { attemptFile, StateFile } from '../membership/state-files.js';
+import { packagePath } from '../release/package-files.js';
 import { decideAction } from './decide-action.js';
 import { upgradeErrors } from './errors.js';
-import { packagePath, readActiveVersion, requestFile, verifyPackage } from './upgrade-files.js';
+import { installPackage, replaceLink } from './install-package.js';
+import { readActiveVersion, requestFile, verifyPackage } from './upgrade-files.js';
 
 export interface UpgradeJobOptions {
   readonly node: NodeConfig;
@@ -39,26 +40,6 @@ const POLL_INTERVAL_MS = 500;
 
 /** `wardline apply` reads these and writes them back with its release's defaults, which an older release rejects. */
 const REWRITTEN_CONFIGS = ['node.json', 'telephony.json', 'routing.json'];
-
-const NONINTERACTIVE = ['env', 'DEBIAN_FRONTEND=noninteractive'] as const;
-const APT_INSTALL = [
-  'apt-get',
-  'install',
-  '--yes',
-  '--reinstall',
-  '--no-remove',
-  '--no-install-recommends',
-  // After a rollback, dpkg's version is newer than the active one.
-  '--allow-downgrades',
-  '--option=DPkg::Lock::Timeout=120',
-];
-
-async function replaceLink(path: string, target: string): Promise<void> {
-  await rm(`${path}.new`, { force: true });
-  await symlink(target, `${path}.new`);
-  await rename(`${path}.new`, path);
-  await syncPath(dirname(path));
-}
 
 export class UpgradeJob {
   readonly #options: UpgradeJobOptions;
@@ -131,9 +112,7 @@ export class UpgradeJob {
     try {
       if ((await verifyPackage(node, packagePath(node))) !== version)
         throw upgradeErrors.UPGRADE_NO_PACKAGE({ version });
-      // A power loss may have interrupted dpkg. If this does not repair it, apt reports why.
-      await run(...NONINTERACTIVE, 'dpkg', '--configure', '--pending').catch(() => undefined);
-      await run(...NONINTERACTIVE, ...APT_INSTALL, packagePath(node));
+      await installPackage(packagePath(node), run);
       await run(`${this.#releases}/${version}/bin/wardline`, 'apply', '--check');
     } catch (error) {
       return this.#save({ ...attempt, phase: 'failed', problem: describeErrorChain(error) });

@@ -2,10 +2,8 @@
  * The host service's part of an upgrade: it receives and verifies packages, passes requests on to the other hosts, and
  * starts the job. It trusts neither the panel nor another host with the choice of the code.
  */
-import { createReadStream } from 'node:fs';
 import { appendFile, rename, rm, stat, statfs } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { buffer } from 'node:stream/consumers';
 import type { Client, Handlers } from '#cluster/base/contract.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import { createSerialQueue } from '#cluster/base/serial-queue.js';
@@ -14,10 +12,11 @@ import type { UpgradeContract, UpgradeRequest, UpgradeStatus } from '#cluster/co
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import type { UpgradePeerContract } from '../membership/contract.js';
 import { attemptFile } from '../membership/state-files.js';
+import { packagePath, readPackageChunk } from '../release/package-files.js';
 import { findSignature } from '../release/signature.js';
 import { decideAction } from './decide-action.js';
 import { upgradeErrors } from './errors.js';
-import { packagePath, readActiveVersion, requestFile, verifyPackage } from './upgrade-files.js';
+import { readActiveVersion, requestFile, verifyPackage } from './upgrade-files.js';
 
 export interface UpgradeServiceOptions {
   readonly node: NodeConfig;
@@ -31,7 +30,6 @@ export interface UpgradeServiceOptions {
 }
 
 const PACKAGE_BYTES_MAX = 400 * 2 ** 20;
-const CHUNK_BYTES = 512 * 1024;
 
 export class UpgradeService {
   readonly #options: UpgradeServiceOptions;
@@ -66,13 +64,10 @@ export class UpgradeService {
     return {
       upgradeStatus: () => this.#status(),
       advanceUpgrade: (request) => (isFullNode ? this.#advance(request) : this.#status()),
-      readPackage: async ({ offset }) => {
-        const stream = createReadStream(packagePath(node), { start: offset, end: offset + CHUNK_BYTES - 1 });
-        const chunk = await buffer(stream).catch((error: unknown) => {
+      readPackage: ({ offset }) =>
+        readPackageChunk(packagePath(node), offset).catch((error: unknown) => {
           throw upgradeErrors.UPGRADE_UPLOAD_FAILED({ problem: describeErrorChain(error) }, error);
-        });
-        return { base64: chunk.toString('base64') };
-      },
+        }),
     };
   }
 

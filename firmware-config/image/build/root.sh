@@ -9,6 +9,8 @@ definition=$(dirname "$0")/..
 cp -a --reflink=auto "$base" "$target"
 cp "$package" "$target/tmp/wardline.deb"
 chroot "$target" dpkg --install /tmp/wardline.deb
+# The site gives this file to a spare. The package cannot keep it by itself here, because there is no /proc.
+chroot "$target" install -m 644 /tmp/wardline.deb /opt/wardline/package.deb
 tar -C "$definition/root" --owner=0 --group=0 --mode=go=u,go-w -c . | tar -C "$target" --keep-directory-symlink -xp
 
 systemctl --root="$target" enable systemd-networkd.service

@@ -58,6 +58,12 @@ spec('the console screen', (it) => {
     }
   });
 
+  it("shows how much of the site's release a joining machine has", () => {
+    const release = { version: '1.4.0', percent: 47 };
+    const setup = { url: '', fingerprint: '', phase: 'installing', release, hasProblem: false } as const;
+    assert.match(show({ membership: 'none', setup }), "Downloading the site's release 1.4.0: 40%");
+  });
+
   it('fits a fingerprint into 80 columns', () => {
     const fingerprint = Array.from({ length: 32 }, () => 'AB').join(':');
     const setup = { url: 'https://10.0.0.11:8442/', fingerprint, phase: 'new', hasProblem: false } as const;

@@ -47,6 +47,7 @@ class Machine {
   readonly changes = new Set<string>();
   readonly writes: string[] = [];
   readonly faults = new Map<string, Error[]>();
+  hasOtherRelease = false;
   #saved: string | undefined;
   #plans = 0;
 
@@ -77,7 +78,13 @@ class Machine {
           const joinKey = `site-${String((this.#plans += 1))}`;
           return { membership: membership(joinKey), result: { joinKey } };
         }),
-      prepareApplication: ({ token }) => act(() => ({ token, proof: 'proof' })),
+      prepareApplication: ({ token }) => act(() => ({ token, proof: 'proof', siteProof: 'site' })),
+      ensureRelease: async (_application, onProgress) => {
+        if (!this.hasOtherRelease || this.changes.has('release')) return;
+        onProgress({ version: '2', percent: 40 });
+        await change('release');
+        await new Promise(() => death.now?.());
+      },
       awaitAdmission: async (_application, onWaiting) => {
         await change('admission');
         onWaiting('d', 'five words');
@@ -143,6 +150,30 @@ spec('the setup', (it) => {
       }
       assert.ok(moment > 20);
     });
+
+  it("shows the download of the site's release, outlasts a silent site, and continues after the restart", async () => {
+    const machine = new Machine();
+    machine.hasOtherRelease = true;
+    machine.faults.set('release', [
+      pkiErrors.PKI_PEER_UNREACHABLE({ peer: 'the site', address: 'a', problem: 'silence' }),
+    ]);
+    const { setup, install } = machine.start();
+    assert.is(await install(JOIN), 'died');
+    assert.equal([setup.view.isApplying, setup.view.release], [false, { version: '2', percent: 40 }]);
+    assert.ok((await machine.restart()).view.mayFinish);
+  });
+
+  it("shows why the site's release was refused, and takes another token", async () => {
+    const machine = new Machine();
+    machine.hasOtherRelease = true;
+    machine.faults.set('release', [
+      membershipErrors.JOIN_RELEASE_REFUSED({ version: '2', problem: 'unsigned' }),
+    ]);
+    const { setup, install } = machine.start();
+    await install(JOIN);
+    const { phase, release, problem } = setup.view;
+    assert.equal([phase, release, problem?.code], ['new', undefined, 'JOIN_RELEASE_REFUSED']);
+  });
 
   it('stops at services that do not start, and does not let the owner finish before a retry', async () => {
     const machine = new Machine();

@@ -183,6 +183,14 @@ export const messages = {
     en: 'Installing. This takes about a minute, and continues if you close the page or the power fails.',
     zh: '正在安装，约需一分钟。关闭页面或断电后仍会继续。',
   },
+  'setup.downloadingRelease': {
+    en: 'The site runs release {version}. This machine is downloading it from the site.',
+    zh: '站点运行的版本为 {version}，本机正在从站点下载。',
+  },
+  'setup.installingRelease': {
+    en: 'Verifying and installing release {version}. This may take some minutes, and the setup then continues by itself.',
+    zh: '正在校验并安装版本 {version}，可能需要几分钟，完成后将自动继续。',
+  },
   'setup.step.admission': { en: 'Admission to the site', zh: '站点准入' },
   'setup.step.configuration': { en: 'Save the configuration', zh: '保存配置' },
   'setup.step.services': { en: 'Start the services', zh: '启动服务' },

@@ -1,5 +1,5 @@
 /** The steps of the installation, and the form that repeats the failed ones or holds a key ceremony. */
-import { Button, Flex, Form, Steps, Typography } from 'antd';
+import { Button, Flex, Form, Progress, Steps, Typography } from 'antd';
 import type { ReactNode } from 'react';
 import type { SetupStep, SetupView } from '#ops/init/contract.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
@@ -63,7 +63,7 @@ export function SetupProgress(props: {
   readonly refresh: () => unknown;
   readonly proceed: () => void;
 }): ReactNode {
-  const { phase, steps, waiting } = props.view;
+  const { phase, steps, waiting, release } = props.view;
   const t = useTexts();
   const toItem = ({ id, state, problem }: SetupStep) => ({
     title: t(`setup.step.${id}`),
@@ -83,7 +83,18 @@ export function SetupProgress(props: {
           }
         />
       )}
-      {phase === 'installing' && <Notice type="info" title={t('setup.installing')} />}
+      {release !== undefined && (
+        <Notice
+          type="info"
+          title={t(release.percent < 100 ? 'setup.downloadingRelease' : 'setup.installingRelease', {
+            version: release.version,
+          })}
+          description={<Progress percent={release.percent} status="active" aria-label={release.version} />}
+        />
+      )}
+      {phase === 'installing' && release === undefined && (
+        <Notice type="info" title={t('setup.installing')} />
+      )}
       <Steps orientation="vertical" size="small" className="gap-below" items={steps.map(toItem)} />
       {phase === 'done' && <RetryForm {...props} />}
     </>

@@ -86,8 +86,7 @@ function OpenWizard(props: {
   if (view === undefined) return silence;
   const { phase, steps, problem, offersCeremony, mayFinish, result } = view;
   // The join form stays until the site has accepted the token, so that it can show a refusal.
-  const isAsking =
-    phase === 'new' || (phase === 'installing' && steps[0]?.id === 'admission' && steps[0].state !== 'done');
+  const isAsking = phase === 'new' || view.isApplying;
   const isComplete = !offersCeremony && steps.every(({ state }) => state === 'done');
   const showsOutcome = mayFinish && (isComplete || isSkipping);
   return (
