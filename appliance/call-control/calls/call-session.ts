@@ -22,6 +22,7 @@ import { DtmfRelay, type Digit } from './dtmf-relay.js';
 import { MediaRecovery } from './media-recovery.js';
 import { MediaTaps, type CallTaps } from './media-taps.js';
 import { PromptPlayer } from './prompt-player.js';
+import { RestoredSession } from './restored-session.js';
 import { shiftTimestamps } from './model/clock-offset.js';
 import { guestLegsOf } from './model/call-guests.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
@@ -50,6 +51,7 @@ export class CallSession {
   readonly #bridge: CallBridge;
   readonly #player: PromptPlayer;
   readonly #recovery: MediaRecovery;
+  readonly #restored: RestoredSession;
   readonly #taps: MediaTaps;
   readonly #mixing: MediaMixing;
   readonly #dtmf: DtmfRelay;
@@ -177,6 +179,7 @@ export class CallSession {
     };
     this.#player = new PromptPlayer(call, options);
     this.#recovery = new MediaRecovery(call, options, this.#player);
+    this.#restored = new RestoredSession(call, options, this.#recovery);
     this.#taps = new MediaTaps(call, options, this.#recovery);
     this.#mixing = new MediaMixing(call, options, this.#recovery);
     this.#dtmf = new DtmfRelay(call, options, this.#recovery);
@@ -253,6 +256,7 @@ export class CallSession {
     this.#state = state;
     this.#options.services.onState(state);
     try {
+      this.#restored.onRestored();
       this.#taps.onRestored();
       this.#taps.update();
       this.#mixing.update();
@@ -333,6 +337,7 @@ export class CallSession {
   /** Restores playback and checks the taps after an rtpengine restart; see {@link PromptPlayer.restorePlayback}. */
   restorePlayback(): void {
     this.#player.restorePlayback();
+    this.#restored.onRestored();
     this.#taps.onRestored();
     this.#dtmf.onRestored();
   }

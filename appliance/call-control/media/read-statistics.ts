@@ -73,6 +73,13 @@ export function readSource(answer: Fields, legTag: string): string | undefined {
   return typeof address === 'string' ? `${address}:${String(count(port))}` : undefined;
 }
 
+/** Returns the ports at which rtpengine receives a leg's streams; none if it has no such leg. */
+export function readLocalPorts(answer: Fields, legTag: string): readonly number[] {
+  return list(fieldsOf(fieldsOf(answer['tags'])[legTag])['medias'])
+    .flatMap((media) => list(media['streams']))
+    .map((stream) => count(stream['local port']));
+}
+
 /** Tells rtpengine 12.5 from 10.5, which report no version, by the response to `statistics`. */
 export function isVersion12(answer: Fields): boolean {
   return 'voip_metrics' in fieldsOf(answer['statistics']);

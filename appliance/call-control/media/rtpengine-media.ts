@@ -24,7 +24,7 @@ import { mediaErrors } from './errors.js';
 import { openDtmfListener, type DtmfEvent, type DtmfListener } from './dtmf-listener.js';
 import type { NgAnswer } from './ng-connection.js';
 import { NgPool, type Rank } from './ng-pool.js';
-import { isVersion12, readSource, readStatistics } from './read-statistics.js';
+import { isVersion12, readLocalPorts, readSource, readStatistics } from './read-statistics.js';
 import { completeAnswer } from './sdp/answers.js';
 import {
   BUILT_IN_CODECS,
@@ -579,6 +579,11 @@ export class RtpengineMedia implements MediaPort {
   /** Returns the only `address:port` from which rtpengine accepts the leg's RTP; undefined if it has no such leg. */
   async findSource({ mediaCallId, legTag }: MediaLeg): Promise<string | undefined> {
     return readSource(await this.#ng.send('query', { 'call-id': mediaCallId }), legTag);
+  }
+
+  async receivesAt(mediaCallId: string, ports: ReadonlyMap<string, number>): Promise<boolean> {
+    const session = await this.#ng.send('query', { 'call-id': mediaCallId });
+    return [...ports].every(([legTag, port]) => readLocalPorts(session, legTag).includes(port));
   }
 
   /** Sends an offer. The first offer of a call creates it in rtpengine. */

@@ -139,6 +139,11 @@ export interface MediaPort {
   /** Emits `lost` for every call that rtpengine no longer has. This check otherwise runs every 10 s. Never rejects. */
   findLost(): Promise<void>;
   /**
+   * Returns whether rtpengine receives each of these legs at the given port.
+   * @param ports Keyed by leg tag.
+   */
+  receivesAt(mediaCallId: string, ports: ReadonlyMap<string, number>): Promise<boolean>;
+  /**
    * Answers an offer locally, without a peer.
    * @param sdp The leg's offer.
    * @returns The answer for the leg, with one audio codec and telephone-event.

@@ -389,6 +389,7 @@ export class FakeCallNode {
       },
       unblock: done,
       findLost: done,
+      receivesAt: () => Promise.resolve(true),
       playDtmf: done,
       stopPlaying: () => {
         this.played.push('stop');

@@ -94,8 +94,23 @@ export class LocalRtpengine {
   /** Restarts rtpengine without any of the sessions that it had saved in Redis. */
   async restartEmpty(): Promise<void> {
     await this.kill();
-    await promisify(execFile)('redis-cli', ['-p', this.#redisPort, 'flushall']);
+    await this.#askRedis('flushall');
     this.#start();
+  }
+
+  /** Returns a function that restarts rtpengine with the session as it is now, as a partner has it that missed its updates. */
+  async freezeRecord(mediaCallId: string): Promise<() => Promise<void>> {
+    const record = await this.#askRedis('get', mediaCallId);
+    return async () => {
+      await this.kill();
+      await this.#askRedis('set', mediaCallId, record);
+      this.#start();
+    };
+  }
+
+  async #askRedis(...command: readonly string[]): Promise<string> {
+    const { stdout } = await promisify(execFile)('redis-cli', ['-p', this.#redisPort, '-n', '1', ...command]);
+    return stdout.trim();
   }
 
   #start(): void {

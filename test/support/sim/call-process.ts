@@ -76,6 +76,7 @@ function mediaOf({ clock, relay, onJoined }: CallProcessOptions, open: Set<strin
     persistCall: () => soon(undefined),
     takeOver: () => soon(undefined),
     findLost: () => soon(undefined),
+    receivesAt: () => Promise.resolve(true),
     openAlone: (leg, sdp) => add(leg, sdp),
     offerAlone: (leg) => add(leg),
     answerAlone: async (leg, sdp) => {

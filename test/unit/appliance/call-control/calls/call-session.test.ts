@@ -57,6 +57,9 @@ class Bench {
   /** The offer that rtpengine would now make to the other party. */
   offer = '';
 
+  /** A leg that rtpengine's session lacks. */
+  unknownLegId: string | undefined;
+
   /** @param sdp The caller's offer. */
   constructor(sdp = 'offer') {
     const note = this.#note;
@@ -131,6 +134,7 @@ class Bench {
       takeOver: () => Promise.resolve(),
       giveBack: () => Promise.resolve(true),
       findLost: () => Promise.resolve(),
+      receivesAt: async (_id, ports) => [...ports].every(([legTag]) => legTag !== this.unknownLegId),
       openAlone: ({ homeNodeId }) => {
         this.homeNodeIds.add(homeNodeId);
         return relay('alone');
@@ -616,6 +620,17 @@ spec('call session', (it) => {
       if (isAnswered) await bench.do({ kind: 'offerGranted', offerId: 'o', seatId: 's1' }, 100);
       assert.is(bench.call.state.mediaCallId, 'new');
     });
+
+  it('rebuilds the media if a restored session lacks the agent, and only then', async () => {
+    const bench = await connectWithSrtp();
+    bench.ours = 'c=IN IP4 10.77.0.11\r\nm=audio 30000 RTP/AVP 8';
+    for (const unknownLegId of [undefined, 'c-1']) {
+      bench.unknownLegId = unknownLegId;
+      bench.call.restorePlayback();
+      await bench.clock.advance(2000);
+      assert.is(bench.call.state.mediaCallId, unknownLegId === undefined ? 'm' : 'new');
+    }
+  });
 
   it('unblocks both legs after rtpengine has restored an old media block', async () => {
     const bench = await connectWithSrtp();
