@@ -141,6 +141,9 @@ export interface KeyPacket {
 /** `interrupted`: the recorder was killed or its node failed. `diskFull`: segments could not be written. */
 export type GapReason = 'paused' | 'noAudio' | 'failover' | 'interrupted' | 'diskFull';
 
+export const RECORDED_PARTIES = ['caller', 'callee'] as const;
+export type RecordedParty = (typeof RECORDED_PARTIES)[number];
+
 export interface SegmentEntry {
   readonly seq: number;
   readonly startWallMs: number;
@@ -150,6 +153,8 @@ export interface SegmentEntry {
   readonly sha256: string;
   /** Why audio is missing before this segment, if the recorder knows. */
   readonly gapBefore?: GapReason;
+  /** The party from which no audio at all arrived for this segment. Release 1.2 did not note it. */
+  readonly lacks?: RecordedParty;
 }
 
 /** The description of a part. It never changes once the part is closed. */

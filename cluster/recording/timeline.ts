@@ -1,5 +1,5 @@
 /** Stitches the audio parts of a recording into one timeline. Pure. */
-import type { GapReason, PartManifest, SegmentEntry } from '../contracts/recorder.js';
+import type { GapReason, PartManifest, RecordedParty, SegmentEntry } from '../contracts/recorder.js';
 
 /** A stretch of audio that comes from one segment. */
 export interface Span {
@@ -24,6 +24,16 @@ export interface Timeline {
   readonly spans: readonly Span[];
   readonly gaps: readonly Gap[];
 }
+
+/** A stretch in which only the other party was recorded. */
+interface MissingParty {
+  readonly party: RecordedParty;
+  readonly startWallMs: number;
+  durationMs: number;
+}
+
+/** A phone with silence suppression sends nothing while its user listens, so a shorter stretch is ordinary. */
+const MISSING_PARTY_MS_MIN = 10_000;
 
 interface Piece {
   readonly part: PartManifest;
@@ -64,6 +74,13 @@ function findUncovered(part: PartManifest, taken: readonly Piece[]): Piece[] {
   return pieces;
 }
 
+function choosePieces(parts: readonly PartManifest[]): readonly Piece[] {
+  let pieces: Piece[] = [];
+  for (const part of parts.filter(({ isTranscript }) => isTranscript !== true).toSorted(byPrecedence))
+    pieces = [...pieces, ...findUncovered(part, pieces)].sort((left, right) => left.fromMs - right.fromMs);
+  return pieces;
+}
+
 function decideReason(before: Piece, after: Piece): GapReason {
   const { gapBefore } = after.segment;
   if (gapBefore !== undefined && gapBefore !== 'noAudio') return gapBefore;
@@ -76,9 +93,7 @@ function decideReason(before: Piece, after: Piece): GapReason {
  * result does not depend on the order of the parts, and the same part may be given more than once.
  */
 export function stitchParts(parts: readonly PartManifest[]): Timeline {
-  let pieces: Piece[] = [];
-  for (const part of parts.filter(({ isTranscript }) => isTranscript !== true).toSorted(byPrecedence))
-    pieces = [...pieces, ...findUncovered(part, pieces)].sort((left, right) => left.fromMs - right.fromMs);
+  const pieces = choosePieces(parts);
   const gaps = pieces.flatMap((after, index): Gap[] => {
     const before = pieces[index - 1];
     if (before === undefined || before.toMs === after.fromMs) return [];
@@ -93,6 +108,24 @@ export function stitchParts(parts: readonly PartManifest[]): Timeline {
     offsetMs: fromMs - segment.startWallMs,
   }));
   return { startWallMs: pieces[0]?.fromMs ?? 0, endWallMs: pieces.at(-1)?.toMs ?? 0, spans, gaps };
+}
+
+/** Returns the long stretches of a conversation that lack a party, or the whole of it if that party is never heard. */
+export function findMissingParties(parts: readonly PartManifest[]): readonly MissingParty[] {
+  // A voicemail message has only one party.
+  const pieces = choosePieces(parts).filter(({ part }) => part.mailbox === undefined);
+  const stretches: MissingParty[] = [];
+  for (const [index, { segment, fromMs, toMs }] of pieces.entries()) {
+    if (segment.lacks === undefined) continue;
+    const open = pieces[index - 1]?.segment.lacks === segment.lacks ? stretches.at(-1) : undefined;
+    if (open === undefined)
+      stretches.push({ party: segment.lacks, startWallMs: fromMs, durationMs: toMs - fromMs });
+    else open.durationMs = toMs - open.startWallMs;
+  }
+  return stretches.filter(
+    ({ party, durationMs }) =>
+      durationMs >= MISSING_PARTY_MS_MIN || pieces.every(({ segment }) => segment.lacks === party),
+  );
 }
 
 /** Returns the length of a recording's audio, including the shorter stretches in which neither party sent any. */

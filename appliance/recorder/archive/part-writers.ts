@@ -109,7 +109,7 @@ export class PartWriters implements ArchivePort {
     for (const writer of this.#writers) this.#abandon(writer);
   }
 
-  #enqueue(writer: Writer, { seq, startWallMs, durationMs, data, gapBefore }: EncryptedSegment): void {
+  #enqueue(writer: Writer, { seq, startWallMs, durationMs, data, gapBefore, lacks }: EncryptedSegment): void {
     const { log } = this.#options;
     if (this.#bufferedBytes + data.length > BUFFER_BYTES_MAX) {
       if (writer.lost === undefined) {
@@ -121,7 +121,14 @@ export class PartWriters implements ArchivePort {
       return;
     }
     const gap = writer.lost === undefined ? gapBefore : 'diskFull';
-    const entry = { seq, startWallMs, durationMs, bytes: data.length, sha256: sha256Of(data) };
+    const entry = {
+      seq,
+      startWallMs,
+      durationMs,
+      bytes: data.length,
+      sha256: sha256Of(data),
+      ...(lacks && { lacks }),
+    };
     writer.queue.push({ entry: gap === undefined ? entry : { ...entry, gapBefore: gap }, data });
     writer.lost = undefined;
     this.#bufferedBytes += data.length;

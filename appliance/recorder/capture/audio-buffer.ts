@@ -1,6 +1,11 @@
 /** Collects the audio of one call and cuts it into segments. Pure. A position counts samples since the Unix epoch. */
 import { decodeALaw, encodeALaw } from '#cluster/base/tone.js';
-import type { GapReason, RecordedCall } from '#cluster/contracts/recorder.js';
+import {
+  RECORDED_PARTIES,
+  type GapReason,
+  type RecordedCall,
+  type RecordedParty,
+} from '#cluster/contracts/recorder.js';
 import { ALAW_SILENCE, SAMPLES_PER_MS } from '#cluster/openpgp/open-segment.js';
 
 const SEGMENT_MS = 2000;
@@ -23,6 +28,7 @@ export interface PlainSegment {
   readonly startWallMs: number;
   readonly durationMs: number;
   readonly gapBefore?: GapReason;
+  readonly lacks?: RecordedParty;
   /** The caller's samples and then the callee's, or a line of a transcript. */
   readonly data: Buffer;
   /** True once the compressor has replaced the samples by an Ogg Opus file. */
@@ -113,10 +119,13 @@ export class AudioBuffer {
       endMs = Math.max(endMs, endMsOf(chunk));
     }
     endMs = Math.min(endMs, startWallMs + SEGMENT_MS);
+    const inside = chunks.filter((chunk) => startMsOf(chunk) < endMs);
+    const lacks = RECORDED_PARTIES.find((party) => inside.every(({ channel }) => channel !== party));
     const segment = {
       startWallMs,
       durationMs: endMs - startWallMs,
       data: render(chunks, startWallMs, endMs),
+      ...(lacks && { lacks }),
     };
     const isFirst = this.#cursorMs === -Infinity;
     this.discardBefore(endMs);

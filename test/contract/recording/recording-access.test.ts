@@ -126,6 +126,20 @@ spec('access to recordings', { deadlineMs: 60_000 }, (it, before) => {
     assert.is((await supervisor.call<RequestView[]>('recording-requests')).length, 1);
   });
 
+  it('tells the listener that a recording lacks a party', async () => {
+    const segment = {
+      startWallMs: minute(0),
+      durationMs: 200,
+      data: Buffer.alloc(3200),
+      lacks: 'callee',
+    } as const;
+    await site.storePart({ partId: 'one-sided-1', callId: 'one-sided', generation: 1 }, [segment]);
+    await grant({ callId: 'one-sided' });
+    assert.equal((await open('one-sided')).missingParties, [
+      { offsetMs: 0, durationMs: 200, party: 'callee' },
+    ]);
+  });
+
   it('plays only after a second person has signed, with one audit entry however often the user seeks', async () => {
     await site.addPart('moved', minute(2), 12);
     await site.addPart('moved', minute(2) + 2650, 3, 2);

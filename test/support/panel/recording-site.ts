@@ -132,7 +132,7 @@ export async function startRecordingSite(t: TestContext, setup: PanelSetup = {})
   /** Stores a part on both recorders and indexes it. */
   async function storePart(
     identity: Pick<PartManifest, 'partId' | 'callId' | 'generation' | 'isTranscript' | 'mailbox'>,
-    plain: readonly (Pick<SegmentEntry, 'startWallMs' | 'durationMs'> & {
+    plain: readonly (Pick<SegmentEntry, 'startWallMs' | 'durationMs' | 'lacks'> & {
       readonly data: Uint8Array;
       readonly codec?: 'OPUS';
     })[],
@@ -140,7 +140,7 @@ export async function startRecordingSite(t: TestContext, setup: PanelSetup = {})
     const { partId, callId, mailbox, isTranscript = false } = identity;
     const { sessionKey, keyPackets } = await createSessionKey(recipients);
     const [segments, entries]: [Buffer[], SegmentEntry[]] = [[], []];
-    for (const [seq, { startWallMs, durationMs, data, codec = 'PCMA' as const }] of plain.entries()) {
+    for (const [seq, { startWallMs, durationMs, lacks, data, codec = 'PCMA' as const }] of plain.entries()) {
       const header: SegmentHeader = {
         callId,
         partId,
@@ -152,7 +152,14 @@ export async function startRecordingSite(t: TestContext, setup: PanelSetup = {})
       };
       const encrypted = encryptSegment(sessionKey, header, data);
       segments.push(encrypted);
-      entries.push({ seq, startWallMs, durationMs, bytes: encrypted.length, sha256: sha256Of(encrypted) });
+      entries.push({
+        seq,
+        startWallMs,
+        durationMs,
+        bytes: encrypted.length,
+        sha256: sha256Of(encrypted),
+        ...(lacks && { lacks }),
+      });
     }
     const manifest = {
       ...identity,
@@ -253,6 +260,7 @@ export async function startRecordingSite(t: TestContext, setup: PanelSetup = {})
     issue,
     storePart,
     addPart,
+    storePart,
     addTranscript,
     execute,
     pin,

@@ -10,7 +10,7 @@ import { encodeALaw, findTone, toneFrame } from '#cluster/base/tone.js';
 import { createClient, implement, type ParamsOf } from '#cluster/base/contract.js';
 import { openLog } from '#cluster/base/log.js';
 import type { RecordedCall, RecorderContract } from '#cluster/contracts/recorder.js';
-import { coveredMsOf, stitchParts } from '#cluster/recording/timeline.js';
+import { coveredMsOf, findMissingParties, stitchParts } from '#cluster/recording/timeline.js';
 import { rtpDatagram } from '#test/support/recording/rtp-datagram.js';
 import {
   isOpus,
@@ -180,6 +180,34 @@ spec('RTP packets for the recorder', (it) => {
       const datagram = rtpDatagram(header, Buffer.alloc(70, 0xff)).fill(first, 0, 1);
       for (let length = 0; length < datagram.length; length += 1) findRtpAudio(datagram.subarray(0, length));
     }
+  });
+});
+
+spec('a recording that lacks a party', (it) => {
+  const missingOf = ({ parts }: Pair) =>
+    findMissingParties(parts).map(({ party, durationMs }) => [party, durationMs]);
+
+  it('says so however short it is, unless it is a voicemail message', async () => {
+    for (const fields of [{}, { mailbox: 'reception' }]) {
+      const pair = new Pair();
+      pair.callee.mode = 'stopped';
+      pair.list(fields);
+      await pair.run(5000);
+      await pair.end();
+      assert.equal(missingOf(pair), 'mailbox' in fields ? [] : [['callee', 5000]]);
+    }
+  });
+
+  it('names a long stretch, but not the pauses of silence suppression', async () => {
+    const pair = await startCall(2000);
+    for (const silenceMs of [6000, 12_000]) {
+      pair.caller.mode = 'lost';
+      await pair.run(silenceMs);
+      pair.caller.mode = 'sending';
+      await pair.run(2000);
+    }
+    await pair.end();
+    assert.equal(missingOf(pair), [['caller', 12_000]]);
   });
 });
 

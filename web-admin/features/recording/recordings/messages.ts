@@ -139,6 +139,14 @@ export const messages = {
   },
   'player.noGaps': { en: 'The recording has no gaps', zh: '录音完整，没有缺失片段' },
   'player.gap': { en: '{ms} ms missing at {time}: {reason}', zh: '{time} 处缺失 {ms} 毫秒：{reason}' },
+  'player.lacks.caller': {
+    en: 'The caller is missing for {duration} from {time}: no audio arrived from that side',
+    zh: '自 {time} 起缺少来电人的声音，时长 {duration}：未收到该方音频',
+  },
+  'player.lacks.callee': {
+    en: 'The agent is missing for {duration} from {time}: no audio arrived from that side',
+    zh: '自 {time} 起缺少坐席的声音，时长 {duration}：未收到该方音频',
+  },
   'audioGap.paused': { en: 'the agent paused the recording', zh: '坐席暂停了录音' },
   'audioGap.noAudio': { en: 'no audio arrived', zh: '未收到音频' },
   'audioGap.failover': { en: 'the call moved to another node', zh: '通话切换到另一节点' },

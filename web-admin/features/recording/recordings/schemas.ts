@@ -111,6 +111,16 @@ export const PlaybackView = Type.Object({
     Type.Object({ offsetMs: Type.Number(), durationMs: Type.Number(), reason: Type.String() }),
     { description: 'Played as silence. A corrupt segment is added when it is first read.' },
   ),
+  missingParties: Type.Array(
+    Type.Object({
+      offsetMs: Type.Number(),
+      durationMs: Type.Number(),
+      party: Type.Enum(['caller', 'callee']),
+    }),
+    {
+      description: 'Where no audio arrived from one party: for at least 10 s, or for the whole conversation.',
+    },
+  ),
 });
 export type PlaybackView = Frozen<Static<typeof PlaybackView>>;
 

@@ -35,6 +35,7 @@ async function addFiles(archive: Pack, content: ExportContent): Promise<void> {
     channels: ['caller', 'callee'],
     storedAs: playback.codecs,
     gaps: playback.gaps,
+    missingParties: playback.missingParties,
   });
   const transcript = await playback.readTranscript();
   if (transcript.lines.length > 0 || transcript.isIncomplete) await addJson('transcript.json', transcript);

@@ -10,7 +10,7 @@ import type { PartManifest, SegmentEntry, StoredPart } from '#cluster/contracts/
 import type { TranscriptLine } from '#cluster/contracts/transcript.js';
 import { openSegment, SAMPLES_PER_MS, type OpenedSegment } from '#cluster/openpgp/open-segment.js';
 import { decodeSegment } from '#cluster/recording/segment-audio.js';
-import { stitchParts, type Span, type Timeline } from '#cluster/recording/timeline.js';
+import { findMissingParties, stitchParts, type Span, type Timeline } from '#cluster/recording/timeline.js';
 import { decodeLine } from '#cluster/recording/transcript-segment.js';
 import { panelErrors } from '#web-admin/errors.js';
 import type { PlaybackView, StoredTranscriptView } from '../schemas.js';
@@ -117,13 +117,22 @@ export class Playback {
       return this.#corrupt.has(keyOf(span.partId, span.seq)) ? { ...span, reason: 'corrupt' } : [];
     });
     return [...this.#timeline.gaps, ...lost]
-      .map(({ startWallMs, durationMs, reason }) => {
-        const offsetMs = Math.max(0, startWallMs - this.startWallMs);
-        const endMs = Math.min(this.durationMs, startWallMs + durationMs - this.startWallMs);
-        return { offsetMs, durationMs: endMs - offsetMs, reason };
-      })
+      .map((gap) => ({ ...this.#clip(gap), reason: gap.reason }))
       .filter(({ durationMs }) => durationMs > 0)
       .sort((a, b) => a.offsetMs - b.offsetMs);
+  }
+
+  get missingParties(): PlaybackView['missingParties'] {
+    return findMissingParties(this.parts.map(({ manifest }) => manifest))
+      .map((stretch) => ({ ...this.#clip(stretch), party: stretch.party }))
+      .filter(({ durationMs }) => durationMs > 0);
+  }
+
+  /** Returns the part of a stretch that lies within the playback. Its duration is not positive if there is none. */
+  #clip({ startWallMs, durationMs }: Pick<Span, 'startWallMs' | 'durationMs'>) {
+    const offsetMs = Math.max(0, startWallMs - this.startWallMs);
+    const endMs = Math.min(this.durationMs, startWallMs + durationMs - this.startWallMs);
+    return { offsetMs, durationMs: endMs - offsetMs };
   }
 
   /** Decrypts the first segment, so that a problem with the vault or the grant is reported at once. */

@@ -20,8 +20,8 @@ import { findRange, readPeaks, streamWav, wavBytesOf } from './wav-stream.js';
 const playbackParams = Type.Object({ playbackId: text(64, hints.playbackId.en) }, strict);
 
 function viewOf({ playbackId, playback }: PlaybackSession): PlaybackView {
-  const { startWallMs, durationMs, gaps } = playback;
-  return { playbackId, startWallMs, durationMs, gaps };
+  const { startWallMs, durationMs, gaps, missingParties } = playback;
+  return { playbackId, startWallMs, durationMs, gaps, missingParties };
 }
 
 /** Reads the first chunk before any header is set, so that an early failure is an ordinary error response. */

@@ -32,7 +32,7 @@ function Started({
   return (
     <Dialog title={t('callAudio.export')} close={close}>
       <p>{t('audioExport.started')}</p>
-      <QueryResult query={query}>{({ gaps }) => <GapList gaps={gaps} />}</QueryResult>
+      <QueryResult query={query}>{(playback) => <GapList playback={playback} />}</QueryResult>
     </Dialog>
   );
 }

@@ -25,28 +25,41 @@ const CHANNELS = ['caller', 'callee'] as const;
 const INTERRUPTED = new ApiError(0, { code: 'PLAYER_FAILED', message: '', action: '', retryable: true });
 
 export function GapList({
-  gaps,
+  playback: { gaps, missingParties },
   seek,
-}: Pick<PlaybackView, 'gaps'> & { readonly seek?: (ms: number) => void }): ReactNode {
+}: {
+  readonly playback: PlaybackView;
+  readonly seek?: (ms: number) => void;
+}): ReactNode {
   const t = useTexts();
-  if (gaps.length === 0) return <p className="hint">{t('player.noGaps')}</p>;
+  const entries = [
+    ...missingParties.map(({ offsetMs, durationMs, party }) => ({
+      offsetMs,
+      text: t(`player.lacks.${party}`, { time: durationText(offsetMs), duration: durationText(durationMs) }),
+    })),
+    ...gaps.map(({ offsetMs, durationMs, reason }) => ({
+      offsetMs,
+      text: t('player.gap', {
+        time: durationText(offsetMs),
+        ms: durationMs,
+        reason: codeText(t, 'audioGap', reason),
+      }),
+    })),
+  ];
+  if (entries.length === 0) return <p className="hint">{t('player.noGaps')}</p>;
   return (
     <ul className="player-gaps">
-      {gaps.map(({ offsetMs, durationMs, reason }) => {
-        const why = codeText(t, 'audioGap', reason);
-        const text = t('player.gap', { time: durationText(offsetMs), ms: durationMs, reason: why });
-        return (
-          <li key={offsetMs}>
-            {seek === undefined ? (
-              text
-            ) : (
-              <button type="button" className="plain-link" onClick={() => seek(offsetMs)}>
-                {text}
-              </button>
-            )}
-          </li>
-        );
-      })}
+      {entries.map(({ offsetMs, text }) => (
+        <li key={`${String(offsetMs)} ${text}`}>
+          {seek === undefined ? (
+            text
+          ) : (
+            <button type="button" className="plain-link" onClick={() => seek(offsetMs)}>
+              {text}
+            </button>
+          )}
+        </li>
+      ))}
     </ul>
   );
 }
@@ -181,7 +194,7 @@ function Controls({ playback, waveform, resumeMs, fail }: ControlsProps): ReactN
           />
           <span className="hint">{t('player.keys')}</span>
         </div>
-        <GapList gaps={gaps} seek={seek} />
+        <GapList playback={playback} seek={seek} />
       </section>
       <StoredTranscript playback={playback} positionMs={positionMs} seek={seek} />
     </div>
