@@ -37,6 +37,7 @@ import type { TableRules } from '#cluster/store/table-rules.js';
 import type { Findings } from '../runner/plan.js';
 import { dropArchived } from './drop-archived.js';
 import { decideRestored } from '#cluster/store/identity/account-trust.js';
+import { NEXT_ACTIVATION } from '#cluster/store/config/rqlite-config-versions.js';
 import { queryRows } from '#cluster/store/result-rows.js';
 
 export interface RestorerOptions {
@@ -203,9 +204,10 @@ export class Restorer {
           kind,
           sha256,
         ],
+        // Even a version that is active is activated again, or a node that has run a later one would write that back.
         [
-          `UPDATE config_versions SET is_active = 1, activated_by = ?, activated_wall_ms = ?, rolled_back_wall_ms = NULL
-            WHERE kind = ? AND sha256 = ? AND NOT is_active`,
+          `UPDATE config_versions SET is_active = 1, activated_by = ?, activated_wall_ms = ${NEXT_ACTIVATION},
+            rolled_back_wall_ms = NULL WHERE kind = ? AND sha256 = ?`,
           by,
           Math.floor(clock.wallMs()),
           kind,

@@ -3,6 +3,9 @@
  * local replica of the store and saves the accepted version in a signed file, from which it starts when the store is
  * unavailable (continuity rule 21). A version that is incompatible with the node's other configuration is rejected, and
  * the previous version stays active.
+ *
+ * A store that was split, emptied or promoted while it lagged can have a leader and still lack the version that this node
+ * runs. The node then keeps that version and writes it back. A rollback and a restore are new activations, so they apply.
  */
 import type { Clock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';
@@ -10,7 +13,12 @@ import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
 import type { Log } from '#cluster/base/log.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { ControlConfig } from '#cluster/contracts/call-control-config.js';
-import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
+import {
+  activationOrderOf,
+  SETUP_AUTHOR,
+  type ConfigVersionsPort,
+  type StoredConfig,
+} from '#cluster/store/config/config-versions-port.js';
 import type { SignedFile } from './signed-file.js';
 import type { ConfigKind } from '#cluster/schema/problems.js';
 import { withChecksum } from '#firmware-config/load/config-checksum.js';
@@ -20,7 +28,10 @@ export interface ActiveConfigOptions<T extends object> {
   /** The config from the node's initial setup. It becomes the first version if the store has none. */
   readonly given: T;
   readonly file: Pick<SignedFile, 'read' | 'write'>;
-  readonly configVersions: Pick<ConfigVersionsPort, 'findActive' | 'findActiveAtLeader' | 'addFirst'>;
+  readonly configVersions: Pick<
+    ConfigVersionsPort,
+    'findActive' | 'findActiveAtLeader' | 'addFirst' | 'reinstate'
+  >;
   /**
    * Parses and validates a version.
    * @throws CONFIG_INVALID if it is invalid or incompatible with the node's other configuration.
@@ -42,6 +53,17 @@ export interface Accepted {
   readonly version: number;
   readonly json: string;
   readonly acceptedWallMs: number;
+  /** See `activationOrderOf`. The files of release 1.2 lack it. */
+  readonly activationOrder?: number;
+}
+
+/** Of a version from a file of release 1.2, it is known only whether it follows the version from setup. */
+function orderOf({ version, activationOrder }: Accepted): number {
+  return activationOrder ?? (version > 1 ? 1 : 0);
+}
+
+function isSameVersion(stored: StoredConfig, known: Accepted | undefined): boolean {
+  return stored.version === known?.version && stored.json === known.json;
 }
 
 const VERSION_WAIT_TIMEOUT_MS = 1500;
@@ -52,6 +74,7 @@ export class ActiveConfig<T extends object> {
   #accepted: Accepted;
   #config: T;
   #refused: { readonly version: Accepted; readonly problem: string } | null = null;
+  #older: Accepted | undefined;
   #isFollowing = false;
   #keyProblem: string | undefined;
   readonly #errorLog: PersistentErrorLog;
@@ -88,6 +111,23 @@ export class ActiveConfig<T extends object> {
   /** The active version, or the version that this node has rejected since. */
   get newest(): Accepted {
     return this.#refused?.version ?? this.#accepted;
+  }
+
+  /** The store's active version, if this node has run a later one. */
+  get older(): Accepted | undefined {
+    return this.#older;
+  }
+
+  /**
+   * Writes this node's version to a store that has an older one.
+   * @throws Any error from the store.
+   */
+  async reinstate(): Promise<void> {
+    if (this.#older === undefined) return;
+    const { kind, configVersions, log } = this.#options;
+    const { version, json } = this.#accepted;
+    await configVersions.reinstate(kind, json, orderOf(this.#accepted));
+    log.warn({ kind, version }, 'the store had an older config than this node; wrote the newer one back');
   }
 
   /**
@@ -158,7 +198,7 @@ export class ActiveConfig<T extends object> {
     try {
       let active = await configVersions.findActive(kind);
       if (active === undefined) {
-        await configVersions.addFirst(kind, withChecksum(kind, given), 'setup');
+        await configVersions.addFirst(kind, withChecksum(kind, given), SETUP_AUTHOR);
         active = await configVersions.findActive(kind);
       }
       if (active !== undefined && !this.#isKnown(active)) active = await this.#confirm(active);
@@ -166,9 +206,7 @@ export class ActiveConfig<T extends object> {
       this.#keyProblem = undefined;
       this.#errorLog.end();
       // The local replica of the store may lag behind.
-      if (active === undefined) return;
-      if (this.#isAccepted(active)) this.#refused = null;
-      else await this.#accept(active.version, active.json);
+      if (active !== undefined) await this.#follow(active);
     } catch (error) {
       if (this.#errorLog.isDue())
         log.warn({ err: error, kind }, 'failed to read the active config version from the store');
@@ -177,12 +215,8 @@ export class ActiveConfig<T extends object> {
     }
   }
 
-  #isAccepted({ version, json }: StoredConfig): boolean {
-    return version === this.#accepted.version && json === this.#accepted.json;
-  }
-
   #isKnown(active: StoredConfig): boolean {
-    return this.#isAccepted(active) || this.#refused?.version.version === active.version;
+    return isSameVersion(active, this.#accepted) || isSameVersion(active, this.#refused?.version);
   }
 
   /**
@@ -200,10 +234,24 @@ export class ActiveConfig<T extends object> {
     }
   }
 
-  async #accept(version: number, json: string): Promise<void> {
-    if (this.#refused?.version.version === version) return;
-    const { kind, read, acceptTogether, clock, log } = this.#options;
-    const wanted = { version, json, acceptedWallMs: clock.wallMs() };
+  async #follow(active: StoredConfig): Promise<void> {
+    const { version, json } = active;
+    const activationOrder = activationOrderOf(active);
+    const wanted = { version, json, activationOrder, acceptedWallMs: this.#options.clock.wallMs() };
+    this.#older = undefined;
+    if (isSameVersion(active, this.#accepted)) {
+      this.#refused = null;
+      if (activationOrder > orderOf(this.#accepted))
+        await this.take({ ...this.#accepted, activationOrder }, this.#config);
+    } else if (activationOrder < orderOf(this.#accepted)) {
+      this.#refused = null;
+      this.#older = wanted;
+    } else if (!isSameVersion(active, this.#refused?.version)) await this.#accept(wanted);
+  }
+
+  async #accept(wanted: Accepted): Promise<void> {
+    const { kind, read, acceptTogether, log } = this.#options;
+    const { version, json } = wanted;
     let config: T;
     try {
       config = await read(json);
@@ -231,6 +279,7 @@ export class ActiveConfig<T extends object> {
     this.#accepted = wanted;
     this.#config = config;
     this.#refused = null;
+    this.#older = undefined;
     if (!isSame) onAccepted(config);
     log.info({ kind, version }, 'config version activated');
     try {

@@ -11,7 +11,7 @@ import type { Devices } from '#cluster/schema/devices.js';
 import type { ConfigKind } from '#cluster/schema/problems.js';
 import type { Routing } from '#cluster/schema/routing.js';
 import type { Settings } from '#cluster/schema/settings.js';
-import type { ActiveConfig } from './active-config.js';
+import type { Accepted, ActiveConfig } from './active-config.js';
 
 export interface Followed {
   readonly routing: ActiveConfig<Routing>;
@@ -32,6 +32,8 @@ export interface ConfigSetOptions {
   readonly onAccepted: () => void;
 }
 
+type Choice = (config: Pick<ActiveConfig<object>, 'newest' | 'older'>) => Accepted;
+
 const open = (kind: ConfigKind, json: string): unknown => openChecksummed(kind, JSON.parse(json)).config;
 
 export class ConfigSet {
@@ -51,14 +53,23 @@ export class ConfigSet {
    * Activates the newest versions of all configs if they are compatible. Never rejects.
    * @returns Whether they were activated.
    */
-  async accept(): Promise<boolean> {
+  accept(): Promise<boolean> {
+    return this.#accept(({ newest }) => newest);
+  }
+
+  /** Like `accept`, but with the store's version of each config, even if this node has run a later one. */
+  acceptStored(): Promise<boolean> {
+    return this.#accept(({ newest, older }) => older ?? newest);
+  }
+
+  async #accept(choose: Choice): Promise<boolean> {
     const { followed, check, onAccepted } = this.#options;
     const { routing, staff, settings, devices } = followed();
     const wanted = {
-      routing: routing.newest,
-      staff: staff.newest,
-      settings: settings.newest,
-      devices: devices.newest,
+      routing: choose(routing),
+      staff: choose(staff),
+      settings: choose(settings),
+      devices: choose(devices),
     };
     try {
       const texts = await check({
@@ -68,10 +79,10 @@ export class ConfigSet {
         devices: open('devices', wanted.devices.json),
       });
       const isStillWanted =
-        wanted.routing === routing.newest &&
-        wanted.staff === staff.newest &&
-        wanted.settings === settings.newest &&
-        wanted.devices === devices.newest;
+        wanted.routing === choose(routing) &&
+        wanted.staff === choose(staff) &&
+        wanted.settings === choose(settings) &&
+        wanted.devices === choose(devices);
       if (!isStillWanted) return false;
       this.#isActivating = true;
       const written = [

@@ -1,5 +1,6 @@
 /** Connects the run-time configuration to the store, the local disk and the validators. */
 import type { Clock } from '#cluster/base/clock.js';
+import { isOperatingError } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
 import { AGAIN, IDLE, JobRunner, type Changes } from '#cluster/jobs/job.js';
 import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
@@ -78,6 +79,9 @@ function liveTelephonyView(now: () => Telephony): Telephony {
   const fields = names.map((name) => [name, { enumerable: true, get: () => now()[name] }] as const);
   return Object.defineProperties({}, Object.fromEntries(fields)) as Telephony;
 }
+
+/** A fenced node cannot write until the failback, and each attempt reads through the Raft log. */
+const REINSTATE_RETRY_MS = 10_000;
 
 type Files = Readonly<Record<keyof ChangedConfigs | 'flows', SignedFile>>;
 
@@ -326,17 +330,34 @@ class StoredRuntimeConfig implements RuntimeConfig {
   }
 
   start(changes: Changes): void {
-    const configs = [...this.#configs, this.flows].map(({ accepted }) => accepted);
     this.#follower = new JobRunner(this.#options, {
       name: 'config',
       topics: ['config_versions'],
       pauseMs: 500,
-      run: async () => {
-        await Promise.all(configs.map((config) => config.poll()));
-        return configs.every(({ isFollowing }) => isFollowing) ? IDLE : AGAIN;
-      },
+      run: () => this.#follow(),
     });
     void this.#follower.follow(changes);
+  }
+
+  /** @returns When it is due again. */
+  async #follow(): Promise<number> {
+    const configs = [...this.#configs, this.flows].map(({ accepted }) => accepted);
+    const pollAll = async (): Promise<boolean> => {
+      await Promise.all(configs.map((config) => config.poll()));
+      return configs.every(({ isFollowing }) => isFollowing);
+    };
+    if (!(await pollAll())) return AGAIN;
+    if (configs.every(({ older }) => older === undefined)) return IDLE;
+    // Accepting one config clears the rejections of the others, which the next decision needs.
+    if (!(await pollAll())) return AGAIN;
+    // If the site has since made a change that contradicts the lost one, its configuration is the newer one as a whole.
+    if (this.#configs.some(({ accepted }) => accepted.problem !== undefined)) await this.#set.acceptStored();
+    try {
+      for (const config of configs) await config.reinstate();
+    } catch (error) {
+      if (!isOperatingError(error, 'STORE_CLOSED')) throw error;
+    }
+    return this.#options.clock.wallMs() + REINSTATE_RETRY_MS;
   }
 
   stop(): void {

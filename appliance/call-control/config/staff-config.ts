@@ -24,7 +24,7 @@ export interface StaffConfigOptions extends Pick<
   readonly given: Telephony;
   readonly configVersions: Pick<
     ConfigVersionsPort,
-    'findActive' | 'findActiveAtLeader' | 'addFirst' | 'change'
+    'findActive' | 'findActiveAtLeader' | 'addFirst' | 'reinstate' | 'change'
   >;
   /**
    * Runs the full, slow validation.

@@ -5,6 +5,17 @@ export interface StoredConfig extends ConfigVersion {
   readonly json: string;
 }
 
+/** The author of the version with which a node fills an empty store. */
+export const SETUP_AUTHOR = 'setup';
+
+/**
+ * Orders the activations of one kind, also between stores that have diverged. Version numbers do not: a rollback lowers
+ * them, and two stores assign the same ones. The version from setup comes first, whenever it was written.
+ */
+export function activationOrderOf({ version, activatedBy, activatedWallMs }: ConfigVersion): number {
+  return version === 1 && activatedBy === SETUP_AUTHOR ? 0 : (activatedWallMs ?? 0);
+}
+
 /**
  * Every method may throw STORE_UNAVAILABLE, STORE_NO_LEADER, STORE_NO_TABLES or STORE_REFUSED. The first three are safe to
  * retry.
@@ -29,6 +40,11 @@ export interface ConfigVersionsPort {
     versions: readonly Pick<ConfigVersion, 'kind' | 'version'>[],
     activatedBy: string,
   ): Promise<void>;
+  /**
+   * Writes back a version that the store has lost, with its original place in the order of activations. Does nothing
+   * unless the active version is older.
+   */
+  reinstate(kind: string, json: string, activationOrder: number): Promise<void>;
   /**
    * Derives a new version from the active one and activates it, starting again if a concurrent change wins. Intended
    * for configs that are edited in small steps; only recent versions are kept.

@@ -60,6 +60,7 @@ function withCipher(
   return {
     add: async (kind, json, by) => versions.add(kind, encrypt(json), by),
     addFirst: async (kind, json, by) => versions.addFirst(kind, encrypt(json), by),
+    reinstate: async (kind, json, order) => versions.reinstate(kind, encrypt(json), order),
     change: (kind, change, by) =>
       versions.change(kind, async (stored) => encrypt(await change(stored && decrypt(stored))), by),
     findActive: (kind) => versions.findActive(kind).then(openIfAny),

@@ -9,7 +9,7 @@ import { retryDuringElection } from '../retry-during-election.js';
 import { writeWithRetry } from '../write-with-retry.js';
 import type { ReadLevel, Statement, StorePort } from '../store-port.js';
 import type { TableRow } from '../table-rows.js';
-import type { ConfigVersionsPort, StoredConfig } from './config-versions-port.js';
+import { SETUP_AUTHOR, type ConfigVersionsPort, type StoredConfig } from './config-versions-port.js';
 
 export interface RqliteConfigVersionsOptions {
   readonly store: StorePort;
@@ -37,14 +37,30 @@ const ADD_FIRST = `INSERT INTO config_versions
 /** Deactivates the current version only if the new one exists. */
 const DEACTIVATE = `UPDATE config_versions SET is_active = 0 WHERE kind = ? AND is_active = 1 AND version <> ?
   AND EXISTS (SELECT 1 FROM config_versions WHERE kind = ? AND version = ?)`;
+/**
+ * The `activated_wall_ms` in an UPDATE that activates a version; its parameter is the current time. It follows every earlier
+ * activation even if the clock is behind, because call control adopts no earlier one.
+ */
+export const NEXT_ACTIVATION = `MAX(?, (SELECT COALESCE(MAX(other.activated_wall_ms + (other.version <> config_versions.version)), 0)
+  FROM config_versions AS other WHERE other.kind = config_versions.kind))`;
 const ACTIVATE = `UPDATE config_versions
-  SET is_active = 1, activated_by = ?, activated_wall_ms = ?, rolled_back_wall_ms = NULL
+  SET is_active = 1, activated_by = ?, activated_wall_ms = ${NEXT_ACTIVATION}, rolled_back_wall_ms = NULL
   WHERE kind = ? AND version = ? AND is_active = 0`;
 /** This statement and the next do nothing if the active version has changed since it was read. */
 const DEACTIVATE_ONE = `UPDATE config_versions SET is_active = 0 WHERE kind = ? AND version = ? AND version <> ?
   AND EXISTS (SELECT 1 FROM config_versions WHERE kind = ? AND version = ?)`;
 const ACTIVATE_IF_NONE = `${ACTIVATE} AND NOT EXISTS
   (SELECT 1 FROM config_versions WHERE kind = ? AND is_active = 1)`;
+const IS_NONE_ACTIVE = 'NOT EXISTS (SELECT 1 FROM config_versions WHERE kind = ?1 AND is_active = 1)';
+/** The condition is `activationOrderOf` in SQL. */
+const DEACTIVATE_OLDER = `UPDATE config_versions SET is_active = 0 WHERE kind = ? AND is_active = 1
+  AND IIF(version = 1 AND activated_by = '${SETUP_AUTHOR}', 0, COALESCE(activated_wall_ms, 0)) < ?`;
+const REINSTATE = `INSERT INTO config_versions
+  (kind, version, sha256, json, created_by, created_wall_ms, is_active, activated_by, activated_wall_ms)
+  SELECT ?1, (SELECT COALESCE(MAX(version), 0) + 1 FROM config_versions WHERE kind = ?1), ?2, ?3, 'repair', ?4, 1, 'repair', ?5
+  WHERE ${IS_NONE_ACTIVE}
+  ON CONFLICT (kind, sha256) DO UPDATE
+  SET json = ?3, is_active = 1, activated_by = 'repair', activated_wall_ms = ?5, rolled_back_wall_ms = NULL`;
 const PRUNE = 'DELETE FROM config_versions WHERE kind = ? AND version < ? AND is_active = 0';
 const ACTIVE = 'SELECT * FROM config_versions WHERE kind = ? AND is_active = 1';
 const ACTIVATION =
@@ -143,6 +159,14 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
         [ACTIVATE, by, this.wallMs(), kind, version],
       ]),
     );
+  }
+
+  async reinstate(kind: string, json: string, activationOrder: number): Promise<void> {
+    await this.#assertNoUpgrade();
+    await this.#execute([
+      [DEACTIVATE_OLDER, kind, activationOrder],
+      [REINSTATE, kind, sha256Of(json), json, this.wallMs(), activationOrder],
+    ]);
   }
 
   change(

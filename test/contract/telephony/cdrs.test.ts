@@ -22,6 +22,7 @@ import {
   changesPieceByPiece,
   keepsTheFirst,
   keepsVersions,
+  reinstatesLostVersions,
 } from '#test/support/store/config-versions-contract.js';
 import { call, openParts, whenWritten } from '#test/support/store/cdr-writing.js';
 import { openRqlitedStore } from '#test/support/store/test-store.js';
@@ -389,6 +390,7 @@ spec('store tables', { deadlineMs: 60_000 }, (it) => {
     await keepsVersions(configVersions);
     await changesPieceByPiece(configVersions);
     await activatesInsteadOf(configVersions);
+    await reinstatesLostVersions(configVersions);
   });
 
   it('refuse every change of a config while an upgrade runs or is being undone', async (t) => {

@@ -1,7 +1,11 @@
 /** In-memory store of versioned configurations. Set `isUnavailable` to make it unavailable. */
 import type { ConfigVersion } from '#cluster/contracts/call-control-config.js';
 import { clusterErrors } from '#cluster/errors.js';
-import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
+import {
+  activationOrderOf,
+  type ConfigVersionsPort,
+  type StoredConfig,
+} from '#cluster/store/config/config-versions-port.js';
 
 export class FakeConfigVersions implements ConfigVersionsPort {
   isUnavailable = false;
@@ -9,7 +13,12 @@ export class FakeConfigVersions implements ConfigVersionsPort {
   /** If set, `findActive` returns this for every kind, simulating a stale replica. */
   copy: StoredConfig | undefined;
   #stored: StoredConfig[] = [];
-  #nowMs = 0;
+  #nowMs: number;
+
+  /** @param nowMs The time of the first write. Each write takes a millisecond. */
+  constructor(nowMs = 0) {
+    this.#nowMs = nowMs;
+  }
 
   async add(kind: string, json: string, createdBy: string): Promise<ConfigVersion> {
     await this.#reach();
@@ -59,6 +68,17 @@ export class FakeConfigVersions implements ConfigVersionsPort {
     return versionOf(
       this.#stored.find((one) => one.kind === kind && one.version === version) as StoredConfig,
     );
+  }
+
+  async reinstate(kind: string, json: string, activatedWallMs: number): Promise<void> {
+    await this.#reach();
+    const active = this.#findActive(kind);
+    if (active !== undefined && activationOrderOf(active) >= activatedWallMs) return;
+    this.#activate(kind, (await this.add(kind, json, 'repair')).version, 'repair');
+    this.#stored = this.#stored.map((one) =>
+      one.kind === kind && one.isActive ? { ...one, activatedBy: 'repair', activatedWallMs } : one,
+    );
+    this.#nowMs = Math.max(this.#nowMs, activatedWallMs);
   }
 
   async change(

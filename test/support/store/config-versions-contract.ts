@@ -103,3 +103,21 @@ export async function changesPieceByPiece(configVersions: ConfigVersionsPort): P
   await assertRejects(failing, /no such prompt/);
   assert.is((await configVersions.findActive('prompts'))?.json, 'abcd');
 }
+
+/** Checks that a lost version replaces only an older one, and that any later activation follows it. */
+export async function reinstatesLostVersions(configVersions: ConfigVersionsPort): Promise<void> {
+  const FUTURE_WALL_MS = 9e12;
+  const readActive = async () => {
+    const active = await configVersions.findActiveAtLeader('flows');
+    return [active?.version, active?.json, active?.activatedWallMs];
+  };
+  await configVersions.addFirst('flows', '"given"', 'setup');
+  await configVersions.reinstate('flows', '"lost"', 1);
+  assert.equal(await readActive(), [2, '"lost"', 1], 'the version from setup is older than any other');
+  await configVersions.reinstate('flows', '"given"', FUTURE_WALL_MS);
+  await configVersions.reinstate('flows', '"earlier"', FUTURE_WALL_MS - 1);
+  assert.equal(await readActive(), [1, '"given"', FUTURE_WALL_MS]);
+  assert.is((await configVersions.list('flows')).length, 2);
+  await configVersions.rollBack('flows', 'li');
+  assert.equal(await readActive(), [2, '"lost"', FUTURE_WALL_MS + 1], 'even if the clock is behind');
+}

@@ -84,6 +84,63 @@ async function pollAll(runtimeConfig: RuntimeConfig): Promise<void> {
     await versioned.accepted.poll();
 }
 
+spec('a node whose store has a leader, but lacks the configuration that the node has run', (it) => {
+  const LATER_MS = 1000;
+
+  /** Runs the changed configuration, and then restarts the node on the other store. */
+  async function moveTo(folder: string, other: FakeConfigVersions): Promise<RuntimeConfig> {
+    const original = new FakeConfigVersions(LATER_MS / 2);
+    const before = await openAt(folder, original);
+    await pollAll(before);
+    await replaceDepartment(original);
+    await pollAll(before);
+    return openAt(folder, other);
+  }
+
+  async function followUntil(
+    node: RuntimeConfig,
+    what: string,
+    probe: () => Promise<boolean>,
+  ): Promise<void> {
+    node.start({ subscribe: () => undefined });
+    await waitFor(what, probe).finally(() => node.stop());
+  }
+
+  it('keeps it if the store is empty or earlier, and writes it back for the other nodes', async (t) => {
+    const earlier = new FakeConfigVersions();
+    await earlier.change('routing', () => withChecksum('routing', given.routing), 'li');
+    for (const other of [new FakeConfigVersions(LATER_MS), earlier]) {
+      const node = await moveTo(makeFolder(t), other);
+      await pollAll(node);
+      assert.equal(describeActiveConfig(node), CHANGED);
+      const isBack = async () => (await other.findActive('routing'))?.activatedBy === 'repair';
+      await followUntil(node, 'the routing is written back', isBack);
+      const spare = await openAt(makeFolder(t), other);
+      await pollAll(spare);
+      assert.equal([node, spare].map(describeActiveConfig), [CHANGED, CHANGED]);
+    }
+  });
+
+  it('adopts the older content once a restore has activated it', async (t) => {
+    const other = new FakeConfigVersions(LATER_MS);
+    await other.change('routing', () => withChecksum('routing', given.routing), 'li');
+    await other.change('staff', () => withChecksum('staff', staffOf(given.telephony)), 'li');
+    const node = await moveTo(makeFolder(t), other);
+    await pollAll(node);
+    assert.equal(describeActiveConfig(node), [true, true, false]);
+  });
+
+  it('follows the site if a later change there contradicts the lost one', async (t) => {
+    const other = new FakeConfigVersions(LATER_MS);
+    await other.change('staff', () => withChecksum('staff', staffOf(given.telephony)), 'li');
+    const node = await moveTo(makeFolder(t), other);
+    await followUntil(node, 'the node follows', async () => describeActiveConfig(node)[0] === true);
+    await pollAll(node);
+    assert.equal(describeActiveConfig(node), [true, true, false]);
+    assert.is((await other.list('routing')).length, 1);
+  });
+});
+
 spec('caller rules', (it) => {
   it('are encrypted in the store, and read back by another node', async (t) => {
     const configVersions = new FakeConfigVersions();

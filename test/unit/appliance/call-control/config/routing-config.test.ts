@@ -16,6 +16,7 @@ import {
   changesPieceByPiece,
   keepsTheFirst,
   keepsVersions,
+  reinstatesLostVersions,
 } from '#test/support/store/config-versions-contract.js';
 
 const site = parseSite(exampleSite());
@@ -81,6 +82,7 @@ function mainLineOf({ numbers }: Routing): string {
 spec('in-memory document store', (it) => {
   it('keeps versions in the same way as the real store', async () => {
     await keepsVersions(new FakeConfigVersions());
+    await reinstatesLostVersions(new FakeConfigVersions());
     await keepsTheFirst(new FakeConfigVersions());
     await changesPieceByPiece(new FakeConfigVersions());
     await activatesInsteadOf(new FakeConfigVersions());
