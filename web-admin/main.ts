@@ -61,7 +61,7 @@ import { panelFiles } from '#firmware-config/paths/panel-files.js';
 import { pkiFiles } from '#firmware-config/paths/recording-files.js';
 import { shadowFiles } from '#firmware-config/paths/shadow-files.js';
 import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
-import { dataKeyFile, sealKeyFile, storeLogin } from '#firmware-config/paths/store-files.js';
+import { dataKeyFile, sealKeyFile, storeLogin, storeMemberFile } from '#firmware-config/paths/store-files.js';
 import { backupHostOf } from '#ops/backup/backup-host.js';
 import { callRecordsTask } from './jobs/cdr-upkeep.js';
 import { findTaskRunner } from './jobs/choose-runner.js';
@@ -188,10 +188,12 @@ async function openIdentity(
     memberIds: site.nodes.filter(({ role }) => role === 'full').map(({ id }) => id),
     readCredentials: () => readCredentials(pkiFiles(node, 'admin')),
   });
-  const accounts = new RqliteIdentity({ seals, selectTrusted: (nodes) => panelNodes.selectTrusted(nodes) });
+  const selectTrusted = panelNodes.selectTrusted.bind(panelNodes);
+  const accounts = new RqliteIdentity({ seals, selectTrusted });
   const cache = new IdentityCache({
     store: accounts,
     file: new IdentityCacheFile(files.accountsCache),
+    selectTrusted,
     clock,
     log,
   });
@@ -459,6 +461,7 @@ async function main(): Promise<void> {
   const store = openStore(own, {
     site,
     login: storeLogin(node, 'admin'),
+    memberFile: storeMemberFile(node),
     isClosed: () => isIsolated(siteRoleFile(node)),
     clock,
   });

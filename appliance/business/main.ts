@@ -20,7 +20,7 @@ import { readConfigs } from '#firmware-config/load/read-config.js';
 import { readReadings } from '#firmware-config/load/read-readings.js';
 import { businessFiles } from '#firmware-config/paths/business-files.js';
 import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
-import { dataKeyFile, storeLogin } from '#firmware-config/paths/store-files.js';
+import { dataKeyFile, storeLogin, storeMemberFile } from '#firmware-config/paths/store-files.js';
 import { triageSettingFile } from '#firmware-config/paths/triage-files.js';
 import { withArchiveFolder } from '#cluster/archive/archive-reader.js';
 import { JobRunner } from '#cluster/jobs/job.js';
@@ -53,7 +53,13 @@ async function main(): Promise<void> {
     ({ id, role, location }) => id !== own.id && role === 'full' && location === own.location,
   );
   const signal = openChangeSignal(endpointOf(own), peers.map(endpointOf), log);
-  const store = openStore(own, { site, login: storeLogin(node, 'business'), isClosed, clock });
+  const store = openStore(own, {
+    site,
+    login: storeLogin(node, 'business'),
+    memberFile: storeMemberFile(node),
+    isClosed,
+    clock,
+  });
   const dataKey = await DataKey.read(dataKeyFile(node, 'business'));
   const changes = new ChangeFeed(store).start(clock);
   dataKey.follow(store, changes, { clock, log });

@@ -44,7 +44,7 @@ import {
   sipEndpointsOf,
 } from '#firmware-config/derive/site-nodes.js';
 import { openStore } from '#cluster/store/open-store.js';
-import { dataKeyFile, storeLogin } from '#firmware-config/paths/store-files.js';
+import { dataKeyFile, storeLogin, storeMemberFile } from '#firmware-config/paths/store-files.js';
 import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
 import { makeLiveStatePassword } from '#firmware-config/secrets/telephony-secrets.js';
 import { sipEngineFiles } from '#firmware-config/paths/sip-engine-files.js';
@@ -341,6 +341,7 @@ async function openDurable(
   const database = openStore(own, {
     site,
     login: storeLogin(node, 'calls'),
+    memberFile: storeMemberFile(node),
     isClosed: () => isIsolated(siteRoleFile(node)),
     clock,
   });
@@ -486,6 +487,7 @@ async function main(): Promise<void> {
   const partner = openPartner({ site, own, telephony, generation, clock, log }, () => control.partner);
   const recordings = await CustomPrompts.start({ files: panelFiles(node), clock, log });
   const { prompts, readings } = await promptsOf({ ...configs, telephony }, recordings, clock, log);
+  const warmLogins = await openWarmLogins(configs, { store: store.recovery, changes, clock, log });
   const control: CallControlParts = composeCallControl({
     ...(partner === undefined ? {} : { partner }),
     node: own.id,
@@ -499,7 +501,10 @@ async function main(): Promise<void> {
     log,
     riskLists,
     observer: records,
-    onLogin: store.records.login.bind(store.records),
+    onLogin: (login) => {
+      store.records.login(login);
+      warmLogins.merge([login]);
+    },
     onAgentState: store.records.agentState.bind(store.records),
     liveRecords,
     nextCallId: nextId,
@@ -534,7 +539,6 @@ async function main(): Promise<void> {
   });
   const qualifications = await openQualifications(configs, { control, store, clock, log });
   qualifications.start(changes);
-  const warmLogins = await openWarmLogins(configs, { store: store.recovery, changes, clock, log });
   await media.start();
   startCalls(control, clock);
   await Promise.all([liveRecords.open(), generation.open()]);
@@ -591,7 +595,7 @@ async function main(): Promise<void> {
     control,
     store,
     past,
-    listWarmLogins: () => warmLogins?.list() ?? [],
+    listWarmLogins: () => warmLogins.list(),
     ownership: generation,
     partnerRecords: partner?.liveRecords,
     settled: () => Promise.all([adopted, takeover.settled]),

@@ -33,7 +33,7 @@ import { vaultsOf } from '#firmware-config/derive/vaults.js';
 import { readConfigs, type Configs } from '#firmware-config/load/read-config.js';
 import { pkiFiles, recorderFiles } from '#firmware-config/paths/recording-files.js';
 import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
-import { storeLogin } from '#firmware-config/paths/store-files.js';
+import { storeLogin, storeMemberFile } from '#firmware-config/paths/store-files.js';
 import { openArchive } from './archive/open-archive.js';
 import { invalidParam, type Archive } from './archive/start-archive.js';
 import { Capture } from './capture/capture.js';
@@ -186,6 +186,7 @@ async function main(): Promise<void> {
   const store = openStore(own, {
     site,
     login: storeLogin(node, 'recorder'),
+    memberFile: storeMemberFile(node),
     isClosed: () => isIsolated(siteRoleFile(node)),
     clock,
   });

@@ -17,6 +17,11 @@ export interface FailoverStoreOptions {
   readonly returnMs?: number;
   /** Whether writes are currently forbidden (cluster/site-role). Never rejects. */
   readonly isClosed?: () => Promise<boolean>;
+  /**
+   * Whether the local replica started empty and is still being filled. It then passes through states that may be years
+   * old, without today's opt-outs, blocked numbers or settings, so the leader answers its reads.
+   */
+  readonly isLearner?: () => boolean;
 }
 
 const RETURN_MS = 30_000;
@@ -64,7 +69,8 @@ export class FailoverStore implements StorePort {
   query(statement: Statement, level: ReadLevel, deadlineMs: number): Promise<readonly Row[]> {
     const selection = level === 'none' ? this.#replica : this.#leader;
     const isScan = level === 'none' && deadlineMs > BATCHED_DEADLINE_MS_MAX;
-    return this.#attempt(selection, (store) => store.query(statement, level, deadlineMs), isScan);
+    const safeLevel = level === 'none' && this.#options.isLearner?.() === true ? 'weak' : level;
+    return this.#attempt(selection, (store) => store.query(statement, safeLevel, deadlineMs), isScan);
   }
 
   /**

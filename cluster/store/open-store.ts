@@ -1,4 +1,5 @@
 /** Opens the store for a process. Nothing is read or connected until the first request, so opening never fails. */
+import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import type { Clock } from '../base/clock.js';
 import { formatServiceName, readCredentials, type Credentials } from '../pki/credentials.js';
@@ -70,22 +71,33 @@ export function openStoreNode(
   });
 }
 
+/** Synchronous, because the file is in memory, and reads that are made together must stay in one batch. */
+function isLearner(memberFile: string): boolean {
+  try {
+    return readFileSync(memberFile, 'utf8').trimEnd().endsWith(' learner');
+  } catch {
+    return false;
+  }
+}
+
 /**
  * Opens the store through this node's rqlited, with the other nodes as fallbacks, nearest first. A DR node never
  * falls back to the primary site, whose store may belong to an earlier epoch (continuity rule 22).
  * @param options.isClosed Whether writes are currently forbidden (cluster/site-role).
+ * @param options.memberFile Where rqlited's launcher reports whether the local replica is a learner.
  */
 export function openStore(
   own: StoreNode,
-  options: OpenStoreOptions & { readonly isClosed: () => Promise<boolean> },
+  options: OpenStoreOptions & { readonly isClosed: () => Promise<boolean>; readonly memberFile?: string },
 ): FailoverStore {
-  const { site, clock, isClosed } = options;
+  const { site, clock, isClosed, memberFile } = options;
   const others = site.nodes
     .filter(({ id, location }) => id !== own.id && (own.location !== 'dr' || location === 'dr'))
     .toSorted((a, b) => Number(b.location === own.location) - Number(a.location === own.location));
   return new FailoverStore({
     stores: [openStoreNode(own, options), ...others.map((other) => openStoreNode(other, options))],
     isClosed,
+    isLearner: () => memberFile !== undefined && isLearner(memberFile),
     clock,
   });
 }

@@ -1,5 +1,6 @@
 /** Paths of the files that protect the store. `wardline ca issue` creates them (render/render-pki.ts). Pure. */
 import type { NodeConfig } from '../schema/node.js';
+import { epochFiles } from './epoch-files.js';
 import { pkiFiles, pkiFolder } from './recording-files.js';
 
 /** The clients of the store. `operator` is root on a node. */
@@ -11,6 +12,11 @@ export function storeLogin(
   user: StoreUser,
 ): Readonly<Record<'user' | 'ca' | 'cert' | 'key' | 'password', string>> {
   return { user, ...pkiFiles(node, user), password: `${pkiFolder(node)}/${user}-store-password` };
+}
+
+/** Written by rqlited's launcher (cluster/dr/member-files.ts). */
+export function storeMemberFile(node: NodeConfig): string {
+  return `${epochFiles(node).launched}.member`;
 }
 
 /** Each service that needs the site data key has its own copy. */

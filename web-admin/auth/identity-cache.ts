@@ -32,6 +32,8 @@ export interface CacheFilePort {
 export interface IdentityCacheOptions {
   readonly store: IdentityPort;
   readonly file: CacheFilePort;
+  /** Returns the records that belong to the site's current panels. By default, the cached ones all do. */
+  readonly selectTrusted?: (nodes: readonly PanelNodeRecord[]) => Promise<readonly PanelNodeRecord[]>;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -114,6 +116,7 @@ export class IdentityCache {
   async open(): Promise<void> {
     this.#data = (await this.#options.file.read()) ?? EMPTY;
     this.#written = JSON.stringify(this.#data);
+    await this.#dropUntrustedNodes();
     // Not the change feed: a writer of the store could silence that, and so delay a revocation.
     const loop = { clock: this.#options.clock, signal: this.#stopping.signal, startsNow: true };
     every(POLL_INTERVAL_MS, loop, () => this.refresh());
@@ -212,7 +215,16 @@ export class IdentityCache {
       this.#errorLog.end();
     } catch (error) {
       if (this.#errorLog.isDue()) log.warn({ err: error }, 'cannot read accounts; using the cached ones');
+      await this.#dropUntrustedNodes();
     }
+  }
+
+  /** The key of a replaced or removed machine must sign no session here, even while the store cannot be read. */
+  async #dropUntrustedNodes(): Promise<void> {
+    const cached = this.#data.nodes;
+    // Unreadable cluster credentials have their own alarm, and say nothing about the other nodes.
+    const nodes = await this.#options.selectTrusted?.(cached).catch(() => undefined);
+    if (nodes !== undefined && cached === this.#data.nodes) this.#update({ ...this.#data, nodes });
   }
 
   #revokedSince({ revokedWallMs }: SnapshotSince): readonly Revocation[] {

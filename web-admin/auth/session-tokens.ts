@@ -106,6 +106,17 @@ export class SessionTokens {
     });
   }
 
+  /**
+   * Signs another node's session token with this node's key, so that the session outlives that node's replacement or
+   * removal. Its claims and its expiry stay as they are.
+   * @returns undefined if the token is this node's already, or invalid.
+   */
+  async adopt(token: string): Promise<string | undefined> {
+    const claims = await this.#verify('session', token);
+    if (claims === undefined || claims['iss'] === this.#keys.nodeId) return undefined;
+    return this.#sign('session', Number(claims['exp']) * 1000, claims);
+  }
+
   issueStep(sessionId: string, step: Step): Promise<string> {
     return this.#sign('step', this.#clock.wallMs() + STEP_MS, { ...step, sub: sessionId });
   }

@@ -4,8 +4,9 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { Access } from './endpoint.js';
 import { panelErrors } from '../errors.js';
 import type { Identity, Session } from '../auth/identity.js';
-import type { SessionTokens } from '../auth/session-tokens.js';
+import { IDLE_MS, type SessionTokens } from '../auth/session-tokens.js';
 import { refuseRoles } from '../auth/approvals.js';
+import { isWallBoard } from '#appliance/business/base/model/roles.js';
 import { isRestricted, needsConfirmation } from '#cluster/store/identity/account-trust.js';
 import { UNCONFIRMED_ROUTES } from './unconfirmed-routes.js';
 
@@ -30,6 +31,14 @@ export function setCookie(
   maxAge?: number,
 ): void {
   void reply.setCookie(COOKIES[kind], token, { ...COOKIE, ...(maxAge === undefined ? {} : { maxAge }) });
+}
+
+/**
+ * Sets the session cookie. A wall board is unattended, so its cookie survives a browser restart while its token is
+ * valid.
+ */
+export function setSession(reply: FastifyReply, { account }: Session, token: string): void {
+  setCookie(reply, 'session', token, isWallBoard(account.roles) ? IDLE_MS / 1000 : undefined);
 }
 
 /** The browser stays known after a logout. */
@@ -110,13 +119,19 @@ function findApiKey(access: Access, request: FastifyRequest): string | undefined
 
 async function authenticate(
   access: Access,
-  request: FastifyRequest,
-  { identity }: AccessOptions,
+  reply: FastifyReply,
+  { identity, tokens }: AccessOptions,
 ): Promise<Session | undefined> {
+  const { request } = reply;
   if (access === 'twoFactor') return identity.findPendingLogin(findCookie(request, 'twoFactor'));
   const key = findApiKey(access, request);
   if (key !== undefined) return identity.findApiClient(key);
-  return identity.findSession(findCookie(request, 'session'));
+  const token = findCookie(request, 'session');
+  const session = await identity.findSession(token);
+  if (session === undefined) return undefined;
+  const adopted = await tokens.adopt(token);
+  if (adopted !== undefined) setSession(reply, session, adopted);
+  return session;
 }
 
 async function findPeer(request: FastifyRequest, { tokens }: AccessOptions): Promise<string | undefined> {
@@ -129,7 +144,11 @@ async function findPeer(request: FastifyRequest, { tokens }: AccessOptions): Pro
  * @throws PANEL_FOREIGN_REQUEST, PANEL_NOT_LOGGED_IN, PANEL_PASSWORD_CHANGE_REQUIRED, PANEL_NOT_ALLOWED, PANEL_NOT_CONFIRMED,
  *   PANEL_ACCOUNT_RESTRICTED
  */
-async function authorize(request: FastifyRequest, options: AccessOptions): Promise<void> {
+async function authorize(
+  request: FastifyRequest,
+  reply: FastifyReply,
+  options: AccessOptions,
+): Promise<void> {
   const { access } = request.routeOptions.config;
   // Pages, static files and unknown paths need no rule. An API route without a rule is rejected.
   if (access === undefined && request.routeOptions.url?.startsWith('/api/') !== true) return;
@@ -141,7 +160,7 @@ async function authorize(request: FastifyRequest, options: AccessOptions): Promi
     if (request.peer === undefined) throw panelErrors.PANEL_NOT_LOGGED_IN();
     return;
   }
-  request.session = await authenticate(access, request, options);
+  request.session = await authenticate(access, reply, options);
   if (request.session === undefined) throw panelErrors.PANEL_NOT_LOGGED_IN();
   if (access === 'twoFactor') return;
   // An assigned password need not be changed when the request was authenticated by an API key.
@@ -174,5 +193,5 @@ function withConfirmedRoles(
 export function guardRoutes(server: FastifyInstance, options: AccessOptions): void {
   server.decorateRequest('session', undefined);
   server.decorateRequest('peer', undefined);
-  server.addHook('onRequest', (request) => authorize(request, options));
+  server.addHook('onRequest', (request, reply) => authorize(request, reply, options));
 }

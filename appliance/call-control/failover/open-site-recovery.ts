@@ -28,16 +28,15 @@ interface OpenSiteRecoveryOptions extends Pick<
   readonly partnerRecords: Pick<LiveRecordsPort, 'all'> | undefined;
 }
 
-/** Starts to keep the logins on a DR node. Returns undefined on any other. */
+/** Starts to keep a copy of the logins. Waits for the local disk but never for the store. */
 export async function openWarmLogins(
   { node, own }: ApplianceConfigs,
-  { changes, ...options }: Omit<WarmLoginsOptions, 'file'> & { readonly changes: Changes },
-): Promise<WarmLogins | undefined> {
-  if (own.location !== 'dr') return undefined;
+  { changes, ...options }: Omit<WarmLoginsOptions, 'file' | 'expires'> & { readonly changes: Changes },
+): Promise<WarmLogins> {
   const folder = dataPath(node.paths, 'calls');
   const file = await SignedFile.open(`${folder}/warm-logins.json`, `${folder}/accepted-key.pem`);
-  const logins = new WarmLogins({ ...options, file });
-  void logins.start(changes);
+  const logins = new WarmLogins({ ...options, file, expires: own.location === 'dr' });
+  await logins.start(changes);
   return logins;
 }
 

@@ -8,7 +8,8 @@
  * - Failback: the DR site unregisters and gives its callback requests back. The primary site takes them and restores
  *   the logins.
  * - Power cut of a whole site: each node restores logins and calls back the callers that it had. A node that comes back
- *   alone also calls back its partner's callers.
+ *   alone also calls back its partner's callers. Without a quorum it restores the logins from its own copy, and the
+ *   callbacks wait for the store.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Clock } from '#cluster/base/clock.js';
@@ -57,7 +58,7 @@ export interface SiteRecoveryOptions {
     readonly trunks: Pick<TrunkMonitor, 'list'>;
   };
   readonly store: Omit<SiteRecoveryPort, 'findReplicatedLogins'>;
-  /** The logins that a DR node has kept from its replica (warm-logins.ts). */
+  /** The logins that this node has kept on its disk (warm-logins.ts). */
   readonly listWarmLogins: () => readonly LoginRecord[];
   readonly records: Pick<OutboxCdrs, 'closeCutOff'>;
   /** Age in milliseconds of this node's oldest record that has not reached the store; 0 if there is none. */
@@ -86,6 +87,8 @@ interface Scope {
 
 const POLL_INTERVAL_MS = 250;
 const READ_INTERVAL_MS = 2000;
+/** A node that was off for days has an old copy of the logins, so the store and the partner get this long to answer. */
+const WARM_LOGINS_AFTER_MS = 3000;
 /** The other site's requests can arrive at any time: from a returning node's journal, or at the end of a slow failback. */
 const LATE_REQUESTS_INTERVAL_MS = 5000;
 /** After a change of role the store is read repeatedly, because the other site's last writes may still arrive. */
@@ -125,6 +128,7 @@ export class SiteRecovery {
   #isSettled = false;
   #wasPrimarySiteRunning = false;
   #registerAgainMs = Infinity;
+  #warmLoginsDueMs = Infinity;
   #isReadDue = true;
   /** The calls that a power cut may have ended are not all known yet. */
   #isPowerCutOpen = true;
@@ -151,6 +155,7 @@ export class SiteRecovery {
         this.#followRole();
         this.#giveBackRequests();
         this.#finishFailback();
+        this.#fallBackToWarmLogins();
         this.#restoreLogins();
       }),
     );
@@ -194,6 +199,7 @@ export class SiteRecovery {
     control.registrar.refresh();
     if (lostNodeIds.length === 0) {
       this.#registerAgainMs = clock.monotonicMs() + REGISTER_AGAIN_MS;
+      this.#warmLoginsDueMs = clock.monotonicMs() + WARM_LOGINS_AFTER_MS;
       return;
     }
     log.warn(
@@ -202,6 +208,17 @@ export class SiteRecovery {
     );
     if (!this.#isInService) return;
     control.seats.logins.publish();
+    this.#takeWarmLogins();
+  }
+
+  #fallBackToWarmLogins(): void {
+    const isDue = this.#isSettled && this.#options.clock.monotonicMs() >= this.#warmLoginsDueMs;
+    if (!isDue) return;
+    this.#warmLoginsDueMs = Infinity;
+    if (this.#isInService && this.#recovered === undefined) this.#takeWarmLogins();
+  }
+
+  #takeWarmLogins(): void {
     for (const login of this.#options.listWarmLogins()) this.#logins.set(login.seatId, login);
   }
 
@@ -241,6 +258,7 @@ export class SiteRecovery {
     await settled();
     this.#isSettled = true;
     const settledMs = clock.monotonicMs();
+    this.#warmLoginsDueMs = settledMs + WARM_LOGINS_AFTER_MS;
     every(POLL_INTERVAL_MS, { clock: this.#options.clock, signal: this.#stopping.signal }, () =>
       this.#attempt(async () => {
         const nowMs = clock.monotonicMs();

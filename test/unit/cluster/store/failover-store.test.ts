@@ -55,6 +55,19 @@ spec('FailoverStore', (it) => {
     assert.equal([own.attempts, partner.attempts], [2, 1]);
   });
 
+  it('sends replica reads to the leader for as long as the local replica is a learner', async () => {
+    let isLearner = true;
+    const store = new FailoverStore({
+      stores: [{ execute: () => Promise.resolve(), query: async (_statement, level) => [{ level }] }],
+      clock: new FakeClock(),
+      isLearner: () => isLearner,
+    });
+    assert.equal(await store.query(['A'], 'none', 100), [{ level: 'weak' }]);
+    assert.equal(await store.query(['A'], 'strong', 100), [{ level: 'strong' }]);
+    isLearner = false;
+    assert.equal(await store.query(['A'], 'none', 100), [{ level: 'none' }]);
+  });
+
   it('does not fail over when a statement is rejected', async () => {
     const [own, partner] = [new FakeStore(), new FakeStore()];
     const store = new FailoverStore({ stores: [own, partner], clock: new FakeClock() });

@@ -96,6 +96,25 @@ spec('identity cache when the store fails', (it) => {
     return lines.map((line) => (JSON.parse(line) as { readonly level: unknown }).level);
   }
 
+  it("does not trust a replaced machine's key from its file", async () => {
+    const nodes = ['a', 'd'].map((nodeId) => ({ nodeId, tokenKey: 'key', certificate: '' }));
+    const cache = new IdentityCache({
+      store: Object.assign(new FakeIdentityStore(), {
+        readSnapshot: () => new Promise<never>(() => undefined),
+      }),
+      file: {
+        read: () => Promise.resolve({ accounts: [], nodes, revocations: [], approvals: [] }),
+        write: () => Promise.resolve(),
+      },
+      selectTrusted: async (cached) => cached.filter(({ nodeId }) => nodeId !== 'a'),
+      clock: new FakeClock(),
+      log: openLog({ name: 'test', level: 'silent' }),
+    });
+    await cache.open();
+    cache.stop();
+    assert.equal([cache.findNode('a'), cache.findNode('d')], [undefined, nodes[1]]);
+  });
+
   it('logs one warning for a persistent error', async () => {
     assert.equal(await levelsOf('disk I/O error', 60_000), ['warn']);
   });

@@ -342,3 +342,20 @@ spec('session', (it) => {
     assert.is(await stateOf(panel, '__Host-wardline=x.y.z'), 'none');
   });
 });
+
+spec('a session from a node that is then replaced', (it) => {
+  it('continues on the node where it was last used, until its original expiry', async () => {
+    const old = await openPanel();
+    const signedByOld = await old.logIn(['systemAdministrator']);
+    const survivor = await openPanel({ nodeId: 'b', store: old.store, clock: old.clock });
+    await old.clock.advance(IDLE_MS / 2);
+    const { cookie } = await post(survivor, '/api/accounts', undefined, signedByOld);
+
+    old.store.nodes.delete('a');
+    await survivor.identity.options.cache.refresh();
+    assert.is(await stateOf(survivor, cookie), 'open');
+    assert.is.not(await stateOf(survivor, signedByOld), 'open', "the old machine's key counts no more");
+    await old.clock.advance(IDLE_MS / 2 + 60_000);
+    assert.is.not(await stateOf(survivor, cookie), 'open');
+  });
+});

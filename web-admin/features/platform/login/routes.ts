@@ -2,7 +2,7 @@
 import { isIPv4 } from 'node:net';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import Type from 'typebox';
-import { DEMO_ROLES, isWallBoard } from '#appliance/business/base/model/roles.js';
+import { DEMO_ROLES } from '#appliance/business/base/model/roles.js';
 import { opaqueObject, strict, text } from '#appliance/business/base/schemas.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
@@ -13,10 +13,10 @@ import { createFounder, redeemCode } from '#web-admin/auth/enrolment.js';
 import { RESET_NOTICE_MS, type StartedFlow, type Identity, type Session } from '#web-admin/auth/identity.js';
 import { findBrowserId, rememberAccount } from '#web-admin/auth/known-browser.js';
 import type { RelyingParty } from '#web-admin/auth/passkeys.js';
-import { IDLE_MS, RENEW_AFTER_MS } from '#web-admin/auth/session-tokens.js';
+import { RENEW_AFTER_MS } from '#web-admin/auth/session-tokens.js';
 import { SessionView, type AccountView } from '#web-admin/auth/session-view.js';
 import { panelErrors } from '#web-admin/errors.js';
-import { clearCookies, findCookie, setCookie } from '#web-admin/http/access.js';
+import { clearCookies, findCookie, setCookie, setSession } from '#web-admin/http/access.js';
 import { routeWith } from '#web-admin/http/route.js';
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
@@ -120,14 +120,6 @@ function viewOpen(identity: Identity, { account, claims }: Session): SessionView
     },
     expiresWallMs: claims.expiresWallMs,
   };
-}
-
-/**
- * Sets the session cookie. A wall board is unattended, so its cookie survives a browser restart while its token is
- * valid.
- */
-function setSession(reply: FastifyReply, { account }: Session, token: string): void {
-  setCookie(reply, 'session', token, isWallBoard(account.roles) ? IDLE_MS / 1000 : undefined);
 }
 
 /** Returns what failed attempts are counted for: the browser if the account has logged in there, or else the address. */

@@ -67,8 +67,8 @@ export const messages = {
     zh: '不等待通话结束（进行中的通话可能中断）',
   },
   'membership.reloadHint': {
-    en: "The panel's certificate changes during this operation. If the progress stops, reload the page.",
-    zh: '此操作会更换管理面板的证书。如进度停止更新，请刷新页面。',
+    en: "The panel's certificate changes during this operation. If the progress stops, reload the page and accept the new certificate. You stay logged in.",
+    zh: '此操作会更换管理面板的证书。如进度停止更新，请刷新页面并接受新证书，无需重新登录。',
   },
   'membership.remove': { en: 'Remove a machine', zh: '移除主机' },
   'membership.removed': { en: 'Machine to remove', zh: '要移除的主机' },

@@ -10,7 +10,7 @@ import { sha256Of } from '#cluster/base/sha256.js';
 import { hashedCollection, type FilePeers } from '#cluster/files/hashed-files.js';
 import { pullFile } from '#cluster/files/replicate.js';
 import { AGAIN, IDLE, JobRunner, type Changes } from '#cluster/jobs/job.js';
-import type { ConfigVersionsPort } from '#cluster/store/config/config-versions-port.js';
+import type { ConfigVersionsPort, StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import { sayOf } from '#cluster/rules/flows/model/flow-steps.js';
 import type { Flow } from '#cluster/rules/flows/model/flow-types.js';
 import { allPrompts } from '#cluster/rules/speech/model/prompt-catalogue.js';
@@ -45,7 +45,7 @@ export interface PromptStoreOptions {
   readonly speak: PromptsPort['speak'];
   readonly folder: RecordingFolderPort;
   readonly natural: Pick<NaturalPrompts, 'find' | 'update'>;
-  readonly configVersions: Pick<ConfigVersionsPort, 'findActive' | 'change'>;
+  readonly configVersions: Pick<ConfigVersionsPort, 'findActive' | 'findActiveAtLeader' | 'change'>;
   readonly peers: FilePeers;
   readonly clock: Clock;
   readonly log: Log;
@@ -212,9 +212,19 @@ export class PromptStore implements PromptsPort {
     }
   }
 
+  /** A replica that restarts without a leader shows its last snapshot, so only the leader can withdraw a recording. */
+  async #findActive(): Promise<StoredConfig | undefined> {
+    const { configVersions } = this.#options;
+    const local = await configVersions.findActive(KIND);
+    if (local === undefined) return undefined;
+    const recordings = readRecordings(local.json);
+    const keepsAll = Object.entries(this.#index).every(([key, sha256]) => recordings[key]?.sha256 === sha256);
+    return keepsAll || local.version === this.#version ? local : configVersions.findActiveAtLeader(KIND);
+  }
+
   async #sync(): Promise<void> {
-    const { configVersions, folder, log } = this.#options;
-    const active = await configVersions.findActive(KIND);
+    const { folder, log } = this.#options;
+    const active = await this.#findActive();
     // An empty or uninitialised store must not remove any recording.
     if (active === undefined) return;
     this.#version = active.version;

@@ -35,7 +35,7 @@ class Bench {
   wasSiteOff: boolean | undefined = false;
   isPowerCutForgotten = false;
   isPrimarySiteRunning = false;
-  #warm: WarmLogins | undefined;
+  warm: WarmLogins | undefined;
   #warmFile: unknown;
   #replica: readonly LoginRecord[] | 'down' = [];
   #onChange = (): void => undefined;
@@ -60,8 +60,7 @@ class Bench {
       served,
       control: this.node.control,
       store: {
-        findLogins: () =>
-          this.isStoreDown ? Promise.reject(new Error('no leader')) : Promise.resolve(this.logins),
+        findLogins: () => this.#findLogins(),
         findCallbacksOf: (ids) =>
           Promise.resolve(this.requests.filter(({ homeNodeId }) => ids.includes(homeNodeId))),
         findOpenCalls: async () => {
@@ -71,7 +70,7 @@ class Bench {
         findLastWriteWallMs: () => Promise.resolve(LOST_WALL_MS),
         findOrphans: () => Promise.resolve(this.orphans),
       },
-      listWarmLogins: () => this.#warm?.list() ?? [],
+      listWarmLogins: () => this.warm?.list() ?? [],
       records: {
         closeCutOff: (callId, endedWallMs) => void this.closed.push(`${callId} ${String(endedWallMs)}`),
       },
@@ -83,11 +82,17 @@ class Bench {
     this.recovery.start();
   }
 
+  #findLogins(): Promise<readonly LoginRecord[]> {
+    return this.isStoreDown ? Promise.reject(new Error('no leader')) : Promise.resolve(this.logins);
+  }
+
   /** Starts to keep the replica's logins, as a new process does. */
-  async startWarmLogins(): Promise<void> {
-    this.#warm?.stop();
-    this.#warm = new WarmLogins({
+  async startWarmLogins(expires = true): Promise<void> {
+    this.warm?.stop();
+    this.warm = new WarmLogins({
+      expires,
       store: {
+        findLogins: () => this.#findLogins(),
         findReplicatedLogins: async () => {
           if (this.#replica === 'down') throw new Error('no replica');
           return this.#replica;
@@ -97,7 +102,7 @@ class Bench {
       clock: this.clock,
       log: openLog({ name: 'test', level: 'silent' }),
     });
-    await this.#warm.start({ subscribe: (_topics, listener) => void (this.#onChange = listener) });
+    await this.warm.start({ subscribe: (_topics, listener) => void (this.#onChange = listener) });
   }
 
   async setReplica(replica: readonly LoginRecord[] | 'down'): Promise<void> {
@@ -501,7 +506,7 @@ spec('a DR site that is promoted before its store has recovered', (it) => {
   it('offers no further call to a busy seat that the recovered store shows as logged out', async () => {
     const bench = await openBench();
     const { node, clock } = bench;
-    await bench.setReplica([login('8005', '1005')]);
+    await bench.setReplica([login('8005', '1005'), later(login('8006', null))]);
     await bench.setStandby(false);
     const first = node.calls(PATIENT, MAIN);
     await clock.advance(200);
@@ -515,6 +520,56 @@ spec('a DR site that is promoted before its store has recovered', (it) => {
     // The agent's wrap-up ends meanwhile.
     await clock.advance(60_000);
     assert.equal([node.recorded.includes(`INVITE ${second}-1`), bench.seat('8005')], [false, 'loggedOut']);
+  });
+});
+
+spec('a node that returns alone from a power cut', (it) => {
+  async function restartWith(
+    replica: readonly LoginRecord[] | 'down',
+    own: readonly LoginRecord[] = [],
+  ): Promise<Bench> {
+    const bench = new Bench('a');
+    bench.isStoreDown = true;
+    bench.node.control.seats.setHolder('b', 'a', 2);
+    await bench.startWarmLogins(false);
+    await bench.setReplica([login('8005', '1005'), login('8006', '1006', '2')]);
+    bench.warm?.merge(own);
+    await bench.setReplica(replica);
+    await bench.startWarmLogins(false);
+    return bench;
+  }
+
+  async function registerSeats(bench: Bench): Promise<readonly string[]> {
+    for (const extension of ['8005', '8006']) bench.node.register(extension);
+    await bench.clock.advance(5000);
+    return [bench.seat('8005'), bench.seat('8006')];
+  }
+
+  it('keeps its agents logged in, whether its replica is unreadable, empty or old', async () => {
+    for (const replica of ['down', [], [{ ...login('8005', null), revision: 0 }]] as const)
+      assert.equal(await registerSeats(await restartWith(replica)), ['ready 1005', 'notReady 1006 2']);
+  });
+
+  it('remembers a logout that was made without a quorum', async () => {
+    const bench = await restartWith('down', [{ ...login('8005', null), revision: 2 }]);
+    assert.equal(await registerSeats(bench), ['loggedOut', 'notReady 1006 2']);
+  });
+
+  it('restores the logins when it comes into service, however late', async () => {
+    const bench = await restartWith('down');
+    bench.node.isFenced = true;
+    await bench.clock.advance(120_000);
+    assert.equal(await registerSeats(bench), ['loggedOut', 'loggedOut']);
+    bench.node.isFenced = false;
+    assert.equal(await registerSeats(bench), ['ready 1005', 'notReady 1006 2']);
+  });
+
+  it('prefers a store that answers, and forgets the logins that its leader lacks', async () => {
+    const bench = await restartWith('down');
+    bench.isStoreDown = false;
+    assert.equal(await registerSeats(bench), ['loggedOut', 'loggedOut']);
+    await bench.setReplica([]);
+    assert.equal(bench.warm?.list(), []);
   });
 });
 

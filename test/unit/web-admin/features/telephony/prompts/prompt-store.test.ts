@@ -124,6 +124,25 @@ spec('custom prompt recordings', (it) => {
     assert.is(folder.files.size, 0, 'the unused recording is deleted');
   });
 
+  it('are kept when the replica has gone back to a time before their upload', async () => {
+    for (const hasLeader of [false, true]) {
+      const configVersions = new FakeConfigVersions();
+      const sha256 = '0'.repeat(64);
+      await configVersions.change('prompts', () => '{}', 'li');
+      configVersions.copy = await configVersions.findActive('prompts');
+      await configVersions.change('prompts', () => JSON.stringify({ [KEY]: { sha256 } }), 'li');
+      configVersions.hasLeader = hasLeader;
+      const node = new Node(configVersions, async () => undefined);
+      await node.folder.put(sha256, wavOf(5000));
+      node.folder.index = { [KEY]: sha256 };
+      await node.clock.advance(601_000);
+      await node.cache.start({ subscribe: () => undefined });
+      await node.cache.sync();
+      node.cache.stop();
+      assert.equal([node.folder.index, node.folder.files.size], [{ [KEY]: sha256 }, 1]);
+    }
+  });
+
   it('are kept when the store is empty, as it is before a new node has joined', async () => {
     const node = new Node(new FakeConfigVersions(), async () => undefined);
     await node.folder.put('0'.repeat(64), wavOf(5000));
