@@ -28,14 +28,15 @@ async function decide(
   const accept = (valid: string) => async (token: string) =>
     token === valid ? { account: exampleAccount('li', account) } : undefined;
   const identity = {
-    findSession: accept('session'),
+    findSession: (token: string) => accept('session')(token.replace('foreign ', '')),
     findPendingLogin: accept('twoFactor'),
     findApiClient: accept('key'),
     audit: (...entry: unknown[]) => audited.push(entry),
   };
-  const hooks = new Map<string, (request: object) => Promise<void>>();
+  const hooks = new Map<string, (request: object, reply: object) => Promise<void>>();
   const server = { decorateRequest: () => undefined, addHook: hooks.set.bind(hooks) };
-  guardRoutes(server as never, { identity, tokens: { findPeer: accept('peer') } } as never);
+  const adopt = async (token: string) => (token.startsWith('foreign ') ? 'session' : undefined);
+  guardRoutes(server as never, { identity, tokens: { findPeer: accept('peer'), adopt } } as never);
   const request = {
     method: 'GET',
     headers: {},
@@ -44,8 +45,11 @@ async function decide(
     session: undefined as { account: AccountRecord } | undefined,
     ...sent,
   };
-  const code = await findErrorCode(() => hooks.get('onRequest')!(request));
-  return { code, roles: request.session?.account.roles, audited };
+  const cookies: unknown[] = [];
+  const keep = (name: string, value: string, { maxAge }: { maxAge?: number }) =>
+    cookies.push([name, value, maxAge]);
+  const code = await findErrorCode(() => hooks.get('onRequest')!(request, { request, setCookie: keep }));
+  return { code, roles: request.session?.account.roles, audited, ...(cookies.length > 0 && { cookies }) };
 }
 
 spec('the authorisation of a request', (it) => {
@@ -72,6 +76,19 @@ spec('the authorisation of a request', (it) => {
       }
     assert.is((await decide(['integration'], {}, {}, '/metrics')).code, 'PANEL_NOT_LOGGED_IN');
     assert.is((await decide(undefined, {}, {}, '/index.html')).code, undefined);
+  });
+
+  it("replaces another node's session cookie, if the session is valid", async () => {
+    const cookiesAfter = async (token: string, roles = ['agent']) =>
+      (await decide('anyone', { cookies: { '__Host-wardline': token } }, { roles })).cookies;
+    assert.equal(await cookiesAfter('foreign session'), [['__Host-wardline', 'session', undefined]]);
+    assert.equal(await cookiesAfter('foreign session', ['wallBoard']), [
+      ['__Host-wardline', 'session', 1800],
+    ]);
+    assert.equal(
+      [await cookiesAfter('session'), await cookiesAfter('foreign revoked')],
+      [undefined, undefined],
+    );
   });
 
   it('states those credentials in the API description', () => {
