@@ -627,6 +627,8 @@ async function main(): Promise<void> {
     drStatus: () => dr.status(),
     promote: ({ promotionId, isOverride, isDrill }) =>
       dr.promote(promotionId, isOverride, isDrill).then(() => keeper.report()),
+    storeMembers: () => storeControl.listMembers(),
+    storeIndex: ({ nodeId }) => storeControl.readIndex(nodeId),
     checkStoreLoss: ({ hostId }) => storeControl.checkLoss(hostId).then(() => null),
     rebuildReplica: () => storeControl.rebuild().then(() => keeper.report()),
     takeOverStore: ({ epoch }) => storeControl.takeOver(epoch).then(() => keeper.report()),

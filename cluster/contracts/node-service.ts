@@ -75,6 +75,27 @@ export interface StoreTakeOver {
   readonly epoch: number;
 }
 
+/** What the store of one node says about its Raft group. The Raft fields are empty if its rqlited does not respond. */
+export interface StoreMember {
+  readonly nodeId: string;
+  readonly isWitness: boolean;
+  /**
+   * - member: a complete copy in the newest epoch. It may be behind.
+   * - outdated: a copy of an earlier epoch, which is fenced.
+   * - stopped: the node responds, but its rqlited does not.
+   */
+  readonly state: 'member' | 'learner' | 'outdated' | 'stopped' | 'unreachable';
+  readonly epoch: number;
+  readonly raftId: string;
+  readonly memberRaftIds: readonly string[];
+  /** Node IDs. The voters are sorted. */
+  readonly leaderId: string;
+  readonly voterIds: readonly string[];
+  readonly lastLogIndex: number;
+  /** The node should be merging its outdated copy, but has not opened it or has met an error. */
+  readonly isMergeFailing: boolean;
+}
+
 /** What a node tells the other nodes. */
 export interface EpochReport extends EpochState {
   readonly wallMs: number;
@@ -86,6 +107,8 @@ export interface EpochReport extends EpochState {
   readonly isLearner?: boolean;
   /** What an operation on this node asks of another node. */
   readonly takeOver?: StoreTakeOver;
+  /** The outdated replica is open, and its records are being merged. */
+  readonly isMerging?: boolean;
   /** Why the node is not making progress. */
   readonly problem?: string;
 }
@@ -236,6 +259,10 @@ export const NODE_SERVICE_CONTRACT = {
     isOverride: boolean,
     isDrill: optional(boolean),
   }).returns<EpochReport>(),
+  /** Asks the store of every node. It needs no quorum. */
+  storeMembers: method({}).returns<readonly StoreMember[]>(),
+  /** Returns the last log index that the database of a node has applied. */
+  storeIndex: method({ nodeId: string }).returns<number>(),
   /** Refuses if no other running node has a complete copy of the store. */
   checkStoreLoss: method({ hostId: string }).returns<null>(),
   /** Sets this node's Raft directory aside, and rejoins as a learner. Refuses for the only or the newest copy. */

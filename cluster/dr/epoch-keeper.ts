@@ -60,6 +60,7 @@ export class EpochKeeper {
   #readyLaunch: string | undefined;
   #request: { readonly takeOver: StoreTakeOver; readonly untilMs: number } | undefined;
   #member: LaunchedMember | undefined;
+  #isMerging = false;
   #problem: string | undefined;
   #firstPoll: Promise<unknown> = Promise.resolve();
 
@@ -94,6 +95,7 @@ export class EpochKeeper {
         ? { takeOver: request.takeOver }
         : {}),
       ...(this.#member && { raftId: this.#member.raftId, isLearner: this.#member.isLearner }),
+      ...(this.#isMerging ? { isMerging: true } : {}),
       ...(this.#problem === undefined ? {} : { problem: this.#problem }),
     };
   }
@@ -211,7 +213,8 @@ export class EpochKeeper {
     await this.#dropSurplusVote();
     if (!isMember) return;
     if (state.mustJoin === true) await this.#change(state, { mustJoin: false });
-    if (isSalvage) await this.#salvage();
+    this.#isMerging = isSalvage;
+    if (isSalvage) await this.#salvage().finally(() => (this.#isMerging = false));
     this.#problem = undefined;
   }
 

@@ -1,7 +1,8 @@
 /** The commands with which an operation changes the members of the store (docs/adr/0126). Each is safe to repeat. */
 import { layoutOf, votersOf } from '../base/site-layout.js';
-import type { StoreTakeOver } from '../contracts/node-service.js';
+import type { StoreMember, StoreTakeOver } from '../contracts/node-service.js';
 import type { RqliteClient } from '../store/rqlite-client.js';
+import { describeMembers } from './describe-members.js';
 import type { EpochFile } from './epoch-file.js';
 import type { EpochKeeper } from './epoch-keeper.js';
 import { drErrors } from './errors.js';
@@ -19,6 +20,7 @@ export interface StoreControlOptions {
 }
 
 const STATUS_TIMEOUT_MS = 1500;
+const INDEX_TIMEOUT_MS = 5000;
 const REMOVE_TIMEOUT_MS = 3000;
 
 export class StoreControl {
@@ -26,6 +28,15 @@ export class StoreControl {
 
   constructor(options: StoreControlOptions) {
     this.#options = options;
+  }
+
+  async listMembers(): Promise<readonly StoreMember[]> {
+    return describeMembers(await this.#survey());
+  }
+
+  /** @throws STORE_UNAVAILABLE */
+  readIndex(nodeId: string): Promise<number> {
+    return this.#options.storeOf(nodeId).readDatabaseIndex(INDEX_TIMEOUT_MS);
   }
 
   /**

@@ -7,7 +7,7 @@
  */
 import type { Clock } from '../base/clock.js';
 import type { RqliteClient } from './rqlite-client.js';
-import { listTables, nextRange, readRange, type RangeRows, type RowRange } from './row-ranges.js';
+import { listEmpty, listTables, nextRange, readRange, type RangeRows, type RowRange } from './row-ranges.js';
 
 export type ComparedReplica = Pick<RqliteClient, 'query' | 'readDatabaseIndex'>;
 
@@ -19,8 +19,8 @@ interface ComparisonOptions {
   readonly leader: ComparedReplica;
   readonly replica: ComparedReplica;
   readonly clock: Clock;
-  /** Limits the work per table to this many ranges, from the highest key down. Default: all rows. */
-  readonly rangesMax?: number;
+  /** Returns how many ranges of a table to compare, from the highest key down. Default: all rows. */
+  readonly rangesOf?: (table: string) => number;
   /** Returns true if a range is known to be equal, so that its rows need not be fetched. */
   readonly isKnownEqual?: (range: RowRange) => Promise<boolean>;
   readonly onTable?: (table: string) => void;
@@ -73,15 +73,17 @@ async function compareTable(
   options: ComparisonOptions,
   whole: RowRange,
 ): Promise<ReplicaComparison['outcome']> {
-  const { leader, clock, rangesMax = Infinity } = options;
+  const { leader, clock, rangesOf } = options;
+  const rangesMax = rangesOf?.(whole.table) ?? Infinity;
   let rest = whole;
-  for (let count = 1; ; count++) {
+  for (let count = 0; count < rangesMax; count++) {
     const range = await nextRange(leader, rest);
     const outcome = await compareRange(options, range);
-    if (outcome !== 'equal' || range.from === undefined || count >= rangesMax) return outcome;
+    if (outcome !== 'equal' || range.from === undefined) return outcome;
     rest = { ...whole, below: range.from };
     await clock.sleep(RANGE_PAUSE_MS);
   }
+  return 'equal';
 }
 
 /**
@@ -96,8 +98,11 @@ export async function compareReplica(options: ComparisonOptions): Promise<Replic
   await leader.query(['SELECT 1'], 'strong', TIMEOUT_MS);
   if (!(await catchUp(replica, leader, clock))) return { outcome: 'lagging' };
   const tables: string[] = [];
-  for (const whole of await listTables(leader)) {
+  const all = await listTables(leader);
+  const empty = await Promise.all([listEmpty(leader, all), listEmpty(replica, all)]);
+  for (const whole of all) {
     onTable?.(whole.table);
+    if (empty.every((names) => names.includes(whole.table))) continue;
     const outcome = await compareTable(options, whole);
     if (outcome === 'differs') tables.push(whole.table);
     if (outcome === 'lagging') return tables.length === 0 ? { outcome } : { outcome: 'differs', tables };

@@ -1,5 +1,6 @@
 /** Reads the tables of one replica in small ranges of their primary keys, for compare-replica.ts. */
 import { describeErrorChain } from '../base/errors.js';
+import { sha256Of } from '../base/sha256.js';
 import type { SqlValue, Statement, StorePort } from './store-port.js';
 
 type Replica = Pick<StorePort, 'query'>;
@@ -19,11 +20,12 @@ export type RangeRows = ReadonlyMap<string, string>;
 
 /** A long read would hold up the checkpoint of a Raft snapshot, and with it every write. */
 const RANGE = { rowsMax: 1000, bytesMax: 512 * 1024 };
-const TIMEOUT_MS = 10_000;
+/** With this deadline a query is sent alone, so a damaged table fails no other read (query-batcher.ts). */
+const TIMEOUT_MS = 9000;
 const SCHEMA: RowRange = { table: 'sqlite_master', key: ['name'], columns: ['sql'] };
 const UNREADABLE = /no such (table|column)|malformed|not a database/;
 
-const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`;
+export const quoted = (name: string): string => `"${name.replaceAll('"', '""')}"`;
 const asText = (columns: readonly string[]): string =>
   columns.map((column) => `quote(${quoted(column)})`).join(" || ',' || ");
 
@@ -65,6 +67,13 @@ function findRows(replica: Replica, statement: Statement) {
   });
 }
 
+/** Finds the empty tables in one request, which saves three for each of them. */
+export async function listEmpty(replica: Replica, tables: readonly RowRange[]): Promise<readonly string[]> {
+  const tests = tables.map(({ table }) => `EXISTS (SELECT 1 FROM ${quoted(table)}) AS ${quoted(table)}`);
+  const [row = {}] = (await findRows(replica, [`SELECT ${tests.join(', ')}`])) ?? [];
+  return Object.keys(row).filter((table) => row[table] === 0);
+}
+
 /** Returns the upper end of a range, as much as one read may take. */
 export async function nextRange(replica: Replica, rest: RowRange): Promise<RowRange> {
   const keys = rest.key.map((column, index) => `${quoted(column)} AS k${String(index)}`).join(', ');
@@ -83,4 +92,8 @@ export async function readRange(replica: Replica, range: RowRange): Promise<Rang
   // The limit bounds the work on a replica that has far more rows than the leader.
   const rows = await findRows(replica, select(list, range, 2 * RANGE.rowsMax));
   return new Map(rows?.map((row) => [String(row['key_']), String(row['row_'])]) ?? [['', 'unreadable']]);
+}
+
+export async function digestRange(replica: Replica, range: RowRange): Promise<string> {
+  return sha256Of(JSON.stringify([...(await readRange(replica, range))]));
 }

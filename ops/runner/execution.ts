@@ -126,7 +126,9 @@ export class Execution {
   }
 
   #saveStep(step: Step, change: Partial<StepRecord>): Promise<void> {
-    const steps = this.#operation.steps.map((record) => {
+    // An upgrade is finished by a newer release than has started it, whose plan may have further steps.
+    const records = new Set([...this.#operation.steps, this.#recordOf(step)]);
+    const steps = [...records].map((record) => {
       if (record.id !== step.id) return record;
       const changed = { ...record, ...change };
       if (changed.state !== 'running') delete changed.checkpoint;

@@ -1,4 +1,4 @@
-/** Alerts, disk use and the replica check. `replica_samples` is scratch space in which each replica holds its own rows. */
+/** Alerts, disk use and the replica check. `replica_samples` is scratch space that only release 1.2 uses. */
 import { defineTables } from '../table-rules.js';
 
 export const MONITORING_TABLES = defineTables({

@@ -13,10 +13,9 @@ import { runCommand } from '#cluster/base/run-command.js';
 import { salvageRecords } from '#cluster/dr/salvage.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import type { StorePort } from '#cluster/store/store-port.js';
-import { Store } from '#cluster/store/store.js';
 import { backupPlan, restorePlan } from '#ops/backup/backup-plans.js';
 import { seedPanel } from '#test/support/panel/seed-panel.js';
-import { compareReplicas, findSampleDigest } from '#web-admin/features/site/dr-status/compare-replicas.js';
+import { compareReplica } from '#cluster/store/compare-replica.js';
 import { openBackupNode, runPlan } from '#test/support/backup/backup-node.js';
 import { openPanel, WALL_MS, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { callOf, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';
@@ -294,18 +293,17 @@ spec('knowledge base', { deadlineMs: DEADLINE_MS }, (it, before) => {
       [["INSERT INTO article_search (article_search) VALUES ('integrity-check')"]],
       DEADLINE_MS,
     );
-    const findDigest = (_: string, sampleId: string) => findSampleDigest(new Store(current, clock), sampleId);
-    const { problem, tables } = await compareReplicas({
-      node: 'a',
-      nodeIds: ['a', 'b'],
-      store: new Store(current, clock),
-      findDigest,
-      onTable: () => undefined,
+    const replica = { query: current.query.bind(current), readDatabaseIndex: async () => 0 };
+    const tables: string[] = [];
+    const { outcome } = await compareReplica({
+      leader: replica,
+      replica,
+      onTable: (name) => tables.push(name),
       clock,
     });
     assert.equal(
-      [problem, tables.map(({ name }) => name).filter((name) => name.startsWith('article'))],
-      [null, ['article_versions']],
+      [outcome, tables.filter((name) => name.startsWith('article'))],
+      ['equal', ['article_versions']],
     );
   });
 

@@ -4,7 +4,7 @@ import { compareReplica, type ComparedReplica } from '#cluster/store/compare-rep
 import { applyMigrations } from '#cluster/store/migrations.js';
 import { findFreePortRange } from '#test/support/free-port.js';
 import { assert, spec } from '#test/support/spec.js';
-import { Rqlited, startRqlited } from '#test/support/store/rqlited-group.js';
+import { Rqlited, startRqlited, tamper } from '#test/support/store/rqlited-group.js';
 
 const clock = new RealClock();
 const TIMEOUT_MS = 30_000;
@@ -41,8 +41,11 @@ spec('comparing a replica with the leader', { deadlineMs: 120_000 }, (it) => {
     };
     assert.equal(await compareReplica({ leader, replica, clock }), { outcome: 'equal' });
 
-    other.tamper(`UPDATE wide SET note = '李' WHERE call = 'call1' AND step = 1; DELETE FROM busy WHERE n = 0;
-      DELETE FROM counter; INSERT INTO alert_channels VALUES ('planted', '{}'); DROP TABLE dropped`);
+    tamper(
+      other.folder,
+      `UPDATE wide SET note = '李' WHERE call = 'call1' AND step = 1; DELETE FROM busy WHERE n = 0;
+      DELETE FROM counter; INSERT INTO alert_channels VALUES ('planted', '{}'); DROP TABLE dropped`,
+    );
     assert.equal(await compareReplica({ leader, replica, clock }), {
       outcome: 'differs',
       tables: ['sqlite_master', 'alert_channels', 'busy', 'counter', 'dropped', 'wide'],

@@ -48,6 +48,7 @@ export interface PagesOptions extends Pick<
   PanelSetup,
   | 'prompts'
   | 'database'
+  | 'replicaOf'
   | 'cdrs'
   | 'hasDemoLogin'
   | 'attachmentFolder'

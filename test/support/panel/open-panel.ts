@@ -60,6 +60,7 @@ import { createSeals } from '../store/test-seals.js';
 import { describeRotation } from '#ops/membership/rotate-keys.js';
 import { MESSAGES, APPROVAL_ACTIONS } from '#web-admin/manifests.js';
 import { Archive } from '#cluster/archive/archive.js';
+import { exampleMembers } from '../store/example-members.js';
 import { archiveOptionsOf } from '../store/archive-nodes.js';
 
 export const NODE = { id: 'a', location: 'site', address: '10.77.0.1', serviceAddress: '10.77.0.11' };
@@ -148,6 +149,8 @@ export interface PanelSetup {
   readonly cdrs?: CdrReadPort;
   /** For the features' own tables. By default, writes succeed and queries return no rows. */
   readonly database?: StorePort;
+  /** By default, every replica is `database`. */
+  readonly replicaOf?: (nodeId: string) => StorePort;
   /** By default, the sealed rows of `database`. */
   readonly seals?: Seals;
   /** Their status is read once, and again on `refresh`. */
@@ -163,7 +166,9 @@ export interface PanelSetup {
   /** Answers the requests to other panels. */
   readonly peerRequest?: PeerRequests['request'];
   /** Answers the requests to the processes of all nodes, in place of `answers`. */
-  readonly serve?: Parameters<typeof commandsOver>[0];
+  readonly serve?: (
+    ...request: [...Parameters<CommandsPort['forward']>, peerId?: string]
+  ) => Promise<unknown>;
   readonly attachmentFolder?: string;
   readonly archiveFolder?: string;
   /** The partner API also needs `tls`. */
@@ -298,7 +303,7 @@ function makePeers(
     command: (node, ...request) =>
       commandsOver(async (service, method, params) => {
         asked.push({ service: `${node} ${service}`, method, params });
-        if (setup.serve !== undefined) return setup.serve(service, method, params);
+        if (setup.serve !== undefined) return setup.serve(service, method, params, node);
         return answers.get(`${node} ${method}`) ?? { ok: true };
       }).ask(...request),
     request: setup.peerRequest ?? (() => Promise.reject(new Error('this panel has no peer'))),
@@ -419,6 +424,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   const answers = new Map<string, unknown>(Object.entries(EMPTY_CONTROL));
   answers.set('rotationStatus', describeRotation(undefined));
   for (const node of ['', 'a ', 'b ', 'd ']) answers.set(`${node}blockedAudio`, []);
+  answers.set('storeMembers', exampleMembers({ a: {} }));
   answers.set('routing', { config: exampleRouting, version: 1, refused: null });
   answers.set('membership', { isManaged: false, hosts: [], needsServiceAddress: [], invitations: [] });
   const [commands, peers] = [makeCommands(asked, answers, setup), makePeers(asked, answers, setup)];
@@ -489,7 +495,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     store: new Store(database, clock),
     seals,
     alerts,
-    replicaOf: () => new Store(database, clock),
+    replicaOf: (id) => new Store(setup.replicaOf?.(id) ?? database, clock),
     vaults,
     archives,
     credentials: async () => (credentials ??= createTestCa()(`admin.${nodeId}`)),

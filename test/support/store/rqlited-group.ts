@@ -48,12 +48,6 @@ export class Rqlited {
     await waitFor('rqlited is ready', poll, options);
   }
 
-  /** Changes the SQLite file without the Raft log, so that this replica differs from the others. */
-  tamper(sql: string): void {
-    const script = 'import sqlite3, sys; sqlite3.connect(sys.argv[1], timeout=10).executescript(sys.argv[2])';
-    execFileSync('python3', ['-c', script, `${this.folder}/db.sqlite`, sql]);
-  }
-
   async kill(): Promise<void> {
     const child = this.#child;
     this.#child = undefined;
@@ -62,6 +56,12 @@ export class Rqlited {
     child.kill('SIGKILL');
     await ended;
   }
+}
+
+/** Changes the SQLite file in a Raft directory without the log, so that this replica differs from the others. */
+export function tamper(folder: string, sql: string): void {
+  const script = 'import sqlite3, sys; sqlite3.connect(sys.argv[1], timeout=10).executescript(sys.argv[2])';
+  execFileSync('python3', ['-c', script, `${folder}/db.sqlite`, sql]);
 }
 
 export function raftTimers(duration: string): readonly string[] {

@@ -94,6 +94,25 @@ spec('operation runner', (it) => {
     assert.equal(await site.outcomes(), ['failed: failed done done']);
   });
 
+  it('fails on a step that the release which started the operation did not have', async () => {
+    const site = new Site({
+      three: { run: () => Promise.reject(new Error('no')), continuesOnFailure: true },
+    });
+    const steps = ['one', 'two'].map((id) => ({ id, state: 'done' as const }));
+    await site.operations.save({
+      ...REQUEST,
+      operationId: 'old',
+      state: 'running',
+      nodeId: 'a',
+      term: 1,
+      revision: 1,
+      startedWallMs: 0,
+      steps,
+    });
+    await site.open('a');
+    assert.equal(await site.outcomes(), ['failed: done done failed']);
+  });
+
   it('aborts a preemptible operation for an urgent one, and for no other', async () => {
     const site = new Site();
     const runner = await site.open('d', { isUrgent: true });

@@ -167,7 +167,7 @@ const CHECKS: Readonly<Record<string, Definition>> = {
   offsiteCopy: {
     decide: ({ hasDrNode }) => (hasDrNode ? ['met', 'drNode'] : ['notMet', 'noDrNode']),
     alarms:
-      /^(drOffline|storeBehind|replicaDiffers|auditNotReplicated|recorder\.recordingReplicationBehind)$/,
+      /^(drOffline|storeBehind|storeSplit|storeCopyLost|replicaDiffers|auditNotReplicated|recorder\.recordingReplicationBehind)$/,
   },
   backup: {
     decide: (facts) => checkRun(facts.backup, BACKUP_DAYS_MAX, facts),

@@ -14,7 +14,7 @@ import { implement, type Contract, type Handlers } from '#cluster/base/contract.
 import { JobRunner } from '#cluster/jobs/job.js';
 import { digestOperation } from '#ops/runner/digest.js';
 import { runnerErrors } from '#ops/runner/errors.js';
-import { isFinished, type Operation, type Params, type Plan } from '#ops/runner/plan.js';
+import { isFinished, type Operation, type Params, type Plan, type Step } from '#ops/runner/plan.js';
 import { Runner, type OperationRequest } from '#ops/runner/runner.js';
 import type { Identity } from '#web-admin/auth/identity.js';
 import type { PeerCommandsPort } from '#web-admin/site-state/commands-port.js';
@@ -32,6 +32,7 @@ const RECENT_RUNS = 20;
 export class Operations {
   readonly #options: OperationsOptions;
   readonly #plans: Record<string, Plan> = {};
+  readonly #lastSteps = new Map<string, readonly Step[]>();
   readonly #commands: RpcMethods = {};
   readonly #listeners: (() => void)[] = [];
   readonly #log: StoredOperationLog;
@@ -63,7 +64,15 @@ export class Operations {
   }
 
   register(kind: string, plan: Plan): void {
-    this.#plans[kind] = plan;
+    this.#plans[kind] = {
+      ...plan,
+      steps: (params) => [...plan.steps(params), ...(this.#lastSteps.get(kind) ?? [])],
+    };
+  }
+
+  /** Appends a step to the plans of these kinds, whether they are registered before or after this call. */
+  endWith(kinds: readonly string[], step: Step): void {
+    for (const kind of kinds) this.#lastSteps.set(kind, [...(this.#lastSteps.get(kind) ?? []), step]);
   }
 
   /** Calls `listener` whenever this node finishes an operation. Unlike the change feed, this works without a quorum. */

@@ -86,8 +86,12 @@ export const messages = {
 
   'replicaCheck.title': { en: 'Replica check', zh: '副本一致性校验' },
   'replicaCheck.help': {
-    en: 'Compares the SHA-256 digest of every table on all replicas at the same log index. It runs every night at 04:10, and calls do not wait for it.',
-    zh: '在同一日志位置比对各副本每张表的 SHA-256 摘要。每天 04:10 自动执行，不影响通话。',
+    en: 'Compares every row on all replicas. It runs every night at 04:10, and calls do not wait for it. The leader and the voters are compared every 10 s.',
+    zh: '逐行比对各副本的数据。每天 04:10 自动执行，不影响通话。主节点和投票节点每 10 秒比对一次。',
+  },
+  'replicaCheck.alone': {
+    en: '{time}: there is no other replica to compare with',
+    zh: '{time}：没有其他副本可供比对',
   },
   'replicaCheck.run': { en: 'Check now', zh: '立即校验' },
   'replicaCheck.running': { en: 'Checking {table}', zh: '正在校验 {table}' },
@@ -100,19 +104,85 @@ export const messages = {
   'replicaCheck.incomplete': { en: '{time}: the check is incomplete', zh: '{time}：校验未完成' },
   'replicaCheck.difference': { en: 'Node {node}: table {table}', zh: '节点 {node}：表 {table}' },
   'replicaCheck.skipped': {
-    en: 'Node {node} did not answer in time and was not fully compared',
-    zh: '节点 {node} 未及时响应，未完成比对',
+    en: 'Node {node} could not be compared with another replica',
+    zh: '节点 {node} 未能与其他副本完成比对',
   },
-  'replicaCheck.digests': { en: 'Digests by table', zh: '各表摘要' },
-  'replicaCheck.table': { en: 'Table', zh: '表' },
+  'operationStep.checkAgreement': {
+    en: 'Check that the database replicas agree',
+    zh: '确认各数据库副本一致',
+  },
+  'finding.agreeingNodes': {
+    en: 'Same leader, voters and data: {value}',
+    zh: '主节点、投票节点和数据一致：{value}',
+  },
+  'finding.uncomparedNodes': { en: 'Not compared: {value}', zh: '未比对：{value}' },
 
+  'repair.title': { en: 'Database repair', zh: '数据库修复' },
+  'repair.help': {
+    en: 'If the copies disagree, or one is empty or does not start, choose the copy to keep. Each replaced copy is set aside on its node’s disk. Calls continue.',
+    zh: '各副本不一致，或某个副本被清空、无法启动时，请选择要保留的副本。被替换的副本会留存在所在节点的磁盘上。通话不受影响。',
+  },
+  'repair.open': { en: 'Show copies and repair', zh: '查看副本并修复' },
+  'repair.start': { en: 'Start repair', zh: '开始修复' },
+  'repair.keep': { en: 'Copy to keep', zh: '要保留的副本' },
+  'repair.keepNode': { en: 'Node {node}', zh: '节点 {node}' },
+  'repair.voters': { en: 'Voters', zh: '投票节点' },
+  'repair.newestCall': { en: 'Newest CDR', zh: '最新话单' },
+  'repair.configChanges': { en: 'Configuration changes', zh: '配置变更次数' },
+  'repair.rows': { en: 'Rows', zh: '行数' },
+  'repair.table.calls': { en: 'CDRs', zh: '话单' },
+  'repair.table.accounts': { en: 'Accounts', zh: '账号' },
+  'repair.state.member': { en: 'Running', zh: '运行中' },
+  'repair.state.learner': { en: 'Empty or catching up', zh: '为空或正在同步' },
+  'repair.state.outdated': { en: 'Outdated, rejoining', zh: '已过期，正在重新加入' },
+  'repair.state.stopped': { en: 'Not running', zh: '未运行' },
+  'repair.state.unreachable': { en: 'Node not responding', zh: '节点无响应' },
+  'repair.method.rebuild': {
+    en: 'Sets aside and rebuilds the copy on {nodes}. The database stays available.',
+    zh: '留存并重建节点 {nodes} 的副本。数据库保持可用。',
+  },
+  'repair.method.takeOver': {
+    en: 'Merges the records of {nodes} into this copy, then sets aside and rebuilds theirs. Configuration is not merged. Changes cannot be saved for a short time.',
+    zh: '先将节点 {nodes} 的记录合并到此副本，再留存并重建其副本。配置不会合并。期间短时间内无法保存更改。',
+  },
+  'operationKind.repairStore': { en: 'Database repair from node {node}', zh: '以节点 {node} 为准修复数据库' },
+  'operationStep.setCopyAside': { en: 'Set aside the copy of node {node}', zh: '留存节点 {node} 的旧副本' },
+  'operationStep.keepCopy': { en: 'Make node {node} the sole voter', zh: '将节点 {node} 设为唯一投票节点' },
+  'operationStep.mergeCopy': {
+    en: 'Merge the records of node {node}, and set its copy aside',
+    zh: '合并节点 {node} 的记录并留存其旧副本',
+  },
+  'finding.unmergedCopy': {
+    en: 'The copy of node {value} could not be read, and was set aside without a complete merge',
+    zh: '节点 {value} 的副本无法读取，已留存但未完成合并',
+  },
+  'auditDetail.replacedNodes': { en: 'Replaced copies: {value}', zh: '被替换的副本：{value}' },
+  'auditDetail.stoppedNodes': { en: 'Database not running: {value}', zh: '数据库未运行：{value}' },
+  'auditDetail.endedEpoch': { en: 'Ended epoch: {value}', zh: '结束的纪元：{value}' },
+
+  'alarm.storeSplit': {
+    en: 'The database is split: nodes {nodes} disagree on its leader or voters',
+    zh: '数据库发生脑裂：节点 {nodes} 的主节点或投票节点不一致',
+  },
+  'alarm.storeSplit.next': {
+    en: 'Phones, agents or records may be missing on one side. Change no settings, and repair the database now under Disaster recovery.',
+    zh: '其中一方可能缺少话机、坐席或记录。请勿更改设置，并立即在“容灾恢复 → 灾备”页修复数据库。',
+  },
+  'alarm.storeCopyLost': {
+    en: 'The database on {nodes} is empty or does not start: changes cannot be saved',
+    zh: '节点 {nodes} 的数据库为空或无法启动：无法保存更改',
+  },
+  'alarm.storeCopyLost.next': {
+    en: 'Calls continue, and their records wait on disk. If that node’s disk is full, free some space. Otherwise, repair the database under Disaster recovery.',
+    zh: '通话不受影响，话单暂存在磁盘上。若该节点磁盘已满，请释放空间；否则请在“容灾恢复 → 灾备”页修复数据库。',
+  },
   'alarm.replicaDiffers': {
     en: 'The database replica on node {node} differs from the others: {tables}',
     zh: '节点 {node} 的数据库副本与其他节点不一致：{tables}',
   },
   'alarm.replicaDiffers.next': {
-    en: 'Calls are not affected. Tell the security administrator, rebuild the replica as the alerts guide describes, and check again under Disaster recovery. If every node is named, the correct replica is unknown: rebuild none.',
-    zh: '通话不受影响。请通知安全管理员，按告警手册重建该节点的副本，然后在“容灾恢复 → 灾备”页重新校验。若所有节点均被列出，则无法判断哪个副本正确，请勿重建。',
+    en: 'Calls are not affected. Tell the security administrator, and repair the database under Disaster recovery.',
+    zh: '通话不受影响。请通知安全管理员，并在“容灾恢复 → 灾备”页修复数据库。',
   },
   'alarm.replicaCheckIncomplete': {
     en: 'The last replica check was incomplete',

@@ -1,12 +1,19 @@
 /** Runs the replica check, keeps its last result in the store, and raises its alarms. */
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import type { StoreMember } from '#cluster/contracts/node-service.js';
+import { compareReplica, type ComparedReplica } from '#cluster/store/compare-replica.js';
+import { digestRange, type RowRange } from '#cluster/store/row-ranges.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
+import { compareReplicas, type ComparePair } from './compare-replicas.js';
+import { findDisagreement, findLeaderId, listLive } from './model/decide-agreement.js';
 import type { ReplicaCheck, ReplicaDigest } from './schemas.js';
-import { compareReplicas, findSampleDigest } from './compare-replicas.js';
 
-type Parts = Pick<RouteParts, 'store' | 'replicaOf' | 'peers' | 'live' | 'settings' | 'clock' | 'log'>;
+type Parts = Pick<RouteParts, 'store' | 'replicaOf' | 'commands' | 'peers' | 'settings' | 'clock' | 'log'>;
 
 const TIMEOUT_MS = 3000;
+/** Keeps an operation short, whatever the size of the store. */
+const QUICK_RANGES = 10;
 
 export class ReplicaChecker {
   readonly #parts: Parts;
@@ -21,7 +28,7 @@ export class ReplicaChecker {
     return this.#last;
   }
 
-  /** The table that this node is comparing; undefined if it is not running a check. */
+  /** The table that this node is comparing; undefined if it is not running a full check. */
   get table(): string | undefined {
     return this.#table;
   }
@@ -47,26 +54,56 @@ export class ReplicaChecker {
     if (stored !== undefined && stored.endedWallMs > (this.#last?.endedWallMs ?? 0)) this.#last = stored;
   }
 
-  /** Does nothing if a check is running on this node. Never rejects. */
+  /** Compares every row. Does nothing if such a check is running on this node. Never rejects. */
   async run(): Promise<void> {
-    const { store, live, settings, clock, log } = this.#parts;
+    const { commands, clock } = this.#parts;
     if (this.#table !== undefined) return;
     this.#table = '';
     await this.refresh();
-    const check = await compareReplicas({
-      node: settings.node,
-      nodeIds: live.siteSnapshot().nodes.map(({ nodeId }) => nodeId),
-      store,
-      findDigest: (nodeId, sampleId) => this.#findDigest(nodeId, sampleId),
-      onTable: (table) => (this.#table = table),
-      clock,
-    });
-    // A known difference stands until that table has been compared on that node again.
-    const standing = (this.#last?.differences ?? []).filter(
-      ({ nodeId, table }) => !check.tables.some(({ name, digests }) => name === table && nodeId in digests),
+    try {
+      const members = await commands.ask('node', 'storeMembers');
+      await this.#record(
+        await this.#compare(
+          members,
+          () => Infinity,
+          (table) => (this.#table = table),
+        ),
+      );
+    } catch (error) {
+      const wallMs = Math.floor(clock.wallMs());
+      await this.#record({
+        startedWallMs: wallMs,
+        endedWallMs: wallMs,
+        tables: [],
+        differences: this.#last?.differences ?? [],
+        skippedNodeIds: [],
+        problem: describeErrorChain(error),
+      });
+    }
+    this.#table = undefined;
+  }
+
+  /**
+   * Compares the upper end of each table, and all of a table that is known to differ. The result replaces that of the last
+   * check only if it raises or may clear an alarm.
+   */
+  async runQuick(members: readonly StoreMember[], signal: AbortSignal): Promise<ReplicaCheck> {
+    await this.refresh();
+    const known = new Set(this.#last?.differences.map(({ table }) => table));
+    const rangesOf = (table: string): number => (known.has(table) ? Infinity : QUICK_RANGES);
+    const check = await this.#compare(members, rangesOf, () => signal.throwIfAborted());
+    signal.throwIfAborted();
+    if (known.size + check.differences.length > 0) await this.#record(check);
+    return check;
+  }
+
+  async #record(check: ReplicaCheck): Promise<void> {
+    const { store, log } = this.#parts;
+    // A known difference stands until that node has been compared again, or has left the site.
+    const standing = (this.#last?.differences ?? []).filter(({ nodeId }) =>
+      check.skippedNodeIds.includes(nodeId),
     );
     this.#last = { ...check, differences: [...check.differences, ...standing] };
-    this.#table = undefined;
     const sql = 'INSERT OR REPLACE INTO replica_checks (ended_wall_ms, body) VALUES (?, ?)';
     await store
       .writeOnce([['DELETE FROM replica_checks'], [sql, check.endedWallMs, JSON.stringify(this.#last)]])
@@ -75,19 +112,67 @@ export class ReplicaChecker {
       });
   }
 
-  /** Each panel reads its own replica, so that only digests cross the WAN. A witness has no panel. */
-  async #findDigest(nodeId: string, sampleId: string): Promise<string | null> {
-    const { replicaOf, peers, live, settings } = this.#parts;
-    const role = live.siteSnapshot().nodes.find((node) => node.nodeId === nodeId)?.role;
-    if (nodeId === settings.node || role === 'witness') return findSampleDigest(replicaOf(nodeId), sampleId);
-    const path = '/api/peer/replica-digest';
-    const answer = await peers.request({
-      nodeId,
-      method: 'POST',
-      path,
-      body: { sampleId },
-      timeoutMs: TIMEOUT_MS,
-    });
-    return (answer as ReplicaDigest).digest;
+  async #compare(
+    members: readonly StoreMember[],
+    rangesOf: (table: string) => number,
+    onTable: (table: string) => void,
+  ): Promise<ReplicaCheck> {
+    const { clock } = this.#parts;
+    const startedWallMs = Math.floor(clock.wallMs());
+    const names = new Set<string>();
+    const comparePair: ComparePair = (oneId, otherId, tables) =>
+      compareReplica({
+        leader: this.#open(oneId),
+        replica: this.#open(otherId),
+        rangesOf: (table) => (tables?.includes(table) === false ? 0 : rangesOf(table)),
+        isKnownEqual: this.#compareDigests([oneId, otherId]),
+        onTable: (table) => {
+          names.add(table);
+          onTable(table);
+        },
+        clock,
+      });
+    // The log indexes of two halves of a split store have nothing to do with each other.
+    const leaderId = findDisagreement(members) === undefined ? findLeaderId(members) : undefined;
+    const nodeIds = leaderId === undefined ? [] : [...new Set([leaderId, ...listLive(members)])];
+    const { comparedIds, differences, problem } = await compareReplicas(nodeIds, comparePair);
+    const expectedIds = members.length < 2 ? [] : members.map(({ nodeId }) => nodeId);
+    return {
+      startedWallMs,
+      endedWallMs: Math.floor(clock.wallMs()),
+      tables: [...names].map((name) => ({ name, digests: {} })),
+      differences,
+      skippedNodeIds: expectedIds.filter((id) => !comparedIds.includes(id)),
+      problem,
+    };
+  }
+
+  /** The panel's login may not read the status of a store, so the node service does. */
+  #open(nodeId: string): ComparedReplica {
+    const { replicaOf, commands } = this.#parts;
+    return {
+      query: (...query) => replicaOf(nodeId).port.query(...query),
+      readDatabaseIndex: () => commands.ask('node', 'storeIndex', { nodeId }),
+    };
+  }
+
+  /** Each panel hashes its own replica, so that large tables do not cross the WAN. Without that panel, they do. */
+  #compareDigests(nodeIds: readonly string[]): (range: RowRange) => Promise<boolean> {
+    const { replicaOf, peers, settings } = this.#parts;
+    const direct = new Set([settings.node]);
+    const readDigest = async (nodeId: string, body: RowRange): Promise<string> => {
+      if (direct.has(nodeId)) return digestRange(replicaOf(nodeId).port, body);
+      try {
+        const path = '/api/peer/replica-digest';
+        const answer = await peers.request({ nodeId, method: 'POST', path, body, timeoutMs: TIMEOUT_MS });
+        return (answer as ReplicaDigest).digest;
+      } catch {
+        direct.add(nodeId);
+        return readDigest(nodeId, body);
+      }
+    };
+    return async (range) =>
+      range.from !== undefined &&
+      new Set(await Promise.all(nodeIds.map((id) => readDigest(id, range)))).size === 1;
   }
 }

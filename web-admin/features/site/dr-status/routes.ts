@@ -2,22 +2,62 @@
 import Type from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { strict } from '#appliance/business/base/schemas.js';
+import { HOUR_MS } from '#cluster/base/durations.js';
+import { digestRange } from '#cluster/store/row-ranges.js';
+import type { SqlValue } from '#cluster/store/store-port.js';
+import { SiteNodeSchema } from '#firmware-config/schema/site.js';
+import { toFailure } from '#ops/runner/execution.js';
 import { VIEWERS_AND_API_CLIENTS } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
-import { findSampleDigest } from './compare-replicas.js';
+import { openDrillSite } from '../drills/routes.js';
+import { AGREED_KINDS, agreementStep } from './agreement-step.js';
 import type { Parts } from './feature.js';
+import { MemberWatch } from './member-watch.js';
+import { readCopies, type StoreCopy } from './read-copies.js';
 import { readReplication } from './read-replication.js';
+import { prepareRepair, REFUSALS, repairPlan } from './repair-plan.js';
 import { ReplicaChecker } from './replica-checker.js';
-import { DrStatusView, ReplicaDigest, type DrStatus } from './schemas.js';
+import { CopyView, DrStatusView, ReplicaDigest, type DrStatus } from './schemas.js';
 
 /** Three hours. Longer trends are a job for Prometheus. */
 const SAMPLES_MAX = 1080;
+const REPAIR_KIND = 'repairStore';
+
+const names = Type.Array(Type.String());
+const bound = Type.Optional(Type.Array(Type.Unsafe<SqlValue>({})));
+
+function viewOf(copy: StoreCopy): CopyView {
+  const { nodeId, state, leaderId, voterIds, newestCallWallMs, configChanges, rows, repair } = copy;
+  const facts = { nodeId, state, leaderId, voterIds, newestCallWallMs, configChanges, rows };
+  if ('method' in repair)
+    return { ...facts, method: repair.method, replacedNodeIds: repair.replacedIds, refusal: null };
+  const refusal = toFailure(REFUSALS[repair.refusal]({ node: repair.nodeId.toUpperCase() }));
+  return { ...facts, method: null, replacedNodeIds: [], refusal };
+}
+
+function findRepairId({ operations, clock }: Parts): string | null {
+  const latest = operations.own.find(({ kind }) => kind === REPAIR_KIND);
+  return latest !== undefined && clock.wallMs() - (latest.endedWallMs ?? Infinity) < HOUR_MS
+    ? latest.operationId
+    : null;
+}
 
 export function setUp(parts: Parts) {
-  const { live, schedule, clock } = parts;
+  const { live, commands, operations, schedule, clock } = parts;
   const checker = new ReplicaChecker(parts);
   const trend: DrStatus['trend'][number][] = [];
-  live.addAlarms(() => checker.alarms());
+  const watch = new MemberWatch();
+  const site = openDrillSite(parts);
+  operations.register(REPAIR_KIND, repairPlan(site));
+  operations.endWith(AGREED_KINDS, agreementStep(parts, checker));
+  live.addAlarms(() => [...watch.alarms, ...checker.alarms()]);
+  schedule({
+    name: 'store-members',
+    cron: '*/10 * * * * *',
+    run: async () => {
+      watch.observe(await commands.ask('node', 'storeMembers'), clock.monotonicMs());
+    },
+  });
   schedule({
     name: 'replica-check',
     scope: 'site',
@@ -33,7 +73,7 @@ export function setUp(parts: Parts) {
       await checker.refresh();
     },
   });
-  return { trend, checker };
+  return { trend, checker, site };
 }
 
 const route = routeWith<Parts, ReturnType<typeof setUp>>();
@@ -49,6 +89,7 @@ export const routes = {
       trend,
       check: checker.last ?? null,
       checkingTable: checker.table ?? null,
+      repairId: findRepairId(parts),
     }),
   }),
   'POST /api/dr-status/replica-check': route({
@@ -59,13 +100,41 @@ export const routes = {
       void checker.run();
     },
   }),
+  'GET /api/dr-status/copies': route({
+    summary: "Describe each node's copy of the store, and what a repair that keeps it would do",
+    access: OPERATOR_ROLES,
+    priority: 'essential',
+    response: Type.Object({ copies: Type.Array(CopyView) }),
+    handle: async ({ parts, checker }) => ({
+      copies: (await readCopies(parts, checker.last?.differences)).map(viewOf),
+    }),
+  }),
+  'POST /api/dr-status/repair': route({
+    summary: "Keep one node's copy of the store, and rebuild those that disagree with it, as an operation",
+    access: OPERATOR_ROLES,
+    body: Type.Object({ keptNodeId: SiteNodeSchema.properties.id }, strict),
+    response: Type.Object({ operationId: Type.String() }),
+    async handle({ parts, site, checker, operations, account, body }) {
+      const copies = await readCopies(parts, checker.last?.differences);
+      const { operationId } = await operations.start({
+        kind: REPAIR_KIND,
+        params: await prepareRepair(site, copies, body.keptNodeId),
+        participants: [account.name],
+        actor: account.accountId,
+      });
+      return { operationId };
+    },
+  }),
   'POST /api/peer/replica-digest': route({
-    summary: "Get the digest of a sample in this node's replica (node to node)",
+    summary: "Get the digest of a range of rows in this node's replica (node to node)",
     access: 'peer',
-    body: Type.Object({ sampleId: Type.String({ maxLength: 100 }) }, strict),
+    body: Type.Object(
+      { table: Type.String(), key: names, columns: names, from: bound, below: bound },
+      strict,
+    ),
     response: ReplicaDigest,
     handle: async ({ replicaOf, settings, body }) => ({
-      digest: await findSampleDigest(replicaOf(settings.node), body.sampleId),
+      digest: await digestRange(replicaOf(settings.node).port, body),
     }),
   }),
 };

@@ -14,11 +14,13 @@ const ReplicaCheckView = frozen(
     tables: Type.Array(
       Type.Object({
         name: Type.String(),
-        digests: Type.Record(Type.String(), Type.String(), { description: 'SHA-256, keyed by node ID.' }),
+        digests: Type.Record(Type.String(), Type.String(), {
+          description: 'Empty. Release 1.2 requires the field.',
+        }),
       }),
     ),
     differences: Type.Array(Type.Object({ nodeId: Type.String(), table: Type.String() })),
-    skippedNodeIds: Type.Array(Type.String(), { description: 'Replicas that did not answer in time.' }),
+    skippedNodeIds: Type.Array(Type.String(), { description: 'Replicas that could not be compared.' }),
     problem: nullable(Type.String({ description: 'Why the check ended early.' })),
   }),
 );
@@ -46,10 +48,39 @@ export const DrStatusView = frozen(
     trend: Type.Array(Type.Object({ wallMs: Type.Number(), ...RPO_FIELDS })),
     check: nullable(ReplicaCheckView),
     checkingTable: nullable(Type.String({ description: 'Set while this node runs a check.' })),
+    repairId: nullable(
+      Type.String({ description: 'The operation of a running or recent repair on this node.' }),
+    ),
   }),
 );
 
 export type DrStatus = Static<typeof DrStatusView>;
 
-export const ReplicaDigest = Type.Object({ digest: nullable(Type.String()) });
+export const CopyView = frozen(
+  Type.Object({
+    nodeId: Type.String(),
+    state: Type.Enum(['member', 'learner', 'outdated', 'stopped', 'unreachable']),
+    leaderId: Type.String({ description: 'Empty if this copy knows no leader.' }),
+    voterIds: Type.Array(Type.String()),
+    newestCallWallMs: nullable(Type.Number()),
+    configChanges: nullable(Type.Number()),
+    rows: Type.Array(Type.Object({ table: Type.String(), count: nullable(Type.Number()) })),
+    method: nullable(
+      Type.Enum(['rebuild', 'takeOver'], { description: 'What a repair that keeps this copy does.' }),
+    ),
+    replacedNodeIds: Type.Array(Type.String()),
+    refusal: nullable(
+      Type.Object({
+        code: Type.String(),
+        message: Type.String(),
+        action: Type.String(),
+        details: Type.Optional(Type.Record(Type.String(), Type.String())),
+      }),
+    ),
+  }),
+);
+
+export type CopyView = Static<typeof CopyView>;
+
+export const ReplicaDigest = Type.Object({ digest: Type.String() });
 export type ReplicaDigest = Static<typeof ReplicaDigest>;

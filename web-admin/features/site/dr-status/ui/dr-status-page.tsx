@@ -1,6 +1,7 @@
 /** Page that shows how far the DR site is behind, and what the layout does and does not guarantee. */
 import { Alert, Button, Card, Col, Row, Statistic } from 'antd';
 import type { ReactNode } from 'react';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { durationText } from '#web-admin/ui/clock.ts';
 import { codeText, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
 import { FactList, PageHead } from '#web-admin/ui/layout.tsx';
@@ -12,6 +13,7 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { OPERATION_READERS } from '../../../platform/operations/model/roles.ts';
 import type { DrStatus } from '../schemas.ts';
 import { LagChart } from './lag-chart.tsx';
+import { RepairCard } from './repair-card.tsx';
 import { ReplicaCheckCard } from './replica-check.tsx';
 
 const REFRESH_MS = 3000;
@@ -145,6 +147,11 @@ export default function DrStatusPage(): ReactNode {
             <Col span={24}>
               <ReplicaCheckCard status={status} reload={() => void query.refetch()} />
             </Col>
+            {hasRole(account, ...OPERATOR_ROLES) ? (
+              <Col span={24}>
+                <RepairCard operationId={status.repairId} reload={() => void query.refetch()} />
+              </Col>
+            ) : null}
           </Row>
         )}
       </QueryResult>

@@ -1,5 +1,5 @@
 /** Shows the last comparison of the replicas, and starts a new one. */
-import { Alert, Card, Collapse } from 'antd';
+import { Alert, Card } from 'antd';
 import type { ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
@@ -7,11 +7,8 @@ import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { DrStatus, ReplicaCheck } from '../schemas.ts';
-
-const DIGEST_LENGTH_SHOWN = 12;
 
 function Verdict({ check }: { readonly check: ReplicaCheck }): ReactNode {
   const { t, dateTime } = useTranslator();
@@ -24,6 +21,8 @@ function Verdict({ check }: { readonly check: ReplicaCheck }): ReactNode {
     ...skippedNodeIds.map((id) => t('replicaCheck.skipped', { node: id.toUpperCase() })),
     ...(problem === null ? [] : [problem]),
   ];
+  if (findings.length + tables.length === 0)
+    return <Alert type="info" showIcon title={t('replicaCheck.alone', { time })} />;
   if (findings.length === 0)
     return <Alert type="success" showIcon title={t('replicaCheck.equal', { time, count: tables.length })} />;
   return (
@@ -36,24 +35,6 @@ function Verdict({ check }: { readonly check: ReplicaCheck }): ReactNode {
       ))}
     />
   );
-}
-
-function Digests({ check: { tables, differences } }: { readonly check: ReplicaCheck }): ReactNode {
-  const t = useTexts();
-  type Row = ReplicaCheck['tables'][number];
-  const columnOf = (id: string) =>
-    column(id.toUpperCase(), ({ name, digests }: Row) => {
-      const differs = differences.some(({ nodeId, table }) => nodeId === id && table === name);
-      return (
-        <code className={differs ? 'bad-text' : undefined}>{digests[id]?.slice(0, DIGEST_LENGTH_SHOWN)}</code>
-      );
-    });
-  const columns: Column<Row>[] = [
-    column(t('replicaCheck.table'), 'name'),
-    ...Object.keys(tables[0]?.digests ?? {}).map(columnOf),
-  ];
-  const table = <DataTable rowKey="name" rows={tables} columns={columns} />;
-  return <Collapse ghost size="small" items={[{ label: t('replicaCheck.digests'), children: table }]} />;
 }
 
 export function ReplicaCheckCard(props: {
@@ -80,14 +61,7 @@ export function ReplicaCheckCard(props: {
     >
       <p className="hint">{t('replicaCheck.help')}</p>
       {notice}
-      {check === null ? (
-        <p>{t('replicaCheck.never')}</p>
-      ) : (
-        <>
-          <Verdict check={check} />
-          <Digests check={check} />
-        </>
-      )}
+      {check === null ? <p>{t('replicaCheck.never')}</p> : <Verdict check={check} />}
     </Card>
   );
 }
