@@ -13,12 +13,14 @@ export interface BenchArguments {
   readonly model?: string;
   /** For `hospital`: records as a new site does, instead of in G.711. */
   readonly usesDefaults?: true;
+  /** For the soak test `lifecycle`: a past release to install, such as 1.2. */
+  readonly release?: string;
 }
 
 export class BenchUsageError extends Error {}
 
 export const BENCH_USAGE =
-  'Usage: npm run bench -- <name> [--trials N] [--quick] [--json] [--clips FOLDER] [--model MODEL] [--defaults]   (soak: likewise)';
+  'Usage: npm run bench -- <name> [--trials N] [--quick] [--json] [--clips FOLDER] [--model MODEL] [--defaults]   (soak: likewise, and [--release VERSION])';
 
 const OPTIONS = {
   soak: { type: 'boolean' },
@@ -27,6 +29,7 @@ const OPTIONS = {
   json: { type: 'boolean' },
   clips: { type: 'string' },
   model: { type: 'string' },
+  release: { type: 'string' },
   defaults: { type: 'boolean' },
 } as const;
 
@@ -57,6 +60,7 @@ export function parseBenchArguments(args: readonly string[]): BenchArguments {
     json: values.json === true,
     ...(values.clips === undefined ? {} : { clips: values.clips }),
     ...(values.model === undefined ? {} : { model: values.model }),
+    ...(values.release === undefined ? {} : { release: values.release }),
     ...(values.defaults === true ? { usesDefaults: true } : {}),
   };
 }

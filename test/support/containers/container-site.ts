@@ -126,13 +126,13 @@ export class ContainerSite {
     return run(inNamespace(this.router, command), { clock, input, deadlineMs: 30_000 });
   }
 
-  /** Removes everything. The journals go to WARDLINE_LOG_ARCHIVE, if that is set. */
-  async stop(): Promise<void> {
+  /** Removes everything. The journals go to `archive`, by default WARDLINE_LOG_ARCHIVE if that is set. */
+  async stop(archive = logArchive): Promise<void> {
     await Promise.allSettled(this.#machines.map((machine) => machine.powerOff()));
-    if (logArchive !== undefined) {
-      await mkdir(logArchive, { recursive: true });
+    if (archive !== undefined) {
+      await mkdir(archive, { recursive: true });
       for (const machine of this.#machines)
-        await writeFile(`${logArchive}/${machine.name}.log`, await machine.readJournal().catch(String));
+        await writeFile(`${archive}/${machine.name}.log`, await machine.readJournal().catch(String));
     }
     await run(['ip', 'netns', 'delete', this.router], { clock });
     await rm(this.folder, { recursive: true, force: true });

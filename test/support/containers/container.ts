@@ -165,6 +165,19 @@ export class Container {
     };
   }
 
+  /** Runs a program of the host, such as curl, in the machine's network. */
+  runInNetwork(command: readonly string[]): Promise<string> {
+    return run(['nsenter', '-t', this.#initPid, '-n', ...command], {
+      clock: this.#options.clock,
+      deadlineMs: COMMAND_DEADLINE_MS,
+    });
+  }
+
+  /** Returns where the host sees a file of the running machine. */
+  pathOf(path: string): string {
+    return `/proc/${this.#initPid}/root${path}`;
+  }
+
   /** Returns the journal of all boots, also while the machine is off. */
   readJournal(): Promise<string> {
     const { folder, clock } = this.#options;

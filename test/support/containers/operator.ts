@@ -102,6 +102,7 @@ export class Operator {
     else await colleague.call('POST /api/session/first', { code, name, displayName: '陈杰', password: old });
     await colleague.#logIn(account);
     await colleague.call('POST /api/session/password', { old, password });
+    colleague.#login.password = password;
     return colleague;
   }
 

@@ -1,0 +1,146 @@
+/** Writes, calls and probes that go on whatever happens to the site, and the check of what they have seen. */
+import { randomUUID } from 'node:crypto';
+import type { BenchContext } from '#test/bench/frame.js';
+import { clock } from '#test/support/containers/container-site.js';
+import { SLOW } from '#test/support/containers/operator.js';
+import { scaledMs } from '#test/support/slowness.js';
+import { notYet, waitFor } from '#test/support/wait.js';
+import type { Callers } from './callers.js';
+import type { ChangingSite } from './changing-site.js';
+import {
+  listLostRows,
+  listSecondStores,
+  longestWaitMsOf,
+  type AcknowledgedRow,
+  type Commit,
+  type EmergencyCall,
+} from './checker.js';
+import type { Machine } from './machine.js';
+import { NODE_IDS } from './sequence.js';
+import type { StaffMember } from './staff-member.js';
+
+interface Parts extends Pick<BenchContext, 'log' | 'add' | 'signal'> {
+  readonly site: ChangingSite;
+  readonly callers: Callers;
+  readonly writer: StaffMember;
+  readonly staff: readonly StaffMember[];
+}
+
+const PAUSE_MS = {
+  write: 2000,
+  probe: 1500,
+  emergency: 3000,
+  reception: 20_000,
+  register: 10_000,
+  session: 10_000,
+};
+/** A change restarts services, and the installation guide says that new calls may then fail for some seconds. */
+const EMERGENCY_WAIT_MS_MAX = scaledMs(30_000);
+const CATCH_UP_MS = 60_000;
+
+export class Traffic {
+  readonly rows: AcknowledgedRow[] = [];
+  readonly commits: Commit[] = [];
+  readonly emergencies: EmergencyCall[] = [];
+  readonly #parts: Parts;
+  /** The last error of each activity. Errors are expected during a change. */
+  readonly #errors: Record<string, string> = {};
+  #checkedEmergencies = 0;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** Everything runs until the signal is aborted. */
+  start(): void {
+    const { site, callers, staff, log } = this.#parts;
+    for (const id of NODE_IDS) {
+      const onMachine = (work: (machine: Machine) => Promise<void>) => () =>
+        Promise.all(site.machines.filter(({ nodeId }) => nodeId === id).map(work));
+      void this.#repeat(
+        'write',
+        onMachine((machine) => this.#write(machine)),
+      );
+      void this.#repeat(
+        'probe',
+        onMachine((machine) => this.#probe(machine)),
+      );
+    }
+    void this.#repeat('emergency', async () => this.emergencies.push(await callers.callEmergency()));
+    void this.#repeat('reception', () => callers.callReception());
+    void this.#repeat('register', () => callers.register());
+    void this.#repeat('session', async () => {
+      for (const member of staff)
+        if (await member.restoreSession(site.panel)) log('  a user had to log in again');
+    });
+  }
+
+  /** A site that refused everything, or a probe that saw nothing, would violate no invariant. */
+  async untilServed(): Promise<void> {
+    const sinceMs = clock.monotonicMs();
+    const probe = () => {
+      const seen = {
+        hasWritten: this.rows.some(({ sentMs }) => sentMs > sinceMs),
+        hasLeader: this.commits.some(({ startMs, isFenced }) => startMs > sinceMs && !isFenced),
+        hasRung: this.emergencies.some(({ dialledMs, hasRung }) => dialledMs > sinceMs && hasRung),
+      };
+      return Object.values(seen).every(Boolean) || notYet({ ...seen, ...this.#errors });
+    };
+    await waitFor('the site takes writes and emergency calls', probe, {
+      ...SLOW,
+      signal: this.#parts.signal,
+    });
+  }
+
+  /** Returns the violations of the store's invariants. The replicas get some time to catch up. */
+  async checkStores(): Promise<readonly string[]> {
+    const { site, signal } = this.#parts;
+    const rows = [...this.rows];
+    const endMs = clock.monotonicMs() + scaledMs(CATCH_UP_MS);
+    for (;;) {
+      const lost = await Promise.all(site.machines.map((machine) => machine.readReplica())).then(
+        (replicas) => listLostRows(rows, replicas, site.losses),
+        (error: unknown) => [`a replica cannot be read: ${String(error)}`],
+      );
+      if (lost.length === 0 || signal.aborted || clock.monotonicMs() > endMs)
+        return [...listSecondStores(this.commits), ...lost];
+      await clock.sleep(SLOW.intervalMs);
+    }
+  }
+
+  /** Reports the emergency calls since the last check, and returns their violations. */
+  checkEmergencies(): readonly string[] {
+    const calls = this.emergencies.slice(this.#checkedEmergencies);
+    this.#checkedEmergencies = this.emergencies.findLastIndex(({ hasRung }) => hasRung) + 1;
+    const [waitMs, failed] = [longestWaitMsOf(calls), calls.filter(({ hasRung }) => !hasRung).length];
+    const text = `${String(failed)} of ${String(calls.length)} emergency calls rang no phone; longest wait ${waitMs.toFixed(0)} ms`;
+    this.#parts.log(`  ${text}`);
+    this.#parts.add('emergencyWait', waitMs / 1000);
+    this.#parts.add('emergencyRedials', failed);
+    return waitMs > EMERGENCY_WAIT_MS_MAX ? [text] : [];
+  }
+
+  async #write(panel: Machine): Promise<void> {
+    const ticket = { requestKey: randomUUID(), type: 'enquiry', department: 'reception', subject: '咨询' };
+    const sentMs = clock.monotonicMs();
+    const { ticketId } = await this.#parts.writer.call(panel, 'POST /api/tickets', ticket);
+    this.rows.push({ id: ticketId, sentMs, acknowledgedMs: clock.monotonicMs() });
+  }
+
+  async #probe(machine: Machine): Promise<void> {
+    const commit = await machine.findCommit();
+    if (commit !== undefined) this.commits.push(commit);
+  }
+
+  async #repeat(activity: keyof typeof PAUSE_MS, work: () => unknown): Promise<void> {
+    const { signal } = this.#parts;
+    while (!signal.aborted) {
+      try {
+        await clock.sleep(PAUSE_MS[activity], signal);
+        await work();
+      } catch (error) {
+        this.#errors[activity] = String(error);
+      }
+    }
+  }
+}
