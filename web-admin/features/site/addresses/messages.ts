@@ -44,8 +44,8 @@ export const messages = {
   },
   'addresses.phones': { en: 'Phones', zh: '话机' },
   'addresses.phonesTask': {
-    en: 'They must register at {addresses}. For provisioned phones, update DHCP option 66 and restart them. Change the server of the others by hand.',
-    zh: '须注册到 {addresses}。自动配置的话机：更新 DHCP 选项 66 后重启；其他话机：手工修改服务器地址。',
+    en: 'They must register at {addresses}. If they are provisioned from a host name, update DNS and restart them. Otherwise enter the new provisioning URL or server in each phone, and update DHCP option 66.',
+    zh: '须注册到 {addresses}。通过域名自动配置的话机，更新 DNS 后重启即可；其他话机须逐台填写新的配置 URL 或服务器地址，并更新 DHCP 选项 66。',
   },
   'addresses.carrier': { en: 'Carrier', zh: '运营商' },
   'addresses.carrierTask': {
