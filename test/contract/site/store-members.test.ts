@@ -68,6 +68,23 @@ spec('the members of the store', { deadlineMs: 300_000 }, (it) => {
     await ledger.assertOneStore(b, 'b');
   });
 
+  it('follows new addresses while the DR site serves, and after the failback', async (t) => {
+    const { a, b, d, ledger } = await open(t, 'pair+dr');
+    const move = async (nodes: readonly EpochNode[], voterIds: string): Promise<void> => {
+      for (const node of nodes) node.readdress();
+      await d.applySite();
+      await settle(d);
+      await ledger.assertOneStore(d, voterIds);
+    };
+    await d.control.promote('drill', true, true);
+    await d.control.advance('serving');
+    await settle(d);
+    await move([d], 'd');
+    await move([b], 'd');
+    await failBack(d);
+    await move([a], 'a b d');
+  });
+
   it('removes the first node after a drill, which takes the vote from the DR node', async (t) => {
     const { a, b, d, ledger } = await open(t, 'pair+dr');
     await d.control.promote('drill', true, true);
