@@ -39,7 +39,7 @@ async function replaceInKernel(state: Moves, node: NodeConfig, run: Run, isNew: 
   const route = await findDefaultRoute(run);
   if (route !== undefined && (route.device !== node.interface || route.gateway === wanted.gateway)) return;
   if (isNew || stale.length > 0 || route === undefined || moves.some((one) => one.gateway === route.gateway))
-    await run('ip', 'route', 'replace', 'default', 'via', wanted.gateway, ...device);
+    await run('ip', 'route', 'replace', 'default', 'via', wanted.gateway, ...device, 'proto', 'static');
 }
 
 /**
