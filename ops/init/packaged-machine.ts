@@ -152,7 +152,7 @@ async function ensureRelease(
   ] as const;
   // The restart ends the command as well as this process, which must not take that for a failure of the setup.
   await runCommand(restart, { clock, deadlineMs: DEADLINE_MS }).catch(() => undefined);
-  // If the command has failed, systemd restarts the service for this status.
+  // oxlint-disable-next-line no-restricted-properties -- If the command has failed, systemd restarts the service for this status.
   process.exit(1);
 }
 

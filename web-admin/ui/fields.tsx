@@ -63,7 +63,7 @@ export const PasswordField = fieldOf<InputProps>((props) => (
 ));
 
 /** A checkbox with its label beside it. */
-export function CheckboxField({ label, ...field }: FieldProps): ReactNode {
+export function CheckboxField({ label, ...field }: FieldProps & Pick<FormItemProps, 'preserve'>): ReactNode {
   return (
     <Field {...field} valuePropName="checked">
       <Checkbox>{label}</Checkbox>

@@ -37,13 +37,14 @@ async function open(t: TestContext, layout: 'pair' | 'pair+dr') {
     replicaOf: (id) => nodeOf(id).store,
     serve: async (_service, method, params, nodeId = 'a') => {
       const { storeControl } = nodeOf(nodeId);
-      return {
+      const methods: Record<string, () => Promise<unknown>> = {
         storeMembers: () => storeControl.listMembers(),
         storeIndex: () => storeControl.readIndex(String(params['nodeId'])),
         rebuildReplica: () => storeControl.rebuild(),
         takeOverStore: () => storeControl.takeOver(Number(params['epoch'])),
         settleStore: () => storeControl.settle(String(params['requiredId'])),
-      }[method]?.();
+      };
+      return methods[method]?.();
     },
   });
   t.defer(() => panel.operations.stop());

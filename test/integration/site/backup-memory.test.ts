@@ -39,6 +39,7 @@ spec('the memory of a backup', { deadlineMs: 280_000 }, (it) => {
       kind: 'archive',
       list: async (digit) => (file.sha256.startsWith(digit) ? [file] : []),
       open: async () => createReadStream(path),
+      listLocal: async () => new Set([file.sha256]),
       has: async () => true,
       add: async () => undefined,
     };

@@ -260,7 +260,6 @@ export async function startRecordingSite(t: TestContext, setup: PanelSetup = {})
     issue,
     storePart,
     addPart,
-    storePart,
     addTranscript,
     execute,
     pin,

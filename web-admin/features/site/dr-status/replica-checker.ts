@@ -91,7 +91,9 @@ export class ReplicaChecker {
     await this.refresh();
     const known = new Set(this.#last?.differences.map(({ table }) => table));
     const rangesOf = (table: string): number => (known.has(table) ? Infinity : QUICK_RANGES);
-    const check = await this.#compare(members, rangesOf, () => signal.throwIfAborted());
+    const check = await this.#compare(members, rangesOf, () => {
+      signal.throwIfAborted();
+    });
     signal.throwIfAborted();
     if (known.size + check.differences.length > 0) await this.#record(check);
     return check;
