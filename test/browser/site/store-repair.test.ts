@@ -43,7 +43,7 @@ spec('the database repair in the panel', { deadlineMs: 120_000 }, (it) => {
     await pages.goTo('dr-status');
     const dialog = page.getByRole('dialog');
     for (const [language, name, refusal] of [
-      ['zh', '查看副本并修复', '节点 A 上的数据库副本最新'],
+      ['zh', '查看副本并修复', '节点 A 上的配置最新'],
       ['en', 'Show copies and repair', 'node A has the newest copy'],
     ] as const) {
       await pages.setLanguage(language);

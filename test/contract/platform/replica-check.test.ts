@@ -160,7 +160,8 @@ spec('the replica check and the repair', { deadlineMs: 240_000 }, (it) => {
     mkdirSync(`${a.dataFolder}/raft`, { recursive: true });
     writeFileSync(`${a.dataFolder}/raft/peers.json`, JSON.stringify([{ id, address }]));
     await a.powerOn();
-    await write(a, 'DELETE FROM config_versions');
+    // As if the store had lost the configuration, and call control had written its own back.
+    await write(a, "UPDATE config_versions SET version = 8, created_by = 'repair'");
     await write(
       a,
       "REPLACE INTO calls (call_id, generation, revision, opened_wall_ms) VALUES ('late', 1, 1, 5000)",
@@ -203,7 +204,7 @@ spec('the replica check and the repair', { deadlineMs: 240_000 }, (it) => {
       await eventually('the alarm is raised', async () =>
         assert.equal(await site.alarms(), ['storeCopyLost A']),
       );
-      await assertRejects(site.repair('a'), /node B may have the only complete copy/);
+      await assertRejects(site.repair('a'), /node B has the only complete copy/);
       assert.equal((await site.repair('b')).at(-1)?.findings, { agreeingNodes: 'A, B' });
       assert.ok(existsSync(`${a.dataFolder}/raft.db`), 'the old directory is kept');
       await ledger.assertOneStore(a, 'a b');

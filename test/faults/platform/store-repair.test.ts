@@ -34,7 +34,7 @@ spec('the repair of the store', { deadlineMs: 300_000 }, (it) => {
       WAIT,
     );
 
-    await assertRejects(panel.post('dr-status/repair', { keptNodeId: 'a' }), /STORE_ONLY_COPY/);
+    await assertRejects(panel.post('dr-status/repair', { keptNodeId: 'a' }), /REPAIR_DISCARDS_ONLY/);
     const { operationId } = await panel.post<Operation>('dr-status/repair', { keptNodeId: 'b' });
     const { steps } = await waitFor(
       'the repair has ended',

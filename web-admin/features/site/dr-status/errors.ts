@@ -26,6 +26,20 @@ export const replicaErrors = defineErrors({
     status: 409,
     page: { zh: '节点 {nodes} 的数据与其他节点不一致：{tables}。请在“容灾恢复 → 灾备”页修复数据库。' },
   },
+  REPAIR_DISCARDS_ONLY: {
+    message: 'node {node} has the only complete copy that can be read',
+    action: 'Keep that copy.',
+    retryable: false,
+    status: 409,
+    page: { zh: '只有节点 {node} 上有可读取的完整副本，请保留该副本。' },
+  },
+  REPAIR_DISCARDS_NEWEST: {
+    message: 'node {node} has the newest copy of the configuration',
+    action: 'Keep that copy.',
+    retryable: false,
+    status: 409,
+    page: { zh: '节点 {node} 上的配置最新，请保留该节点的副本。' },
+  },
   REPAIR_OUTVOTED: {
     message: 'this copy differs from the majority, which is on nodes {node}',
     action: 'Keep the copy of one of those nodes.',

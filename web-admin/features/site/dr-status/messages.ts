@@ -126,6 +126,7 @@ export const messages = {
   'repair.start': { en: 'Start repair', zh: '开始修复' },
   'repair.keep': { en: 'Copy to keep', zh: '要保留的副本' },
   'repair.keepNode': { en: 'Node {node}', zh: '节点 {node}' },
+  'repair.refused': { en: 'Not available: {reason}', zh: '不可选：{reason}' },
   'repair.voters': { en: 'Voters', zh: '投票节点' },
   'repair.newestCall': { en: 'Newest CDR', zh: '最新话单' },
   'repair.configChanges': { en: 'Configuration changes', zh: '配置变更次数' },

@@ -13,8 +13,9 @@ export interface StoreCopy
 const TIMEOUT_MS = 8000;
 const COUNTED = ['calls', 'accounts'];
 const COUNTED_MAX = 8;
+/** Leaves out the versions with which call control refills an emptied store. */
 const CONFIG_CHANGES = `SELECT total(latest) AS value
-  FROM (SELECT max(version) AS latest FROM config_versions GROUP BY kind)`;
+  FROM (SELECT max(version) AS latest FROM config_versions WHERE created_by NOT IN ('setup', 'repair') GROUP BY kind)`;
 
 /** @throws RPC_UNREACHABLE if the node service is down. */
 export async function readCopies(

@@ -19,8 +19,8 @@ const POLL_INTERVAL_MS = 1000;
 
 export const REFUSALS = {
   incomplete: drErrors.STORE_COPY_INCOMPLETE,
-  onlyCopy: drErrors.STORE_ONLY_COPY,
-  newestCopy: drErrors.STORE_NEWEST_COPY,
+  onlyCopy: replicaErrors.REPAIR_DISCARDS_ONLY,
+  newestCopy: replicaErrors.REPAIR_DISCARDS_NEWEST,
   silent: drErrors.STORE_NODE_SILENT,
   noMajority: drErrors.STORE_NEEDS_MAJORITY,
   outvoted: replicaErrors.REPAIR_OUTVOTED,

@@ -29,7 +29,7 @@ function Copies({ copies }: { readonly copies: readonly CopyView[] }): ReactNode
         <b>{t('repair.keepNode', { node: nodeId.toUpperCase() })}</b>
         <div className="hint">
           {method === null ? null : t(`repair.method.${method}`, { nodes: listed(replacedNodeIds) })}
-          {refusal === null ? null : describeFailure(refusal, texts)}
+          {refusal === null ? null : t('repair.refused', { reason: describeFailure(refusal, texts) })}
         </div>
       </>
     ),

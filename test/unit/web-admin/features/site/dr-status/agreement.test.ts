@@ -1,4 +1,6 @@
 import { FakeClock } from '#cluster/base/clock.js';
+import { digestRange } from '#cluster/store/row-ranges.js';
+import type { StorePort } from '#cluster/store/store-port.js';
 import { toFailure } from '#ops/runner/execution.js';
 import { AGREED_KINDS, agreementStep } from '#web-admin/features/site/dr-status/agreement-step.js';
 import { compareReplicas } from '#web-admin/features/site/dr-status/compare-replicas.js';
@@ -86,6 +88,22 @@ spec('agreement between the members of the store', (it) => {
         'checkAgreement',
         kind,
       );
+  });
+
+  it('gives another panel the digest that it would compute for the same range', async () => {
+    const replica: StorePort = {
+      execute: async () => undefined,
+      query: async (statement) => [{ key_: '', row_: JSON.stringify(statement) }],
+    };
+    const { server, identity, headers } = await panelWith('peer')({ replicaOf: () => replica });
+    const range = { table: 'steps', key: ['call', 'step'], columns: ['note'], from: ['007', 7] };
+    const response = await server.inject({
+      method: 'POST',
+      url: '/api/peer/replica-digest',
+      payload: range,
+      headers: { ...headers(), authorization: `Bearer ${await identity.options.tokens.issuePeer()}` },
+    });
+    assert.equal(response.json(), { digest: await digestRange(replica, range) });
   });
 
   it('finds the majority for each table, and leaves out a replica that lags', async () => {
