@@ -173,7 +173,7 @@ const PANEL_IMPORTS = [
   CONTRACTS,
   `^cluster/.*${PORT}`,
   '^cluster/pki/(credentials|partner-signature|signature)[.]ts$',
-  '^cluster/store/(cdr/(call-numbers|rqlite-cdr-upkeep)|clock-guard|config/proven-settings|identity/account-trust|result-rows|retry-during-election|store|table-rows)[.]ts$',
+  '^cluster/store/(cdr/(call-numbers|rqlite-cdr-upkeep)|clock-guard|compare-replica|config/proven-settings|identity/account-trust|result-rows|retry-during-election|row-ranges|store|table-rows)[.]ts$',
   '^cluster/store/(archive|seals)/',
   '^cluster/jobs/',
   '^cluster/(archive|files|outbound|pdf|tabular)/',

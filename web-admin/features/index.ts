@@ -12,13 +12,13 @@ export { archive } from './platform/archive/feature.js';
 export { audit } from './platform/audit/feature.js';
 export { seals } from './platform/seals/feature.js';
 
-export { drStatus } from './site/dr-status/feature.js';
 export { drills } from './site/drills/feature.js';
 export { machines } from './site/machines/feature.js';
 export { network } from './site/network/feature.js';
 export { hardware } from './site/hardware/feature.js';
 export { membership } from './site/membership/feature.js';
 export { addresses } from './site/addresses/feature.js';
+export { drStatus } from './site/dr-status/feature.js';
 export { promotion } from './site/promotion/feature.js';
 export { backups } from './site/backups/feature.js';
 export { upgrade } from './site/upgrade/feature.js';

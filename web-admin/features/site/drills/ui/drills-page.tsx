@@ -23,7 +23,7 @@ import {
 } from '../../../platform/operations/ui/operation-progress.tsx';
 import { ReportButtons } from '../../../platform/operations/ui/report-buttons.tsx';
 import { useOperationTexts } from '../../../platform/operations/ui/use-operation-texts.ts';
-import { TwoPeople } from '../../dr-status/ui/two-people.tsx';
+import { TwoPeople } from './two-people.tsx';
 import type { DrillView } from '../schemas.ts';
 import { HistoryChart } from './history-chart.tsx';
 import { ScheduleDialog, scheduleText } from './schedule-dialog.tsx';

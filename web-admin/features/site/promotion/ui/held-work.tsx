@@ -10,7 +10,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
-import { TwoPeople } from '../../dr-status/ui/two-people.tsx';
+import { TwoPeople } from '../../drills/ui/two-people.tsx';
 import type { HeldView } from '../schemas.ts';
 
 type Held = HeldView['held'][number];

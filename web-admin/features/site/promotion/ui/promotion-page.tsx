@@ -9,7 +9,7 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { OperationPreview, OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
 import type { PromotionView } from '../schemas.ts';
 import { HeldWork } from './held-work.tsx';
-import { TwoPeople } from '../../dr-status/ui/two-people.tsx';
+import { TwoPeople } from '../../drills/ui/two-people.tsx';
 import { TwoPeopleHelp } from '../../../platform/accounts/ui/confirmations.tsx';
 
 interface Props {
