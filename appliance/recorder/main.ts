@@ -18,6 +18,7 @@ import { openServiceNotify } from '#cluster/base/service-notify.js';
 import { implement, type Client } from '#cluster/base/contract.js';
 import type { KeyVaultContract } from '#cluster/contracts/key-vault.js';
 import { RECORDER_CONTRACT, type RecorderStatus } from '#cluster/contracts/recorder.js';
+import { PARTNER_KEYS_CONTRACT } from '#cluster/contracts/recorder-replication.js';
 import { JobRunner } from '#cluster/jobs/job.js';
 import { encryptSegment } from '#cluster/openpgp/segment.js';
 import { expiresWallMsOf, followCredentials, type Credentials } from '#cluster/pki/credentials.js';
@@ -66,7 +67,26 @@ interface RecorderContext extends Configs {
   readonly credentials: Credentials | undefined;
 }
 
-function createKeySupply({ site, node, credentials, clock, log }: RecorderContext): KeySupply {
+type PartnerContract = MirrorContract & typeof PARTNER_KEYS_CONTRACT;
+
+function connectToPartner({ site, own, credentials }: RecorderContext): Client<PartnerContract> | undefined {
+  const partner = findPartner(site, own.id);
+  return (
+    partner &&
+    credentials &&
+    mtlsClient<PartnerContract>({
+      credentials,
+      peer: { service: 'recorder', hostId: partner.id },
+      address: partner.address,
+      port: site.ports.recorder,
+      deadlineMs: MIRROR_DEADLINE_MS,
+    })
+  );
+}
+
+function createKeySupply(context: RecorderContext): KeySupply {
+  const { site, node, credentials, clock, log } = context;
+  const partner = connectToPartner(context);
   const vaults = new Map(
     vaultsOf(site).map(({ id, hostId, address }) => [
       id,
@@ -88,6 +108,7 @@ function createKeySupply({ site, node, credentials, clock, log }: RecorderContex
   return new KeySupply({
     vaultIds: [...vaults.keys()],
     fetchCertificates: async (vaultId) => (await getVault(vaultId)('certificates')).encryption,
+    borrowCertificates: partner && ((vaultId) => partner('cachedCertificates', { vaultId })),
     fetchSm2Key: async (vaultId, fingerprint) =>
       (await getVault(vaultId)('sm2Key', { fingerprint })).publicKey,
     folder: `${recorderFiles(node).folder}/certificates`,
@@ -97,22 +118,11 @@ function createKeySupply({ site, node, credentials, clock, log }: RecorderContex
 }
 
 function createMirrorSender(context: RecorderContext, capture: Capture, processId: string): MirrorSender {
-  const { site, own, credentials, clock } = context;
-  const partner = findPartner(site, own.id);
   return new MirrorSender({
-    partner:
-      partner &&
-      credentials &&
-      mtlsClient<MirrorContract>({
-        credentials,
-        peer: { service: 'recorder', hostId: partner.id },
-        address: partner.address,
-        port: site.ports.recorder,
-        deadlineMs: MIRROR_DEADLINE_MS,
-      }),
+    partner: connectToPartner(context),
     takeUpdates: () => capture.takeUpdates(),
     processId,
-    clock,
+    clock: context.clock,
   });
 }
 
@@ -123,13 +133,19 @@ function rtpEndpointsOf({ site, own }: RecorderContext): RtpEndpoints {
 }
 
 /** Recording does not depend on this server, so a failure to listen is only retried. */
-function servePeers(context: RecorderContext, archive: Archive, onMirror: MirrorReplica['receive']): void {
+function servePeers(
+  context: RecorderContext,
+  archive: Archive,
+  keys: KeySupply,
+  onMirror: MirrorReplica['receive'],
+): void {
   const { site, own, credentials, clock, log } = context;
   if (credentials === undefined) return;
   const partnerId = findPartner(site, own.id)?.id;
   const mirror = implement(
-    MIRROR_CONTRACT,
+    { ...MIRROR_CONTRACT, ...PARTNER_KEYS_CONTRACT },
     {
+      cachedCertificates: ({ vaultId }) => keys.findCached(vaultId) ?? null,
       mirror: (params) => {
         onMirror(params);
         return { done: true as const };
@@ -255,7 +271,7 @@ async function main(): Promise<void> {
     invalidParam,
   );
   const admin = await serveRpc(recorderFiles(node).socket, methods, 0o660);
-  servePeers(context, archive, (params) => {
+  servePeers(context, archive, keys, (params) => {
     replica.receive(params);
     wake();
   });

@@ -84,3 +84,9 @@ export const REPLICATION_CONTRACT = {
 };
 
 export type ReplicationContract = typeof REPLICATION_CONTRACT;
+
+/** Only for the partner's recorder. */
+export const PARTNER_KEYS_CONTRACT = {
+  /** Returns the public encryption certificates that this recorder last had from a vault, as JSON. */
+  cachedCertificates: method({ vaultId: text(64) }).returns<string | null>(),
+};

@@ -37,6 +37,11 @@ interface SmState {
 export interface KeySupplyOptions {
   readonly vaultIds: readonly string[];
   readonly fetchCertificates: (vaultId: string) => Promise<Certificates>;
+  /**
+   * Asks the partner's recorder for its `findCached`. A new machine can then record while its only vault waits for the
+   * custodians. The partner gains nothing by lying, because it receives this node's audio anyway.
+   */
+  readonly borrowCertificates?: ((vaultId: string) => Promise<string | null>) | undefined;
   readonly fetchSm2Key: (vaultId: string, fingerprint: string) => Promise<string>;
   /** Where the certificates are cached, so that recording starts even if no vault answers. */
   readonly folder: string;
@@ -94,6 +99,11 @@ export class KeySupply {
     return key;
   }
 
+  /** Returns a vault's certificates as JSON. */
+  findCached(vaultId: string): string | undefined {
+    return this.#cached.get(vaultId);
+  }
+
   get profile(): CryptoProfile {
     return this.#sm.profile;
   }
@@ -149,9 +159,18 @@ export class KeySupply {
         if (!this.#problems.has(vaultId))
           log.info({ vaultId, problem }, 'cannot refresh the certificates of a vault; retrying');
         this.#problems.set(vaultId, problem);
+        // The alarm about the vault covers a failure of this too.
+        if (!this.#recipients.has(vaultId)) await this.#borrow(vaultId).catch(() => undefined);
       }
       await clock.sleep(this.#recipients.has(vaultId) ? REFRESH_MS : RETRY_MS);
     }
+  }
+
+  async #borrow(vaultId: string): Promise<void> {
+    const text = await this.#options.borrowCertificates?.(vaultId);
+    if (typeof text !== 'string') return;
+    this.#adopt(vaultId, await this.#readRecipients(vaultId, JSON.parse(text) as Certificates));
+    await this.#cache(vaultId, text);
   }
 
   #lackingSm2Key(recipients: ReadonlyMap<RetentionClass, Recipient>): readonly Recipient[] {

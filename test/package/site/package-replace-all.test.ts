@@ -154,6 +154,8 @@ spec('a site whose machines are all replaced', (it, before) => {
     await machines.a.powerOff();
     await waitForOnlyCopies('a', []);
     await replace('a');
+    const findKeys = () => machines.a.run('find /var/lib/wardline -path "*/certificates/a.json" | grep .');
+    await waitFor("the new recorder has the vault's public keys from its partner", findKeys, SLOW);
     await restoreKeys(t, 'a');
     await waitForCopyOn('a');
   });

@@ -25,7 +25,7 @@ class SupplyClock extends FakeClock {
   }
 }
 
-async function openSupply(folder: string, vaults: ReadonlyMap<string, SoftwareVault>) {
+async function openSupply(folder: string, vaults: ReadonlyMap<string, SoftwareVault>, partner?: KeySupply) {
   const clock = new SupplyClock();
   const supply = new KeySupply({
     vaultIds: ['v', 'd'],
@@ -35,6 +35,7 @@ async function openSupply(folder: string, vaults: ReadonlyMap<string, SoftwareVa
         ? Promise.reject(new Error('connection refused'))
         : Promise.resolve({ emergency: text, outpatient: text, inpatient: text });
     },
+    borrowCertificates: async (vaultId) => partner?.findCached(vaultId) ?? null,
     fetchSm2Key: () => Promise.reject(new Error('the international profile needs no SM2 key')),
     folder,
     clock,
@@ -52,6 +53,25 @@ function fingerprintsOf(vaults: ReadonlyMap<string, SoftwareVault>): string[] {
 }
 
 spec('session key supply', (it) => {
+  it("records on a new machine with its partner's certificates, until the vault has its own", async (t) => {
+    const folder = await mkdtemp(`${tmpdir()}/wardline-keys-`);
+    t.defer(() => rm(folder, { recursive: true }));
+    const before = new Map([['v', await createSoftwareVault('v', VALIDITY)]]);
+    const partner = await openSupply(`${folder}/b`, before);
+    const vaults = new Map<string, SoftwareVault>();
+    const { clock, fingerprints, codes } = await openSupply(`${folder}/a`, vaults, partner.supply);
+    await clock.pass(20_000);
+    assert.equal(codes(), ['recordingVaultMissing']);
+    assert.equal(await fingerprints(), fingerprintsOf(before));
+
+    vaults.set('v', await createSoftwareVault('v', VALIDITY));
+    const own = fingerprintsOf(vaults);
+    await clock.pass(30_000);
+    vaults.clear();
+    await clock.pass(30_000);
+    assert.equal(await fingerprints(), own);
+  });
+
   it('follows vaults that appear, rotate, disappear and expire', async (t) => {
     const folder = await mkdtemp(`${tmpdir()}/wardline-keys-`);
     t.defer(() => rm(folder, { recursive: true }));

@@ -147,8 +147,8 @@ export const messages = {
     zh: '请两名保管人分别在 {other} 和 {node} 的控制台选择“Key vault → Pin the other vault”。重新加密将在十分钟内开始，进度见“密钥”页。',
   },
   'vaultStep.onlyVault': {
-    en: 'Until then, no recording can be played, and a new node does not record its calls.',
-    zh: '在此之前无法播放任何录音，新节点上的通话也不会被录音。',
+    en: 'Until then, no recording can be played, and a new node without a partner does not record its calls.',
+    zh: '在此之前无法播放任何录音，没有对端节点的新节点上的通话也不会被录音。',
   },
   'operationStep.forgetCopies': {
     en: 'Remove {node} from the index of the recordings',
