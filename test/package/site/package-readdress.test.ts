@@ -35,6 +35,7 @@ spec('new addresses for installed nodes', (it, before) => {
 
   async function readdress(request: Omit<Body<'POST /api/addresses/changes'>, 'location'>): Promise<void> {
     const { state, steps } = await operator.readdress({ location: 'site', ...request });
+    process.stdout.write(`${steps.map(({ id, durationMs = 0 }) => `${id} ${durationMs} ms`).join(', ')}\n`);
     assert.is(state, 'passed', JSON.stringify(steps));
   }
 
