@@ -29,7 +29,7 @@ import { planServices } from '#firmware-config/services/plan-services.js';
 import { CALLS_USER } from '#firmware-config/services/plan-telephony.js';
 import { repairSnapshot } from './repair-snapshot.js';
 import { findStoredLeftovers } from './stored-leftovers.js';
-import { takeOwnAddress } from './own-address.js';
+import { repeatDuplicateCheck, takeOwnAddress } from './own-address.js';
 import { planRestarts } from './plan-restarts.js';
 import {
   isRenewalDue,
@@ -153,6 +153,7 @@ async function applyState(state: SiteState, node: NodeConfig, run: Run, clock: C
   await run('systemctl', 'reload-or-restart', PACKET_FILTER);
 
   const restarts = planRestarts(planServices(state.site, node), paths);
+  await repeatDuplicateCheck(state, node);
   await run('systemctl', 'reset-failed', 'wardline-*');
   // A service that fails must not have the others restarted again at every retry.
   if (restarts.length > 0) await run('systemctl', 'restart', '--no-block', ...restarts);

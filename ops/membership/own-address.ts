@@ -1,12 +1,14 @@
 /** Gives this machine the address that the site config names, once the site has moved it (ADR 129). */
-import { replaceFile } from '#cluster/base/durable-file.js';
+import { rm } from 'node:fs/promises';
+import { findFileText, replaceFile } from '#cluster/base/durable-file.js';
 import { findHostNetwork, withoutPrefix } from '#firmware-config/derive/network.js';
 import { readNetwork } from '#firmware-config/load/read-network.js';
 import { networkSettingsPath } from '#firmware-config/paths/host-files.js';
+import { vrrpFiles } from '#firmware-config/paths/vrrp-files.js';
 import { NETWORKD_PREFIX, renderNetwork } from '#firmware-config/render/machine-network.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { findDefaultRoute, readLinks, type Run } from './read-links.js';
-import { StateFile, type FormerAddresses, type SiteState } from './state-files.js';
+import { isApplied, proposalFile, StateFile, type FormerAddresses, type SiteState } from './state-files.js';
 
 type Moves = Pick<SiteState, 'site' | 'moved'>;
 
@@ -72,4 +74,15 @@ export async function takeOwnAddress(state: Moves, node: NodeConfig, run: Run): 
     await replaceInKernel(state, node, run, true).finally(() => run('systemctl', 'start', ...NETWORKD));
   }
   await done.write(changeId);
+}
+
+/**
+ * A node that boots during a change of addresses finds its service address on a partner that it does not recognise, and is
+ * refused as a duplicate until its next boot (reject-duplicate-node.ts). This has the check repeated until the change is applied.
+ */
+export async function repeatDuplicateCheck(state: SiteState, node: NodeConfig): Promise<void> {
+  const proposal = await proposalFile(node).find();
+  if (proposal?.revision !== state.revision - 1 || (await isApplied(node, state))) return;
+  const { verdict } = vrrpFiles(node);
+  if ((await findFileText(verdict)) !== '') await rm(verdict, { force: true });
 }

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { RealClock } from '#cluster/base/clock.js';
+import { findFileText, replaceFile } from '#cluster/base/durable-file.js';
 import type { InvitationRequest } from '#cluster/contracts/membership.js';
 import type { Credentials } from '#cluster/pki/credentials.js';
 import { mtlsClient } from '#cluster/pki/mtls-rpc.js';
@@ -12,6 +13,7 @@ import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
 import { planSite } from '#ops/membership/grow-site.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
+import { vrrpFiles } from '#firmware-config/paths/vrrp-files.js';
 import { createClusterCa, issueCertificate } from '#firmware-config/secrets/cluster-ca.js';
 import { planServices } from '#firmware-config/services/plan-services.js';
 import { machineAddressMethods } from '#ops/addresses/machine-addresses.js';
@@ -26,6 +28,7 @@ import type { PeerContract } from '#ops/membership/contract.js';
 import { requestAdmission, type JoinOptions } from '#ops/membership/join-client.js';
 import { createJoinKey, signClaim } from '#ops/membership/join-key.js';
 import { MembershipService } from '#ops/membership/membership-service.js';
+import { repeatDuplicateCheck } from '#ops/membership/own-address.js';
 import { planRestarts } from '#ops/membership/plan-restarts.js';
 import { planRemoval } from '#ops/membership/shrink-site.js';
 import {
@@ -34,6 +37,8 @@ import {
   issueFiles,
   mapKeys,
   membersOf,
+  outcomeFile,
+  proposalFile,
   revokedFile,
   stateFile,
   toPublicPem,
@@ -341,6 +346,23 @@ spec('joining a site', (it) => {
 });
 
 spec('a change of addresses', { deadlineMs: 30_000 }, (it) => {
+  it('has a node that was refused as a duplicate checked again, but only until it has moved', async (t) => {
+    const { a, site } = await openSite(t);
+    const node = { ...a.node, paths: { ...a.node.paths, run: a.node.paths.data } };
+    const state = { ...(await stateFile(node).get()), revision: 2 };
+    const verdictAfter = async (verdict: string) => {
+      await replaceFile(vrrpFiles(node).verdict, verdict);
+      await repeatDuplicateCheck(state, node);
+      return findFileText(vrrpFiles(node).verdict);
+    };
+    assert.is(await verdictAfter('refused'), 'refused');
+    await proposalFile(node).write({ revision: 1, site });
+    await outcomeFile(node).write({ revision: 2, problem: 'keepalived has failed' });
+    assert.equal([await verdictAfter('refused'), await verdictAfter('')], [undefined, '']);
+    await outcomeFile(node).write({ revision: 2 });
+    assert.is(await verdictAfter('refused'), 'refused');
+  });
+
   it('reaches a machine that was off when the only node that it knows moved', async (t) => {
     const { a, site, panel, credentials, opened, open, join } = await openSite(t);
     const v = await makeMachine(t, 'v');
