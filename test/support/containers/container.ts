@@ -84,6 +84,8 @@ export class Container {
   readonly #options: ContainerOptions;
   #running: { readonly child: ChildProcess; readonly ended: Promise<unknown> } | undefined;
   #initPid = '';
+  /** The router's end of the network cable. */
+  #port = '';
 
   constructor(options: ContainerOptions) {
     this.name = options.name;
@@ -97,11 +99,12 @@ export class Container {
     for (const path of [`${folder}/disk`, `${folder}/work`, `${folder}/root`, controlGroup])
       await mkdir(path, { recursive: true });
     bootCount += 1;
+    this.#port = `port${String(bootCount)}`;
     const namespaces = ['--pid', '--mount', '--net', '--uts', '--ipc', '--cgroup'];
     const [program, ...args] = diesWithParent([
       ...['sh', '-c', 'echo $$ > "$0/cgroup.procs" && exec "$@"', controlGroup],
       ...['unshare', ...namespaces, '--fork', '--kill-child', 'sh', '-c', BOOT, 'sh'],
-      ...[folder, image, shared, name, address, router, `port${String(bootCount)}`],
+      ...[folder, image, shared, name, address, router, this.#port],
     ]);
     const child = spawn(program, args, { stdio: ['ignore', 'ignore', 'pipe'], detached: true });
     let output = '';
@@ -125,6 +128,9 @@ export class Container {
     this.#running = undefined;
     // In a real power cut, no process lives to see that systemd has gone.
     await writeFile(`${this.#options.controlGroup}/cgroup.freeze`, '1');
+    // Closing sockets keep the network namespace alive, and it would go on answering ARP. A failed boot has left no port.
+    const { router, clock } = this.#options;
+    await run(['ip', '-n', router, 'link', 'delete', this.#port], { clock }).catch(() => undefined);
     child.kill('SIGKILL');
     await ended;
     const remove = () => removeControlGroup(this.#options.controlGroup).then(() => true);
