@@ -30,7 +30,7 @@ import type { Connector } from '#cluster/outbound/connector.js';
 import { openConnector } from '#cluster/outbound/open-connector.js';
 import { readCredentials, type Credentials } from '#cluster/pki/credentials.js';
 import { mtlsClient } from '#cluster/pki/mtls-rpc.js';
-import { isIsolated } from '#cluster/site-role/site-role-monitor.js';
+import { isStoreClosed } from '#cluster/site-role/site-role-monitor.js';
 import { BatchingWriter } from '#cluster/store/batching-writer.js';
 import { RqliteRecordUpkeep } from '#cluster/store/cdr/rqlite-cdr-upkeep.js';
 import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
@@ -462,7 +462,7 @@ async function main(): Promise<void> {
     site,
     login: storeLogin(node, 'admin'),
     memberFile: storeMemberFile(node),
-    isClosed: () => isIsolated(siteRoleFile(node)),
+    isClosed: () => isStoreClosed(siteRoleFile(node)),
     clock,
   });
   const changes = new ChangeFeed(store, STORE_TIMEOUT_MS).start(clock);

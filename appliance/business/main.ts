@@ -11,7 +11,7 @@ import { serveRpc } from '#cluster/base/local-rpc.js';
 import { openLog } from '#cluster/base/log.js';
 import { openServiceNotify } from '#cluster/base/service-notify.js';
 import { openConnector } from '#cluster/outbound/open-connector.js';
-import { findSiteRole, isDrSending } from '#cluster/site-role/site-role-monitor.js';
+import { findSiteRole, isDrSending, isStoreClosed } from '#cluster/site-role/site-role-monitor.js';
 import { ChangeFeed } from '#cluster/store/changes.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import { openStore } from '#cluster/store/open-store.js';
@@ -46,7 +46,7 @@ async function main(): Promise<void> {
   const roleFile = siteRoleFile(node);
   const isServing = (): boolean =>
     own.location === 'dr' ? isDrSending(roleFile) : findSiteRole(roleFile) === 'full';
-  const isClosed = (): Promise<boolean> => Promise.resolve(findSiteRole(roleFile) !== 'full');
+  const isClosed = (): Promise<boolean> => isStoreClosed(roleFile);
   // The signal uses the number of the node link's TCP port, over UDP.
   const endpointOf = ({ address }: { address: string }) => ({ address, port: site.ports.nodeLink });
   const peers = site.nodes.filter(

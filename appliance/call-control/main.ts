@@ -24,7 +24,12 @@ import type { SipEngineContract } from '#cluster/contracts/sip-engine.js';
 import { JobRunner, type Changes } from '#cluster/jobs/job.js';
 import { RedisLiveRecords } from '#cluster/live-state/redis-live-records.js';
 import type { RelayRecords } from '#cluster/live-state/relay-records.js';
-import { findSiteRole, isDrServing, isIsolated } from '#cluster/site-role/site-role-monitor.js';
+import {
+  findSiteRole,
+  isDrServing,
+  isIsolated,
+  isStoreClosed,
+} from '#cluster/site-role/site-role-monitor.js';
 import { ApprovedExamples } from '#cluster/store/approved-examples.js';
 import { ChangeFeed } from '#cluster/store/changes.js';
 import { dispatchSettingsOf } from '#firmware-config/derive/dispatch-settings.js';
@@ -342,7 +347,7 @@ async function openDurable(
     site,
     login: storeLogin(node, 'calls'),
     memberFile: storeMemberFile(node),
-    isClosed: () => isIsolated(siteRoleFile(node)),
+    isClosed: () => isStoreClosed(siteRoleFile(node)),
     clock,
   });
   const changes = new ChangeFeed(database).start(clock);

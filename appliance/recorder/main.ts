@@ -24,7 +24,7 @@ import { encryptSegment } from '#cluster/openpgp/segment.js';
 import { expiresWallMsOf, followCredentials, type Credentials } from '#cluster/pki/credentials.js';
 import { createMtlsServer, mtlsClient } from '#cluster/pki/mtls-rpc.js';
 import { coveredMsOf } from '#cluster/recording/timeline.js';
-import { isIsolated } from '#cluster/site-role/site-role-monitor.js';
+import { isStoreClosed } from '#cluster/site-role/site-role-monitor.js';
 import { ChangeFeed } from '#cluster/store/changes.js';
 import { profileJob } from '#cluster/store/crypto-profile.js';
 import { openStore } from '#cluster/store/open-store.js';
@@ -203,7 +203,7 @@ async function main(): Promise<void> {
     site,
     login: storeLogin(node, 'recorder'),
     memberFile: storeMemberFile(node),
-    isClosed: () => isIsolated(siteRoleFile(node)),
+    isClosed: () => isStoreClosed(siteRoleFile(node)),
     clock,
   });
   const archive = await openArchive({ site, node, store, credentials, captureStatus, clock, log });

@@ -100,6 +100,14 @@ export function isIsolated(file: string): Promise<boolean> {
   return Promise.resolve((findSiteRole(file) ?? 'full') !== 'full');
 }
 
+/**
+ * Returns whether writes to the store are forbidden. They also are until the role is known: two nodes that boot after a
+ * promotion elect a leader of their outdated store seconds before their node services have started. Never rejects.
+ */
+export function isStoreClosed(file: string): Promise<boolean> {
+  return Promise.resolve(findSiteRole(file) !== 'full');
+}
+
 export class SiteRoleMonitor {
   readonly #options: SiteRoleMonitorOptions;
   #role: SiteRole = 'isolated';

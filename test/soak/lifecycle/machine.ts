@@ -1,6 +1,6 @@
 /** An installed node, whose store is observed and disturbed from outside the product. */
 import { readFile } from 'node:fs/promises';
-import { isIsolated } from '#cluster/site-role/site-role-monitor.js';
+import { isStoreClosed } from '#cluster/site-role/site-role-monitor.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';
 import { clock } from '#test/support/containers/container-site.js';
 import type { Container } from '#test/support/containers/container.js';
@@ -45,7 +45,7 @@ export class Machine {
   async findCommit(): Promise<Commit | undefined> {
     const leadership = await this.#findLeadership();
     if (leadership === undefined) return undefined;
-    const readFence = () => isIsolated(this.container.pathOf(SITE_ROLE_FILE));
+    const readFence = () => isStoreClosed(this.container.pathOf(SITE_ROLE_FILE));
     const wasFenced = await readFence();
     const startMs = clock.monotonicMs();
     const { error } = await this.#query('SELECT 1', 'strong');

@@ -6,7 +6,12 @@ import { openLog } from '#cluster/base/log.js';
 import type { DrRole } from '#cluster/site-role/decide-site-role.js';
 import { FIRST_EPOCH } from '#cluster/dr/epoch-state.js';
 import { serveDrQueries, DrQueryClient } from '#cluster/site-role/dr-query.js';
-import { findSiteRole, isIsolated, SiteRoleMonitor } from '#cluster/site-role/site-role-monitor.js';
+import {
+  findSiteRole,
+  isIsolated,
+  SiteRoleMonitor,
+  isStoreClosed,
+} from '#cluster/site-role/site-role-monitor.js';
 import { findFreePort } from '#test/support/free-port.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
@@ -69,6 +74,7 @@ spec('site role monitor', (it) => {
   it('publishes the role at once, and again when the DR site responds', async (t) => {
     const node = await Node.make(t);
     assert.is(await isIsolated(node.file), false, 'no role has been published');
+    assert.is(await isStoreClosed(node.file), true, 'the store may belong to an earlier epoch');
     const monitor = await node.start(t);
     assert.is(await isIsolated(node.file), true);
     assert.ok(monitor.isolatedSinceWallMs);
@@ -97,6 +103,7 @@ spec('site role monitor', (it) => {
     node.isPartnerFull = false;
     assert.is((await node.start(t)).siteRole, 'full');
     assert.is(await isIsolated(node.file), false);
+    assert.is(await isStoreClosed(node.file), false);
   });
 
   it('assumes the full role if an older release has run since boot', async (t) => {
