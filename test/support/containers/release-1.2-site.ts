@@ -117,6 +117,8 @@ export async function startRelease12Site(t: TestContext, agents: number) {
   const upgrade = async (): Promise<void> => {
     const { state, steps } = await operator.waitForOperation(await startUpgrade());
     assert.is(state, 'passed', JSON.stringify(steps.filter(({ failure }) => failure !== undefined)));
+    // Release 1.2, which has started the operation, does not know this step.
+    assert.is(steps.find(({ id }) => id === 'checkAgreement')?.state, 'done');
   };
 
   /** Neither release has taken the other's writes for forgeries. */
