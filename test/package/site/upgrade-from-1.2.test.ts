@@ -95,7 +95,7 @@ spec('an upgrade from 1.2', { deadlineMs: 480_000 }, (it, before) => {
 
   it('keeps the package for a spare, although 1.2 deletes the upload', async () => {
     for (const machine of [site.a, site.b])
-      await machine.run(`cmp /opt/wardline/package.deb ${site.current.path}`);
+      assert.is(await machine.run(`cmp /opt/wardline/package.deb ${site.current.path}`), '');
   });
 
   it('reports no forged row', () => site.assertSealsIntact());
