@@ -63,6 +63,8 @@ export interface EpochState {
    */
   readonly mustHoldWork?: boolean;
   readonly salvage?: SalvageReport;
+  /** If the epoch began with a takeover: the Raft ID that its sole voter had before. */
+  readonly takenOverBy?: string;
   /** The epoch began with a takeover that lost no acknowledged write, so no unfinished work is held. */
   readonly isLossless?: boolean;
   /** The primary node of a single site has yet to receive its vote from the DR node. */
@@ -105,6 +107,8 @@ export interface EpochReport extends EpochState {
   readonly raftId?: string;
   /** That member started empty, and has not been found equal to the leader's yet. */
   readonly isLearner?: boolean;
+  /** The state that this node will enter as soon as another node has left the current epoch for it. */
+  readonly proposal?: EpochState;
   /** What an operation on this node asks of another node. */
   readonly takeOver?: StoreTakeOver;
   /** The outdated replica is open, and its records are being merged. */

@@ -12,7 +12,7 @@ import type { Log } from '../base/log.js';
 import type { EpochReport, EpochState, PeerStatus, StoreTakeOver } from '../contracts/node-service.js';
 import type { RqliteClient } from '../store/rqlite-client.js';
 import type { EpochFile } from './epoch-file.js';
-import { decideAfterReport, decideForLayout, isLaunchCurrent, raftIdOf } from './epoch-state.js';
+import { decideAfterQuery, decideForLayout, isLaunchCurrent, raftIdOf } from './epoch-state.js';
 import { HOLD_UNFINISHED, planEndMerge } from './held-work.js';
 import type { LaunchedMember, MemberFiles } from './member-files.js';
 import { salvageRecords } from './salvage.js';
@@ -43,6 +43,7 @@ export interface EpochKeeperOptions {
 const POLL_INTERVAL_MS = 1500;
 /** Long enough that one lost query does not make a peer look dead. */
 const SILENCE_MS = 6000;
+const PROPOSAL_MS = 3 * POLL_INTERVAL_MS;
 const WORK_INTERVAL_MS = 500;
 /** Longer than rqlited may take to stop. */
 const RESTART_INTERVAL_MS = 15_000;
@@ -59,6 +60,7 @@ export class EpochKeeper {
   /** The launch line under which the store was last found ready. */
   #readyLaunch: string | undefined;
   #request: { readonly takeOver: StoreTakeOver; readonly untilMs: number } | undefined;
+  #proposal: EpochState | undefined;
   #member: LaunchedMember | undefined;
   #isMerging = false;
   #problem: string | undefined;
@@ -94,6 +96,7 @@ export class EpochKeeper {
       ...(request !== undefined && clock.monotonicMs() < request.untilMs
         ? { takeOver: request.takeOver }
         : {}),
+      ...(this.#proposal && { proposal: this.#proposal }),
       ...(this.#member && { raftId: this.#member.raftId, isLearner: this.#member.isLearner }),
       ...(this.#isMerging ? { isMerging: true } : {}),
       ...(this.#problem === undefined ? {} : { problem: this.#problem }),
@@ -126,6 +129,20 @@ export class EpochKeeper {
     return nodeId === own.id ? this.report() : peer && this.query(peer);
   }
 
+  /** Offers the other nodes the next epoch for a few seconds. Returns whether this node has entered it. */
+  async propose(next: EpochState): Promise<boolean> {
+    const { file, topology, clock } = this.#options;
+    if (topology.peers.length === 0) await file.update((state) => (state.epoch < next.epoch ? next : state));
+    const endMs = clock.monotonicMs() + PROPOSAL_MS;
+    this.#proposal = next;
+    while (file.state.epoch < next.epoch && clock.monotonicMs() < endMs) {
+      await clock.sleep(WORK_INTERVAL_MS);
+      await Promise.all(topology.peers.map((peer) => this.query(peer)));
+    }
+    this.#proposal = undefined;
+    return file.state.epoch >= next.epoch;
+  }
+
   /** Passes an operation's request on with the next reports. The panels cannot reach each other without a store. */
   requestTakeOver(takeOver: StoreTakeOver): void {
     this.#request = { takeOver, untilMs: this.#options.clock.monotonicMs() + SILENCE_MS };
@@ -146,15 +163,18 @@ export class EpochKeeper {
     const clockAheadMs = report.wallMs === 0 ? 0 : Math.round(report.wallMs - clock.wallMs());
     this.#heard.set(peer.id, { report, atMs: clock.monotonicMs(), clockAheadMs });
     const before = file.state;
+    const self = {
+      nodeId: topology.own.id,
+      raftId: this.#member?.raftId,
+      isSingle: topology.isSingle === true,
+    };
     try {
-      await file.update((state) =>
-        decideAfterReport(state, report, peer.location === 'dr', topology.isSingle),
-      );
+      await file.update((state) => decideAfterQuery(state, report, self, peer.location === 'dr'));
     } catch (error) {
       this.#noteProblem(error);
     }
     const { epoch, isFenced } = file.state;
-    if (epoch > before.epoch)
+    if (epoch > before.epoch && file.state.storeMode === 'salvage')
       log.warn({ epoch }, 'the store of this node is outdated; joining the new epoch');
     if (isFenced !== before.isFenced) onFenceChanged(isFenced);
     return report;

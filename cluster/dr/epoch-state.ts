@@ -12,7 +12,7 @@
  * In the single layout the DR node ends a failback as a replica, so that the primary node is the only voter again.
  */
 import { epochPorts, renderJoinFlags, salvagePorts, type StoreTopology } from '../base/epoch-ports.js';
-import type { DrPhase, EpochState } from '../contracts/node-service.js';
+import type { DrPhase, EpochReport, EpochState } from '../contracts/node-service.js';
 
 /** Whether the primary site may serve the hospital while the DR site is in this phase. */
 export function isPrimarySiteActive(phase: DrPhase): boolean {
@@ -50,8 +50,12 @@ export function decideAfterReport(
       isFenced: isFromDrNode ? isFenced : other.isFenced,
       replicatedWallMs: isNext ? other.replicatedWallMs : 0,
       ...(isNext && other.isLossless === true ? { isLossless: true } : {}),
+      ...(other.takenOverBy === undefined ? {} : { takenOverBy: other.takenOverBy }),
     };
   }
+  // This node was promoted without having heard of a takeover, so two stores have this epoch. The serving one prevails.
+  if (own.storeMode === 'sole' && own.takenOverBy === undefined && other.takenOverBy !== undefined)
+    return { ...own, epoch: own.epoch + 1 };
   // The DR node itself, when it has been rebuilt, follows the voters of the primary site.
   const mayVote = isFromDrNode
     ? other.phase === 'returning' || !isFenced
@@ -59,6 +63,47 @@ export function decideAfterReport(
   const storeMode = own.storeMode === 'replica' && mayVote ? 'voter' : own.storeMode;
   if (isSingle && storeMode !== own.storeMode) return { ...own, isFenced, storeMode, mustJoin: true };
   return storeMode === own.storeMode && isFenced === own.isFenced ? own : { ...own, isFenced, storeMode };
+}
+
+/** Returns the state in which a node is the sole voter of the next epoch. */
+export function planTakeOver(state: EpochState, raftId: string, isLossless: boolean): EpochState {
+  const isServing = state.phase !== 'waiting';
+  return {
+    ...state,
+    epoch: state.epoch + 1,
+    storeMode: 'sole',
+    isFenced: false,
+    replicatedWallMs: 0,
+    takenOverBy: raftId,
+    isLossless,
+    isDrill: isServing && state.isDrill === true,
+    mustHoldWork: !isLossless || (isServing && state.mustHoldWork === true),
+  };
+}
+
+/**
+ * Adds the two halves of a takeover to `decideAfterReport`. The other nodes leave the old epoch first, and the node that
+ * takes over follows when it hears so. In the other order it could lose power in between, and return with an outdated
+ * copy that outranks the store in use.
+ * @param self.raftId Undefined until rqlited has been started.
+ */
+export function decideAfterQuery(
+  own: EpochState,
+  report: EpochReport,
+  self: { readonly nodeId: string; readonly raftId: string | undefined; readonly isSingle: boolean },
+  isFromDrNode: boolean,
+): EpochState {
+  const { proposal, takenOverBy } = report;
+  if (report.epoch === own.epoch + 1 && takenOverBy?.split('.')[0] === self.nodeId) {
+    if (self.raftId === undefined) return own;
+    if (self.raftId === takenOverBy) return planTakeOver(own, takenOverBy, report.isLossless === true);
+  }
+  return decideAfterReport(
+    own,
+    proposal?.epoch === own.epoch + 1 ? proposal : report,
+    isFromDrNode,
+    self.isSingle,
+  );
 }
 
 /** Returns the state of a node whose site may have gained or lost machines since the state was saved. */

@@ -5,6 +5,7 @@ import type { RqliteClient } from '../store/rqlite-client.js';
 import { describeMembers } from './describe-members.js';
 import type { EpochFile } from './epoch-file.js';
 import type { EpochKeeper } from './epoch-keeper.js';
+import { planTakeOver } from './epoch-state.js';
 import { drErrors } from './errors.js';
 import type { MemberFiles } from './member-files.js';
 import { assertDispensable, checkTakeOver, decideSettlement, type StoreCopy } from './raft-members.js';
@@ -15,8 +16,9 @@ export interface StoreControlOptions {
   readonly nodes: readonly { readonly id: string; readonly location: string }[];
   readonly file: EpochFile;
   readonly members: MemberFiles;
-  readonly keeper: Pick<EpochKeeper, 'findReport' | 'requestTakeOver'>;
+  readonly keeper: Pick<EpochKeeper, 'findReport' | 'propose' | 'requestTakeOver'>;
   readonly storeOf: (nodeId: string) => RqliteClient;
+  readonly restartStore: () => Promise<unknown>;
 }
 
 const STATUS_TIMEOUT_MS = 1500;
@@ -41,10 +43,15 @@ export class StoreControl {
 
   /**
    * Checks that the site can do without the store of a machine that is switched off.
-   * @throws STORE_ONLY_COPY
+   * @throws STORE_ONLY_COPY, STORE_NEEDS_MAJORITY
    */
   async checkLoss(hostId: string): Promise<void> {
-    assertDispensable(await this.#survey(({ id }) => id !== hostId), hostId);
+    const { nodes } = this.#options;
+    const others = await this.#survey(({ id }) => id !== hostId);
+    assertDispensable(others, hostId);
+    // No takeover could make up for the revoked vote.
+    if (layoutOf(nodes) === 'two-two-one' && !others.some(({ status }) => status?.state === 'Leader'))
+      throw drErrors.STORE_NEEDS_MAJORITY();
   }
 
   /**
@@ -69,26 +76,25 @@ export class StoreControl {
   /**
    * Starts the next epoch with this node as its sole voter. The other nodes then merge their records and rejoin.
    * @param epoch The epoch to end. Nothing happens if it has ended already.
-   * @throws STORE_NEEDS_MAJORITY, DR_EPOCH_FILE, and the errors of `checkTakeOver`.
+   * @throws STORE_NEEDS_MAJORITY, STORE_NOT_SETTLED, DR_EPOCH_FILE, and the errors of `checkTakeOver`.
    */
   async takeOver(epoch: number): Promise<void> {
-    const { nodeId, nodes, file } = this.#options;
-    if (layoutOf(nodes) === 'two-two-one') throw drErrors.STORE_NEEDS_MAJORITY();
+    const { nodeId, nodes, file, keeper, restartStore } = this.#options;
     const copies = await this.#survey();
-    await file.update((state) => {
-      if (state.epoch !== epoch) return state;
-      const isLossless = checkTakeOver(copies, nodeId);
-      return {
-        ...state,
-        epoch: epoch + 1,
-        storeMode: 'sole',
-        isFenced: false,
-        replicatedWallMs: 0,
-        isLossless,
-        isDrill: state.phase !== 'waiting' && state.isDrill === true,
-        mustHoldWork: !isLossless || (state.phase !== 'waiting' && state.mustHoldWork === true),
-      };
-    });
+    const own = copies.find((one) => one.nodeId === nodeId)?.status;
+    if (layoutOf(nodes) === 'two-two-one') {
+      // A leader that has moved can rejoin from its new address once another node leads.
+      const hasMoved = own?.state === 'Leader' && !own.members.some(({ address }) => address === own.address);
+      if (!hasMoved) throw drErrors.STORE_NEEDS_MAJORITY();
+      await restartStore();
+    } else if (file.state.epoch === epoch) {
+      const next = planTakeOver(file.state, own?.raftId ?? '', checkTakeOver(copies, nodeId));
+      if (!(await keeper.propose(next)))
+        throw drErrors.STORE_NOT_SETTLED({
+          node: nodeId,
+          problem: 'no other node has followed its takeover',
+        });
+    }
   }
 
   /**

@@ -246,7 +246,7 @@ function inputChain(site: Site, node: NodeConfig, network: NetworkSettings): str
   const isFull = role === 'full';
   const onlyMedia = isFull && hasOneAddress(site, node) ? ` udp dport ${rtpPorts(site)}` : '';
   const raftOfEpochs = `${String(rqliteRaft)}-${String(lastEpochRaftPort(rqliteRaft))}`;
-  const voterPorts = isFull ? [rqliteHttp, raftOfEpochs, nodeLink, recorder] : [rqliteHttp, rqliteRaft];
+  const voterPorts = isFull ? [rqliteHttp, raftOfEpochs, nodeLink, recorder] : [rqliteHttp, raftOfEpochs];
   return [
     '  chain input {',
     '    type filter hook input priority filter; policy drop;',

@@ -31,12 +31,13 @@ export const membershipErrors = defineErrors({
     },
   },
   SITE_CHANGE_FENCED: {
-    message: 'this node is fenced while the DR node {hostId} serves the hospital',
-    action: "Add, replace or remove the machine in the DR node's panel. Nothing was changed.",
+    message: 'this node is fenced while the DR site serves the hospital',
+    action:
+      "Add, replace or remove the machine in the DR node's panel. If the DR node is dead, two people must first end the fence on the Nodes page. Nothing was changed.",
     retryable: false,
     status: 409,
     page: {
-      zh: '灾备站点正在提供服务，本节点已隔离。请在灾备节点的管理面板中添加、更换或移除主机。未做任何更改。',
+      zh: '灾备站点正在提供服务，本节点已隔离。请在灾备节点的管理面板中添加、更换或移除主机。如灾备节点已损坏，须先由两人在“节点”页面解除隔离。未做任何更改。',
     },
   },
   ROTATION_HOST_NOT_READY: {

@@ -1,6 +1,13 @@
 /** The decisions about epochs. test/contract/platform/store-epochs.test.ts runs them against rqlited. */
 import type { EpochState } from '#cluster/contracts/node-service.js';
-import { decideAfterReport, FIRST_EPOCH, isLaunchCurrent, renderLaunch } from '#cluster/dr/epoch-state.js';
+import {
+  decideAfterQuery,
+  decideAfterReport,
+  planTakeOver,
+  FIRST_EPOCH,
+  isLaunchCurrent,
+  renderLaunch,
+} from '#cluster/dr/epoch-state.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const SERVING: EpochState = {
@@ -135,5 +142,40 @@ spec('the launch line of rqlited', (it) => {
       [`${before} -raft-non-voter`, before, after].map((line) => isLaunchCurrent(line, before)),
       [false, true, false],
     );
+  });
+});
+
+spec('an interrupted takeover', (it) => {
+  const proposal = planTakeOver(FIRST_EPOCH, 'a.0.old', true);
+  const hear = (nodeId: string, raftId: string | undefined, own: EpochState, other: object) =>
+    decideAfterQuery(
+      own,
+      { ...FIRST_EPOCH, wallMs: 0, isStoreReady: true, ...other },
+      { nodeId, raftId, isSingle: false },
+      false,
+    );
+  const followed = hear('b', 'b', FIRST_EPOCH, { proposal });
+
+  it('is completed after a power cut only if another node has left the old epoch', () => {
+    assert.equal([followed.epoch, followed.storeMode], [1, 'salvage']);
+    assert.is(hear('a', 'a.0.old', FIRST_EPOCH, {}), FIRST_EPOCH);
+    assert.is(hear('a', undefined, FIRST_EPOCH, followed), FIRST_EPOCH);
+    assert.equal(hear('a', 'a.0.old', FIRST_EPOCH, followed), proposal);
+  });
+
+  it('is not completed by the next machine of that name', () => {
+    assert.is(hear('a', 'a.0.new', FIRST_EPOCH, followed).storeMode, 'salvage');
+  });
+
+  it('gives way to a promotion that has taken the same epoch', () => {
+    const promoted = hear(
+      'd',
+      'd.1',
+      { ...FIRST_EPOCH, epoch: 1, storeMode: 'sole', phase: 'serving' },
+      proposal,
+    );
+    const outdated = hear('a', 'a.1.old', proposal, promoted);
+    assert.equal([promoted.storeMode, outdated.storeMode, outdated.epoch], ['sole', 'salvage', 2]);
+    assert.is(hear('d', 'd.2', promoted, outdated), promoted);
   });
 });

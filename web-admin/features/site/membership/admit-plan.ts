@@ -63,7 +63,13 @@ class Admission {
       }),
     ];
     return [
-      step('checkAdmission', () => this.#host('checkAdmission', { invitationId: this.#invitationId })),
+      step('checkAdmission', async () => {
+        const findings = await this.#host('checkAdmission', { invitationId: this.#invitationId });
+        // A site that shrank while the DR site served has left that phase in the lease, which a second DR node would obey.
+        if (this.#params['joinKind'] === 'dr')
+          await this.#site.store.write([["UPDATE site_lease SET phase = 'waiting'"]]);
+        return findings;
+      }),
       ...(mayInterrupt === 'true' ? [] : [waitForIdleStep(this.#site)]),
       ...hosts.map((hostId): Step => ({
         ...step(`configureHost:${hostId}`, (context) => this.#configure(hostId, hosts, context)),

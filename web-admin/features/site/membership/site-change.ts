@@ -26,14 +26,13 @@ const IDLE_WAIT_MS = 600_000;
 const POLL_INTERVAL_MS = 500;
 
 /**
- * A fenced node cannot write to the store, so its operation would fail after the point of no return. It may still replace
- * or remove a DR node that has died.
+ * A fenced node cannot write to the store, so its operation would fail after the point of no return. A DR node that does
+ * not respond may be serving behind a broken WAN, so two people must end the fence before it is replaced or removed.
  * @throws SITE_CHANGE_FENCED
  */
 export function assertMayChangeHere({ node, nodes }: SiteSnapshot): void {
-  const serving = nodes.find(({ isDrServing, state }) => isDrServing && state === 'fresh');
-  if (serving !== undefined && nodes.some(({ nodeId, isFenced }) => nodeId === node && isFenced))
-    throw membershipErrors.SITE_CHANGE_FENCED({ hostId: serving.nodeId });
+  if (nodes.some(({ nodeId, isFenced }) => nodeId === node && isFenced))
+    throw membershipErrors.SITE_CHANGE_FENCED();
 }
 
 export function waitForIdleStep(site: DrillSite): Step {

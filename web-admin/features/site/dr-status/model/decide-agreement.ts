@@ -64,7 +64,8 @@ export function findDisagreement(members: readonly StoreMember[]): Disagreement 
       : { code: 'storeSplit', nodeIds: idsOf([leader, ...others]).toSorted() };
   }
   const voterIds = live[0]?.voterIds ?? [];
-  const nodeIds = idsOf(members.filter(isLost)).filter((id) => voterIds.includes(id));
+  // This includes a voter that has left the site, in a removal that was interrupted.
+  const nodeIds = voterIds.filter((id) => !members.some((one) => one.nodeId === id && !isLost(one)));
   return nodeIds.length > 0 && 2 * nodeIds.length >= voterIds.length
     ? { code: 'storeCopyLost', nodeIds }
     : undefined;

@@ -31,6 +31,7 @@ const SCENES: readonly (readonly [string, Nodes, string?])[] = [
   ['a sole voter that has overtaken its partner', SPLIT, 'storeSplit'],
   ['two leaders', { ...HEALTHY, b: { leaderId: 'b' } }, 'storeSplit'],
   ['other voters at the same index', { ...HEALTHY, b: { voters: 'ab', nonVoters: 'd' } }, 'storeSplit'],
+  ['a voter that has left the site', { a: { ...LEADERLESS, voters: 'ab' } }, 'storeCopyLost'],
   ['a pair with a stopped store', { a: LEADERLESS, b: { down: 'rqlited' } }, 'storeCopyLost'],
 ];
 

@@ -62,13 +62,13 @@ spec('the last step of an admission', (it) => {
 });
 
 spec('a change of the machines while the DR site serves', (it) => {
-  it("must be made in the DR node's panel, unless that node has died", () => {
+  it("must be made in the DR node's panel, also while that node does not respond", () => {
     const check = (node: string, state: string) => () => {
       const nodes = [FENCED_AND_ALONE, { ...D, isDrServing: true, state }];
       assertMayChangeHere({ node, nodes } as unknown as SiteSnapshot);
     };
-    assert.throws(check('a', 'fresh'), /DR node d serves/);
+    assert.throws(check('a', 'fresh'), /is fenced/);
     check('d', 'fresh')();
-    check('a', 'silent')();
+    assert.throws(check('a', 'silent'), /is fenced/);
   });
 });
