@@ -1,5 +1,5 @@
 /** One store of a pair is emptied under a call, and repaired from the panel of that very node (docs/adr/0127). */
-import { run } from '#ops/tooling/lab/shell.js';
+import { diesWithParent, run } from '#ops/tooling/lab/shell.js';
 import type { Operation } from '#ops/runner/plan.js';
 import { labSite } from '#ops/tooling/lab/example-site.js';
 import type { CopyView } from '#web-admin/features/site/dr-status/schemas.js';
@@ -23,7 +23,9 @@ spec('the repair of the store', { deadlineMs: 300_000 }, (it) => {
     await calls.talk('a', '8005');
     await calls.fillQueue();
     const panel = await PanelSession.logIn(box, NODE_ADDRESSES['a']!, 'operations');
-    await run(await box.commandOn('a', ['rm', '/var/lib/wardline/rqlite/raft.db']), { clock });
+    await run(diesWithParent(await box.commandOn('a', ['rm', '/var/lib/wardline/rqlite/raft.db'])), {
+      clock,
+    });
     await box.killService('a', 'rqlited');
     await waitFor(
       'the panel offers the repair',
