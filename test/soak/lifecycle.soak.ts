@@ -3,6 +3,7 @@
  * promotions and failbacks, with pauses and power cuts, under writes and calls. A trial is one step of the sequence.
  */
 import { randomBytes } from 'node:crypto';
+import { setMaxListeners } from 'node:events';
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import { UaFarm } from '#ops/tooling/lab/ua-farm.js';
@@ -108,6 +109,8 @@ export async function run(outer: BenchContext): Promise<void> {
     // The journals have the time of day.
     log: (line) => outer.log(`${new Date().toTimeString().slice(0, 8)} ${line}`),
   };
+  // Every activity of the traffic sleeps on it.
+  setMaxListeners(20, context.signal);
   outer.log(`WARDLINE_SEED=${seed}`);
   await withCleanUp(async (defer) => {
     const containers = await ContainerSite.start();
