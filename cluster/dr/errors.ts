@@ -84,6 +84,16 @@ export const drErrors = defineErrors({
       zh: '节点 {node} 的数据库尚未就绪（技术细节：{problem}）。请在“节点”页面检查该节点及其网络，节点会自动重试。',
     },
   },
+  DR_REPLICA_INCOMPLETE: {
+    message:
+      "the DR node's new replica never caught up, so the primary site has the only complete copy of the store",
+    action:
+      'Bring a primary node back if you can. Otherwise promote with the override, and then restore a backup.',
+    retryable: false,
+    page: {
+      zh: '灾备节点的新副本尚未完成同步，数据库唯一完整的副本在主站点。请尽量恢复一个主站点节点；否则请强制切换，再从备份恢复。',
+    },
+  },
   DR_NO_QUORUM: {
     message: 'the DR site has no quorum, which promotion and failback need in the two-two-one layout',
     action: 'Restore the witness or another node. The DR site keeps its present role meanwhile.',

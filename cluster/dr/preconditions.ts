@@ -17,7 +17,8 @@ export function assertIsDrNode({ nodeId, isDrNode, layout, peers }: DrStatus): v
 
 /**
  * A failback that has lost its quorum may be replaced by a new promotion.
- * @throws DR_ALREADY_PROMOTED, DR_DISK_FULL, DR_NO_QUORUM, DR_SITE_ANSWERS, STORE_COPY_INCOMPLETE, and the errors of `assertIsDrNode`.
+ * @throws DR_ALREADY_PROMOTED, DR_DISK_FULL, DR_NO_QUORUM, DR_SITE_ANSWERS, DR_REPLICA_INCOMPLETE,
+ *   STORE_COPY_INCOMPLETE, and the errors of `assertIsDrNode`.
  */
 export function assertMayPromote(status: DrStatus, isOverride: boolean): void {
   const { own, peers, hasLeader, storeBytes, freeBytes } = status;
@@ -37,9 +38,10 @@ export function assertMayPromote(status: DrStatus, isOverride: boolean): void {
     ...(hasLeader && !isAutomatic ? ['the store has a quorum'] : []),
   ];
   if (evidence.length > 0 && !isOverride) throw drErrors.DR_SITE_ANSWERS({ evidence: evidence.join(', ') });
+  if (isAutomatic || own.isLearner !== true) return;
   // Part of the store is better than none, but must not replace a complete one that is running.
-  if (evidence.length > 0 && !isAutomatic && own.isLearner === true)
-    throw drErrors.STORE_COPY_INCOMPLETE({ node: status.nodeId });
+  if (evidence.length > 0) throw drErrors.STORE_COPY_INCOMPLETE({ node: status.nodeId });
+  if (!isOverride) throw drErrors.DR_REPLICA_INCOMPLETE();
 }
 
 export type RejoinState = 'silent' | 'outdated' | 'merging' | 'catchingUp' | 'replica' | 'voter';

@@ -44,6 +44,12 @@ function planTrial(site: Site, next: Site, { nodeId, interface: device }: NodeCo
   };
 }
 
+/** Returns how far this machine has come in trying exactly this result of `planAddresses`. */
+export async function findPassed(node: NodeConfig, next: Site): Promise<'trial' | 'probe' | undefined> {
+  const proposal = await proposalFile(node).find();
+  return JSON.stringify(proposal?.site) === JSON.stringify(next) ? proposal?.passed : undefined;
+}
+
 /** The handlers ignore `hostId`. `openMembership` sends a request for another machine to that machine. */
 export function machineAddressMethods(options: MachineAddressOptions): Handlers<MachineAddressContract> {
   const { node, network, openFirewall } = options;
@@ -73,8 +79,11 @@ export function machineAddressMethods(options: MachineAddressOptions): Handlers<
       for (const { id, address } of hostsOf(next))
         if (address !== getHost(site, id).address) await openFirewall(address);
       const trial = planTrial(site, next, node);
-      if (trial.network === undefined && trial.newAddresses.length === 0) return { isReady: true };
-      return network.runTrial(params.changeId, trial);
+      const isUnchanged = trial.network === undefined && trial.newAddresses.length === 0;
+      const result = isUnchanged ? { isReady: true } : await network.runTrial(params.changeId, trial);
+      if (result.isReady)
+        await proposalFile(node).write({ revision: params.revision, site: next, passed: 'trial' });
+      return result;
     },
     async probeAddresses(params) {
       const { site, next } = await plan(params);
@@ -92,6 +101,8 @@ export function machineAddressMethods(options: MachineAddressOptions): Handlers<
         ),
       );
       const [fault] = faults.flat();
+      if (fault === undefined && (await findPassed(node, next)) === 'trial')
+        await proposalFile(node).write({ revision: params.revision, site: next, passed: 'probe' });
       return { ...(fault && { fault }) };
     },
     endAddressTrial: ({ changeId }) => network.endTrial(changeId).then(() => null),

@@ -12,6 +12,7 @@ import type { NodeConfig } from '#firmware-config/schema/node.js';
 import type { MembershipService } from '../membership/membership-service.js';
 import { getFullState, stateFile } from '../membership/state-files.js';
 import { addressErrors } from './errors.js';
+import { findPassed } from './machine-addresses.js';
 import { getLocation, listFormerAddresses, listLocations, planAddresses } from './plan-addresses.js';
 
 /** Validates everything that `wardline apply` will, because a revision cannot be taken back. */
@@ -51,6 +52,12 @@ export function siteAddressMethods(
         if (moved.some((one) => one.changeId === changeId)) return undefined;
         if (state.revision !== revision) throw addressErrors.ADDRESSES_OUTDATED();
         const site = await planValidSite(node, state.site, request);
+        // The panel's word is not enough for a change that could cut the site off.
+        if ((await findPassed(node, planAddresses(state.site, request))) !== 'probe')
+          throw addressErrors.ADDRESS_TRIAL_FAILED({
+            hostId: node.nodeId,
+            problem: 'no trial of them has passed',
+          });
         return { site, moved: [...moved, ...listFormerAddresses(state.site, site, changeId)] };
       });
       return null;

@@ -129,9 +129,13 @@ export const outcomeFile = (node: NodeConfig): StateFile<ApplyOutcome> => new St
 /** It exists once a member has told this machine that it was replaced. */
 export const revokedFile = (node: NodeConfig): StateFile<true> => new StateFile(node, 'revoked');
 
+interface Proposal extends Pick<SiteState, 'revision' | 'site'> {
+  /** `trial`: the new addresses were free and the gateway answered. `probe`: the other machines answered too. */
+  readonly passed?: 'trial' | 'probe';
+}
+
 /** The site config that may follow `revision`. A machine that misses a change of addresses finds the others by it. */
-export const proposalFile = (node: NodeConfig): StateFile<Pick<SiteState, 'revision' | 'site'>> =>
-  new StateFile(node, 'proposal');
+export const proposalFile = (node: NodeConfig): StateFile<Proposal> => new StateFile(node, 'proposal');
 
 export async function isApplied(node: NodeConfig, { revision }: SiteState): Promise<boolean> {
   const outcome = await outcomeFile(node).find();

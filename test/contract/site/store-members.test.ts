@@ -130,12 +130,13 @@ spec('the members of the store', { deadlineMs: 300_000 }, (it) => {
     await ledger.assertOneStore(a, 'a');
   });
 
-  it('promotes a DR node that has received nothing, if nothing else is left', async (t) => {
+  it('promotes a DR node that has received nothing only with the override', async (t) => {
     const { a, d } = await open(t, 'single');
     await a.powerOff();
     await replace(t, d);
     await eventually('rqlited runs', () => d.store.raftStatus(1000));
-    await d.control.promote('fire', false);
+    await assertRejects(d.control.promote('fire', false), /only complete copy/);
+    await d.control.promote('fire', true);
     await Ledger.create(d);
   });
 });

@@ -1,5 +1,6 @@
 /** Joining and replacing hosts, with real host services on loopback addresses. Only `wardline apply` is left out. */
 import { once } from 'node:events';
+import { createServer } from 'node:net';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { RealClock } from '#cluster/base/clock.js';
@@ -386,6 +387,14 @@ spec('a change of addresses', { deadlineMs: 30_000 }, (it) => {
     t.defer(() => server.close().closeAllConnections());
     assert.equal(await machine.probeAddresses(change), {});
     const { commitAddresses } = siteAddressMethods(a.node, moved.service);
+    const own = machineAddressMethods({ node: a.node, network, openFirewall: done });
+    const vault = createServer((socket) => socket.destroy());
+    await once(vault.listen(site.ports.host, '127.77.0.41'), 'listening');
+    t.defer(() => vault.close());
+    for (const step of [own.probeAddresses, own.tryAddresses, own.probeAddresses]) {
+      await assertRejects(async () => commitAddresses(change), /no trial of them has passed/);
+      await step(change);
+    }
     await commitAddresses(change);
     await commitAddresses(change);
     await assertRejects(async () => commitAddresses({ ...change, changeId: 'two' }), /has changed since/);

@@ -74,7 +74,7 @@ spec('the packet filter', (it) => {
     assert.equal(
       accepted.map((line) => line.trim()),
       [
-        'ip saddr @voters tcp dport { 4001, 4002 } accept',
+        'ip saddr @voters tcp dport { 4001, 4002-4010 } accept',
         'ip saddr { 10.77.0.1, 10.77.0.2, 10.78.0.1, 10.78.0.2, 10.79.0.1 } tcp dport 7447 accept',
         'ip saddr @joining tcp dport 7447 accept',
         'tcp dport @setup-ports accept',

@@ -77,6 +77,10 @@ export const messages = {
     en: 'The primary site still responds, so an ordinary promotion is refused. An override fences it: connected calls continue there, and new ordinary calls are rejected.',
     zh: '主站点仍有响应，因此拒绝普通切换。强制切换会隔离主站点：已接通的通话继续，新的普通来电被拒绝。',
   },
+  'promotion.advice.incomplete': {
+    en: 'The new replica of the DR node never caught up, and may lack accounts, phones and records. Bring a primary node back if you can. Otherwise use the override, and then restore a backup.',
+    zh: '灾备节点的新副本尚未完成同步，可能缺少账号、话机和记录。请尽量恢复一个主站点节点；否则请强制切换，再从备份恢复。',
+  },
   'promotion.advice.failback': {
     en: 'When the nodes of the primary site return, they catch up by themselves. Once all are ready, fail back at a quiet time.',
     zh: '主站点的节点恢复后会自动同步。全部就绪后，请选择话务较少的时段回切。',
@@ -202,8 +206,8 @@ export const messages = {
     zh: '切换到灾备节点 {subject}：已确认主站点故障',
   },
   'approvalAction.promoteOverride': {
-    en: 'Promote the DR node {subject} although the primary site responds',
-    zh: '强制切换到灾备节点 {subject}，即使主站点仍有响应',
+    en: 'Promote the DR node {subject} although the primary site responds or the replica is incomplete',
+    zh: '强制切换到灾备节点 {subject}，即使主站点仍有响应或副本不完整',
   },
   'approvalAction.failback': {
     en: 'Fail back from the DR node {subject} to the primary site',

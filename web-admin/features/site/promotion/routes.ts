@@ -103,7 +103,7 @@ function findRefusal(parts: Parts, action: DrAction, status: DrStatus): Promotio
 function decideAction(parts: Parts, status: DrStatus): PromotionView['action'] {
   const code = findRefusal(parts, 'promote', status)?.code;
   if (code === 'DR_ALREADY_PROMOTED') return 'failback';
-  if (code === 'DR_SITE_ANSWERS') return 'promoteOverride';
+  if (code === 'DR_SITE_ANSWERS' || code === 'DR_REPLICA_INCOMPLETE') return 'promoteOverride';
   return 'promote';
 }
 

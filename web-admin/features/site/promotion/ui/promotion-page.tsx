@@ -98,11 +98,14 @@ function refusalText(t: Texts, refusal: NonNullable<PromotionView['refusal']>): 
 
 function Decision({ view }: Props): ReactNode {
   const t = useTexts();
-  const { action, refusal, drNodeId, isAutomatic } = view;
+  const { action, refusal, drNodeId, isAutomatic, hasQuorum, nodes } = view;
+  // While the primary site is silent, only an incomplete replica needs the override.
+  const isSiteSilent = !hasQuorum && nodes.every(({ state }) => state === 'silent');
+  const advice = action === 'promoteOverride' && isSiteSilent ? 'incomplete' : action;
   return (
     <Card size="small" title={t('promotion.decision')} className="gap-below">
       {isAutomatic ? <p>{t('promotion.automatic')}</p> : null}
-      {isAutomatic && action === 'promote' ? null : <p>{t(`promotion.advice.${action}`)}</p>}
+      {isAutomatic && action === 'promote' ? null : <p>{t(`promotion.advice.${advice}`)}</p>}
       {refusal === null ? null : <Notice type="warning" title={refusalText(t, refusal)} />}
       <TwoPeople action={action} subject={drNodeId} isRefused={refusal !== null} />
     </Card>
