@@ -177,12 +177,13 @@ spec('electronic signatures in a browser', { deadlineMs: 120_000 }, (it, before)
     };
     await draw();
     await look(phone, 'phone', true);
-    await phone.getByText('中文').tap();
+    // Chromium may take a tap after a fast stroke for the end of a fling, and then sends no click.
+    await phone.getByText('中文').click();
     await phone.getByText('远程会诊授权书').waitFor();
     await draw();
     await look(phone, 'phone.zh-CN', true);
     assert.is(await phone.evaluate('document.documentElement.scrollWidth'), 360);
-    await phone.getByText('同意并签署').tap();
+    await phone.getByText('同意并签署').click();
     await phone.getByText('您的签名已提交').waitFor();
     assert.is((await phone.goto(new URL(link, scene.a.url).href))?.status(), 410);
   });
