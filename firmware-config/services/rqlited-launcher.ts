@@ -85,6 +85,9 @@ const CHOOSE_MEMBER = [
   'rm -f "$data/raft/peers.json"; true >"$data/learner"; new_tag',
   'elif [ ! -s "$data/raft.db" ] && [ ! -e "$data/rsnapshots" ]; then new_tag; fi',
   '! is_ordered accept || rm -f "$data/learner"',
+  // Bootstrapping ends without a join if a last heartbeat for the replaced member arrives, which leaves the node without a vote.
+  'if is_ordered accept && [ -z "$folder" ] && [ "$learner" != - ]',
+  'then case "$*" in *" -bootstrap-expect"*) flags=${learner#*-raft-non-voter} ;; esac; fi',
   'role=member; [ ! -e "$data/learner" ] || role=learner',
   '[ $role = member ] || [ -n "$learner" ] || { echo "waiting for the node service to update $file" >&2; exit 1; }',
   '[ $role = member ] || [ "$learner" = - ] || flags="$flags $learner"',

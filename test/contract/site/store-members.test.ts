@@ -1,5 +1,9 @@
 /** The members of the store follow every change of a site's nodes, on real rqlited processes (docs/adr/0126). */
-import { existsSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { existsSync, writeFileSync } from 'node:fs';
+import { MemberFiles } from '#cluster/dr/member-files.js';
+import { launchRqlited } from '#firmware-config/services/rqlited-launcher.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { EpochNode } from '#test/support/store/epoch-node.js';
 import { eventually, Ledger, settle } from '#test/support/store/member-scene.js';
@@ -138,5 +142,21 @@ spec('the members of the store', { deadlineMs: 300_000 }, (it) => {
     await assertRejects(d.control.promote('fire', false), /only complete copy/);
     await d.control.promote('fire', true);
     await Ledger.create(d);
+  });
+});
+
+spec("rqlited's launcher", (it) => {
+  it('has an accepted learner join, because bootstrapping ends at any stray heartbeat', async (t) => {
+    const folder = makeFolder(t);
+    const files = { epoch: `${folder}/epoch`, launched: `${folder}/launched` };
+    const command = ['echo', '-node-id=a', '-bootstrap-expect', '2', '-join=a,b', `${folder}/data`] as const;
+    const [program, ...args] = launchRqlited(files, command, '-raft-non-voter -bootstrap-expect=0 -join=b');
+    const launch = () => execFileSync(program, args, { encoding: 'utf8' });
+    const members = new MemberFiles(files);
+    await members.markFounded();
+    assert.match(launch(), '-raft-non-voter');
+    writeFileSync(`${folder}/data/raft.db`, 'log');
+    await members.order('accept', (await members.find())!);
+    for (const line of [launch(), launch()]) assert.match(line, '-join=a,b -bootstrap-expect=0 -join=b');
   });
 });
