@@ -57,7 +57,7 @@ export interface Accepted {
   readonly activationOrder?: number;
 }
 
-/** Of a version from a file of release 1.2, it is known only whether it follows the version from setup. */
+/** A file of release 1.2 has no activation order, so any later version just ranks above the one from setup. */
 function orderOf({ version, activationOrder }: Accepted): number {
   return activationOrder ?? (version > 1 ? 1 : 0);
 }

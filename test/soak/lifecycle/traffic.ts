@@ -1,4 +1,4 @@
-/** Writes, calls and probes that go on whatever happens to the site, and the check of what they have seen. */
+/** Writes, calls and probes that continue through every change of the site, and the check of what they have seen. */
 import { randomUUID } from 'node:crypto';
 import type { BenchContext } from '#test/bench/frame.js';
 import { clock } from '#test/support/containers/container-site.js';

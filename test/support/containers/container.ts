@@ -128,7 +128,7 @@ export class Container {
     this.#running = undefined;
     // In a real power cut, no process lives to see that systemd has gone.
     await writeFile(`${this.#options.controlGroup}/cgroup.freeze`, '1');
-    // Closing sockets keep the network namespace alive, and it would go on answering ARP. A failed boot has left no port.
+    // Closing sockets keep the network namespace alive, and it would keep answering ARP. A failed boot has left no port.
     const { router, clock } = this.#options;
     await run(['ip', '-n', router, 'link', 'delete', this.#port], { clock }).catch(() => undefined);
     child.kill('SIGKILL');
