@@ -30,7 +30,7 @@ import { CALLS_USER } from '#firmware-config/services/plan-telephony.js';
 import { repairSnapshot } from './repair-snapshot.js';
 import { findStoredLeftovers } from './stored-leftovers.js';
 import { repeatDuplicateCheck, takeOwnAddress } from './own-address.js';
-import { planRestarts } from './plan-restarts.js';
+import { orderRestarts, planRestarts } from './plan-restarts.js';
 import {
   isRenewalDue,
   issueFiles,
@@ -130,11 +130,9 @@ async function applyState(state: SiteState, node: NodeConfig, run: Run, clock: C
   for (const file of changed) await replaceRendered(file);
 
   const units = files.filter(({ path }) => dirname(path) === UNITS);
-  for (const name of await listUnits()) {
-    if (units.some(({ path }) => basename(path) === name)) continue;
-    await run('systemctl', 'disable', '--now', name);
-    await rm(`${UNITS}/${name}`);
-  }
+  const obsolete = (await listUnits()).filter((name) => !units.some(({ path }) => basename(path) === name));
+  // They keep running for now, because keepalived takes the service addresses with it.
+  if (obsolete.length > 0) await run('systemctl', 'disable', '--no-reload', ...obsolete);
   await run('systemd-sysusers');
   const password = `${node.paths.config}/trunk-password`;
   if (existsSync(password)) {
@@ -154,10 +152,15 @@ async function applyState(state: SiteState, node: NodeConfig, run: Run, clock: C
 
   const restarts = planRestarts(planServices(state.site, node), paths);
   await repeatDuplicateCheck(state, node);
+  const { stops, first, last } = orderRestarts(restarts);
+  for (const names of [stops, obsolete]) if (names.length > 0) await run('systemctl', 'stop', ...names);
   await run('systemctl', 'reset-failed', 'wardline-*');
-  // A service that fails must not have the others restarted again at every retry.
-  if (restarts.length > 0) await run('systemctl', 'restart', '--no-block', ...restarts);
+  // A service that fails must not have the others restarted again at every retry. The final start reports it.
+  if (first.length > 0) await run('systemctl', 'restart', ...first).catch(() => undefined);
+  if (last.length > 0) await run('systemctl', 'restart', '--no-block', ...last);
   await pending.write([]);
+  for (const name of obsolete) await rm(`${UNITS}/${name}`);
+  if (obsolete.length > 0) await run('systemctl', 'daemon-reload');
   await run('systemctl', 'start', ...enabled);
   await dropFormerAddresses(state, node, run);
 }

@@ -5,6 +5,9 @@ import type { ServiceSpec } from '#firmware-config/services/service-spec.js';
 
 /** The other services follow the pinned keys by themselves, or restart because their store password changes too. */
 const RESTART_FOR_MEMBERS = ['admin', 'host'];
+const NOT_NEEDED_FOR_CALLS = ['admin', 'business', 'public', 'speech', 'vault', 'shadow', 'host'];
+/** The store, and the clients that would otherwise use their former passwords once it is back. */
+const STOPPED_EARLY = ['rqlited', 'admin', 'business'];
 
 /**
  * A service restarts if its unit has changed, or a file that its commands name. Only rqlited and its guard name their
@@ -24,4 +27,19 @@ export function planRestarts(services: readonly ServiceSpec[], changedPaths: rea
       );
     })
     .map(({ name }) => unitName(name));
+}
+
+/**
+ * Orders restarts so that SIP is unanswered for as short a time as possible. In one systemd transaction, the SIP engine
+ * waited 5 s for an rqlited without a quorum to stop, and then shared the CPU with every other starting service (measured).
+ * @returns The units to stop while calls are still served, those to restart and wait for, and those to restart afterwards.
+ */
+export function orderRestarts(
+  units: readonly string[],
+): Readonly<Record<'stops' | 'first' | 'last', readonly string[]>> {
+  if (!units.includes(unitName('sip-engine'))) return { stops: [], first: [], last: units };
+  const among = (names: readonly string[]): string[] =>
+    units.filter((unit) => names.map(unitName).includes(unit));
+  const last = among(NOT_NEEDED_FOR_CALLS);
+  return { stops: among(STOPPED_EARLY), first: units.filter((unit) => !last.includes(unit)), last };
 }

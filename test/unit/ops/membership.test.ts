@@ -30,7 +30,7 @@ import { requestAdmission, type JoinOptions } from '#ops/membership/join-client.
 import { createJoinKey, signClaim } from '#ops/membership/join-key.js';
 import { MembershipService } from '#ops/membership/membership-service.js';
 import { repeatDuplicateCheck } from '#ops/membership/own-address.js';
-import { planRestarts } from '#ops/membership/plan-restarts.js';
+import { orderRestarts, planRestarts } from '#ops/membership/plan-restarts.js';
 import { planRemoval } from '#ops/membership/shrink-site.js';
 import {
   createPrivatePem,
@@ -452,6 +452,20 @@ spec('the first node', (it) => {
     assert.equal(plan({}).routing.departments[0]?.recording, {
       mode: 'onDemand',
       retentionClass: 'emergency',
+    });
+  });
+
+  it('lets the SIP engine wait neither for the store to stop nor for the panel to start', () => {
+    const units = (names: string): string[] => names.split(' ').map((name) => `wardline-${name}.service`);
+    assert.equal(orderRestarts(units('rqlited sip-engine calls recorder host admin')), {
+      stops: units('rqlited admin'),
+      first: units('rqlited sip-engine calls recorder'),
+      last: units('host admin'),
+    });
+    assert.equal(orderRestarts(units('rqlited admin')), {
+      stops: [],
+      first: [],
+      last: units('rqlited admin'),
     });
   });
 
