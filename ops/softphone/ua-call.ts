@@ -232,7 +232,7 @@ export class UaCall {
       isAbandoned = true;
       this.#agent.transactions.abandon(branch);
       this.#agent.servers.onSilent(peer);
-      this.#sendInvite(request, to, others);
+      this.#sendInvite(request, to, this.#agent.options.retriesServers === true ? [...others, peer] : others);
     });
   }
 

@@ -26,6 +26,8 @@ export interface OpenUaCommand {
    * timeout. A carrier that has this list, even an empty one, first tries the contacts that are registered with it.
    */
   readonly fallbacks?: readonly HostPort[];
+  /** After the last server, a call tries the silent ones again until it is cancelled. Default: it waits for the last. */
+  readonly retriesServers?: boolean;
   readonly password?: string;
   /** UUID of the device, for +sip.instance (RFC 5626). */
   readonly instance?: string;

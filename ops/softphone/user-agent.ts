@@ -66,6 +66,7 @@ export interface UserAgentOptions {
   readonly backup: HostPort | undefined;
   /** See `OpenUaCommand`. */
   readonly fallbacks: readonly HostPort[] | undefined;
+  readonly retriesServers?: boolean | undefined;
   /** User part of its own URI. */
   readonly user: string;
   readonly credentials: Credentials | undefined;

@@ -26,8 +26,11 @@ import { Traffic } from './lifecycle/traffic.js';
 export const name = 'lifecycle';
 export const metrics: Metrics = {
   admitToService: { unit: 's', help: 'from Admit until the machine is in service, without a power cut' },
-  emergencyWait: { unit: 's', help: 'the longest wait of each step until a phone rang, with redialling' },
-  emergencyRedials: { unit: 'calls', help: 'emergency calls of each step that rang no phone' },
+  emergencyWait: { unit: 's', help: 'the longest wait of each step until a phone rang' },
+  emergencyExternal: {
+    unit: 'calls',
+    help: 'emergency calls of each step that rang only the external number',
+  },
   acknowledged: { unit: 'entries', help: 'tickets that a panel has acknowledged' },
 };
 /** The time ends a run first. */

@@ -2,6 +2,7 @@
 import type { UaFarm } from '#ops/tooling/lab/ua-farm.js';
 import { CARRIER_ADDRESS, clock, ROUTER_ADDRESS } from '#test/support/containers/container-site.js';
 import { ANSWERS, DR_NODE, PARTNER, SLOW, type Operator } from '#test/support/containers/operator.js';
+import { scaledMs } from '#test/support/slowness.js';
 import { waitFor } from '#test/support/wait.js';
 import type { EmergencyCall } from './checker.js';
 
@@ -14,7 +15,8 @@ const SERVERS = {
 const ANSWER = { kind: 'answer', afterMs: 0, hangUpAfterMs: 2500 } as const;
 const PIN = '4831';
 const FIRST_CALLER = 13_820_000_000;
-const PATIENCE_MS = 10_000;
+/** A caller dials once, and waits this long for a phone to ring. */
+const PATIENCE_MS = scaledMs(20_000);
 const POLL_INTERVAL_MS = 250;
 
 export class Callers {
@@ -29,7 +31,15 @@ export class Callers {
   async prepare(operator: Operator): Promise<void> {
     const farm = this.#farm;
     const policy = { kind: 'return', prefix: '+8610651', others: ANSWER } as const;
-    await farm.open({ agent: 'carrier', address: CARRIER_ADDRESS, port: 5060, policy, ...SERVERS });
+    // The last address often belongs to no machine, so the carrier must not wait there.
+    await farm.open({
+      agent: 'carrier',
+      address: CARRIER_ADDRESS,
+      port: 5060,
+      policy,
+      retriesServers: true,
+      ...SERVERS,
+    });
     const departments = ANSWERS.departments.map(({ id }) => id);
     for (const extension of PHONES) {
       const phone = { extension, media: 'rtp', departments, takesEmergencies: extension === PHONES[0] };
@@ -70,7 +80,7 @@ export class Callers {
     await this.#call('+861065129000');
   }
 
-  /** A call has rung if it has arrived at a phone. The ringback tone proves nothing. */
+  /** A call has rung if it has arrived at a phone or at the external emergency number. The ringback tone proves nothing. */
   async #call(number: string): Promise<EmergencyCall> {
     const farm = this.#farm;
     this.#count += 1;
@@ -79,11 +89,12 @@ export class Callers {
     const call = await farm.call('carrier', number, `+86${caller}`);
     while (clock.monotonicMs() < dialledMs + PATIENCE_MS && (await farm.report(call)).progress !== 'over')
       await clock.sleep(POLL_INTERVAL_MS);
-    const { times } = await farm.report(call);
-    const legs = (await Promise.all(PHONES.map((phone) => farm.calls(phone)))).flat();
-    const rangMs = legs.find((leg) => leg.caller.endsWith(caller))?.times.invite;
+    const { times, status } = await farm.report(call);
+    const legs = (await Promise.all([...PHONES, 'carrier'].map((agent) => farm.calls(agent)))).flat();
+    const rung = legs.find((leg) => leg.isIncoming && leg.caller.endsWith(caller));
+    const rangMs = rung?.times.invite;
     const endMs = rangMs === undefined ? clock.monotonicMs() : dialledMs + rangMs - (times.invite ?? rangMs);
     await farm.command({ do: 'hangUp', call }).catch(() => undefined);
-    return { dialledMs, endMs, hasRung: rangMs !== undefined };
+    return { dialledMs, endMs, status, hasRung: rung !== undefined, isExternal: rung?.agent === 'carrier' };
   }
 }

@@ -37,7 +37,11 @@ export interface EmergencyCall {
   readonly dialledMs: number;
   /** When a phone rang, or the caller gave up. */
   readonly endMs: number;
+  /** The final SIP response, or 0. */
+  readonly status: number;
   readonly hasRung: boolean;
+  /** It rang only the external emergency number. */
+  readonly isExternal: boolean;
 }
 
 /**
@@ -75,17 +79,12 @@ export function listLostRows(
   });
 }
 
-/**
- * Returns the longest time that a caller who keeps redialling has waited for a phone to ring.
- * @param calls In the order in which they were dialled.
- */
-export function longestWaitMsOf(calls: readonly EmergencyCall[]): number {
-  let longestMs = 0;
-  let sinceMs: number | undefined;
-  for (const { dialledMs, endMs, hasRung } of calls) {
-    sinceMs ??= dialledMs;
-    longestMs = Math.max(longestMs, endMs - sinceMs);
-    if (hasRung) sinceMs = undefined;
-  }
-  return longestMs;
+/** A caller dials once, so a later call that rings makes up for nothing. */
+export function listLostEmergencies(calls: readonly EmergencyCall[]): readonly string[] {
+  return calls
+    .filter(({ hasRung }) => !hasRung)
+    .map(
+      ({ dialledMs, endMs, status }) =>
+        `an emergency call rang nobody: status ${String(status)} after ${(endMs - dialledMs).toFixed(0)} ms`,
+    );
 }

@@ -8,9 +8,9 @@ import { notYet, waitFor } from '#test/support/wait.js';
 import type { Callers } from './callers.js';
 import type { ChangingSite } from './changing-site.js';
 import {
+  listLostEmergencies,
   listLostRows,
   listSecondStores,
-  longestWaitMsOf,
   type AcknowledgedRow,
   type Commit,
   type EmergencyCall,
@@ -34,8 +34,6 @@ const PAUSE_MS = {
   register: 10_000,
   session: 10_000,
 };
-/** A change restarts services, and the installation guide says that new calls may then fail for some seconds. */
-const EMERGENCY_WAIT_MS_MAX = scaledMs(30_000);
 const CATCH_UP_MS = 60_000;
 
 export class Traffic {
@@ -53,7 +51,7 @@ export class Traffic {
 
   /** Everything runs until the signal is aborted. */
   start(): void {
-    const { site, callers, staff, log } = this.#parts;
+    const { site, callers, staff, writer, log } = this.#parts;
     for (const id of NODE_IDS) {
       const onMachine = (work: (machine: Machine) => Promise<void>) => () =>
         Promise.all(site.machines.filter(({ nodeId }) => nodeId === id).map(work));
@@ -71,7 +69,8 @@ export class Traffic {
     void this.#repeat('register', () => callers.register());
     void this.#repeat('session', async () => {
       for (const member of staff)
-        if (await member.restoreSession(site.panel)) log('  a user had to log in again');
+        if (await member.restoreSession(site.panel))
+          log(`  ${member === writer ? 'the user of every panel' : 'the operator'} had to log in again`);
     });
   }
 
@@ -111,13 +110,15 @@ export class Traffic {
   /** Reports the emergency calls since the last check, and returns their violations. */
   checkEmergencies(): readonly string[] {
     const calls = this.emergencies.slice(this.#checkedEmergencies);
-    this.#checkedEmergencies = this.emergencies.findLastIndex(({ hasRung }) => hasRung) + 1;
-    const [waitMs, failed] = [longestWaitMsOf(calls), calls.filter(({ hasRung }) => !hasRung).length];
-    const text = `${String(failed)} of ${String(calls.length)} emergency calls rang no phone; longest wait ${waitMs.toFixed(0)} ms`;
-    this.#parts.log(`  ${text}`);
+    this.#checkedEmergencies = this.emergencies.length;
+    const waitMs = Math.max(0, ...calls.map(({ dialledMs, endMs }) => endMs - dialledMs));
+    const external = calls.filter(({ isExternal }) => isExternal).length;
+    const lost = listLostEmergencies(calls);
+    const text = `${String(calls.length)} emergency calls, ${String(external)} to the external number; longest wait ${waitMs.toFixed(0)} ms`;
+    for (const line of [text, ...lost]) this.#parts.log(`  ${line}`);
     this.#parts.add('emergencyWait', waitMs / 1000);
-    this.#parts.add('emergencyRedials', failed);
-    return waitMs > EMERGENCY_WAIT_MS_MAX ? [text] : [];
+    this.#parts.add('emergencyExternal', external);
+    return lost;
   }
 
   async #write(panel: Machine): Promise<void> {

@@ -1,7 +1,7 @@
 import {
+  listLostEmergencies,
   listLostRows,
   listSecondStores,
-  longestWaitMsOf,
   type Commit,
 } from '#test/soak/lifecycle/checker.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -19,7 +19,13 @@ function commit(machine: string, term: number, startMs: number, more: Partial<Co
 
 const row = (id: string, sentMs: number) => ({ id, sentMs, acknowledgedMs: sentMs + 10 });
 const replica = (machine: string, ...ids: string[]) => ({ machine, ids: new Set(ids) });
-const call = (dialledMs: number, hasRung: boolean) => ({ dialledMs, endMs: dialledMs + 100, hasRung });
+const call = (dialledMs: number, hasRung: boolean) => ({
+  dialledMs,
+  endMs: dialledMs + 100,
+  status: hasRung ? 200 : 503,
+  hasRung,
+  isExternal: false,
+});
 
 const LOSS = { startMs: 5000, endMs: 5100, rpoMs: 1000 };
 
@@ -52,8 +58,9 @@ spec('the checker of the lifecycle soak test', (it) => {
     assert.is(listLostRows([row('1', 4500)], [replica('a', '1'), replica('d')], [LOSS]).length, 1);
   });
 
-  it('counts the wait for an emergency phone across redials, even if none ever rings', () => {
-    assert.is(longestWaitMsOf([call(0, true), call(1000, false), call(2000, true), call(9000, true)]), 1100);
-    assert.is(longestWaitMsOf([call(0, true), call(1000, false), call(5000, false)]), 4100);
+  it('reports an emergency call that rang nobody, even if the next one rings', () => {
+    assert.equal(listLostEmergencies([call(0, true), call(1000, false), call(2000, true)]), [
+      'an emergency call rang nobody: status 503 after 100 ms',
+    ]);
   });
 });
