@@ -1,44 +1,56 @@
-/**
- * Finds a port for a daemon that cannot choose its own. The kernel picks it, because a random port in the ephemeral
- * range (`ip_local_port_range`) may still be held by a connection that closed a minute ago.
- */
+/** Finds ports for daemons that cannot choose their own, and reserves them against other test processes. */
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
-import { createServer, type AddressInfo } from 'node:net';
+import { createServer, type ListenOptions, type Server } from 'node:net';
 
-/** Returns a free TCP port on the loopback interface. */
-export async function findFreePort(host = '127.0.0.1'): Promise<number> {
-  const server = createServer().listen(0, host);
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  server.close();
-  await once(server, 'close');
-  return port;
-}
+/** Below `ip_local_port_range`, so the kernel gives none of them to another socket between the check and its use. */
+const PORTS = [20_000, 29_000] as const;
 
-/** Below `ip_local_port_range`, so no outgoing connection takes a port between the check and its use. */
-const FIXED_PORTS = [20_000, 29_000] as const;
-
-async function isFree(port: number): Promise<boolean> {
-  const server = createServer().listen(port, '127.0.0.1');
+/** Returns undefined if the address is in use. */
+async function tryListen(address: ListenOptions): Promise<Server | undefined> {
+  const server = createServer().listen(address);
   try {
     await once(server, 'listening');
-  } catch {
-    return false;
+    return server;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'EADDRINUSE') return undefined;
+    throw error;
   }
-  await once(server.close(), 'close');
-  return true;
 }
 
 /**
- * Finds consecutive free loopback ports for a daemon that is restarted on the same port. The choice ignores the test seed,
- * because two runs on one machine would otherwise collide.
+ * A port looks free while its daemon starts or is down, so an abstract Unix socket (unix(7)) marks it as taken. The kernel
+ * releases that name when this process ends.
+ */
+async function reserve(port: number, host: string): Promise<Server | undefined> {
+  const reservation = await tryListen({ path: `\0wardline-test-port-${String(port)}` });
+  if (reservation === undefined) return undefined;
+  reservation.unref();
+  const probe = await tryListen({ port, host });
+  if (probe === undefined) {
+    reservation.close();
+    return undefined;
+  }
+  await once(probe.close(), 'close');
+  return reservation;
+}
+
+/**
+ * Finds consecutive free loopback ports. No other call, in any process, returns them while this process runs.
  * @returns The first port of the range.
  */
-export async function findFreePortRange(count: number): Promise<number> {
+export async function findFreePortRange(count: number, host = '127.0.0.1'): Promise<number> {
   for (;;) {
-    const first = randomInt(...FIXED_PORTS);
-    const free = await Promise.all(Array.from({ length: count }, (_, index) => isFree(first + index)));
-    if (free.every(Boolean)) return first;
+    const first = randomInt(...PORTS);
+    const reservations = await Promise.all(
+      Array.from({ length: count }, (_, index) => reserve(first + index, host)),
+    );
+    if (!reservations.includes(undefined)) return first;
+    for (const reservation of reservations) reservation?.close();
   }
+}
+
+/** Finds one such port. */
+export function findFreePort(host?: string): Promise<number> {
+  return findFreePortRange(1, host);
 }
