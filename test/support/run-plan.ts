@@ -32,6 +32,8 @@ const BATCH_FOLDER = /^test\/(?:unit\/appliance\/(?:call-control|business)|[^/]+
 /** Keeps a batch of slow files to a few minutes, so that all jobs end at about the same time. */
 const SLOW_FILES_PER_BATCH = 10;
 const TIMEOUT_MS = 300_000;
+/** The slowest batches take more than half of one file's timeout on two busy cores. */
+const BATCH_TIMEOUT_FACTOR = 2;
 /** These files install whole machines, and may have to build their image, or play a script of several minutes. */
 const LONG_TESTS =
   /^test\/package\/|\/(reports-site|key-rotation|starvation|busy-hour|overload|unattended-callers|pbx|first-patient|demo-pages|demo-call|console\/panel)(-browser)?\./;
@@ -62,7 +64,7 @@ function combine(files: readonly PlannedFile[]): PlannedFile[] {
       name: count === 1 ? name : `${name}#${String(part + 1)}`,
       compiled: BATCH_MAIN,
       args: members.filter((_file, index) => index % count === part).map(({ compiled }) => compiled),
-      timeoutMs: first.timeoutMs,
+      timeoutMs: first.timeoutMs * BATCH_TIMEOUT_FACTOR,
       isBatch: true,
     }));
   });
