@@ -1,7 +1,7 @@
 /** The continuity ports of two nodes, backed by fakes or by a real Redis with a replica. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir, mkdtemp, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp } from 'node:fs/promises';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,6 +11,7 @@ import { openLog } from '#cluster/base/log.js';
 import { RedisContinuity, type RedisContinuityOptions } from '#cluster/live-state/redis-continuity.js';
 import { FakeContinuity } from './fakes/fake-continuity.js';
 import type { TestContext } from './spec.js';
+import { removeAtEnd } from './store/make-folder.js';
 import { notYet, waitFor } from './wait.js';
 import { archiveOutput } from './daemon-logs.js';
 import { findFreePortRange } from './free-port.js';
@@ -127,7 +128,7 @@ interface RigOptions {
  */
 export async function openRedis(t: TestContext, options: RigOptions = {}): Promise<RedisPair> {
   const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
-  t.defer(() => rm(folder, { recursive: true, force: true }));
+  removeAtEnd(t, folder);
   const base = await findFreePortRange(2);
   const begin = async (port: number, words: readonly string[]): Promise<TestRedis> => {
     await mkdir(join(folder, String(port)));

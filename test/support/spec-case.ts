@@ -10,8 +10,11 @@ import { failureText } from './failure-text.js';
 import type { CaseResult } from './test-result.js';
 
 export interface TestContext {
-  /** Registers a cleanup. Cleanups run in reverse order, even after a failure or timeout. */
-  readonly defer: (cleanUp: () => unknown) => void;
+  /**
+   * Registers a cleanup. Cleanups run in reverse order, even after a failure or timeout.
+   * @param order `last` runs it after all ordinary cleanups, whenever they are registered.
+   */
+  readonly defer: (cleanUp: () => unknown, order?: 'last') => void;
   /** Aborted at the deadline or when the test ends. */
   readonly signal: AbortSignal;
   /** A random generator determined by the seed and the test name, regardless of which tests ran before. */
@@ -82,8 +85,8 @@ export class SpecCase {
     });
     this.#interrupted.catch(() => undefined);
     this.context = {
-      defer: (cleanUp) => {
-        this.#defer(cleanUp);
+      defer: (cleanUp, order) => {
+        this.#defer(cleanUp, order);
       },
       signal: this.#abort.signal,
       rng: seededRng(`${options.seed}/${options.suite}/${options.name}`),
@@ -155,9 +158,10 @@ export class SpecCase {
     return this.#skipReason;
   }
 
-  #defer(cleanUp: () => unknown): void {
+  #defer(cleanUp: () => unknown, order?: 'last'): void {
     if (!this.#isOver) {
-      this.#cleanUps.push(cleanUp);
+      if (order === 'last') this.#cleanUps.unshift(cleanUp);
+      else this.#cleanUps.push(cleanUp);
       return;
     }
     // The body kept running after its deadline and opened a resource that would otherwise never be closed.

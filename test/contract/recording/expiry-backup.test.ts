@@ -1,9 +1,9 @@
 /** The expiry job on a site with a backup target, with real vaults, archives and rqlite. */
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync } from 'node:fs';
 import { callFolderOf, type Part } from '#ops/backup/target/recording-objects.js';
 import { CustodySite, type RecordedPart } from '#test/support/recording/custody-site.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
-import { makeFolder } from '#test/support/store/make-folder.js';
+import { makeFolder, removeAtEnd } from '#test/support/store/make-folder.js';
 
 /** Longer than the emergency period of 2 years plus the rest of the key's quarter. */
 const EXPIRY_DAYS = 2 * 365 + 100;
@@ -13,7 +13,7 @@ async function open(t: TestContext) {
   mkdirSync(`${dataFolder}/admin/backups`, { recursive: true });
   // The target must be on another file system than the data.
   const folder = mkdtempSync('/dev/shm/wardline-');
-  t.defer(() => rmSync(folder, { recursive: true, force: true }));
+  removeAtEnd(t, folder);
   const site = await CustodySite.open(t, true, { dataFolder, archiveFolder: makeFolder(t) });
   for (const id of ['b', 'd']) site.panel.answers.set(`${id} nodeBackups`, { backups: [] });
   const [operator, manager] = [await site.logIn('operations'), await site.logIn('dutyManager')];

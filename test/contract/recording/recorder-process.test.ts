@@ -16,6 +16,7 @@ import { createTestCa } from '#test/support/pki/test-credentials.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { RunningProgram } from '#test/support/running-program.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { removeAtEnd } from '#test/support/store/make-folder.js';
 import { waitFor } from '#test/support/wait.js';
 
 const MARKER = 'PLAINTEXT-MARKER';
@@ -43,7 +44,7 @@ class LoneRecorder {
 
   static async create(t: TestContext): Promise<LoneRecorder> {
     const root = await mkdtemp(`${tmpdir()}/wardline-recorder-`);
-    t.defer(() => rm(root, { recursive: true }));
+    removeAtEnd(t, root);
     const recorder = new LoneRecorder(t, root, await createSoftwareVault('a'));
     const node = recorder.#node;
     const { folder, runFolder } = recorderFiles(node);

@@ -1,6 +1,6 @@
 /** Two nodes' business processes and public listeners on one test store, with a fake HIS and an SMS centre. */
 import { once } from 'node:events';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, readFile } from 'node:fs/promises';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -20,6 +20,7 @@ import { DEMO_SMS_LOGIN } from '#ops/tooling/lab/sms/sms-centre-contract.js';
 import { addDemoArticles } from '#ops/tooling/lab/demo/articles.js';
 import { makeLoopbackCertificate } from '../panel/loopback-certificate.js';
 import type { TestContext } from '../spec.js';
+import { removeAtEnd } from '../store/make-folder.js';
 import { waitFor } from '../wait.js';
 import { BusinessNode, clientOf, resetStore } from './business-node.js';
 import { makeSlots } from './clinic-slots.js';
@@ -73,7 +74,7 @@ export async function openChatScene(
   await resetStore(store);
   await addDemoArticles({ store: new Store(store, clock), clock, timeZone: 'Asia/Shanghai' });
   const folder = await mkdtemp(join(tmpdir(), 'wardline-chat-'));
-  t.defer(() => rm(folder, { recursive: true }));
+  removeAtEnd(t, folder);
   const { key, certificate } = makeLoopbackCertificate(folder);
   const tls = { key: await readFile(key), cert: await readFile(certificate) };
   const his = new FakeHis();

@@ -3,7 +3,7 @@
  * Each phone sends its own tone, so tests can check which party hears which.
  */
 import { writeFileSync } from 'node:fs';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -24,6 +24,7 @@ import { noopServices, noopSignalling } from '../fakes/fake-call-services.js';
 import { findFreePort } from '../free-port.js';
 import { writePcmWav } from '../pcm-wav.js';
 import type { TestContext } from '../spec.js';
+import { removeAtEnd } from '../store/make-folder.js';
 import { notYet, waitFor } from '../wait.js';
 import { BEHIND_NAT, Line, type Telephone } from './line.js';
 import { LocalRtpengine } from './local-rtpengine.js';
@@ -119,7 +120,7 @@ export class MediaLab {
 
   static async open(t: TestContext): Promise<MediaLab> {
     const directory = await mkdtemp(join(tmpdir(), 'wardline-talks-'));
-    t.defer(() => rm(directory, { recursive: true, force: true }));
+    removeAtEnd(t, directory);
     const keysPort = await findFreePort();
     const lab = new MediaLab(await LocalRtpengine.start(t, keysPort), keysPort, directory, t.rng);
     await lab.media.start();

@@ -2,7 +2,7 @@
  * Runs call control with a real SIP engine and a real rtpengine on loopback, without a lab site. The phones and the
  * carrier are scripted by the test, so they can behave in ways that the lab's softphone does not.
  */
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -30,6 +30,7 @@ import { RawDialog } from '../sip/raw-dialog.js';
 import { RawSipPeer } from '../sip/raw-sip-peer.js';
 import { headerOf, type HeaderList, type SipText } from '../sip/sip-text.js';
 import { assert, type TestContext } from '../spec.js';
+import { removeAtEnd } from '../store/make-folder.js';
 import { notYet, waitFor } from '../wait.js';
 import { LocalRtpengine } from './local-rtpengine.js';
 import { LabClock, MUSIC_HZ, RECONNECT_MS, writeTone } from './media-lab.js';
@@ -110,7 +111,7 @@ export class SipLab {
 
   static async open(t: TestContext, options: SipLabOptions = {}): Promise<SipLab> {
     const directory = await mkdtemp(join(tmpdir(), 'wardline-sip-lab-'));
-    t.defer(() => rm(directory, { recursive: true, force: true }));
+    removeAtEnd(t, directory);
     const dtmfPort = await findFreePort();
     const engine = await EngineProcess.start({ config: { mtu: 0 } });
     t.defer(() => engine.kill());

@@ -3,7 +3,7 @@
  * calls are simulated. Time passes only while the plan sleeps and no job has work.
  */
 import { generateKeyPairSync } from 'node:crypto';
-import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readFile, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { RealClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
@@ -28,6 +28,7 @@ import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { exampleSnapshot } from '../browser/example-snapshot.js';
 import { FakeOperationLog } from '../fakes/fake-operation-log.js';
 import type { TestContext } from '../spec.js';
+import { removeAtEnd } from '../store/make-folder.js';
 
 export const [OLD, NEW] = ['0.9.0+1', '0.10.0+1'];
 
@@ -183,7 +184,7 @@ export class SimulatedSite {
 
   static async open(t: TestContext): Promise<SimulatedSite> {
     const site = new SimulatedSite(await mkdtemp(`${tmpdir()}/wardline-upgrade-`));
-    t.defer(() => rm(site.folder, { recursive: true }));
+    removeAtEnd(t, site.folder);
     for (const { id } of HOSTS) {
       const { config, wardline } = site.machine(id).node.paths;
       for (const folder of [`${config}/host`, `${wardline}-releases/${OLD}`, `${wardline}-releases/0.8.0`])

@@ -1,6 +1,6 @@
 /** A real key vault in the test's process, with its own SoftHSM2 token, served over mTLS on loopback. */
 import { once } from 'node:events';
-import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import type { VaultEvent } from '#appliance/key-vault/journal/events.js';
@@ -15,6 +15,7 @@ import type { VaultConsoleContract } from '#cluster/contracts/vault-console.js';
 import type { Credentials } from '#cluster/pki/credentials.js';
 import { createMtlsServer, mtlsClient } from '#cluster/pki/mtls-rpc.js';
 import type { TestContext } from '../spec.js';
+import { removeAtEnd } from '../store/make-folder.js';
 import type { TestApprover } from './test-approver.js';
 
 export const TEST_SITE_ID = 'test';
@@ -99,8 +100,8 @@ export async function startTestVault(
   t.defer(() => {
     server.close().closeAllConnections();
     vault.close();
-    rmSync(folder, { recursive: true, force: true });
   });
+  removeAtEnd(t, folder);
   await vault.start();
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const { port } = server.address() as AddressInfo;

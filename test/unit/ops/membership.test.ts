@@ -1,7 +1,7 @@
 /** Joining and replacing hosts, with real host services on loopback addresses. Only `wardline apply` is left out. */
 import { once } from 'node:events';
 import { createServer } from 'node:net';
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { RealClock } from '#cluster/base/clock.js';
 import { findFileText, replaceFile } from '#cluster/base/durable-file.js';
@@ -48,6 +48,7 @@ import {
 import { formatToken, parseToken } from '#ops/membership/token.js';
 import { openLog } from '#cluster/base/log.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { removeAtEnd } from '#test/support/store/make-folder.js';
 
 const VERSIONS = { wardline: '1', redis: '7.0', rtpengine: '10.5' };
 const PARTNER: InvitationRequest = {
@@ -80,7 +81,7 @@ class TestClock extends RealClock {
 
 async function makeMachine(t: TestContext, nodeId: string) {
   const folder = await mkdtemp(`${tmpdir()}/wardline-membership-`);
-  t.defer(() => rm(folder, { recursive: true }));
+  removeAtEnd(t, folder);
   const keys = mapKeys(createPrivatePem);
   const node = parseNode({ version: 1, nodeId, paths: { data: folder, config: folder, run: folder } });
   return { node, keys, publicKeys: mapKeys((service) => toPublicPem(keys[service])) };

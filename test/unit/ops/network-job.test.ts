@@ -1,5 +1,5 @@
 /** The job that applies a network change and undoes it, on real files and with a machine that only notes its state. */
-import { cp, mkdtemp, rm } from 'node:fs/promises';
+import { cp, mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { FakeClock, type Clock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
@@ -11,6 +11,7 @@ import { MachineNetwork } from '#ops/network/machine-network.js';
 import { runNetworkJob } from '#ops/network/network-job.js';
 import type { NetworkPort } from '#ops/network/network-port.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { removeAtEnd } from '#test/support/store/make-folder.js';
 
 const log = openLog({ name: 'network', node: 'a', level: 'silent' });
 
@@ -79,7 +80,7 @@ class Machine {
 
 async function openMachine(t: TestContext): Promise<{ machine: Machine; folder: string }> {
   const folder = await mkdtemp(`${tmpdir()}/wardline-network-`);
-  t.defer(() => rm(folder, { recursive: true }));
+  removeAtEnd(t, folder);
   const machine = new Machine(`${folder}/data`);
   await machine.request();
   return { machine, folder };

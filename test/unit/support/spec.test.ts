@@ -303,6 +303,14 @@ const GOOD: readonly Scenario[] = [
     output: /order second first y frame/,
   },
   {
+    title: 'a clean-up that is marked as last runs after both older and newer ones',
+    code: `spec('s', (it) => { it('x', (t) => { t.defer(() => console.log('older'));
+      t.defer(() => console.log('marked'), 'last'); t.defer(() => console.log('newer')); assert.ok(1); }); });`,
+    exitCode: 0,
+    counts: [1, 0, 0],
+    output: /newer\nolder\nmarked/,
+  },
+  {
     title: 'the deadline aborts the signal, and the clean-ups still run',
     code: `spec('s', (it) => { it('x', { deadlineMs: 30 }, async (t) => {
       t.signal.addEventListener('abort', () => console.log(t.signal.reason.message));

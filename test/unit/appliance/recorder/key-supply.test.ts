@@ -1,10 +1,11 @@
 import { KeySupply } from '#appliance/recorder/capture/key-supply.js';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { createSoftwareVault, type SoftwareVault } from '#test/support/pki/software-vault.js';
 import { assert, spec } from '#test/support/spec.js';
+import { removeAtEnd } from '#test/support/store/make-folder.js';
 
 const DAY_MS = 86_400_000;
 const VALIDITY = { createdWallMs: new FakeClock().wallMs(), lifetimeMs: DAY_MS };
@@ -55,7 +56,7 @@ function fingerprintsOf(vaults: ReadonlyMap<string, SoftwareVault>): string[] {
 spec('session key supply', (it) => {
   it("records on a new machine with its partner's certificates, until the vault has its own", async (t) => {
     const folder = await mkdtemp(`${tmpdir()}/wardline-keys-`);
-    t.defer(() => rm(folder, { recursive: true }));
+    removeAtEnd(t, folder);
     const before = new Map([['v', await createSoftwareVault('v', VALIDITY)]]);
     const partner = await openSupply(`${folder}/b`, before);
     const vaults = new Map<string, SoftwareVault>();
@@ -74,7 +75,7 @@ spec('session key supply', (it) => {
 
   it('follows vaults that appear, rotate, disappear and expire', async (t) => {
     const folder = await mkdtemp(`${tmpdir()}/wardline-keys-`);
-    t.defer(() => rm(folder, { recursive: true }));
+    removeAtEnd(t, folder);
     const vaults = new Map<string, SoftwareVault>();
     const { clock, supply, fingerprints, codes } = await openSupply(folder, vaults);
     await clock.pass(20_000);

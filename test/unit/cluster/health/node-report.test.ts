@@ -1,4 +1,4 @@
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, writeFile } from 'node:fs/promises';
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -15,7 +15,7 @@ import {
 import { describeNode, writeNodeReport } from '#cluster/health/node-report.js';
 import { parseRedisInfo } from '#cluster/live-state/redis-probe.js';
 import { assert, spec } from '#test/support/spec.js';
-import { makeFolder } from '#test/support/store/make-folder.js';
+import { makeFolder, removeAtEnd } from '#test/support/store/make-folder.js';
 
 const clock = new RealClock();
 const up = { name: 'rqlited', state: 'up', detail: 'leader, term 3' } as const;
@@ -35,7 +35,7 @@ spec('node report', (it) => {
 
   it('replaces the previous report atomically', async (t) => {
     const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
-    t.defer(() => rm(folder, { recursive: true }));
+    removeAtEnd(t, folder);
     const path = join(folder, 'status.json');
     const report = {
       summary: 'one',
@@ -69,7 +69,7 @@ spec('node report', (it) => {
 
   it('reports a listening process as up, and as gone only if the connection is refused', async (t) => {
     const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
-    t.defer(() => rm(folder, { recursive: true }));
+    removeAtEnd(t, folder);
     const path = join(folder, 'admin.sock');
     const poll = (): Promise<DaemonHealth> => probeDaemon(listenerProbe('calls', { path }), clock);
     const gone = { name: 'calls', state: 'down', detail: 'process not running' };

@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { FakeClock, type Clock } from '#cluster/base/clock.js';
@@ -15,6 +15,7 @@ import { FakeBeacons } from '#test/support/fakes/fake-beacons.js';
 import { FakeOwnershipRecords } from '#test/support/fakes/fake-ownership-records.js';
 import { ProcessClock } from '#test/support/sim/process-clock.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { removeAtEnd } from '#test/support/store/make-folder.js';
 
 class FakeAddresses implements ServiceAddressPort {
   readonly held = new Set<string>();
@@ -115,7 +116,7 @@ interface Pair {
 /** Node a owns the address and b has confirmed it. */
 async function settledPair(t: TestContext): Promise<Pair> {
   const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
-  t.defer(() => rm(folder, { recursive: true }));
+  removeAtEnd(t, folder);
   const [recordsA, recordsB] = FakeOwnershipRecords.pair();
   const [beaconsA, beaconsB] = FakeBeacons.pair();
   const pair = {
@@ -550,7 +551,7 @@ spec('ownership', (it) => {
 
   it('retries an unwritable weight file and logs the error once', async (t) => {
     const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
-    t.defer(() => rm(folder, { recursive: true, force: true }));
+    removeAtEnd(t, folder);
     const clock = new FakeClock();
     const side = new Side(join(folder, 'missing'), 'a', FakeOwnershipRecords.pair()[0]);
     await side.start('a', 'b', clock);

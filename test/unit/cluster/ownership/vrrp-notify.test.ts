@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { appendFile, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { appendFile, mkdtemp, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { FakeClock, RealClock } from '#cluster/base/clock.js';
@@ -7,6 +7,7 @@ import { openLog } from '#cluster/base/log.js';
 import { runCommand } from '#cluster/base/run-command.js';
 import { parseVrrpLine, VrrpNotify } from '#cluster/ownership/vrrp-notify.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { removeAtEnd } from '#test/support/store/make-folder.js';
 import { waitFor } from '#test/support/wait.js';
 
 const log = openLog({ name: 'test', level: 'silent' });
@@ -21,7 +22,7 @@ const PARTS = {
 
 async function openFolder(t: TestContext): Promise<{ fifo: string; memory: string }> {
   const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
-  t.defer(() => rm(folder, { recursive: true }));
+  removeAtEnd(t, folder);
   const fifo = join(folder, 'notify.fifo');
   await runCommand(['mkfifo', fifo], { clock: new RealClock() });
   return { fifo, memory: join(folder, 'last-states') };

@@ -1,4 +1,4 @@
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { FakeClock, RealClock, type Clock } from '#cluster/base/clock.js';
@@ -14,6 +14,7 @@ import {
 } from '#cluster/site-role/site-role-monitor.js';
 import { findFreePort } from '#test/support/free-port.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { removeAtEnd } from '#test/support/store/make-folder.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
 const clock = new RealClock();
@@ -36,7 +37,7 @@ class Node {
 
   static async make(t: TestContext): Promise<Node> {
     const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
-    t.defer(() => rm(folder, { recursive: true }));
+    removeAtEnd(t, folder);
     return new Node(folder);
   }
 

@@ -1,5 +1,5 @@
 /** A pair of nodes on battery, with the real monitors and simulated UPSs and calls. */
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
@@ -10,6 +10,7 @@ import { parseUpsVariables } from '#ops/hardware/nut-client.js';
 import { PowerMonitor, type PowerMonitorOptions } from '#ops/hardware/power-monitor.js';
 import { ON_MAINS } from '#test/support/hardware/example-hardware.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { removeAtEnd } from '#test/support/store/make-folder.js';
 
 const IDS = ['a', 'b'] as const;
 type Id = (typeof IDS)[number];
@@ -33,7 +34,7 @@ class Pair {
   static async open(t: TestContext, kinds: Readonly<Record<Id, UpsKind>>): Promise<Pair> {
     const pair = new Pair();
     pair.folder = await mkdtemp(`${tmpdir()}/wardline-power-`);
-    t.defer(() => rm(pair.folder, { recursive: true }));
+    removeAtEnd(t, pair.folder);
     for (const id of IDS) {
       const monitor = await PowerMonitor.open(pair.optionsOf(id));
       await monitor.change({ kind: kinds[id], delayMinutes: 2, ...SNMP });

@@ -8,6 +8,7 @@ import { openLog } from '#cluster/base/log.js';
 import { AUDIO_BYTES_MAX } from '#appliance/call-control/ports/media-port.js';
 import { aLawWav, HEAD_BYTES } from '#cluster/rules/speech/a-law-wav.js';
 import { assert, spec } from '#test/support/spec.js';
+import { removeAtEnd } from '#test/support/store/make-folder.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
 spec('spoken values', (it) => {
@@ -28,7 +29,7 @@ spec('spoken values', (it) => {
 spec('custom prompts', (it) => {
   it('replace the built-in ones from the next poll, and a truncated index changes nothing', async (t) => {
     const recordings = await mkdtemp(join(tmpdir(), 'recordings-'));
-    t.defer(() => rm(recordings, { recursive: true }));
+    removeAtEnd(t, recordings);
     const recordingsIndex = join(recordings, 'index.json');
     const clock = new FakeClock();
     const log = openLog({ name: 'test', destination: { write: () => true } });
