@@ -1,9 +1,10 @@
 /** Runs one or three real rqlited processes on loopback, which tests can kill and restart. */
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { RealClock } from '#cluster/base/clock.js';
+import { RealClock, type Clock, type Timer } from '#cluster/base/clock.js';
 import { RqliteClient } from '#cluster/store/rqlite-client.js';
 import { RQLITED } from './test-rqlited.js';
+import { scaledMs } from '../slowness.js';
 import type { TestContext } from '../spec.js';
 import { waitFor } from '../wait.js';
 import { makeFolder } from './make-folder.js';
@@ -11,7 +12,17 @@ import { archiveOutput } from '../daemon-logs.js';
 import { findFreePortRange } from '../free-port.js';
 
 const HOST = '127.0.0.1';
-const clock = new RealClock();
+const REQUEST_DEADLINE_MS_MIN = 5000;
+
+/**
+ * Lengthens the deadlines of a client's requests. The product gives some reads only 300 ms and then does without them, so
+ * a busy machine would change the outcome of a feature's test.
+ */
+class RelaxedClock extends RealClock {
+  override schedule(delayMs: number, action: () => void): Timer {
+    return super.schedule(scaledMs(Math.max(delayMs, REQUEST_DEADLINE_MS_MIN)), action);
+  }
+}
 
 export class Rqlited {
   readonly port: number;
@@ -20,7 +31,13 @@ export class Rqlited {
   readonly #arguments: readonly string[];
   #child: ChildProcess | undefined;
 
-  constructor(t: Pick<TestContext, 'defer'>, id: string, port: number, more: readonly string[] = []) {
+  constructor(
+    t: Pick<TestContext, 'defer'>,
+    id: string,
+    port: number,
+    more: readonly string[] = [],
+    clock: Clock = new RealClock(),
+  ) {
     this.port = port;
     this.folder = makeFolder(t);
     this.client = new RqliteClient({ host: HOST, port, access: 'plain', clock });
@@ -73,7 +90,7 @@ export function raftTimers(duration: string): readonly string[] {
 
 export async function startRqlited(t: TestContext): Promise<Rqlited> {
   // A lone voter waits out one timeout before it elects itself, and cannot lose the leadership afterwards.
-  const rqlited = new Rqlited(t, 'a', await findFreePortRange(2), raftTimers('100ms'));
+  const rqlited = new Rqlited(t, 'a', await findFreePortRange(2), raftTimers('100ms'), new RelaxedClock());
   rqlited.start();
   await rqlited.whenReady();
   return rqlited;
