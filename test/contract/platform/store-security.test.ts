@@ -142,6 +142,8 @@ spec('store security', { deadlineMs: 30_000 }, (it, before) => {
         .slice(0, 2)
         .map((one, index) => ({ ...one, address: `127.0.0.${String(index + 1)}` })),
       ports: { ...example.ports, rqliteHttp: port, rqliteRaft: port + 1 },
+      // With the production lease of 300 ms, a busy machine would cause an election in the middle of a test.
+      raft: { ...example.raft, heartbeatTimeoutMs: 3000, electionTimeoutMs: 3000, leaderLeaseMs: 3000 },
     };
     const [a, b] = [makeNode(t, 'a'), makeNode(t, 'b')];
     for (const node of [a, b]) {
