@@ -23,7 +23,7 @@ export interface MemberKeeperOptions {
   readonly members: Pick<MemberFiles, keyof MemberFiles>;
   /** Returns the rqlited of this or another node. */
   readonly storeOf: (nodeId: string) => RqliteClient;
-  /** The last known status of each store, by node. It only tells when to look: each decision reads the status again. */
+  /** The last known status of each store, by node. It is read again before a member is removed or rebuilt. */
   readonly recentStatuses: () => ReadonlyMap<string, RaftStatus>;
   readonly compare: typeof compareReplica;
   readonly restartStore: () => Promise<unknown>;
@@ -41,6 +41,8 @@ const REBUILD_INTERVAL_MS = 60_000;
 const SILENCE_MS_MAX = 300_000;
 /** Shorter than the time after which a leader restarts for a stalled follower (docs/adr/0009). */
 const STALL_MS_MAX = 20_000;
+/** Long enough for several attempts of an rqlited that is still trying to join. */
+const STRANDED_MS_MAX = 30_000;
 
 export class MemberKeeper {
   readonly #options: MemberKeeperOptions;
@@ -49,6 +51,7 @@ export class MemberKeeper {
   #rebuiltMs = -Infinity;
   #silentSinceMs: number | undefined;
   #behind: { readonly index: number; readonly sinceMs: number } | undefined;
+  #strandedSinceMs: number | undefined;
   #problem: string | undefined;
 
   constructor(options: MemberKeeperOptions) {
@@ -143,6 +146,21 @@ export class MemberKeeper {
     await this.#restartFor(member);
   }
 
+  /**
+   * In epoch 0, rqlited stops trying to join as soon as it knows any leader. A node with a new address that has led for a
+   * moment, or has received a stray heartbeat, then stays listed under its old address until it is restarted. A node that
+   * the leader does not list at all is left alone, because it may be the other half of a split.
+   */
+  #isStranded(leader: RaftStatus | undefined): boolean {
+    const { nodeId, file, recentStatuses, clock } = this.#options;
+    const own = recentStatuses().get(nodeId);
+    const listed = leader?.members.find(({ raftId }) => raftId === own?.raftId);
+    const isCutOff = own?.leaderId === '' && listed !== undefined && listed.address !== own.address;
+    const nowMs = clock.monotonicMs();
+    this.#strandedSinceMs = file.state.epoch === 0 && isCutOff ? (this.#strandedSinceMs ?? nowMs) : undefined;
+    return nowMs - (this.#strandedSinceMs ?? nowMs) > STRANDED_MS_MAX;
+  }
+
   async #followLeader(member: LaunchedMember): Promise<void> {
     const { nodeId, raftPort, recentStatuses, storeOf, log } = this.#options;
     // A node of release 1.2 relays its status without the members.
@@ -150,6 +168,11 @@ export class MemberKeeper {
     const isLeader = ({ state, raftId }: RaftStatus): boolean =>
       state === 'Leader' && epochOfRaftId(raftId) === epochOfRaftId(member.raftId);
     const leader = recent.find(isLeader);
+    if (this.#isStranded(leader)) {
+      log.warn({ raftId: member.raftId }, 'the leader has an old address of this node; restarting rqlited');
+      this.#strandedSinceMs = undefined;
+      return this.#restartFor(member);
+    }
     if (leader === undefined) return;
 
     // This is an old disk, or a new one that was installed by hand without being told that the store exists.

@@ -97,6 +97,27 @@ spec('automatic repair', (it) => {
       assert.equal(scene.acts, acts);
     });
 
+  it('restarts a moved member that has stopped trying to join, but gives each start time to do so', async () => {
+    const moved = { ...raftStatusOf('a', 'a b d'), address: 'new:4002' };
+    const { clock, acts } = start(moved, [raftStatusOf('b', 'a b d', 'b')]);
+    await clock.advance(25_000);
+    assert.equal(acts, []);
+    await clock.advance(30_000);
+    assert.equal(acts, ['restart']);
+  });
+
+  it('does not restart a member that is only cut off, nor a moved one that leads or has no leader to join', async () => {
+    for (const [own, other] of [
+      [raftStatusOf('a', 'a b d'), raftStatusOf('b', 'a b d', 'b')],
+      [{ ...raftStatusOf('a', 'a b', 'a'), address: 'new:4002' }, raftStatusOf('b', 'a b', 'a')],
+      [{ ...raftStatusOf('a', 'a b'), address: 'new:4002' }, raftStatusOf('b', 'a b')],
+    ] as const) {
+      const { clock, acts } = start(own, [other]);
+      await clock.advance(60_000);
+      assert.equal(acts, []);
+    }
+  });
+
   it('does not act on an outdated status', async () => {
     const scene = start(raftStatusOf('b', 'a.0.new b d', 'b'), [raftStatusOf('(a.0.old)', '')]);
     scene.statuses.set('a', raftStatusOf('a.0.new', 'a.0.new b d', 'b'));
@@ -107,7 +128,7 @@ spec('automatic repair', (it) => {
   it('keeps the store of a node that a leader of another epoch, or of a split, does not list', async () => {
     for (const leader of [raftStatusOf('b.1', 'a.1 b.1', 'b'), raftStatusOf('b', 'b', 'b')]) {
       const scene = start(raftStatusOf('a', 'a b'), [leader]);
-      await scene.clock.advance(5000);
+      await scene.clock.advance(60_000);
       assert.equal(scene.acts, []);
     }
   });
