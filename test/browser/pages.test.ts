@@ -32,6 +32,15 @@ async function holdBack({ page }: PagesBrowser, path: string): Promise<() => voi
   return release;
 }
 
+/**
+ * Restarts the page on a clock that the test can move. A running page would keep its real timers, and would hold back live
+ * updates until the new `performance.now()` has caught up with the old one.
+ */
+async function installClock({ page }: PagesBrowser): Promise<void> {
+  await page.clock.install();
+  await page.reload();
+}
+
 spec('wall board', { deadlineMs: 60_000 }, (it, before) => {
   let pages: PagesBrowser;
 
@@ -95,7 +104,8 @@ spec('wall board', { deadlineMs: 60_000 }, (it, before) => {
 
   it('reloads automatically after a rendering error', async () => {
     const { page } = pages;
-    await page.clock.install();
+    await installClock(pages);
+    await page.locator('.wall-stage').waitFor();
     await pages.show({ queues: null as never });
     await page.locator('.ant-alert-error').waitFor();
     await page.clock.fastForward(MINUTE_MS);
@@ -125,13 +135,17 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
   it('keep the overview visible when the chart fails to load, and load the chart on retry', async () => {
     const { page } = pages;
     await page.route('**/today-chart-*.js', (route) => route.abort());
+    // The page would reload by itself once its node passes a health check.
+    await page.route('**/healthz', (route) => route.abort());
     await pages.goTo('overview');
     await page.getByText('趋势图', { exact: false }).waitFor();
-    assert.ok(await page.locator('.queue').first().isVisible());
+    await page.locator('.queue').first().waitFor();
+    assert.ok(await page.getByRole('alert').getByText('趋势图').isVisible());
     await page.unroute('**/today-chart-*.js');
     await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: /重\s*试/ }).click()]);
     await pages.show({});
     await page.locator('.chart canvas').waitFor();
+    await page.unroute('**/healthz');
   });
 
   it("show times with their date, in the hospital's time zone", async () => {
@@ -238,7 +252,7 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
 
   it('renew the session only while the agent is logged in at a phone and has the seat page open', async () => {
     const { page } = pages;
-    await page.clock.install();
+    await installClock(pages);
     let renewals = 0;
     page.on('request', (request) => {
       if (request.url().endsWith('/api/session/renew')) renewals += 1;
@@ -359,6 +373,7 @@ spec('unreachable node', { deadlineMs: 60_000 }, (it) => {
     const { page } = pages;
     const error = { code: 'STORE_UNAVAILABLE', message: '', action: '', retryable: true };
     // The route that was added last answers first.
+    const release = await holdBack(pages, '/api/accounts');
     await page.route('**/api/accounts', (route) => route.fulfill({ status: 503, json: { error } }), {
       times: 1,
     });
@@ -366,6 +381,7 @@ spec('unreachable node', { deadlineMs: 60_000 }, (it) => {
     await pages.goTo('accounts');
     const alert = page.getByRole('alert').filter({ hasText: error.code });
     await alert.waitFor();
+    release();
     await page.getByText('someone-0').waitFor();
     assert.is(await alert.count(), 0);
   });

@@ -108,10 +108,13 @@ spec('fraud and risk rules in a browser', { deadlineMs: 200_000 }, (it, before) 
     await choose('b.csv', 'number,list\n13512340001,block');
     await sees('Entries imported: 1');
     await closeDialog();
+    // The totals and the rows come from separate requests.
     await sees('Block list (4)');
+    await sees('13512340001');
     await click('Remove');
     await pages.page.locator('.ant-popconfirm').getByRole('button', { name: 'Remove' }).click();
     await sees('Block list (3)');
+    await pages.page.locator('.ant-table-row').nth(3).waitFor({ state: 'detached' });
     assert.is(await pages.page.locator('.ant-table-row').count(), 3);
   });
 });

@@ -138,7 +138,7 @@ spec('data sharing in a browser', { deadlineMs: 200_000 }, (it, before) => {
     await page.getByLabel('Evidence').fill('form 12');
     await button('Save').click();
     await button('Withdraw').click();
-    await button('OK').click();
+    await button(/^OK$/).click();
     await shown(/^Withdrawn \d/);
     await button('Revoke').click();
     await page.getByLabel('Reason').fill('ended');

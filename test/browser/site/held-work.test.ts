@@ -6,6 +6,7 @@ import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { resetStore } from '#test/support/business/business-node.js';
 import { assert, spec } from '#test/support/spec.js';
+import { waitFor } from '#test/support/wait.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
 
 const SCREENSHOTS = process.env['WARDLINE_SCREENSHOTS'];
@@ -83,7 +84,7 @@ spec('held work in the panel', { deadlineMs: 120_000 }, (it) => {
     }
     const sql = 'SELECT state FROM sms_messages UNION ALL SELECT state FROM outbound_calls';
     assert.equal(await database.query([sql], 'weak', 10_000), [{ state: 'waiting' }, { state: 'unknown' }]);
-    assert.is(await hasAlarm(), false);
+    await waitFor('the alarm has ended', async () => !(await hasAlarm()));
 
     await page.getByRole('button', { name: 'Request to declare it lost' }).last().click();
     await page.getByRole('dialog').getByRole('textbox').fill('Destroyed by fire');

@@ -112,6 +112,8 @@ spec('conferences in a browser', { deadlineMs: 110_000 }, (it) => {
     await inspect('conference-dialog.png');
     await page.keyboard.press('Enter');
     await untilSent('addGuest', { seat: 'seat-8001', number: '8002' });
+    // The dialog keeps the focus until the response has arrived.
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
     await page.getByRole('button', { name: 'Hang up 8003' }).press('Enter');
     await untilSent('removeGuest', { guest: 'g2' });
   });
