@@ -74,7 +74,8 @@ function failFile(suite: string, name: string, text: string): void {
 }
 
 function newCase(suite: string, name: string, deadlineMs: number): SpecCase {
-  const cleanUpDeadlineMs = scaledMs(DEADLINE_MS);
+  // What takes long to set up, such as six machines, also takes long to remove.
+  const cleanUpDeadlineMs = scaledMs(Math.max(DEADLINE_MS, deadlineMs));
   return new SpecCase({ suite, name, seed, deadlineMs: scaledMs(deadlineMs), cleanUpDeadlineMs });
 }
 
