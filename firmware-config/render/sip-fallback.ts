@@ -34,7 +34,9 @@ export function sipFallback(site: Site, node: NodeConfig, telephony: Telephony, 
   });
   const partnerTargets = partner === undefined ? [] : [{ uri: `sip:${partner}:${String(site.ports.sip)}` }];
   const targets = [...partnerTargets, ...externalTargets];
-  if (targets.length === 0) return undefined;
+  // A route that leads only to the engine itself makes the call wait while call control restarts.
+  if (targets.length === 0)
+    targets.push({ uri: `sip:${own.serviceAddress ?? own.address}:${String(site.ports.sip)}` });
   return {
     registeredAs: telephony.trunks.flatMap(({ kind, user }) =>
       kind === 'registering' && user !== undefined ? [user] : [],

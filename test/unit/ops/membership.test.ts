@@ -431,7 +431,11 @@ spec('the first node', (it) => {
   it('has no external emergency number, whether its first trunk comes from the wizard or the panel', () => {
     const { site, routing, telephony } = plan({ trunk: { host: '203.0.113.5', callerId: '+861065129000' } });
     assert.equal(telephony.emergencyExternal.trunkIds, []);
-    assert.is(sipFallback(site, parseNode({ version: 1, nodeId: 'a' }), telephony, routing), undefined);
+    const fallback = sipFallback(site, parseNode({ version: 1, nodeId: 'a' }), telephony, routing);
+    assert.equal(
+      fallback?.routes.map(({ targets }) => targets),
+      [[{ uri: `sip:${String(site.nodes[0]?.serviceAddress)}:5060` }]],
+    );
 
     const context = { site, realm: telephony.realm, formerIds: [], routedTrunkIds: [] };
     const change = { kind: 'addTrunks', trunks: telephony.trunks } as const;

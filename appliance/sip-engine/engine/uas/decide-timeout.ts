@@ -12,6 +12,8 @@ export interface PendingInvite {
   readonly isListed: boolean;
   /** The partner's engine relayed the INVITE because its own application did not respond. */
   readonly isRelayed: boolean;
+  /** The number has a fallback route, but no target is left that could take the call. */
+  readonly isLastResort?: boolean;
   /** The INVITE has just been delivered to an application. */
   readonly isHeld: boolean;
   /** How long the INVITE has had no response from any application. */
@@ -34,6 +36,8 @@ export interface InviteTimeoutLimits {
 
 /** A relayed INVITE gets a shorter timeout, because the caller has already waited at the partner. */
 const RELAYED_SHARE = 0.5;
+/** Enough for an application to start on a busy machine. After that, a 503 lets the carrier try another site. */
+const LAST_RESORT_MS = 15_000;
 
 /** @returns The timeout and its action, or undefined to wait indefinitely. */
 export function decideInviteTimeout(
@@ -42,6 +46,8 @@ export function decideInviteTimeout(
 ): InviteTimeout | undefined {
   const { isListed, isRelayed, isHeld, silentMs, absentMs } = invite;
   const { pendingInviteMs, fallbackAfterMs } = limits;
+  if (invite.isLastResort === true)
+    return isHeld ? undefined : { forMs: Math.max(0, LAST_RESORT_MS - absentMs), then: 'refuse' };
   if (fallbackAfterMs === undefined || !(isListed || isRelayed))
     return isHeld ? undefined : { forMs: pendingInviteMs, then: 'refuse' };
   const limitMs = isRelayed ? fallbackAfterMs * RELAYED_SHARE : fallbackAfterMs;

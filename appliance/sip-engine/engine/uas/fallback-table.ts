@@ -36,6 +36,15 @@ export class FallbackTable {
     return this.#targetsOf(this.#dialled(request)) !== undefined;
   }
 
+  /** Checks whether the dialled number is in the table, and all of its targets satisfy a condition. */
+  leadsOnlyTo(request: SipMessage, isMatch: (host: string, port: number) => boolean): boolean {
+    const matches = ({ uri }: FallbackTarget): boolean => {
+      const target = ignoringSyntax(() => parseSipUri(uri));
+      return target?.port !== undefined && isMatch(target.host, target.port);
+    };
+    return this.#targetsOf(this.#dialled(request))?.every(matches) === true;
+  }
+
   /** @returns The proxy plan, or undefined if the dialled number is not in the table. */
   find(request: SipMessage): ProxyPlan | undefined {
     const user = this.#dialled(request);

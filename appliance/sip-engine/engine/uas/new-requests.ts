@@ -222,7 +222,9 @@ export class NewRequests {
     request.wanted = wanted;
     const application = router.findApplication(wanted);
     const isExpected = (this.#expectedBack.get(wanted.verb) ?? 0) > clock.monotonicMs();
-    const mayCome = isExpected || (request.method === 'INVITE' && this.#hasFallback(request));
+    const mayCome =
+      isExpected ||
+      (request.method === 'INVITE' && (this.#hasFallback(request) || this.#isLastResort(request)));
     if (application === undefined && !mayCome) {
       this.#rejectUnrouted(request);
       return;
@@ -332,6 +334,14 @@ export class NewRequests {
     return !isRelayed && message !== undefined && this.isListed(message);
   }
 
+  /** The partner is no target if its address is on this node, or if the call has come from there. */
+  #isLastResort({ message, isRelayed }: ServerRequest): boolean {
+    const { identities } = this.#context;
+    const isSpent = (host: string, port: number): boolean =>
+      isRelayed ? identities.isOurs(host, port) : identities.isHere(host, port);
+    return message !== undefined && this.#fallback?.leadsOnlyTo(message, isSpent) === true;
+  }
+
   /** @param isHeld Whether an application currently has the request. */
   #startDeadline(request: ServerRequest, isHeld: boolean): void {
     const { wheel, settings, clock } = this.#context;
@@ -342,6 +352,7 @@ export class NewRequests {
       {
         isListed: this.#hasFallback(request),
         isRelayed,
+        isLastResort: this.#isLastResort(request),
         isHeld,
         silentMs: nowMs - silentSinceMs,
         absentMs: nowMs - this.#absentSinceMs,

@@ -382,3 +382,47 @@ function finalsOf({ received }: VirtualPhone): readonly string[] {
   const finals = received.filter(({ status, cseq }) => status >= 200 && cseq.method === 'INVITE');
   return [...new Set(finals.map(({ status, to }) => `${String(status)} ${to.tag ?? ''}`))];
 }
+
+spec('an emergency call with no other target', (it) => {
+  function engine(clock: FakeClock, held: readonly string[], partner: string): EngineBench {
+    const routes = [{ users: ['120'], targets: [{ uri: `sip:${partner}:5060` }] }];
+    return new EngineBench({
+      clock,
+      seed: partner,
+      proxyKey: Buffer.alloc(16, 1),
+      isHeld: (address) => held.includes(address),
+      settings: { fallback: { ...tableOf(partner), routes } },
+    });
+  }
+
+  it('waits for call control to start on a node that holds both addresses', async () => {
+    const clock = new FakeClock();
+    const a = engine(clock, [ADDRESS_A, ADDRESS_B], ADDRESS_B);
+    const caller = a.phone('patient', 50);
+    callEmergency(caller);
+    await clock.advance(14_000);
+    const application = a.application();
+    await clock.advance(3000);
+    assert.is(`${caller.take()}; ${application.take()}`, '100 INVITE; INVITE');
+  });
+
+  it('waits at the partner while both nodes restart', async () => {
+    const clock = new FakeClock();
+    const [a, b] = [engine(clock, [ADDRESS_A], ADDRESS_B), engine(clock, [ADDRESS_B], ADDRESS_A)];
+    a.partner = { address: ADDRESS_B, bench: b };
+    b.partner = { address: ADDRESS_A, bench: a };
+    const caller = a.phone('patient', 50);
+    callEmergency(caller);
+    await clock.advance(14_000);
+    assert.is(`${caller.take()}; ${b.application().take()}`, '100 INVITE; INVITE');
+  });
+
+  it('gets 503 once call control has been down for 15 s, so that the carrier tries another site', async () => {
+    const clock = new FakeClock();
+    const caller = engine(clock, [ADDRESS_A, ADDRESS_B], ADDRESS_B).phone('patient', 50);
+    await clock.advance(10_000);
+    callEmergency(caller);
+    await clock.advance(5100);
+    assert.is(caller.take(), '100 INVITE, 503 INVITE');
+  });
+});
