@@ -19,13 +19,20 @@ const CODECS = {
 /** Debian's rtpengine only decodes these, unless other FFmpeg libraries are installed. */
 const OPTIONAL_CODECS = { iLBC: '97 iLBC/8000', AMR: '98 AMR/8000', 'AMR-WB': '99 AMR-WB/16000' };
 
+/** A speech decoder distorts the test tone after a gap in its stream, which the party's simple detector can take for a key. */
+const isDistortion = (digit: string): boolean => /^[^8] as tone$/.test(digit);
+
 async function checkDigits(one: SipParty, other: SipParty): Promise<void> {
   for (const [from, { rtp }] of [
     [one, other],
     [other, one],
   ] as const) {
+    rtp.digits.length = 0;
     from.rtp.press('8');
-    await waitFor('the digit arrives', () => rtp.digits.join() === '8 as 101' || notYet(rtp.digits));
+    await waitFor('the digit arrives', () => {
+      const digits = rtp.digits.filter((digit) => !isDistortion(digit));
+      return digits.join() === '8 as 101' || notYet(rtp.digits);
+    });
   }
 }
 
