@@ -343,7 +343,8 @@ spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('holds links outside the sending hours, and does nothing on standby', async (t) => {
-    const hour = (new Date().getUTCHours() + 8 + 3) % 24;
+    const start = new Date();
+    const hour = (start.getUTCHours() + 8 + 3) % 24;
     const { scene, addCalls, readLinks, until } = await open(t, { fromHour: hour, toHour: hour + 1 });
     await addCalls({ id: 'c1' });
     scene.a.isServing = scene.b.isServing = false;
@@ -353,7 +354,7 @@ spec('surveys', { deadlineMs: 90_000 }, (it, before) => {
     await until('SELECT state FROM survey_links', ['new']);
     await scene.tick();
     assert.equal(await query('SELECT id FROM sms_messages'), []);
-    scene.skip((3 * 60 + 5 - new Date().getUTCMinutes()) * 60_000);
+    scene.skip((3 * 60 + 5 - start.getUTCMinutes()) * 60_000);
     assert.is((await readLinks(1)).length, 1);
   });
 
