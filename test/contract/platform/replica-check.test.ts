@@ -5,7 +5,7 @@ import type { Operation } from '#ops/runner/plan.js';
 import type { CopyView, DrStatus } from '#web-admin/features/site/dr-status/schemas.js';
 import { panelWith } from '#test/support/panel/open-panel.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
-import { EpochNode } from '#test/support/store/epoch-node.js';
+import { EpochNode, STEADY_LEADER } from '#test/support/store/epoch-node.js';
 import { eventually, Ledger, TIMEOUT_MS } from '#test/support/store/member-scene.js';
 import { tamper } from '#test/support/store/rqlited-group.js';
 import { notYet, waitFor } from '#test/support/wait.js';
@@ -27,7 +27,7 @@ class SkippingClock extends RealClock {
 
 /** Starts the stores of a site, and the panel of node a. */
 async function open(t: TestContext, layout: 'pair' | 'pair+dr') {
-  const nodes = await EpochNode.startSite(t, layout);
+  const nodes = await EpochNode.startSite(t, layout, STEADY_LEADER);
   const ledger = await Ledger.create(nodes.a);
   await ledger.assertOneStore(nodes.a, layout === 'pair' ? 'a b' : 'a b d');
   const nodeOf = (nodeId: string) => nodes.a.nodes.find(({ id }) => id === nodeId)!;
@@ -152,6 +152,7 @@ spec('the replica check and the repair', { deadlineMs: 240_000 }, (it) => {
       VALUES ('telephony', 7, '', '{}', '', 0)`,
     );
     await ledger.assertOneStore(a, 'a b');
+    await b.untilBootstrapEnded();
     const { raftId: id, address } = await a.store.raftStatus(TIMEOUT_MS);
     await a.powerOff();
     await eventually('the partner has no leader', async () =>
@@ -201,6 +202,7 @@ spec('the replica check and the repair', { deadlineMs: 240_000 }, (it) => {
       await a.powerOff();
       damage(a.dataFolder);
       await a.powerOn();
+      await a.untilOpenedOrExited();
       await eventually('the alarm is raised', async () =>
         assert.equal(await site.alarms(), ['storeCopyLost A']),
       );

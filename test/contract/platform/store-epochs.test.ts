@@ -89,9 +89,9 @@ spec('the store across a promotion', { deadlineMs: 120_000 }, (it, before) => {
       putCall('changed', 2),
       putCall('resumed', 2),
       ...Array.from({ length: 1200 }, (_, index) => putCall(`bulk${String(index)}`)),
-      ["INSERT INTO call_steps VALUES ('unreplicated', 1, ?, 'opened', 'a', '{}')", NOW_WALL_MS],
+      ["REPLACE INTO call_steps VALUES ('unreplicated', 1, ?, 'opened', 'a', '{}')", NOW_WALL_MS],
       ["UPDATE calls SET disposition = 'booked', disposition_wall_ms = 5 WHERE call_id = 'before'"],
-      ["INSERT INTO accounts VALUES ('late', 'late', 1, '{}')"],
+      ["REPLACE INTO accounts VALUES ('late', 'late', 1, '{}')"],
     );
     await Promise.all([a.powerOff(), b.powerOff()]);
     await d.powerOn();
@@ -145,9 +145,9 @@ spec('the store across a promotion', { deadlineMs: 120_000 }, (it, before) => {
     await b.powerOn();
     await a.powerOn();
     await peersAre('replica replica');
-    await d.control.advance('returning');
+    await eventually('the phase is returning', () => d.control.advance('returning'));
     await peersAre('voter voter');
-    await d.control.advance('waiting');
+    await eventually('the phase is waiting', () => d.control.advance('waiting'));
     await eventually('the fence is lifted', async () => {
       assert.is((await b.control.status()).own.isFenced, false);
       assert.is((await d.control.status()).own.isStoreReady, true);

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { launchRqlited } from '#firmware-config/services/rqlited-launcher.js';
 import { assert, spec } from '#test/support/spec.js';
-import { EpochNode } from '#test/support/store/epoch-node.js';
+import { EpochNode, STEADY_LEADER } from '#test/support/store/epoch-node.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { waitFor } from '#test/support/wait.js';
 
@@ -22,8 +22,8 @@ spec('a full disk under the store', { deadlineMs: 120_000 }, (it) => {
   });
 
   it('starts with every write applied once after the metadata of a snapshot was left empty', async (t) => {
-    const { a, b } = await EpochNode.startSite(t);
-    const write = (sql: string) => b.store.execute([[sql]], 3000).then(() => true);
+    const { a, b } = await EpochNode.startSite(t, 'pair+dr', STEADY_LEADER);
+    const write = (sql: string) => b.store.execute([[sql]], 10_000).then(() => true);
     const untilCount = (count: number) =>
       waitFor(
         `node a has ${String(count)} rows`,
@@ -31,7 +31,7 @@ spec('a full disk under the store', { deadlineMs: 120_000 }, (it) => {
         WAIT,
       );
     await a.powerOff();
-    a.flags = ['-raft-snap=1', '-raft-snap-int=200ms'];
+    a.flags = [...STEADY_LEADER, '-raft-snap=1', '-raft-snap-int=200ms'];
     await a.powerOn();
     await waitFor(
       'the store accepts writes',
@@ -48,7 +48,10 @@ spec('a full disk under the store', { deadlineMs: 120_000 }, (it) => {
             /^[\d-]+$/.test(name),
           );
           const meta = await readFile(`${a.snapshotFolder}/${id}/meta.json`, 'utf8');
-          return others.length === 0 && id !== before && { id, meta };
+          // A snapshot without the last write would be followed by another, which the power cut could interrupt.
+          const { Index: index } = JSON.parse(meta) as { Index: number };
+          const isLast = id !== before && index >= (await a.store.readDatabaseIndex(3000));
+          return others.length === 0 && isLast && { id, meta };
         },
         WAIT,
       );

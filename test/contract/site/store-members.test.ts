@@ -138,7 +138,7 @@ spec('the members of the store', { deadlineMs: 300_000 }, (it) => {
     const { a, d } = await open(t, 'single');
     await a.powerOff();
     await replace(t, d);
-    await eventually('rqlited runs', () => d.store.raftStatus(1000));
+    await d.untilOpenedOrExited();
     await assertRejects(d.control.promote('fire', false), /only complete copy/);
     await d.control.promote('fire', true);
     await Ledger.create(d);

@@ -1,7 +1,7 @@
 /** One node's store on loopback: a real rqlited, started by the production launcher, with the node service's keepers. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { RealClock } from '#cluster/base/clock.js';
 import {
   lastEpochRaftPort,
@@ -23,10 +23,13 @@ import { compareReplica } from '#cluster/store/compare-replica.js';
 import { RqliteClient, type RaftStatus } from '#cluster/store/rqlite-client.js';
 import { launchRqlited } from '#firmware-config/services/rqlited-launcher.js';
 import { RaftLink } from './raft-link.js';
+import { raftTimers } from './rqlited-group.js';
 import { RQLITED } from './test-rqlited.js';
 import { archiveOutput } from '../daemon-logs.js';
 import { findFreePortRange } from '../free-port.js';
+import { scaledMs } from '../slowness.js';
 import type { TestContext } from '../spec.js';
+import { waitFor } from '../wait.js';
 import { makeFolder } from './make-folder.js';
 
 const NODES = [
@@ -34,7 +37,10 @@ const NODES = [
   { id: 'b', address: '127.0.0.2', location: 'site' },
   { id: 'd', address: '127.0.0.3', location: 'dr' },
 ] as const;
-const TIMERS = ['-raft-timeout=500ms', '-raft-election-timeout=500ms', '-raft-leader-lease-timeout=500ms'];
+const TIMERS = raftTimers('500ms');
+/** Flags for a test whose steps cannot be repeated, so that a stall of the machine does not cause an election. */
+export const STEADY_LEADER = raftTimers('2s');
+const START = { deadlineMs: 30_000 };
 const clock = new RealClock();
 const log = openLog({ name: 'epoch', level: 'error' });
 
@@ -42,7 +48,15 @@ const loopbackOf = (address: string): string => address.replace('127.0.0.', '127
 
 type NodeId = (typeof NODES)[number]['id'];
 
+/** On a busy machine, a slow answer must not look like a stopped rqlited, which refuses the connection at once. */
+class PatientClient extends RqliteClient {
+  override raftStatus(deadlineMs: number): Promise<RaftStatus> {
+    return super.raftStatus(scaledMs(deadlineMs));
+  }
+}
+
 interface Running {
+  readonly file: EpochFile;
   readonly keeper: EpochKeeper;
   readonly control: DrControl;
   readonly storeControl: StoreControl;
@@ -65,6 +79,7 @@ export class EpochNode {
   #raftAddress: string;
   #folder: string;
   #child: ChildProcess | undefined;
+  #output = '';
   #running: Running | undefined;
 
   private constructor(
@@ -82,7 +97,7 @@ export class EpochNode {
     this.#port = port;
     this.#site = site.set(id, this);
     this.#folder = makeFolder(t);
-    this.store = new RqliteClient({ host: address, port, access: 'plain', clock });
+    this.store = new PatientClient({ host: address, port, access: 'plain', clock });
     this.link = hasLink ? new RaftLink(address, loopbackOf(address), port + 1) : undefined;
     t.defer(() => this.powerOff().then(() => this.link?.close()));
   }
@@ -189,7 +204,10 @@ export class EpochNode {
     const topology = this.#topology;
     const { raftPort } = topology;
     const file = new EpochFile(`${this.#folder}/epoch`, topology);
+    // As after a boot, the launcher's last report is gone, and it runs before the node service hears of a later epoch.
+    rmSync(`${this.#files.launched}.member`, { force: true });
     this.#spawn();
+    await waitFor('the launcher has chosen its member', () => this.members.find(), START);
     await file.open();
     const stopping = new AbortController();
     const inTurn = createSerialQueue();
@@ -239,7 +257,7 @@ export class EpochNode {
       clock,
     });
     const storeControl: StoreControl = new StoreControl({ ...common, nodes: this.nodes, keeper });
-    this.#running = { keeper, control, storeControl, stopping };
+    this.#running = { file, keeper, control, storeControl, stopping };
     const statuses = new Map<string, RaftStatus>();
     for (const { id, store } of this.nodes)
       every(1000, { clock, signal: stopping.signal }, () =>
@@ -255,10 +273,28 @@ export class EpochNode {
   }
 
   async powerOff(): Promise<void> {
+    const file = this.#running?.file;
     this.#running?.keeper.stop();
     this.#running?.stopping.abort();
     this.#running = undefined;
-    await this.#end('SIGKILL');
+    // Work that the keepers have begun goes on in this process, but must not reach the disk after the next start.
+    const written = file?.update((state) => state);
+    if (file !== undefined) file.update = () => Promise.reject(new Error(`node ${this.id} is off`));
+    await Promise.all([written, this.#end('SIGKILL')]);
+  }
+
+  /** For a few seconds after the first election, rqlited would still join any leader if it lost its own. */
+  async untilBootstrapEnded(): Promise<void> {
+    await waitFor('rqlited has stopped joining', () => this.#output.includes('HTTP API available'), START);
+  }
+
+  /** Waits until rqlited has opened its directory, or has exited because it cannot. */
+  async untilOpenedOrExited(): Promise<void> {
+    await waitFor(
+      'rqlited has opened its directory or exited',
+      async () => this.#child?.exitCode !== null || (await this.store.raftStatus(1000)).raftId !== '',
+      START,
+    );
   }
 
   /** As firmware-config/services/rqlited-arguments.ts has it. */
@@ -290,6 +326,8 @@ export class EpochNode {
       renderLearnerFlags(this.#topology, 0),
     );
     this.#child = archiveOutput(spawn(program, args), `rqlited-${id}`);
+    this.#output = '';
+    this.#child.stderr?.on('data', (chunk) => (this.#output += String(chunk)));
   }
 
   async #end(signal: NodeJS.Signals): Promise<void> {

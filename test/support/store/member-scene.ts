@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { RealClock } from '#cluster/base/clock.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
 import { settleStoreStep } from '#web-admin/features/site/membership/site-change.js';
+import { scaledMs } from '../slowness.js';
 import { assert } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';
 import type { EpochNode } from './epoch-node.js';
@@ -35,9 +36,11 @@ export async function settle(node: EpochNode, required = node): Promise<unknown>
     clock: new RealClock(),
     snapshot: () => ({ node: node.id }),
   } as never);
-  const findings = await step.run({ signal: AbortSignal.timeout(WAIT.deadlineMs) } as never).catch(() => {
-    throw problem;
-  });
+  const findings = await step
+    .run({ signal: AbortSignal.timeout(scaledMs(WAIT.deadlineMs)) } as never)
+    .catch(() => {
+      throw problem;
+    });
   return findings['storeKeptBy'];
 }
 
