@@ -1,6 +1,6 @@
 /** Keyboard shortcuts, and the list of them that `?` opens. */
 import { Button, Modal } from 'antd';
-import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { useTexts } from './i18n.tsx';
 
 /** Labels of the mounted shortcuts, by their keys. */
@@ -29,10 +29,11 @@ export function useShortcut(
   isEnabled = true,
 ): void {
   const latest = useRef<() => void>(undefined);
-  useEffect(() => {
+  // A busy browser handles a key press before passive effects, so the key of a button that is already shown would be lost.
+  useLayoutEffect(() => {
     latest.current = isEnabled ? action : undefined;
   });
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (keys === undefined) return undefined;
     const press = (event: KeyboardEvent): void => {
       if (keysOf(event) !== keys) return;
