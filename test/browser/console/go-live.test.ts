@@ -34,7 +34,10 @@ spec('the go-live check in the panel', { deadlineMs: 120_000 }, (it) => {
 
     await pages.goTo('go-live');
     await page.getByText('尚未执行过上线检查').waitFor();
-    await page.getByRole('button', { name: '开始检查' }).click();
+    await Promise.all([
+      page.waitForResponse('**/api/go-live'),
+      page.getByRole('button', { name: '开始检查' }).click(),
+    ]);
     for (const [language, verdict, suffix] of [
       ['zh', '尚不能上线：2 项未通过，1 项未能检查，11 项通过。', '.zh-CN'],
       ['en', 'Not ready: 2 failed, 1 not tested, 11 passed.', ''],

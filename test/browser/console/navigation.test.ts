@@ -123,6 +123,7 @@ function raise({ alarmId, code, severity, params }: Alarm): void {
 /** Playwright scrolls to whatever it clicks, which would hide a control that is off the screen. */
 async function onScreen(target: Locator): Promise<Locator> {
   const screen = pages.page.viewportSize()!;
+  await target.waitFor();
   await waitFor(`${String(target)} is on the screen`, async () => {
     const box = await target.boundingBox();
     return (
@@ -384,6 +385,7 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
     await logIn(['dutyManager']);
     await show({ alarms: [OVERDUE] });
     await button('确认告警').waitFor();
+    await readTodos();
     await inspect('phone-overview');
     await tap(link(/待我处理的申请/));
     await button('同意').waitFor();
@@ -394,6 +396,7 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
     await onScreen(button('退出登录'));
     await inspect('phone-menu');
     await tap(link(/总览/));
+    await readTodos();
     await tap(link(/待确认的告警/));
     await page.locator('.alert-table').waitFor();
     await inspect('phone-alerts');

@@ -164,7 +164,10 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
     await waitFor('the desk is remembered', () =>
       pages.page.evaluate<boolean>("'wardline.seat' in localStorage"),
     );
-    await pages.page.evaluate("sessionStorage.setItem('wardline.isNewLogin', 'true')");
+    // The open page may still be rendering the first login, and would use up the mark.
+    await pages.page.evaluate(
+      "addEventListener('pagehide', () => sessionStorage.setItem('wardline.isNewLogin', 'true'))",
+    );
     // Once after the login, and once after a reload.
     for (let round = 0; round < 2; round += 1) {
       await pages.page.reload();
@@ -217,6 +220,7 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
   it('takes a break with a reason, and dials a typed number', async () => {
     const { page } = pages;
     await show({});
+    await see('.my-seat.seat-ready');
     await page.keyboard.press('Alt+B');
     await see('[role=menuitem]:focus');
     await page.keyboard.press('ArrowDown');

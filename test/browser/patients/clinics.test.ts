@@ -23,7 +23,7 @@ const see = (text: string | RegExp): Promise<void> => pages.page.getByText(text)
 
 async function choose(label: string, option: string): Promise<void> {
   await pages.page.getByLabel(label, { exact: true }).click();
-  await pages.page.getByTitle(option, { exact: true }).last().click();
+  await pages.page.getByTitle(option, { exact: true }).filter({ visible: true }).last().click();
   await pages.page.getByLabel(label, { exact: true }).blur();
 }
 

@@ -55,13 +55,13 @@ spec('the specialty table in a browser', { deadlineMs: 120_000 }, (it) => {
     await page.getByLabel('Our phrases').fill('脚馒头');
     await page.keyboard.press('Enter');
     await click('Save');
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
     await page.getByRole('row', { name: /Orthopaedics.*Not approved.*脚馒头/ }).waitFor();
     await page.getByLabel('Try a complaint').fill('脚馒头');
     await page
       .getByRole('listitem')
       .filter({ hasText: /脚馒头.*Orthopaedics.*In force/ })
       .waitFor();
-    await page.getByRole('dialog').waitFor({ state: 'detached' });
     assert.equal(await findViolations(page), []);
 
     for (const [language, name, shown] of [

@@ -75,6 +75,8 @@ spec('the transcript in the workspace', { deadlineMs: 120_000 }, (it, before) =>
     waitFor(
       `${String(count)} lines are shown`,
       async () => (await pages.page.locator('.transcript-line').count()) === count,
+      // This may include loading the page.
+      { deadlineMs: 30_000 },
     );
   const untilCommand = (method: string): Promise<unknown> =>
     waitFor(method, () => pages.panel.commands.findLast((one) => one.method === method)?.params ?? false);

@@ -16,18 +16,31 @@ const PANEL = 'https://panel.example';
 const PAGES = join(projectRoot, 'artefacts/panel');
 const STEP_MS = 30_000;
 
-/** Replaces `EventSource` in the page. It emits the events passed to `emit`, and a heartbeat every 500 ms. */
+/**
+ * Replaces `EventSource` in the page. It emits the events passed to `emit`, and a heartbeat every 500 ms. After a stall of
+ * the browser, the overdue heartbeat comes before the page's own timers, which would otherwise report the link as lost.
+ */
 const STREAM = `
   const sources = new Set();
+  const repeat = setInterval;
+  globalThis.setInterval = (run, ...rest) => repeat((...given) => {
+    for (const source of sources) if (Date.now() - source.beatWallMs > 1000) source.beat();
+    run(...given);
+  }, ...rest);
   globalThis.EventSource = class extends EventTarget {
     static CLOSED = 2;
     readyState = 1;
+    beatWallMs = Date.now();
     constructor(url) {
       super();
       globalThis.streamUrl = url;
       sources.add(this);
       setTimeout(() => this.emit('snapshot', globalThis.shown));
-      this.heartbeats = setInterval(() => this.emit('heartbeat', String(Date.now())), 500);
+      this.heartbeats = setInterval(() => this.beat(), 500);
+    }
+    beat() {
+      this.beatWallMs = Date.now();
+      this.emit('heartbeat', String(this.beatWallMs));
     }
     emit(name, data) {
       if (data !== undefined) this.dispatchEvent(new MessageEvent(name, { data }));
@@ -43,6 +56,17 @@ const STREAM = `
     for (const source of sources) source.emit('snapshot', snapshot);
   };
 `;
+
+/** A busy button ignores clicks. Playwright waits for it only if it is marked as disabled. */
+const BUSY_BUTTONS = `
+  new MutationObserver(() => {
+    for (const button of document.querySelectorAll('button.ant-btn'))
+      button.ariaDisabled = button.classList.contains('ant-btn-loading') ? 'true' : null;
+  }).observe(document, { subtree: true, childList: true, attributeFilter: ['class'] });
+`;
+
+/** Resolves after the events that the page has queued. It uses no timer, because a test may pause the page's clock. */
+const QUEUED_EVENTS = `scheduler.postTask(() => undefined)`;
 
 export interface PagesOptions extends Pick<
   PanelSetup,
@@ -112,7 +136,7 @@ export class PagesBrowser {
       ...(zone === undefined ? {} : { timezoneId: zone }),
     });
     const pages = new PagesBrowser(browser, page, panel, cookie);
-    await page.addInitScript(STREAM);
+    await page.addInitScript(STREAM + BUSY_BUTTONS);
     await page.route(`${PANEL}/**`, (route) => pages.#answer(route));
     return pages;
   }
@@ -132,7 +156,7 @@ export class PagesBrowser {
     const page = await this.#browser.newPage({ reducedMotion: 'reduce' });
     const jar = new Map<string, string>();
     page.setDefaultTimeout(scaledMs(STEP_MS));
-    await page.addInitScript(STREAM);
+    await page.addInitScript(STREAM + BUSY_BUTTONS);
     await page.route(`${PANEL}/**`, (route) => this.#answer(route, jar));
     await page.goto(PANEL);
     return page;
@@ -163,10 +187,12 @@ export class PagesBrowser {
 
   async goTo(route: string, snapshot: Partial<SiteSnapshot> = {}): Promise<void> {
     await this.page.goto(`${PANEL}/#/${route}`);
+    // The previous page stays until `hashchange` is handled.
+    await this.page.evaluate(QUEUED_EVENTS);
     await this.show(snapshot);
   }
 
-  /** Sends the page the example site snapshot with `changes` applied. */
+  /** Sends the page the example site snapshot with `changes` applied. A busy page renders it later, so wait for its effect. */
   async show(changes: Partial<SiteSnapshot>): Promise<void> {
     await this.page.evaluate(
       (snapshot) => {
