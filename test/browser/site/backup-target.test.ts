@@ -89,9 +89,16 @@ spec('the backup target in the browser', { deadlineMs: 120_000 }, (it) => {
       `${share}/box/store/old.json`,
       JSON.stringify({ ...info, keyId: 'K', calls: 9, bytes: 4, sha256: '' }),
     );
+    // The dialog stays open when the target arrives and adds buttons to the card.
+    let release = (): void => undefined;
+    const released = new Promise<void>((resolve) => {
+      release = resolve;
+    });
+    await page.route('**/api/backup-target', (route) => released.then(() => route.fallback()));
     await pages.setLanguage('zh');
     await pages.show({});
     await click('重建站点');
+    release();
     await page.locator('.ant-steps-item-process').getByText('导入恢复包', { exact: true }).waitFor();
     await shoot('backup-rebuild.zh-CN');
   });

@@ -186,10 +186,18 @@ export function TargetCard(props: {
           />
         </>
       )}
-      <DialogButton size="small" type="default" label={t('backupTarget.rebuild')} onClosed={refresh}>
+      {/* Space identifies an item without a key by its position, so the buttons above would close an open dialog. */}
+      <DialogButton
+        key="rebuild"
+        size="small"
+        type="default"
+        label={t('backupTarget.rebuild')}
+        onClosed={refresh}
+      >
         {(close) => <RebuildDialog hasTarget={location !== null} close={close} />}
       </DialogButton>
       <DialogButton
+        key="target"
         size="small"
         type={location === null ? 'primary' : 'default'}
         label={t(location === null ? 'backupTarget.setUp' : 'backupTarget.change')}
