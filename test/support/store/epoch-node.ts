@@ -277,7 +277,7 @@ export class EpochNode {
     this.#running?.keeper.stop();
     this.#running?.stopping.abort();
     this.#running = undefined;
-    // Work that the keepers have begun goes on in this process, but must not reach the disk after the next start.
+    // Work that the keepers have begun continues in this process, but must not reach the disk after the next start.
     const written = file?.update((state) => state);
     if (file !== undefined) file.update = () => Promise.reject(new Error(`node ${this.id} is off`));
     await Promise.all([written, this.#end('SIGKILL')]);
