@@ -56,6 +56,8 @@ export interface ProxyCallOptions {
   readonly replacing: (uri: string) => readonly ApplicationHeader[];
   /** Replace any Request-URI with the destination, not only one that addresses this engine. */
   readonly isReaddressed: boolean;
+  /** Replaces the error response if every target has failed and the caller still waits. */
+  readonly onExhausted: (() => void) | undefined;
   /** Sends a branch's request and routes the transaction's events to that branch. */
   readonly send: (branch: ProxyBranch, message: SipMessage, bytes: Buffer, flow: SipFlow) => void;
   /** Called after a response is sent to the caller, which makes the partner's INVITE record stale. */
@@ -269,7 +271,11 @@ export class ProxyCall implements RequestProxy {
     response: ReceivedResponse | undefined,
     challenges: readonly ReceivedResponse[],
   ): void {
-    const { message, request, context, policy } = this.#options;
+    const { message, request, context, policy, onExhausted } = this.#options;
+    if (onExhausted !== undefined && !this.#state.isCancelled && !request.tx.isEnded) {
+      onExhausted();
+      return;
+    }
     const others = challenges.map((received) => received.message);
     const own = { request: message, status, reason: reasonPhrase(status), toTag: request.localTag };
     const bytes =

@@ -47,7 +47,7 @@ export function decideInviteTimeout(
   const { isListed, isRelayed, isHeld, silentMs, absentMs } = invite;
   const { pendingInviteMs, fallbackAfterMs } = limits;
   if (invite.isLastResort === true)
-    return isHeld ? undefined : { forMs: Math.max(0, LAST_RESORT_MS - absentMs), then: 'refuse' };
+    return { forMs: Math.max(0, LAST_RESORT_MS - (isHeld ? 0 : absentMs)), then: 'refuse' };
   if (fallbackAfterMs === undefined || !(isListed || isRelayed))
     return isHeld ? undefined : { forMs: pendingInviteMs, then: 'refuse' };
   const limitMs = isRelayed ? fallbackAfterMs * RELAYED_SHARE : fallbackAfterMs;

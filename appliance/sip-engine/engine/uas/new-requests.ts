@@ -34,6 +34,8 @@ export interface ProxyPlan {
   readonly replacing?: (uri: string) => readonly ApplicationHeader[];
   /** Replace any Request-URI with the destination, not only one that addresses this engine. */
   readonly isReaddressed?: boolean;
+  /** Takes the request back if every target has failed and the caller still waits. No error response is then sent. */
+  readonly onExhausted?: () => void;
 }
 
 /** Routing of a new request, as decided by request-handler.ts or digest authentication. */
@@ -330,12 +332,13 @@ export class NewRequests {
     return this.#context.router.applications.some((application) => application.hasRoute(verb));
   }
 
-  #hasFallback({ message, isRelayed }: ServerRequest): boolean {
-    return !isRelayed && message !== undefined && this.isListed(message);
+  #hasFallback({ message, isRelayed, isReturned }: ServerRequest): boolean {
+    return !isRelayed && !isReturned && message !== undefined && this.isListed(message);
   }
 
   /** The partner is no target if its address is on this node, or if the call has come from there. */
-  #isLastResort({ message, isRelayed }: ServerRequest): boolean {
+  #isLastResort({ message, isRelayed, isReturned }: ServerRequest): boolean {
+    if (isReturned) return true;
     const { identities } = this.#context;
     const isSpent = (host: string, port: number): boolean =>
       isRelayed ? identities.isOurs(host, port) : identities.isHere(host, port);
@@ -371,8 +374,9 @@ export class NewRequests {
   }
 
   #relay(request: ServerRequest): void {
-    const plan = request.message && this.#fallback?.find(request.message);
-    if (plan === undefined) {
+    const { message, wanted = { verb: 'invite' } } = request;
+    const plan = message && this.#fallback?.find(message);
+    if (message === undefined || plan === undefined) {
       // The number was removed from the table while the request waited.
       if (!request.isAnswered) this.#rejectUnrouted(request);
       return;
@@ -380,6 +384,10 @@ export class NewRequests {
     this.#relayed += 1;
     const targets = plan.destinations.length;
     this.#log.write('warn', { targets }, 'no application handled the call; using the fallback route');
-    this.#onProxy?.(request, plan);
+    // Call control may have started meanwhile, so it is the last target of every route.
+    const onExhausted = (): void => {
+      this.offer(this.#table.reopen(request, message), wanted);
+    };
+    this.#onProxy?.(request, { ...plan, onExhausted });
   }
 }

@@ -71,6 +71,31 @@ export class ServerRequestTable {
     return request;
   }
 
+  /**
+   * Replaces an INVITE whose fallback route has failed with an unanswered one in the same transaction. It has a new ID and
+   * tag, because an application may have seen the first one cancelled.
+   */
+  reopen(failed: ServerRequest, message: SipMessage): ServerRequest {
+    const { names, router } = this.#context;
+    const { tx, source, meta, addressId } = failed;
+    this.#byId.delete(failed.id);
+    router.closeTransaction(failed.id);
+    const request = new ServerRequest({
+      id: names.id(),
+      localTag: names.tag(addressId),
+      tx,
+      message,
+      source,
+      meta,
+      addressId,
+    });
+    request.isRecorded = failed.isRecorded;
+    request.isReturned = true;
+    this.keep(request);
+    this.publishInvite(request);
+    return request;
+  }
+
   keep(request: ServerRequest): void {
     this.#byId.set(request.id, request);
     this.#byTx.set(request.tx, request);

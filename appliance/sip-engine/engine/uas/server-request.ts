@@ -44,6 +44,8 @@ export class ServerRequest {
   dialog: Dialog | undefined;
   /** A final response has been chosen, and no other may be sent. */
   isAnswered = false;
+  /** Every target of its fallback route has failed, so it is back with this engine's applications. */
+  isReturned = false;
   /** A CDR attempt was emitted and still needs its stop event. */
   isRecorded = false;
   /** Set for an INVITE once a reliable provisional response has been sent. */

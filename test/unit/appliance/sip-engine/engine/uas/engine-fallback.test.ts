@@ -417,6 +417,30 @@ spec('an emergency call with no other target', (it) => {
     assert.is(`${caller.take()}; ${b.application().take()}`, '100 INVITE; INVITE');
   });
 
+  it('returns to call control that is starting, if the partner and the lines are silent', async () => {
+    const { clock, a, caller } = makePair();
+    a.partner = undefined;
+    callEmergency(caller);
+    await clock.advance(14_000);
+    assert.is(caller.take(), '100 INVITE');
+    a.application().answer('INVITE', 200, {}, SDP);
+    assert.is(caller.take(), '200 INVITE');
+  });
+
+  it('returns once to a slow application if the lines refuse it, and can still be cancelled', async () => {
+    const { clock, a, caller, line, backup } = makePair();
+    const slow = a.application();
+    const call = callEmergency(caller);
+    await clock.advance(3100);
+    for (const phone of [line, backup]) phone.call(phone.last('INVITE')).respond(phone.last('INVITE'), 486);
+    await clock.advance(10_000);
+    assert.is(`${caller.take()}; ${slow.take()}`, '100 INVITE; INVITE, CANCEL, INVITE');
+    slow.command(`elsewhere|${slow.last('INVITE').transactionId}`);
+    assert.match(slow.take(), /^NOK/);
+    call.cancel();
+    assert.is(`${caller.take()}; ${slow.take()}`, '200 CANCEL, 487 INVITE; CANCEL');
+  });
+
   it('gets 503 once call control has been down for 15 s, so that the carrier tries another site', async () => {
     const clock = new FakeClock();
     const caller = engine(clock, [ADDRESS_A, ADDRESS_B], ADDRESS_B).phone('patient', 50);

@@ -88,8 +88,8 @@ spec('an INVITE that the engine rejects', (it) => {
 
   it('is reported if its fallback is busy, silent or too many hops away, but not if it answers', async () => {
     for (const [response, expected] of [
-      [486, [486]],
-      [undefined, [408]],
+      [486, [503]],
+      [undefined, [503]],
       [200, []],
     ] as const) {
       const { bench, carrier, line, statuses } = open();
