@@ -179,9 +179,16 @@ export async function withCleanUp(
   work: (defer: (cleanUp: () => unknown) => void) => Promise<void>,
 ): Promise<void> {
   const cleanUps: (() => unknown)[] = [];
-  try {
-    await work((cleanUp) => cleanUps.unshift(cleanUp));
-  } finally {
-    for (const cleanUp of cleanUps) await cleanUp();
-  }
+  const errors: unknown[] = [];
+  const attempt = async (step: () => unknown): Promise<void> => {
+    try {
+      await step();
+    } catch (error) {
+      errors.push(error);
+    }
+  };
+  await attempt(() => work((cleanUp) => cleanUps.unshift(cleanUp)));
+  for (const cleanUp of cleanUps) await attempt(cleanUp);
+  // A failed clean-up must not hide what the work has found.
+  if (errors.length > 0) throw errors[0];
 }

@@ -135,6 +135,7 @@ export class ContainerSite {
         await writeFile(`${archive}/${machine.name}.log`, await machine.readJournal().catch(String));
     }
     await run(['ip', 'netns', 'delete', this.router], { clock });
-    await rm(this.folder, { recursive: true, force: true });
+    // A request that was under way may still write its cookie file.
+    await rm(this.folder, { recursive: true, force: true, maxRetries: 5 });
   }
 }
