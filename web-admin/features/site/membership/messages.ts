@@ -22,8 +22,8 @@ export const messages = {
   'membership.hostId': { en: 'Name, such as b', zh: '名称（如 b）' },
   'membership.replaced': { en: 'Machine to replace', zh: '要更换的主机' },
   'membership.replacementHint': {
-    en: 'Give the new machine the same IP address. The old machine is revoked for good. If it ran a key vault, two custodians must restore the keys afterwards, with the recovery code and the PIN.',
-    zh: '新主机须使用相同的 IP 地址。旧主机将被永久吊销。如其运行密钥库，之后须由两名保管人凭恢复码和 PIN 恢复密钥。',
+    en: 'Give the new machine the same IP address. The old machine is revoked for good. In a pair without DR, the other node carries the database alone until the new one has caught up. If it ran a key vault, two custodians must restore the keys afterwards, with the recovery code and the PIN.',
+    zh: '新主机须使用相同的 IP 地址。旧主机将被永久吊销。没有灾备节点的双机由另一节点独自承载数据库，直到新主机同步完成。如其运行密钥库，之后须由两名保管人凭恢复码和 PIN 恢复密钥。',
   },
   'membership.address': { en: "The machine's IP address", zh: '主机 IP 地址' },
   'membership.serviceAddress': {
@@ -75,7 +75,7 @@ export const messages = {
   'membership.removeForGood': { en: 'Remove for good', zh: '永久移除' },
   'membership.removeHint': {
     en: 'If the machine still works, drain it and reset it at its console first. The reset checks that its recordings and keys have other copies. If it is dead, make sure that it is switched off.',
-    zh: '如该主机仍可运行，请先将其排空，并在其控制台上重置；重置会检查其录音和密钥是否另有副本。如已故障，请确认其已关机。',
+    zh: '如该主机仍可运行，请先对其暂停接入，并在其控制台上重置；重置会检查其录音和密钥是否另有副本。如已故障，请确认其已关机。',
   },
   'membership.removeEffects': {
     en: "Its service address stops answering, so move the phones and carriers that use it. A key vault on it moves to another node of its location, where two custodians must restore the keys. The site's services restart: new calls may fail for some seconds, and a vault without a stored PIN is locked.",
