@@ -336,3 +336,21 @@ export function renderNftables(
   ];
   return `${lines.join('\n')}\n`;
 }
+
+/** Deletes the table of `renderAddressFence`, whether or not it exists. */
+export const DELETE_ADDRESS_FENCE = 'add table arp wardline; delete table arp wardline';
+
+/**
+ * Renders rules that keep a retired machine from claiming its address, which its successor now uses. Removing the address
+ * would not last, because the network configuration may be the hospital's own.
+ */
+export function renderAddressFence(address: string): string {
+  return `${DELETE_ADDRESS_FENCE}
+table arp wardline {
+  chain retired {
+    type filter hook output priority filter; policy accept;
+    arp saddr ip ${address} drop
+  }
+}
+`;
+}

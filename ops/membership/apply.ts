@@ -21,6 +21,7 @@ import {
   originErrors,
 } from '#firmware-config/preflight/upgrade-origin.js';
 import { renderTimeSources, TIME_SOURCES_FILE } from '#firmware-config/render/machine-network.js';
+import { nftablesPath, renderAddressFence } from '#firmware-config/render/nftables.js';
 import { renderNode, type RenderedFile } from '#firmware-config/render/render-node.js';
 import { renderSystem } from '#firmware-config/render/render-system.js';
 import { unitName } from '#firmware-config/render/systemd-unit.js';
@@ -179,11 +180,18 @@ async function dropFormerAddresses(
 
 /** Stops a replaced machine for good, without deleting anything. */
 async function retire({ site }: SiteState, node: NodeConfig, run: Run): Promise<void> {
+  const { address, serviceAddress = address } = getHost(site, node.nodeId);
+  // The packet filter stays enabled, so the fence is also there at the next boot.
+  const [path, fence] = [nftablesPath(node), renderAddressFence(address)];
+  const rules = (await findFileText(path)) ?? '';
+  // The services must stop even if the fence fails, and only rules that nft accepts may be saved.
+  await run('nft', fence)
+    .then(() => replaceRendered({ path, content: rules.replace(fence, '') + fence }))
+    .catch((error: unknown) => process.stderr.write(`${describeErrorChain(error)}\n`));
   const units = (await listUnits()).filter((name) => name !== PACKET_FILTER);
   await run('systemctl', 'disable', ...units);
   // The host service goes last, because it repeats this until it has worked.
   await run('systemctl', 'stop', ...units.filter((name) => name !== unitName('host') && !name.includes('@')));
-  const { address, serviceAddress = address } = getHost(site, node.nodeId);
   if (serviceAddress !== address)
     await run('ip', 'address', 'flush', 'dev', node.interface, 'to', `${serviceAddress}/32`);
   await run('systemctl', 'stop', unitName('host'));

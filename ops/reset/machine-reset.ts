@@ -10,6 +10,7 @@ import { mkdir, readdir, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { findJsonFile, ifMissing, syncPath } from '#cluster/base/durable-file.js';
 import { dataPath } from '#firmware-config/paths/data-folders.js';
+import { DELETE_ADDRESS_FENCE } from '#firmware-config/render/nftables.js';
 import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import type { SiteState } from '../membership/state-files.js';
 import { resetErrors } from './errors.js';
@@ -109,6 +110,8 @@ export class MachineReset {
     await run('systemctl', 'reset-failed', 'wardline-*');
     // Adding the table first makes its deletion succeed if it is gone already.
     await run('nft', 'add table inet wardline; delete table inet wardline');
+    // A kernel without ARP filtering has no fence to delete.
+    await run('nft', DELETE_ADDRESS_FENCE).catch(() => undefined);
     const { config, data, run: runFolder } = DEFAULTS.paths;
     for (const folder of [data, runFolder]) await emptyFolder(root + folder);
     await rm(root + config, { recursive: true, force: true });

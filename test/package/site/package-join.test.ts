@@ -152,6 +152,8 @@ spec('a site that grows from the package', (it, before) => {
     };
     await waitFor('the old node has stopped its services', isStopped, SLOW);
 
+    // A thief would lift the fence.
+    await b.run('nft delete table arp wardline');
     const connect = (target: string, name: string, ca: string, request: string) =>
       b.start(
         `openssl s_client -quiet -connect ${target} -CAfile ${PKI}/${ca}.pem ` +

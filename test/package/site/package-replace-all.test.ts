@@ -36,6 +36,7 @@ spec('a site whose machines are all replaced', (it, before) => {
   let operator: Operator, auditor: Operator;
   let recoveryCode: string, callId: string;
   let firstAudio: Buffer;
+  let firstMachine: Container;
 
   async function rack(hostId: HostId): Promise<void> {
     machines[hostId] = await site.addMachine(
@@ -122,6 +123,7 @@ spec('a site whose machines are all replaced', (it, before) => {
     t.defer(() => farm.stop());
     await Promise.all([rack('a'), rack('b'), rack('d')]);
     const { a } = machines;
+    firstMachine = a;
     operator = await Operator.initialise(site, a);
     [recoveryCode = ''] = (await a.run(`wardline vault recovery-code ${CUSTODIANS}`)).split('\n');
     await addAgents(farm, operator, 1);
@@ -158,6 +160,26 @@ spec('a site whose machines are all replaced', (it, before) => {
     await waitFor("the new recorder has the vault's public keys from its partner", findKeys, SLOW);
     await restoreKeys(t, 'a');
     await waitForCopyOn('a');
+  });
+
+  it('keeps the replaced machine off its address when it is started again', LONG, async () => {
+    const countOwners = () =>
+      machines.b.run(
+        `arping -b -c 4 -I $(ip -o route get ${ADDRESSES.a} | cut -d' ' -f3) ${ADDRESSES.a} | grep -o '[[].*]' | sort -u | wc -l`,
+      );
+    await firstMachine.powerOn();
+    const isRetired = () => firstMachine.run('systemctl is-enabled wardline-host | grep disabled');
+    await waitFor('the old machine has learnt of its replacement', isRetired, SLOW);
+    assert.is(Number(await countOwners()), 1);
+    await firstMachine.powerOff();
+    await firstMachine.powerOn();
+    await firstMachine.run('systemctl is-system-running --wait; true');
+    assert.is(Number(await countOwners()), 1);
+    await firstMachine.run('nft delete table arp wardline');
+    assert.is(Number(await countOwners()), 2, 'both machines answer without the fence');
+    await firstMachine.powerOff();
+    const commit = () => machines.b.run('wardline store query --level strong "SELECT 1"');
+    await waitFor('the pair is a quorum', commit, SLOW);
   });
 
   it("removes the vault's node while the DR site serves, once the loss is confirmed", LONG, async () => {
