@@ -26,6 +26,14 @@ export function unitName(serviceName: string): string {
   return `wardline-${serviceName}.service`;
 }
 
+/** These must stop before Redis and rtpengine, or a call that ends in between is restored afterwards. */
+export const SIGNALLING_UNITS: readonly string[] = ['calls', 'sip-engine'].map(unitName);
+
+/** Orders units for stopping. systemctl queues them one by one, and `After=` orders only the jobs already queued. */
+export function signallingFirst(units: readonly string[]): string[] {
+  return [...new Set([...SIGNALLING_UNITS.filter((unit) => units.includes(unit)), ...units])];
+}
+
 /**
  * Quotes one command-line argument. systemd splits at spaces and expands % and $ (systemd.service(5)).
  * @throws RangeError for a line break, which cannot be quoted and would stop the unit from loading.

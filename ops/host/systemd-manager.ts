@@ -4,7 +4,7 @@ import { uptime } from 'node:os';
 import type { Clock } from '#cluster/base/clock.js';
 import { runCommand } from '#cluster/base/run-command.js';
 import type { HostServiceStatus } from '#cluster/contracts/host.js';
-import { unitName } from '#firmware-config/render/systemd-unit.js';
+import { signallingFirst, unitName } from '#firmware-config/render/systemd-unit.js';
 import type { ServiceManager } from './service-manager-port.js';
 
 const STATES: Readonly<Record<string, HostServiceStatus['state']>> = {
@@ -38,7 +38,7 @@ export function systemdManager(clock: Clock): ServiceManager {
       await systemctl('reset-failed', 'wardline-*');
       // systemctl queues the units one by one, and ends with the host service.
       const inOrder = services.toSorted((a, b) => Number(a === 'host') - Number(b === 'host'));
-      await systemctl('restart', '--no-block', ...inOrder.map(unitName));
+      await systemctl('restart', '--no-block', ...signallingFirst(inOrder.map(unitName)));
     },
     // It runs in a unit of its own, because it writes outside this service's sandbox and may restart this service.
     async startApply(command) {

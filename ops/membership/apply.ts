@@ -24,7 +24,7 @@ import { renderTimeSources, TIME_SOURCES_FILE } from '#firmware-config/render/ma
 import { nftablesPath, renderAddressFence } from '#firmware-config/render/nftables.js';
 import { renderNode, type RenderedFile } from '#firmware-config/render/render-node.js';
 import { renderSystem } from '#firmware-config/render/render-system.js';
-import { unitName } from '#firmware-config/render/systemd-unit.js';
+import { signallingFirst, unitName } from '#firmware-config/render/systemd-unit.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { planServices } from '#firmware-config/services/plan-services.js';
 import { CALLS_USER } from '#firmware-config/services/plan-telephony.js';
@@ -115,7 +115,7 @@ async function listUnits(): Promise<string[]> {
 
 /** Returns the units that can be stopped without opening the firewall. */
 export async function listServiceUnits(): Promise<string[]> {
-  return (await listUnits()).filter((name) => name !== PACKET_FILTER && !name.includes('@'));
+  return signallingFirst(await listUnits()).filter((name) => name !== PACKET_FILTER && !name.includes('@'));
 }
 
 async function applyState(state: SiteState, node: NodeConfig, run: Run, clock: Clock): Promise<void> {
@@ -153,9 +153,11 @@ async function applyState(state: SiteState, node: NodeConfig, run: Run, clock: C
 
   const restarts = planRestarts(planServices(state.site, node), paths);
   await repeatDuplicateCheck(state, node);
-  const { stops, first, last } = orderRestarts(restarts);
+  const { stops, signalling, first, last } = orderRestarts(restarts);
   for (const names of [stops, obsolete]) if (names.length > 0) await run('systemctl', 'stop', ...names);
   await run('systemctl', 'reset-failed', 'wardline-*');
+  // Whatever the outcome, they must be started again.
+  if (signalling.length > 0) await run('systemctl', 'stop', ...signalling).catch(() => undefined);
   // A service that fails must not have the others restarted again at every retry. The final start reports it.
   if (first.length > 0) await run('systemctl', 'restart', ...first).catch(() => undefined);
   if (last.length > 0) await run('systemctl', 'restart', '--no-block', ...last);

@@ -1,6 +1,6 @@
 /** Decides which services must restart for changed files. Pure. */
 import { MEMBERS_FILE } from '#cluster/pki/credentials.js';
-import { unitName } from '#firmware-config/render/systemd-unit.js';
+import { SIGNALLING_UNITS, unitName } from '#firmware-config/render/systemd-unit.js';
 import type { ServiceSpec } from '#firmware-config/services/service-spec.js';
 
 /** The other services follow the pinned keys by themselves, or restart because their store password changes too. */
@@ -32,14 +32,20 @@ export function planRestarts(services: readonly ServiceSpec[], changedPaths: rea
 /**
  * Orders restarts so that SIP is unanswered for as short a time as possible. In one systemd transaction, the SIP engine
  * waited 5 s for an rqlited without a quorum to stop, and then shared the CPU with every other starting service (measured).
- * @returns The units to stop while calls are still served, those to restart and wait for, and those to restart afterwards.
+ * @returns The units to stop while calls are still served, those to stop while Redis and rtpengine still run, those to
+ *   restart and wait for, and those to restart afterwards.
  */
 export function orderRestarts(
   units: readonly string[],
-): Readonly<Record<'stops' | 'first' | 'last', readonly string[]>> {
-  if (!units.includes(unitName('sip-engine'))) return { stops: [], first: [], last: units };
+): Readonly<Record<'stops' | 'signalling' | 'first' | 'last', readonly string[]>> {
+  if (!units.includes(unitName('sip-engine'))) return { stops: [], signalling: [], first: [], last: units };
   const among = (names: readonly string[]): string[] =>
     units.filter((unit) => names.map(unitName).includes(unit));
   const last = among(NOT_NEEDED_FOR_CALLS);
-  return { stops: among(STOPPED_EARLY), first: units.filter((unit) => !last.includes(unit)), last };
+  return {
+    stops: among(STOPPED_EARLY),
+    signalling: SIGNALLING_UNITS.filter((unit) => units.includes(unit)),
+    first: units.filter((unit) => !last.includes(unit)),
+    last,
+  };
 }

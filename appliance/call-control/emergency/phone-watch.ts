@@ -3,6 +3,7 @@
  * keeps it until a colleague answers. Carriers are not watched, because some ignore requests within a dialog, and
  * neither is an emergency caller, who may be unconscious.
  */
+import { setMaxListeners } from 'node:events';
 import type { Clock } from '#cluster/base/clock.js';
 import { every } from '#cluster/base/every.js';
 import type { Log } from '#cluster/base/log.js';
@@ -34,7 +35,7 @@ export interface PhoneWatchOptions {
   /** Whether the call is being adopted and cannot be changed yet. */
   readonly isExpected: (callId: string) => boolean;
   readonly media: Pick<MediaPort, 'readStatistics'>;
-  readonly signalling: Pick<SignallingPort, 'pingDialog'>;
+  readonly signalling: Pick<SignallingPort, 'confirmDialog' | 'pingDialog'>;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -47,6 +48,9 @@ interface WatchedCall {
 }
 
 const TICK_MS = 1000;
+/** Together they exceed T2 (4 s), so that a party who hung up during the outage has resent its BYE. */
+const ADOPTED_SETTLE_MS = 3000;
+const ADOPTED_LISTEN_MS = 2000;
 
 export class PhoneWatch {
   readonly #options: PhoneWatchOptions;
@@ -61,8 +65,13 @@ export class PhoneWatch {
 
   constructor(options: PhoneWatchOptions) {
     this.#options = options;
-    options.events.on('adopted', () => {
+    // Every adopted call waits on this signal.
+    setMaxListeners(0, this.#stopping.signal);
+    options.events.on('adopted', ({ call: { callId } }) => {
       this.onConnectionsLost();
+      this.#confirmAdopted(callId).catch((error: unknown) => {
+        options.log.debug({ err: error, call: callId }, 'failed to confirm the dialogs of an adopted call');
+      });
     });
   }
 
@@ -85,6 +94,27 @@ export class PhoneWatch {
   /** Sets the legs whose audio reaches this node but is all rejected (diagnostics/rejected-media.ts). */
   setRejected(legIds: ReadonlySet<string>): void {
     this.#rejectedLegIds = legIds;
+  }
+
+  /**
+   * Live state may have missed the end of an adopted call (continuity rule 13), so any party that sends no audio is asked
+   * once, even a carrier. The caller is first, because losing the agent would queue a caller who has gone.
+   */
+  async #confirmAdopted(callId: string): Promise<void> {
+    const { calls, media, signalling, clock } = this.#options;
+    const readAfter = async (delayMs: number): Promise<MediaStatistics> => {
+      await clock.sleep(delayMs, this.#stopping.signal);
+      const call = calls.sessions.get(callId);
+      return call === undefined ? {} : media.readStatistics(call.state.mediaCallId).catch(() => ({}));
+    };
+    const before = await readAfter(ADOPTED_SETTLE_MS);
+    const after = await readAfter(ADOPTED_LISTEN_MS);
+    for (const side of ['caller', 'other'] as const) {
+      const leg = calls.sessions.get(callId)?.state[side];
+      if (leg?.isAnswered !== true) continue;
+      const hasAudio = (after[leg.legId]?.packets ?? 0) > (before[leg.legId]?.packets ?? 0);
+      if (!hasAudio) await signalling.confirmDialog(leg.legId);
+    }
   }
 
   /** Never rejects. */

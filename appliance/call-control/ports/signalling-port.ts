@@ -378,6 +378,11 @@ export interface SignallingPort {
   /** Checks that the remote party still has the dialog, without changing it. If not, the leg is reported as `ended`. */
   probeDialog(legId: string): void;
   /**
+   * Like `probeDialog`, but only a 481 ends the leg, never a timeout. It sends an UPDATE, because a party may answer
+   * OPTIONS without looking for the dialog. Never rejects.
+   */
+  confirmDialog(legId: string): Promise<void>;
+  /**
    * Sends an OPTIONS within the dialog. The leg ends only if the party confirms that it has no such dialog. Never rejects.
    * @returns `responded` for any response from the remote party, whatever its status; `silent` if the request timed out or
    *   could not be delivered; `notAsked` if the SIP engine is unavailable.

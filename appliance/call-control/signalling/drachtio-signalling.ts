@@ -250,6 +250,10 @@ export class DrachtioSignalling implements SignallingPort {
     this.#inDialog.probeDialog(legId);
   }
 
+  confirmDialog(legId: string): Promise<void> {
+    return this.#inDialog.confirmDialog(legId);
+  }
+
   pingDialog(legId: string): Promise<'responded' | 'silent' | 'notAsked'> {
     return this.#inDialog.pingDialog(legId);
   }

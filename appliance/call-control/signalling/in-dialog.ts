@@ -270,6 +270,13 @@ export class InDialogRequests {
     });
   }
 
+  async confirmDialog(legId: string): Promise<void> {
+    const dialog = this.#legs.get(legId)?.dialog;
+    if (dialog?.connected !== true) return;
+    this.setCredentials(legId, dialog);
+    await this.#endIfForgotten(legId, dialog);
+  }
+
   async pingDialog(legId: string): Promise<'responded' | 'silent' | 'notAsked'> {
     const dialog = this.#legs.get(legId)?.dialog;
     if (dialog?.connected !== true) return 'notAsked';

@@ -340,6 +340,7 @@ export class FakeCallNode {
       probeDialog: (legId) => {
         report('UPDATE', legId);
       },
+      confirmDialog: () => Promise.resolve(),
       pingDialog: () => Promise.resolve('responded'),
       answerWithOffer: (legId) => {
         report('200', legId);

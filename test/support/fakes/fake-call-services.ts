@@ -23,6 +23,7 @@ export const noopSignalling: SignallingPort = {
   answerRemotely: () => true,
   resumeRemotely: () => false,
   probeDialog: () => undefined,
+  confirmDialog: () => Promise.resolve(),
   pingDialog: () => Promise.resolve('responded'),
   notifyReferral: () => undefined,
   addressOf: () => undefined,

@@ -523,6 +523,10 @@ export class SignallingModel implements SignallingPort {
     // Phone restarts are not modelled.
   }
 
+  confirmDialog(): Promise<void> {
+    return Promise.resolve();
+  }
+
   pingDialog(): Promise<'responded'> {
     // Phones do not fail in this model; test/sim/emergency.test.ts covers that.
     return Promise.resolve('responded');

@@ -464,14 +464,22 @@ spec('the first node', (it) => {
     const units = (names: string): string[] => names.split(' ').map((name) => `wardline-${name}.service`);
     assert.equal(orderRestarts(units('rqlited sip-engine calls recorder host admin')), {
       stops: units('rqlited admin'),
+      signalling: units('calls sip-engine'),
       first: units('rqlited sip-engine calls recorder'),
       last: units('host admin'),
     });
     assert.equal(orderRestarts(units('rqlited admin')), {
       stops: [],
+      signalling: [],
       first: [],
       last: units('rqlited admin'),
     });
+  });
+
+  it('stops call control and then the SIP engine before their Redis and rtpengine', () => {
+    const units = ['redis-own', 'rtpengine', 'sip-engine', 'calls'].map((name) => `wardline-${name}.service`);
+    const { signalling, first } = orderRestarts(units);
+    assert.equal([signalling, first], [['wardline-calls.service', 'wardline-sip-engine.service'], units]);
   });
 
   it('restarts only the store for renewed certificates', () => {

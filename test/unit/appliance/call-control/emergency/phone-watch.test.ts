@@ -13,7 +13,8 @@ function open(t: TestContext, ...states: readonly CallState[]) {
   const clock = new FakeClock();
   const scene = { ping: 'silent', hasAudio: false, isMediaDown: false, isExpected: false };
   const actions = new Set<string>();
-  const listeners = new Map<string, () => void>();
+  const listeners = new Map<string, (change: object) => void>();
+  const asked: string[] = [];
   const sessionOf = (state: CallState) => ({
     state,
     apply: (event: CallEvent) =>
@@ -32,7 +33,10 @@ function open(t: TestContext, ...states: readonly CallState[]) {
         return { [AGENT.legId]: { packets: scene.hasAudio ? clock.monotonicMs() : 7 } };
       },
     },
-    signalling: { pingDialog: async () => scene.ping },
+    signalling: {
+      pingDialog: async () => scene.ping,
+      confirmDialog: async (legId: string) => asked.push(legId),
+    },
     clock,
     log,
   } as never);
@@ -40,13 +44,33 @@ function open(t: TestContext, ...states: readonly CallState[]) {
   t.defer(() => watch.stop());
   return {
     scene,
-    adopt: () => listeners.get('adopted')?.(),
+    asked,
+    adopt: () => listeners.get('adopted')?.({ call: states[0] }),
     after: async (ms: number) => {
       await clock.advance(ms);
       return [...actions];
     },
   };
 }
+
+spec('an adopted call (continuity rule 13)', (it) => {
+  it('has each party without audio confirm its dialog once, the caller first, after any BYE has been resent', async (t) => {
+    for (const [change, expected] of [
+      [{}, [PATIENT.legId, AGENT.legId]],
+      [{ hasAudio: true }, [PATIENT.legId]],
+      [{ isMediaDown: true }, [PATIENT.legId, AGENT.legId]],
+    ] as const) {
+      const { scene, asked, adopt, after } = open(t, TALKING);
+      Object.assign(scene, { ping: 'responded' }, change);
+      adopt();
+      await after(4500);
+      assert.is(asked.length, 0);
+      await after(500);
+      assert.equal(asked, [...expected]);
+      assert.equal([await after(60_000), asked.length], [[], expected.length]);
+    }
+  });
+});
 
 spec("the agent's phone in an emergency (ADR 89)", (it) => {
   it('is reported after 6 s without a sign, also without rtpengine, and is never hung up', async (t) => {

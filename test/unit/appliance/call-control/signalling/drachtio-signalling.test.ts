@@ -265,6 +265,21 @@ spec('drachtio signalling', (it) => {
     await waitFor('the leg is lost once the phone has confirmed that', () => events.length === 1);
   });
 
+  it('ends a leg that is asked to confirm its dialog only if the party denies it', async (t) => {
+    const { engine, signalling, events, comes } = await open(t);
+    await comes('patient');
+    await signalling.answer('c1-0', 'sdp');
+    for (const answer of ['200 OK', '405 Not Allowed', '408 Timeout', '503 Unavailable', '481 No Dialog']) {
+      assert.is(events.length, 0, `before ${answer}`);
+      engine.sent.length = 0;
+      const confirmed = signalling.confirmDialog('c1-0');
+      await waitFor('the UPDATE is sent', () => engine.sent.includes('UPDATE'));
+      engine.reply('UPDATE', answer);
+      await confirmed;
+    }
+    assert.is(events[0]?.kind, 'ended');
+  });
+
   it("answers a carrier's challenge within an inbound call", async (t) => {
     const { engine, signalling, comes } = await open(t);
     await comes('patient');
