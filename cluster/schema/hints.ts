@@ -301,8 +301,8 @@ export const configHints = {
   unusedAddress: { en: 'Enter an unused address.', zh: '请填写未被占用的地址。' },
   uniqueNodeName: { en: 'Use a unique name for each node.', zh: '每台主机的名称不能重复。' },
   addressInSubnetOf: {
-    en: 'Enter an address within {subnet}.',
-    zh: '请填写 {subnet} 内的地址。',
+    en: 'Enter an address within {subnet}, other than its first (network) and last (broadcast) address.',
+    zh: '请填写 {subnet} 内的地址，但不能是首个（网络地址）或末个（广播地址）。',
   },
   addressInSubnet: { en: 'Enter an address within the subnet.', zh: '请填写子网内的地址。' },
   separateSubnet: { en: 'Use a separate subnet for each location.', zh: '每个站点须使用独立的子网。' },

@@ -233,8 +233,7 @@ export const membershipErrors = defineErrors({
     action: 'Drain it, and reset it at its console. Then remove it. Nothing was changed.',
     retryable: false,
     status: 409,
-    field: 'hostId',
-    page: { zh: '该主机仍在运行。请先将其排空，并在其控制台上重置，然后再移除。未做任何更改。' },
+    page: { zh: '该主机仍在运行。请先对其暂停接入，并在其控制台上重置，然后再移除。未做任何更改。' },
   },
   REMOVAL_HOST_DOWN: {
     message: '{hostId} does not respond either',
@@ -259,7 +258,6 @@ export const membershipErrors = defineErrors({
       'Remove machines in this order: the witness, the DR vault host, the second DR node, and then any other. Or replace this one. Nothing was changed.',
     retryable: false,
     status: 409,
-    field: 'hostId',
     page: {
       zh: '移除该主机后，其余主机无法构成有效的站点。请依次移除仲裁节点、灾备站点密钥库主机、第二个灾备节点，再移除其他主机；或者更换该主机。',
     },

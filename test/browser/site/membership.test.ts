@@ -1,4 +1,6 @@
 /** The part of the Nodes page that adds a machine, against a fake host service. */
+import { membershipErrors } from '#ops/membership/errors.js';
+import { exampleSnapshot } from '#test/support/browser/example-snapshot.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -54,7 +56,82 @@ spec('adding a machine in the browser', (it) => {
       await page.getByRole('button', { name: '准入', exact: true }).click();
       await page.click('.ant-modal .ant-btn-primary');
       await page.getByText('将 B 投入服务').waitFor();
+      await page.getByText('正在准入').waitFor();
       await page.screenshot({ path: `${projectRoot}/artefacts/panel-shots/membership.png` });
+      assert.equal(pages.errors, []);
+    },
+  );
+});
+
+spec('replacing a machine in the browser', (it) => {
+  it(
+    "starts at the dead node's card, and explains the wait for calls",
+    { deadlineMs: 200_000 },
+    async (t) => {
+      const pages = await PagesBrowser.open({ roles: ['operations'], height: 1300 });
+      t.defer(() => pages.close());
+      const { page, panel } = pages;
+      const button = (name: string) => page.getByRole('button', { name, exact: true });
+      const invitation = { ...INVITATION, kind: 'replacement' };
+      const view = {
+        isManaged: true,
+        hosts: [A, INVITATION.host],
+        needsServiceAddress: [],
+        invitations: [] as object[],
+        vaultSteps: [],
+        operationId: 'earlier',
+      };
+      const startedWallMs = Date.UTC(2027, 0, 1, 2);
+      const admission = { kind: 'admit', nodeId: 'a', participants: ['李娜'], startedWallMs };
+      const earlier = {
+        ...admission,
+        operationId: 'earlier',
+        params: { node: 'b' },
+        state: 'passed',
+        endedWallMs: startedWallMs,
+        steps: [],
+      };
+      const current = {
+        ...admission,
+        operationId: 'current',
+        params: { node: 'b', joinId: 'one' },
+        state: 'running',
+        steps: [{ id: 'waitForIdle', state: 'running', startedWallMs }],
+      };
+      await page.route('**/api/membership', (route) => route.fulfill({ json: view }));
+      await page.route('**/api/operations/earlier', (route) => route.fulfill({ json: earlier }));
+      await page.route('**/api/operations/current', (route) => route.fulfill({ json: current }));
+      panel.answers.set('invite', { invitationId: 'one', token: 'wl1-token', expiresWallMs: 0 });
+      const [a, b] = exampleSnapshot(startedWallMs, {}).nodes;
+      await pages.goTo('nodes', {
+        nodes: [
+          { ...a!, calls: 2 },
+          { ...b!, state: 'silent', calls: 5, isControlReachable: false },
+        ],
+      });
+      await page.getByText('准入 B').waitFor();
+      await page.getByText('2 路通话将中断').waitFor();
+      assert.is(await page.locator('.loss').getByText('通话不受影响').count(), 0);
+
+      await button('生成加入令牌').click();
+      await page.getByRole('dialog').getByText('B (10.77.0.2)').waitFor();
+      await page.click('.ant-modal-close');
+      await button('更换此主机').click();
+      view.invitations = [invitation];
+      await page.click('.ant-modal .ant-btn-primary');
+      await page.getByText('wl1-token').waitFor();
+      assert.equal(panel.commands.find(({ method }) => method === 'invite')?.params, {
+        kind: 'replacement',
+        hostId: 'b',
+      });
+      assert.is(await page.getByText('通过', { exact: true }).count(), 0);
+
+      view.invitations = [{ ...invitation, state: 'waiting', words: WORDS }];
+      view.operationId = 'current';
+      await page.getByText('还有 2 路通话，最迟等待至 10:10').waitFor();
+      await page.getByText('正在准入').waitFor();
+      assert.is(await button('准入').or(button('撤销')).count(), 0);
+      await page.screenshot({ path: `${projectRoot}/artefacts/panel-shots/membership-replacement.png` });
       assert.equal(pages.errors, []);
     },
   );
@@ -103,6 +180,19 @@ spec('removing a machine in the browser', (it) => {
         mayInterrupt: false,
       });
       assert.equal(pages.errors, []);
+
+      await page.getByRole('dialog').waitFor({ state: 'detached' });
+      await page.unroute('**/api/membership/removals');
+      pages.panel.answers.set('checkRemoval', () =>
+        Promise.reject(membershipErrors.REMOVAL_HOST_RUNNING({ hostId: 'a' })),
+      );
+      await page.getByRole('button', { name: '移除主机' }).click();
+      await page.click('#hostId');
+      await page.getByTitle('A (10.77.0.1)').click();
+      await page.getByText('7 段录音的解密密钥').waitFor();
+      await page.getByRole('button', { name: '永久移除' }).click();
+      await page.getByText('REMOVAL_HOST_RUNNING').waitFor();
+      assert.is(await page.getByText(/该主机仍在运行|Drain it/).count(), 1);
     },
   );
 });

@@ -32,7 +32,7 @@ async function openSite(t: TestContext) {
   };
   answers.set('membership', {
     isManaged: true,
-    hosts: [host],
+    hosts: [host, { ...host, id: 'v', role: 'vault', address: '10.77.0.40' }],
     needsServiceAddress: [],
     invitations: [waiting],
   });
@@ -103,6 +103,7 @@ spec('replacing or removing a machine', { deadlineMs: 120_000 }, (it) => {
     const { site, onlyCopiesOf, backUpKeys } = await openSite(t);
     await site.record('outpatient');
     assert.equal(await onlyCopiesOf('v'), [], 'the other vault can decrypt it');
+    assert.match(JSON.stringify(await onlyCopiesOf('z')), 'the site has no machine');
     await site.record('outpatient', { vaults: [site.vault('v')] });
     assert.equal(await onlyCopiesOf('v'), [{ kind: 'keys', count: 1 }]);
     await site.archiveRecords();

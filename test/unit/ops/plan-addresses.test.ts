@@ -65,7 +65,10 @@ spec('planning new addresses', (it) => {
       [{ ...RENUMBERED, hosts: RENUMBERED.hosts.slice(1) }, 'hosts: Enter an address within 10.20.0.0/23'],
       [ofB({ hostId: 'd' }), 'hosts[0].hostId: '],
       [{ hosts: [{ hostId: 'a' }, { hostId: 'a' }] }, 'hosts[1]: '],
-      [ofB({ address: '10.77.0.255' }), 'hosts[0].address: Enter an address within 10.77.0.0/24'],
+      [
+        ofB({ address: '10.77.0.255' }),
+        'hosts[0].address: Enter an address within 10.77.0.0/24, other than its first (network) and last (broadcast)',
+      ],
       [ofB({ address: '10.77.0.07' }), 'hosts[0].address: '],
       [ofB({ address: '10.77.0.254' }), 'hosts[0].address: Enter an unused'],
       [ofB({ serviceAddress: '10.77.0.11' }), 'hosts[0].serviceAddress: Enter an unused'],

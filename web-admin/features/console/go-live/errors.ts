@@ -44,7 +44,7 @@ export const goLiveErrors = defineErrors({
     message: 'node {node} is draining, and accepts only emergency calls',
     action: 'End the drain.',
     retryable: false,
-    page: { zh: '节点 {node} 正在排空，只接受急救来电。请结束排空。' },
+    page: { zh: '节点 {node} 已暂停接入，只接受急救来电。请恢复接入。' },
   },
   GO_LIVE_NO_TRUNK: {
     message: 'no trunk is configured, so no outside call can arrive',

@@ -291,7 +291,7 @@ export const messages = {
   },
   'alarm.calls.recorderUnreachable.next': {
     en: 'Calls continue. Check the wardline-recorder service on that node, or drain the node.',
-    zh: '通话不受影响。请检查该节点的 wardline-recorder 服务，或排空该节点。',
+    zh: '通话不受影响。请检查该节点的 wardline-recorder 服务，或对该节点暂停接入。',
   },
   'alarm.calls.emergencyAbandonBurst': {
     en: '{detail} emergency callers hung up unanswered at node {node} in the last five minutes',

@@ -96,6 +96,10 @@ export const hints = {
     en: 'List the machines of this location that get new addresses.',
     zh: '请列出该站点中需要更换地址的主机。',
   },
+  trunkAddress: {
+    en: 'Trunk {trunk} has this address. Enter an unused one.',
+    zh: '此地址属于中继 {trunk}，请填写未被占用的地址。',
+  },
 } as const satisfies TextTable;
 
 declare module '#web-admin/ui/messages.js' {

@@ -5,8 +5,10 @@ import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { flag, strict } from '#appliance/business/base/schemas.js';
 import { createClient } from '#cluster/base/contract.js';
 import { DAY_MS } from '#cluster/base/durations.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import type { AddressContract, AddressRequest, LocationAddresses } from '#cluster/contracts/addresses.js';
 import type { MembershipContract } from '#cluster/contracts/membership.js';
+import { invalidConfig } from '#cluster/schema/problems.js';
 import { LocationSchema, SiteNodeSchema } from '#firmware-config/schema/site.js';
 import { addressErrors } from '#ops/addresses/errors.js';
 import { isFinished, type Operation } from '#ops/runner/plan.js';
@@ -58,6 +60,27 @@ function decideState(operation: Operation, locations: readonly LocationAddresses
   return isCommitted ? ('unfinished' as const) : ('unchanged' as const);
 }
 
+/**
+ * The host service knows no trunks, and its trial would miss a gateway that is switched off.
+ * @throws CONFIG_INVALID if a machine would get the address of a trunk.
+ */
+function assertNoTrunkAddress({ live }: Parts, { hosts }: AddressRequest, before: LocationAddresses): void {
+  const { trunks } = live.directory;
+  const problems = hosts.flatMap((host, index) =>
+    (['address', 'serviceAddress'] as const).flatMap((field) => {
+      const present = before.hosts.find(({ hostId }) => hostId === host.hostId);
+      const trunk = trunks.find((one) => one.host === host[field]);
+      if (trunk === undefined || trunk.host === present?.[field]) return [];
+      return {
+        path: `hosts[${String(index)}].${field}`,
+        problem: `${trunk.host} is in use`,
+        fix: fillHint(hints.trunkAddress, { trunk: trunk.id }),
+      };
+    }),
+  );
+  if (problems.length > 0) throw invalidConfig('site', problems);
+}
+
 export function setUp(parts: Parts) {
   const { commands, operations } = parts;
   const host = createClient<MembershipContract>((method, params) => commands.forward('host', method, params));
@@ -67,6 +90,7 @@ export function setUp(parts: Parts) {
   operations.register(KIND, readdressPlan({ site: openDrillSite(parts), host, addresses }));
   const check = async (request: AddressRequest) => {
     const planned = await addresses('planAddresses', { request });
+    assertNoTrunkAddress(parts, request, planned.before);
     const hostIds = listHostIds((await addresses('listAddresses')).locations);
     return { hostIds, plan: await checkHosts(addresses, hostIds, planned) };
   };

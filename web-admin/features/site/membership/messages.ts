@@ -12,6 +12,7 @@ export const messages = {
     zh: '请先在新主机上安装 Wardline，再在此为其生成加入令牌。',
   },
   'membership.invite': { en: 'Create a join token', zh: '生成加入令牌' },
+  'membership.replace': { en: 'Replace this machine', zh: '更换此主机' },
   'membership.kind': { en: 'Purpose of the machine', zh: '主机用途' },
   'membership.kind.node': { en: 'Partner node', zh: '对端节点' },
   'membership.kind.dr': { en: 'DR node', zh: '灾备节点' },
@@ -65,6 +66,14 @@ export const messages = {
   'membership.mayInterrupt': {
     en: 'Do not wait until there are no calls; calls in progress may be dropped',
     zh: '不等待通话结束（进行中的通话可能中断）',
+  },
+  'membership.idleWait': {
+    en: 'Waiting for {count} call(s) to end, until {time} at the latest',
+    zh: '还有 {count} 路通话，最迟等待至 {time}',
+  },
+  'membership.idleWaitNext': {
+    en: 'If there is no moment without calls by then, the operation fails and changes nothing. To skip the wait, choose Abort, and start again with “Do not wait until there are no calls”.',
+    zh: '如届时一直有通话，操作将失败，且不做任何更改。如需跳过等待，请点击“中止”，重新操作时勾选“不等待通话结束”。',
   },
   'membership.reloadHint': {
     en: "The panel's certificate changes during this operation. If the progress stops, reload the page and accept the new certificate. You stay logged in.",
@@ -179,7 +188,7 @@ export const messages = {
   'operationStep.settleStore': { en: 'Update the members of the store', zh: '更新数据库集群成员' },
   'finding.storeKeptBy': {
     en: 'The store had no quorum, and continues from the copy on {value}',
-    zh: '数据库已无法定多数，现以 {value} 上的副本继续运行',
+    zh: '数据库已失去多数派，现以 {value} 上的副本继续运行',
   },
   'operationStep.synchronise': { en: 'Synchronise the store to {node}', zh: '向 {node} 同步数据库' },
   'operationStep.selfTestHost': { en: 'Place a self-test call on {node}', zh: '在 {node} 上进行自检呼叫' },

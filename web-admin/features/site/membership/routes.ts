@@ -13,6 +13,8 @@ import {
   type InvitationStatus,
   type MembershipContract,
 } from '#cluster/contracts/membership.js';
+import { configHints } from '#cluster/schema/hints.js';
+import { invalidConfig } from '#cluster/schema/problems.js';
 import { LocationSchema, SiteNodeSchema } from '#firmware-config/schema/site.js';
 import { membershipErrors } from '#ops/membership/errors.js';
 import type { Params } from '#ops/runner/plan.js';
@@ -140,7 +142,16 @@ export const routes = {
       strict,
     ),
     response: Type.Array(OnlyCopy),
-    handle: ({ parts, query }) => findOnlyCopies(parts, query.hostId, query.change === 'removal'),
+    async handle({ parts, host, query: { hostId, change } }) {
+      const hostIds = (await host('membership')).hosts.map(({ id }) => id);
+      if (!hostIds.includes(hostId)) {
+        const fix = fillHint(configHints.useOneOf, { choices: hostIds.join(', ') });
+        throw invalidConfig('site', [
+          { path: 'hostId', problem: `the site has no machine "${hostId}"`, fix },
+        ]);
+      }
+      return findOnlyCopies(parts, hostId, change === 'removal');
+    },
   }),
   'POST /api/membership/invitations': route({
     summary: 'Create a join token, which is valid for one machine and 30 minutes',

@@ -7,6 +7,7 @@ import { membershipErrors } from '#ops/membership/errors.js';
 import type { Findings, Step } from '#ops/runner/plan.js';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { retryFor, type DrillSite } from '../drills/drill-site.js';
+import { countCalls, IDLE_STEP_ID, IDLE_WAIT_MS } from './model/idle-wait.js';
 
 export interface ChangeServices {
   readonly site: DrillSite;
@@ -22,7 +23,6 @@ export const ABSENCE_MS = 20_000;
 
 /** A learner may have to fetch the whole store over a WAN. */
 const CATCH_UP_MS = 900_000;
-const IDLE_WAIT_MS = 600_000;
 const POLL_INTERVAL_MS = 500;
 
 /**
@@ -37,13 +37,12 @@ export function assertMayChangeHere({ node, nodes }: SiteSnapshot): void {
 
 export function waitForIdleStep(site: DrillSite): Step {
   return {
-    id: 'waitForIdle',
+    id: IDLE_STEP_ID,
     deadlineMs: IDLE_WAIT_MS + 30_000,
     run: ({ signal }) =>
       retryFor(site.clock, IDLE_WAIT_MS, signal, async () => {
         const { nodes } = await site.poll(signal);
-        if (nodes.some(({ state, calls }) => state === 'fresh' && calls > 0))
-          throw membershipErrors.JOIN_CALLS_IN_PROGRESS();
+        if (countCalls(nodes) > 0) throw membershipErrors.JOIN_CALLS_IN_PROGRESS();
         return {};
       }),
   };

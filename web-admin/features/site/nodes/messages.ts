@@ -120,8 +120,8 @@ export const messages = {
     zh: '剩余 {left}/{all} 个投票节点，满足多数派，仍可保存更改。',
   },
   'loss.quorumLost': {
-    en: 'Quorum would be lost ({left} of {all} votes): calls would continue, but changes could not be saved.',
-    zh: '仅剩 {left}/{all} 个投票节点，不足多数派，将无法保存更改；通话不受影响。',
+    en: 'Quorum would be lost ({left} of {all} votes): changes could not be saved.',
+    zh: '仅剩 {left}/{all} 个投票节点，不足多数派，将无法保存更改。',
   },
 
   'drain.start': { en: 'Drain', zh: '暂停接入' },

@@ -2,6 +2,7 @@
 import { addressErrors } from '#ops/addresses/errors.js';
 import type { Operation } from '#ops/runner/plan.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
+import { EXAMPLE_DIRECTORY } from '#test/support/browser/example-snapshot.js';
 import { approvePending } from '#test/support/panel/approve-pending.js';
 import { answerAddresses } from '#test/support/panel/example-addresses.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
@@ -57,6 +58,16 @@ spec('a change of addresses in the panel', { deadlineMs: 60_000 }, (it) => {
     assert.is(await post('changes', REQUEST), 'started');
     const entries = panel.store.entries.filter(({ action }) => action === 'operationStarted');
     assert.match(JSON.stringify(entries), 'A: 10.77.0.1 → 10.77.0.3');
+  });
+
+  it("refuses a trunk's address", async (t) => {
+    const { panel, post } = await open(t);
+    const trunks = [{ id: 'main', host: '10.77.0.3', callsMax: 30 }];
+    panel.answers.set('directory', { ...EXAMPLE_DIRECTORY, trunks });
+    await panel.live.refreshDirectory();
+    const hosts = [{ hostId: 'b', serviceAddress: '10.77.0.3' }];
+    assert.is(await post('check', { location: 'site', hosts }), 'CONFIG_INVALID');
+    assert.is(await post('changes', REQUEST), 'CONFIG_INVALID');
   });
 
   it('is refused while a machine of another location cannot take part', async (t) => {

@@ -12,6 +12,7 @@ import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
+import { IdleWaitNotice } from '../../membership/ui/idle-wait-notice.tsx';
 import { AddressForm } from './address-form.tsx';
 import { PlanSummary } from './plan-summary.tsx';
 
@@ -37,6 +38,7 @@ function LatestChange(props: {
       ) : (
         <PlanSummary plan={plan} />
       )}
+      <IdleWaitNotice operationId={operationId} />
       <OperationProgress operationId={operationId} />
     </Card>
   );

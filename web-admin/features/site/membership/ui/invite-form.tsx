@@ -6,6 +6,7 @@ import { callApi } from '#web-admin/ui/api.ts';
 import { Field, SelectField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { useLivePart } from '#web-admin/ui/live.ts';
 import { codeOptions } from '#web-admin/ui/options.ts';
 import type { MembershipView } from '../schemas.ts';
 
@@ -32,6 +33,8 @@ function listKinds({ hosts }: MembershipView): Values['kind'][] {
 
 export function InviteForm(props: {
   readonly view: MembershipView;
+  /** The machine to replace. Default: a node that is offline. */
+  readonly replacedId: string | undefined;
   readonly onCreated: (created: { readonly invitationId: string; readonly token: string }) => void;
   readonly close: () => void;
 }): ReactNode {
@@ -39,7 +42,11 @@ export function InviteForm(props: {
   const t = useTexts();
   const [form] = Form.useForm<Values>();
   const kinds = listKinds(view);
-  const [first = 'replacement'] = kinds;
+  const offlineId = useLivePart(
+    ({ snapshot }) => snapshot?.nodes.find(({ state }) => state === 'silent')?.nodeId,
+  );
+  const replacedId = props.replacedId ?? offlineId;
+  const first = replacedId === undefined ? (kinds[0] ?? 'replacement') : 'replacement';
   const kind = (Form.useWatch('kind', form) as Values['kind'] | undefined) ?? first;
   const field = (name: keyof Values, label: string, extra?: string): ReactNode => (
     <Field key={name} name={name} label={label} extra={extra} required preserve={false}>
@@ -83,6 +90,7 @@ export function InviteForm(props: {
           name="hostId"
           label={t('membership.replaced')}
           extra={t('membership.replacementHint')}
+          initialValue={replacedId}
           required
           preserve={false}
         >

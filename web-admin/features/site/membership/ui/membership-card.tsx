@@ -1,7 +1,8 @@
 /** The part of the Nodes page that creates join tokens, admits and removes machines, and shows the progress. */
-import { Button, Card, Flex, Tag, Typography } from 'antd';
+import { Button, Card, Divider, Flex, Tag, Typography } from 'antd';
 import { memo, useState, type ReactNode } from 'react';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
+import type { Operation } from '#ops/runner/plan.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { timeText } from '#web-admin/ui/clock.ts';
@@ -11,8 +12,11 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { describeKind } from '../../../platform/operations/model/describe-operation.ts';
 import { OperationProgress } from '../../../platform/operations/ui/operation-progress.tsx';
+import { useOperationTexts } from '../../../platform/operations/ui/use-operation-texts.ts';
 import type { MembershipView } from '../schemas.ts';
+import { IdleWaitNotice } from './idle-wait-notice.tsx';
 import { InviteForm } from './invite-form.tsx';
 import { OnlyCopiesField } from './only-copies-field.tsx';
 import { RemoveForm } from './remove-form.tsx';
@@ -20,14 +24,32 @@ import { VaultSteps } from './vault-steps.tsx';
 
 const POLL_INTERVAL_MS = 2000;
 
+/** The open dialog for a join token. The page keeps it, because a node's card opens it too. */
+export interface InviteDialog {
+  readonly replacedId?: string;
+}
+
+interface CardProps {
+  readonly dialog: InviteDialog | undefined;
+  readonly setDialog: (dialog: InviteDialog | undefined) => void;
+}
+
+/** A token may have been requested from a node's card, far down the page. */
+function reveal(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'center' });
+}
+
 function Invitation(props: {
   readonly invitation: MembershipView['invitations'][number];
   /** Known only to the page that created it. */
   readonly token: string | undefined;
+  /** Whether its admission is running. The host service learns of that only after the wait for calls. */
+  readonly isRunning: boolean;
   readonly refresh: () => void;
 }): ReactNode {
-  const { invitation, token, refresh } = props;
-  const { invitationId, kind, host, state, words, expiresWallMs } = invitation;
+  const { invitation, token, isRunning, refresh } = props;
+  const { invitationId, kind, host, words, expiresWallMs } = invitation;
+  const state = isRunning ? 'admitted' : invitation.state;
   const t = useTexts();
   const { settings } = useSite();
   const [isAdmitting, setAdmitting] = useState(false);
@@ -48,7 +70,7 @@ function Invitation(props: {
       <Flex wrap gap="small" align="center" className="gap-below">
         <b>{host.id.toUpperCase()}</b> {host.address} <Tag>{t(`membership.kind.${kind}`)}</Tag>
         {t(`membership.state.${state}`, { time: timeText(expiresWallMs, settings.zone) })}
-        {state === 'waiting' || state === 'admitted' ? (
+        {state === 'waiting' || (state === 'admitted' && !isRunning) ? (
           <Button
             type={state === 'waiting' ? 'primary' : 'default'}
             onClick={() => {
@@ -67,7 +89,7 @@ function Invitation(props: {
       {notice}
       {state === 'issued' && token !== undefined ? (
         <>
-          <p>{t('membership.command', { url: `https://${host.address}:8442/` })}</p>
+          <p ref={reveal}>{t('membership.command', { url: `https://${host.address}:8442/` })}</p>
           <Typography.Paragraph code copyable>
             {token}
           </Typography.Paragraph>
@@ -101,13 +123,39 @@ function Invitation(props: {
   );
 }
 
-function Membership(): ReactNode {
+function LatestChange(props: { readonly operation: Operation; readonly view: MembershipView }): ReactNode {
+  const { operation, view } = props;
   const t = useTexts();
-  const [isInviting, setInviting] = useState(false);
+  const texts = useOperationTexts();
+  // An earlier success would read as the result of the new invitation.
+  if (
+    operation.state === 'passed' &&
+    view.invitations.some(({ state }) => state === 'issued' || state === 'waiting')
+  )
+    return null;
+  return (
+    <>
+      <Divider titlePlacement="start">{describeKind(operation, texts)}</Divider>
+      <IdleWaitNotice operationId={operation.operationId} />
+      {operation.state === 'running' ? <Notice type="info" title={t('membership.reloadHint')} /> : null}
+      <OperationProgress operationId={operation.operationId} />
+    </>
+  );
+}
+
+function Membership({ dialog, setDialog }: CardProps): ReactNode {
+  const t = useTexts();
   const [isRemoving, setRemoving] = useState(false);
   const [tokens, setTokens] = useState<Readonly<Record<string, string>>>({});
   const query = useApi('GET /api/membership', {
     refetchInterval: ({ state }) => (state.data?.isManaged === false ? false : POLL_INTERVAL_MS),
+  });
+  const operationId = query.data?.operationId ?? '';
+  const { data: operation } = useApi('GET /api/operations/:operationId', {
+    params: { operationId },
+    enabled: operationId !== '',
+    // Once it has loaded, `OperationProgress` polls it.
+    refetchInterval: ({ state }) => (state.data === undefined ? POLL_INTERVAL_MS : false),
   });
   const refresh = (): void => void query.refetch();
   const buttons = (
@@ -115,7 +163,7 @@ function Membership(): ReactNode {
       <Button
         disabled={query.data?.isManaged !== true}
         onClick={() => {
-          setInviting(true);
+          setDialog({});
         }}
       >
         {t('membership.invite')}
@@ -144,15 +192,11 @@ function Membership(): ReactNode {
                 key={one.invitationId}
                 invitation={one}
                 token={tokens[one.invitationId]}
+                isRunning={operation?.state === 'running' && operation.params['joinId'] === one.invitationId}
                 refresh={refresh}
               />
             ))}
-            {view.operationId === null ? null : (
-              <>
-                <Notice type="info" title={t('membership.reloadHint')} />
-                <OperationProgress operationId={view.operationId} />
-              </>
-            )}
+            {operation === undefined ? null : <LatestChange operation={operation} view={view} />}
             {isRemoving ? (
               <RemoveForm
                 hosts={view.hosts}
@@ -162,15 +206,16 @@ function Membership(): ReactNode {
                 }}
               />
             ) : null}
-            {isInviting ? (
+            {dialog ? (
               <InviteForm
                 view={view}
+                replacedId={dialog.replacedId}
                 onCreated={({ invitationId, token }) => {
                   setTokens({ ...tokens, [invitationId]: token });
                   refresh();
                 }}
                 close={() => {
-                  setInviting(false);
+                  setDialog(undefined);
                 }}
               />
             ) : null}
@@ -182,7 +227,7 @@ function Membership(): ReactNode {
 }
 
 /** It does not render again with each snapshot of the page around it. */
-export const MembershipCard = memo(function MembershipCard(): ReactNode {
+export const MembershipCard = memo(function MembershipCard(props: CardProps): ReactNode {
   const { account } = useSite();
-  return hasRole(account, ...OPERATOR_ROLES) ? <Membership /> : null;
+  return hasRole(account, ...OPERATOR_ROLES) ? <Membership {...props} /> : null;
 });

@@ -1,6 +1,6 @@
 /** Page for the nodes: their services, the addresses they hold, and the predicted impact of their failure. */
 import { App, Button, Card, Dropdown, Popconfirm, Skeleton, Space, Tag } from 'antd';
-import { memo, type ReactNode } from 'react';
+import { memo, useState, type ReactNode } from 'react';
 import { useRoute } from 'wouter';
 import { NODE_OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { RESTARTABLE, type RestartableService } from '#firmware-config/schema/restartable.ts';
@@ -22,7 +22,8 @@ import { numberText } from '#cluster/base/formats.ts';
 import { FailbackSetting } from '../../machines/ui/failback-setting.tsx';
 import { daemonDetail } from './daemon-texts.ts';
 import { IsolationNotice } from './isolation-notice.tsx';
-import { MembershipCard } from '../../membership/ui/membership-card.tsx';
+import { MembershipCard, type InviteDialog } from '../../membership/ui/membership-card.tsx';
+import { ReplaceButton } from '../../membership/ui/replace-button.tsx';
 import { ServiceAddresses } from './service-addresses.tsx';
 import { severityOf } from '../model/node-severity.ts';
 
@@ -246,9 +247,11 @@ const ServiceTable = memo(
 function NodeCard({
   node,
   snapshot,
+  onReplace,
 }: {
   readonly node: SnapshotNode;
   readonly snapshot: SiteSnapshot;
+  readonly onReplace: () => void;
 }): ReactNode {
   const { t, dateTime } = useTranslator();
   const mayOperate = useHasRole(...NODE_OPERATOR_ROLES);
@@ -288,6 +291,7 @@ function NodeCard({
           {node.state === 'fresh' ? <RestartButton node={node} /> : null}
         </Space>
       ) : null}
+      {node.state === 'silent' ? <ReplaceButton hostId={node.nodeId} onClick={onReplace} /> : null}
       <ServiceTable daemons={node.daemons} />
       <Machine node={node} />
       <Reconciled node={node} />
@@ -296,13 +300,18 @@ function NodeCard({
   );
 }
 
-function NodeCards(): ReactNode {
+function NodeCards({ onReplace }: { readonly onReplace: (nodeId: string) => void }): ReactNode {
   const { snapshot } = useLive();
   if (snapshot === undefined) return <Skeleton active />;
   return (
     <div className="nodes">
       {snapshot.nodes.map((node) => (
-        <NodeCard key={node.nodeId} node={node} snapshot={snapshot} />
+        <NodeCard
+          key={node.nodeId}
+          node={node}
+          snapshot={snapshot}
+          onReplace={() => onReplace(node.nodeId)}
+        />
       ))}
     </div>
   );
@@ -310,12 +319,13 @@ function NodeCards(): ReactNode {
 
 function AllNodes(): ReactNode {
   const t = useTexts();
+  const [dialog, setDialog] = useState<InviteDialog>();
   return (
     <Page title={t('nav.nodes')}>
       <ServiceAddresses />
-      <MembershipCard />
+      <MembershipCard dialog={dialog} setDialog={setDialog} />
       <FailbackSetting />
-      <NodeCards />
+      <NodeCards onReplace={(replacedId) => setDialog({ replacedId })} />
     </Page>
   );
 }
