@@ -34,7 +34,10 @@ export async function plantAndCatch(
     expected.push(`${kind} ${lost.key} lost`, `${kind} ${doubled.key} duplicated`);
     if (isSent) expected.push(`${kind} ${doubled.key} sentTwice`);
   }
+  const lostHold = damaged.find(({ kind }) => kind === 'hold');
   const probe = async () => {
+    // The panels write a deleted hold back at their next check of the seals.
+    if (lostHold !== undefined) await clients.find(({ kind }) => kind === 'hold')?.plantLoss(lostHold.key);
     const { violations } = decideVerdict({
       attempts: damaged,
       stored: await collectStored(clients, damaged),
