@@ -213,7 +213,7 @@ const PACKAGE_ROOMS = [
   {
     package: 'cockatiel',
     names: 'cockatiel',
-    room: '^appliance/business/patients/(his/interfaces/interface-link|his/fhir/answer|connectors/mapped/sql/sql-views)[.]ts$',
+    room: '^appliance/business/patients/connectors/(interfaces/interface-link|fhir/answer|mapped/sql/sql-views)[.]ts$',
   },
   {
     package: 'pkcs11js',

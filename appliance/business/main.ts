@@ -31,7 +31,7 @@ import { openChangeSignal } from './channels/conversations/change-signal.js';
 import { composeBusiness } from './compose.js';
 import { createFeatures } from './features.js';
 import { warmUpUnderstanding } from './patients/assistant/understander.js';
-import { createAdapter } from './patients/his/adapters.js';
+import { createAdapter } from './patients/connectors/adapters.js';
 
 /** Short, because a caller in the IVR may be waiting for the answer. */
 const STORE_DEADLINE_MS = 2000;

@@ -7,7 +7,7 @@ import { randomUUID } from 'node:crypto';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { readChatSettings, saveChatSettings } from '#appliance/business/channels/chat/index.js';
-import type { HisEvent } from '#appliance/business/patients/his/his-adapter.js';
+import type { HisEvent } from '#appliance/business/patients/connectors/his-adapter.js';
 import { ChatClient } from '#ops/tooling/lab/chat/chat-client.js';
 import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';
 import { serveChat } from '#test/support/business/chat-scene.js';

@@ -1,5 +1,5 @@
 /** Measures the appointment desk from an agent's browser during a call, on a lab site with many patients. */
-import type { DeskView, Visit } from '#appliance/business/patients/desk/schemas.js';
+import type { DeskView, Visit } from '#appliance/business/patients/appointments/schemas.js';
 import { getSpace } from '#ops/tooling/lab/box-plan.js';
 import type { Box } from '#ops/tooling/lab/box.js';
 import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';

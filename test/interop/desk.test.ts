@@ -1,5 +1,5 @@
 /** The appointment desk, from the panel's routes to Medplum (FHIR), python-hl7 (HL7 v2) and spyne (SOAP). */
-import type { Visit } from '#appliance/business/patients/desk/schemas.js';
+import type { Visit } from '#appliance/business/patients/appointments/schemas.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { withCheckCharacter } from '#cluster/base/written-text.js';
 import type { StorePort } from '#cluster/store/store-port.js';

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { Provider } from 'oidc-provider';
-import { FhirAdapter } from '#appliance/business/patients/his/fhir/fhir-adapter.js';
+import { FhirAdapter } from '#appliance/business/patients/connectors/fhir/fhir-adapter.js';
 import { INTERFACE_USES } from '#cluster/schema/interfaces.js';
 import { QUESTIONNAIRE_RECORD } from '#test/support/business/example-questionnaire.js';
 import {

@@ -3,7 +3,7 @@
  * arguments. It sends five messages and prints each acknowledgement, then prints what it reads from each request.
  */
 import { readFileSync } from 'node:fs';
-import { historyOf, reportOf } from '#appliance/business/patients/his/patients/report-history.js';
+import { historyOf, reportOf } from '#appliance/business/patients/patient-index/report-history.js';
 import { QUESTIONNAIRE_RECORD } from '#test/support/business/example-questionnaire.js';
 import { findFreePortRange } from '#test/support/free-port.js';
 import {

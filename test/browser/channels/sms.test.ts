@@ -1,6 +1,6 @@
 /** An operator connects the reference hospital's SMS provider in a browser, against a real business process. */
 import { readSmsSettings } from '#appliance/business/channels/sms/index.js';
-import { createAdapter } from '#appliance/business/patients/his/adapters.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import { CLOUD_ACCOUNT, CLOUD_SIGNATURE } from '#ops/tooling/lab/sms/cloud-account.js';
 import { CloudSmsProvider } from '#ops/tooling/lab/sms/cloud-sms-provider.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
 import { readSmsSettings } from '#appliance/business/channels/sms/index.js';
 import { readSurveySettings } from '#appliance/business/channels/surveys/index.js';
-import { createAdapter } from '#appliance/business/patients/his/adapters.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import { HospitalFolder } from '#appliance/survey-service/hospital-folder.js';
 import { createSurveyServer } from '#appliance/survey-service/survey-server.js';
 import { FakeClock } from '#cluster/base/clock.js';

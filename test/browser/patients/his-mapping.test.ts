@@ -1,6 +1,6 @@
 /** An operator maps a HIS in the browser, with the business process and a real store. */
 import { readFileSync } from 'node:fs';
-import { createAdapter } from '#appliance/business/patients/his/adapters.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import { writeProfile } from '#web-admin/features/patients/his/model/profile.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';

@@ -1,7 +1,7 @@
 /** Clinic cancellations, with two nodes on a test store. The test plays the patients, call control and an agent. */
 import { noticeOutcomeOf } from '#appliance/business/channels/campaigns/model/notice-outcome.js';
 import { readSmsSettings, saveSmsSettings, setOptOut } from '#appliance/business/channels/sms/index.js';
-import type { HisEvent } from '#appliance/business/patients/his/his-adapter.js';
+import type { HisEvent } from '#appliance/business/patients/connectors/his-adapter.js';
 import { dayOf } from '#cluster/base/calendar.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { Appointment } from '#cluster/contracts/patient.js';

@@ -1,6 +1,6 @@
 /** The panel reads and writes the features' tables itself (ADR 74). It has a test store here, and no business process. */
 import { readChatSettings, saveChatSettings } from '#appliance/business/channels/chat/index.js';
-import { createAdapter } from '#appliance/business/patients/his/adapters.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { ErrorBody } from '#web-admin/http/endpoint.js';
 import { BusinessNode, resetStore } from '#test/support/business/business-node.js';

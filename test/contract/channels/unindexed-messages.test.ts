@@ -1,5 +1,5 @@
 /** No patient is contacted on the strength of an index that lacks an acknowledged HL7 message. */
-import type { HisEvent } from '#appliance/business/patients/his/his-adapter.js';
+import type { HisEvent } from '#appliance/business/patients/connectors/his-adapter.js';
 import { PatientAccess } from '#appliance/business/patients/access/feature.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { CampaignScene, HOUR_MS } from '#test/support/business/campaign-scene.js';

@@ -7,7 +7,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { canonicalize } from 'json-canonicalize';
 import type { ListedNumber, PackView, RiskEvent } from '#appliance/business/governance/risk/schemas.js';
-import { createAdapter } from '#appliance/business/patients/his/adapters.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import { RiskLists } from '#appliance/call-control/risk/risk-lists.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { salvageRecords } from '#cluster/dr/salvage.js';

@@ -1,7 +1,7 @@
 /** The appointment desk, from the panel's routes to the demo HIS, which carries out a repeated request twice. */
 import type { ContactBooking } from '#appliance/business/channels/contacts/schemas.js';
 import { getMessageText, listMessages } from '#appliance/business/channels/sms/index.js';
-import type { DeskView, Visit } from '#appliance/business/patients/desk/schemas.js';
+import type { DeskView, Visit } from '#appliance/business/patients/appointments/schemas.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { withCheckCharacter } from '#cluster/base/written-text.js';

@@ -1,5 +1,5 @@
 /** The patient index, the message log and the interface configuration, on a test store. */
-import type { HisEvent } from '#appliance/business/patients/his/his-adapter.js';
+import type { HisEvent } from '#appliance/business/patients/connectors/his-adapter.js';
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { Patient } from '#cluster/contracts/patient.js';

@@ -1,5 +1,5 @@
 /** Pushed HL7 v3 messages and stored interfaces, with two business processes on a real store. */
-import { createAdapter } from '#appliance/business/patients/his/adapters.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { BusinessNode, resetStore } from '#test/support/business/business-node.js';
 import { httpConfig, serveHttp, soapConfig, sqlConfig } from '#test/support/business/web-adapters.js';

@@ -1,6 +1,6 @@
 /** What real hospital systems send, from the message to the agent's card, with default settings and a test store. */
-import { IndexKeys } from '#appliance/business/patients/his/patients/index-keys.js';
-import { encryptFields } from '#appliance/business/patients/his/patients/index-rows.js';
+import { IndexKeys } from '#appliance/business/patients/patient-index/index-keys.js';
+import { encryptFields } from '#appliance/business/patients/patient-index/index-rows.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';

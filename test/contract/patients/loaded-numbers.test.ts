@@ -1,5 +1,5 @@
 /** What an administrator can gain by loading a file that gives a patient another number. */
-import type { DeskView } from '#appliance/business/patients/desk/schemas.js';
+import type { DeskView } from '#appliance/business/patients/appointments/schemas.js';
 import type { HeldFileRecord } from '#cluster/contracts/his-review.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { AccessScene, PSYCHIATRIC, type User } from '#test/support/business/access-scene.js';

@@ -1,5 +1,5 @@
 /** The queue between the acknowledgement of an HL7 message and the patient index, on two nodes and a test store. */
-import { QUEUED_MAX } from '#appliance/business/patients/his/queue/queue-writer.js';
+import { QUEUED_MAX } from '#appliance/business/patients/patient-index/queue/queue-writer.js';
 import { salvageRecords } from '#cluster/dr/salvage.js';
 import { clusterErrors } from '#cluster/errors.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';

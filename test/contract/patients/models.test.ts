@@ -5,7 +5,7 @@ import {
   saveModelSettings,
 } from '#appliance/business/patients/models/index.js';
 import type { ModelSettings } from '#appliance/business/patients/models/schemas.js';
-import { createAdapter } from '#appliance/business/patients/his/adapters.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import { CustomPrompts } from '#appliance/call-control/prompts/custom-prompts.js';
 import { NaturalValues } from '#appliance/call-control/prompts/natural-values.js';
 import { FakeClock } from '#cluster/base/clock.js';

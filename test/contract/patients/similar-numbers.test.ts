@@ -2,7 +2,7 @@
 import { planOpenConversation } from '#appliance/business/channels/conversations/conversation-rows.js';
 import { SurveyResponses } from '#appliance/business/channels/surveys/survey-responses.js';
 import { detect } from '#appliance/business/governance/risk/detect.js';
-import { createAdapter } from '#appliance/business/patients/his/adapters.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import type { MissedCall } from '#appliance/business/patients/voicemail/schemas.js';
 import { RollUp } from '#appliance/business/workforce/reports/index.js';
 import { FakeClock } from '#cluster/base/clock.js';

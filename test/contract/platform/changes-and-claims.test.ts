@@ -1,5 +1,5 @@
 /** The change feed and the claims of jobs, on a real rqlited. */
-import { createAdapter } from '#appliance/business/patients/his/adapters.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import { claimDue, planExpiry, type AtMostOnce } from '#cluster/store/claim.js';
 import { ChangeFeed, trackChanges } from '#cluster/store/changes.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';

@@ -2,7 +2,7 @@
 import { readSmsSettings } from '#appliance/business/channels/sms/index.js';
 import { readSurveySettings, saveSurveySettings } from '#appliance/business/channels/surveys/index.js';
 import { readConsentSettings, saveConsentSettings } from '#appliance/business/patients/consents/index.js';
-import { createAdapter } from '#appliance/business/patients/his/adapters.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import type { ConsentSettings } from '#cluster/schema/consents.js';
 import { createClusterCa } from '#firmware-config/secrets/cluster-ca.js';
 import type { ErrorBody } from '#web-admin/http/endpoint.js';

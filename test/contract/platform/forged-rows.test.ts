@@ -13,17 +13,17 @@ import { ConsentLinks } from '#appliance/business/patients/consents/consent-link
 import { CallerIdentity } from '#appliance/business/patients/access/caller-identity.js';
 import { readSignedPdf } from '#appliance/business/patients/consents/index.js';
 import { readConsent } from '#appliance/business/patients/consents/read-consents.js';
-import { createAdapter } from '#appliance/business/patients/his/adapters.js';
-import { OutboxStore } from '#appliance/business/patients/his/outbox/outbox-store.js';
-import { readPatientRecord } from '#appliance/business/patients/his/patients/index-rows.js';
-import { IdentityChecks } from '#appliance/business/patients/his/self-service/identity-checks.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
+import { OutboxStore } from '#appliance/business/patients/his-outbox/outbox-store.js';
+import { readPatientRecord } from '#appliance/business/patients/patient-index/index-rows.js';
+import { IdentityChecks } from '#appliance/business/patients/patient-index/identity-checks.js';
 import { findRegistry } from '#appliance/business/workforce/qualifications/registry.js';
 import { Schedules } from '#appliance/business/workforce/reports/schedules.js';
 import {
   QueueCursors,
   READ_CURSORS,
   type CursorRow,
-} from '#appliance/business/patients/his/queue/queue-cursors.js';
+} from '#appliance/business/patients/patient-index/queue/queue-cursors.js';
 import { Register } from '#cluster/archive/register.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { isOperatingError } from '#cluster/base/errors.js';

@@ -11,8 +11,8 @@ import type { SigningConfig } from '#appliance/business/patients/consents/consen
 import { remoteKey } from '#appliance/business/patients/consents/signer/remote-key.js';
 import { runSigner } from '#appliance/business/patients/consents/signer/run-signer.js';
 import { fetchTimeStamp } from '#appliance/business/patients/consents/signer/time-stamp.js';
-import { createAdapter } from '#appliance/business/patients/his/adapters.js';
-import { parseInterface } from '#appliance/business/patients/his/interfaces/parse-interface.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
+import { parseInterface } from '#appliance/business/patients/connectors/interfaces/parse-interface.js';
 import { requestSpeech } from '#appliance/business/patients/models/model-server.js';
 import { askRegistry } from '#appliance/business/workforce/qualifications/registry.js';
 import { S3Bucket } from '#appliance/recorder/archive/s3-bucket.js';
@@ -93,16 +93,16 @@ const CLIENTS: Readonly<Record<string, Client | readonly Client[]>> = {
     remoteKey(connector, signing(url).settings),
   'appliance/business/patients/consents/signer/time-stamp.ts': ({ connector, url }) =>
     fetchTimeStamp(connector, signing(url), Buffer.alloc(1), 0),
-  'appliance/business/patients/his/fhir/access-tokens.ts': ({ connector, url }) =>
+  'appliance/business/patients/connectors/fhir/access-tokens.ts': ({ connector, url }) =>
     testInterface(connector, {
       ...fhirConfig('https://his.example'),
       oauth: { tokenUrl: url, clientId: 'id' },
     }),
-  'appliance/business/patients/his/fhir/fhir-client.ts': ({ connector, url }) =>
+  'appliance/business/patients/connectors/fhir/fhir-client.ts': ({ connector, url }) =>
     testInterface(connector, fhirConfig(url)),
-  'appliance/business/patients/his/hl7/sender.ts': ({ connector, host, port }) =>
+  'appliance/business/patients/connectors/hl7/sender.ts': ({ connector, host, port }) =>
     testInterface(connector, { kind: 'hl7', id: 'his', name: 'HIS', outbound: { host, port } }),
-  'appliance/business/patients/his/http/his-request.ts': json,
+  'appliance/business/patients/connectors/his-request.ts': json,
   'appliance/business/patients/connectors/mapped/json-service.ts': json,
   'appliance/business/patients/connectors/mapped/sql/sql-views.ts': (
     ['oracle', 'sqlserver', 'mysql', 'postgresql'] as const

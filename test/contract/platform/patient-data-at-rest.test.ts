@@ -1,6 +1,6 @@
 /** Runs every kind of exchange with the demo HIS over HL7, and then searches the store's files for patient data. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { createAdapter } from '#appliance/business/patients/his/adapters.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import { DemoHis } from '#ops/tooling/lab/his/demo-his.js';
 import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import { demoInterface } from '#ops/tooling/lab/his/lab-his.js';

@@ -1,4 +1,4 @@
-import { InputCounts } from '#appliance/business/patients/his/review/input-counts.js';
+import { InputCounts } from '#appliance/business/patients/patient-index/review/input-counts.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { clusterErrors } from '#cluster/errors.js';
 import { applyMigrations, MIGRATIONS } from '#cluster/store/migrations.js';

@@ -7,7 +7,7 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
-import { createAdapter } from '#appliance/business/patients/his/adapters.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import { HospitalFolder } from '#appliance/survey-service/hospital-folder.js';
 import { createSurveyServer } from '#appliance/survey-service/survey-server.js';
 import { FakeClock, RealClock } from '#cluster/base/clock.js';

@@ -1,4 +1,4 @@
-import type { DeskPatient, DeskView, Visit } from '#appliance/business/patients/desk/schemas.js';
+import type { DeskPatient, DeskView, Visit } from '#appliance/business/patients/appointments/schemas.js';
 import { PATIENTS } from '#test/support/site/hospital.js';
 import { story } from '#test/support/site/story.js';
 import { assert } from '#test/support/spec.js';

@@ -5,8 +5,8 @@ import { CampaignsFeature } from '#appliance/business/channels/campaigns/feature
 import { readCampaign } from '#appliance/business/channels/campaigns/index.js';
 import type { CampaignDetail } from '#appliance/business/channels/campaigns/schemas.js';
 import { readSmsSettings, saveSmsSettings } from '#appliance/business/channels/sms/index.js';
-import { receiveFrame } from '#appliance/business/patients/his/hl7/receiver.js';
-import type { HisEvent } from '#appliance/business/patients/his/his-adapter.js';
+import { receiveFrame } from '#appliance/business/patients/connectors/hl7/receiver.js';
+import type { HisEvent } from '#appliance/business/patients/connectors/his-adapter.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import { createClient, type Client } from '#cluster/base/contract.js';
 import type { DialerContract, OutboundCall } from '#cluster/contracts/dialer.js';

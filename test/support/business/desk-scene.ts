@@ -1,5 +1,5 @@
 /** Two business processes with the real adapters and an SMS gateway, and in-memory panels whose agents serve calls. */
-import type { DeskPatient, DeskView, Visit } from '#appliance/business/patients/desk/schemas.js';
+import type { DeskPatient, DeskView, Visit } from '#appliance/business/patients/appointments/schemas.js';
 import { FakeClock, RealClock } from '#cluster/base/clock.js';
 import { DESK_CONTRACT, type ChangeOutcome } from '#cluster/contracts/desk.js';
 import type { StorePort } from '#cluster/store/store-port.js';

@@ -1,5 +1,9 @@
 /** A hospital system in memory, behind the adapter interface. */
-import { HisError, type HisAdapter, type InboundSink } from '#appliance/business/patients/his/his-adapter.js';
+import {
+  HisError,
+  type HisAdapter,
+  type InboundSink,
+} from '#appliance/business/patients/connectors/his-adapter.js';
 import type { Appointment, Patient, Slot } from '#cluster/contracts/patient.js';
 
 export class FakeHis {

@@ -6,8 +6,8 @@
  */
 import { composeBusiness } from '#appliance/business/compose.js';
 import { createFeatures } from '#appliance/business/features.js';
-import { createAdapter } from '#appliance/business/patients/his/adapters.js';
-import { IndexWriter } from '#appliance/business/patients/his/patients/index-writer.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
+import { IndexWriter } from '#appliance/business/patients/patient-index/index-writer.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { serveRpc } from '#cluster/base/local-rpc.js';
 import { openLog } from '#cluster/base/log.js';

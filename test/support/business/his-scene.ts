@@ -1,6 +1,6 @@
 /** Two business processes that share a store and a fake HIS with one patient. */
-import { createAdapter } from '#appliance/business/patients/his/adapters.js';
-import type { HisEvent } from '#appliance/business/patients/his/his-adapter.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
+import type { HisEvent } from '#appliance/business/patients/connectors/his-adapter.js';
 import type { IdentityResult, PatientCard } from '#cluster/contracts/business.js';
 import type { Appointment, Patient } from '#cluster/contracts/patient.js';
 import type { StorePort } from '#cluster/store/store-port.js';

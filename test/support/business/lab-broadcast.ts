@@ -1,6 +1,6 @@
 /** Sends an SMS broadcast at a lab site, and compares Wardline's report with what the SMS centre has received. */
 import type { CampaignProgress } from '#appliance/business/channels/campaigns/schemas.js';
-import { encryptFields } from '#appliance/business/patients/his/patients/index-rows.js';
+import { encryptFields } from '#appliance/business/patients/patient-index/index-rows.js';
 import { batchesOf } from '#cluster/base/lists.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import type { Box } from '#ops/tooling/lab/box.js';

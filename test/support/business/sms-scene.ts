@@ -7,7 +7,7 @@ import {
   readSmsSettings,
   saveSmsSettings,
 } from '#appliance/business/channels/sms/index.js';
-import { createAdapter } from '#appliance/business/patients/his/adapters.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import type { SmsPurpose, SmsState } from '#cluster/schema/sms-states.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import type { SmsGatewaySettings, SmsSettings } from '#cluster/schema/sms.js';

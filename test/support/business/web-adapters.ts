@@ -8,7 +8,7 @@ import {
   HisError,
   type AdapterContext,
   type WriteExchange,
-} from '#appliance/business/patients/his/his-adapter.js';
+} from '#appliance/business/patients/connectors/his-adapter.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';

@@ -21,8 +21,8 @@ import { advance, openDialogue } from '#appliance/business/patients/assistant/mo
 import { parseJsonMessage } from '#appliance/business/patients/connectors/mapped/json.js';
 import { findWrittenTime } from '#appliance/business/patients/connectors/mapped/written-time.js';
 import { parseXml, selectTexts } from '#appliance/business/patients/connectors/mapped/xml.js';
-import { HisError } from '#appliance/business/patients/his/his-adapter.js';
-import { readEvents } from '#appliance/business/patients/his/hl7/read-events.js';
+import { HisError } from '#appliance/business/patients/connectors/his-adapter.js';
+import { readEvents } from '#appliance/business/patients/connectors/hl7/read-events.js';
 import { removeIdentifiers } from '#appliance/business/patients/insights/model/remove-identifiers.js';
 import { maskProofs } from '#appliance/business/patients/models/model/mask-proofs.js';
 import { answerSameMedia, completeAnswer } from '#appliance/call-control/media/sdp/answers.js';

@@ -4,7 +4,7 @@
  *     node feed-node-main.js <node ID> <store port> <HL7 port> <data key file>
  */
 import { composeBusiness } from '#appliance/business/compose.js';
-import { createAdapter } from '#appliance/business/patients/his/adapters.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import { HisFeature } from '#appliance/business/patients/his/feature.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';

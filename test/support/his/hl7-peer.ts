@@ -4,8 +4,8 @@ import type {
   InboundMessage,
   InboundSink,
   WriteExchange,
-} from '#appliance/business/patients/his/his-adapter.js';
-import { createHl7Adapter } from '#appliance/business/patients/his/hl7/hl7-adapter.js';
+} from '#appliance/business/patients/connectors/his-adapter.js';
+import { createHl7Adapter } from '#appliance/business/patients/connectors/hl7/hl7-adapter.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { Attempts } from '#cluster/jobs/attempts.js';
 import { openLog } from '#cluster/base/log.js';

@@ -1,7 +1,7 @@
 /** Two business processes with the real adapters and default settings. HL7 frames are handed over without a socket. */
-import { createAdapter } from '#appliance/business/patients/his/adapters.js';
-import { receiveFrame, type ReceiverOptions } from '#appliance/business/patients/his/hl7/receiver.js';
-import type { SiteLocation } from '#appliance/business/patients/his/queue/queued-message.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
+import { receiveFrame, type ReceiverOptions } from '#appliance/business/patients/connectors/hl7/receiver.js';
+import type { SiteLocation } from '#appliance/business/patients/patient-index/queue/queued-message.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
 import { readAcknowledgement } from '#appliance/business/base/hl7/acknowledgement.js';
 import { decodeMessage } from '#appliance/business/base/hl7/charset.js';

@@ -2,9 +2,10 @@
 import type { ProjectFiles } from '../project-files.js';
 import { positionOf, select } from './tidy-check.js';
 
-const MODULE = 'appliance/business/patients/access/';
-const HIS = 'appliance/business/patients/his/';
-const CONNECTORS = 'appliance/business/patients/connectors/';
+const PATIENTS = 'appliance/business/patients/';
+const MODULE = `${PATIENTS}access/`;
+/** The folders behind the module. */
+const INTEGRATION = ['his', 'connectors', 'patient-index', 'his-outbox', 'appointments'];
 
 /** The files that may touch the tables themselves, and why that discloses nothing and sends nothing. */
 const KNOWN: Readonly<Record<string, string>> = {
@@ -15,8 +16,9 @@ const KNOWN: Readonly<Record<string, string>> = {
 };
 
 /** These files of the HIS integration have types and pure functions, or reach no patient. */
-const HARMLESS = /\/his\/(?:records|model\/hints|patients\/decide-identity|desk\/slot-search)\.js$/;
-const IMPORT = /from '([^']*\/(?:his|connectors)\/[^']*)'/g;
+const HARMLESS =
+  /\/(?:connectors\/records|his\/model\/hints|patient-index\/decide-identity|appointments\/(?:index|schemas|slot-search))\.[jt]s$/;
+const IMPORT = new RegExp(`from '([^']*/(?:${INTEGRATION.join('|')})/[^']*)'`, 'g');
 const INDEX_SQL =
   /\b(?:FROM|JOIN|INTO|UPDATE)\s+his_(?:patients|items|lookup|reviews|messages)\b|'his_(?:patients|items)\.fields'/g;
 const OUTBOX_SQL = /\b(?:INTO|UPDATE)\s+his_outbox\b/g;
@@ -24,9 +26,11 @@ const OUTBOX_CALL = /\boutbox\.(?:enqueue|sendNow)\(/g;
 const HIS_WRITE = /\blink\.write\(/g;
 
 /** Beside the module, the outbox is filled only by the handlers of methods that the panel reaches through `admit`. */
-const WRITERS = ['feature.ts', 'desk/appointment-desk.ts', 'desk/register-patient.ts'].map(
-  (file) => HIS + file,
-);
+const WRITERS = [
+  'his/feature.ts',
+  'appointments/appointment-desk.ts',
+  'appointments/register-patient.ts',
+].map((file) => PATIENTS + file);
 
 /** @param methods The names of the RPC methods that reach patients. */
 export function findPatientBypasses(files: ProjectFiles, methods: readonly string[]): string[] {
@@ -44,7 +48,7 @@ export function findPatientBypasses(files: ProjectFiles, methods: readonly strin
       [...text.matchAll(pattern)]
         .filter(isWrong)
         .map(({ index }) => `${positionOf(path, text, index)}: ${problem}`);
-    const isInside = [MODULE, HIS, CONNECTORS].some((folder) => path.startsWith(folder));
+    const isInside = ['access', ...INTEGRATION].some((folder) => path.startsWith(`${PATIENTS}${folder}/`));
     const readsOutside = !isInside && !(path in KNOWN);
     const isBusinessImport = ([, from = '']: RegExpExecArray): boolean =>
       (path.startsWith('appliance/') || from.startsWith('#appliance/')) && !HARMLESS.test(from);
@@ -57,7 +61,7 @@ export function findPatientBypasses(files: ProjectFiles, methods: readonly strin
       path.startsWith(MODULE) || WRITERS.includes(path)
         ? []
         : report(OUTBOX_CALL, 'writes to the HIS; use patients/access'),
-      !isInside || path === `${HIS}outbox/write-outbox.ts`
+      !isInside || path === `${PATIENTS}his-outbox/write-outbox.ts`
         ? []
         : report(HIS_WRITE, 'writes to the HIS without the outbox'),
       path === `${MODULE}admit.ts` ? [] : report(directCall, 'calls a patient method; use admit'),

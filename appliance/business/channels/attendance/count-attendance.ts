@@ -5,7 +5,7 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import { batchesOf } from '#cluster/base/lists.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { DataContext } from '../../base/context.js';
-import { scanAppointments } from '../../patients/his/patients/scan-appointments.js';
+import { scanAppointments } from '../../patients/patient-index/scan-appointments.js';
 import { CampaignStore } from '../campaigns/campaign-store.js';
 import { matchSession } from '../campaigns/clinic/clinic-rules.js';
 import { planSaveAttendance } from './attendance.js';

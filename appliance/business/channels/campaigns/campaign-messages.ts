@@ -7,7 +7,7 @@ import { fillVariables } from '#cluster/rules/sms/model/sms-text.js';
 import type { SpeechSegment, ValueSegment } from '#cluster/rules/speech/model/speech-segment.js';
 import { valueWords } from '#cluster/rules/speech/model/value-words.js';
 import type { Timestamps } from '../../base/hl7/timestamp.js';
-import { present } from '../../patients/his/records.js';
+import { present } from '../../patients/connectors/records.js';
 import { SPEECH_CHARACTERS_MAX } from '../dialer/outbound-calls.js';
 import { CHANGE_TEMPLATE, REMINDER_PROMPT } from '../sms/model/abilities.js';
 import { draftSms, type SmsDraft } from '../sms/model/sms-draft.js';

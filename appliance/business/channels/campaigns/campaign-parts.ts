@@ -3,7 +3,7 @@ import type { NumberPlan } from '#cluster/base/telephone-number.js';
 import type { Routing } from '#cluster/schema/routing.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { DialerFeature } from '../dialer/feature.js';
-import type { SlotSearch } from '../../patients/his/desk/slot-search.js';
+import type { SlotSearch } from '../../patients/appointments/slot-search.js';
 import type { OutreachIndex } from '../../patients/access/outreach-index.js';
 import type { SmsFeature } from '../sms/feature.js';
 import type { CampaignStore } from './campaign-store.js';

@@ -8,7 +8,7 @@ import type { Appointment } from '#cluster/contracts/patient.js';
 import { LISTED } from '#cluster/store/store.js';
 import type { Timestamps } from '../../base/hl7/timestamp.js';
 import type { PatientSchedule } from '../../patients/access/outreach-index.js';
-import { isOpen, present } from '../../patients/his/records.js';
+import { isOpen, present } from '../../patients/connectors/records.js';
 import { valuesOf, type Values } from './campaign-messages.js';
 import type { CampaignParts } from './campaign-parts.js';
 import { findPatientNumber } from './campaign-rules.js';

@@ -5,7 +5,7 @@ import type { Appointment } from '#cluster/contracts/patient.js';
 import { CAMPAIGN_CHANNELS, type CampaignChannel } from '#cluster/schema/campaign-states.js';
 import { listVariables } from '#cluster/rules/sms/model/sms-text.js';
 import type { ClinicScope } from '../../patients/access/outreach-index.js';
-import { isOpen } from '../../patients/his/records.js';
+import { isOpen } from '../../patients/connectors/records.js';
 import type { Values } from './campaign-messages.js';
 import { offsetMsOf, validMsOf } from './campaign-rules.js';
 import type { Contact, Content, Recipient } from './recipient-store.js';

@@ -6,8 +6,8 @@ import { LISTED } from '#cluster/store/store.js';
 import type { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { HisParts } from '../his/feature.js';
-import { isOpen } from '../his/records.js';
-import type { IdentifiedPatient } from '../his/self-service/identity-checks.js';
+import { isOpen } from '../connectors/records.js';
+import type { IdentifiedPatient } from '../patient-index/identity-checks.js';
 import { readSelfServiceLimits } from './limit-settings.js';
 import { decideFates, findBookingLimit, findPhoneLimit, type Schedule } from './model/booking-limits.js';
 

@@ -1,7 +1,7 @@
 /** Enters in a patient's access report what happens without a member of staff: self-service, and the patient's answers. */
 import { auditStatement } from '#cluster/store/identity/plan-panel-statements.js';
 import type { FeatureContext } from '../../base/feature.js';
-import type { IndexKeys } from '../his/patients/index-keys.js';
+import type { IndexKeys } from '../patient-index/index-keys.js';
 
 /**
  * Why a request counts as the patient's own.

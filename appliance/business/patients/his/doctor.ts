@@ -1,7 +1,7 @@
 /** Decides which of the people in an appointment is its doctor, for every protocol. Pure. */
 import type { Slot } from '#cluster/contracts/patient.js';
-import type { Tally } from './his-adapter.js';
-import { present, shorten } from './records.js';
+import type { Tally } from '../connectors/his-adapter.js';
+import { present, shorten } from '../connectors/records.js';
 
 export interface Person {
   /** Empty if unknown, like `name`. */

@@ -13,27 +13,27 @@ import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../..
 import { NumberPlanSource } from '../../base/number-plan-source.js';
 import type { PatientMessagesPort } from '../../base/sms-port.js';
 import { businessErrors } from '../../errors.js';
-import type { BulkParts } from './bulk/bulk-load.js';
-import { AppointmentDesk } from './desk/appointment-desk.js';
-import { SlotSearch } from './desk/slot-search.js';
+import type { BulkParts } from '../patient-index/bulk/bulk-load.js';
+import { AppointmentDesk } from '../appointments/appointment-desk.js';
+import { SlotSearch } from '../appointments/slot-search.js';
 import { decideAlarms, describeInterface } from './his-status.js';
-import { ChangePoller } from './interfaces/change-poller.js';
-import { InterfaceConfigs } from './interfaces/interface-configs.js';
-import { InterfaceLinks, type InterfaceLinksOptions } from './interfaces/interface-links.js';
-import { MessageLog } from './interfaces/message-log.js';
-import { OutboxStore, type Backlog } from './outbox/outbox-store.js';
-import { WriteOutbox, type ReadConsentPdf } from './outbox/write-outbox.js';
-import { IndexConflicts } from './patients/index-conflicts.js';
-import { IndexIngest } from './patients/index-ingest.js';
-import { IndexKeys } from './patients/index-keys.js';
-import { IndexWriter } from './patients/index-writer.js';
-import { PatientCards } from './patients/patient-cards.js';
-import { PatientDirectory } from './patients/patient-directory.js';
-import { MessageQueue } from './queue/message-queue.js';
-import type { SiteLocation } from './queue/queued-message.js';
-import { InputCounts } from './review/input-counts.js';
-import { ReviewList } from './review/review-list.js';
-import { IdentityChecks } from './self-service/identity-checks.js';
+import { ChangePoller } from '../connectors/interfaces/change-poller.js';
+import { InterfaceConfigs } from '../connectors/interfaces/interface-configs.js';
+import { InterfaceLinks, type InterfaceLinksOptions } from '../connectors/interfaces/interface-links.js';
+import { MessageLog } from '../connectors/interfaces/message-log.js';
+import { OutboxStore, type Backlog } from '../his-outbox/outbox-store.js';
+import { WriteOutbox, type ReadConsentPdf } from '../his-outbox/write-outbox.js';
+import { IndexConflicts } from '../patient-index/index-conflicts.js';
+import { IndexIngest } from '../patient-index/index-ingest.js';
+import { IndexKeys } from '../patient-index/index-keys.js';
+import { IndexWriter } from '../patient-index/index-writer.js';
+import { PatientCards } from '../patient-index/patient-cards.js';
+import { PatientDirectory } from '../patient-index/patient-directory.js';
+import { MessageQueue } from '../patient-index/queue/message-queue.js';
+import type { SiteLocation } from '../patient-index/queue/queued-message.js';
+import { InputCounts } from '../patient-index/review/input-counts.js';
+import { ReviewList } from '../patient-index/review/review-list.js';
+import { IdentityChecks } from '../patient-index/identity-checks.js';
 
 export interface HisOptions extends Pick<InterfaceLinksOptions, 'createAdapter' | 'breakerOpenMs'> {
   /** Default: the primary site. */
@@ -235,7 +235,7 @@ export class HisFeature implements Feature {
       indexMessages: () => this.parts.queue.catchUp().then(() => DONE),
       inputCounts: async () => ({ counts: await this.#counts.list() }),
       loadSlice: async (request) =>
-        (await import('./bulk/bulk-load.js')).loadSlice(this.#context, this.#bulk, request),
+        (await import('../patient-index/bulk/bulk-load.js')).loadSlice(this.#context, this.#bulk, request),
       interfaces: async () => {
         await configs.refresh();
         return configs.list();

@@ -1,9 +1,9 @@
 /** Describes the interfaces and decides their alarms. */
 import type { BusinessStatus, InterfaceStatus } from '#cluster/contracts/business.js';
 import type { InterfaceConfig } from '#cluster/schema/interfaces.js';
-import type { InterfaceLinks } from './interfaces/interface-links.js';
-import type { Backlog } from './outbox/outbox-store.js';
-import type { MessageQueue } from './queue/message-queue.js';
+import type { InterfaceLinks } from '../connectors/interfaces/interface-links.js';
+import type { Backlog } from '../his-outbox/outbox-store.js';
+import type { MessageQueue } from '../patient-index/queue/message-queue.js';
 
 const BACKLOG_ALARM_MS = 15 * 60_000;
 

@@ -1,6 +1,6 @@
 /** RPC is only for what must run in the business process (ADR 74). */
 import { PURPOSES } from '#appliance/business/patients/access/model/purposes.js';
-import { createAdapter } from '#appliance/business/patients/his/adapters.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
 import { PANEL_METHODS } from '#cluster/contracts/panel-methods.js';
 import { BusinessNode } from '#test/support/business/business-node.js';
 import { FakeStore } from '#test/support/fakes/fake-store.js';

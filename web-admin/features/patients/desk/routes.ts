@@ -10,8 +10,8 @@ import {
   type AgentCall,
 } from '#appliance/business/patients/access/index.js';
 import type { ConfirmedPatient } from '#appliance/business/patients/access/model/purposes.js';
-import { countBookings } from '#appliance/business/patients/desk/index.js';
-import { BookingCount, DeskView, Visit } from '#appliance/business/patients/desk/schemas.js';
+import { countBookings } from '#appliance/business/patients/appointments/index.js';
+import { BookingCount, DeskView, Visit } from '#appliance/business/patients/appointments/schemas.js';
 import { hisHints } from '#appliance/business/patients/his/model/hints.js';
 import { dayOf } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';

@@ -16,7 +16,7 @@ import type { Appointment } from '#cluster/contracts/patient.js';
 import { isMobileNumber } from '#cluster/rules/sms/model/sms-text.js';
 import { businessErrors } from '../../../errors.js';
 import type { PatientSchedule } from '../../../patients/access/outreach-index.js';
-import { isOpen, present } from '../../../patients/his/records.js';
+import { isOpen, present } from '../../../patients/connectors/records.js';
 import { NOTICE_TEMPLATE } from '../../sms/model/abilities.js';
 import { planSms, writeDate } from '../campaign-messages.js';
 import type { CampaignParts } from '../campaign-parts.js';

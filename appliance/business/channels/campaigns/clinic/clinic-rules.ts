@@ -7,7 +7,7 @@ import type { CampaignSettings, CancelledSession } from '#cluster/contracts/camp
 import type { Appointment, Slot } from '#cluster/contracts/patient.js';
 import type { RecipientResult } from '#cluster/schema/campaign-states.js';
 import { isMobileNumber } from '#cluster/rules/sms/model/sms-text.js';
-import { isOpen } from '../../../patients/his/records.js';
+import { isOpen } from '../../../patients/connectors/records.js';
 import { NOTICE_PROMPT } from '../../sms/model/abilities.js';
 import type { Recipient } from '../recipient-store.js';
 

@@ -1,7 +1,7 @@
 /** Parses JSON from another system, and queries it with JSONPath (RFC 9535). No error quotes the document. */
 import { exec, query, type JsonValue } from 'jsonpath-rfc9535';
 import { findJsonBody } from '#cluster/outbound/http.js';
-import { HisError } from '../../his/his-adapter.js';
+import { HisError } from '../his-adapter.js';
 import type { Item, Message } from './transport.js';
 
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;

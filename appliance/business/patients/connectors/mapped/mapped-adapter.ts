@@ -12,10 +12,10 @@ import {
   type HisAdapter,
   type Poll,
   type StatedPatient,
-} from '../../his/his-adapter.js';
-import { checkSubject } from '../../his/patients/decide-identity.js';
-import { readEach } from '../../his/read-each.js';
-import { isSameNumber, present } from '../../his/records.js';
+} from '../his-adapter.js';
+import { checkSubject } from '../../patient-index/decide-identity.js';
+import { readEach } from '../read-each.js';
+import { isSameNumber, present } from '../records.js';
 import { JsonService } from './json-service.js';
 import { MappedRecord } from './mapped-record.js';
 import {

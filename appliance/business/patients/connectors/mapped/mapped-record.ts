@@ -2,8 +2,8 @@
 import { plainText } from '#cluster/base/written-text.js';
 import { fieldsOf, type FieldKind, type FieldName } from '#cluster/schema/his-catalogue.js';
 import type { MappedOperation } from '#cluster/schema/interfaces.js';
-import { EntryError, IdentityError, type AdapterContext } from '../../his/his-adapter.js';
-import { REGION_CODE, shorten } from '../../his/records.js';
+import { EntryError, IdentityError, type AdapterContext } from '../his-adapter.js';
+import { REGION_CODE, shorten } from '../records.js';
 import { quoteCode, splitCodes, type Item } from './transport.js';
 import { findWrittenTime, type WrittenTime } from './written-time.js';
 

@@ -14,7 +14,7 @@ import {
   type HisAdapter,
   type InboundSink,
   type RefusedMessage,
-} from '../../his/his-adapter.js';
+} from '../his-adapter.js';
 import { describeProblem, readPushed, renderReply, type PushConfig } from './pushed-message.js';
 import { decodeBody } from './xml.js';
 

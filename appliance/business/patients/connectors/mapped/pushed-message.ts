@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import { Timestamps } from '../../../base/hl7/timestamp.js';
-import { HisError, type AdapterContext, type InboundMessage } from '../../his/his-adapter.js';
+import { HisError, type AdapterContext, type InboundMessage } from '../his-adapter.js';
 import { parseJsonMessage } from './json.js';
 import { MappedRecord, type ReadContext } from './mapped-record.js';
 import { readRows } from './read-records.js';

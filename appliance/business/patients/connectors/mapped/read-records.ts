@@ -3,16 +3,9 @@ import { dayOf } from '#cluster/base/calendar.js';
 import { plainText } from '#cluster/base/written-text.js';
 import type { Appointment, Encounter, Medication, Report, Slot } from '#cluster/contracts/patient.js';
 import { OPERATIONS, STATUSES } from '#cluster/schema/his-catalogue.js';
-import type { HisEvent, StatedPatient } from '../../his/his-adapter.js';
-import { countUnusable } from '../../his/read-each.js';
-import {
-  isOpen,
-  present,
-  readDeath,
-  readDemographics,
-  REPORT_LENGTH_MAX,
-  shorten,
-} from '../../his/records.js';
+import type { HisEvent, StatedPatient } from '../his-adapter.js';
+import { countUnusable } from '../read-each.js';
+import { isOpen, present, readDeath, readDemographics, REPORT_LENGTH_MAX, shorten } from '../records.js';
 import type { MappedRecord } from './mapped-record.js';
 import { findWrittenTime } from './written-time.js';
 

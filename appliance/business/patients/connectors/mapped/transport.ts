@@ -1,7 +1,7 @@
 /** What the mapped connector needs of a transport, so that one reader serves rows, XML and JSON. */
 import { isList } from '#cluster/schema/his-catalogue.js';
 import type { MappedOperation } from '#cluster/schema/interfaces.js';
-import { HisError, type Exchange, type HisAdapter, type WriteExchange } from '../../his/his-adapter.js';
+import { HisError, type Exchange, type HisAdapter, type WriteExchange } from '../his-adapter.js';
 import type { Values } from './template.js';
 
 /** A row, an XML element or a JSON object. */

@@ -5,8 +5,8 @@ import type { Timestamps } from '../../../base/hl7/timestamp.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import { basicAuthorization, failureOf, isSuccess } from '#cluster/outbound/http.js';
 import type { InterfaceOfKind, MappedOperation } from '#cluster/schema/interfaces.js';
-import { HisError, type Exchange, type WriteExchange } from '../../his/his-adapter.js';
-import { describeResponse, sendToHis } from '../../his/http/his-request.js';
+import { HisError, type Exchange, type WriteExchange } from '../his-adapter.js';
+import { describeResponse, sendToHis } from '../his-request.js';
 import { escapeXml, renderRequest, type Values } from './template.js';
 import {
   HIDDEN,

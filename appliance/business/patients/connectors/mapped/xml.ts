@@ -2,7 +2,7 @@
 import { DOMParser, Element, Node } from '@xmldom/xmldom';
 import xpath, { type XPathValue } from '#xpath';
 import { withCpuLimit } from '#cluster/base/cpu-limit.js';
-import { HisError } from '../../his/his-adapter.js';
+import { HisError } from '../his-adapter.js';
 import type { Item, Message } from './transport.js';
 
 /** Parsing and XPath evaluation block the process, and their cost grows faster than the number of nodes. */

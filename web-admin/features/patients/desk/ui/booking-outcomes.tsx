@@ -1,7 +1,7 @@
 /** The bookings by channel, as a section of the Outcomes page. */
 import { Card, Flex, Statistic } from 'antd';
 import type { ReactNode } from 'react';
-import type { BookingCount } from '#appliance/business/patients/desk/schemas.ts';
+import type { BookingCount } from '#appliance/business/patients/appointments/schemas.ts';
 import { listDays, type Days } from '#cluster/base/calendar.ts';
 import { sum } from '#cluster/base/lists.ts';
 import { Chart } from '#web-admin/ui/chart.tsx';

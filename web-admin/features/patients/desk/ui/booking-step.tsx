@@ -2,7 +2,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { Button, Flex } from 'antd';
 import { useState, type ReactNode } from 'react';
-import type { DeskPatient, DeskView, Visit } from '#appliance/business/patients/desk/schemas.ts';
+import type { DeskPatient, DeskView, Visit } from '#appliance/business/patients/appointments/schemas.ts';
 import type { ChangeOutcome } from '#cluster/contracts/desk.ts';
 import { useAction, useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';

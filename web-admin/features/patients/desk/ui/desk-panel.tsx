@@ -2,7 +2,7 @@
 import './desk.css';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactNode } from 'react';
-import type { DeskPatient } from '#appliance/business/patients/desk/schemas.ts';
+import type { DeskPatient } from '#appliance/business/patients/appointments/schemas.ts';
 import type { SpecialtySuggestion } from '#appliance/business/patients/specialties/schemas.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';

@@ -11,7 +11,7 @@ import {
   type KeyboardEvent,
   type ReactNode,
 } from 'react';
-import type { DeskPatient, Visit } from '#appliance/business/patients/desk/schemas.ts';
+import type { DeskPatient, Visit } from '#appliance/business/patients/appointments/schemas.ts';
 import type { SpecialtySuggestion } from '#appliance/business/patients/specialties/schemas.ts';
 import { addDays, periodOf } from '#cluster/base/calendar.ts';
 import type { Clinic } from '#cluster/contracts/desk.ts';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Visit } from '#appliance/business/patients/desk/schemas.ts';
+import type { Visit } from '#appliance/business/patients/appointments/schemas.ts';
 import { localeTimeText } from '#cluster/base/calendar.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';

@@ -1,7 +1,7 @@
 /** MySQL and MariaDB. */
 import { once } from 'node:events';
 import { createConnection } from 'mysql2';
-import { present } from '../../../his/records.js';
+import { present } from '../../records.js';
 import type { Driver } from './driver.js';
 
 export const driver: Driver = {

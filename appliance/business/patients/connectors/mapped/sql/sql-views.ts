@@ -6,7 +6,7 @@ import type { Destination } from '#cluster/outbound/connector.js';
 import { OPERATIONS } from '#cluster/schema/his-catalogue.js';
 import type { InterfaceOfKind, MappedOperation } from '#cluster/schema/interfaces.js';
 import type { Timestamps } from '../../../../base/hl7/timestamp.js';
-import { HisError, type AdapterContext, type Exchange } from '../../../his/his-adapter.js';
+import { HisError, type AdapterContext, type Exchange } from '../../his-adapter.js';
 import { PLACEHOLDER, writeValue, type Values } from '../template.js';
 import type { Item, Transport } from '../transport.js';
 import type { Driver, Query } from './driver.js';

@@ -18,7 +18,7 @@ const WITHOUT_PATIENTS = [
 const FEATURE = 'appliance/business/channels/bulletins/bulletins.ts';
 const ROUTES = 'web-admin/features/channels/bulletins/routes.ts';
 const BYPASSES: readonly (readonly [path: string, source: string, problem: RegExp])[] = [
-  [FEATURE, "import { IndexReader } from '../../patients/his/patients/index-reader.js';", /imports the HIS/],
+  [FEATURE, "import { IndexReader } from '../patient-index/index-reader.js';", /imports the HIS/],
   [FEATURE, "import type { HisParts } from '../../patients/his/feature.js';", /imports the HIS/],
   [
     FEATURE,

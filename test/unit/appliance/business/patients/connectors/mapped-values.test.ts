@@ -2,8 +2,8 @@
 import iconv from 'iconv-lite';
 import { takeSample } from '#appliance/business/patients/connectors/mapped/sample.js';
 import { findWrittenTime } from '#appliance/business/patients/connectors/mapped/written-time.js';
-import { createAdapter } from '#appliance/business/patients/his/adapters.js';
-import { parseInterface } from '#appliance/business/patients/his/interfaces/parse-interface.js';
+import { createAdapter } from '#appliance/business/patients/connectors/adapters.js';
+import { parseInterface } from '#appliance/business/patients/connectors/interfaces/parse-interface.js';
 import {
   createContext,
   createExchange,

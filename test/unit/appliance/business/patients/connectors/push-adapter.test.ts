@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import iconv from 'iconv-lite';
 import { PushAdapter } from '#appliance/business/patients/connectors/mapped/push-adapter.js';
-import type { InboundMessage } from '#appliance/business/patients/his/his-adapter.js';
+import type { InboundMessage } from '#appliance/business/patients/connectors/his-adapter.js';
 import { Attempts } from '#cluster/jobs/attempts.js';
 import { basicAuthorization, sendHttp, type HttpRequest } from '#cluster/outbound/http.js';
 import { PUSH_PRESETS } from '#web-admin/features/patients/his/model/form-values.js';

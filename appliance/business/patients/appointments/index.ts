@@ -1,0 +1,2 @@
+/** The appointment desk, as the panel uses it. */
+export { countBookings } from './booking-counts.js';

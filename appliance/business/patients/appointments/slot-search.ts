@@ -1,0 +1,139 @@
+/** Finds free slots in the HIS. Slots are never cached; only the names of departments and doctors are. */
+import { addDays, dayOf, instantOf } from '#cluster/base/calendar.js';
+import { HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
+import type { Referenced } from '#cluster/contracts/business.js';
+import type { Clinic, FoundSlots } from '#cluster/contracts/desk.js';
+import type { Slot } from '#cluster/contracts/patient.js';
+import { Deadline } from '../../base/deadline.js';
+import type { FeatureContext } from '../../base/feature.js';
+import { businessErrors } from '../../errors.js';
+import { HisError, type SlotQuery } from '../connectors/his-adapter.js';
+import type { InterfaceLinks } from '../connectors/interfaces/interface-links.js';
+import { decryptFields } from '../patient-index/index-rows.js';
+import { referenced } from '../patient-index/patient-cards.js';
+
+/** A slot's ref is the encrypted slot, so any node can book it without a table of offers. */
+const SLOT_FIELD = 'his_outbox.sealed';
+/** The HL7 and FHIR adapters ask for 100 slots and leave out unusable ones, so a page of this size may have been cut off. */
+const PAGE_SIZE = 80;
+const PAGES_MAX = 10;
+const SLOTS_MAX = 60;
+const SEARCH_MS = 4000;
+/** The number of departments and doctors in a very large hospital. */
+const CLINICS_MAX = 5000;
+const SURVEY_DAYS = 7;
+const SURVEY_WAIT_MS = 2000;
+/** Any chat message may ask for the clinics, so a HIS that fails must not be surveyed for each. */
+const SURVEY_RETRY_MS = 10_000;
+const RECENT_APPOINTMENTS = `SELECT json_patch('{}', json_object('department', fields ->> 'department',
+    'doctor', fields ->> 'doctor')) AS fields /* string */
+  FROM his_items INDEXED BY his_items_appointments WHERE kind = 'appointment' ORDER BY day DESC LIMIT 2000`;
+
+export class SlotSearch {
+  readonly #context: FeatureContext;
+  readonly #links: InterfaceLinks;
+  readonly #clinics = new Map<string, Clinic>();
+  #survey = Promise.resolve();
+  #surveyDueMs = -Infinity;
+
+  constructor(context: FeatureContext, links: InterfaceLinks) {
+    this.#context = context;
+    this.#links = links;
+  }
+
+  /**
+   * Returns up to 60 free slots that have not begun.
+   * @param fits A further condition that no protocol can express, such as the time of day.
+   * @throws HIS_NO_INTERFACE, HIS_UNAVAILABLE
+   */
+  async find(
+    { doctor, ...query }: SlotQuery & { readonly doctor?: string },
+    fits: (slot: Slot) => boolean = () => true,
+  ): Promise<FoundSlots> {
+    const { clock } = this.#context;
+    const { departmentCode, toWallMs } = query;
+    const deadline = new Deadline(clock, SEARCH_MS);
+    const found = new Map<string, Slot>();
+    let fromWallMs = Math.max(query.fromWallMs, Math.floor(clock.wallMs()));
+    // No protocol can select a doctor, so the search continues from the end of each full page.
+    for (let pages = 0; pages < PAGES_MAX && fromWallMs < toWallMs; pages += 1) {
+      const page = await this.#ask({ ...query, fromWallMs });
+      for (const slot of page) {
+        const isInPeriod = slot.startWallMs >= fromWallMs && slot.startWallMs < toWallMs;
+        const isInDepartment =
+          departmentCode === undefined || (slot.department?.code ?? departmentCode) === departmentCode;
+        if (isInPeriod && isInDepartment && (doctor === undefined || slot.doctor === doctor) && fits(slot))
+          found.set(`${slot.id} ${String(slot.startWallMs)}`, slot);
+      }
+      const lastWallMs = page.reduce((last, { startWallMs }) => Math.max(last, startWallMs), 0);
+      fromWallMs = page.length < PAGE_SIZE ? toWallMs : Math.max(lastWallMs, fromWallMs + MINUTE_MS);
+      if (found.size >= SLOTS_MAX || deadline.leftMs <= 0) break;
+    }
+    return {
+      slots: [...found.values()].toSorted((a, b) => a.startWallMs - b.startWallMs).slice(0, SLOTS_MAX),
+      hasMore: found.size > SLOTS_MAX || fromWallMs < toWallMs,
+    };
+  }
+
+  offer(slot: Slot): Referenced<Slot> {
+    return referenced({ item: slot, ref: this.#context.dataKey.encrypt(SLOT_FIELD, JSON.stringify(slot)) });
+  }
+
+  /** Returns undefined unless `offer` has issued the ref. */
+  findOffered(ref: string): Slot | undefined {
+    try {
+      const slot = JSON.parse(this.#context.dataKey.findDecrypted(SLOT_FIELD, ref) ?? '{}') as Partial<Slot>;
+      return slot.startWallMs === undefined ? undefined : (slot as Slot);
+    } catch {
+      return undefined;
+    }
+  }
+
+  /** None of the protocols has a usable directory of clinics, so they are collected from slots and appointments. */
+  async listClinics(): Promise<readonly Clinic[]> {
+    const { clock, log } = this.#context;
+    if (clock.monotonicMs() >= this.#surveyDueMs && this.#links.all.length > 0) {
+      this.#surveyDueMs = clock.monotonicMs() + HOUR_MS;
+      this.#survey = this.#surveyClinics().catch((error: unknown) => {
+        this.#surveyDueMs = clock.monotonicMs() + SURVEY_RETRY_MS;
+        log.warn({ err: error }, 'cannot collect the departments and doctors');
+      });
+    }
+    if (this.#clinics.size === 0) await new Deadline(clock, SURVEY_WAIT_MS).race(this.#survey, undefined);
+    return [...this.#clinics.values()];
+  }
+
+  /** The first slots of a morning or an afternoon name most of the doctors who hold a session in it. */
+  async #surveyClinics(): Promise<void> {
+    const { store, dataKey, clock, timeZone } = this.#context;
+    for (const row of await store.readReplica([RECENT_APPOINTMENTS]))
+      this.#note(decryptFields(dataKey, 'his_items.fields', row));
+    const today = dayOf(clock.wallMs(), timeZone);
+    for (let days = 1; days <= SURVEY_DAYS; days += 1)
+      for (const time of ['00:00:00', '12:00:00']) {
+        const fromWallMs = instantOf(`${addDays(today, days)} ${time}`, timeZone);
+        await this.#ask({ fromWallMs, toWallMs: fromWallMs + 12 * HOUR_MS });
+      }
+  }
+
+  #note({ department, doctor }: Partial<Slot>): void {
+    if (department?.code === undefined || this.#clinics.size >= CLINICS_MAX) return;
+    this.#clinics.set(JSON.stringify([department.code]), { department });
+    if (doctor !== undefined && doctor !== '')
+      this.#clinics.set(JSON.stringify([department.code, doctor]), { department, doctor });
+  }
+
+  async #ask(query: SlotQuery): Promise<readonly Slot[]> {
+    const link = this.#links.findFor('slots');
+    const listSlots = link?.adapter.listSlots?.bind(link.adapter);
+    if (link === undefined || listSlots === undefined)
+      throw businessErrors.HIS_NO_INTERFACE({ use: 'free slots' });
+    const slots = await link
+      .query((exchange) => listSlots(query, exchange))
+      .catch((error: unknown) => {
+        throw error instanceof HisError ? businessErrors.HIS_UNAVAILABLE({ problem: error.message }) : error;
+      });
+    for (const slot of slots) this.#note(slot);
+    return slots;
+  }
+}

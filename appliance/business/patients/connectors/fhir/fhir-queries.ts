@@ -1,0 +1,293 @@
+/**
+ * The searches of the FHIR adapter. A server may ignore a search parameter that it does not know, so every result is
+ * checked against what was asked for.
+ */
+import { DAY_MS } from '#cluster/base/durations.js';
+import type { Appointment, Medication, Patient, Report, Slot } from '#cluster/contracts/patient.js';
+import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
+import {
+  EntryError,
+  HisError,
+  IdentityError,
+  type AdapterContext,
+  type Exchange,
+  type SlotQuery,
+  type StatedPatient,
+} from '../his-adapter.js';
+import { checkSubject } from '../../patient-index/decide-identity.js';
+import { readEach, readEachAsync } from '../read-each.js';
+import { isSameNumber, present } from '../records.js';
+import { Answer } from './answer.js';
+import { escapeValue, FhirStatusError, token, type FhirClient, type Query } from './fhir-client.js';
+import { readMedication, readPatient, readReport } from './read-resources.js';
+import { readAppointment, readSlot } from './read-visits.js';
+import { findResource, parseResource, type Entry, type Reference, type Resource } from './resources.js';
+
+type Config = InterfaceOfKind<'fhir'>;
+type PatientItem = 'Appointment' | 'DiagnosticReport' | 'MedicationRequest';
+
+/** The patient who is asked about. */
+export interface Subject {
+  readonly patient: Patient;
+  readonly logicalId: string;
+  /** The system of `patient.id`. */
+  readonly system: string | undefined;
+}
+
+/** Slots, reports and prescriptions are sorted, and only the first ones are needed. */
+const ENOUGH = 100;
+/** Where a slot can have its department. A server cannot be asked for several parameters as alternatives. */
+const DEPARTMENT_PARAMETERS = ['specialty', 'service-type', 'schedule.specialty', 'schedule.service-type'];
+/** How many slots of all departments are examined if none of those parameters finds one. */
+const UNFILTERED_SLOTS = 300;
+
+const instant = (wallMs: number): string => new Date(wallMs).toISOString();
+const ignored = (parameter: string): HisError =>
+  new HisError('unknown', `the server has ignored the search parameter "${parameter}"`);
+
+/** Returns the hospital's patient IDs that a reference or its contained target states. */
+function patientIdsOf(
+  reference: Reference,
+  holder: Resource<PatientItem>,
+  { system }: Subject,
+  answer: Answer,
+): string[] {
+  const contained =
+    reference.reference?.startsWith('#') === true ? answer.peek('Patient', reference, holder) : undefined;
+  return [reference.identifier, ...(contained?.identifier ?? [])].flatMap((one) =>
+    system !== undefined && one?.system === system ? (one.value ?? []) : [],
+  );
+}
+
+export function isOwn(
+  reference: Reference | undefined,
+  holder: Resource<PatientItem>,
+  subject: Subject,
+  answer: Answer,
+): boolean {
+  if (reference === undefined) return false;
+  const id = answer.findId('Patient', reference);
+  if (id !== undefined) return id === subject.logicalId;
+  const isPatient = (answer.typeOf(reference, holder) ?? 'Patient') === 'Patient';
+  return isPatient && patientIdsOf(reference, holder, subject, answer).includes(subject.patient.id);
+}
+
+/**
+ * @returns False if the resource does not say whose it is.
+ * @throws HisError if it is another patient's, which casts doubt on the whole response.
+ */
+function checkOwner(resource: Resource<PatientItem>, subject: Subject, answer: Answer): boolean {
+  const { patient } = subject;
+  const references =
+    'participant' in resource
+      ? resource.participant.flatMap(({ actor }) => actor ?? [])
+      : [resource.subject ?? {}];
+  const own = references.filter((one) => isOwn(one, resource, subject, answer));
+  const namesPatient = (one: Reference): boolean =>
+    answer.findId('Patient', one) !== undefined || patientIdsOf(one, resource, subject, answer).length > 0;
+  if (own.length === 0 && references.some(namesPatient)) throw ignored('patient');
+  for (const reference of own) {
+    if (answer.isElsewhere(reference))
+      throw new IdentityError('authority', 'a reference in the response names a patient of another server');
+    const ids = patientIdsOf(reference, resource, subject, answer);
+    // The display is free text, so it counts only if it has the form of a Chinese name.
+    const name = /^(?!患者|病人)\p{Script=Han}{2,4}$/u.exec(reference.display ?? '')?.[0];
+    checkSubject(
+      { id: ids.includes(patient.id) ? patient.id : (ids[0] ?? patient.id), ...present({ name }) },
+      patient,
+    );
+  }
+  return own.length > 0;
+}
+
+export class FhirQueries {
+  readonly #config: Config;
+  readonly #context: AdapterContext;
+  readonly #client: FhirClient;
+
+  constructor(config: Config, context: AdapterContext, client: FhirClient) {
+    this.#config = config;
+    this.#context = context;
+    this.#client = client;
+  }
+
+  async findPatients(number: string, exchange: Exchange): Promise<readonly Patient[]> {
+    const { tally } = this.#context;
+    const spellings = `${number},+86${number.replace(/^0/, '')}`;
+    const entries = await this.#client.search('Patient', [['phone', spellings]], exchange, ENOUGH);
+    const read = (match: unknown): StatedPatient | undefined => {
+      const resource = parseResource('Patient', match);
+      const numbers = (resource.telecom ?? []).flatMap(({ value }) => value ?? []);
+      if (numbers.length === 0) throw new EntryError('Patient.telecom', 'is missing');
+      if (!numbers.some((value) => isSameNumber(value, number))) throw ignored('phone');
+      return readPatient(resource, this.#rules, tally);
+    };
+    return readEach(new Answer(this.#config.url).add('Patient', entries), read, tally).filter(
+      ({ phones = [] }) => phones.some((phone) => isSameNumber(phone, number)),
+    );
+  }
+
+  listAppointments(patient: Patient, exchange: Exchange): Promise<readonly Appointment[]> {
+    const query = [['date', `ge${instant(this.#context.clock.wallMs() - DAY_MS)}`]] as const;
+    return this.#list(
+      { type: 'Appointment', patient, query, enough: Infinity },
+      exchange,
+      (resource, answer, subject) =>
+        readAppointment(resource, ({ actor }) => isOwn(actor, resource, subject, answer), answer),
+    );
+  }
+
+  listReports(patient: Patient, exchange: Exchange): Promise<readonly Report[]> {
+    const query = [['_sort', '-_lastUpdated']] as const;
+    return this.#list({ type: 'DiagnosticReport', patient, query, enough: ENOUGH }, exchange, (resource) =>
+      readReport(resource, this.#rules.nowWallMs),
+    );
+  }
+
+  listMedication(patient: Patient, exchange: Exchange): Promise<readonly Medication[]> {
+    const query = [
+      ['_sort', '-_lastUpdated'],
+      ['_include', 'MedicationRequest:medication'],
+    ] as const;
+    return this.#list(
+      { type: 'MedicationRequest', patient, query, enough: ENOUGH },
+      exchange,
+      (resource, answer) => readMedication(resource, answer, this.#rules.nowWallMs),
+    );
+  }
+
+  listSlots(
+    { departmentCode, fromWallMs, toWallMs }: SlotQuery,
+    exchange: Exchange,
+  ): Promise<readonly Slot[]> {
+    const query = [
+      ['status', 'free'],
+      ['start', `ge${instant(fromWallMs)}`],
+      ['start', `lt${instant(toWallMs)}`],
+      ['_sort', 'start'],
+      ['_include', 'Slot:schedule'],
+    ] as const;
+    return this.#withAnswer(exchange, async (answer) => {
+      const read = async (entries: readonly Entry[]): Promise<readonly Slot[]> => {
+        const readOne = async (match: unknown) =>
+          readSlot(parseResource('Slot', match), answer, departmentCode);
+        return (await readEachAsync(answer.add('Slot', entries), readOne, answer.tally))
+          .filter(({ department }) => departmentCode === undefined || department?.code === departmentCode)
+          .filter(({ startWallMs }) => startWallMs >= fromWallMs && startWallMs < toWallMs)
+          .toSorted((a, b) => a.startWallMs - b.startWallMs)
+          .slice(0, ENOUGH);
+      };
+      if (departmentCode === undefined)
+        return read(await this.#client.search('Slot', query, exchange, ENOUGH));
+      const searchBy = (name: string): Promise<readonly Entry[]> =>
+        this.#client
+          .search('Slot', [...query, [name, escapeValue(departmentCode)]], exchange, ENOUGH)
+          .catch((error: unknown) => {
+            // Servers refuse a parameter that they do not support with various statuses.
+            if (error instanceof FhirStatusError && !error.isTemporary) return [];
+            throw error;
+          });
+      const found = await read((await Promise.all(DEPARTMENT_PARAMETERS.map(searchBy))).flat());
+      return found.length > 0
+        ? found
+        : read(await this.#client.search('Slot', query, exchange, UNFILTERED_SLOTS));
+    });
+  }
+
+  /** The logical ID is not cached, because it may denote another patient after the server has been replaced. */
+  async getSubject(patient: Patient, exchange: Exchange): Promise<Subject> {
+    const { id, name, birthDate } = patient;
+    const { patientIdSystem: system } = this.#config;
+    // The server may have another person under the ID that a feed or a file has given the patient.
+    const check = (resource: Resource<'Patient'>): Subject => {
+      const stated = readPatient(resource, this.#rules);
+      if (stated === undefined)
+        throw new HisError('refused', 'the server has no active patient with this patient ID');
+      checkSubject(stated, patient);
+      return { patient, logicalId: resource.id, system };
+    };
+    if (system === undefined) {
+      if (!/^[A-Za-z0-9.-]{1,64}$/.test(id))
+        throw new HisError('refused', 'the patient ID is not a FHIR logical ID; set the patient ID system');
+      if (name === undefined && birthDate === undefined) return { patient, logicalId: id, system };
+      return check(await this.#client.read('Patient', id, exchange));
+    }
+    const entries = await this.#client.search(
+      'Patient',
+      [['identifier', token(system, id)]],
+      exchange,
+      ENOUGH,
+    );
+    const resources = new Answer(this.#config.url).add('Patient', entries).flatMap((match) => {
+      const resource = findResource('Patient', match);
+      // An unusable record that has this ID may be the patient's true one.
+      if (resource === undefined && JSON.stringify(match['identifier'] ?? '').includes(JSON.stringify(id)))
+        throw new IdentityError('invalid', 'a Patient with this patient ID in the response is invalid');
+      return resource ?? [];
+    });
+    if (
+      !resources.every(({ identifier = [] }) =>
+        identifier.some((one) => one.system === system && one.value === id),
+      )
+    )
+      throw ignored('identifier');
+    const [match, ...others] = resources.filter((resource) => readPatient(resource, this.#rules)?.id === id);
+    if (match === undefined) throw new HisError('refused', 'the server has no patient with this patient ID');
+    if (others.length > 0)
+      throw new IdentityError('ambiguous', 'the server has several patients with this patient ID');
+    return check(match);
+  }
+
+  get #rules(): Parameters<typeof readPatient>[1] {
+    return { ...this.#config, nowWallMs: Math.floor(this.#context.clock.wallMs()) };
+  }
+
+  #list<Type extends PatientItem, Item>(
+    {
+      type,
+      patient,
+      query,
+      enough,
+    }: Readonly<{ type: Type; patient: Patient; query: Query; enough: number }>,
+    exchange: Exchange,
+    read: (resource: Resource<Type>, answer: Answer, subject: Subject) => Promise<Item | undefined> | Item,
+  ): Promise<readonly Item[]> {
+    return this.#withAnswer(exchange, async (answer) => {
+      const subject = await this.getSubject(patient, exchange);
+      const own = ['patient', `Patient/${subject.logicalId}`] as const;
+      const matches = answer.add(type, await this.#client.search(type, [own, ...query], exchange, enough));
+      const owned = matches.filter((match) => {
+        const resource = findResource<PatientItem>(type, match);
+        return resource !== undefined && checkOwner(resource, subject, answer);
+      });
+      const readOne = async (match: (typeof matches)[number]): Promise<Item | undefined> => {
+        const resource = parseResource(type, match);
+        if (owned.includes(match)) return read(resource, answer, subject);
+        throw new EntryError(
+          `${type}.${type === 'Appointment' ? 'participant' : 'subject'}`,
+          'does not identify the patient',
+        );
+      };
+      return readEachAsync(matches, readOne, answer.tally);
+    });
+  }
+
+  /** Reading a referenced resource is given up after two thirds of the deadline, so that the list still arrives. */
+  async #withAnswer<Result>(exchange: Exchange, run: (answer: Answer) => Promise<Result>): Promise<Result> {
+    const { clock, tally } = this.#context;
+    const patience = new AbortController();
+    const timer = clock.schedule((this.#config.deadlineMs * 2) / 3, () => {
+      patience.abort();
+    });
+    const brief = { ...exchange, signal: AbortSignal.any([exchange.signal, patience.signal]) };
+    const answer = new Answer(this.#config.url, tally, async (type, id) =>
+      brief.signal.aborted ? undefined : this.#client.read(type, id, brief).catch(() => undefined),
+    );
+    try {
+      return await run(answer);
+    } finally {
+      timer.cancel();
+      patience.abort();
+    }
+  }
+}

@@ -1,0 +1,244 @@
+/** The adapter for HL7 v2 over MLLP. docs/integrator/hl7.md specifies its messages. */
+import { randomBytes } from 'node:crypto';
+import { DAY_MS } from '#cluster/base/durations.js';
+import type { Appointment, Patient } from '#cluster/contracts/patient.js';
+import { Hl7Error, type Message, type Segment } from '../../../base/hl7/message.js';
+import { listenMllp, type MllpServer, type MllpServerOptions } from '../../../base/hl7/mllp-server.js';
+import { Timestamps } from '../../../base/hl7/timestamp.js';
+import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
+import {
+  HisError,
+  IdentityError,
+  type AdapterContext,
+  type Exchange,
+  type HisAdapter,
+  type StatedPatient,
+  type WriteExchange,
+} from '../his-adapter.js';
+import { checkSubject } from '../../patient-index/decide-identity.js';
+import { readEach } from '../read-each.js';
+import { readPatient } from './read-patient.js';
+import type { Dialect } from './read-records.js';
+import { findAppointmentStatus, readSlot } from './read-schedule.js';
+import { receiveFrame } from './receiver.js';
+import {
+  buildCallNote,
+  buildChange,
+  buildConsent,
+  buildPatientQuery,
+  buildRegistration,
+  buildQuestionnaire,
+  buildScheduleQuery,
+  type Change,
+} from './requests.js';
+import { Sender } from './sender.js';
+
+type Hl7Config = InterfaceOfKind<'hl7'>;
+
+const APPOINTMENT_DAYS = 730;
+/** No patient has this number. */
+const TEST_NUMBER = '00000000000';
+/** A peer that reconnects in a loop must not flood the message log. */
+const PROBLEM_INTERVAL_MS = 10_000;
+
+/** The statuses in SCH-25 with which an SRR message confirms a change. */
+const CONFIRMING_STATUSES: Readonly<Record<Change['kind'], readonly string[]>> = {
+  book: ['booked', 'confirmed'],
+  confirm: ['booked', 'confirmed'],
+  cancel: ['cancelled'],
+};
+
+const createControlId = (): string => randomBytes(10).toString('hex');
+
+/** Returns the records of a query response, each of which starts with the named segment. */
+function getRecords(response: Message, name: string): Message[] {
+  const status = response.find('QAK')?.get(2) ?? '';
+  if (status === 'AE' || status === 'AR') throw new HisError('refused', `the query status is ${status}`);
+  return response.groups(name);
+}
+
+function readAnsweredPatient(pid: Segment, dialect: Dialect): StatedPatient {
+  try {
+    return readPatient(pid, dialect);
+  } catch (error) {
+    throw error instanceof Hl7Error && error.condition === 204
+      ? new IdentityError('ambiguous', error.message)
+      : error;
+  }
+}
+
+function readAppointments(response: Message, patient: Patient, dialect: Dialect): Appointment[] {
+  // The index removes the appointments that the result lacks.
+  if (response.find('DSC') !== undefined)
+    throw new HisError('unknown', 'the list of appointments is incomplete');
+  const read = (group: Message) => {
+    const subjects = group.all('PID').map((pid) => readAnsweredPatient(pid, dialect));
+    const status = findAppointmentStatus(group.get('SCH')) ?? 'booked';
+    return {
+      subjects,
+      appointments: status === 'requested' ? [] : [{ ...readSlot(group, dialect), status }],
+    };
+  };
+  const records = readEach(getRecords(response, 'SCH'), read, dialect.tally);
+  for (const subject of records.flatMap(({ subjects }) => subjects)) checkSubject(subject, patient);
+  return records.flatMap(({ appointments }) => appointments);
+}
+
+/** The HIS has changed something, so a response about another patient is not a refusal. */
+function checkChangedPatient(response: Message, patient: Patient, dialect: Dialect): void {
+  try {
+    for (const pid of response.all('PID')) checkSubject(readAnsweredPatient(pid, dialect), patient);
+  } catch (error) {
+    throw error instanceof IdentityError ? new HisError('unknown', error.message) : error;
+  }
+}
+
+function createOperations(
+  config: Hl7Config,
+  sender: Sender,
+  dialect: Dialect,
+  context: AdapterContext,
+): HisAdapter {
+  const { clock } = context;
+  const change = (request: Change, exchange: WriteExchange): Promise<Appointment> =>
+    sender.send(buildChange(exchange.writeId, request, dialect), exchange, (response) => {
+      checkChangedPatient(response, request.patient, dialect);
+      const sch = response.find('SCH');
+      const status = sch === undefined ? undefined : findAppointmentStatus(sch);
+      if (status !== undefined && !CONFIRMING_STATUSES[request.kind].includes(status))
+        throw new HisError('unknown', `the HIS accepted the request, but the appointment is ${status}`);
+      if (request.kind !== 'book') return request.slot;
+      const booked = readSlot(response, dialect);
+      // The caller would be told the time of the slot.
+      if (booked.startWallMs !== request.slot.startWallMs)
+        throw new HisError('unknown', 'the HIS booked another time than the one requested');
+      return { ...request.slot, ...booked, status: 'booked' };
+    });
+  const test = async (exchange: Exchange): Promise<string> => {
+    const nowWallMs = clock.wallMs();
+    const describe = (response: Message): string => {
+      getRecords(response, 'PID');
+      return `${response.header.get(3).slice(0, 64)} (HL7 ${response.header.get(12).slice(0, 8)})`;
+    };
+    if (config.uses.includes('patients'))
+      return sender.send(buildPatientQuery(createControlId(), TEST_NUMBER), exchange, describe);
+    if (config.uses.includes('slots')) {
+      const query = { fromWallMs: nowWallMs, toWallMs: nowWallMs, nowWallMs };
+      return sender.send(buildScheduleQuery(createControlId(), query, dialect), exchange, describe);
+    }
+    (await sender.connect(exchange.signal)).close();
+    return 'connected; no message was sent';
+  };
+  return {
+    test,
+    findPatients: (number, exchange) =>
+      sender.send(buildPatientQuery(createControlId(), number), exchange, (response) =>
+        readEach(
+          getRecords(response, 'PID'),
+          (group) => readAnsweredPatient(group.get('PID'), dialect),
+          dialect.tally,
+        ),
+      ),
+    listAppointments: (patient, exchange) => {
+      const nowWallMs = clock.wallMs();
+      const range = { fromWallMs: nowWallMs - DAY_MS, toWallMs: nowWallMs + APPOINTMENT_DAYS * DAY_MS };
+      const request = buildScheduleQuery(createControlId(), { ...range, patient, nowWallMs }, dialect);
+      return sender.send(request, exchange, (response) => readAppointments(response, patient, dialect));
+    },
+    listSlots: (query, exchange) => {
+      const request = buildScheduleQuery(createControlId(), { ...query, nowWallMs: clock.wallMs() }, dialect);
+      return sender.send(request, exchange, (response) =>
+        readEach(getRecords(response, 'SCH'), (group) => readSlot(group, dialect), dialect.tally),
+      );
+    },
+    book: (patient, slot, exchange) => change({ kind: 'book', patient, slot }, exchange),
+    confirm: async (patient, slot, exchange) => {
+      await change({ kind: 'confirm', patient, slot }, exchange);
+    },
+    cancel: async (patient, slot, exchange) => {
+      await change({ kind: 'cancel', patient, slot }, exchange);
+    },
+    register: (patient, exchange) =>
+      sender.send(
+        buildRegistration(exchange.writeId, patient, dialect.timestamps.format(clock.wallMs())),
+        exchange,
+        () => undefined,
+      ),
+    sendCallNote: (patient, note, exchange) =>
+      sender.send(buildCallNote(exchange.writeId, patient, note, dialect), exchange, () => undefined),
+    sendQuestionnaire: (patient, record, exchange) =>
+      sender.send(buildQuestionnaire(exchange.writeId, patient, record, dialect), exchange, () => undefined),
+    sendConsent: (patient, record, pdf, exchange) =>
+      sender.send(
+        buildConsent(exchange.writeId, patient, { ...record, pdf }, dialect),
+        exchange,
+        () => undefined,
+      ),
+  };
+}
+
+/** @throws If a certificate is missing, so that the listener never starts with less protection than configured. */
+function getListenerTls({
+  inbound,
+  certificate,
+  caCertificate,
+  secrets,
+}: Hl7Config): MllpServerOptions['tls'] {
+  const needsClientCertificate = inbound?.needsClientCertificate === true;
+  if (inbound?.isTls !== true && !needsClientCertificate) return undefined;
+  if (certificate === undefined || secrets.privateKey === undefined)
+    throw new Error('a TLS listener needs a certificate and its private key');
+  if (needsClientCertificate && caCertificate === undefined)
+    throw new Error('client certificates cannot be checked without a CA certificate');
+  return {
+    cert: certificate,
+    key: secrets.privateKey,
+    ca: needsClientCertificate ? caCertificate : undefined,
+  };
+}
+
+function createListener(
+  config: Hl7Config,
+  inbound: NonNullable<Hl7Config['inbound']>,
+  dialect: Dialect,
+  { listenAddress = '0.0.0.0', clock, log }: AdapterContext,
+): HisAdapter {
+  let server: MllpServer | undefined;
+  let lastProblemMs = -Infinity;
+  return {
+    listen: async (sink) => {
+      server = await listenMllp({
+        host: listenAddress,
+        port: inbound.port,
+        allowedSources: inbound.sources,
+        tls: getListenerTls(config),
+        onFrame: (frame) =>
+          receiveFrame(frame, { sink, charset: config.charset, dialect, clock }).catch((error: unknown) => {
+            log.error({ err: error }, 'cannot handle an HL7 message; closing the connection');
+            throw error;
+          }),
+        onProblem: (problem, source) => {
+          if (clock.monotonicMs() < lastProblemMs + PROBLEM_INTERVAL_MS) return;
+          lastProblemMs = clock.monotonicMs();
+          void sink.refuse({ type: 'MLLP', text: '', problem: `${source}: ${problem}` });
+        },
+        clock,
+      });
+    },
+    close: async () => {
+      await server?.close();
+    },
+  };
+}
+
+export function createHl7Adapter(config: Hl7Config, context: AdapterContext): HisAdapter {
+  const { inbound, outbound, assigningAuthority, patientIdType } = config;
+  const timestamps = new Timestamps(context.timeZone);
+  const dialect = { timestamps, assigningAuthority, patientIdType, tally: context.tally };
+  const { connector, clock } = context;
+  const sender = outbound && new Sender({ config, outbound, timestamps, connector, clock });
+  return {
+    ...(sender === undefined ? {} : createOperations(config, sender, dialect, context)),
+    ...(inbound === undefined ? {} : createListener(config, inbound, dialect, context)),
+  };
+}

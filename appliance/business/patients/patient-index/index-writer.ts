@@ -1,0 +1,626 @@
+/**
+ * Turns events into statements for the patient index. Both nodes may write at once. SQLite merges appointments and
+ * medication by the time of their event. A patient or a report is decided from the row that was read, and its statement
+ * fails if the row has changed since.
+ */
+import { randomInt, randomUUID } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
+import { DAY_MS } from '#cluster/base/durations.js';
+import type { FileChange, Identity } from '#cluster/contracts/his-review.js';
+import { auditStatement } from '#cluster/store/identity/plan-panel-statements.js';
+import { planClearCard } from '#cluster/store/patient-traits.js';
+import type { ResultRow } from '#cluster/store/result-rows.js';
+import type { Statement } from '#cluster/store/store-port.js';
+import type { FeatureContext } from '../../base/feature.js';
+import { FileChangeError, UnmatchedError, type HisEvent } from '../connectors/his-adapter.js';
+import { present } from '../connectors/records.js';
+import { checkIdentity, findContradiction, isAmong, type IdentityRules } from './decide-identity.js';
+import type { IndexKeys } from './index-keys.js';
+import {
+  decryptFields,
+  encodePatient,
+  encodeReport,
+  encryptFields,
+  readPatientRecord,
+  readReportHistory,
+  type ItemFields,
+} from './index-rows.js';
+import {
+  afterConfirmation,
+  afterFile,
+  afterLiveMessage,
+  distrust,
+  listChanges,
+  type KeyOf,
+} from './loaded-numbers.js';
+import { decideOnlyInFile, fullIdOf, isHeld, isInDoubt, isMove, type Booking } from './match-appointment.js';
+import { historyOf, historyOfAnswer, joinHistories } from './report-history.js';
+import {
+  allPhonesOf,
+  continueRecord,
+  patientOf,
+  updatePatient,
+  type PatientRecord,
+} from './update-patient.js';
+
+export type ItemKind = 'appointment' | 'report' | 'medication';
+
+/** How far the HIS's clock may lag before its next event would lose against the answer to a query. */
+export const CLOCK_MARGIN_MS = 60_000;
+
+/** Events that are stored together or not at all. */
+export interface IndexChange {
+  readonly events: readonly HisEvent[];
+  /** Default: now. A time in the future counts as now, or the record could never be updated again. */
+  readonly eventWallMs?: number | undefined;
+  /** For a queued message. It takes the place of now, because the node that indexes it may have another clock. */
+  readonly receivedWallMs?: number;
+  /** Marks what the HIS has just returned or confirmed, which overrides whatever is stored. */
+  readonly isCurrent?: boolean;
+  /**
+   * When the HIS was asked for a current list. The list may be older than a value that has been stored since, such as a
+   * cancellation that the other node has sent meanwhile. For such a value, the time of the event decides.
+   */
+  readonly askedWallMs?: number;
+  /** A reviewer's decision, which takes the place of the identity check. See `resolveReview`. */
+  readonly verdict?: 'confirm' | 'replace' | undefined;
+  /** Present if the events come from a file. It is the ID of the account that has loaded it, or empty if that is unknown. */
+  readonly loadedBy?: string | undefined;
+  /** What a second person has allowed this record of a file to change. */
+  readonly approvedChanges?: readonly FileChange[] | undefined;
+  /** An agent has confirmed this number of the patient. */
+  readonly confirmedPhone?: string | undefined;
+}
+
+/** The state of planning one change. */
+interface Draft extends Pick<IndexChange, 'verdict' | 'loadedBy' | 'confirmedPhone'> {
+  readonly eventWallMs: number;
+  readonly isCurrent: boolean;
+  readonly askedWallMs: number | null;
+  readonly nowWallMs: number;
+  readonly findRow: (ref: string) => DraftRow | undefined;
+  readonly listRows: () => readonly DraftRow[];
+  /** Whether the row did not exist before this change. */
+  readonly isNew: (ref: string) => boolean;
+  /** Returns the row as it was before this change. */
+  readonly findEarlierRow: (ref: string) => DraftRow | undefined;
+  readonly written: Map<string, DraftRow>;
+  /** Receives the changes that need a second person. */
+  readonly fileChanges: FileChange[];
+  readonly hasSeveralMerges: boolean;
+}
+
+/**
+ * Takes a JSON array of refs four times, and returns the rows that `plan` needs. A patient's ref after `@` asks for the
+ * appointments. For an item, `merged_into` has its kind and the ref of its surviving patient.
+ */
+export const READ_ROWS = `SELECT ref, fields, event_wall_ms, merged_into, fields ->> 'revision' AS revision /* number | null */ FROM his_patients
+    WHERE ref IN (SELECT value FROM json_each(?)
+      UNION SELECT merged_into FROM his_patients WHERE ref IN (SELECT value FROM json_each(?)))
+  UNION ALL SELECT ref, fields, event_wall_ms,
+      kind || ' ' || (SELECT COALESCE(p.merged_into, p.ref) FROM his_patients p WHERE p.ref = patient_ref),
+      fields ->> 'revision' FROM his_items
+    WHERE ref IN (SELECT value FROM json_each(?) UNION SELECT i.ref FROM json_each(?) asked
+      CROSS JOIN his_patients own ON own.ref = substr(asked.value, 2)
+      CROSS JOIN his_patients p ON p.ref = COALESCE(own.merged_into, own.ref) OR p.merged_into = COALESCE(own.merged_into, own.ref)
+      CROSS JOIN his_items i ON i.patient_ref = p.ref AND +i.kind = 'appointment' WHERE asked.value LIKE '@%')`;
+/** The columns of `READ_ROWS` that are known of a row, whether it was read or is being planned. */
+export type DraftRow = Partial<ResultRow<typeof READ_ROWS>>;
+/** Violates NOT NULL, and so fails the transaction, if the row is not the one that was read. */
+const IF_UNCHANGED = `fields = iif(fields ->> 'revision' IS ?, excluded.fields, NULL),
+  event_wall_ms = excluded.event_wall_ms, changed_wall_ms = excluded.changed_wall_ms`;
+const PUT_REPORT = `INSERT INTO his_items (ref, patient_ref, kind, day, fields, event_wall_ms, changed_wall_ms)
+  VALUES (?, ?, 'report', ?, ?, ?, ?) ON CONFLICT (ref) DO UPDATE SET day = excluded.day, ${IF_UNCHANGED}`;
+/** Records which patient a sender's appointment or encounter ID was last given to. */
+const PUT_HOLDER = `INSERT INTO his_items (ref, patient_ref, kind, day, fields, event_wall_ms, changed_wall_ms)
+  VALUES (?, ?, 'holder', ?, ?, ?, ?) ON CONFLICT (ref) DO UPDATE SET patient_ref = excluded.patient_ref,
+  day = COALESCE(excluded.day, day), ${IF_UNCHANGED}`;
+/**
+ * Whether the event is at least as recent as the one that last stated the field with this name. Takes `isCurrent` and
+ * `askedWallMs`. No query lasts as long as the margin, so a value with a later time was stored under a wrong clock.
+ */
+const isLatest = (name: string): string => `(fields ->> ${name} IS NULL
+  OR (? AND IFNULL((fields -> 'stated' -> ${name} ->> 1) - ?, -1) NOT BETWEEN 0 AND ${String(CLOCK_MARGIN_MS)})
+  OR excluded.event_wall_ms >= IFNULL(fields -> 'stated' -> ${name} ->> 0, event_wall_ms))`;
+/** Each field has the value of the latest event that states it, in whatever order the events arrive. */
+const MERGE_FIELDS = `fields = json_patch(fields, (
+    SELECT json_set(json_group_object(key, excluded.fields ->> key), '$.stated',
+      json(json_group_object(key, json(value))))
+    FROM json_each(excluded.fields, '$.stated') WHERE ${isLatest('key')})),
+  event_wall_ms = MAX(event_wall_ms, excluded.event_wall_ms), changed_wall_ms = excluded.changed_wall_ms`;
+const PUT_PATIENT = `INSERT INTO his_patients (ref, fields, event_wall_ms, changed_wall_ms) VALUES (?, ?, ?, ?)
+  ON CONFLICT (ref) DO UPDATE SET ${IF_UNCHANGED}`;
+const ADD_PATIENT = `INSERT INTO his_patients (ref, fields, event_wall_ms, changed_wall_ms) VALUES (?, ?, 0, ?)
+  ON CONFLICT (ref) DO NOTHING`;
+const PUT_ITEM = `INSERT INTO his_items (ref, patient_ref, kind, day, fields, event_wall_ms, changed_wall_ms)
+  VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT (ref) DO UPDATE SET ${MERGE_FIELDS},
+  day = iif(${isLatest("iif(kind = 'medication', 'wallMs', 'startWallMs')")},
+    COALESCE(excluded.day, day), COALESCE(day, excluded.day))`;
+/** A merge in the opposite direction replaces the earlier one. */
+const UNDO_OPPOSITE_MERGE = `UPDATE his_patients SET merged_into = NULL, changed_wall_ms = ?
+  WHERE ref = ? AND merged_into = ? AND merged_wall_ms <= ?`;
+/** `merged_into` always names the final survivor, so chains and cycles cannot arise. */
+const MERGE = `UPDATE his_patients SET merged_into = survivor.root, merged_wall_ms = MAX(merged_wall_ms, ?),
+    changed_wall_ms = ?
+  FROM (SELECT COALESCE(merged_into, ref) AS root, ? AS merged FROM his_patients WHERE ref = ?) AS survivor
+  WHERE survivor.root <> survivor.merged AND ((ref = ? AND merged_wall_ms <= ?) OR merged_into = ?)`;
+const MISSING = `FROM his_items WHERE kind = ? AND day >= ? AND changed_wall_ms < ?
+  AND patient_ref IN (SELECT ref FROM his_patients WHERE ref = ? OR merged_into = ?)
+  AND ref NOT IN (SELECT value FROM json_each(?))`;
+const NOTE_SYNCED = 'UPDATE his_patients SET synced = json_set(synced, ?, ?) WHERE ref = ?';
+
+type EventOf<Kind> = Extract<HisEvent, { kind: Kind }>;
+type ItemEvent = EventOf<ItemKind | 'encounter'>;
+
+export const dayOf = (wallMs: number | undefined): number | null =>
+  wallMs === undefined ? null : Math.floor(wallMs / DAY_MS);
+
+function itemOf(event: ItemEvent): {
+  readonly item: { readonly id: string };
+  readonly wallMs: number | undefined;
+} {
+  if (event.kind === 'appointment') {
+    const { appointment } = event;
+    // The name and the ID are replaced together, so that they never belong to two doctors.
+    const item = appointment.doctor === undefined ? appointment : { doctorId: '', ...appointment };
+    return { item, wallMs: appointment.startWallMs };
+  }
+  if (event.kind === 'encounter')
+    return { item: event.encounter, wallMs: event.encounter.endWallMs ?? event.encounter.startWallMs };
+  const item = event.kind === 'report' ? event.report : { date: '', ...event.medication };
+  return { item, wallMs: item.wallMs };
+}
+
+export function patientIdOf(event: HisEvent): string {
+  return event.kind === 'patient' ? event.patient.id : event.patientId;
+}
+
+/** Does to a row what `MERGE_FIELDS` will do, so that the later changes of a transaction see what they would read. */
+function predictMerge(
+  row: DraftRow | undefined,
+  fields: object,
+  { eventWallMs, nowWallMs, isCurrent, askedWallMs }: Draft,
+): DraftRow {
+  const earlier = JSON.parse(row?.fields ?? '{}') as ItemFields;
+  const rowWallMs = row?.event_wall_ms ?? 0;
+  const latest = Object.entries(fields).filter(([name]) => {
+    const [statedWallMs, storedWallMs] = earlier.stated?.[name] ?? [rowWallMs, 0];
+    const isOvertaken =
+      askedWallMs !== null && storedWallMs >= askedWallMs && storedWallMs <= askedWallMs + CLOCK_MARGIN_MS;
+    return !(name in earlier) || (isCurrent && !isOvertaken) || eventWallMs >= statedWallMs;
+  });
+  const stated = {
+    ...earlier.stated,
+    ...Object.fromEntries(latest.map(([name]) => [name, [eventWallMs, nowWallMs]])),
+  };
+  return {
+    fields: JSON.stringify({ ...earlier, ...Object.fromEntries(latest), stated }),
+    event_wall_ms: Math.max(rowWallMs, eventWallMs),
+  };
+}
+
+function identityOf(record: PatientRecord): Identity {
+  return { ...patientOf(record), ...present({ authority: record.authority, idType: record.idType }) };
+}
+
+/** Describes those of the changes that decide who passes as the patient. */
+function describeChanges(
+  stored: PatientRecord,
+  updated: PatientRecord,
+  changes: readonly (string | undefined)[],
+): readonly FileChange[] {
+  const { id: patientId, name = '' } = stored.values;
+  const values = { ...updated.values, replace: updated.values.name, phone: allPhonesOf(updated).join(', ') };
+  return (['replace', 'phone', 'birthDate', 'idNumber'] as const)
+    .filter((kind) => changes.includes(kind))
+    .map((kind) => ({ kind, patientId, name, value: values[kind] ?? '' }));
+}
+
+export class IndexWriter {
+  readonly #context: Pick<FeatureContext, 'dataKey' | 'clock' | 'nodeId'>;
+  readonly #keys: IndexKeys;
+  readonly #listAuthorities: () => readonly string[];
+  readonly #keyOf: KeyOf = (number) => this.#keys.findPhoneKey(number) ?? number;
+
+  /** @param listAuthorities Returns the names of the hospital's assigning authority. */
+  constructor(
+    context: Pick<FeatureContext, 'dataKey' | 'clock' | 'nodeId'>,
+    keys: IndexKeys,
+    listAuthorities: () => readonly string[],
+  ) {
+    this.#context = context;
+    this.#keys = keys;
+    this.#listAuthorities = listAuthorities;
+  }
+
+  /** Returns the refs to read with `READ_ROWS` before these events are planned. */
+  refsOf(events: readonly HisEvent[]): readonly string[] {
+    return events.flatMap((event) => [
+      this.#keys.patientRef(patientIdOf(event)),
+      ...(event.kind === 'encounter' && event.source !== undefined ? [this.#encounterHolderRef(event)] : []),
+      ...(event.kind === 'report' ? [this.#itemRef(event)] : []),
+      ...(event.kind === 'appointment' && event.notice !== undefined
+        ? [this.#holderRef(event), `@${this.#keys.patientRef(event.patientId)}`]
+        : []),
+    ]);
+  }
+
+  /**
+   * @param rows Keyed by ref. Receives the planned rows, so that the next change of the transaction builds on them.
+   * @throws IdentityError, and leaves `rows` as it was.
+   */
+  plan(change: IndexChange, rows: Map<string, DraftRow>): readonly Statement[] {
+    const nowWallMs = Math.floor(this.#context.clock.wallMs());
+    const { events, isCurrent = false, eventWallMs = nowWallMs, verdict, loadedBy, confirmedPhone } = change;
+    const { askedWallMs = null, approvedChanges = [] } = change;
+    // A confirmation wins against a list that was asked for in the same millisecond.
+    const currentWallMs = askedWallMs === null ? nowWallMs : askedWallMs - 1;
+    const written = new Map<string, DraftRow>();
+    const draft: Draft = {
+      eventWallMs: isCurrent
+        ? currentWallMs - CLOCK_MARGIN_MS
+        : Math.min(Math.floor(eventWallMs), change.receivedWallMs ?? nowWallMs),
+      isCurrent,
+      askedWallMs,
+      nowWallMs,
+      verdict,
+      loadedBy,
+      confirmedPhone,
+      written,
+      fileChanges: [],
+      hasSeveralMerges: events.filter(({ kind }) => kind === 'merge').length > 1,
+      findRow: (ref) => written.get(ref) ?? rows.get(ref),
+      listRows: () => [...new Map([...rows, ...written]).values()],
+      isNew: (ref) => !rows.has(ref),
+      findEarlierRow: (ref) => rows.get(ref),
+    };
+    const statements = events.flatMap((event) => this.#plan(event, draft));
+    if (!draft.fileChanges.every((one) => approvedChanges.some((other) => isDeepStrictEqual(one, other))))
+      throw new FileChangeError(draft.fileChanges);
+    for (const [ref, row] of written) rows.set(ref, row);
+    return statements;
+  }
+
+  /** Plans the appointments that the HIS has just confirmed, which need no read. */
+  planAnswer(events: readonly HisEvent[]): readonly Statement[] {
+    return this.plan({ events, isCurrent: true }, new Map());
+  }
+
+  /**
+   * Plans what follows from a complete list of one kind. Future appointments and medication that it lacks are removed,
+   * unless they were written after the HIS was asked.
+   */
+  planListEnd(
+    kind: ItemKind,
+    patientRef: string,
+    events: readonly ItemEvent[],
+    askedWallMs: number,
+  ): readonly Statement[] {
+    const refs = JSON.stringify(events.map((event) => this.#itemRef(event)));
+    const fromDay = kind === 'appointment' ? Math.floor(askedWallMs / DAY_MS) : 0;
+    const values = [kind, fromDay, askedWallMs, patientRef, patientRef, refs];
+    const remove: readonly Statement[] = [
+      [`INSERT OR REPLACE INTO his_removals (ref, wall_ms) SELECT ref, ? ${MISSING}`, askedWallMs, ...values],
+      [`DELETE ${MISSING}`, ...values],
+    ];
+    return [...(kind === 'report' ? [] : remove), [NOTE_SYNCED, `$.${kind}`, askedWallMs, patientRef]];
+  }
+
+  /** Includes the patient, because two systems may use the same ID for different reports. */
+  #itemRef(event: ItemEvent): string {
+    return this.#keys.hash(event.kind, event.patientId, itemOf(event).item.id);
+  }
+
+  #plan(event: HisEvent, draft: Draft): readonly Statement[] {
+    if (event.kind === 'patient') return this.#planPatient(event, draft);
+    const { eventWallMs, nowWallMs } = draft;
+    const ref = this.#keys.patientRef(event.patientId);
+    const added = this.#planMissing(event.patientId, draft);
+    if (event.kind === 'report') return [...added, this.#planReport(event, ref, draft)];
+    if (event.kind === 'merge') {
+      const merged = this.#keys.patientRef(event.mergedId);
+      return [
+        ...added,
+        ...this.#planMissing(event.mergedId, draft),
+        ...this.#planChangedId(ref, merged, draft),
+        ...this.#planLoadedMerge(event, draft),
+        [UNDO_OPPOSITE_MERGE, nowWallMs, ref, merged, eventWallMs],
+        [MERGE, eventWallMs, nowWallMs, merged, ref, merged, eventWallMs, merged],
+      ];
+    }
+    if (event.kind === 'appointment' && event.notice !== undefined)
+      return [...added, ...this.#planNotice(event, draft)];
+    if (event.kind === 'encounter' && event.source !== undefined)
+      return [...added, ...this.#planSnapshot(event, draft)];
+    return [...added, this.#putItem(event, draft)];
+  }
+
+  #rootOf(patientId: string, { findRow }: Draft): string {
+    const ref = this.#keys.patientRef(patientId);
+    return findRow(ref)?.merged_into ?? ref;
+  }
+
+  #holderRef({ notice, appointment: { id } }: EventOf<'appointment'>): string {
+    return this.#keys.hash('holder', notice?.sender ?? '', notice?.placerId === id ? 'SCH-1' : 'SCH-2', id);
+  }
+
+  #encounterHolderRef({ source = '', encounter }: EventOf<'encounter'>): string {
+    return this.#keys.hash('holder', source, 'encounter', encounter.id);
+  }
+
+  /** An encounter that the HIS has moved to another patient is cancelled for the first one. */
+  #planSnapshot(event: EventOf<'encounter'>, draft: Draft): readonly Statement[] {
+    const { dataKey } = this.#context;
+    const {
+      patientId,
+      encounter: { id },
+    } = event;
+    const [ref, owner] = [this.#encounterHolderRef(event), `holder ${this.#rootOf(patientId, draft)}`];
+    const row = draft.findRow(ref);
+    if (Number(row?.event_wall_ms) > draft.eventWallMs) return [];
+    const held = row && (decryptFields(dataKey, 'his_items.fields', row) as { readonly patientId: string });
+    const cancellation =
+      held === undefined || held.patientId === patientId || row?.merged_into === owner
+        ? []
+        : [
+            this.#putItem(
+              { ...event, patientId: held.patientId, encounter: { id, status: 'cancelled' } },
+              draft,
+            ),
+          ];
+    const fields = encryptFields(dataKey, 'his_items.fields', { id, patientId });
+    const values = this.#revise(ref, fields, draft.eventWallMs, draft);
+    draft.written.set(ref, { ...draft.findRow(ref), merged_into: owner });
+    return [
+      ...cancellation,
+      this.#putItem(event, draft),
+      [PUT_HOLDER, ref, this.#keys.patientRef(patientId), null, ...values],
+    ];
+  }
+
+  #putItem(event: ItemEvent, draft: Draft): Statement {
+    const { eventWallMs, isCurrent, askedWallMs, nowWallMs } = draft;
+    const { item, wallMs } = itemOf(event);
+    const [ref, patientRef] = [this.#itemRef(event), this.#keys.patientRef(event.patientId)];
+    const isListedByHis = event.kind === 'appointment' && askedWallMs !== null;
+    const values = isListedByHis ? { ...item, isOnlyInFile: false } : item;
+    const fields = encryptFields(this.#context.dataKey, 'his_items.fields', values);
+    const stated = Object.fromEntries(Object.keys(fields).map((name) => [name, [eventWallMs, nowWallMs]]));
+    draft.written.set(ref, {
+      ...predictMerge(draft.findRow(ref), fields, draft),
+      merged_into: `${event.kind} ${this.#rootOf(event.patientId, draft)}`,
+    });
+    return [
+      PUT_ITEM,
+      ref,
+      patientRef,
+      event.kind,
+      dayOf(wallMs),
+      JSON.stringify({ ...fields, stated }),
+      eventWallMs,
+      nowWallMs,
+      isCurrent,
+      askedWallMs,
+      isCurrent,
+      askedWallMs,
+    ];
+  }
+
+  #planNotice(event: EventOf<'appointment'>, draft: Draft): readonly Statement[] {
+    const { patientId, notice } = event;
+    const owner = `appointment ${this.#rootOf(patientId, draft)}`;
+    const stored = draft
+      .listRows()
+      .filter((row) => row.merged_into === owner)
+      .map((row) => decryptFields(this.#context.dataKey, 'his_items.fields', row) as Booking);
+    const stated = { ...event.appointment, ...present({ placerId: notice?.placerId }) };
+    if (notice?.isNew === false && isInDoubt(stated, stored, draft.eventWallMs))
+      throw new UnmatchedError(
+        'SCH-2',
+        'the appointment is in doubt; send SCH-1 and SCH-2 as in its booking',
+      );
+    const appointment = { ...stated, id: fullIdOf(stated, stored) };
+    const own = stored.find(({ id }) => id === appointment.id);
+    // Patients who each have an appointment under one ID change and cancel only their own.
+    const hasOwn = own !== undefined && (isHeld(own) || !isHeld(stated));
+    const origin = present({ isOnlyInFile: decideOnlyInFile(stated, own, draft.loadedBy !== undefined) });
+    return [
+      this.#putItem({ ...event, appointment: { ...appointment, ...origin } }, draft),
+      ...this.#planHolder(event, hasOwn || draft.verdict !== undefined, draft),
+    ];
+  }
+
+  /** An appointment that moves between patients stays with the patient of the later message. */
+  #planHolder(event: EventOf<'appointment'>, mayShare: boolean, draft: Draft): readonly Statement[] {
+    const { dataKey } = this.#context;
+    const { patientId, appointment, notice } = event;
+    const [ref, owner] = [this.#holderRef(event), `holder ${this.#rootOf(patientId, draft)}`];
+    const row = draft.findRow(ref);
+    const put = (): Statement => {
+      const { id, status, startWallMs } = appointment;
+      const fields = encryptFields(dataKey, 'his_items.fields', { id, status, startWallMs, patientId });
+      const values = this.#revise(ref, fields, draft.eventWallMs, draft);
+      draft.written.set(ref, { ...draft.findRow(ref), merged_into: owner });
+      return [PUT_HOLDER, ref, this.#keys.patientRef(patientId), dayOf(startWallMs), ...values];
+    };
+    if (row === undefined) return [put()];
+    const held = decryptFields(dataKey, 'his_items.fields', row) as Booking & { readonly patientId: string };
+    const eventWallMs = Math.max(Number(row.event_wall_ms), draft.eventWallMs);
+    const isLate = eventWallMs > draft.eventWallMs;
+    if (row.merged_into === owner || !isHeld(held)) return isLate ? [] : [put()];
+    if (mayShare) return [];
+    if (!isMove(appointment, held, notice?.isNew === true)) return isLate ? [] : [put()];
+    const set = (id: string, status: Booking['status'] = 'booked'): Statement =>
+      this.#putItem(
+        { kind: 'appointment', patientId: id, appointment: { id: held.id, status } },
+        { ...draft, eventWallMs },
+      );
+    return isLate
+      ? [set(patientId, 'cancelled')]
+      : [set(held.patientId, 'cancelled'), set(patientId, appointment.status), put()];
+  }
+
+  /** A merge into an unknown ID only renames the patient, and often states nothing but the two IDs. */
+  #planChangedId(ref: string, formerRef: string, draft: Draft): readonly Statement[] {
+    const [row, former] = [draft.findRow(ref), draft.findRow(formerRef)];
+    if (row === undefined || former === undefined) return [];
+    const { dataKey } = this.#context;
+    const earlier = draft.findEarlierRow(ref);
+    if (earlier !== undefined) {
+      // While the merge was held, a booking or a report may have used the new ID. That is no registration.
+      const isRegistered = (readPatientRecord(dataKey, earlier).statedWallMs.id ?? 0) > 0;
+      const isMerged = typeof (earlier.merged_into ?? former.merged_into) === 'string';
+      if (isRegistered || isMerged || draft.loadedBy !== undefined) return [];
+    }
+    const record = continueRecord(readPatientRecord(dataKey, former), readPatientRecord(dataKey, row));
+    return [this.#putPatient(ref, record, draft)];
+  }
+
+  #planMissing(id: string, { findRow, nowWallMs }: Draft): readonly Statement[] {
+    const ref = this.#keys.patientRef(id);
+    if (findRow(ref) !== undefined) return [];
+    const fields = encryptFields(this.#context.dataKey, 'his_patients.fields', { id });
+    return [[ADD_PATIENT, ref, JSON.stringify(fields), nowWallMs]];
+  }
+
+  /** A message under the ID of a merged record may describe the patient as that record or as its survivor does. */
+  #check(event: EventOf<'patient'>, record: PatientRecord, survivorRow: DraftRow | undefined): void {
+    const { patient, isSecondary = false, corrects = isSecondary ? 'none' : 'all' } = event;
+    // If only a laboratory has described this patient, another name may mean that its reports are another person's.
+    const isRegistered = (record.statedWallMs.id ?? 0) > 0;
+    const rules: IdentityRules = {
+      corrects: corrects === 'all' && !isRegistered ? 'one' : corrects,
+      hospitalAuthorities: this.#listAuthorities(),
+      isUnregistered: !isRegistered && survivorRow === undefined,
+    };
+    // The first registration names the authority of a record that has nothing but its ID.
+    const isBare = !isSecondary && Object.keys(record.values).length === 1;
+    const own = { ...(isBare ? present({ authority: patient.authority }) : {}), ...identityOf(record) };
+    const survivor = survivorRow && identityOf(readPatientRecord(this.#context.dataKey, survivorRow));
+    if (
+      survivor !== undefined &&
+      findContradiction(patient, { ...own, ...survivor, ...present({ idType: record.idType }) }, rules) ===
+        undefined
+    )
+      return;
+    checkIdentity(patient, { ...survivor, ...own }, rules);
+  }
+
+  #planPatient(event: EventOf<'patient'>, draft: Draft): readonly Statement[] {
+    const { patient, isSecondary = false } = event;
+    const { verdict, findRow, nowWallMs } = draft;
+    const ref = this.#keys.patientRef(patient.id);
+    const row = findRow(ref);
+    const source = {
+      ...draft,
+      isSecondary,
+      isCallable: (number: string) => this.#keys.isUsablePhone(number),
+    };
+    if (row === undefined) return [this.#putPatient(ref, updatePatient(undefined, patient, source), draft)];
+    const stored = readPatientRecord(this.#context.dataKey, row);
+    const planUpdate = (updated: PatientRecord): readonly Statement[] => {
+      const { loadedBy, confirmedPhone } = draft;
+      const record =
+        loadedBy === undefined
+          ? afterLiveMessage(updated, patient, this.#keyOf)
+          : afterFile(updated, this.#keyOf);
+      const confirmed =
+        confirmedPhone === undefined ? record : afterConfirmation(record, confirmedPhone, this.#keyOf);
+      const changes = listChanges(stored, record, loadedBy !== undefined, this.#keyOf);
+      if (loadedBy !== undefined && !draft.isNew(ref))
+        draft.fileChanges.push(...describeChanges(stored, record, [...changes, verdict]));
+      return [this.#putPatient(ref, confirmed, draft), ...this.#planReportEntry(ref, changes, draft)];
+    };
+    if (verdict === 'replace')
+      return [
+        ...planClearCard(ref, this.#keys.hash('person', JSON.stringify(patient)), nowWallMs),
+        ...planUpdate(updatePatient(undefined, patient, source)),
+      ];
+    if (verdict === undefined) this.#check(event, stored, findRow(String(row.merged_into)));
+    const { authority = '' } = patient;
+    return planUpdate({
+      ...updatePatient(stored, patient, source),
+      ...(isAmong(authority, this.#listAuthorities()) ? { authority } : {}),
+    });
+  }
+
+  /** After a merge, the numbers of either record lead to the data of both, so a file's merge confirms only those that they share. */
+  #planLoadedMerge({ patientId, mergedId }: EventOf<'merge'>, draft: Draft): readonly Statement[] {
+    const [rootRef, mergedRef] = [this.#rootOf(patientId, draft), this.#keys.patientRef(mergedId)];
+    // A merge that reverses an earlier one makes the former duplicate the survivor.
+    const ref = rootRef === mergedRef ? this.#keys.patientRef(patientId) : rootRef;
+    const [row, mergedRow] = [draft.findRow(ref), draft.findRow(mergedRef)];
+    // Loading a file again must not take back what has been confirmed since. But one merge of a message can undo another.
+    if (draft.loadedBy === undefined || (mergedRow?.merged_into === ref && draft.fileChanges.length === 0))
+      return [];
+    const blank = (id: string): PatientRecord => ({ values: { id }, statedWallMs: {} });
+    const survivor = row ? readPatientRecord(this.#context.dataKey, row) : blank(patientId);
+    const merged = mergedRow ? readPatientRecord(this.#context.dataKey, mergedRow) : blank(mergedId);
+    // Even an unknown ID needs approval, because the HIS may give it to a patient tomorrow.
+    draft.fileChanges.push({
+      kind: 'merge',
+      patientId: mergedId,
+      name: merged.values.name ?? '',
+      value: [survivor.values.id, survivor.values.name].join(' ').trim(),
+    });
+    const trusted = draft.isNew(mergedRef) ? survivor : merged;
+    // The merges of one message may form a chain, whose last survivor only the store works out.
+    const record = distrust(survivor, draft.hasSeveralMerges ? blank(mergedId) : trusted, this.#keyOf);
+    const losesNumber = patientOf(record).phones?.length !== patientOf(survivor).phones?.length;
+    return [
+      this.#putPatient(ref, record, draft),
+      ...this.#planReportEntry(ref, losesNumber ? ['merge', 'phone'] : ['merge'], draft),
+    ];
+  }
+
+  /** Enters a change of the details by which a patient is identified in that patient's access report. */
+  #planReportEntry(
+    ref: string,
+    changes: readonly string[],
+    { loadedBy, nowWallMs }: Draft,
+  ): readonly Statement[] {
+    return changes.map((changedDetail) =>
+      auditStatement({
+        entryId: randomUUID(),
+        node: this.#context.nodeId,
+        wallMs: nowWallMs,
+        actor: loadedBy ?? '',
+        action: loadedBy === undefined ? 'patientDetailsChanged' : 'patientDetailsLoaded',
+        subject: '',
+        outcome: 'done',
+        detail: { patient: ref, changedDetail },
+      }),
+    );
+  }
+
+  #putPatient(ref: string, record: PatientRecord, draft: Draft): Statement {
+    const row = draft.findRow(ref);
+    const earlierRows = row === undefined || draft.verdict === 'replace' ? [] : [row];
+    const { fields, eventWallMs } = encodePatient(this.#context.dataKey, this.#keys, record, earlierRows);
+    return [PUT_PATIENT, ref, ...this.#revise(ref, fields, eventWallMs, draft)];
+  }
+
+  #planReport(event: EventOf<'report'>, patientRef: string, draft: Draft): Statement {
+    const { dataKey } = this.#context;
+    const ref = this.#itemRef(event);
+    const row = draft.verdict === 'replace' ? draft.written.get(ref) : draft.findRow(ref);
+    const stated = draft.isCurrent
+      ? historyOfAnswer(event.report, draft.nowWallMs)
+      : historyOf(event.report, draft.eventWallMs);
+    const stored = row && readReportHistory(dataKey, row);
+    const history = stored === undefined ? stated : joinHistories(stored, stated);
+    // A restore keeps the row with the later time, so a version that arrives late must advance it too.
+    const eventWallMs = Math.max(draft.eventWallMs, (row?.event_wall_ms ?? 0) + 1);
+    const { fields, wallMs } = encodeReport(dataKey, history, eventWallMs);
+    return [PUT_REPORT, ref, patientRef, dayOf(wallMs), ...this.#revise(ref, fields, eventWallMs, draft)];
+  }
+
+  /** Notes a row's new content in the draft, and returns the last four values of its statement. */
+  #revise(ref: string, content: object, eventWallMs: number, { findRow, written, nowWallMs }: Draft) {
+    const row = findRow(ref);
+    const revision = randomInt(2 ** 31);
+    const fields = JSON.stringify({ ...content, revision });
+    written.set(ref, { ...row, fields, revision, event_wall_ms: eventWallMs });
+    return [fields, eventWallMs, nowWallMs, row?.revision ?? null] as const;
+  }
+}

@@ -1,0 +1,68 @@
+/** Decides which appointment an SIU message is about, and whose it is. Pure. */
+import type { Appointment } from '#cluster/contracts/patient.js';
+import { UnmatchedError } from '../connectors/his-adapter.js';
+import { isOpen } from '../connectors/records.js';
+
+/** `placerId` is SCH-1. */
+export type Booking = Pick<Appointment, 'id'> & Partial<Appointment> & { readonly placerId?: string };
+
+export const isHeld = ({ status = 'booked' }: Booking): boolean => isOpen({ status });
+const hasOnlyPlacerId = ({ id, placerId }: Booking): boolean => id === placerId;
+
+function findByPlacerId(own: Booking, all: readonly Booking[]): readonly string[] {
+  if (!hasOnlyPlacerId(own)) return [];
+  return [
+    ...new Set(all.filter((one) => one.placerId === own.id && !hasOnlyPlacerId(one)).map(({ id }) => id)),
+  ];
+}
+
+/** Returns the ID that a row is shown under. Its SCH-2 may have arrived in a later message. */
+export function fullIdOf(own: Booking, all: readonly Booking[]): string {
+  return findByPlacerId(own, all)[0] ?? own.id;
+}
+
+/**
+ * A loaded file can give a patient the ID of another's appointment, also one that the index has never seen.
+ * @param own What the patient has under the full ID.
+ * @returns The new value of `isOnlyInFile`, or undefined to keep it.
+ */
+export function decideOnlyInFile(
+  stated: Booking,
+  own: Booking | undefined,
+  isFromFile: boolean,
+): boolean | undefined {
+  if (!isFromFile) return own?.isOnlyInFile === true && own.id === stated.id ? false : undefined;
+  // The ID of a past or cancelled appointment may be another patient's by now.
+  const isRepeat =
+    own !== undefined && isHeld(own) && (stated.startWallMs ?? own.startWallMs) === own.startWallMs;
+  return isRepeat ? undefined : true;
+}
+
+/** Whether a change could hit the wrong appointment, or miss one whose IDs cannot be compared with its own. */
+export function isInDoubt(stated: Booking, stored: readonly Booking[], wallMs: number): boolean {
+  const { length } = findByPlacerId(stated, stored);
+  if (length > 0) return length > 1;
+  const same = stored.find(({ id }) => id === stated.id);
+  if (same !== undefined) return hasOnlyPlacerId(stated) && (same.placerId ?? same.id) !== same.id;
+  return stored
+    .filter((one) => isHeld(one) && (one.startWallMs ?? 0) > wallMs)
+    .some((one) =>
+      one.placerId === undefined
+        ? hasOnlyPlacerId(stated)
+        : hasOnlyPlacerId(one) && stated.placerId === undefined,
+    );
+}
+
+/**
+ * Whether a message takes over the appointment that another patient holds under its ID. Some systems reuse IDs, so a
+ * new booking never does.
+ * @throws UnmatchedError
+ */
+export function isMove(stated: Booking, held: Booking, isNew: boolean): boolean {
+  if (!isNew && isHeld(stated)) return true;
+  if (stated.startWallMs !== undefined && stated.startWallMs !== held.startWallMs) return false;
+  throw new UnmatchedError(
+    'SCH-2',
+    'another patient has this appointment; move it with S14, or cancel it there',
+  );
+}

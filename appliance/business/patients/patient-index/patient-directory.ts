@@ -1,0 +1,237 @@
+/**
+ * Answers questions about patients. It asks the HIS if an interface can be asked, stores the answer in the index, and then
+ * reads the index. If the HIS does not answer in time, the index alone is used and the result is marked as stale.
+ */
+import type { Freshness } from '#cluster/contracts/business.js';
+import type { Patient } from '#cluster/contracts/patient.js';
+import { capabilitiesOf } from '#cluster/schema/his-capabilities.js';
+import type { OperationName } from '#cluster/schema/his-catalogue.js';
+import type { InterfaceUse } from '#cluster/schema/interfaces.js';
+import type { Deadline } from '../../base/deadline.js';
+import type { FeatureContext } from '../../base/feature.js';
+import {
+  HisError,
+  type Exchange,
+  type HisAdapter,
+  type HisEvent,
+  type StatedPatient,
+} from '../connectors/his-adapter.js';
+import type { InterfaceLink } from '../connectors/interfaces/interface-link.js';
+import type { InterfaceLinks } from '../connectors/interfaces/interface-links.js';
+import type { MessageQueue } from './queue/message-queue.js';
+import type { ReviewList } from './review/review-list.js';
+import type { IndexIngest } from './index-ingest.js';
+import type { IndexKeys } from './index-keys.js';
+import { IndexReader, type IndexedItem, type IndexedPatient } from './index-reader.js';
+import type { IndexWriter, ItemKind } from './index-writer.js';
+
+export interface FoundPatients {
+  readonly patients: readonly IndexedPatient[];
+  readonly isStale: boolean;
+}
+
+export interface FoundItems<Kind extends ItemKind> extends Freshness {
+  readonly items: readonly IndexedItem<Kind>[];
+}
+
+type ItemEvent = Extract<HisEvent, { kind: ItemKind }>;
+type List = (patient: Patient, exchange: Exchange) => Promise<readonly ItemEvent[]>;
+
+const USES: Readonly<Record<ItemKind, InterfaceUse>> = {
+  appointment: 'appointments',
+  report: 'reports',
+  medication: 'medication',
+};
+
+const FEEDS: Readonly<Record<ItemKind, OperationName>> = {
+  appointment: 'receiveAppointments',
+  report: 'receiveReports',
+  medication: 'receiveMedication',
+};
+
+/** Bounds one transaction, whatever the HIS returns. */
+const RESULTS_MAX = 200;
+
+/** @param isOnlySource No feed knows more than the answer, so a doctor or a room that it lacks has been removed. */
+function findList(adapter: HisAdapter, kind: ItemKind, isOnlySource: boolean): List | undefined {
+  const list = <Item>(
+    operation: ((patient: Patient, exchange: Exchange) => Promise<readonly Item[]>) | undefined,
+    toEvent: (item: Item, patientId: string) => ItemEvent,
+  ): List | undefined =>
+    operation &&
+    (async (patient, exchange) =>
+      (await operation(patient, exchange)).map((item) => toEvent(item, patient.id)));
+  switch (kind) {
+    case 'appointment':
+      return list(adapter.listAppointments?.bind(adapter), (appointment, patientId) => ({
+        kind,
+        patientId,
+        appointment: isOnlySource ? { doctor: '', location: '', ...appointment } : appointment,
+      }));
+    case 'report':
+      return list(adapter.listReports?.bind(adapter), (report, patientId) => ({ kind, patientId, report }));
+    case 'medication':
+      return list(adapter.listMedication?.bind(adapter), (medication, patientId) => ({
+        kind,
+        patientId,
+        medication,
+      }));
+  }
+}
+
+interface Parts {
+  readonly keys: IndexKeys;
+  readonly writer: IndexWriter;
+  readonly ingest: IndexIngest;
+  readonly queue: MessageQueue;
+  readonly reviews: ReviewList;
+  readonly links: InterfaceLinks;
+}
+
+/** A method that gets no deadline reads only this node's replica. */
+export class PatientDirectory {
+  readonly replica: IndexReader;
+  readonly latest: IndexReader;
+  readonly #context: FeatureContext;
+  readonly #parts: Parts;
+
+  constructor(context: FeatureContext, parts: Parts) {
+    const { store, dataKey } = context;
+    this.#context = context;
+    this.#parts = parts;
+    this.replica = new IndexReader((statement) => store.readReplica(statement), dataKey);
+    this.latest = new IndexReader((statement) => store.readLatest(statement), dataKey);
+  }
+
+  /** Whether an interface receives the changes of patients, which keep the index current without a query. */
+  get hasFeed(): boolean {
+    return this.#feedsOf('receivePatients').length > 0;
+  }
+
+  /** Whether the index has the appointments of all patients. A platform may push them without pushing patients. */
+  get hasAppointmentFeed(): boolean {
+    return this.#feedsOf(FEEDS.appointment).length > 0;
+  }
+
+  /** @param index Is read unless the HIS has answered. */
+  async findByNumber(number: string, deadline?: Deadline, index = this.replica): Promise<FoundPatients> {
+    const { keys, links } = this.#parts;
+    const key = keys.findPhoneKey(number);
+    if (key === undefined) return { patients: [], isStale: false };
+    const link = links.findFor('patients');
+    const find = link?.adapter.findPatients?.bind(link.adapter);
+    if (deadline === undefined || link === undefined || find === undefined)
+      return { patients: await index.findByKey(key), isStale: this.#isDown(find && link, 'receivePatients') };
+    let named: readonly string[] = [];
+    const isFresh = await this.#refresh(deadline, async () => {
+      const found = (await link.query((exchange) => find(keys.nationalForm(number), exchange))).slice(
+        0,
+        RESULTS_MAX,
+      );
+      named = (await Promise.all(found.map((patient) => this.#storePatient(link, patient)))).flat();
+    });
+    const patients = await (isFresh ? this.latest : index).findByKey(key);
+    if (!isFresh || this.hasFeed) return { patients, isStale: !isFresh };
+    // Without a feed, only the HIS's answer shows that a patient no longer has the number.
+    const isNamed = ({ ref, mergedRefs }: IndexedPatient): boolean =>
+      [ref, ...mergedRefs].some((one) => named.includes(one));
+    return { patients: patients.filter(isNamed), isStale: false };
+  }
+
+  /**
+   * Returns whether a number by which a patient was found has come from a file or a merged record, and has not been confirmed
+   * since. The HIS no longer updates a merged record, so the patient may have given that number up.
+   */
+  isUnconfirmed(number: string, { hasLoadedNumbers, mergedRefs, patient }: IndexedPatient): boolean {
+    const mayBeOutdated = mergedRefs.length > 0 && patient.phones !== undefined;
+    return (hasLoadedNumbers || mayBeOutdated) && !this.#parts.keys.isRegistered(number, patient.phones);
+  }
+
+  /** Records an agent's confirmation of a patient's number. */
+  async confirmNumber(number: string, { patient: { id } }: IndexedPatient): Promise<void> {
+    const { keys, ingest } = this.#parts;
+    const events = [{ kind: 'patient', patient: { id }, isSecondary: true }] as const;
+    await ingest.submit({ interfaceId: '', events, confirmedPhone: keys.nationalForm(number) });
+  }
+
+  async listItems<Kind extends ItemKind>(
+    indexed: IndexedPatient,
+    kind: Kind,
+    deadline?: Deadline,
+  ): Promise<FoundItems<Kind>> {
+    const { writer, ingest, links } = this.#parts;
+    const link = links.findFor(USES[kind]);
+    const list = link && findList(link.adapter, kind, !this.hasAppointmentFeed);
+    const isAsked = deadline !== undefined && link !== undefined && list !== undefined;
+    const askedWallMs = Math.floor(this.#context.clock.wallMs());
+    const isFresh =
+      isAsked &&
+      (await this.#refresh(deadline, async () => {
+        const events = (await link.query((exchange) => list(indexed.patient, exchange))).slice(
+          0,
+          RESULTS_MAX,
+        );
+        const statements = writer.planListEnd(kind, indexed.ref, events, askedWallMs);
+        await ingest.submit({
+          interfaceId: link.config.id,
+          events,
+          isCurrent: true,
+          askedWallMs,
+          statements,
+        });
+      }));
+    const items = await (deadline === undefined ? this.replica : this.latest).listItems(indexed, kind);
+    if (isFresh) return { items, asOfWallMs: askedWallMs, isStale: false };
+    const known = [indexed.syncedWallMs[kind] ?? [], items.map(({ changedWallMs }) => changedWallMs)].flat();
+    return {
+      items,
+      asOfWallMs: known.length === 0 ? null : Math.max(...known),
+      isStale: isAsked || this.#isDown(list && link, FEEDS[kind]),
+    };
+  }
+
+  /**
+   * Where there is a feed, only the feed corrects an identity or revokes a death: the queried system may be another
+   * one, with its own numbers or an old copy.
+   */
+  eventOf(stated: StatedPatient): HisEvent {
+    const { isDeceased, deathDate, ...rest } = stated;
+    const patient = this.hasFeed && isDeceased === false ? rest : stated;
+    return { kind: 'patient', patient, corrects: this.hasFeed ? 'none' : 'one' };
+  }
+
+  /** @returns The patient's ref, or nothing if the answer went to the review list. */
+  async #storePatient({ config }: InterfaceLink, stated: StatedPatient): Promise<readonly string[]> {
+    const { keys, reviews } = this.#parts;
+    const events = [this.eventOf(stated)];
+    const doubt = await reviews.submitOrHold('Patient', { interfaceId: config.id, events, isCurrent: true });
+    return doubt === undefined ? [keys.patientRef(stated.id)] : [];
+  }
+
+  #feedsOf(capability: OperationName): readonly InterfaceLink[] {
+    return this.#parts.links.all.filter(({ config }) => capabilitiesOf(config).includes(capability));
+  }
+
+  /** @param queried The interface that can be asked. Without one, the data is as current as the feeds. */
+  #isDown(queried: InterfaceLink | undefined, feed: OperationName): boolean {
+    const sources = queried === undefined ? this.#feedsOf(feed) : [queried];
+    const isBehind = queried === undefined && this.#parts.queue.overdue.length > 0;
+    return !this.#context.isServing() || isBehind || sources.some(({ status }) => status.health === 'down');
+  }
+
+  /** @returns Whether the answer of the HIS was stored in time. */
+  #refresh(deadline: Deadline, ask: () => Promise<void>): Promise<boolean> {
+    const { log } = this.#context;
+    const refresh = async (): Promise<boolean> => {
+      try {
+        await ask();
+        return true;
+      } catch (error) {
+        // The link has logged a failure of the HIS.
+        if (!(error instanceof HisError)) log.warn({ err: error }, 'cannot update the patient index');
+        return false;
+      }
+    };
+    return deadline.race(refresh(), false);
+  }
+}

@@ -1,0 +1,279 @@
+/** Keeps the messages that were put on no card, and carries out a reviewer's decision about them. */
+import { isDeepStrictEqual } from 'node:util';
+import type { Handlers, ParamsOf } from '#cluster/base/contract.js';
+import type { HeldFileRecord, HisReviewContract } from '#cluster/contracts/his-review.js';
+import { Hl7Error } from '../../../base/hl7/message.js';
+import type { FeatureContext } from '../../../base/feature.js';
+import { businessErrors } from '../../../errors.js';
+import {
+  FileChangeError,
+  IdentityError,
+  type HisEvent,
+  type RefusedMessage,
+} from '../../connectors/his-adapter.js';
+import { describeRefusal } from '../../connectors/hl7/refusals.js';
+import type { InterfaceConfigs } from '../../connectors/interfaces/interface-configs.js';
+import type { MessageLog } from '../../connectors/interfaces/message-log.js';
+import type { IndexIngest, Submission } from '../index-ingest.js';
+import type { IndexKeys } from '../index-keys.js';
+import { patientIdOf, type IndexChange } from '../index-writer.js';
+import { planClose, ReviewStore, type HeldMessage } from './review-store.js';
+import { hisHints } from '../../his/model/hints.js';
+
+type Decision = ParamsOf<HisReviewContract['resolveReview']>;
+
+interface Parts {
+  readonly keys: IndexKeys;
+  readonly ingest: IndexIngest;
+  readonly messages: MessageLog;
+  readonly configs: InterfaceConfigs;
+}
+
+const FIXES = {
+  patientId: hisHints.rightPatient.en,
+  resend: hisHints.discardMessage.en,
+  approval: hisHints.secondPerson.en,
+  cause: hisHints.correctCause.en,
+  replay: hisHints.severalPatients.en,
+};
+
+function stillRefused(problem: string, fix: keyof typeof FIXES): Error {
+  const path = fix === 'patientId' ? fix : '';
+  return businessErrors.HIS_STILL_REFUSED({ problem, problems: [{ path, problem, fix: FIXES[fix] }] });
+}
+
+/** The message may correct nothing, so that a mistyped ID is noticed. */
+function reassign(event: HisEvent, patientId: string): HisEvent {
+  if (event.kind !== 'patient') return { ...event, patientId };
+  const { authority, idType, ...patient } = event.patient;
+  return { ...event, patient: { ...patient, id: patientId }, corrects: 'none' };
+}
+
+export class ReviewList {
+  readonly table: ReviewStore;
+  readonly #context: FeatureContext;
+  readonly #parts: Parts;
+
+  constructor(context: FeatureContext, parts: Parts) {
+    this.table = new ReviewStore(context);
+    this.#context = context;
+    this.#parts = parts;
+  }
+
+  get handlers(): Omit<Handlers<HisReviewContract>, 'inputCounts'> {
+    const { store, clock } = this.#context;
+    return {
+      reviews: () => this.table.list(),
+      reviewContent: async ({ id }) => (await this.table.get(id)).content,
+      fileChanges: async ({ id }) => {
+        const held = id === undefined ? await this.table.listFileChanges() : [await this.table.get(id)];
+        return { records: held.flatMap((one) => this.#findFileRecord(one) ?? []) };
+      },
+      resolveReview: (decision) => this.#resolve(decision),
+      discardReview: async ({ id }) => {
+        await this.table.get(id);
+        await store.write([planClose(id, clock.wallMs())]);
+        return { done: true };
+      },
+    };
+  }
+
+  /** Keeps a message that an adapter has refused. */
+  async hold(interfaceId: string, { type, text, problem, review }: RefusedMessage): Promise<void> {
+    if (review === undefined) return;
+    const { messageId, reason, patients, bytes } = review;
+    const id = this.#parts.keys.hash('message', interfaceId, messageId, text);
+    const source = bytes && (await this.table.putParts(id, bytes));
+    await this.#put({
+      id,
+      interfaceId,
+      type,
+      reason,
+      problem,
+      wallMs: this.#context.clock.wallMs(),
+      content: { text, ...patients },
+      source: source && { ...source, exportedWallMs: review.exportedWallMs, loadedBy: review.loadedBy },
+    });
+  }
+
+  /**
+   * Stores a change that has no sender to refuse it to, or keeps it for review if it contradicts the index.
+   * @param version Identifies a polled change, which is logged as an inbound message and stored only once.
+   * @returns Why it was not stored, if it was not.
+   */
+  async submitOrHold(
+    type: string,
+    submission: Omit<Submission, 'digest'>,
+    version?: string,
+  ): Promise<IdentityError | undefined> {
+    const { keys, ingest, messages } = this.#parts;
+    const { interfaceId, events, eventWallMs, loadedBy } = submission;
+    const text = JSON.stringify(events);
+    const digest = keys.hash('events', interfaceId, text + (version ?? ''));
+    const entry = { interfaceId, direction: 'in', type, outcome: 'ok', content: { request: text } } as const;
+    try {
+      await ingest.submit({
+        ...submission,
+        digest,
+        ...(version !== undefined && { statements: [messages.planInsert(digest, entry)] }),
+      });
+      return undefined;
+    } catch (error) {
+      if (!(error instanceof IdentityError)) throw error;
+      await this.#put({
+        id: digest,
+        interfaceId,
+        type,
+        reason: error.reason,
+        problem: error.message,
+        wallMs: this.#context.clock.wallMs(),
+        content: { text, ...error.patients },
+        source: {
+          events,
+          eventWallMs,
+          loadedBy,
+          ...(error instanceof FileChangeError && { changes: error.changes }),
+        },
+      });
+      return error;
+    }
+  }
+
+  /** Keeps the events rather than the message, so that no later setting changes whom they are about. */
+  holdForApproval(
+    held: Pick<HeldMessage, 'id' | 'interfaceId' | 'type' | 'content'>,
+    { events, eventWallMs, loadedBy, verdict }: IndexChange,
+    { reason, message: problem, changes }: FileChangeError,
+  ): Promise<void> {
+    const source = { events, eventWallMs, loadedBy, verdict, changes };
+    return this.#put({ wallMs: this.#context.clock.wallMs(), ...held, reason, problem, source });
+  }
+
+  #findFileRecord({ id, reason, source }: HeldMessage): HeldFileRecord | undefined {
+    if (reason !== 'fileChange' || source === undefined || !('events' in source)) return undefined;
+    const { loadedBy = '', changes = [] } = source;
+    return { id, version: this.#parts.keys.hash('fileChange', JSON.stringify(source)), loadedBy, changes };
+  }
+
+  /** Shares the transactions of the index, so that a flood of refusals costs no more than a feed does. */
+  async #put(held: HeldMessage): Promise<void> {
+    await this.#parts.ingest.submit({
+      interfaceId: held.interfaceId,
+      events: [],
+      statements: [this.table.planPut(held)],
+    });
+  }
+
+  async #resolve(decision: Decision): Promise<{ readonly patientRefs: readonly string[] }> {
+    const { keys, ingest, messages, configs } = this.#parts;
+    const held = await this.table.get(decision.id);
+    const {
+      id: digest,
+      interfaceId,
+      type,
+      content: { text },
+    } = held;
+    // The authority may just have been chosen on the other node.
+    await configs.readAtLeader();
+    try {
+      const { verdict, ...change } = await this.#decide(held, decision);
+      const entry = {
+        interfaceId,
+        direction: 'in',
+        type,
+        outcome: 'ok',
+        content: { request: text },
+      } as const;
+      const submission = { ...change, interfaceId, digest, statements: [messages.planInsert(digest, entry)] };
+      await ingest
+        .submit(submission)
+        .catch((error: unknown) => {
+          // A verdict covers only the card that the reviewer saw. The card or the settings may have changed since.
+          const isAsSeen =
+            error instanceof IdentityError && isDeepStrictEqual(error.patients?.stored, held.content.stored);
+          if (verdict === undefined || !isAsSeen) throw error;
+          return ingest.submit({ ...submission, verdict });
+        })
+        .catch(async (error: unknown) => {
+          if (!(error instanceof FileChangeError)) throw error;
+          // A reviewer's decision is kept, and takes effect with the approval.
+          await this.holdForApproval(held, { ...change, verdict }, error);
+          if (decision.action === 'replay' || decision.action === 'approve')
+            throw stillRefused(error.message, 'approval');
+        });
+      return { patientRefs: [...new Set(change.events.map((event) => keys.patientRef(patientIdOf(event))))] };
+    } catch (error) {
+      if (!(error instanceof IdentityError || error instanceof Hl7Error)) throw error;
+      const { reason: found, patients, error: located } = describeRefusal(error);
+      // As `invalid`, an acknowledged message would leave the alarm.
+      const reason = held.reason === 'unapplied' && found === 'invalid' ? held.reason : found;
+      const problem = (held.source !== undefined && 'hl7' in held.source ? located : error).message;
+      if (decision.action !== 'assign')
+        await this.#put({ ...held, reason, problem, content: { text, ...patients } });
+      throw stillRefused(
+        problem,
+        decision.action === 'assign' && error instanceof IdentityError ? 'patientId' : 'cause',
+      );
+    }
+  }
+
+  async #decide(held: HeldMessage, { action, patientId = '', version }: Decision): Promise<IndexChange> {
+    const change = await this.#read(held, action === 'assign' ? patientId : undefined);
+    if (action === 'replay') return change;
+    if (action === 'approve') {
+      const record = this.#findFileRecord(held);
+      if (record === undefined || record.version !== version)
+        throw stillRefused('it has changed since it was listed', 'approval');
+      return { ...change, approvedChanges: record.changes };
+    }
+    // The reviewer has compared only one patient.
+    const isMerge = change.events.some(({ kind }) => kind === 'merge');
+    if (
+      change.events.filter(({ kind }) => kind === 'patient').length >
+      (isMerge && action === 'confirm' ? 2 : 1)
+    )
+      throw stillRefused('it names several patients', 'replay');
+    if (action !== 'assign') return { ...change, verdict: action };
+    const ref = this.#parts.keys.patientRef(patientId);
+    if (
+      (await this.#context.store.read(['SELECT 1 AS found FROM his_patients WHERE ref = ?', ref])).length ===
+      0
+    )
+      throw stillRefused('the index has no patient with this ID', 'patientId');
+    return { ...change, events: change.events.map((event) => reassign(event, patientId)) };
+  }
+
+  /** The message keeps its own time, so that it does not overwrite what has arrived since. */
+  async #read(
+    { id: heldId, reason, source, interfaceId, wallMs }: HeldMessage,
+    patientId: string | undefined,
+  ): Promise<IndexChange> {
+    if (source === undefined) throw stillRefused('it was not kept whole', 'resend');
+    // An entry that has been refused for another reason since shows another card than its verdict was about.
+    if ('events' in source)
+      return {
+        eventWallMs: wallMs,
+        ...source,
+        verdict: reason === 'fileChange' ? source.verdict : undefined,
+      };
+    const config = this.#parts.configs.active?.interfaces.find(({ id }) => id === interfaceId);
+    if (config?.kind !== 'hl7' && config?.kind !== 'push')
+      throw stillRefused('its interface has been deleted', 'resend');
+    const bytes = await this.table.findBytes(heldId, source);
+    if (bytes === undefined) throw stillRefused('it was not kept whole', 'resend');
+    if (config.kind === 'push') {
+      const { readPushed } = await import('../../connectors/mapped/pushed-message.js');
+      const { events, eventWallMs, problem } = readPushed(bytes.toString(), config, this.#context, wallMs);
+      if (problem !== undefined) throw stillRefused(problem, 'cause');
+      return { events, eventWallMs };
+    }
+    const { readAgain } = await import('../../connectors/hl7/receiver.js');
+    const change = readAgain(bytes, config, {
+      timeZone: this.#context.timeZone,
+      wallMs: source.exportedWallMs ?? wallMs,
+      isHistory: source.exportedWallMs !== undefined,
+      patientId,
+    });
+    return source.exportedWallMs === undefined ? change : { ...change, loadedBy: source.loadedBy ?? '' };
+  }
+}

@@ -1,0 +1,46 @@
+/** Reads the appointments of all patients in a period. Their fields are encrypted, so the store can select only the day. */
+import { DAY_MS } from '#cluster/base/durations.js';
+import type { Appointment } from '#cluster/contracts/patient.js';
+import { openGenuine } from '#cluster/store/data-key-port.js';
+import type { ResultRows } from '#cluster/store/result-rows.js';
+import type { DataContext } from '../../base/context.js';
+import { present } from '../connectors/records.js';
+import { decryptFields } from './index-rows.js';
+
+export type ScannedAppointment = Pick<
+  Appointment,
+  'startWallMs' | 'status' | 'department' | 'doctor' | 'doctorId'
+> & {
+  readonly patientRef: string;
+};
+
+/** Decrypting a page holds up the process for a few tens of milliseconds. */
+const PAGE_ROWS = 1000;
+const PAGE = `SELECT rowid AS position, patient_ref, json_patch('{}', json_object('startWallMs', fields ->> 'startWallMs',
+    'status', fields ->> 'status', 'department', fields ->> 'department', 'doctor', fields ->> 'doctor',
+    'doctorId', fields ->> 'doctorId')) AS fields /* string */
+  FROM his_items INDEXED BY his_items_appointments
+  WHERE kind = 'appointment' AND day = ? AND rowid > ? ORDER BY rowid LIMIT ?`;
+
+/** It does not follow merges, so an appointment of a merged patient may appear twice. Damaged ones are left out. */
+export async function scanAppointments(
+  { store, dataKey }: DataContext,
+  { fromWallMs, toWallMs }: { readonly fromWallMs: number; readonly toWallMs: number },
+): Promise<readonly ScannedAppointment[]> {
+  const found: ScannedAppointment[] = [];
+  for (let day = Math.floor(fromWallMs / DAY_MS); day * DAY_MS < toWallMs; day += 1)
+    for (let position: number | undefined = 0; position !== undefined;) {
+      const rows: ResultRows<typeof PAGE> = await store.readLatest([PAGE, day, position, PAGE_ROWS]);
+      const opened = openGenuine(rows, (row) => ({
+        row,
+        fields: present(decryptFields(dataKey, 'his_items.fields', row) as Partial<Appointment>),
+      }));
+      for (const { row, fields } of opened) {
+        const { startWallMs = NaN, status = 'booked' } = fields;
+        if (startWallMs >= fromWallMs && startWallMs < toWallMs)
+          found.push({ ...fields, startWallMs, status, patientRef: row.patient_ref });
+      }
+      position = rows[PAGE_ROWS - 1]?.position;
+    }
+  return found;
+}
