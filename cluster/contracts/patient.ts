@@ -40,6 +40,8 @@ export interface Slot {
   readonly id: string;
   readonly startWallMs: number;
   readonly endWallMs?: number;
+  /** The patient may come at any time before the end. See `VisitTime`. */
+  readonly isPeriod?: boolean;
   readonly department?: HisDepartment;
   readonly doctor?: string;
   /** The HIS's ID of the doctor, which tells two doctors with one name apart. A `doctor` without it clears the stored ID. */
