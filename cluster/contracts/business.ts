@@ -62,7 +62,7 @@ export type IdentityResult =
 
 export type WriteResult = Personal<
   /** The HIS has confirmed the change. No other outcome may be announced as a success. */
-  | { readonly outcome: 'done' }
+  | { readonly outcome: 'done'; readonly assigned?: Omit<Appointment, 'id' | 'status'> }
   /** The HIS has declined, for example because the slot was taken. */
   | { readonly outcome: 'refused' }
   /** The request was sent and not answered. It may have taken effect, and it is not sent again. */

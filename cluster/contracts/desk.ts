@@ -30,8 +30,8 @@ export interface FoundSlots<Item = Slot> {
  * - `unknown`: the request may have taken effect. It is listed as an `OpenChange` if it was sent, and is never sent again.
  * - `unavailable`: the HIS cannot be reached, or does not support the change.
  * - `blocked`: an earlier change of this patient is still open.
- * - `outdated`: the slot has begun, or the appointment is no longer open.
- * - `duplicate`: the patient already has an appointment in that department at that time.
+ * - `outdated`: it is too late for the slot, or the appointment is no longer open.
+ * - `duplicate`: the patient already has an appointment in that department at that time, or in that session.
  * - `deceased`: the HIS has recorded the patient's death.
  *
  * Only `done` and `unknown` can have changed anything.
@@ -47,6 +47,14 @@ export const CHANGE_OUTCOMES = [
   'deceased',
 ] as const;
 export type ChangeOutcome = (typeof CHANGE_OUTCOMES)[number];
+
+export type Assigned = Omit<Appointment, 'id' | 'status' | 'isOnlyInFile'>;
+
+export interface ChangeResult<Outcome = ChangeOutcome> {
+  readonly outcome: Outcome;
+  /** What the HIS has booked, if it has a queue number or differs from the slot. The patient must be told this instead. */
+  readonly assigned?: Assigned;
+}
 
 /** A change of a patient's appointments that the HIS has not confirmed. */
 export interface OpenChange {
@@ -70,7 +78,7 @@ export interface ContactChange {
 }
 
 export interface DeskSchedule {
-  /** The future appointments that are booked or confirmed, earliest first. */
+  /** The upcoming appointments that are booked or confirmed, earliest first. */
   readonly appointments: readonly Referenced<Appointment>[];
   readonly openChanges: readonly OpenChange[];
   readonly isStale: boolean;
@@ -99,6 +107,8 @@ export const DESK_CONTRACT = {
     doctor: optional(text(200)),
     fromWallMs: integer(0),
     toWallMs: integer(0),
+    /** Leaves out the sessions that begin earlier, which the previous page has shown. */
+    firstStartWallMs: optional(integer(0)),
   }).returns<FoundSlots<Referenced<Slot>>>(),
   /**
    * Asks the HIS, and resolves the unknown outcomes that its answer shows.
@@ -115,7 +125,7 @@ export const DESK_CONTRACT = {
     patientRef,
     slotRef: optional(text(4096)),
     appointmentRef: optional(text(64)),
-  }).returns<{ readonly outcome: ChangeOutcome }>(),
+  }).returns<ChangeResult>(),
   /**
    * Gives up an open change, so that another can be made.
    * @throws HIS_NOT_FOUND unless it has `canDismiss`.

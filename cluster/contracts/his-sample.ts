@@ -9,6 +9,8 @@ export interface SampleRecord {
   readonly values: readonly { readonly name: string; readonly text?: string; readonly wallMs?: number }[];
   /** The fields that could not be read, such as `listSlots.start`. */
   readonly unusable: readonly string[];
+  /** The SMS that confirms the booking of this slot or open appointment. */
+  readonly sms?: string;
   /** Why the whole record is left out. */
   readonly problem: string | null;
 }

@@ -222,7 +222,13 @@ for (const engine of ['postgresql', 'mysql'] as const)
         translations: { period: '上午=08:00-12:00' },
         statuses: { booked: '有效', ended: '有效' },
       };
-      const visit = { id: '1', startWallMs: at('08:00'), endWallMs: at('12:00'), feeYuan: 37 };
+      const visit = {
+        id: '1',
+        startWallMs: at('08:00'),
+        endWallMs: at('12:00'),
+        isPeriod: true,
+        feeYuan: 37,
+      };
       const slots = open({
         ...visits,
         name: 'listSlots',

@@ -2,6 +2,8 @@
 import type { ParamsOf } from '#cluster/base/contract.js';
 import type { SmsContract } from '#cluster/contracts/sms.js';
 import type { Statement } from '#cluster/store/store-port.js';
+import type { ChangeKind } from '#cluster/rules/appointments/model/change-text.js';
+import type { VisitTime } from '#cluster/rules/appointments/model/visit-time.js';
 
 export const CODE_VALID_MS = 300_000;
 
@@ -49,10 +51,6 @@ export interface PatientMessagesPort {
   };
   findMobile(phones: readonly string[]): string | undefined;
   sendCode(phones: readonly string[], key: string, code: string, isDecoy?: boolean): Promise<boolean>;
-  sendChange(
-    phones: readonly string[],
-    key: string,
-    kind: 'book' | 'move' | 'confirm' | 'cancel',
-    startWallMs: number,
-  ): Promise<void>;
+  sendChange(phones: readonly string[], key: string, kind: ChangeKind, visit: VisitTime): Promise<void>;
+  previewBooking(visit: VisitTime): Promise<string>;
 }

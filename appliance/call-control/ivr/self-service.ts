@@ -5,12 +5,14 @@ import type { Client } from '#cluster/base/contract.js';
 import type { Slot } from '#cluster/contracts/patient.js';
 import type { StepOf } from '#cluster/rules/flows/model/flow-types.js';
 import type { FlowRequest, Variables } from '#cluster/rules/flows/model/run-types.js';
+import { visitTimeOf } from '#cluster/rules/appointments/model/visit-time.js';
 import { localTimeOf } from '../routing/local-time.js';
 import {
   answerIdentity,
   answerLookup,
   answerWrite,
   UNAVAILABLE,
+  variablesOf,
   type FlowAnswer,
   type ItemList,
   type ListedItem,
@@ -28,8 +30,14 @@ interface Params {
   readonly deadlineMs: number;
 }
 
-function toItem({ startWallMs, ref, department }: Referenced<Slot>): ListedItem {
-  return { wallMs: startWallMs, fields: { ref, department: department?.name ?? '' } };
+function toItem(visit: Referenced<Slot>): ListedItem {
+  const { ref, department, feeYuan = '' } = visit;
+  const { startWallMs, endWallMs, queueNumber = '' } = visitTimeOf(visit);
+  return {
+    wallMs: startWallMs,
+    endWallMs,
+    fields: { ref, department: department?.name ?? '', queueNumber, fee: String(feeYuan) },
+  };
 }
 
 export class SelfService {
@@ -83,7 +91,13 @@ export class SelfService {
       );
     if (operation === 'confirmAppointment' || operation === 'cancelAppointment' || operation === 'bookSlot') {
       const ref = variables[operation === 'bookSlot' ? 'slot.ref' : 'appointment.ref'] ?? '';
-      return answerWrite(await this.#client(operation, { ...params, ref }));
+      const result = await this.#client(operation, { ...params, ref });
+      if (result.outcome !== 'done' || result.assigned === undefined) return answerWrite(result);
+      // A flow that repeats the slot after booking it must say what the HIS has assigned.
+      return {
+        ...answerWrite(result),
+        variables: variablesOf('slot', toItem({ ...result.assigned, ref }), localTimeOf),
+      };
     }
     const list = await this.#list(step, variables, params);
     if ('exit' in list) return list;

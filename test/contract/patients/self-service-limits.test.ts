@@ -75,7 +75,8 @@ async function open(t: TestContext) {
       const { selfService } = node.features.find((one) => one instanceof PatientAccess)!;
       const patient = await selfService.findPatient({ callId }, 'verified');
       assert.ok(patient.outcome === 'ok');
-      return selfService.change({ ...request(callId), patientRef: patient.ref, slotRef: ref });
+      return (await selfService.change({ ...request(callId), patientRef: patient.ref, slotRef: ref }))
+        .outcome;
     };
   };
   his.slots = range(5).map((n) => ({ id: `S${n}`, startWallMs: Date.now() + (n + 1) * DAY_MS }));

@@ -6,6 +6,7 @@ import type { CampaignVariable } from '#cluster/schema/campaign-states.js';
 import { fillVariables } from '#cluster/rules/sms/model/sms-text.js';
 import type { SpeechSegment, ValueSegment } from '#cluster/rules/speech/model/speech-segment.js';
 import { valueWords } from '#cluster/rules/speech/model/value-words.js';
+import { visitTimeOf, wordQueueNumber } from '#cluster/rules/appointments/model/visit-time.js';
 import type { Timestamps } from '../../base/hl7/timestamp.js';
 import { present } from '../../patients/connectors/records.js';
 import { SPEECH_CHARACTERS_MAX } from '../dialer/outbound-calls.js';
@@ -13,10 +14,11 @@ import { CHANGE_TEMPLATE, REMINDER_PROMPT } from '../sms/model/abilities.js';
 import { draftSms, type SmsDraft } from '../sms/model/sms-draft.js';
 import { variablesOf } from './campaign-rules.js';
 import { listStandIns, withoutMissing } from './missing-values.js';
+import { followsHis } from './model/settings.js';
 import type { Content } from './recipient-store.js';
 
-/** `date` is `YYYY-MM-DD`, and `time` is `HH:MM`. */
-export type Values = Readonly<Partial<Record<CampaignVariable, string>>>;
+/** `date` is `YYYY-MM-DD`, and `time` and `endTime` are `HH:MM`. Only a period has an end. */
+export type Values = Readonly<Partial<Record<CampaignVariable | 'endTime' | 'queueNumber', string>>>;
 
 const KEYS_PROMPT = '确认请按1，取消请按2。';
 /** Anyone may hold the phone, so it names neither the patient nor the clinic. */
@@ -59,16 +61,18 @@ function withoutContacts(text = ''): string {
   return rest === plain ? text : rest.trim();
 }
 
-export function valuesOf(
-  { name }: Patient,
-  { startWallMs, department, doctor, location }: Appointment,
-  timestamps: Timestamps,
-): Values {
+export function valuesOf({ name }: Patient, appointment: Appointment, timestamps: Timestamps): Values {
+  const { department, doctor, location } = appointment;
+  const { startWallMs, endWallMs, queueNumber } = visitTimeOf(appointment);
+  const timeOf = (wallMs: number): string =>
+    timestamps.format(wallMs).replace(/^\d{8}(\d\d)(\d\d).*/, '$1:$2');
   const local = timestamps.format(startWallMs);
   return present({
     name: withoutContacts(name),
     date: `${local.slice(0, 4)}-${local.slice(4, 6)}-${local.slice(6, 8)}`,
-    time: `${local.slice(8, 10)}:${local.slice(10, 12)}`,
+    time: timeOf(startWallMs),
+    endTime: endWallMs === undefined ? undefined : timeOf(endWallMs),
+    queueNumber,
     department: withoutContacts(department?.name),
     doctor: withoutContacts(doctor),
     location: withoutContacts(location),
@@ -80,14 +84,19 @@ export function writeDate(date: string): string {
   return `${String(Number(date.slice(5, 7)))}月${String(Number(date.slice(8)))}日`;
 }
 
+const periodOf = ({ time, endTime }: Values): string => [time, endTime].filter(Boolean).join('-');
+
 function written(values: Values): Readonly<Record<string, string>> {
-  const { date } = values;
-  if (date === undefined) return values;
-  return { ...values, date: writeDate(date) };
+  const { date, endTime, ...rest } = values;
+  return { ...rest, ...present({ date: date && writeDate(date), time: periodOf(values) }) };
 }
 
 export function writeText(template: string | undefined = '', values: Values = {}): string {
-  return fillVariables(withoutMissing(template, values), written(values));
+  const numbered = withoutMissing(template, values).replace(
+    '{time}',
+    `{time}${wordQueueNumber(values.queueNumber)}`,
+  );
+  return fillVariables(numbered, written(values));
 }
 
 /** Returns the settings with the texts that one recipient gets. */
@@ -137,7 +146,11 @@ export function planSmsFor(
 }
 
 export function sampleSms(settings: CampaignSettings): SmsDraft {
-  return planSms(settings, SAMPLE_NUMBER, sampleValues(settings));
+  const draft = planSms(settings, SAMPLE_NUMBER, sampleValues(settings));
+  // Nothing can be added to an approved template, so it needs a variable for the number.
+  return followsHis(settings)
+    ? { ...draft, values: [...draft.values, { name: 'queueNumber', value: '18' }] }
+    : draft;
 }
 
 export function callTemplateOf({ callText = '', asksAnswer = false }: CampaignSettings): string {
@@ -153,7 +166,13 @@ export function findSpeech(settings: CampaignSettings, values: Values): readonly
     const text = name === undefined ? piece : (values[name] ?? '');
     if (text === '') return [];
     if (name === 'date') return [{ kind: 'date', date: text }];
-    if (name === 'time') return [{ kind: 'time', time: text }];
+    if (name === 'time') {
+      const time = { kind: 'time', time: periodOf(values) } as const;
+      const { queueNumber } = values;
+      return queueNumber === undefined
+        ? [time]
+        : [time, { kind: 'text', text: `，就诊序号${queueNumber}，` }];
+    }
     return [{ kind: name === 'name' || name === 'doctor' ? 'name' : 'text', text }];
   });
   const { length } = speech.map((segment) => valueWords(segment, 'zh')).join('');

@@ -1,6 +1,7 @@
 /** The SMS of self-service. They go only to a mobile number that the HIS has registered for the patient. */
-import { localeTimeText } from '#cluster/base/calendar.js';
 import { isOperatingError } from '#cluster/base/errors.js';
+import { wordChange, type ChangeKind } from '#cluster/rules/appointments/model/change-text.js';
+import type { VisitTime } from '#cluster/rules/appointments/model/visit-time.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { PatientMessagesPort } from '../../base/sms-port.js';
 import { draftSms } from './model/sms-draft.js';
@@ -9,7 +10,7 @@ import type { SmsFeature } from './feature.js';
 import { CHANGE_TEMPLATE, CODE_TEMPLATE } from './model/abilities.js';
 
 const CODE_TEXT = '您的电话自助服务验证码是{code}，请勿告诉任何人。如未收到更新的验证码，请使用本条。';
-const CHANGES = { book: '预约成功', move: '改约成功', confirm: '已确认', cancel: '已取消' };
+const SAMPLE_NUMBER = '+8613800138000';
 const NOTICE_VALID_MS = 86_400_000;
 
 export class PatientMessages implements PatientMessagesPort {
@@ -49,24 +50,31 @@ export class PatientMessages implements PatientMessagesPort {
   async sendChange(
     phones: readonly string[],
     key: string,
-    kind: keyof typeof CHANGES,
-    startWallMs: number,
+    kind: ChangeKind,
+    visit: VisitTime,
   ): Promise<void> {
     const { timeZone, log } = this.#context;
     const [number] = this.#sms.listMobileNumbers(phones);
     if (number === undefined || !this.codes.isAvailable) return;
-    const date = localeTimeText(startWallMs, timeZone, 'zh-CN', { month: 'long', day: 'numeric' });
-    const time = localeTimeText(startWallMs, timeZone, 'zh-CN', { timeStyle: 'short' });
-    const change = CHANGES[kind];
-    const text = `您${date} ${time}的门诊${change}。如非本人操作，请致电医院。`;
     const templateId = this.#findTemplate(CHANGE_TEMPLATE);
-    const message = { key, ...draftSms(number, { date, time, change, text }, templateId) };
+    const message = { key, ...draftSms(number, wordChange(kind, visit, timeZone), templateId) };
     try {
       // A reply has no daily limit and no opt-out, either of which an impostor could use to suppress it.
       await this.#sms.queue({ purpose: 'reply', validMs: NOTICE_VALID_MS, messages: [message] });
     } catch (error) {
       if (!isOperatingError(error) || !error.code.startsWith('SMS_')) throw error;
       log.warn({ err: error }, 'cannot notify a patient of a changed appointment');
+    }
+  }
+
+  /** Returns the SMS for a booking with the site's template and signature, or the plain text if SMS is not set up. */
+  async previewBooking(visit: VisitTime): Promise<string> {
+    const values = wordChange('book', visit, this.#context.timeZone);
+    try {
+      return await this.#sms.preview(draftSms(SAMPLE_NUMBER, values, this.#findTemplate(CHANGE_TEMPLATE)));
+    } catch (error) {
+      if (!isOperatingError(error)) throw error;
+      return values.text;
     }
   }
 

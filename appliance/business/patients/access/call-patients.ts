@@ -1,6 +1,7 @@
 /** Finds the patients of a contact, decides how much of them the agent sees, and remembers which one was chosen. */
 import { nowOf } from '#cluster/base/clock.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
+import { visitTimeOf } from '#cluster/rules/appointments/model/visit-time.js';
 import type { ServiceContext } from '../../base/context.js';
 import { callerScopeOf, isInScope } from '../../base/model/roles.js';
 import { admit, refuse } from './admit.js';
@@ -177,8 +178,8 @@ export class CallPatients {
     return {
       ...card,
       appointments: card.appointments.map((one) => {
-        const { ref, status, startWallMs, department } = one;
-        return maySee(map, scope, department) ? one : { ref, status, startWallMs };
+        const { ref, status, department } = one;
+        return maySee(map, scope, department) ? one : { ref, status, ...visitTimeOf(one) };
       }),
       reports: maySee(map, scope) ? card.reports : card.reports.map((one) => ({ ...one, title: '' })),
     };

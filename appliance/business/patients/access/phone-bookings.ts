@@ -1,5 +1,6 @@
 /** Counts the self-service bookings of each phone, whichever patients they are for. */
 import { nowOf } from '#cluster/base/clock.js';
+import type { ChangeResult } from '#cluster/contracts/desk.js';
 import type { Slot } from '#cluster/contracts/patient.js';
 import { auditStatement } from '#cluster/store/identity/plan-panel-statements.js';
 import { LISTED } from '#cluster/store/store.js';
@@ -39,24 +40,32 @@ export class PhoneBookings {
    * requests at either node see each other. Safe to repeat.
    * @param book Gets the limit that forbids the booking, if there is one, and returns the outcome.
    */
-  async count<Outcome extends string>(
+  async count<Result extends ChangeResult<string>>(
     patient: IdentifiedPatient,
     slot: Slot,
     request: BookingRequest & { readonly deadline: Deadline },
-    book: (limit: Limit) => Promise<Outcome>,
-  ): Promise<Outcome> {
+    book: (limit: Limit) => Promise<Result>,
+  ): Promise<Result> {
     const { store, clock, log } = this.#context;
     const { keys, identity } = this.#his;
     const { callId, requestKey } = request;
     const id = keys.hash('phoneBooking', callId, requestKey, patient.ref, String(slot.startWallMs));
     const phoneKey = await identity.getPhoneKey(callId, patient);
     await store.write([[ADD, id, phoneKey, patient.ref, slot.startWallMs, nowOf(clock)]]);
-    const outcome = await book(await this.#findLimit(patient, slot, { ...request, id, phoneKey }));
+    const result = await book(await this.#findLimit(patient, slot, { ...request, id, phoneKey }));
+    const { outcome, assigned } = result;
+    // The booking's cancellation is recognised by its time.
+    if (assigned !== undefined)
+      await store
+        .write([['UPDATE phone_bookings SET start_wall_ms = ? WHERE id = ?', assigned.startWallMs, id]])
+        .catch((error: unknown) => {
+          log.warn({ err: error, callId }, 'cannot store the time that the HIS has assigned to a booking');
+        });
     if (outcome !== 'done' && outcome !== 'unknown')
       await store.write([['DELETE FROM phone_bookings WHERE id = ?', id]]).catch((error: unknown) => {
         log.warn({ err: error, callId }, 'a booking that was not made still counts towards its phone');
       });
-    return outcome;
+    return result;
   }
 
   async #findLimit(

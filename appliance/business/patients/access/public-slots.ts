@@ -2,11 +2,12 @@
  * Finds free slots for people who have not been identified. Anyone can open a chat, so equal searches share one answer, and
  * each channel has a budget of searches. A verified patient is served beyond it (docs/adr/0111).
  */
-import { localTimeOf, periodOf, wallMsOf, type Days } from '#cluster/base/calendar.js';
+import { dayOf, periodOf, wallMsOf, type Days } from '#cluster/base/calendar.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { Referenced } from '#cluster/contracts/business.js';
 import type { Clinic } from '#cluster/contracts/desk.js';
 import type { Slot } from '#cluster/contracts/patient.js';
+import { isDueBetween } from '#cluster/rules/appointments/model/visit-time.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { HisParts } from '../his/feature.js';
 
@@ -100,8 +101,9 @@ export class PublicSlots {
     const { slots } = await this.#his.slots.find(
       { ...query, ...(doctor !== undefined && { doctor }) },
       (slot) => {
-        const { minutes } = localTimeOf(slot.startWallMs, timeZone);
-        return minutes >= first && minutes < end;
+        const midnightMs = Date.parse(dayOf(slot.startWallMs, timeZone));
+        const at = (minutes: number): number => wallMsOf(midnightMs + minutes * MINUTE_MS, timeZone);
+        return isDueBetween(slot, at(first), at(end));
       },
     );
     return slots;

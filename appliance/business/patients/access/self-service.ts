@@ -11,20 +11,26 @@ import type {
   WriteResult,
 } from '#cluster/contracts/business.js';
 import type { Handlers, ParamsOf, ResultOf } from '#cluster/base/contract.js';
-import type { ChangeOutcome, DeskAbilities } from '#cluster/contracts/desk.js';
+import type { ChangeResult, DeskAbilities } from '#cluster/contracts/desk.js';
 import type { Patient } from '#cluster/contracts/patient.js';
+import {
+  bookableUntil,
+  lastArrivalOf,
+  visitTimeOf,
+  type VisitTime,
+} from '#cluster/rules/appointments/model/visit-time.js';
 import { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { ChangeRequest } from '../appointments/appointment-desk.js';
 import type { HisParts } from '../his/feature.js';
 import { HisError } from '../connectors/his-adapter.js';
-import { bookingTarget, changeTarget } from '../his-outbox/appointment-writes.js';
+import { bookingTarget, changeTarget, listOpenIds } from '../his-outbox/appointment-writes.js';
 import type { AppointmentWrite } from '../his-outbox/outbox-store.js';
-import type { Outcome } from '../his-outbox/write-outbox.js';
-import type { IndexedPatient } from '../patient-index/index-reader.js';
+import { resultOf, type Outcome } from '../his-outbox/write-outbox.js';
+import type { IndexedItem, IndexedPatient } from '../patient-index/index-reader.js';
 import { referenced } from '../patient-index/patient-cards.js';
 import { isVoid } from '../patient-index/report-history.js';
-import { isOpen } from '../connectors/records.js';
+import { isOpen, present } from '../connectors/records.js';
 import type { IdentifiedPatient, IdentityClaim } from '../patient-index/identity-checks.js';
 import type { SelfChangeOutcome } from './model/booking-limits.js';
 import { PhoneBookings } from './phone-bookings.js';
@@ -51,12 +57,15 @@ interface FoundPatient {
   readonly outcome: 'ok';
   readonly ref: string;
   readonly name: string | undefined;
+  /** When the index has the patient booked, so that a clash can be pointed out. */
+  readonly upcoming: readonly (VisitTime & { readonly ref: string })[];
 }
 
 const DEFAULT_DEADLINE_MS = 5000;
 /** The part of a deadline that is kept for the store once the HIS has been asked. */
 const STORE_RESERVE_MS = 800;
 const LISTED_MAX = 5;
+const COMPARED_MAX = 20;
 const SLOT_DAYS = 14;
 const REPORT_DAYS = 90;
 
@@ -135,7 +144,12 @@ export class SelfService {
       const found = await identity.require(params.callId, level);
       if ('outcome' in found) return found;
       const name = found.level === 'verified' ? found.patient.name : undefined;
-      return { outcome: 'ok', ref: found.ref, name } as const;
+      const items =
+        level === 'verified' ? await this.#parts.directory.latest.listItems(found, 'appointment') : [];
+      const upcoming = this.#upcomingOf(items)
+        .slice(0, COMPARED_MAX)
+        .map(({ ref, startWallMs, endWallMs }) => ({ ref, startWallMs, ...present({ endWallMs }) }));
+      return { outcome: 'ok', ref: found.ref, name, upcoming } as const;
     });
   }
 
@@ -143,34 +157,39 @@ export class SelfService {
    * Books with `slotRef`, cancels with `appointmentRef`, and moves with both, under the desk's rules and the limits of
    * self-service. `patientRef` is the patient who was named in the read-back, and must be the one who has been verified.
    */
-  async change(request: SelfChange): Promise<SelfChangeOutcome> {
+  async change(request: SelfChange): Promise<ChangeResult<SelfChangeOutcome>> {
     const { desk, slots } = this.#parts;
     const change = { ...request, channel: 'ivr' } as const;
     const kind = request.slotRef === undefined ? 'cancel' : 'book';
-    const { outcome } = await this.#forPatient(kind, request, UNKNOWN, async (patient, deadline) => {
-      if (patient.ref !== request.patientRef) return { outcome: 'notVerified' } as const;
-      const slot = request.slotRef === undefined ? undefined : slots.findOffered(request.slotRef);
-      if (slot === undefined) return { outcome: await desk.change(change, deadline) };
-      return {
-        outcome: await this.#bookings.count(patient, slot, { ...request, deadline }, async (limit) =>
+    const result = await this.#forPatient(
+      kind,
+      request,
+      UNKNOWN,
+      async (patient, deadline): Promise<ChangeResult<SelfChangeOutcome | 'notVerified'>> => {
+        if (patient.ref !== request.patientRef) return { outcome: 'notVerified' };
+        const slot = request.slotRef === undefined ? undefined : slots.findOffered(request.slotRef);
+        if (slot === undefined) return desk.change(change, deadline);
+        return this.#bookings.count(patient, slot, { ...request, deadline }, async (limit) =>
           // A repeated request finds its own booking among the appointments.
           limit === undefined
             ? desk.change(change, deadline)
-            : ((await desk.findChange(change, deadline)) ?? limit),
-        ),
-      };
-    });
-    if (outcome !== 'unavailable' && outcome !== 'notVerified' && outcome !== 'needsCode') return outcome;
+            : ((await desk.findChange(change, deadline)) ?? { outcome: limit }),
+        );
+      },
+    );
+    const { outcome } = result;
+    if (outcome !== 'unavailable' && outcome !== 'notVerified' && outcome !== 'needsCode')
+      return { ...result, outcome };
     // This node sent nothing, but one that has failed may have.
-    return (await this.findChange(request)) ?? 'unavailable';
+    return (await this.findChange(request)) ?? UNAVAILABLE;
   }
 
   /** Returns the outcome of a change that has been begun, or undefined. Only the holder of the same request learns it. */
-  findChange(request: SelfChange): Promise<ChangeOutcome | undefined> {
+  findChange(request: SelfChange): Promise<ChangeResult | undefined> {
     const deadline = new Deadline(this.#context.clock, request.deadlineMs);
-    const found = async (): Promise<ChangeOutcome | undefined> =>
+    const found = async (): Promise<ChangeResult | undefined> =>
       this.#parts.desk.findChange({ ...request, channel: 'ivr' }, deadline);
-    return deadline.race(found(), UNKNOWN.outcome).catch(() => UNKNOWN.outcome);
+    return deadline.race(found(), UNKNOWN).catch(() => UNKNOWN);
   }
 
   #identify(params: Params<'verifyIdentity'>, holdsNumber: boolean): Promise<IdentityResult> {
@@ -220,28 +239,29 @@ export class SelfService {
     });
   }
 
+  /** Earliest first. */
+  #upcomingOf(items: readonly IndexedItem<'appointment'>[]) {
+    return items
+      .filter(({ item }) => isOpen(item) && lastArrivalOf(item) >= this.#context.clock.wallMs())
+      .map(referenced)
+      .toSorted((a, b) => a.startWallMs - b.startWallMs);
+  }
+
   async #nextAppointments(
     patient: IdentifiedPatient,
     deadline: Deadline,
   ): Promise<Result<'nextAppointments'>> {
-    const nowWallMs = this.#context.clock.wallMs();
     const found = await this.#parts.directory.listItems(
       patient,
       'appointment',
       deadline.less(STORE_RESERVE_MS),
     );
     const { items, asOfWallMs, isStale } = found;
-    const appointments = items
-      .filter(({ item }) => isOpen(item) && item.startWallMs >= nowWallMs)
-      .map(referenced)
+    const appointments = this.#upcomingOf(items)
       // A department or a doctor says what the patient is being treated for.
-      .map(({ ref, status, startWallMs, ...details }) => ({
-        ref,
-        status,
-        startWallMs,
-        ...(patient.level === 'verified' && details),
-      }))
-      .toSorted((a, b) => a.startWallMs - b.startWallMs)
+      .map((one) =>
+        patient.level === 'verified' ? one : { ref: one.ref, status: one.status, ...visitTimeOf(one) },
+      )
       .slice(0, LISTED_MAX);
     return appointments.length === 0 && !this.#isComplete('appointments', isStale)
       ? UNAVAILABLE
@@ -269,18 +289,13 @@ export class SelfService {
 
   async #freeSlots({ departmentCode }: Params<'freeSlots'>): Promise<Result<'freeSlots'>> {
     const { clock } = this.#context;
-    const link = this.#parts.links.findFor('slots');
-    const listSlots = link?.adapter.listSlots?.bind(link.adapter);
-    if (link === undefined || listSlots === undefined) return UNAVAILABLE;
+    const { links, slots } = this.#parts;
+    if (links.findFor('slots')?.adapter.listSlots === undefined) return UNAVAILABLE;
     const fromWallMs = Math.floor(clock.wallMs());
     const range = { fromWallMs, toWallMs: fromWallMs + SLOT_DAYS * DAY_MS };
     const query = departmentCode === undefined ? range : { ...range, departmentCode };
-    const slots = (await link.query((exchange) => listSlots(query, exchange)))
-      .filter(({ startWallMs }) => startWallMs > fromWallMs)
-      .toSorted((a, b) => a.startWallMs - b.startWallMs)
-      .slice(0, LISTED_MAX)
-      .map((item) => this.#parts.slots.offer(item));
-    return { outcome: 'ok', slots };
+    const found = await slots.find(query);
+    return { outcome: 'ok', slots: found.slots.slice(0, LISTED_MAX).map((slot) => slots.offer(slot)) };
   }
 
   #change(kind: 'confirm' | 'cancel', request: WriteRequest): Promise<WriteResult> {
@@ -296,7 +311,8 @@ export class SelfService {
   #book(request: WriteRequest): Promise<WriteResult> {
     return this.#write('book', request, ({ patient }) => {
       const slot = this.#parts.slots.findOffered(request.ref);
-      return slot === undefined ? 'refused' : { kind: 'book', patient, slot };
+      if (slot === undefined || bookableUntil(slot) <= this.#context.clock.wallMs()) return 'refused';
+      return { kind: 'book', patient, slot };
     });
   }
 
@@ -306,12 +322,12 @@ export class SelfService {
     request: WriteRequest,
     prepare: (patient: IndexedPatient) => Prepared | Promise<Prepared>,
   ): Promise<WriteResult> {
-    const { keys, links, outbox } = this.#parts;
+    const { keys, links, outbox, directory } = this.#parts;
     const { callId, requestKey } = request;
     return this.#forPatient(kind, request, UNKNOWN, async (patient, deadline) => {
       const id = outbox.idOf(requestKey);
       const earlier = await outbox.findEarlier(id, deadline);
-      if (earlier !== undefined) return { outcome: earlier.outcome };
+      if (earlier !== undefined) return resultOf(earlier);
       const write = await prepare(patient);
       if (typeof write === 'string') return { outcome: write };
       const link = links.findFor('booking');
@@ -320,17 +336,17 @@ export class SelfService {
         write.kind === 'book'
           ? bookingTarget(keys, patient.ref)
           : changeTarget(keys, write.kind, patient.ref, write.appointment);
-      const send = async () => (await outbox.sendNow(link, { id, callId, target, write }, deadline)).outcome;
-      if (write.kind !== 'book') return { outcome: await send() };
-      return {
-        outcome: await this.#bookings.count(
-          patient,
-          write.slot,
-          { callId, requestKey, deadline },
-          async (limit) =>
-            limit === undefined ? send() : ((await outbox.findEarlier(id, deadline))?.outcome ?? 'refused'),
-        ),
-      };
+      const send = async (sent: AppointmentWrite) =>
+        resultOf(await outbox.sendNow(link, { id, callId, target, write: sent }, deadline));
+      if (write.kind !== 'book') return send(write);
+      return this.#bookings.count(patient, write.slot, { callId, requestKey, deadline }, async (limit) =>
+        limit === undefined
+          ? send({
+              ...write,
+              knownIds: listOpenIds(await directory.latest.listItems(patient, 'appointment')),
+            })
+          : resultOf((await outbox.findEarlier(id, deadline)) ?? { outcome: 'refused' }),
+      );
     });
   }
 

@@ -5,19 +5,21 @@
 import { DONE, type Handlers, type ParamsOf } from '#cluster/base/contract.js';
 import type {
   ChangeOutcome,
+  ChangeResult,
   DeskAbilities,
   DeskContract,
   DeskSchedule,
   OpenChange,
 } from '#cluster/contracts/desk.js';
 import type { Appointment, Slot } from '#cluster/contracts/patient.js';
+import { bookableUntil, lastArrivalOf } from '#cluster/rules/appointments/model/visit-time.js';
 import { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { businessErrors } from '../../errors.js';
 import type { InterfaceLinks } from '../connectors/interfaces/interface-links.js';
-import { bookingTarget, changeTarget, isSameVisit } from '../his-outbox/appointment-writes.js';
+import { bookingTarget, changeTarget, isSameVisit, listOpenIds } from '../his-outbox/appointment-writes.js';
 import type { AppointmentWrite, OutboxStore, StoredWrite } from '../his-outbox/outbox-store.js';
-import type { WriteOutbox } from '../his-outbox/write-outbox.js';
+import { resultOf, type WriteOutbox } from '../his-outbox/write-outbox.js';
 import type { IndexKeys } from '../patient-index/index-keys.js';
 import type { IndexedItem, IndexedPatient } from '../patient-index/index-reader.js';
 import { referenced } from '../patient-index/patient-cards.js';
@@ -64,17 +66,19 @@ export class AppointmentDesk {
     return {
       deskAbilities: () => this.abilities,
       clinics: async () => ({ clinics: await slots.listClinics() }),
-      findSlots: async ({ departmentCode, doctor, fromWallMs, toWallMs }) => {
-        const found = await slots.find({ fromWallMs, toWallMs, ...present({ departmentCode, doctor }) });
+      findSlots: async ({ departmentCode, doctor, fromWallMs, toWallMs, firstStartWallMs = 0 }) => {
+        const found = await slots.find(
+          { fromWallMs, toWallMs, ...present({ departmentCode, doctor }) },
+          ({ startWallMs }) => startWallMs >= firstStartWallMs,
+        );
         return { ...found, slots: found.slots.map((slot) => slots.offer(slot)) };
       },
       deskSchedule: ({ patientRef }) => this.#getSchedule(patientRef),
       contactChanges: async ({ callId }) => ({
         changes: describeChanges(this.#parts.keys, await table.listOfContact(callId)),
       }),
-      changeAppointment: async (request) => ({
-        outcome: await this.#answer('unknown', (deadline) => this.change(request, deadline)),
-      }),
+      changeAppointment: (request) =>
+        this.#answer({ outcome: 'unknown' } as const, (deadline) => this.change(request, deadline)),
       dismissChange: async ({ patientRef, id }) => {
         const { openChanges } = await this.#getSchedule(patientRef);
         if (!openChanges.some((change) => change.id === id && change.canDismiss))
@@ -158,7 +162,7 @@ export class AppointmentDesk {
     const patient = await this.#getPatient(patientRef);
     const { known, writes, isStale } = await this.#readAppointments(patient, new Deadline(clock, REFRESH_MS));
     const isAnswered = !isStale && links.findFor('appointments')?.adapter.listAppointments !== undefined;
-    const open = known.filter(({ item }) => isOpen(item) && item.startWallMs > clock.wallMs());
+    const open = known.filter(({ item }) => isOpen(item) && lastArrivalOf(item) > clock.wallMs());
     const describe = ({ entry, write }: StoredWrite): OpenChange | [] => {
       const isLate = clock.wallMs() > entry.dueWallMs + DISMISS_AFTER_MS;
       const progress = {
@@ -179,8 +183,9 @@ export class AppointmentDesk {
   }
 
   /** Returns the outcome of a change that this or another node has begun, or undefined if there is none. */
-  async findChange(request: ChangeRequest, deadline: Deadline): Promise<ChangeOutcome | undefined> {
-    return (await this.#parts.outbox.findEarlier(this.#idOf(request), deadline))?.outcome;
+  async findChange(request: ChangeRequest, deadline: Deadline): Promise<ChangeResult | undefined> {
+    const earlier = await this.#parts.outbox.findEarlier(this.#idOf(request), deadline);
+    return earlier && resultOf(earlier);
   }
 
   /** A key that is used again for another change must not get the outcome of the first. */
@@ -192,23 +197,23 @@ export class AppointmentDesk {
     return outbox.idOf(JSON.stringify(['desk', callId, requestKey, patientRef, visit, appointmentRef]));
   }
 
-  async change(request: ChangeRequest, deadline: Deadline): Promise<ChangeOutcome> {
+  async change(request: ChangeRequest, deadline: Deadline): Promise<ChangeResult> {
     const { keys, links, outbox, slots } = this.#parts;
     const { callId, patientRef, slotRef, appointmentRef } = request;
     const link = links.findFor('booking');
     const { canBook, canCancel } = this.abilities;
-    if (link === undefined || (slotRef !== undefined && !canBook)) return 'unavailable';
-    if (appointmentRef !== undefined && !canCancel) return 'unavailable';
+    if (link === undefined || (slotRef !== undefined && !canBook)) return { outcome: 'unavailable' };
+    if (appointmentRef !== undefined && !canCancel) return { outcome: 'unavailable' };
     const slot = slotRef === undefined ? undefined : slots.findOffered(slotRef);
-    if (slotRef !== undefined && slot === undefined) return 'outdated';
+    if (slotRef !== undefined && slot === undefined) return { outcome: 'outdated' };
     const id = this.#idOf(request);
     const [earlier, patient] = await Promise.all([
       outbox.findEarlier(id, deadline),
       this.#getPatient(patientRef),
     ]);
-    if (earlier !== undefined) return earlier.outcome;
+    if (earlier !== undefined) return resultOf(earlier);
     const write = await this.#prepare(patient, request, slot);
-    if (typeof write === 'string') return write;
+    if (typeof write === 'string') return { outcome: write };
     const targets =
       write.kind === 'book'
         ? {
@@ -220,7 +225,7 @@ export class AppointmentDesk {
           }
         : { target: changeTarget(keys, 'cancel', patient.ref, write.appointment) };
     const sent = await outbox.sendNow(link, { id, callId, ...targets, write }, deadline);
-    return 'isBlocked' in sent ? 'blocked' : sent.outcome;
+    return 'isBlocked' in sent ? { outcome: 'blocked' } : resultOf(sent);
   }
 
   /** Returns the write, or the outcome if nothing is to be sent. */
@@ -243,8 +248,15 @@ export class AppointmentDesk {
       return isBeingMoved ? 'blocked' : { kind: 'cancel', patient, appointment: old };
     }
     if (patient.isDeceased === true) return 'deceased';
-    if (slot.startWallMs <= this.#context.clock.wallMs()) return 'outdated';
+    if (bookableUntil(slot) <= this.#context.clock.wallMs()) return 'outdated';
     if (items.some(({ item }) => item !== old && isOpen(item) && isSameVisit(item, slot))) return 'duplicate';
-    return { kind: 'book', patient, slot, channel, ...present({ replaces: old }) };
+    return {
+      kind: 'book',
+      patient,
+      slot,
+      channel,
+      knownIds: listOpenIds(items),
+      ...present({ replaces: old }),
+    };
   }
 }

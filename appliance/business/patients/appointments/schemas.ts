@@ -4,12 +4,22 @@ import { BOOKING_CHANNELS } from '#cluster/contracts/desk.js';
 import { frozen, nullable, type Frozen } from '../../base/schemas.js';
 import { IDENTITY_METHODS } from '../access/model/identity-proof.js';
 
+export const visitTime = {
+  startWallMs: Type.Number(),
+  endWallMs: Type.Optional(Type.Number()),
+  isPeriod: Type.Optional(Type.Boolean({ description: 'The patient may come at any time before the end.' })),
+  queueNumber: Type.Optional(Type.String()),
+};
+
 export const Visit = Type.Object({
   ref: Type.String(),
-  startWallMs: Type.Number(),
+  ...visitTime,
   department: Type.String({ description: 'Empty if it is withheld, as are the doctor and the location.' }),
   doctor: Type.String(),
   location: Type.String(),
+  doctorGrade: Type.Optional(Type.String()),
+  feeYuan: Type.Optional(Type.Number()),
+  placesLeft: Type.Optional(Type.Integer()),
 });
 export type Visit = Frozen<Static<typeof Visit>>;
 

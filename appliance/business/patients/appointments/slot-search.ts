@@ -4,6 +4,7 @@ import { HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import type { Referenced } from '#cluster/contracts/business.js';
 import type { Clinic, FoundSlots } from '#cluster/contracts/desk.js';
 import type { Slot } from '#cluster/contracts/patient.js';
+import { bookableUntil, isDueBetween } from '#cluster/rules/appointments/model/visit-time.js';
 import { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { businessErrors } from '../../errors.js';
@@ -42,7 +43,7 @@ export class SlotSearch {
   }
 
   /**
-   * Returns up to 60 free slots that have not begun.
+   * Returns up to 60 free slots that can still be booked, including the sessions that are under way at the start of the period.
    * @param fits A further condition that no protocol can express, such as the time of day.
    * @throws HIS_NO_INTERFACE, HIS_UNAVAILABLE
    */
@@ -54,25 +55,35 @@ export class SlotSearch {
     const { departmentCode, toWallMs } = query;
     const deadline = new Deadline(clock, SEARCH_MS);
     const found = new Map<string, Slot>();
-    let fromWallMs = Math.max(query.fromWallMs, Math.floor(clock.wallMs()));
+    const nowWallMs = Math.floor(clock.wallMs());
+    const firstWallMs = Math.max(query.fromWallMs, nowWallMs);
+    let fromWallMs = firstWallMs < toWallMs ? this.#earliestStartOf(firstWallMs) : toWallMs;
     // No protocol can select a doctor, so the search continues from the end of each full page.
     for (let pages = 0; pages < PAGES_MAX && fromWallMs < toWallMs; pages += 1) {
       const page = await this.#ask({ ...query, fromWallMs });
       for (const slot of page) {
-        const isInPeriod = slot.startWallMs >= fromWallMs && slot.startWallMs < toWallMs;
+        const isInPeriod = isDueBetween(slot, firstWallMs, toWallMs) && bookableUntil(slot) > nowWallMs;
         const isInDepartment =
           departmentCode === undefined || (slot.department?.code ?? departmentCode) === departmentCode;
         if (isInPeriod && isInDepartment && (doctor === undefined || slot.doctor === doctor) && fits(slot))
           found.set(`${slot.id} ${String(slot.startWallMs)}`, slot);
       }
       const lastWallMs = page.reduce((last, { startWallMs }) => Math.max(last, startWallMs), 0);
-      fromWallMs = page.length < PAGE_SIZE ? toWallMs : Math.max(lastWallMs, fromWallMs + MINUTE_MS);
+      fromWallMs =
+        page.length < PAGE_SIZE ? toWallMs : Math.max(lastWallMs, fromWallMs + MINUTE_MS, firstWallMs);
       if (found.size >= SLOTS_MAX || deadline.leftMs <= 0) break;
     }
     return {
       slots: [...found.values()].toSorted((a, b) => a.startWallMs - b.startWallMs).slice(0, SLOTS_MAX),
       hasMore: found.size > SLOTS_MAX || fromWallMs < toWallMs,
     };
+  }
+
+  /** A HIS selects sessions by their start or their date. Only a mapped interface has sessions. */
+  #earliestStartOf(wallMs: number): number {
+    const { timeZone } = this.#context;
+    const isMapped = 'operations' in (this.#links.findFor('slots')?.config ?? {});
+    return isMapped ? instantOf(`${dayOf(wallMs, timeZone)} 00:00:00`, timeZone) : wallMs;
   }
 
   offer(slot: Slot): Referenced<Slot> {

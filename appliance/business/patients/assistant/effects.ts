@@ -1,9 +1,12 @@
 /** Executes the dialogue's effects. Whatever concerns a patient goes through patient access, which checks the identity. */
-import { dateTimeText, dayOf } from '#cluster/base/calendar.js';
+import { dayOf } from '#cluster/base/calendar.js';
+import type { Assigned, ChangeResult } from '#cluster/contracts/desk.js';
 import type { PublicArticle } from '#cluster/rules/knowledge/model/public-article.js';
+import { visitTimeOf, wordVisitTime } from '#cluster/rules/appointments/model/visit-time.js';
 import type { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { PatientAccess } from '../access/feature.js';
+import type { SelfChangeOutcome } from '../access/model/booking-limits.js';
 import type { SelfChange } from '../access/self-service.js';
 import type { PublicArticles } from '../knowledge/public-articles.js';
 import type { Effect, Proposal, Result, Visit } from './model/dialogue-types.js';
@@ -14,11 +17,6 @@ export interface Contact {
   readonly channel: 'phone' | 'chat';
   readonly deadline: Deadline;
 }
-
-type Found = Omit<Visit, 'date' | 'time' | 'clinic'> & {
-  readonly startWallMs: number;
-  readonly department?: Visit['clinic'];
-};
 
 const UNAVAILABLE = { kind: 'unavailable' } as const;
 /** Leaves time to reply after an effect that is late. */
@@ -80,7 +78,7 @@ export class Effects {
       case 'findPatient': {
         const found = await selfService.findPatient(paramsOf(contact), effect.level);
         return found.outcome === 'ok'
-          ? { kind: 'patient', patient: { ref: found.ref, name: found.name } }
+          ? { kind: 'patient', patient: { ref: found.ref, name: found.name, upcoming: found.upcoming } }
           : { kind: found.outcome };
       }
       case 'findSlots': {
@@ -105,15 +103,13 @@ export class Effects {
       }
       case 'write': {
         const { slot, appointment } = effect.proposal;
-        const outcome = await selfService.change(changeOf(contact, effect.proposal));
+        const result = await selfService.change(changeOf(contact, effect.proposal));
         slots.forget([slot?.clinic?.code, appointment?.clinic?.code]);
-        return { kind: 'written', outcome };
+        return this.#written(result);
       }
       case 'findWrite': {
-        const outcome = await selfService.findChange(changeOf(contact, effect.proposal));
-        return outcome === undefined
-          ? { kind: 'notWritten', input: effect.input }
-          : { kind: 'written', outcome };
+        const result = await selfService.findChange(changeOf(contact, effect.proposal));
+        return result === undefined ? { kind: 'notWritten', input: effect.input } : this.#written(result);
       }
     }
   }
@@ -140,8 +136,36 @@ export class Effects {
     return { kind: 'reports', reports, isStale };
   }
 
-  #visitOf({ ref, startWallMs, department, doctor, location }: Found): Visit {
-    const local = dateTimeText(startWallMs, this.#context.timeZone);
-    return { ref, date: local.slice(0, 10), time: local.slice(11, 16), clinic: department, doctor, location };
+  #written({ outcome, assigned }: ChangeResult<SelfChangeOutcome>): Result {
+    return { kind: 'written', outcome, ...(assigned && { booked: this.#visitOf({ ...assigned, ref: '' }) }) };
+  }
+
+  #visitOf(found: Assigned & { readonly ref: string }): Visit {
+    const {
+      ref,
+      startWallMs,
+      endWallMs = startWallMs,
+      department,
+      doctor,
+      doctorGrade,
+      location,
+      feeYuan,
+    } = found;
+    const worded = wordVisitTime(found, this.#context.timeZone);
+    const [time = '', endTime] = worded.time.split('-');
+    const { queueNumber } = visitTimeOf(found);
+    return {
+      ref,
+      date: worded.day,
+      time,
+      endTime,
+      span: { startWallMs, endWallMs },
+      queueNumber,
+      clinic: department,
+      doctor,
+      doctorGrade,
+      location,
+      feeYuan,
+    };
   }
 }

@@ -19,6 +19,7 @@ import type {
 } from '#cluster/contracts/patient.js';
 import type { Attempts } from '#cluster/jobs/attempts.js';
 import type { Connector } from '#cluster/outbound/connector.js';
+import type { Assignment } from '#cluster/rules/appointments/model/visit-time.js';
 
 /**
  * - `refused`: the HIS understood the request and declined it. It had no effect, and the interface is healthy.
@@ -262,6 +263,7 @@ export type HisEvent =
   | { readonly kind: 'merge'; readonly patientId: string; readonly mergedId: string }
   | {
       readonly kind: 'appointment';
+      readonly assignment?: Assignment;
       readonly patientId: string;
       /** A cancellation may lack the time. */
       readonly appointment: Pick<Appointment, 'id'> & Partial<Appointment>;

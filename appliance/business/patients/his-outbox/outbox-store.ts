@@ -53,6 +53,8 @@ export type AppointmentWrite =
       readonly channel?: BookingChannel;
       /** Makes it a move: this appointment is cancelled once the HIS has confirmed the booking. */
       readonly replaces?: Appointment;
+      /** The patient's open appointments before the booking, none of which can be its result. Release 1.2 has none. */
+      readonly knownIds?: readonly string[];
     };
 
 export type Write =
@@ -85,7 +87,7 @@ export interface StoredWrite {
   readonly write: Write;
   readonly claim: string;
   readonly failure: HisFailure | null;
-  /** The results of an HTTP request. */
+  /** The results of an HTTP request, or what `findAssigned` reads. */
   readonly values: Values;
 }
 

@@ -8,10 +8,12 @@ import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import type { OutboxEntry } from '#cluster/contracts/business.js';
+import type { Assigned } from '#cluster/contracts/desk.js';
 import type { Appointment, ConsentRecord } from '#cluster/contracts/patient.js';
 import { JobRunner } from '#cluster/jobs/job.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { InterfaceUse } from '#cluster/schema/interfaces.js';
+import { bookableUntil, visitTimeOf, type Assignment } from '#cluster/rules/appointments/model/visit-time.js';
 import { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { PatientMessagesPort } from '../../base/sms-port.js';
@@ -19,23 +21,44 @@ import { businessErrors } from '../../errors.js';
 import { HisError, type HisAdapter, type HisEvent, type WriteExchange } from '../connectors/his-adapter.js';
 import type { InterfaceLink } from '../connectors/interfaces/interface-link.js';
 import type { InterfaceLinks } from '../connectors/interfaces/interface-links.js';
+import { isOpen, present } from '../connectors/records.js';
 import type { IndexKeys } from '../patient-index/index-keys.js';
 import type { IndexWriter } from '../patient-index/index-writer.js';
 import type { PatientDirectory } from '../patient-index/patient-directory.js';
 import {
   changeTarget,
+  findAssigned,
   findCancelled,
+  findEffect,
   isAppointmentWrite,
   isSameChange,
-  showsEffect,
+  isSameVisit,
+  valuesOfEffect,
 } from './appointment-writes.js';
-import type { Ending, NewWrite, OutboxStore, StoredWrite, Values, Write } from './outbox-store.js';
+import type {
+  AppointmentWrite,
+  Ending,
+  NewWrite,
+  OutboxStore,
+  StoredWrite,
+  Values,
+  Write,
+} from './outbox-store.js';
 
 export type Outcome =
   | { readonly outcome: 'done'; readonly values: Values }
   | { readonly outcome: 'refused' | 'unknown' | 'unavailable' }
   /** Another change of the same patient or appointment is unresolved. */
   | { readonly outcome: 'unavailable'; readonly isBlocked: true };
+
+/** Returns what the requester of a change to an appointment is told. */
+export function resultOf(sent: Outcome): {
+  readonly outcome: Outcome['outcome'];
+  readonly assigned?: Assigned;
+} {
+  const assigned = sent.outcome === 'done' ? findAssigned(sent.values) : undefined;
+  return { outcome: sent.outcome, ...(assigned && { assigned }) };
+}
 
 /** Returns the PDF in base64. */
 export type ReadConsentPdf = (record: ConsentRecord) => Promise<string>;
@@ -53,6 +76,8 @@ interface Parts {
 interface Confirmation {
   readonly events: readonly HisEvent[];
   readonly values?: Values;
+  /** The appointment as the HIS now has it. */
+  readonly appointment?: Appointment;
 }
 
 /** Added to the interface's deadline. It covers a leader election before and after the request. */
@@ -86,8 +111,10 @@ async function perform(adapter: HisAdapter, write: Write, exchange: WriteExchang
     return { events: [] };
   }
   const { patient } = write;
-  const changed = (appointment: Appointment): Confirmation => ({
-    events: [{ kind: 'appointment', patientId: patient.id, appointment }],
+  const changed = (appointment: Appointment, assignment?: Assignment): Confirmation => ({
+    events: [{ kind: 'appointment', patientId: patient.id, appointment, ...(assignment && { assignment }) }],
+    values: valuesOfEffect(write, appointment),
+    appointment,
   });
   switch (write.kind) {
     case 'book': {
@@ -95,7 +122,11 @@ async function perform(adapter: HisAdapter, write: Write, exchange: WriteExchang
       // Completing this move would cancel the patient's only appointment.
       if (booked.id === write.replaces?.id)
         throw new HisError('unknown', 'the HIS answered with the appointment that is being moved');
-      return changed(booked);
+      const [session, time] = [visitTimeOf(write.slot), visitTimeOf(booked)];
+      const hasOwnTime = session.startWallMs !== time.startWallMs || session.endWallMs !== time.endWallMs;
+      // A cancellation sends the number back as the HIS has written it.
+      const own = { ...time, ...present({ queueNumber: booked.queueNumber }) };
+      return changed(booked, session.isPeriod === true && hasOwnTime ? { session, time: own } : undefined);
     }
     case 'confirm':
       await supported(adapter.confirm?.(patient, write.appointment, exchange));
@@ -201,11 +232,14 @@ export class WriteOutbox {
   /**
    * Marks a write as done if the patient's data shows its effect.
    * @param deadline For asking the HIS. Without it, only the index is read.
+   * @returns Undefined if the outcome is still unknown.
    */
-  async reconcile(stored: StoredWrite, deadline?: Deadline): Promise<boolean> {
-    if (!(await this.#hasTakenEffect(stored.write, deadline))) return false;
-    await this.#complete(stored, { state: 'done' }, []);
-    return true;
+  async reconcile(stored: StoredWrite, deadline?: Deadline): Promise<Outcome | undefined> {
+    const confirmation = await this.#findConfirmation(stored.write, deadline);
+    if (confirmation === undefined) return undefined;
+    const values = valuesOfEffect(stored.write, confirmation.appointment);
+    await this.#complete(stored, { state: 'done', values }, confirmation);
+    return { outcome: 'done', values };
   }
 
   /** Starts no further write, and waits until the outcomes of those in progress are recorded. */
@@ -239,13 +273,16 @@ export class WriteOutbox {
       link.write((exchange) => perform(link.adapter, write, { ...exchange, writeId: entry.id })),
     );
     const ended = sent.then(
-      ({ events, values = {} }): [Ending, readonly HisEvent[]] => [{ state: 'done', values }, events],
-      (error: unknown): [Ending, readonly HisEvent[]] => [
+      (confirmation): [Ending, Confirmation] => [
+        { state: 'done', values: confirmation.values ?? {} },
+        confirmation,
+      ],
+      (error: unknown): [Ending, Confirmation] => [
         decideEnding(error, entry, deadline !== undefined, Math.floor(clock.wallMs())),
-        [],
+        { events: [] },
       ],
     );
-    const recorded = ended.then(([ending, events]) => this.#record(claimed, ending, events));
+    const recorded = ended.then(([ending, confirmation]) => this.#record(claimed, ending, confirmation));
     this.#attempts.add(recorded);
     void recorded.finally(() => this.#attempts.delete(recorded));
     const [ending] = await ended;
@@ -265,20 +302,21 @@ export class WriteOutbox {
       throw new HisError('refused', 'the appointment is known only from a loaded file; change it in the HIS');
     if (deadline === undefined) return;
     if (write.kind === 'book') {
-      const isBooked = await this.#hasTakenEffect(write, undefined).catch((error: unknown) => {
+      const held = await this.#listAppointments(write, undefined).catch((error: unknown) => {
         throw new HisError('notSent', `cannot read the appointments: ${describeErrorChain(error)}`);
       });
-      if (isBooked) throw new HisError('refused', 'the patient has this appointment already');
+      if (held.some((one) => isOpen(one) && one.id !== write.replaces?.id && isSameVisit(one, write.slot)))
+        throw new HisError('refused', 'the patient has this appointment already');
     }
     if (deadline.leftMs < SEND_MS_MIN)
       throw new HisError('notSent', 'the store was too slow to send the request in time');
   }
 
   /** Never rejects. If the outcome cannot be recorded, the claim expires and the write becomes a dead letter. */
-  async #record(claimed: StoredWrite, ending: Ending, events: readonly HisEvent[]): Promise<void> {
+  async #record(claimed: StoredWrite, ending: Ending, confirmation: Confirmation): Promise<void> {
     for (let attempt = 1; ; attempt += 1) {
       try {
-        if (ending.state === 'done') await this.#complete(claimed, ending, events);
+        if (ending.state === 'done') await this.#complete(claimed, ending, confirmation);
         else await this.#parts.table.end(claimed, ending, []);
         return;
       } catch (error) {
@@ -293,13 +331,16 @@ export class WriteOutbox {
   }
 
   /** The patient is notified before the write is marked as done, so that a node that fails in between loses no notice. */
-  async #complete(stored: StoredWrite, ending: Ending, events: readonly HisEvent[]): Promise<void> {
+  async #complete(stored: StoredWrite, ending: Ending, { events, appointment }: Confirmation): Promise<void> {
     const { table, writer, patientMessages } = this.#parts;
     const { entry, write } = stored;
-    if (isAppointmentWrite(write) && (write.kind === 'book' || write.isSilent !== true)) {
-      const { startWallMs } = write.kind === 'book' ? write.slot : write.appointment;
+    if (
+      appointment !== undefined &&
+      isAppointmentWrite(write) &&
+      (write.kind === 'book' || write.isSilent !== true)
+    ) {
       const kind = 'replaces' in write ? 'move' : write.kind;
-      await patientMessages.sendChange(write.patient.phones ?? [], `change ${entry.id}`, kind, startWallMs);
+      await patientMessages.sendChange(write.patient.phones ?? [], `change ${entry.id}`, kind, appointment);
     }
     await table.end(stored, ending, [...writer.planAnswer(events), ...this.#planAfterBooking(stored)]);
     if ('replaces' in write) this.wake();
@@ -325,21 +366,33 @@ export class WriteOutbox {
     return [count, table.planAdd(cancellation)];
   }
 
-  async #hasTakenEffect(write: Write, deadline: Deadline | undefined): Promise<boolean> {
-    const { keys, directory } = this.#parts;
+  async #findConfirmation(write: Write, deadline: Deadline | undefined): Promise<Confirmation | undefined> {
+    const { clock, timeZone } = this.#context;
     if (write.kind === 'register') {
-      const { patients } = await directory.findByNumber(write.newPatient.phone, deadline);
-      return patients.some(({ patient }) => patient.idNumber === write.newPatient.idNumber);
+      const { patients } = await this.#parts.directory.findByNumber(write.newPatient.phone, deadline);
+      return patients.some(({ patient }) => patient.idNumber === write.newPatient.idNumber)
+        ? { events: [] }
+        : undefined;
     }
-    if (!isAppointmentWrite(write)) return false;
-    // The patient was never told of a slot that has begun meanwhile, and still needs the old appointment.
-    if ('replaces' in write && write.slot.startWallMs <= this.#context.clock.wallMs()) return false;
+    if (!isAppointmentWrite(write)) return undefined;
+    const appointment = findEffect(write, await this.#listAppointments(write, deadline), timeZone);
+    if (appointment === undefined) return undefined;
+    // The patient was never told of a time that has passed meanwhile, and still needs the old appointment.
+    if ('replaces' in write && bookableUntil(appointment) <= clock.wallMs()) return undefined;
+    return { events: [], appointment };
+  }
+
+  async #listAppointments(
+    write: AppointmentWrite,
+    deadline: Deadline | undefined,
+  ): Promise<readonly Appointment[]> {
+    const { keys, directory } = this.#parts;
     const patient = await directory.latest.find(keys.patientRef(write.patient.id));
-    if (patient === undefined) return false;
+    if (patient === undefined) return [];
     const items = await (deadline === undefined
       ? directory.latest.listItems(patient, 'appointment')
       : (await directory.listItems(patient, 'appointment', deadline)).items);
-    return items.some(({ item }) => showsEffect(write, item));
+    return items.map(({ item }) => item);
   }
 
   /** Waits for the process that holds the claim. That process may be dead, so the HIS's own data counts as well. */
@@ -351,7 +404,8 @@ export class WriteOutbox {
       if (outcome !== undefined) return outcome;
       // A later booking of the same slot must not complete a move that was given up.
       if (entry.state === 'discarded' && 'replaces' in stored.write) break;
-      if (await this.reconcile(stored, deadline.less(FOLLOW_INTERVAL_MS))) return { outcome: 'done', values };
+      const shown = await this.reconcile(stored, deadline.less(FOLLOW_INTERVAL_MS));
+      if (shown !== undefined) return shown;
       if (entry.state !== 'sending' || deadline.leftMs < FOLLOW_INTERVAL_MS) break;
       await this.#context.clock.sleep(FOLLOW_INTERVAL_MS);
       stored = await this.#parts.table.find(entry.id);

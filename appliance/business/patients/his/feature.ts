@@ -68,6 +68,7 @@ const RECONCILE_PAUSE_MS = 60_000;
 export class HisFeature implements Feature {
   readonly parts: HisParts;
   readonly #context: FeatureContext;
+  readonly #patientMessages: PatientMessagesPort;
   readonly #configs: InterfaceConfigs;
   readonly #keys: IndexKeys;
   readonly #ingest: IndexIngest;
@@ -89,6 +90,7 @@ export class HisFeature implements Feature {
 
   constructor(context: FeatureContext, options: HisOptions, { patientMessages, readConsentPdf }: Parts) {
     this.#context = context;
+    this.#patientMessages = patientMessages;
     this.#configs = new InterfaceConfigs(context);
     this.#numberPlan = new NumberPlanSource(context.store);
     const keys = new IndexKeys(() => {
@@ -248,7 +250,9 @@ export class HisFeature implements Feature {
       testInterface: async ({ config }) => links.test(await configs.complete(config)),
       sampleInterface: async ({ config, ...request }) => {
         const { takeSample } = await import('../connectors/mapped/sample.js');
-        return takeSample(await configs.complete(config, request.index), request, this.#context);
+        return takeSample(await configs.complete(config, request.index), request, this.#context, (visit) =>
+          this.#patientMessages.previewBooking(visit),
+        );
       },
       testInterfaces: async () => {
         await configs.load();

@@ -9,6 +9,7 @@ import type { ItemKind } from './index-writer.js';
 import { fullIdOf, type Booking } from './match-appointment.js';
 import { joinHistories, reportOf } from './report-history.js';
 import { allPhonesOf, patientOf, type PatientRecord } from './update-patient.js';
+import { settleTime } from './stored-time.js';
 
 export interface IndexedPatient {
   readonly ref: string;
@@ -176,10 +177,8 @@ export class IndexReader {
         kind === 'report' && own.length > 1
           ? reportOf(own.map((row) => readReportHistory(this.#dataKey, row)).reduce(joinHistories))
           : fields;
-      const defaults = kind === 'appointment' ? { status: 'booked' } : {};
       const item: object = present({
-        ...defaults,
-        ...joined,
+        ...(kind === 'appointment' ? { status: 'booked', ...settleTime(fields) } : joined),
         ...(latest.ref === textRef ? {} : { text: '' }),
       });
       return {

@@ -42,6 +42,7 @@ import {
   updatePatient,
   type PatientRecord,
 } from './update-patient.js';
+import { anchorTime } from './stored-time.js';
 
 export type ItemKind = 'appointment' | 'report' | 'medication';
 
@@ -163,7 +164,10 @@ function itemOf(event: ItemEvent): {
     const { appointment } = event;
     // The name and the ID are replaced together, so that they never belong to two doctors.
     const item = appointment.doctor === undefined ? appointment : { doctorId: '', ...appointment };
-    return { item, wallMs: appointment.startWallMs };
+    return {
+      item: { ...item, ...anchorTime(appointment, event.assignment) },
+      wallMs: appointment.startWallMs,
+    };
   }
   if (event.kind === 'encounter')
     return { item: event.encounter, wallMs: event.encounter.endWallMs ?? event.encounter.startWallMs };

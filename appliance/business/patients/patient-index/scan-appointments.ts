@@ -6,10 +6,11 @@ import type { ResultRows } from '#cluster/store/result-rows.js';
 import type { DataContext } from '../../base/context.js';
 import { present } from '../connectors/records.js';
 import { decryptFields } from './index-rows.js';
+import { settleTime } from './stored-time.js';
 
 export type ScannedAppointment = Pick<
   Appointment,
-  'startWallMs' | 'status' | 'department' | 'doctor' | 'doctorId'
+  'startWallMs' | 'endWallMs' | 'isPeriod' | 'status' | 'department' | 'doctor' | 'doctorId'
 > & {
   readonly patientRef: string;
 };
@@ -18,7 +19,9 @@ export type ScannedAppointment = Pick<
 const PAGE_ROWS = 1000;
 const PAGE = `SELECT rowid AS position, patient_ref, json_patch('{}', json_object('startWallMs', fields ->> 'startWallMs',
     'status', fields ->> 'status', 'department', fields ->> 'department', 'doctor', fields ->> 'doctor',
-    'doctorId', fields ->> 'doctorId')) AS fields /* string */
+    'doctorId', fields ->> 'doctorId', 'isPeriod', fields ->> 'isPeriod', 'periodOfWallMs', fields ->> 'periodOfWallMs',
+    'endWallMs', iif(fields ->> 'isPeriod' IS NULL, NULL, fields ->> 'endWallMs'), 'assignment', fields ->> 'assignment',
+    'queueNumber', fields ->> 'queueNumber', 'numberOfWallMs', fields ->> 'numberOfWallMs')) AS fields /* string */
   FROM his_items INDEXED BY his_items_appointments
   WHERE kind = 'appointment' AND day = ? AND rowid > ? ORDER BY rowid LIMIT ?`;
 
@@ -33,7 +36,7 @@ export async function scanAppointments(
       const rows: ResultRows<typeof PAGE> = await store.readLatest([PAGE, day, position, PAGE_ROWS]);
       const opened = openGenuine(rows, (row) => ({
         row,
-        fields: present(decryptFields(dataKey, 'his_items.fields', row) as Partial<Appointment>),
+        fields: present(settleTime(decryptFields(dataKey, 'his_items.fields', row)) as Partial<Appointment>),
       }));
       for (const { row, fields } of opened) {
         const { startWallMs = NaN, status = 'booked' } = fields;

@@ -10,6 +10,8 @@ export const UNAVAILABLE: FlowAnswer = { kind: 'answered', exit: 'unavailable' }
 /** An appointment, slot or report, reduced to what a flow may speak or act on. */
 export interface ListedItem {
   readonly wallMs: number;
+  /** Only for a period. */
+  readonly endWallMs?: number | undefined;
   readonly fields: Variables;
 }
 
@@ -34,6 +36,20 @@ export function answerWrite({ outcome }: WriteResult): FlowAnswer {
   return outcome === 'unknown' ? UNAVAILABLE : { kind: 'answered', exit: outcome };
 }
 
+export function variablesOf(
+  name: ItemList['name'],
+  { wallMs, endWallMs, fields }: ListedItem,
+  localTimeOf: (wallMs: number) => LocalTime,
+): Variables {
+  const timeOf = (atWallMs: number): string => {
+    const { minutes } = localTimeOf(atWallMs);
+    return [Math.floor(minutes / 60), minutes % 60].map((part) => String(part).padStart(2, '0')).join(':');
+  };
+  const time = endWallMs === undefined ? timeOf(wallMs) : `${timeOf(wallMs)}-${timeOf(endWallMs)}`;
+  const all = { ...fields, date: localTimeOf(wallMs).date, time };
+  return Object.fromEntries(Object.entries(all).map(([field, value]) => [`${name}.${field}`, value]));
+}
+
 /**
  * Selects an item. The position is kept as a time and a rank among the items with that time, because the list changes
  * when the caller cancels or books one.
@@ -52,11 +68,6 @@ export function answerLookup(
   const [order = -Infinity, rank = 0] = previous?.[`${name}.position`]?.split(' ').map(Number) ?? [];
   const item = ranked.find((one) => one.order > order || (one.order === order && one.rank > rank));
   if (item === undefined) return { kind: 'answered', exit: 'none' };
-  const { date, minutes } = localTimeOf(item.wallMs);
-  const time = [Math.floor(minutes / 60), minutes % 60]
-    .map((part) => String(part).padStart(2, '0'))
-    .join(':');
-  const fields = { ...item.fields, date, time, position: `${String(item.order)} ${String(item.rank)}` };
-  const variables = Object.entries(fields).map(([field, value]) => [`${name}.${field}`, value] as const);
-  return { kind: 'answered', exit: 'found', variables: Object.fromEntries(variables) };
+  const fields = { ...item.fields, position: `${String(item.order)} ${String(item.rank)}` };
+  return { kind: 'answered', exit: 'found', variables: variablesOf(name, { ...item, fields }, localTimeOf) };
 }

@@ -14,10 +14,16 @@ export interface VisitTime {
   readonly queueNumber?: string;
 }
 
+/** What the HIS has answered to the booking of a session. Its lists often repeat only the session. */
+export interface Assignment {
+  readonly session: VisitTime;
+  readonly time: VisitTime;
+}
+
 /** A patient who books by phone or chat has yet to travel to the hospital. */
 const TRAVEL_MS = 30 * MINUTE_MS;
 /** A number goes into messages that no person approves, so it must not be able to hold a link or a phone number. */
-const QUEUE_NUMBER = /^第?([\p{L}]{0,3}-?\d{1,5})号?$/u;
+const QUEUE_NUMBER = /^第?(\p{L}{0,3}-?\d{1,5})号?$/u;
 
 /** Returns the last moment at which the patient may come. Until then, an appointment is upcoming. */
 export function lastArrivalOf({ startWallMs, endWallMs = startWallMs, isPeriod }: VisitTime): number {

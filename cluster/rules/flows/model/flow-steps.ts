@@ -10,9 +10,14 @@ export const INTENT_EXIT = 'intent:';
 /** Set from the start: the caller's number (empty if withheld) and the dialled number. */
 export const CALL_VARIABLES = ['caller', 'dialled'] as const;
 
-/** Dates are `2026-11-26` and times `08:30`. `report.status` is `ready` or `pending`. */
-const APPOINTMENT = ['appointment.date', 'appointment.time', 'appointment.department'];
-const SLOT = ['slot.date', 'slot.time', 'slot.department'];
+/** Dates are `2026-11-26` and times `08:30` or `08:00-12:00`. `report.status` is `ready` or `pending`. */
+const APPOINTMENT = [
+  'appointment.date',
+  'appointment.time',
+  'appointment.department',
+  'appointment.queueNumber',
+];
+const SLOT = ['slot.date', 'slot.time', 'slot.department', 'slot.fee', 'slot.queueNumber'];
 const REPORT = ['report.date', 'report.status'];
 
 const LOOKUP = ['found', 'none', 'unavailable'];

@@ -68,7 +68,9 @@ function toSegment(kind: Exclude<SayPart['kind'], 'prompt'>, value: string): Spe
   if (kind === 'date') return { kind, date: value };
   if (kind === 'time') return { kind, time: value };
   if (kind === 'digits') return { kind, digits: value };
-  return kind === 'number' ? { kind, value: Number(value) } : { kind, text: value };
+  if (kind !== 'number') return { kind, text: value };
+  // An unknown fee must not be read as 0.
+  return value === '' ? { kind: 'text', text: '' } : { kind, value: Number(value) };
 }
 
 function leave(to: FlowDestination): FlowAction {

@@ -82,6 +82,12 @@ export const TEMPLATES = {
   },
   patientIs: { zh: '就诊人：{name}。', en: 'Patient: {name}.' },
   readBackBook: { zh: '为您预约：\n{visit}。', en: 'I will book:\n{visit}.' },
+  fee: { zh: '挂号费{yuan}元。', en: 'The fee is {yuan} yuan.' },
+  queueNumber: { zh: '就诊序号：{number}。', en: 'Your queue number is {number}.' },
+  clash: {
+    zh: '请注意，这个时间您还有另一个预约。',
+    en: 'Please note that you have another appointment at that time.',
+  },
   isAdditional: {
     zh: '这是新增预约，已有的预约不变。',
     en: 'This is a new appointment. Any existing one stays.',

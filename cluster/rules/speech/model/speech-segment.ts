@@ -5,9 +5,9 @@ export type SpeechLanguage = 'zh' | 'en';
 export type ValueSegment =
   /** A local date as `YYYY-MM-DD`, spoken as month, day and weekday. */
   | { readonly kind: 'date'; readonly date: string }
-  /** A local time as `HH:MM`. */
+  /** A local time as `HH:MM`, or a period as `HH:MM-HH:MM`. */
   | { readonly kind: 'time'; readonly time: string }
-  /** A count from 0 to 9999. Any other number is read digit by digit. */
+  /** A count or an amount from 0 to 9999, with up to two decimals. Any other number is read digit by digit. */
   | { readonly kind: 'number'; readonly value: number }
   /** Read one by one, in groups. */
   | { readonly kind: 'digits'; readonly digits: string }

@@ -28,7 +28,7 @@ export const ENGLISH_WORDS: readonly string[] = [
   ...Array.from({ length: 31 }, (_, index) => ordinal(index + 1)),
   ...MONTHS,
   ...WEEKDAYS,
-  ...['hundred', 'thousand', 'oh', 'a.m.', 'p.m.'],
+  ...['hundred', 'thousand', 'oh', 'a.m.', 'p.m.', 'to', 'point'],
 ];
 
 function dateWords(text: string, language: SpeechLanguage): string | undefined {
@@ -57,6 +57,12 @@ function timeWords(text: string, language: SpeechLanguage): string | undefined {
   return [String(hour % 12 || 12), ...minutes, hour < 12 ? 'a.m.' : 'p.m.'].join(' ');
 }
 
+function periodWords(text: string, language: SpeechLanguage): string | undefined {
+  const times = text.split('-').map((time) => timeWords(time, language));
+  if (times.length > 2 || times.includes(undefined)) return undefined;
+  return times.join(language === 'zh' ? ' 到 ' : ' to ');
+}
+
 /** Reads digits in groups of four from the end, as phone numbers are read. 1 is 幺, because 一 sounds like 七. */
 export function digitWords(text: string, language: SpeechLanguage): string {
   const groups = text.replace(/\D/g, '').split(/(?=(?:\d{4})+$)/);
@@ -67,6 +73,11 @@ export function digitWords(text: string, language: SpeechLanguage): string {
 }
 
 function numberWords(value: number, language: SpeechLanguage): string {
+  const [, whole, fraction] = /^(\d{1,4})\.(\d\d?)$/.exec(String(value)) ?? [];
+  if (fraction !== undefined)
+    return language === 'zh'
+      ? `${chineseNumber(Number(whole))}点${fraction.replaceAll(/\d/g, (digit) => CHINESE_DIGITS.charAt(Number(digit)))}`
+      : `${numberWords(Number(whole), language)} point ${digitWords(fraction, language)}`;
   if (!Number.isInteger(value) || value < 0 || value > CARDINAL_MAX)
     return digitWords(String(value), language);
   if (language === 'zh') return chineseCount(value);
@@ -87,7 +98,7 @@ export function valueWords(segment: ValueSegment, language: SpeechLanguage): str
     case 'date':
       return dateWords(segment.date, language) ?? digitWords(segment.date, language);
     case 'time':
-      return timeWords(segment.time, language) ?? digitWords(segment.time, language);
+      return periodWords(segment.time, language) ?? digitWords(segment.time, language);
     case 'number':
       return numberWords(segment.value, language);
     case 'digits':

@@ -59,6 +59,16 @@ export const messages = {
   'desk.confirm.move': { en: 'Move for {name}', zh: '为 {name} 改约' },
   'desk.confirm.cancel': { en: 'Cancel for {name}', zh: '为 {name} 取消预约' },
   'desk.readBack': { en: 'Read the name and the time back to the caller.', zh: '请向来电人复述姓名和时间。' },
+  'desk.placesLeft': { en: '{count} left', zh: '余 {count} 号' },
+  'desk.clash': { en: 'Clash', zh: '时间冲突' },
+  'desk.clashesWith': {
+    en: 'The patient has another appointment at this time. Point it out before confirming.',
+    zh: '患者在该时间另有预约，确认前请先告知。',
+  },
+  'desk.assigned': {
+    en: 'Tell the caller what the HIS has assigned: {details}',
+    zh: '请告知来电人 HIS 的安排：{details}',
+  },
   'desk.done.book': { en: 'Booked: {time}', zh: '预约成功：{time}' },
   'desk.done.move': { en: 'Moved to {time}', zh: '改约成功：{time}' },
   'desk.done.cancel': { en: 'Cancelled: {time}', zh: '已取消：{time}' },

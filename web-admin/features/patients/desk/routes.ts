@@ -20,8 +20,9 @@ import { badField } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { findResidentId, isValidResidentId } from '#cluster/base/written-text.js';
 import type { Referenced } from '#cluster/contracts/business.js';
-import { CHANGE_OUTCOMES } from '#cluster/contracts/desk.js';
+import { CHANGE_OUTCOMES, type ChangeResult } from '#cluster/contracts/desk.js';
 import type { Slot } from '#cluster/contracts/patient.js';
+import { visitTimeOf } from '#cluster/rules/appointments/model/visit-time.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { callParams } from '../../telephony/calls/schemas.js';
 import { getAnsweredCall } from '../screen-pop/call-access.js';
@@ -42,13 +43,19 @@ const fromWallMs = Type.Optional(
 );
 
 function visitOf(visit: Referenced<Slot>, showsDetails: boolean): Visit {
-  const { department, doctor = '', location = '' }: Partial<Slot> = showsDetails ? visit : {};
+  const { department, doctor = '', location = '', doctorGrade }: Partial<Slot> = showsDetails ? visit : {};
+  const { endWallMs, feeYuan, placesLeft } = visit;
   return {
     ref: visit.ref,
-    startWallMs: visit.startWallMs,
+    ...visitTimeOf(visit),
+    ...(endWallMs !== undefined && { endWallMs }),
     department: department?.name ?? '',
     doctor,
     location,
+    ...(doctorGrade !== undefined && { doctorGrade }),
+    // Compared with the public list of sessions, these would identify a withheld clinic.
+    ...(showsDetails && feeYuan !== undefined && { feeYuan }),
+    ...(showsDetails && placesLeft !== undefined && { placesLeft }),
   };
 }
 
@@ -174,6 +181,8 @@ export const routes = {
         departmentCode: clinicName,
         doctor: clinicName,
         fromWallMs,
+        /** Leaves out the sessions that are under way at `fromWallMs`, which the previous page has shown. */
+        isNextPage: Type.Optional(flag),
         /** Replaces `departmentCode` with the department of an appointment that is to be moved. */
         moved: Type.Optional(
           Type.Object(
@@ -187,8 +196,12 @@ export const routes = {
     response: frozen(Type.Object({ slots: Type.Array(Visit), hasMore: Type.Boolean() })),
     async handle({ parts, clock, commands, callers, account, params, body }) {
       const call = await getAnsweredCall(parts, account, params.callId);
-      const { moved, fromWallMs = nowOf(clock), ...clinic } = body;
-      const period = { fromWallMs, toWallMs: fromWallMs + SEARCH_DAYS * DAY_MS };
+      const { moved, fromWallMs = nowOf(clock), isNextPage = false, ...clinic } = body;
+      const period = {
+        fromWallMs,
+        toWallMs: fromWallMs + SEARCH_DAYS * DAY_MS,
+        ...(isNextPage && { firstStartWallMs: fromWallMs }),
+      };
       const find = async (filter: typeof clinic, showsDetails: boolean) => {
         const { slots, hasMore } = await commands.ask('business', 'findSlots', { ...filter, ...period });
         return { slots: slots.map((slot) => visitOf(slot, showsDetails)), hasMore };
@@ -223,6 +236,8 @@ export const routes = {
     ),
     response: Type.Object({
       outcome: Type.Enum([...CHANGE_OUTCOMES]),
+      /** What the HIS has booked, if it has a queue number or differs from the slot. Its `ref` is empty. */
+      assigned: Type.Optional(Visit),
       disposition: nullable(Type.String({ description: 'The code that the settings give this change.' })),
     }),
     async handle({ parts, context, callers, account, params, body, audit }) {
@@ -242,12 +257,21 @@ export const routes = {
         },
       });
       const channel = call.conversation?.channel ?? 'call';
-      const { outcome } = await business('changeAppointment', { ...body, callId, patientRef, channel }).catch(
-        asUnknown,
-      );
+      const { outcome, assigned }: ChangeResult = await business('changeAppointment', {
+        ...body,
+        callId,
+        patientRef,
+        channel,
+      }).catch(asUnknown);
       const isDone = outcome === 'done';
       audit('appointmentChanged', callId, { ...detail, hisOutcome: outcome }, isDone ? 'done' : 'failed');
-      return { outcome, disposition: isDone ? await fillInDisposition(parts, call, change) : null };
+      // The caller has chosen the clinic of a new booking.
+      const showsDetails = confirmed.showsDetails || change === 'book';
+      return {
+        outcome,
+        ...(assigned && { assigned: visitOf({ ...assigned, ref: '' }, showsDetails) }),
+        disposition: isDone ? await fillInDisposition(parts, call, change) : null,
+      };
     },
   }),
   'DELETE /api/calls/:callId/desk/patients/:patientRef/changes/:id': route({

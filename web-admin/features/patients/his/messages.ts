@@ -424,6 +424,7 @@ export const messages = {
   },
   'mapping.path': { en: 'Column or path', zh: '列名或路径' },
   'mapping.examples': { en: 'Masked values', zh: '脱敏后的值' },
+  'mapping.sms': { en: 'SMS after booking', zh: '预约成功短信' },
   'mapping.leftOut': { en: 'This record is left out.', zh: '该记录将被跳过。' },
   'mapping.unusable': { en: 'Cannot be read: {label}', zh: '无法读取：{label}' },
   'mapping.import': { en: 'Import a profile', zh: '导入映射方案' },

@@ -75,6 +75,7 @@ export const Sample = frozen(
           }),
         ),
         unusable: Type.Array(Type.String()),
+        sms: Type.Optional(Type.String()),
         problem: nullable(Type.String()),
       }),
     ),

@@ -23,6 +23,7 @@ export const messages = {
   'patient.asOfMinutes': { en: 'Updated {count} min ago', zh: '{count} 分钟前更新' },
   'patient.asOfHours': { en: 'Updated {count} hours ago', zh: '{count} 小时前更新' },
   'patient.asOfDays': { en: 'Updated {count} days ago', zh: '{count} 天前更新' },
+  'patient.queueNumber': { en: 'No. {queueNumber}', zh: '就诊序号 {queueNumber}' },
   'patient.appointments': { en: 'Appointments', zh: '预约' },
   'patient.reports': { en: 'Reports', zh: '检查检验报告' },
   'patient.contacts': { en: 'Earlier contacts', zh: '历史联系记录' },

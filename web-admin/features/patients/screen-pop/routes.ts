@@ -17,6 +17,7 @@ import { ContactView, NoteDraft, NoteView } from '#appliance/business/patients/s
 import { dayOf } from '#cluster/base/calendar.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
+import { visitTimeOf } from '#cluster/rules/appointments/model/visit-time.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { getHistory } from '../../telephony/calls/routes.js';
 import { callParams, contactParams } from '../../telephony/calls/schemas.js';
@@ -30,9 +31,9 @@ import { patientParams, PopView, reference, type CardView, type PatientSummary }
 function cardViewOf(card: PatientCard, patient: PatientSummary, access: CardView['access']): CardView {
   return {
     patient,
-    appointments: card.appointments.map(({ ref, startWallMs, department, doctor = '', status }) => ({
+    appointments: card.appointments.map(({ ref, department, doctor = '', status, ...time }) => ({
       ref,
-      startWallMs,
+      ...visitTimeOf(time),
       department: department?.name ?? '',
       doctor,
       status,

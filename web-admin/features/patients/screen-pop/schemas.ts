@@ -1,6 +1,7 @@
 /** Shared schemas for the screen pop. */
 import Type, { type Static } from 'typebox';
 import { frozen, nullable, strict, text, type Frozen } from '#appliance/business/base/schemas.js';
+import { visitTime } from '#appliance/business/patients/appointments/schemas.js';
 import { RiskWarning } from '#appliance/business/patients/screen-pop/schemas.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { callParams } from '../../telephony/calls/schemas.js';
@@ -47,7 +48,7 @@ const CardView = Type.Object({
   appointments: Type.Array(
     Type.Object({
       ref: Type.String(),
-      startWallMs: Type.Number(),
+      ...visitTime,
       department: Type.String(),
       doctor: Type.String(),
       status: Type.String({ description: 'requested, booked, confirmed, cancelled, noShow or fulfilled' }),

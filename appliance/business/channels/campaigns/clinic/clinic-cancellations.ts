@@ -1,6 +1,6 @@
 /** Finds the sessions and the patients of a clinic cancellation, and starts its campaign (docs/adr/0082). */
 import { randomBytes } from 'node:crypto';
-import { dateTimeText, dayOf, instantOf, isDay, periodOf } from '#cluster/base/calendar.js';
+import { dayOf, instantOf, isDay, periodOf } from '#cluster/base/calendar.js';
 import type { Handlers, ParamsOf } from '#cluster/base/contract.js';
 import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
@@ -14,11 +14,12 @@ import type {
 } from '#cluster/contracts/clinic-cancellations.js';
 import type { Appointment } from '#cluster/contracts/patient.js';
 import { isMobileNumber } from '#cluster/rules/sms/model/sms-text.js';
+import { wordVisitTime } from '#cluster/rules/appointments/model/visit-time.js';
 import { businessErrors } from '../../../errors.js';
 import type { PatientSchedule } from '../../../patients/access/outreach-index.js';
 import { isOpen, present } from '../../../patients/connectors/records.js';
 import { NOTICE_TEMPLATE } from '../../sms/model/abilities.js';
-import { planSms, writeDate } from '../campaign-messages.js';
+import { planSms } from '../campaign-messages.js';
 import type { CampaignParts } from '../campaign-parts.js';
 import type { StoredCampaign, StoredSession } from '../campaign-store.js';
 import {
@@ -31,6 +32,7 @@ import { openPatientTicket } from '../patient-tickets.js';
 import { planResult, type Contact, type Recipient } from '../recipient-store.js';
 import {
   hasDoctor,
+  isInPart,
   matchSession,
   needsRestart,
   NOTICE_ATTEMPTS,
@@ -93,7 +95,9 @@ export class ClinicCancellations {
     if (session === undefined || Math.abs(now - lastWallMs) < ENROL_INTERVAL_MS || !(await his.isReady()))
       return;
     const known = { toWallMs: session.toWallMs, wallMs: lastWallMs - CHANGE_MARGIN_MS };
-    const schedules = await this.#listSchedules(await his.listWithAppointments(session, known));
+    const schedules = await this.#listSchedules(
+      await his.listWithAppointments(this.#sinceMidnight(session), known),
+    );
     const [notices, cancelled] = await Promise.all([
       listRecipientsOf(this.#parts, [id], ...schedules),
       campaigns.listCancelledSessions(session.fromWallMs),
@@ -148,7 +152,7 @@ export class ClinicCancellations {
     const noonWallMs = instantOf(`${day} 12:00:00`, this.#parts.timeZone);
     const sessions = new Map<string, ClinicSession>();
     for (const appointment of await this.#parts.his.scanAppointments(period)) {
-      const { department, doctor = '', doctorId = '', startWallMs, status } = appointment;
+      const { department, doctor = '', doctorId = '', status } = appointment;
       if (!isOpen({ status }) && status !== 'cancelled') continue;
       const { code: departmentCode = '', name: departmentName = departmentCode } = department ?? {};
       const key = JSON.stringify([departmentCode, doctorId, doctorId === '' ? doctor : '']);
@@ -160,8 +164,12 @@ export class ClinicCancellations {
         morning: 0,
         afternoon: 0,
       };
-      const part = startWallMs < noonWallMs ? 'morning' : 'afternoon';
-      sessions.set(key, { ...known, doctor: known.doctor || doctor, [part]: known[part] + 1 });
+      sessions.set(key, {
+        ...known,
+        doctor: known.doctor || doctor,
+        morning: known.morning + Number(isInPart(appointment, period.fromWallMs, noonWallMs)),
+        afternoon: known.afternoon + Number(isInPart(appointment, noonWallMs, period.toWallMs)),
+      });
     }
     const orderOf = (one: ClinicSession): string => [one.departmentCode, one.doctor, one.doctorId].join(' ');
     return [...sessions.values()].toSorted((a, b) => orderOf(a).localeCompare(orderOf(b), 'zh'));
@@ -223,13 +231,19 @@ export class ClinicCancellations {
     return affected;
   }
 
+  /** The appointments of an afternoon include those in a whole-day session, which begins in the morning. */
+  #sinceMidnight({ fromWallMs, toWallMs }: CancelledSession) {
+    const { timeZone } = this.#parts;
+    return { fromWallMs: instantOf(`${dayOf(fromWallMs, timeZone)} 00:00:00`, timeZone), toWallMs };
+  }
+
   /** Earliest first. */
   async #listAffected(
     session: CancelledSession,
     cancelled: readonly StoredSession[],
   ): Promise<readonly Affected[]> {
     // After a merge of two patients, a row may hold only the time. The schedule joins it with the rest.
-    const candidates = (await this.#parts.his.scanAppointments(session)).filter(
+    const candidates = (await this.#parts.his.scanAppointments(this.#sinceMidnight(session))).filter(
       (one) => matchSession(session, one) !== 'no' || one.department === undefined,
     );
     const affected: Affected[] = [];
@@ -278,10 +292,9 @@ export class ClinicCancellations {
             ...slot,
           }) !== 'no',
       );
-      const day = dayOf(slot.startWallMs, timeZone);
-      const time = dateTimeText(slot.startWallMs, timeZone).slice(11, 16);
+      const { day, time, text } = wordVisitTime(slot, timeZone);
       const halfDay = `${day} ${String(time < '12')}`;
-      if (!isCancelled && !offers.has(halfDay)) offers.set(halfDay, `${writeDate(day)} ${time}`);
+      if (!isCancelled && !offers.has(halfDay)) offers.set(halfDay, text);
     }
     return [...offers.values()].slice(0, OFFERS_MAX);
   }

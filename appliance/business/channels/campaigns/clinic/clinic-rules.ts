@@ -2,11 +2,12 @@
  * The decisions of a clinic cancellation. It has one recipient for each appointment, whose channel moves from SMS to an
  * automated call to an agent, so an appointment cannot have two outcomes. Pure.
  */
-import { MINUTE_MS } from '#cluster/base/durations.js';
+import { HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import type { CampaignSettings, CancelledSession } from '#cluster/contracts/campaigns.js';
 import type { Appointment, Slot } from '#cluster/contracts/patient.js';
 import type { RecipientResult } from '#cluster/schema/campaign-states.js';
 import { isMobileNumber } from '#cluster/rules/sms/model/sms-text.js';
+import { lastArrivalOf, type VisitTime } from '#cluster/rules/appointments/model/visit-time.js';
 import { isOpen } from '../../../patients/connectors/records.js';
 import { NOTICE_PROMPT } from '../../sms/model/abilities.js';
 import type { Recipient } from '../recipient-store.js';
@@ -30,15 +31,25 @@ type Doctor = Pick<Slot, 'doctor' | 'doctorId'>;
 
 export const hasDoctor = ({ doctor = '', doctorId = '' }: Doctor): boolean => doctor + doctorId !== '';
 
+/** A morning session that ends at 12:30 is not part of the afternoon, but a whole-day session is. */
+const OVERRUN_MS = 2 * HOUR_MS;
+
+export function isInPart(visit: VisitTime, fromWallMs: number, toWallMs: number): boolean {
+  const { startWallMs } = visit;
+  return (
+    startWallMs < toWallMs && (startWallMs >= fromWallMs || lastArrivalOf(visit) > fromWallMs + OVERRUN_MS)
+  );
+}
+
 /**
  * @returns `maybe` if the clinic and the time match and the doctor cannot be compared: one side names none, or only one
  *   side has an ID for the name that both have. Only a user can then decide.
  */
 export function matchSession(
   session: CancelledSession,
-  { startWallMs, department, doctor = '', doctorId = '' }: Omit<Slot, 'id'>,
+  { department, doctor = '', doctorId = '', ...time }: Omit<Slot, 'id'>,
 ): 'yes' | 'maybe' | 'no' {
-  const isInPeriod = startWallMs >= session.fromWallMs && startWallMs < session.toWallMs;
+  const isInPeriod = isInPart(time, session.fromWallMs, session.toWallMs);
   if (!isInPeriod || (department?.code ?? '') !== session.departmentCode) return 'no';
   const { doctorId: sessionId } = session;
   if (sessionId === undefined) return doctor === session.doctor ? 'yes' : 'no';

@@ -3,6 +3,7 @@ import { dayOf } from '#cluster/base/calendar.js';
 import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import type { ChangeOutcome } from '#cluster/contracts/desk.js';
 import type { Appointment, Slot } from '#cluster/contracts/patient.js';
+import { lastArrivalOf } from '#cluster/rules/appointments/model/visit-time.js';
 import type { SelfServiceLimits } from '../schemas.js';
 
 export type SelfChangeOutcome = ChangeOutcome | 'tooMany';
@@ -44,7 +45,7 @@ export function findBookingLimit(
   open: readonly Slot[],
   { limits, isMove, nowWallMs, timeZone }: Rules,
 ): 'duplicate' | 'tooMany' | undefined {
-  const upcoming = open.filter(({ startWallMs }) => startWallMs > nowWallMs);
+  const upcoming = open.filter((one) => lastArrivalOf(one) > nowWallMs);
   const day = dayOf(slot.startWallMs, timeZone);
   const isSameSession = ({ department, startWallMs }: Slot): boolean =>
     department !== undefined &&
@@ -69,7 +70,8 @@ function decideFate(
   const statuses = found.map(({ item }) => item.status);
   if (statuses.includes('noShow')) return 'noShow';
   if (statuses.length > 0 && statuses.every((status) => status === 'cancelled')) return 'cancelled';
-  if (booking.startWallMs <= nowWallMs) return 'past';
+  if (Math.max(booking.startWallMs, ...found.map(({ item }) => lastArrivalOf(item))) <= nowWallMs)
+    return 'past';
   return statuses.length === 0 && isComplete && booking.wallMs < nowWallMs - PENDING_MS
     ? 'cancelled'
     : 'upcoming';

@@ -4,6 +4,7 @@ import type { Clinic } from '#cluster/contracts/desk.js';
 import type { HisDepartment } from '#cluster/contracts/patient.js';
 import type { Line } from '#cluster/rules/speech/model/assistant-templates.js';
 import type { Intent, Understanding, When } from '#cluster/rules/assistant/model/understanding.js';
+import type { VisitTime } from '#cluster/rules/appointments/model/visit-time.js';
 import type { SelfChangeOutcome } from '../../access/model/booking-limits.js';
 
 /** A free slot or an appointment, in the site's time zone. */
@@ -13,6 +14,13 @@ export interface Visit {
   readonly date: string;
   /** `HH:MM` */
   readonly time: string;
+  /** `HH:MM`. Only for a period, such as a half-day session. */
+  readonly endTime?: string | undefined;
+  /** The same time as instants, with the duration of a visit that is no period. */
+  readonly span?: VisitTime;
+  readonly queueNumber?: string | undefined;
+  readonly feeYuan?: number | undefined;
+  readonly doctorGrade?: string | undefined;
   readonly clinic?: HisDepartment | undefined;
   readonly doctor?: string | undefined;
   readonly location?: string | undefined;
@@ -57,7 +65,13 @@ export interface Task {
   /** Slots that the HIS has refused but may still list. */
   readonly refused?: readonly Omit<Visit, 'ref'>[];
   /** The patient who is named in the read-back. It grants nothing: patient access compares it with its own record. */
-  readonly patient?: { readonly ref: string; readonly name: string | undefined } | undefined;
+  readonly patient?:
+    | {
+        readonly ref: string;
+        readonly name: string | undefined;
+        readonly upcoming?: readonly (VisitTime & { readonly ref: string })[];
+      }
+    | undefined;
 }
 
 /** A write, exactly as it has been read back. */
@@ -204,7 +218,8 @@ export type Result =
       readonly intent: Intent;
       readonly titles: readonly { readonly id: string; readonly title: string }[];
     }
-  | { readonly kind: 'written'; readonly outcome: SelfChangeOutcome }
+  /** `booked` is what the HIS has assigned, if that is not exactly the slot. */
+  | { readonly kind: 'written'; readonly outcome: SelfChangeOutcome; readonly booked?: Visit }
   | { readonly kind: 'notWritten'; readonly input: Input };
 
 export interface Transition {

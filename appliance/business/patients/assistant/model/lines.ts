@@ -41,15 +41,18 @@ export function nameValue(text: string | undefined): readonly ValueSegment[] {
 export function visitValue({
   date,
   time,
+  endTime,
   clinic,
   doctor,
+  doctorGrade,
   location,
 }: Omit<Visit, 'ref'>): readonly ValueSegment[] {
   return [
     { kind: 'date', date },
-    { kind: 'time', time },
+    { kind: 'time', time: endTime === undefined ? time : `${time}-${endTime}` },
     ...textValue(clinic?.name),
     ...nameValue(doctor),
+    ...textValue(doctorGrade),
     ...textValue(location),
   ];
 }

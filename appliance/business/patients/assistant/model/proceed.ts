@@ -17,6 +17,7 @@ import {
   startOption,
 } from './questions.js';
 import { isBookable, planSearch, planSearchBeyond, SEARCH_DAYS } from './slot-choice.js';
+import { tellFee, warnOfClash } from './visit-lines.js';
 
 /** No patient needs more in one contact. */
 const HIS_REQUESTS_MAX = 20;
@@ -95,7 +96,8 @@ function readBack(state: DialogueState, task: Task): Transition {
       : line('readBackMove', { old, visit });
   // Words such as 挪到周二 correct a booking, although the patient may have meant an existing appointment.
   const warning = appointment === undefined ? [line('isAdditional')] : [];
-  const lines = [...namePatient(task), change, ...warning, line('askConfirm')];
+  const notes = slot === undefined ? [] : [...tellFee(slot), ...warnOfClash(slot, task)];
+  const lines = [...namePatient(task), change, ...notes, ...warning, line('askConfirm')];
   // The reader cannot notice every request for another patient, so each read-back offers the way to one.
   const options = [{ kind: 'confirm' }, { kind: 'decline' }, { kind: 'otherPatient' }] as const;
   const asked = ask(state, 'confirm', lines, options).state;

@@ -1,5 +1,4 @@
 /** Continues the dialogue with the result of an effect. Pure. */
-import type { SelfChangeOutcome } from '../../access/model/booking-limits.js';
 import type { Beyond, DialogueState, Result, Task, Transition, Visit, World } from './dialogue-types.js';
 import { line, textValue, visitValue } from './lines.js';
 import { askIdentity, fillOption, identify, placeOf, proceed, searchSlots } from './proceed.js';
@@ -15,6 +14,7 @@ import {
   say,
 } from './questions.js';
 import { isAt, rankSlots, shiftWhen } from './slot-choice.js';
+import { tellFee, tellQueueNumber, warnOfClash } from './visit-lines.js';
 
 type ResultOf<Kind extends Result['kind']> = Extract<Result, { readonly kind: Kind }>;
 
@@ -138,7 +138,10 @@ function tell(
 ): Transition {
   const items =
     found.kind === 'appointments'
-      ? found.appointments.map((one) => line('item', { item: visitValue(one) }))
+      ? found.appointments.flatMap((one) => [
+          line('item', { item: visitValue(one) }),
+          ...tellQueueNumber(one),
+        ])
       : found.reports.map(({ date, isReady }) =>
           line(isReady ? 'reportReady' : 'reportPending', { date: [{ kind: 'date', date }] }),
         );
@@ -153,17 +156,30 @@ function tell(
   return finish(say(state, ...lines), world);
 }
 
-function tellOutcome(state: DialogueState, task: Task, outcome: SelfChangeOutcome, world: World): Transition {
+function tellOutcome(
+  state: DialogueState,
+  task: Task,
+  { outcome, booked }: ResultOf<'written'>,
+  world: World,
+): Transition {
   const { slot, appointment } = state.question.proposal ?? {};
-  const visit = slot ?? appointment;
+  const visit = booked ?? slot ?? appointment;
   const changed = {
     ...state,
-    changes: [...state.changes, { slot, appointment, isConfirmed: outcome === 'done' }],
+    changes: [...state.changes, { slot: booked ?? slot, appointment, isConfirmed: outcome === 'done' }],
   };
   if (visit === undefined || outcome === 'unknown') return handOver(changed, 'notConfirmed');
   if (outcome === 'done') {
     const template = slot === undefined ? 'cancelled' : appointment === undefined ? 'booked' : 'moved';
-    return finish(say(changed, line(template, { visit: visitValue(visit) })), world);
+    const notes =
+      booked === undefined
+        ? []
+        : [
+            ...tellQueueNumber(booked),
+            ...(booked.feeYuan === slot?.feeYuan ? [] : tellFee(booked)),
+            ...warnOfClash(booked, task),
+          ];
+    return finish(say(changed, line(template, { visit: visitValue(visit) }), ...notes), world);
   }
   if (outcome === 'tooMany') return handOver(state, 'tooManyAppointments');
   if (outcome === 'duplicate') {
@@ -236,6 +252,6 @@ export function continueWith(
         ? tell(state, task, result, world)
         : chooseAppointment(state, task, result.appointments, world);
     case 'written':
-      return tellOutcome(state, task, result.outcome, world);
+      return tellOutcome(state, task, result, world);
   }
 }

@@ -9,7 +9,7 @@ import { isOpen, present, readDeath, readDemographics, REPORT_LENGTH_MAX, shorte
 import type { MappedRecord } from './mapped-record.js';
 import { findWrittenTime } from './written-time.js';
 
-type Times = Pick<Slot, 'startWallMs' | 'endWallMs'>;
+type Times = Pick<Slot, 'startWallMs' | 'endWallMs' | 'isPeriod'>;
 
 /** The words, and the codes of HL7 v2 and v3. Numeric codes differ between vendors, and need a translation. */
 const INPATIENT = /^(住院|inpatient|I|IMP)$/i;
@@ -58,7 +58,7 @@ function findTimes(record: MappedRecord, slotDay?: string): Times | undefined {
   if (!start.hasTime) record.fail('start', 'has no time of day');
   const endWallMs = record.findTime('end', start.day)?.wallMs ?? start.endWallMs;
   if (endWallMs !== undefined && endWallMs < start.wallMs) record.fail('end', 'is before the start');
-  return { startWallMs: start.wallMs, ...present({ endWallMs }) };
+  return { startWallMs: start.wallMs, ...(endWallMs !== undefined && { endWallMs, isPeriod: true }) };
 }
 
 const getTimes = (record: MappedRecord): Times => findTimes(record) ?? record.fail('start', 'is empty');
@@ -84,14 +84,14 @@ export function readSlot(record: MappedRecord): Slot | undefined {
 }
 
 export function readBooking(record: MappedRecord, slot: Slot): Appointment {
-  const { placesLeft, startWallMs, endWallMs, ...offered } = slot;
+  const { placesLeft, startWallMs, endWallMs, isPeriod, ...offered } = slot;
   const assigned = findTimes(record, dayOf(startWallMs, record.context.timeZone));
   const visit = readVisit(record);
   const { doctorId, doctorGrade, ...withoutDoctor } = offered;
   return {
     ...((visit.doctor ?? slot.doctor) === slot.doctor ? offered : withoutDoctor),
     ...visit,
-    ...(assigned ?? { startWallMs, ...present({ endWallMs }) }),
+    ...(assigned ?? { startWallMs, ...present({ endWallMs, isPeriod }) }),
     status: 'booked',
   };
 }

@@ -3,8 +3,10 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import type { MappingSample, SampleRecord, SampleRequest } from '#cluster/contracts/his-sample.js';
 import { isList, OPERATIONS } from '#cluster/schema/his-catalogue.js';
 import type { InterfaceConfig, MappedConfig, MappedOperation } from '#cluster/schema/interfaces.js';
+import type { Appointment } from '#cluster/contracts/patient.js';
+import { visitTimeOf, type VisitTime } from '#cluster/rules/appointments/model/visit-time.js';
 import { EntryError, HisError, type AdapterContext, type Tally } from '../his-adapter.js';
-import { present } from '../records.js';
+import { isOpen, present } from '../records.js';
 import { createTransport } from './mapped-adapter.js';
 import { MappedRecord } from './mapped-record.js';
 import { parsePushed } from './pushed-message.js';
@@ -18,6 +20,10 @@ import {
 } from './read-records.js';
 import { textAt, type Item } from './transport.js';
 
+type PreviewSms = (visit: VisitTime) => Promise<string>;
+
+/** Stands for the queue number until the SMS is written, because any column could be mapped to that field. */
+const NUMBER_MARK = 'QN99999';
 const RECORDS_MAX = 5;
 const EXAMINED_MAX = 50;
 const PATHS_MAX = 100;
@@ -60,15 +66,33 @@ function show(name: string, value: unknown): SampleRecord['values'] {
   return [{ name, text: COMPUTED.test(name) ? text : mask(text) }];
 }
 
-function describeRecord(item: Item, operation: MappedOperation, timeZone: string): SampleRecord {
+async function findSms(
+  read: Partial<Appointment> & { readonly appointment?: Partial<Appointment> },
+  previewSms: PreviewSms,
+): Promise<string | undefined> {
+  const { startWallMs, status = 'booked', ...rest } = read.appointment ?? read;
+  if (startWallMs === undefined || !isOpen({ status })) return undefined;
+  const { queueNumber, ...time } = visitTimeOf({ ...rest, startWallMs });
+  if (queueNumber === undefined) return previewSms(time);
+  return (await previewSms({ ...time, queueNumber: NUMBER_MARK })).replaceAll(NUMBER_MARK, mask(queueNumber));
+}
+
+async function describeRecord(
+  item: Item,
+  operation: MappedOperation,
+  timeZone: string,
+  previewSms: PreviewSms,
+): Promise<SampleRecord> {
   const unusable: string[] = [];
   const tally: Tally = (kind, location) =>
     unusable.push(location ?? `${operation.name}.${kind === 'death' ? 'deceased' : kind}`);
   const record = new MappedRecord(item, operation, { timeZone, tally });
   const { mode, record: kind = '' } = OPERATIONS[operation.name];
   try {
-    const read = mode === 'query' ? QUERY_READERS[kind]?.(record) : readEvents(record).at(-1);
-    return { values: show('', read ?? {}), unusable, problem: null };
+    const read: object | undefined =
+      mode === 'query' ? QUERY_READERS[kind]?.(record) : readEvents(record).at(-1);
+    const sms = await findSms(read ?? {}, previewSms);
+    return { values: show('', read ?? {}), unusable, ...present({ sms }), problem: null };
   } catch (error) {
     if (!(error instanceof HisError)) throw error;
     return {
@@ -108,6 +132,7 @@ export async function takeSample(
   config: InterfaceConfig,
   { index, input = '' }: Omit<SampleRequest, 'config'>,
   context: AdapterContext,
+  previewSms: PreviewSms,
 ): Promise<MappingSample> {
   const failed = (problem: string): MappingSample => ({ count: 0, paths: [], records: [], problem });
   if (!('operations' in config)) return failed('this kind of interface has no mapping');
@@ -119,7 +144,11 @@ export async function takeSample(
     return {
       count: items.length,
       paths: describePaths(items.slice(0, EXAMINED_MAX)),
-      records: items.slice(0, RECORDS_MAX).map((item) => describeRecord(item, operation, context.timeZone)),
+      records: await Promise.all(
+        items
+          .slice(0, RECORDS_MAX)
+          .map((item) => describeRecord(item, operation, context.timeZone, previewSms)),
+      ),
       problem: null,
     };
   } catch (error) {

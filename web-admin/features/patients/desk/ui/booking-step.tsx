@@ -3,7 +3,9 @@ import { useQueryClient } from '@tanstack/react-query';
 import { Button, Flex } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { DeskPatient, DeskView, Visit } from '#appliance/business/patients/appointments/schemas.ts';
+import { DAY_MS } from '#cluster/base/durations.ts';
 import type { ChangeOutcome } from '#cluster/contracts/desk.ts';
+import { isClash } from '#cluster/rules/appointments/model/visit-time.ts';
 import { useAction, useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
@@ -11,7 +13,7 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { dispositionKey, useFilledDisposition } from './filled-disposition.tsx';
 import { SlotFinder } from './slot-finder.tsx';
-import { useVisitTime, VisitText } from './visit-text.tsx';
+import { listClashes, useVisitDetails, useVisitTime, VisitText } from './visit-text.tsx';
 
 interface StepProps {
   readonly callId: string;
@@ -27,8 +29,12 @@ interface Change {
   readonly moved?: Visit | undefined;
 }
 
-interface Result extends Change {
+interface Answer {
   readonly outcome: ChangeOutcome;
+  readonly assigned?: Visit | undefined;
+}
+
+interface Result extends Change, Answer {
   /** The appointments that the patient had before the change. */
   readonly earlierRefs: readonly string[];
 }
@@ -37,20 +43,35 @@ interface Result extends Change {
 function settle(result: Result, { appointments, isStale }: DeskPatient): Result {
   const { kind, visit, earlierRefs, outcome } = result;
   if (outcome !== 'unknown' || isStale) return result;
-  const isShown =
-    kind === 'cancel'
-      ? appointments.every(({ ref }) => ref !== visit.ref)
-      : appointments.some(
-          ({ ref, startWallMs }) => startWallMs === visit.startWallMs && !earlierRefs.includes(ref),
-        );
-  return isShown ? { ...result, outcome: 'done' } : result;
+  if (kind === 'cancel')
+    return appointments.some(({ ref }) => ref === visit.ref) ? result : { ...result, outcome: 'done' };
+  // The HIS may have assigned another time of that day.
+  const isBooked = (one: Visit): boolean =>
+    (one.department === '' || visit.department === '' || one.department === visit.department) &&
+    (isClash(one, visit) ||
+      (one.doctor === visit.doctor && Math.abs(one.startWallMs - visit.startWallMs) < DAY_MS / 2));
+  const assigned = appointments.find((one) => !earlierRefs.includes(one.ref) && isBooked(one));
+  return assigned === undefined ? result : { ...result, outcome: 'done', assigned };
 }
 
-function ResultNotice({ result: { kind, visit, outcome } }: { readonly result: Result }): ReactNode {
+function ResultNotice({
+  result: { kind, visit, outcome, assigned },
+}: {
+  readonly result: Result;
+}): ReactNode {
   const t = useTexts();
   const timeOf = useVisitTime();
-  if (outcome === 'done')
-    return <Notice type="success" title={t(`desk.done.${kind}`, { time: timeOf(visit.startWallMs) })} />;
+  const detailsOf = useVisitDetails();
+  if (outcome === 'done') {
+    const details = assigned && [detailsOf(assigned), assigned.location].filter(Boolean).join(' · ');
+    return (
+      <Notice
+        type="success"
+        title={t(`desk.done.${kind}`, { time: timeOf(assigned ?? visit) })}
+        description={details && t('desk.assigned', { details })}
+      />
+    );
+  }
   const text = kind === 'cancel' && outcome === 'refused' ? 'cancelRefused' : outcome;
   return <Notice type="warning" title={t(`deskOutcome.${text}`)} />;
 }
@@ -69,7 +90,10 @@ function OpenChanges({ callId, patient, reload }: StepProps): ReactNode {
     <Notice
       key={id}
       type={state === 'sending' ? 'info' : 'warning'}
-      title={t(`deskState.${state}`, { change: t(`appointmentChange.${kind}`), time: timeOf(startWallMs) })}
+      title={t(`deskState.${state}`, {
+        change: t(`appointmentChange.${kind}`),
+        time: timeOf({ startWallMs }),
+      })}
       description={
         canDismiss && (
           <SmallButton loading={isBusy} onClick={() => dismiss(id)}>
@@ -83,8 +107,8 @@ function OpenChanges({ callId, patient, reload }: StepProps): ReactNode {
 
 interface ConfirmationProps extends Omit<StepProps, 'reload'> {
   readonly change: Change;
-  /** @param outcome Undefined if the agent has gone back. */
-  readonly close: (outcome?: ChangeOutcome) => void;
+  /** @param answer Undefined if the agent has gone back. */
+  readonly close: (answer?: Answer) => void;
 }
 
 function Confirmation({ callId, patient, change, close }: ConfirmationProps): ReactNode {
@@ -93,13 +117,14 @@ function Confirmation({ callId, patient, change, close }: ConfirmationProps): Re
   const { isBusy, notice, send } = useSubmission();
   const [requestKey] = useState(() => crypto.randomUUID());
   const { kind, visit, moved } = change;
-  const submit = async (): Promise<ChangeOutcome> => {
+  const clashes = kind === 'cancel' ? [] : listClashes(visit, patient.appointments, moved);
+  const submit = async (): Promise<Answer> => {
     const refs =
       kind === 'cancel'
         ? { appointmentRef: visit.ref }
         : { slotRef: visit.ref, ...(moved && { appointmentRef: moved.ref }) };
     try {
-      const { outcome, disposition } = await callApi(
+      const { disposition, ...answer } = await callApi(
         'POST /api/calls/:callId/desk/patients/:patientRef/changes',
         {
           params: { callId, patientRef: patient.ref },
@@ -107,10 +132,10 @@ function Confirmation({ callId, patient, change, close }: ConfirmationProps): Re
         },
       );
       if (disposition !== null) client.setQueryData(dispositionKey(callId), disposition);
-      return outcome;
+      return answer;
     } catch (error) {
       // The node may have failed after it has sent the request.
-      if (toApiError(error).body.retryable) return 'unknown';
+      if (toApiError(error).body.retryable) return { outcome: 'unknown' };
       throw error;
     }
   };
@@ -132,6 +157,15 @@ function Confirmation({ callId, patient, change, close }: ConfirmationProps): Re
         <VisitText visit={visit} />
       </b>
       <p className="hint">{[visit.location, t('desk.readBack')].filter(Boolean).join(' · ')}</p>
+      {clashes.length > 0 && (
+        <Notice
+          type="warning"
+          title={t('desk.clashesWith')}
+          description={clashes.map((one) => (
+            <VisitText key={one.ref} visit={one} />
+          ))}
+        />
+      )}
       {notice}
       <Flex wrap gap={8}>
         <Button
@@ -165,11 +199,11 @@ export function BookingStep({ view, ...step }: StepProps & { readonly view: Desk
     setMoved(nextMoved);
     setChange(next);
   };
-  const close = (outcome?: ChangeOutcome): void => {
+  const close = (answer?: Answer): void => {
     setChange(undefined);
-    if (change === undefined || outcome === undefined) return;
-    setResult({ ...change, outcome, earlierRefs: patient.appointments.map(({ ref }) => ref) });
-    if (outcome === 'done' || outcome === 'unknown') setMoved(undefined);
+    if (change === undefined || answer === undefined) return;
+    setResult({ ...change, ...answer, earlierRefs: patient.appointments.map(({ ref }) => ref) });
+    if (answer.outcome === 'done' || answer.outcome === 'unknown') setMoved(undefined);
     reload();
   };
   const isExplained = result?.outcome === 'unknown' && patient.openChanges.length > 0;
@@ -187,7 +221,7 @@ export function BookingStep({ view, ...step }: StepProps & { readonly view: Desk
           {patient.appointments.length === 0 && <li className="hint">{t('desk.noAppointments')}</li>}
           {patient.appointments.map((visit) => (
             <li key={visit.ref}>
-              <VisitText visit={visit} />
+              <VisitText visit={visit} hasClash={listClashes(visit, patient.appointments).length > 0} />
               {view.canBook && view.canCancel && (
                 <SmallButton onClick={() => begin(undefined, visit)}>{t('desk.move')}</SmallButton>
               )}
@@ -200,7 +234,7 @@ export function BookingStep({ view, ...step }: StepProps & { readonly view: Desk
       )}
       {change === undefined && moved !== undefined && (
         <Flex justify="space-between" gap={8}>
-          <b>{t('desk.moving', { time: timeOf(moved.startWallMs) })}</b>
+          <b>{t('desk.moving', { time: timeOf(moved) })}</b>
           <SmallButton onClick={() => setMoved(undefined)}>{t('desk.back')}</SmallButton>
         </Flex>
       )}

@@ -24,7 +24,7 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { useSuggestion } from '../../specialties/ui/suggestion.tsx';
 import { parseSearch } from '../model/typed-search.ts';
-import { useVisitTime, VisitText } from './visit-text.tsx';
+import { listClashes, useVisitTime, VisitText } from './visit-text.tsx';
 
 const CLINICS_SHOWN = 4;
 
@@ -83,10 +83,11 @@ interface SlotListProps {
   readonly id: string;
   readonly slots: readonly Visit[];
   readonly active: number;
+  readonly hasClash: (slot: Visit) => boolean;
   readonly choose: (slot: Visit) => void;
 }
 
-function SlotList({ id, slots, active, choose }: SlotListProps): ReactNode {
+function SlotList({ id, slots, active, hasClash, choose }: SlotListProps): ReactNode {
   const { t } = useTranslator();
   useEffect(() => {
     document.getElementById(`${id}-${String(active)}`)?.scrollIntoView({ block: 'nearest' });
@@ -101,7 +102,7 @@ function SlotList({ id, slots, active, choose }: SlotListProps): ReactNode {
           aria-selected={index === active}
           onClick={() => choose(slot)}
         >
-          <VisitText visit={slot} />
+          <VisitText visit={slot} hasClash={hasClash(slot)} />
         </li>
       ))}
     </ul>
@@ -112,6 +113,7 @@ function SlotList({ id, slots, active, choose }: SlotListProps): ReactNode {
 interface Choice {
   readonly clinic?: Clinic;
   readonly fromWallMs?: number;
+  readonly isNextPage?: true;
   readonly index?: number;
 }
 
@@ -139,6 +141,7 @@ export function SlotFinder({ callId, patient, moved, isHidden, choose }: SlotFin
       ...(clinic && { departmentCode: clinic.department.code }),
       ...(clinic?.doctor !== undefined && { doctor: clinic.doctor }),
       ...(fromWallMs !== undefined && { fromWallMs }),
+      ...(choice.isNextPage && { isNextPage: true }),
       ...(moved && { moved: { patientRef: patient.ref, appointmentRef: moved.ref } }),
     },
     enabled: !hasNoClinic,
@@ -198,7 +201,7 @@ export function SlotFinder({ callId, patient, moved, isHidden, choose }: SlotFin
           </SmallButton>
         ))}
         {fromWallMs !== undefined && (
-          <span className="hint">{t('desk.from', { time: timeOf(fromWallMs) })}</span>
+          <span className="hint">{t('desk.from', { time: timeOf({ startWallMs: fromWallMs }) })}</span>
         )}
       </Flex>
       <div className="desk-results" tabIndex={0}>
@@ -217,13 +220,24 @@ export function SlotFinder({ callId, patient, moved, isHidden, choose }: SlotFin
           <QueryResult query={query} isEmpty={() => slots.length === 0} emptyText={t('desk.noSlots')}>
             {({ hasMore }) => (
               <>
-                <SlotList id={id} slots={slots} active={active} choose={choose} />
+                <SlotList
+                  id={id}
+                  slots={slots}
+                  active={active}
+                  hasClash={(slot) => listClashes(slot, patient.appointments, moved).length > 0}
+                  choose={choose}
+                />
                 {hasMore && (
                   <SmallButton
                     type="link"
                     onClick={() => {
                       const [first = 0, last = 0] = [slots[0]?.startWallMs, slots.at(-1)?.startWallMs];
-                      setChoice({ ...choice, index: 0, fromWallMs: Math.max(last, first + 1) });
+                      setChoice({
+                        ...choice,
+                        index: 0,
+                        fromWallMs: Math.max(last, first + 1),
+                        isNextPage: true,
+                      });
                     }}
                   >
                     {t('desk.later')}

@@ -1,25 +1,56 @@
+import { Tag } from 'antd';
 import type { ReactNode } from 'react';
 import type { Visit } from '#appliance/business/patients/appointments/schemas.ts';
 import { localeTimeText } from '#cluster/base/calendar.ts';
+import { isClash, wordVisitTime, type VisitTime } from '#cluster/rules/appointments/model/visit-time.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 
-/** Returns a formatter for times such as `03-12 Fri 08:30`. Callers think in days of the week. */
-export function useVisitTime(): (wallMs: number) => string {
-  const { minute, language } = useTranslator();
+/** Returns a formatter for times such as `03-12 Fri 08:30` and `03-12 Fri 08:00-12:00`. Callers think in days of the week. */
+export function useVisitTime(): (visit: VisitTime) => string {
+  const { language } = useTranslator();
   const { zone } = useSite().settings;
-  return (wallMs) =>
-    minute(wallMs)
-      .slice(5)
-      .replace(' ', ` ${localeTimeText(wallMs, zone, language, { weekday: 'short' })} `);
+  return (visit) => {
+    const { day, time } = wordVisitTime(visit, zone);
+    return `${day.slice(5)} ${localeTimeText(visit.startWallMs, zone, language, { weekday: 'short' })} ${time}`;
+  };
 }
 
-export function VisitText({ visit }: { readonly visit: Visit }): ReactNode {
-  const timeOf = useVisitTime();
+/** Returns a formatter for everything but the time and the room. */
+export function useVisitDetails(): (visit: Visit) => string {
+  const { t } = useTranslator();
+  return ({ department, doctor, doctorGrade, feeYuan, placesLeft, queueNumber }) =>
+    [
+      department,
+      doctor,
+      doctorGrade,
+      feeYuan !== undefined && `¥${feeYuan.toFixed(Number.isInteger(feeYuan) ? 0 : 2)}`,
+      placesLeft !== undefined && t('desk.placesLeft', { count: placesLeft }),
+      queueNumber !== undefined && t('patient.queueNumber', { queueNumber }),
+    ]
+      .filter(Boolean)
+      .join(' · ');
+}
+
+/** @param moved The appointment that the visit replaces. */
+export function listClashes(visit: Visit, appointments: readonly Visit[], moved?: Visit): readonly Visit[] {
+  return appointments.filter((one) => one.ref !== visit.ref && one.ref !== moved?.ref && isClash(one, visit));
+}
+
+export function VisitText({
+  visit,
+  hasClash = false,
+}: {
+  readonly visit: Visit;
+  readonly hasClash?: boolean;
+}): ReactNode {
+  const { t } = useTranslator();
+  const [timeOf, detailsOf] = [useVisitTime(), useVisitDetails()];
   return (
-    <>
-      <time>{timeOf(visit.startWallMs)}</time>
-      <span className="desk-clinic">{[visit.department, visit.doctor].filter(Boolean).join(' · ')}</span>
-    </>
+    <span className="desk-visit-text">
+      <time>{timeOf(visit)}</time>
+      {hasClash && <Tag color="orange">{t('desk.clash')}</Tag>}
+      <span className="desk-clinic">{detailsOf(visit)}</span>
+    </span>
   );
 }

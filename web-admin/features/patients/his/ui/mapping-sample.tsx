@@ -114,7 +114,7 @@ export function SampleRecords({
   };
   return (
     <ol className="sample-records">
-      {sample.records.map(({ values, unusable, problem }, index) => (
+      {sample.records.map(({ values, unusable, problem, sms }, index) => (
         <li key={index} className="gap-below">
           <Space wrap size={[16, 0]}>
             {values.map(({ name: member, text, wallMs }) => {
@@ -136,6 +136,11 @@ export function SampleRecords({
             ))}
             {problem !== null && <span className="hint">{problem}</span>}
           </Space>
+          {sms !== undefined && (
+            <div>
+              <span className="hint">{t('mapping.sms')}</span> <span lang="zh-CN">{sms}</span>
+            </div>
+          )}
         </li>
       ))}
     </ol>

@@ -1,6 +1,7 @@
 /** The patient card. It only displays what it is given, so any page can use it. */
 import { Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { lastArrivalOf } from '#cluster/rules/appointments/model/visit-time.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTimeOfDay } from '#web-admin/ui/clock.ts';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
@@ -84,7 +85,7 @@ function DataAge({ asOfWallMs }: Pick<CardView, 'asOfWallMs'>): ReactNode {
 function inOrderOfInterest(appointments: CardView['appointments'], nowMs: number): CardView['appointments'] {
   const latestFirst = appointments.toSorted((a, b) => b.startWallMs - a.startWallMs);
   const upcoming = latestFirst.filter(
-    ({ startWallMs, status }) => startWallMs >= nowMs && status !== 'cancelled' && status !== 'requested',
+    ({ status, ...time }) => lastArrivalOf(time) >= nowMs && status !== 'cancelled' && status !== 'requested',
   );
   return [...upcoming.toReversed(), ...latestFirst.filter((one) => !upcoming.includes(one))];
 }
@@ -123,10 +124,17 @@ export function PatientCard({ card, openReport, children }: PatientCardProps): R
       <PatientSection
         title={t('patient.appointments')}
         rows={inOrderOfInterest(appointments, nodeNowMs()).map(
-          ({ ref, startWallMs, department, doctor, status }) => (
+          ({ ref, startWallMs, endWallMs, queueNumber, department, doctor, status }) => (
             <li key={ref}>
-              <time>{minute(startWallMs)}</time>
-              <span>{[department, doctor].filter(Boolean).join(' · ')}</span>
+              <time>
+                {minute(startWallMs)}
+                {endWallMs !== undefined && `-${minute(endWallMs).slice(-5)}`}
+              </time>
+              <span>
+                {[department, doctor, queueNumber && t('patient.queueNumber', { queueNumber })]
+                  .filter(Boolean)
+                  .join(' · ')}
+              </span>
               <Tag color={COLOURS[status] ?? 'default'}>{codeText(t, 'appointmentStatus', status)}</Tag>
             </li>
           ),

@@ -26,6 +26,7 @@ export function useVariableOptions(): { value: string; label: string }[] {
 function readingOf(variable: string): SayPart {
   const [, field] = variable.split('.');
   if (field === undefined) return { kind: 'digits', variable };
+  if (field === 'fee') return { kind: 'number', variable };
   return { kind: field === 'date' || field === 'time' ? field : 'name', variable };
 }
 

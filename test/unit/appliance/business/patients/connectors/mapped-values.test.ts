@@ -17,7 +17,11 @@ import { assert, spec, type TestContext } from '#test/support/spec.js';
 const PATIENT = { id: 'P1' };
 const PHONE = '13911110001';
 const at = (time: string): number => Date.parse(`2027-01-02T${time}+08:00`);
-const period = (start: string, end: string) => ({ startWallMs: at(start), endWallMs: at(end) });
+const period = (start: string, end: string) => ({
+  startWallMs: at(start),
+  endWallMs: at(end),
+  isPeriod: true,
+});
 const DAY = { fromWallMs: at('00:00'), toWallMs: at('24:00') };
 const same = (names: string) => Object.fromEntries(names.split(' ').map((name) => [name, name]));
 const ok = (data: unknown): Reply => ({ body: { code: 200, msg: '成功', data } });
@@ -313,6 +317,7 @@ spec('a mapped JSON service', (it) => {
         parseInterface({ ...config, operations: [{ itemsPath: '$.data', ...operation }] }, [], 0),
         { index: 0, input: PHONE },
         createContext(),
+        () => Promise.reject(new Error('a patient has no SMS')),
       );
     const [draft, finished] = [await sample({ ...FIND, fields: {} }), await sample(FIND)];
     assert.equal(
