@@ -1,5 +1,6 @@
 /** Operates the appointment desk by keyboard, against an in-memory panel, a business process and the demo HIS. */
 import { join } from 'node:path';
+import { addDays, dayOf } from '#cluster/base/calendar.js';
 import { FakeClock, RealClock } from '#cluster/base/clock.js';
 import { Store } from '#cluster/store/store.js';
 import { addDemoBookings } from '#ops/tooling/lab/demo/bookings.js';
@@ -14,6 +15,7 @@ import {
   serveDeskCall,
   startDemoHis,
 } from '#test/support/business/desk-scene.js';
+import { ORTHOPAEDICS, SessionHis, sessionOn } from '#test/support/his/session-his.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -210,6 +212,34 @@ spec('appointment desk in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await see('.desk .ant-alert-warning', '请勿重复办理');
     await screenshot('desk-unknown');
     assert.is(changes().length, sent + 1);
+  });
+
+  it("shows a session's fee and a clash, and then the time that the HIS has assigned", async (t) => {
+    const { pages, nodes, store, show } = scene;
+    const [his, day] = [new SessionHis(), addDays(dayOf(Date.now(), 'Asia/Shanghai'), 2)];
+    his.patients = [{ id: CALLER.id, phones: CALLER.phones[0]! }];
+    his.sessions = [sessionOn(day), sessionOn(day, { id: 'S2', period: '13:30-17:00' })];
+    his.appointments = [
+      sessionOn(day, { ...ORTHOPAEDICS, id: 'X1', patient: CALLER.id, status: 1, period: '10:45' }),
+    ];
+    // The unknown booking above would block this one.
+    await store.execute([['DELETE FROM his_outbox']], 5000);
+    await nodes.a.panel('removeInterface', { id: 'his', by: 'test' });
+    await addDeskInterface(nodes, await his.listen(t));
+    await pages.setLanguage('zh');
+    await show('talking');
+    await see('button[aria-keyshortcuts="Alt+A"]:enabled');
+    await press('Alt+A');
+    await see('.desk-finder input:focus');
+    await see(CHOSEN, /08:00-12:00时间冲突.*主任医师 · ¥37 · 余 20 号/);
+    await press('Enter');
+    await see('.desk-confirmation .ant-alert-warning', /另有预约.*10:45骨科/);
+    await see('.desk-confirmation button:focus');
+    await press('Enter');
+    await see('.desk .ant-alert-success', /10:30-11:00.*就诊序号 18/);
+    await see('.desk-appointments li', '10:30-11:00时间冲突');
+    await screenshot('desk-session');
+    assert.equal(await findViolations(pages.page), []);
   });
 
   it('charts the bookings by channel for a supervisor', async () => {

@@ -121,6 +121,7 @@ spec('mapping a HIS in the panel', { deadlineMs: 120_000 }, (it, before) => {
       .fill(v3Message(10, v3Appointment('A1', 'active', '2027-01-02 08:00-08:30')));
     await page.getByRole('button', { name: 'Try with a sample' }).first().click();
     await page.getByText('End 2027-01-02 08:30').waitFor();
+    await page.getByText('SMS after booking 您1月2日 08:00-08:30').waitFor();
     await shoot('push-en');
     const [download] = await Promise.all([page.waitForEvent('download'), click('Export the profile')]);
     const exported = readFileSync(await download.path(), 'utf8');

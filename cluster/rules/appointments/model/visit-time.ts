@@ -22,8 +22,8 @@ export interface Assignment {
 
 /** A patient who books by phone or chat has yet to travel to the hospital. */
 const TRAVEL_MS = 30 * MINUTE_MS;
-/** A number goes into messages that no person approves, so it must not be able to hold a link or a phone number. */
-const QUEUE_NUMBER = /^第?(\p{L}{0,3}-?\d{1,5})号?$/u;
+/** A number goes into messages that no person approves, so it must hold no link, phone number or clinic. */
+const QUEUE_NUMBER = /^第?((?:[A-Za-z]{1,3}|加号?|[上下]午|\+)?-?\d{1,5})号?$/;
 
 /** Returns the last moment at which the patient may come. Until then, an appointment is upcoming. */
 export function lastArrivalOf({ startWallMs, endWallMs = startWallMs, isPeriod }: VisitTime): number {
