@@ -122,6 +122,30 @@ spec('web chat', { deadlineMs: 60_000 }, (it, before) => {
     assert.not.match(client.messages.map(({ text }) => text).join(' '), '5月17号');
   });
 
+  it('continues the task after "not urgent", and still escalates a later alarm', async (t) => {
+    const scene = await openChatScene(t, store);
+    const client = new ChatClient(scene.a.url);
+    assert.match(await ask(client, '我胃突然很难受，要挂后天上午消化内科的号'), '紧急吗');
+    // The widget repeats a request whose response was lost, here on the other node.
+    for (const { url } of [scene.a, scene.b]) {
+      client.url = url;
+      await client.send('不紧急', '2', 'denial');
+    }
+    assert.is((await client.wait()).state, 'bot');
+    const [noted, offer] = client.messages.slice(-2);
+    assert.match(`${noted?.text} ${offer?.text}`, /随时回复1.*消化内科/s);
+    await ask(client, '08:00', offer?.choices?.[0]?.value);
+    await ask(client, PHONE);
+    await ask(client, await scene.readCode(1));
+    await ask(client, '19800517');
+    assert.match(await ask(client, '不对，要十点的'), /为您预约.*10:00/s);
+    assert.match(await ask(client, '好的，我突然很难受'), '紧急吗');
+    assert.match(await ask(client, '2'), /为您预约.*10:00/s);
+    assert.match(await ask(client, '是的'), '预约成功');
+    await ask(client, '我喘不上气');
+    assert.ok(client.messages.some(({ notice }) => notice === 'emergency'));
+  });
+
   it('answers a patient who writes Chinese in Chinese, whatever the browser says', async (t) => {
     const client = new ChatClient((await openChatScene(t, store)).a.url);
     const { token, url } = client;

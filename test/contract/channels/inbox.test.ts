@@ -574,7 +574,7 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     nodes.b.clock.shiftMs += MINUTE_MS;
     await nodes.b.tick();
     assert.equal(await raised(), ['evasive', 'homophone', 'repeated', 'yes', 'yesAndMore']);
-    assert.is((await conversations.find('no'))?.state, 'queued');
+    assert.is((await conversations.find('no'))?.state, 'bot');
   });
 
   it('does not take a denial for the answer to a later alarm', async (t) => {
@@ -603,12 +603,13 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('lets a patient take a denial back, and says how', async (t) => {
-    const { write, transcript, text, dispatch, first, nodes, conversations } = await open(t);
+    const { write, transcript, text, dispatch, first, nodes, inbox, conversations } = await open(t);
     const deny = async (id: string) => {
       for (const message of [VAGUE, '2']) await write(id, message);
+      await inbox.handOver(id);
     };
     await deny('withAgent');
-    assert.match((await transcript('withAgent')).at(-1) ?? '', '回复1');
+    assert.match((await transcript('withAgent')).at(-2) ?? '', '回复1');
     await dispatch(['1001']);
     await write('withAgent', '我收回刚才的话');
     assert.match((await transcript('withAgent')).at(-1) ?? '', '仍按不紧急');
@@ -647,6 +648,7 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
   it('tells a waiting writer that a denial still holds, whatever the words, in a chat and by SMS', async (t) => {
     const { write, transcript, text, centre, nodes, inbox, conversations } = await open(t);
     for (const message of [VAGUE, '2']) await write('chat', message);
+    await inbox.handOver('chat');
     for (const message of ['刚才看岔了', 'scratch that', '那是孩子乱摁的']) {
       await write('chat', message);
       // The widget repeats a request whose response was lost.

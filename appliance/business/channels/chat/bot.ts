@@ -136,8 +136,8 @@ export class Bot {
   }
 
   /** Tells the dialogue that triage has taken the chat, so that it does not count as given up. */
-  async leave(input: BotInput, choice: 'emergency' | 'agent'): Promise<void> {
-    await this.#turn(input, { kind: 'choice', choice }, undefined);
+  async leave(input: BotInput): Promise<void> {
+    await this.#turn(input, { kind: 'choice', choice: 'emergency' }, undefined);
   }
 
   /** Without SMS the chat cannot identify anyone. */

@@ -14,6 +14,7 @@ import {
   type ConversationRow,
 } from '../conversations/conversation-rows.js';
 import type { SqlValue, Statement } from '#cluster/store/store-port.js';
+import { TEXT_CHARACTERS_MAX } from '#cluster/rules/triage/model/classify.js';
 import type { Verdict } from '#cluster/rules/triage/model/triage-types.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { Conversations } from '../conversations/feature.js';
@@ -26,11 +27,14 @@ import { countOpenChats } from './count-chats.js';
 
 /** The queue's side of a chat. Each method is safe to repeat. */
 export interface ChatQueue {
-  /** Applies triage. The bot does not answer a message that it has handled. */
+  /**
+   * Applies triage. The bot does not answer a message that triage has handled.
+   * @returns After "not urgent", `heldText` is what the patient was asked about, which the bot answers instead.
+   */
   onPatientMessage(
     conversation: Conversation,
     text: string,
-  ): Promise<Readonly<Record<'isHandled' | 'isEmergency', boolean>>>;
+  ): Promise<Readonly<{ isHandled: boolean; isEmergency: boolean; heldText?: string | undefined }>>;
   handOver(id: string, known?: BotState['handOver']): Promise<void>;
   /** @returns False if the number is invalid. */
   requestCallback(id: string, number: string, mayCallBack?: boolean): Promise<boolean>;
@@ -222,16 +226,25 @@ export class PatientChats {
     const progress = await this.#readProgress(id, request);
     // The conversation has ended between the check and the write.
     if (progress?.isStored !== true) return 'ended';
-    const { isHandled, isEmergency } = await queue.onPatientMessage(progress.conversation, request.text);
+    const { isHandled, isEmergency, heldText } = await queue.onPatientMessage(
+      progress.conversation,
+      request.text,
+    );
     const { conversation, botState: state } = progress;
-    if (isHandled && conversation.state === 'bot') {
+    if (isEmergency && conversation.state === 'bot') {
       const input = { ...request, conversation, state, settings: this.#parts.settings.active.settings };
       // The advice to call 120 must not wait for this.
-      this.#parts.bot.leave(input, isEmergency ? 'emergency' : 'agent').catch((error: unknown) => {
+      this.#parts.bot.leave(input).catch((error: unknown) => {
         this.#context.log.warn({ err: error }, 'cannot record the end of a dialogue');
       });
-    } else if (conversation.state === 'bot') {
-      const { handOver } = progress.isAnswered ? state : await this.#answer(progress, request);
+    } else if (!isHandled && conversation.state === 'bot') {
+      const { choice: _choice, ...typed } = request;
+      // Held words count as early, so that they confirm no read-back.
+      const message =
+        heldText === undefined
+          ? request
+          : { ...typed, text: heldText.slice(0, TEXT_CHARACTERS_MAX), seenId: '' };
+      const { handOver } = progress.isAnswered ? state : await this.#answer(progress, message);
       if (handOver !== undefined) await queue.handOver(id, handOver);
     }
     return before === undefined ? 'opened' : 'stored';

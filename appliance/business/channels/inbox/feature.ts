@@ -29,7 +29,7 @@ import { planCallbackAnswer } from './conversation-store.js';
 import { describeEmergencies, mayBeEmergency, planListEntry } from './conversation-follow-up.js';
 import { endSilentConversations } from './conversation-timeouts.js';
 import { planEmergency, planQueue, type QueueContext } from './plan-queue.js';
-import { decideUrgency, planUrgency } from './plan-urgency.js';
+import { decideUrgency, planUrgency, readDenial } from './plan-urgency.js';
 import type { PlanReply } from './replies-port.js';
 import { SmsConversations } from './sms-conversations.js';
 
@@ -137,18 +137,22 @@ export class InboxFeature implements Feature {
   async onPatientMessage(
     conversation: Conversation,
     text: string,
-  ): Promise<Readonly<Record<'isHandled' | 'isEmergency', boolean>>> {
+  ): Promise<Readonly<{ isHandled: boolean; isEmergency: boolean; heldText?: string | undefined }>> {
     const queue = await this.#getQueueContext();
     const verdict = await this.#triage.judge(queue.routing, text);
     const isAttended =
       conversation.state === 'active' &&
       (await this.#context.store.read([ATTENDED, conversation.id])).length > 0;
-    const step = decideUrgency({ ...conversation, isAttended }, verdict, text);
-    // The bot has no answer for a patient who is unwell, even if it is no emergency.
-    if (step === 'clear') await this.handOver(conversation.id);
+    const findDenial = async () =>
+      conversation.state === 'bot'
+        ? readDenial(await this.#conversations.readMessages(conversation.id))
+        : undefined;
+    const denial = conversation.suspicion === 'cleared' ? await findDenial() : undefined;
+    const step = decideUrgency({ ...conversation, isAttended, dialogue: denial?.dialogue }, verdict, text);
     const statements = planUrgency(queue, conversation, step);
     if (statements.length > 0) await this.#conversations.write(statements);
-    return { isHandled: step !== 'none', isEmergency: step === 'escalate' };
+    const heldText = (step === 'clear' ? await findDenial() : denial)?.heldText;
+    return { isHandled: step !== 'none' && step !== 'clear', isEmergency: step === 'escalate', heldText };
   }
 
   /**

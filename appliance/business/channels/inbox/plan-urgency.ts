@@ -1,9 +1,14 @@
 /** Decides what a patient's message does to the urgency of a chat or an SMS conversation. Pure. */
-import type { Conversation, ConversationLanguage } from '#cluster/contracts/conversations.js';
+import type {
+  Conversation,
+  ConversationLanguage,
+  ConversationMessage,
+} from '#cluster/contracts/conversations.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { Verdict } from '#cluster/rules/triage/model/triage-types.js';
 import {
   findUrgencyAnswer,
+  mayHaveWorsened,
   mayRetractDenial,
   URGENCY_KEYS,
 } from '#cluster/rules/triage/model/urgency-answer.js';
@@ -16,6 +21,8 @@ type UrgencyStep = 'escalate' | 'ask' | 'wait' | 'clear' | 'uphold' | 'hint' | '
 export interface Urgency extends Pick<Conversation, 'suspicion' | 'emergencyWallMs'> {
   /** Whether the assigned agent has written. */
   readonly isAttended: boolean;
+  /** Set while the assistant serves a chat after a denial. `resumed` holds until the patient has answered it once. */
+  readonly dialogue?: 'resumed' | 'continued' | undefined;
 }
 
 /** The question names 120, because the patient may never read another message. */
@@ -63,7 +70,7 @@ const HAS_WRITTEN_SINCE_DENIAL = `${IS_ORDINARY} AND suspicion = 'cleared' AND (
  * agent is reading.
  */
 export function decideUrgency(
-  { isAttended, suspicion, emergencyWallMs }: Urgency,
+  { isAttended, dialogue, suspicion, emergencyWallMs }: Urgency,
   verdict: Verdict,
   text: string,
 ): UrgencyStep {
@@ -76,12 +83,32 @@ export function decideUrgency(
   if (isAsked) return 'wait';
   // Once an agent has written, a 1 or a plain yes may answer the agent.
   if (suspicion !== null && YES_KEY.test(text)) return isAttended ? 'ask' : 'escalate';
-  if (suspicion === 'cleared') {
+  if (dialogue !== undefined) {
+    // A yes answers the assistant, and so does a later "that is wrong".
+    if (dialogue === 'resumed' ? mayRetractDenial(text) : mayHaveWorsened(text)) return 'ask';
+  } else if (suspicion === 'cleared') {
     if (mayRetractDenial(text) || (answer === 'yes' && (!isAttended || verdict !== 'routine'))) return 'ask';
     if (verdict === 'routine' && !isAttended) return 'uphold';
   }
   if (verdict === 'routine') return 'none';
   return isAttended ? 'hint' : 'ask';
+}
+
+/**
+ * Reads where the assistant stands after the patient's latest denial. The transcript is the only state, so a repeated
+ * request gets the same result on either node.
+ * @returns `heldText` is what the question has kept from the assistant. It is set only directly after the denial.
+ */
+export function readDenial(
+  messages: readonly Pick<ConversationMessage, 'id' | 'sender' | 'text'>[],
+): Pick<Urgency, 'dialogue'> & { readonly heldText?: string } {
+  const denialAt = messages.findLastIndex(({ id }) => id.startsWith('clear-'));
+  const textsOf = (from: number, to?: number): readonly string[] =>
+    messages.slice(from, to).flatMap(({ sender, text }) => (sender === 'patient' ? text : []));
+  const laterCount = textsOf(denialAt + 1).length;
+  if (laterCount > 0) return { dialogue: laterCount === 1 ? 'resumed' : 'continued' };
+  const questionAt = messages.findLastIndex(({ id }) => /^urgency-\d/.test(id));
+  return { dialogue: 'resumed', heldText: textsOf(questionAt - 1, denialAt - 1).join('，') };
 }
 
 export function planClearSuspicion(id: string): Statement {

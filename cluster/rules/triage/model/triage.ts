@@ -7,6 +7,7 @@ import {
   type IntentRule,
   type PhraseHit,
 } from './classify.js';
+import { isEverydayComplaint } from './everyday-complaints.js';
 import { normalise, readTokens, type Token } from './read-tokens.js';
 import { scoreAlarm } from './signs/alarm.js';
 import { Clauses, type Standing } from './signs/clauses.js';
@@ -83,9 +84,12 @@ function findMentions(
   const findings: readonly Finding[] = [...phrases, ...signs];
   const dismissed = findings.filter(({ standing, isSure }) => standing === 'dismissed' && isSure);
   const cues = scoreCues(respelt, clauses, dismissed);
-  if (cues.points >= POINTS_MIN.asks) return { findings, cues, purpose: clauses.purpose };
-  const report = dismissed.length === 0 ? scoreReport(clauses) : undefined;
-  return { findings, cues: report ?? scoreAlarm(clauses) ?? cues, purpose: clauses.purpose };
+  const { purpose } = clauses;
+  const isWeak = cues.points < POINTS_MIN.asks;
+  const score = (isWeak && dismissed.length === 0 ? scoreReport(clauses) : undefined) ?? cues;
+  if (score.points >= POINTS_MIN.asks && !isEverydayComplaint(clauses, score))
+    return { findings, cues: score, purpose };
+  return { findings, cues: scoreAlarm(clauses) ?? { ...cues, points: 0 }, purpose };
 }
 
 /** Returns the words at the spans in the order of the text, joining those that overlap. */

@@ -15,8 +15,9 @@ const NO =
 /** 不，很急 says the opposite of 不很急, 不是不急 the opposite of 不是，不急, and neither a question nor a cry of "no no no" denies anything. */
 const NO_DENIAL =
   /[\s\p{P}啊呀][是很太紧緊着著]*急|不是\s*(?:不(?!是)|[没沒])|不是\s*不是[很太紧緊着著急]|(?:no\W+){2}no|\?/u;
-const RETRACTION =
-  /[按点點选選发發说說打回答弄搞][错錯]|[错錯]了|不对|手滑|误[触点按]|加重|严重|(?<!\d)1\p{P}*$|\b(?:worse|my mind|take \w+ back|wrong|mistake|mis-?(?:click|tap|typ)\w*|accident(?:al)?ly|by accident|meant|oops)\b/iu;
+const WORSENING = /加重|严重|\bworse\b/iu;
+const SLIP =
+  /[按点點选選发發说說打回答弄搞][错錯]|[错錯]了|不对|手滑|误[触点按]|(?<!\d)1\p{P}*$|\b(?:my mind|take \w+ back|wrong|mistake|mis-?(?:click|tap|typ)\w*|accident(?:al)?ly|by accident|meant|oops)\b/iu;
 
 /** A denial must be the whole text: 不是，他更难受了 denies nothing. Returns undefined for a text that is no answer. */
 export function findUrgencyAnswer(written: string): keyof typeof URGENCY_KEYS | undefined {
@@ -29,5 +30,9 @@ export function findUrgencyAnswer(written: string): keyof typeof URGENCY_KEYS | 
 
 /** Whether a patient who has denied an emergency may be saying that this was a slip, or no longer holds. */
 export function mayRetractDenial(text: string): boolean {
-  return RETRACTION.test(text);
+  return SLIP.test(text) || mayHaveWorsened(text);
+}
+
+export function mayHaveWorsened(text: string): boolean {
+  return WORSENING.test(text);
 }

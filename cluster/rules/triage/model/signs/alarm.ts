@@ -7,7 +7,7 @@ import type { Clauses } from './clauses.js';
 import { ASKING_POINTS, type CueScore } from './cues.js';
 import { anywhere, english, everywhere, findSpans, type Span } from './markers.js';
 import { ERRAND_WORDS } from './purpose.js';
-import { anyOf, SUDDENLY } from './vocabulary.js';
+import { anyOf, HURRY, SUDDENLY } from './vocabulary.js';
 
 const OTHER_ZH = anyOf(
   '(?<!其)[他她]|[佢爸妈爹娘爷婆娃伢崽叔姨舅姑婶伯哥姐弟妹姥]|奶奶|太公|阿[公嬷]|老[人伴公头汉太爷]|孩子?|宝宝|[儿孙妻]子|[闺孙]女|女儿|媳妇',
@@ -34,7 +34,7 @@ const INGREDIENTS = {
     `(?<=^|[^一-鿿]|${SUBJECT_ZH}|[很好太挺常别也都还又在点些然么样越得着直下劲分])` +
       '(?:不[太大很]?(?:舒服|舒坦|得劲|对[劲头]|好受|安逸)|唔(?:舒服|妥|对路)|难受|不适(?![合应用])|痛苦|遭罪)',
     saidZh(
-      '不[太大很怎么]*(?:好(?![意说挂约找请])|对|妙|正常|乐观|ok)|差(?![不点])|糟|虚弱?|蔫|奇怪|[反异]常|好辛苦',
+      '不[太大很怎么]*(?:好(?![意说挂约找请好])|对|妙|正常|乐观|ok)|差(?![不点])|糟|虚弱?|蔫|奇怪|[反异]常|好辛苦',
       '病[了得势]|[犯发]病|出了?点?(?:问题|毛病)',
     ),
     '[跟和不][^,.]{0,2}平[时常]|有病人',
@@ -85,7 +85,7 @@ const INGREDIENTS = {
     ),
   ),
   haste: everywhere(
-    '(?<!性)急(?![性诊救]|着[要用])|(?<![很尽最越加痛愉凉])快(?![递捷乐速到要越])|马上|立[刻即马]|即刻|赶[紧快]|麻溜|速[回来速]|现在就',
+    `(?<!性)急(?![性诊救]|着[要用])|${HURRY}(?![速到要])|马上|立[刻即马]|即刻|赶[紧快]|麻溜|速[回来速]|现在就`,
     '[拖耽等][误搁]?不[得了起]|不能再?[拖等耽]|来不及|没时间|在线等',
     english(
       'asap|as (?:soon|fast) as|immediate\\w*|(?:right|straight) (?:now|away)|at once|this (?:second|minute|instant)|quick\\w*|fast|hurry\\w*',

@@ -1,5 +1,5 @@
 /** Requests for help, in Chinese. They count without a symptom. vocabulary.ts explains the notation. */
-import { anyOf, type Signs } from './vocabulary.js';
+import { anyOf, HURRY, type Signs } from './vocabulary.js';
 
 /** The number of the ambulance service, unless it is a measurement, a price or an address. */
 const NUMBER_120 = [
@@ -10,7 +10,7 @@ const NUMBER_120 = [
 ].join('');
 const AMBULANCE = anyOf(NUMBER_120, '[救急][护救]车|白车|急救电话');
 const SEND = '(?:叫|喊|派|打|拨|呼|要|来|联系|安排|找|求|请|麻烦|帮|快|赶紧|马上)';
-const AT_ONCE = '(?:(?<![很太加尽痛愉凉])快点?儿?|快啲|(?<!我们?)(?:赶[紧快]|马上|立[刻即马])|火速)';
+const AT_ONCE = `(?:${HURRY}点?儿?|快啲|(?<!我们?)(?:赶[紧快]|马上|立[刻即马])|火速)`;
 const HELPER = '(?:人|医生|大夫|车|辆)';
 const PATIENT = '(?:我|俺|人|他|她|佢|爸|爹|妈|娘|爷|奶|婆|公|老[伴头太]子?|孩子|娃)';
 /** All that may stand between the patient and "is dying": 我记性不行了 is about something else. */
@@ -29,7 +29,7 @@ export const HELP: Signs = {
     `(?<!周.|[上下]午|[明后]天|点)${PATIENT}${SEEMS}{1,6}${DYING}|(?:人|他|她|爸|妈|爷|奶|老伴)不[行中]了`,
   ],
   unsure: [
-    `${AMBULANCE}|(?<!周.|[上下]午|[明后]天|点)${PATIENT}不[行中][了啦咧]|(?<!机|电|牙)[快要]不[行中]了|[快要]死了|快没了$|要过去了|遭不住|不过今[天晚夜]|[撑挺熬扛活]不[过到]|淹死|犯急?病了`,
+    `${AMBULANCE}|(?<!周.|[上下]午|[明后]天|点)${PATIENT}不[行中][了啦咧]|(?<!机|电|牙)[快要]不[行中]了|[快要]死了|(?<!药水?|素|片|膏|号)快没了$|要过去了|遭不住|不过今[天晚夜]|[撑挺熬扛活]不[过到]|淹死|犯急?病了`,
     `${AT_ONCE} & (?<![出起下以原本后将未越])过?来(?![月例得不])|[叫派喊]~${HELPER}|急诊|送医院|帮帮`,
     '你们快(?![上下]班)|还不来|很紧?急|紧急(?!避孕|联系)|十万火急|[叫要排]~[台辆]?车$|[台辆]车|[的们]车到哪|来[个几]?个?(?:人|医生|大夫)|来一?[辆台]|派~(?:人|医生|大夫)|求求|[急重]病|都病[了倒]|病[得的][很太好挺]?(?:重|厉害|凶)|病危|危重|生命危险|出[大]?事了|等不[起及了]|要出事',
     // The vehicle or the doctor may come before the verb, after it, or without one.

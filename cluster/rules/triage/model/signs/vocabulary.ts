@@ -22,6 +22,8 @@ export const NO = '(?:(?<!有)没有?|没得|冇|无|莫得|木有)';
 export const NUMBER = '[\\d一二两三四五六七八九十半几]{1,4}';
 export const SUDDENLY =
   '(?:突然|忽然|猛[地的然]|一下子|突发|骤然|冷不丁|好好的|好端端|一瞬间|.着.着[饭话]?就)';
+/** 快 as "hurry". After a word of degree it means "fast", and before an amount or a date "almost". */
+export const HURRY = `(?<![很太尽最越加痛愉凉])快(?![递捷乐越]|要?(?:[用吃喝抹滴打]完|到期|过期|开学|放假|过年|满|没药|${NUMBER}个?[岁年月周天]))`;
 export const SEVERELY = anyOf(
   '厉害|不行|要命|要死|受不[了住]|[遭扛撑顶忍熬]不住|不得了|够呛|吓人|很凶|好凶|犀利|钻心|剧烈|严重|死去活来',
   '打滚|直不起|站不[起住]|动不了|不敢动|说不[出了]|直叫|直哭|直哼|[蜷缩]成',

@@ -5,7 +5,7 @@ import {
   readMessage,
   selectMessages,
 } from '#appliance/business/channels/conversations/conversation-rows.js';
-import { decideUrgency, planUrgency } from '#appliance/business/channels/inbox/plan-urgency.js';
+import { decideUrgency, planUrgency, readDenial } from '#appliance/business/channels/inbox/plan-urgency.js';
 import type { Conversation } from '#cluster/contracts/conversations.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
@@ -46,6 +46,36 @@ spec("the urgency of a patient's message", (it) => {
         steps,
       );
     });
+
+  it('leaves the answers to the assistant after a denial, but no slip or alarm', () => {
+    const cleared = { suspicion: 'cleared', isAttended: false, emergencyWallMs: null } as const;
+    for (const [verdict, text, ...steps] of [
+      ['routine', 'yes', 'none', 'none'],
+      ['routine', 'Friday', 'none', 'none'],
+      ['routine', 'that was wrong', 'ask', 'none'],
+      ['routine', 'it got worse', 'ask', 'ask'],
+      ['routine', '1', 'escalate', 'escalate'],
+      ['unsure', 'dad is unwell', 'ask', 'ask'],
+      ['emergency', 'chest pain', 'escalate', 'escalate'],
+    ] as const)
+      assert.equal(
+        (['resumed', 'continued'] as const).map((dialogue) =>
+          decideUrgency({ ...cleared, dialogue }, verdict, text),
+        ),
+        steps,
+        text,
+      );
+  });
+
+  it('holds the messages from the alarm to the denial for the assistant', () => {
+    const messages = 'hello b-1 alarm urgency-3 more urgency-reminder no clear-7 b-2 first b-3 second'
+      .split(' ')
+      .map((id) => ({ id, text: id, sender: id.includes('-') ? 'bot' : 'patient' }) as const);
+    assert.equal(
+      [8, 10, 12].map((length) => readDenial(messages.slice(0, length))),
+      [{ dialogue: 'resumed', heldText: 'alarm，more' }, { dialogue: 'resumed' }, { dialogue: 'continued' }],
+    );
+  });
 
   it('is not asked about in an emergency', () => {
     assert.is(
