@@ -14,12 +14,12 @@ import type { TriageCategory } from './triage-types.js';
 
 /** These are told calmly and in everyday words even when they are emergencies. */
 const TOLD_CALMLY = new Set<TriageCategory>(['suicide', 'poisoning', 'obstetric', 'chest-pain', 'arrest']);
-/** Any complaint that is new, severe, one-sided or about breathing is worth the question. English is never cleared. */
+/** Any complaint that is new, severe, one-sided, about breathing or a lost ability is worth the question. English is never cleared. */
 const ACUTE = anywhere(
   SUDDENLY,
   SEVERELY,
   PLEA.source,
-  '刚|现在|这会|今[天早晚夜]|分钟|小时|钟头|[半一][边侧]|喘|憋|躺不|[a-z]{3}',
+  '刚|现在|这会|今[天早晚夜]|分钟|小时|钟头|[半一][边侧]|喘|憋|躺不|不[会能].{1,2}了|不听[话使]|没精神|[a-z]{3}',
 );
 const CLAUSE = everywhere('[一-鿿]+');
 const CUE_POINTS_MAX = 6;
