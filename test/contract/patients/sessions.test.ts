@@ -133,9 +133,13 @@ spec('sessions', { deadlineMs: 60_000 }, (it, before) => {
     );
   });
 
-  it('drops the assigned time and number once the HIS has changed the appointment', async (t) => {
-    const { his, book, readTimes } = await open(t);
+  it('drops the fee, the assigned time and the number once the HIS has changed the appointment', async (t) => {
+    const { his, book, readTimes, readSchedule } = await open(t);
     await book();
+    const readFee = async () => (await readSchedule()).appointments[0]?.feeYuan;
+    assert.is(await readFee(), 37);
+    his.appointments = [listed({ doctor: '王建华' })];
+    assert.is(await readFee(), undefined);
     for (const [changes, time] of [
       [{ period: '09:00' }, '09:00'],
       [{ period: '13:30-17:00' }, '13:30-17:00'],

@@ -68,6 +68,7 @@ export class SessionHis {
 
   #reply({ url: { pathname, searchParams }, body }: Received): Reply {
     const ok = (data: object): Reply => ({ body: { code: 200, data } });
+    if (pathname === '/') return ok({});
     if (pathname === '/patients')
       return ok(this.patients.filter((one) => one['phones'] === searchParams.get('phone')));
     if (pathname === '/appointments')

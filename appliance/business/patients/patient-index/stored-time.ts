@@ -1,15 +1,18 @@
 /**
  * The time of an appointment in the index. A row keeps each field that a later message leaves out, so a period and a queue
- * number are stored with the start to which they belong, and lapse when the appointment moves. Pure.
+ * number are stored with the start to which they belong, and lapse when the appointment moves. The grade and the fee
+ * lapse with the doctor. Pure.
  */
 import {
   lastArrivalOf,
   type Assignment,
   type VisitTime,
 } from '#cluster/rules/appointments/model/visit-time.js';
+import type { Appointment } from '#cluster/contracts/patient.js';
 import { present } from '../connectors/records.js';
 
-interface StoredTime extends Partial<VisitTime> {
+interface StoredTime extends Partial<Appointment> {
+  readonly pricedDoctor?: string;
   readonly periodOfWallMs?: number;
   readonly numberOfWallMs?: number;
   readonly assignment?: Assignment;
@@ -17,12 +20,13 @@ interface StoredTime extends Partial<VisitTime> {
 
 /** Returns the fields that are stored in addition to the appointment's own. */
 export function anchorTime(
-  { startWallMs, isPeriod, queueNumber }: Partial<VisitTime>,
+  { startWallMs, isPeriod, queueNumber, doctor, doctorGrade, feeYuan }: Partial<Appointment>,
   assignment: Assignment | undefined,
 ): StoredTime {
   return present({
     periodOfWallMs: isPeriod === true ? startWallMs : undefined,
     numberOfWallMs: queueNumber === undefined ? undefined : startWallMs,
+    pricedDoctor: (doctorGrade ?? feeYuan) === undefined ? undefined : doctor,
     assignment,
   });
 }
@@ -43,7 +47,9 @@ function repeatsSession(listed: VisitTime, { session, time }: Assignment): boole
 /** Turns the fields of a row into those of its appointment. */
 export function settleTime(stored: StoredTime): object {
   const { periodOfWallMs, numberOfWallMs, assignment, startWallMs, ...fields } = stored;
-  const { endWallMs, isPeriod, queueNumber, ...rest } = fields;
+  const { endWallMs, isPeriod, queueNumber, pricedDoctor, doctorGrade, feeYuan, ...others } = fields;
+  const hasSameDoctor = (pricedDoctor ?? others.doctor) === others.doctor;
+  const rest = { ...others, ...(hasSameDoctor && present({ doctorGrade, feeYuan })) };
   if (startWallMs === undefined) return rest;
   const listed = {
     startWallMs,

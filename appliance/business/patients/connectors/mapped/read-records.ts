@@ -58,7 +58,9 @@ function findTimes(record: MappedRecord, slotDay?: string): Times | undefined {
   if (!start.hasTime) record.fail('start', 'has no time of day');
   const endWallMs = record.findTime('end', start.day)?.wallMs ?? start.endWallMs;
   if (endWallMs !== undefined && endWallMs < start.wallMs) record.fail('end', 'is before the start');
-  return { startWallMs: start.wallMs, ...(endWallMs !== undefined && { endWallMs, isPeriod: true }) };
+  // An end on another day is an expiry or a placeholder, and could not be told as a time of this day.
+  const isPeriod = endWallMs !== undefined && dayOf(endWallMs - 1, record.context.timeZone) === start.day;
+  return { startWallMs: start.wallMs, ...present({ endWallMs }), ...(isPeriod && { isPeriod }) };
 }
 
 const getTimes = (record: MappedRecord): Times => findTimes(record) ?? record.fail('start', 'is empty');

@@ -17,8 +17,14 @@ const ZONE = 'Asia/Shanghai';
 const at = (time: string): number => Date.parse(`2027-01-02T${time}+08:00`);
 const span = (start: string, end = start) => ({ startWallMs: at(start), endWallMs: at(end) });
 
-function readValues(start: string, queueNumber = '') {
-  const fields = { id: "'A1'", status: "'1'", start: `'${start}'`, queueNumber: `'${queueNumber}'` };
+function readValues(start: string, queueNumber = '', end = '') {
+  const fields = {
+    id: "'A1'",
+    status: "'1'",
+    start: `'${start}'`,
+    end: `'${end}'`,
+    queueNumber: `'${queueNumber}'`,
+  };
   const operation = {
     name: 'listAppointments',
     fields,
@@ -55,6 +61,7 @@ spec('the time of a visit', (it) => {
   });
 
   it('is only the start if the end is a duration', () => {
+    assert.is(readValues('2027-01-02 08:00', '', '2027-01-05 12:00').endTime, undefined);
     const operation = span('08:00', '12:00');
     assert.equal(
       [wordVisitTime(operation, ZONE).text, bookableUntil(operation)],
