@@ -9,6 +9,10 @@ import { isOperatingError } from '../base/errors.js';
 const ELECTION_TIMEOUT_MS = 4000;
 const PAUSE_MS = 250;
 
+export function mayBeElection(error: unknown): boolean {
+  return isOperatingError(error, 'STORE_NO_LEADER') || isOperatingError(error, 'STORE_UNAVAILABLE');
+}
+
 /**
  * Runs `work`, retrying while the store is unavailable or has no leader.
  * @param work Must be idempotent, because a request whose response was lost may have been executed. For a write, use
@@ -21,9 +25,7 @@ export async function retryDuringElection<T>(clock: Clock, work: () => Promise<T
     try {
       return await work();
     } catch (error) {
-      const isTransient =
-        isOperatingError(error, 'STORE_NO_LEADER') || isOperatingError(error, 'STORE_UNAVAILABLE');
-      if (!isTransient || clock.monotonicMs() + PAUSE_MS >= endMs) throw error;
+      if (!mayBeElection(error) || clock.monotonicMs() + PAUSE_MS >= endMs) throw error;
       await clock.sleep(PAUSE_MS);
     }
   }

@@ -2,6 +2,7 @@
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
+import { mayBeElection } from '#cluster/store/retry-during-election.js';
 import { runnerErrors } from './errors.js';
 import type {
   Failure,
@@ -19,6 +20,10 @@ export interface ExecutionOptions {
   readonly clock: Clock;
   readonly log: Log;
 }
+
+/** Shorter than the silence after which another node resumes the operation (runner.ts). */
+const ELECTION_PATIENCE_MS = 15_000;
+const ELECTION_PAUSE_MS = 500;
 
 export function toFailure(error: unknown): Failure {
   if (error instanceof AggregateError && error.errors.every((one) => isOperatingError(one))) {
@@ -171,6 +176,30 @@ export class Execution {
     }
   }
 
+  /**
+   * Repeats `work` while the store elects a leader, which many operations cause themselves. Every step is safe to repeat.
+   * An independent check is not repeated, because a store without a leader is its finding.
+   */
+  async #outlastElection<T>(
+    step: Step,
+    context: StepContext,
+    work: (context: StepContext) => Promise<T>,
+  ): Promise<T> {
+    const { clock } = this.#options;
+    let endMs: number | undefined;
+    for (;;) {
+      try {
+        return await work({ ...context, checkpoint: this.#recordOf(step).checkpoint });
+      } catch (error) {
+        endMs ??= clock.monotonicMs() + Math.min(ELECTION_PATIENCE_MS, step.deadlineMs / 2);
+        if (!mayBeElection(error) || step.continuesOnFailure === true || clock.monotonicMs() >= endMs)
+          throw error;
+        await clock.sleep(ELECTION_PAUSE_MS, context.signal);
+        if ((await this.#isSuperseded()) || context.signal.aborted) throw error;
+      }
+    }
+  }
+
   /** Runs `work`, and rejects at the deadline or on an interrupt even if the work ignores its signal. */
   async #withDeadline<T>(
     step: Step,
@@ -193,7 +222,6 @@ export class Execution {
         reject(signal.reason as Error);
       });
     });
-    const { checkpoint } = this.#recordOf(step);
     const saveProgress = async (interim: Findings, next: string): Promise<void> => {
       signal.throwIfAborted();
       await this.#saveStep(step, { findings: interim, checkpoint: next });
@@ -201,7 +229,7 @@ export class Execution {
     try {
       return await Promise.race([
         interrupted,
-        work({ operationId, params, findings, signal, checkpoint, saveProgress }),
+        this.#outlastElection(step, { operationId, params, findings, signal, saveProgress }, work),
       ]);
     } finally {
       timer.cancel();

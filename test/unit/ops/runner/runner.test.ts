@@ -1,5 +1,6 @@
 import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
+import { clusterErrors } from '#cluster/errors.js';
 import type { Operation, Plan, Step } from '#ops/runner/plan.js';
 import { Runner } from '#ops/runner/runner.js';
 import { FakeOperationLog } from '#test/support/fakes/fake-operation-log.js';
@@ -86,6 +87,22 @@ spec('operation runner', (it) => {
     assert.equal(await site.outcomes(), ['failed: undone failed pending']);
     assert.equal(site.effects, ['a one', 'a undo two', 'a undo one']);
     assert.is(site.finished[0]?.steps[1]?.failure?.code, 'OPERATION_STEP_TIMEOUT');
+  });
+
+  it('repeats a step from its checkpoint during an election, and names the store if that lasts', async () => {
+    for (const [failures, outcome, code] of [
+      [3, 'passed: done done done', undefined],
+      [Infinity, 'failed: undone failed pending', 'STORE_NO_LEADER'],
+    ] as const) {
+      const run: Step['run'] = async ({ checkpoint = '', saveProgress }) => {
+        if (checkpoint.length === failures) return {};
+        await saveProgress?.({}, `${checkpoint}x`);
+        throw clusterErrors.STORE_NO_LEADER({ host: 'a', port: 4001 });
+      };
+      const site = new Site({ two: { run, deadlineMs: 30_000 } });
+      await (await site.open('a')).start(REQUEST);
+      assert.equal([await site.outcomes(), site.finished[0]?.steps[1]?.failure?.code], [[outcome], code]);
+    }
   });
 
   it('continues after a failed independent check, and fails at the end', async () => {
