@@ -323,18 +323,20 @@ export const HIS_CONTRACT = {
 
   /**
    * Returns up to 10 patients: first the one verified in the call, then those who have the identifier (the exact
-   * patient ID or ID number, which is looked up only in the index) or the number.
+   * patient ID or ID number) or the number.
    * @param refresh If false, only the index is read, which takes a few milliseconds. If true, the HIS is asked first,
    *   which takes up to 5 s.
    */
   patientCards: method({
     number: optional(text(40)),
     identifier: optional(text(64)),
+    /** Asks the HIS for an identifier that the index lacks, even without `refresh`. */
+    isSearch: optional(boolean),
     callId: optional(callId),
     refresh: boolean,
   }).returns<{
     readonly cards: readonly PatientCard[];
-    /** True if the HIS should have been asked who has the number, and did not answer. */
+    /** True if the HIS should have been asked who has the number or the identifier, and did not answer. */
     readonly isStale: boolean;
   }>(),
   /**

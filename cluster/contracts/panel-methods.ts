@@ -34,6 +34,7 @@ export const PANEL_METHODS = {
     'discard',
     'reviews',
     'discardReview',
+    'decideHeldChanges',
     'inputCounts',
     'deskAbilities',
   ],

@@ -12,14 +12,14 @@ interface Described {
 
 /** A feature needs one capability from each of its groups. Different interfaces may supply them. */
 const NEEDS = {
-  screenPop: [['findPatients', 'receivePatients']],
-  appointments: [['listAppointments', 'receiveAppointments']],
+  screenPop: [['findPatients', 'pollPatients', 'receivePatients']],
+  appointments: [['listAppointments', 'pollAppointments', 'receiveAppointments']],
   booking: [['listSlots'], ['book']],
-  cancelling: [['listAppointments', 'receiveAppointments'], ['cancel']],
+  cancelling: [['listAppointments', 'pollAppointments', 'receiveAppointments'], ['cancel']],
   registration: [['findPatients'], ['register']],
-  reminders: [['receiveAppointments']],
-  followUp: [['receiveEncounters']],
-  reports: [['listReports', 'receiveReports']],
+  reminders: [['pollAppointments', 'receiveAppointments']],
+  followUp: [['pollEncounters', 'receiveEncounters']],
+  reports: [['listReports', 'pollReports', 'receiveReports']],
   medication: [['listMedication', 'receiveMedication']],
   callNotes: [['sendCallNote']],
 } satisfies Record<string, readonly (readonly OperationName[])[]>;
@@ -33,6 +33,7 @@ export function capabilitiesOf(config: Described): readonly OperationName[] {
   return OPERATION_NAMES.filter((name) => {
     const { mode, use } = OPERATIONS[name];
     const isUsed = use !== undefined && uses.includes(use);
+    if (mode === 'poll' && (kind === 'fhir' || kind === 'hl7')) return false;
     if (kind === 'fhir') return isUsed || (name === 'receiveEncounters' && uses.includes('encounters'));
     if (kind !== 'hl7') return (isUsed || mode === 'event') && operations.some((one) => one.name === name);
     if (mode === 'event') return inbound !== undefined;

@@ -143,16 +143,16 @@ const PERIOD = ['from', 'to'];
 const KINDS = {
   test: { mode: 'test' },
   findPatients: { mode: 'query', use: 'patients', takes: ['phone'], record: 'patient' },
-  findPatientsByIdNumber: { mode: 'query', takes: ['idNumber'], record: 'patient' },
-  findPatientsById: { mode: 'query', takes: ['patientId'], record: 'patient' },
+  findPatientsByIdNumber: { mode: 'query', use: 'patients', takes: ['idNumber'], record: 'patient' },
+  findPatientsById: { mode: 'query', use: 'patients', takes: ['patientId'], record: 'patient' },
   listAppointments: { mode: 'query', use: 'appointments', takes: PATIENT, record: 'appointment' },
   listSlots: { mode: 'query', use: 'slots', takes: ['departmentCode', ...PERIOD], record: 'slot' },
   listReports: { mode: 'query', use: 'reports', takes: PATIENT, record: 'report' },
   listMedication: { mode: 'query', use: 'medication', takes: PATIENT, record: 'medication' },
-  pollPatients: { mode: 'poll', takes: PERIOD, record: 'patient' },
-  pollAppointments: { mode: 'poll', takes: PERIOD, record: 'appointment' },
-  pollEncounters: { mode: 'poll', takes: PERIOD, record: 'encounter' },
-  pollReports: { mode: 'poll', takes: PERIOD, record: 'report' },
+  pollPatients: { mode: 'poll', use: 'patients', takes: PERIOD, record: 'patient' },
+  pollAppointments: { mode: 'poll', use: 'appointments', takes: PERIOD, record: 'appointment' },
+  pollEncounters: { mode: 'poll', use: 'encounters', takes: PERIOD, record: 'encounter' },
+  pollReports: { mode: 'poll', use: 'reports', takes: PERIOD, record: 'report' },
   book: { mode: 'write', use: 'booking', takes: ['slotId', ...BOOKED], record: 'booking' },
   confirm: { mode: 'write', use: 'booking', takes: ['appointmentId', 'queueNumber', ...BOOKED] },
   cancel: { mode: 'write', use: 'booking', takes: ['appointmentId', 'queueNumber', ...BOOKED] },
@@ -176,6 +176,16 @@ const KINDS = {
 export type OperationName = keyof typeof KINDS;
 export const OPERATIONS: Readonly<Record<OperationName, OperationKind>> = KINDS;
 export const OPERATION_NAMES = Object.keys(KINDS) as [OperationName, ...OperationName[]];
+
+/** Patients come first, so that a death or a new number is known before anybody is contacted. */
+export const POLL_NAMES = ['pollPatients', 'pollAppointments', 'pollEncounters', 'pollReports'] as const;
+export type PollName = (typeof POLL_NAMES)[number];
+/** The defaults of a polled operation. */
+export const INTERVAL_SECONDS = 20;
+export const DAYS_AHEAD = 30;
+/** What a poll has found of the records that wait for a person. */
+export const HOLD_KINDS = ['missing', 'cancelled', 'changed'] as const;
+export type HoldKind = (typeof HOLD_KINDS)[number];
 
 const MODES: Readonly<Record<MappedConfig['kind'], readonly OperationKind['mode'][]>> = {
   soap: ['test', 'query', 'poll', 'write'],

@@ -4,7 +4,7 @@
  */
 import Type, { type Static } from 'typebox';
 import { HL7_PORTS } from './hl7-ports.js';
-import { flag, id, milliseconds, name, port, strict } from './fields.js';
+import { count, flag, id, milliseconds, name, port, strict } from './fields.js';
 import { OPERATION_NAMES, type OperationName } from './his-catalogue.js';
 import { configHints } from './hints.js';
 import { requestHints } from '../base/request-hints.js';
@@ -204,6 +204,10 @@ const OperationSchema = Type.Object(
     statuses: Type.Record(Type.String(), codes, { default: {} }),
     /** Lists such as `1=男, 2=女`, keyed by field name. */
     translations: Type.Optional(Type.Record(Type.String(), text(8000, configHints.translation.en))),
+    /** How often a list is polled. Free slots are polled only if it is set. */
+    intervalSeconds: Type.Optional(count(5, 3600)),
+    /** How many days after today are polled for appointments. */
+    daysAhead: Type.Optional(count(1, 180)),
   },
   strict,
 );

@@ -241,7 +241,7 @@ for (const engine of ['postgresql', 'mysql'] as const)
         createExchange(),
       );
       assert.equal(
-        [booked.rows.map(([, event]) => event), booked.unusableCount],
+        [booked.flatMap((row) => row.read()?.[1] ?? []), booked.filter((row) => !row.read()).length],
         [[{ kind: 'appointment', patientId: ID, appointment: { ...visit, status: 'booked' } }], 1],
       );
       const stays = open({
@@ -249,17 +249,20 @@ for (const engine of ['postgresql', 'mysql'] as const)
         name: 'pollEncounters',
         fields: { ...fields, class: "'住院'", end: 'left_at' },
       });
-      assert.equal((await stays.pollEncounters!(DAY, createExchange())).rows[0]?.[1], {
-        kind: 'encounter',
-        patientId: ID,
-        encounter: {
-          id: '1',
-          status: 'ended',
-          isInpatient: true,
-          startWallMs: at('00:00'),
-          endWallMs: at('09:30'),
+      assert.equal(
+        (await stays.pollEncounters!(DAY, createExchange())).flatMap((row) => row.read() ?? [])[1],
+        {
+          kind: 'encounter',
+          patientId: ID,
+          encounter: {
+            id: '1',
+            status: 'ended',
+            isInpatient: true,
+            startWallMs: at('00:00'),
+            endWallMs: at('09:30'),
+          },
         },
-      });
+      );
     });
 
     it('bind a hostile value, and change nothing even through a function', async () => {

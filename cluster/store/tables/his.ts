@@ -154,6 +154,35 @@ export const HIS_TABLES = defineTables({
       // Has one row, which closes the queue, while a node may run release 1.1 or return to it (seals/adoption.ts).
       'CREATE TABLE open_adoption (id INTEGER PRIMARY KEY)',
     ],
+    65: [
+      // The version of each patient or item that a poll has last stored, and perhaps a later one that waits for a decision.
+      `CREATE TABLE his_polled (
+  ref TEXT NOT NULL PRIMARY KEY,
+  feed TEXT NOT NULL,
+  day TEXT NOT NULL,
+  digest TEXT NOT NULL,
+  generation TEXT NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  hold_kind TEXT,
+  hold_digest TEXT,
+  hold_wall_ms INTEGER,
+  decision TEXT)`,
+      'CREATE INDEX his_polled_day ON his_polled (day, feed, digest)',
+      'CREATE INDEX his_polled_held ON his_polled (feed, day) WHERE hold_kind IS NOT NULL',
+      // The next poll then stores the item again, if the HIS still has it.
+      'CREATE TRIGGER his_items_deleted AFTER DELETE ON his_items BEGIN DELETE FROM his_polled WHERE ref = OLD.ref; END',
+      `CREATE TABLE his_polls (
+  feed TEXT NOT NULL PRIMARY KEY,
+  mapping TEXT NOT NULL,
+  generation TEXT NOT NULL,
+  is_first INTEGER NOT NULL,
+  problem TEXT)`,
+      `CREATE TABLE his_poll_lease (
+  id INTEGER PRIMARY KEY,
+  owner TEXT NOT NULL,
+  node_id TEXT NOT NULL,
+  until_wall_ms INTEGER NOT NULL)`,
+    ],
   },
   tables: {
     his_patients: {
@@ -295,6 +324,22 @@ export const HIS_TABLES = defineTables({
       // Each site has read on from the same point, and the merge joins what they have stored.
       merge: { order: 334, since: ALWAYS, version: ['wall_ms'] },
       restore: 'records',
+      encrypted: [],
+    },
+    his_polled: {
+      content: 'data',
+      retention: { expire: [{ days: 35, after: 'day', isDate: true }] },
+      // These rows let a poll notice what the HIS has deleted since the other site or the backup saw it.
+      merge: { order: 336, since: 'wall_ms >= ?', version: [] },
+      restore: 'records',
+      encrypted: [],
+    },
+    his_polls: { content: 'data', retention: 'bounded', merge: 'ignore', restore: 'never', encrypted: [] },
+    his_poll_lease: {
+      content: 'data',
+      retention: 'bounded',
+      merge: 'ignore',
+      restore: 'never',
       encrypted: [],
     },
     his_conflicts: {

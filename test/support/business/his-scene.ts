@@ -51,7 +51,7 @@ export class HisScene {
   private constructor(t: TestContext, store: StorePort, hasFeed: boolean) {
     const open = (): BusinessNode =>
       new BusinessNode(t, store, (config, context) =>
-        config.kind === 'fhir'
+        config.kind === 'fhir' || config.kind === 'soap'
           ? createAdapter(config, context)
           : Promise.resolve(this.his.createAdapter(hasFeed)),
       );

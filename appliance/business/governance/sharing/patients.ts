@@ -37,7 +37,8 @@ export async function getPatient(
   identifier: string,
 ): Promise<PatientCard> {
   const business = admit(context, 'compliance', { actor: { accountId } });
-  const [card, ...others] = (await business('patientCards', { identifier, refresh: false })).cards;
+  const [card, ...others] = (await business('patientCards', { identifier, isSearch: true, refresh: false }))
+    .cards;
   if (card === undefined)
     throw badField('identifier', 'no patient has it', sharingHints.patientIdentifier.en);
   if (others.length > 0)

@@ -4,6 +4,7 @@ import type { PatientCard } from '#cluster/contracts/business.js';
 import { visitTimeOf } from '#cluster/rules/appointments/model/visit-time.js';
 import type { ServiceContext } from '../../base/context.js';
 import { callerScopeOf, isInScope } from '../../base/model/roles.js';
+import { businessErrors } from '../../errors.js';
 import { admit, refuse } from './admit.js';
 import type { AgentCall } from './agent-call.js';
 import { readClinicMap } from './clinic-map.js';
@@ -128,16 +129,19 @@ export class CallPatients {
   /**
    * Looks for the caller by an exact patient ID or ID number, and chooses that patient.
    * @returns Whether there is one.
-   * @throws PATIENT_NOT_SERVED, PATIENT_ANONYMOUS_CHAT, PATIENT_SEARCH_LIMIT
+   * @throws PATIENT_NOT_SERVED, PATIENT_ANONYMOUS_CHAT, PATIENT_SEARCH_LIMIT, HIS_UNAVAILABLE
    */
   async search(call: AgentCall, identifier: string): Promise<boolean> {
     const business = admit(this.#context, 'search', { call });
     this.#searches.take(this.#context, call, 'patientSearched');
-    const [card] = (await business('patientCards', { identifier, refresh: false })).cards;
+    const { cards, isStale } = await business('patientCards', { identifier, isSearch: true, refresh: false });
+    const [card] = cards;
     // The identifier itself is patient data, so only the result is audited.
     const detail = card === undefined ? { why: 'noPatient' } : { patient: card.ref };
     this.#context.audit(call.account.accountId, 'patientSearched', call.callId, 'done', detail);
     if (card !== undefined) this.choose(call.callId, card.ref);
+    // "Not found" would lead the agent to register the patient again.
+    else if (isStale) throw businessErrors.HIS_UNAVAILABLE({ problem: 'the patient could not be looked up' });
     return card !== undefined;
   }
 

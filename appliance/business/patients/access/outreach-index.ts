@@ -1,4 +1,5 @@
 /** The patient index and the outbox as campaigns and follow-up plans use them. */
+import { localMsOf } from '#cluster/base/calendar.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { foldKeyword } from '#cluster/base/written-text.js';
@@ -76,6 +77,14 @@ export class OutreachIndex {
   /** Without a feed, the index holds only the patients who have been looked up. */
   get hasFeed(): boolean {
     return this.#parts.directory.hasAppointmentFeed;
+  }
+
+  /** Whether the index has all appointments of a local day. A poll reaches only so far ahead. */
+  hasAppointmentsOf(day: string): boolean {
+    const { clock, timeZone } = this.#context;
+    return this.#parts.directory.hasAppointmentsIn(
+      dayOf(Date.parse(day)) - dayOf(localMsOf(clock.wallMs(), timeZone)),
+    );
   }
 
   /** Resolves once the index shows the deaths and cancellations that a DR merge has brought. */

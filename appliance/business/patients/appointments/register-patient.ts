@@ -43,12 +43,16 @@ export async function registerPatient(
   const target = keys.hash('target', 'register', idNumber);
   /** Returns undefined if the HIS has answered, and no known patient has the ID number. */
   const lookUp = async (): Promise<Registration | undefined> => {
-    const { isStale } = await directory.findByNumber(phone, deadline);
+    // The HIS may have the patient under another number.
+    const [{ isStale }, isAnswered] = await Promise.all([
+      directory.findByNumber(phone, deadline),
+      directory.fetchByIdentifier(idNumber, deadline),
+    ]);
     const holders = await Promise.all(
       keys.idNumberKeys(idNumber).map((key) => directory.latest.findByKey(key)),
     );
     const [holder, ...others] = new Map(holders.flat().map((one) => [one.ref, one])).values();
-    if (holder === undefined) return isStale ? { outcome: 'unavailable' } : undefined;
+    if (holder === undefined) return isStale || !isAnswered ? { outcome: 'unavailable' } : undefined;
     const isSame =
       others.length === 0 &&
       foldKeyword(holder.patient.name ?? '') === foldKeyword(name) &&

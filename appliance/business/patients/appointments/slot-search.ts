@@ -1,4 +1,4 @@
-/** Finds free slots in the HIS. Slots are never cached; only the names of departments and doctors are. */
+/** Finds free slots in the HIS. Slots are cached only if the interface asks for a copy. */
 import { addDays, dayOf, instantOf } from '#cluster/base/calendar.js';
 import { HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import type { Referenced } from '#cluster/contracts/business.js';
@@ -12,6 +12,9 @@ import { HisError, type SlotQuery } from '../connectors/his-adapter.js';
 import type { InterfaceLinks } from '../connectors/interfaces/interface-links.js';
 import { decryptFields } from '../patient-index/index-rows.js';
 import { referenced } from '../patient-index/patient-cards.js';
+import { SlotCopy } from './slot-copy.js';
+
+type Search = SlotQuery & { readonly doctor?: string };
 
 /** A slot's ref is the encrypted slot, so any node can book it without a table of offers. */
 const SLOT_FIELD = 'his_outbox.sealed';
@@ -20,6 +23,7 @@ const PAGE_SIZE = 80;
 const PAGES_MAX = 10;
 const SLOTS_MAX = 60;
 const SEARCH_MS = 4000;
+const COPY_AFTER_MS = 200;
 /** The number of departments and doctors in a very large hospital. */
 const CLINICS_MAX = 5000;
 const SURVEY_DAYS = 7;
@@ -31,6 +35,7 @@ const RECENT_APPOINTMENTS = `SELECT json_patch('{}', json_object('department', f
   FROM his_items INDEXED BY his_items_appointments WHERE kind = 'appointment' ORDER BY day DESC LIMIT 2000`;
 
 export class SlotSearch {
+  readonly copy: SlotCopy;
   readonly #context: FeatureContext;
   readonly #links: InterfaceLinks;
   readonly #clinics = new Map<string, Clinic>();
@@ -40,6 +45,7 @@ export class SlotSearch {
   constructor(context: FeatureContext, links: InterfaceLinks) {
     this.#context = context;
     this.#links = links;
+    this.copy = new SlotCopy(context, links);
   }
 
   /**
@@ -47,9 +53,25 @@ export class SlotSearch {
    * @param fits A further condition that no protocol can express, such as the time of day.
    * @throws HIS_NO_INTERFACE, HIS_UNAVAILABLE
    */
-  async find(
-    { doctor, ...query }: SlotQuery & { readonly doctor?: string },
-    fits: (slot: Slot) => boolean = () => true,
+  async find(query: Search, fits: (slot: Slot) => boolean = () => true): Promise<FoundSlots> {
+    const copied = this.copy.find(query);
+    const ask = (): Promise<FoundSlots> => this.#search(query, fits, (page) => this.#ask(page));
+    if (copied === undefined) return ask();
+    // The HIS knows best how many places are left. But the sessions of all departments are too many to ask for each time.
+    const answer =
+      query.departmentCode === undefined
+        ? undefined
+        : await new Deadline(this.#context.clock, COPY_AFTER_MS)
+            .race(ask(), undefined)
+            .catch(() => undefined);
+    const pages = [copied];
+    return answer ?? this.#search(query, fits, () => Promise.resolve(pages.pop() ?? []));
+  }
+
+  async #search(
+    { doctor, ...query }: Search,
+    fits: (slot: Slot) => boolean,
+    ask: (query: SlotQuery) => Promise<readonly Slot[]>,
   ): Promise<FoundSlots> {
     const { clock } = this.#context;
     const { departmentCode, toWallMs } = query;
@@ -60,7 +82,7 @@ export class SlotSearch {
     let fromWallMs = firstWallMs < toWallMs ? this.#earliestStartOf(firstWallMs) : toWallMs;
     // No protocol can select a doctor, so the search continues from the end of each full page.
     for (let pages = 0; pages < PAGES_MAX && fromWallMs < toWallMs; pages += 1) {
-      const page = await this.#ask({ ...query, fromWallMs });
+      const page = await ask({ ...query, fromWallMs });
       for (const slot of page) {
         const isInPeriod = isDueBetween(slot, firstWallMs, toWallMs) && bookableUntil(slot) > nowWallMs;
         const isInDepartment =

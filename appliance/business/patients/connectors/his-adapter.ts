@@ -40,6 +40,9 @@ export class HisError extends Error {
   }
 }
 
+/** The response exceeds a limit. One for a shorter period may not. */
+export class TooLargeError extends HisError {}
+
 /** One record of a response cannot be used. In a list, `readEach` counts it and keeps the others. */
 export class EntryError extends HisError {
   /** Such as `Appointment.status`. It is shown on the interface page. */
@@ -184,15 +187,27 @@ export interface ChangePage {
   readonly next: Pick<ChangeQuery, 'sinceWallMs' | 'link' | 'isUnsorted'> | undefined;
 }
 
-export interface PolledList {
-  /** The events of each record: its patient, and then the appointment, encounter or report. */
-  readonly rows: readonly (readonly HisEvent[])[];
-  /** Unless it is 0, a record that `rows` lacks may still exist in the HIS. */
-  readonly unusableCount: number;
+/** Most rows of a poll are as they were in the last one, so a row is read only on demand. */
+export interface PolledRow {
+  /** Returns the mapped values as the HIS has written them. */
+  describe(): string;
+  /**
+   * Returns the event of the patient, and then that of the appointment, encounter or report. An ignored row has none.
+   * @returns Undefined for an unusable row, which is counted.
+   */
+  read(): readonly HisEvent[] | undefined;
+  /** Even an unusable row shows that the HIS still has the record with this ID. */
+  findId(): string | undefined;
 }
 
+/** The end is exclusive. */
+export type Period = Omit<SlotQuery, 'departmentCode'>;
+
 /** Lists the records of all patients in a period. The HIS may round the period to whole days. */
-export type Poll = (period: Omit<SlotQuery, 'departmentCode'>, exchange: Exchange) => Promise<PolledList>;
+export type Poll = (period: Period, exchange: Exchange) => Promise<readonly PolledRow[]>;
+
+/** `isPartial`: an entry was unusable, so the HIS may still have a record that the list lacks. */
+export type Listed<Item> = readonly Item[] & { readonly isPartial?: true };
 
 /** An operation that the protocol or the configuration does not support is absent. Each rejects with `HisError`. */
 export interface HisAdapter {
@@ -206,10 +221,10 @@ export interface HisAdapter {
   findPatients?(number: string, exchange: Exchange): Promise<readonly StatedPatient[]>;
   findPatientsByIdNumber?(idNumber: string, exchange: Exchange): Promise<readonly StatedPatient[]>;
   findPatientsById?(patientId: string, exchange: Exchange): Promise<readonly StatedPatient[]>;
-  /** Returns all appointments from today on. A future one that the index has and the result lacks is removed. */
-  listAppointments?(patient: Patient, exchange: Exchange): Promise<readonly Appointment[]>;
+  /** Returns all appointments from today on. A future one that the index has and a whole list lacks is removed. */
+  listAppointments?(patient: Patient, exchange: Exchange): Promise<Listed<Appointment>>;
   listReports?(patient: Patient, exchange: Exchange): Promise<readonly Report[]>;
-  listMedication?(patient: Patient, exchange: Exchange): Promise<readonly Medication[]>;
+  listMedication?(patient: Patient, exchange: Exchange): Promise<Listed<Medication>>;
   listSlots?(query: SlotQuery, exchange: Exchange): Promise<readonly Slot[]>;
   listChanges?(query: ChangeQuery, exchange: Exchange): Promise<ChangePage>;
   /** Patients and reports are selected by their last change, appointments by their start, and encounters by their end. */

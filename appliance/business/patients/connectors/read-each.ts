@@ -1,6 +1,10 @@
 /** Reads a list in a response so that an unusable entry costs only itself. */
 import { Hl7Error } from '../../base/hl7/message.js';
-import { EntryError, HisError, IdentityError, type Tally } from './his-adapter.js';
+import { EntryError, HisError, IdentityError, type Listed, type Tally } from './his-adapter.js';
+
+export function markPartial<Item>(items: readonly Item[], isPartial: boolean | undefined): Listed<Item> {
+  return isPartial === true ? Object.assign([...items], { isPartial }) : items;
+}
 
 /** @throws The error, unless it concerns only one entry. */
 export function countUnusable(error: unknown, tally: Tally | undefined): Error {
@@ -19,7 +23,7 @@ export function readEach<Entry, Item>(
   entries: readonly Entry[],
   read: (entry: Entry) => Item | undefined,
   tally: Tally | undefined,
-): Item[] {
+): Listed<Item> {
   const errors: Error[] = [];
   const items = entries.flatMap((entry) => {
     try {
@@ -31,7 +35,8 @@ export function readEach<Entry, Item>(
     }
   });
   const [first] = errors;
-  if (first === undefined || errors.length < entries.length) return items;
+  if (first === undefined) return items;
+  if (errors.length < entries.length) return markPartial(items, true);
   throw first instanceof IdentityError ? first : new HisError('refused', first.message);
 }
 
@@ -40,7 +45,7 @@ export async function readEachAsync<Entry, Item>(
   entries: readonly Entry[],
   read: (entry: Entry) => Promise<Item | undefined>,
   tally: Tally | undefined,
-): Promise<Item[]> {
+): Promise<Listed<Item>> {
   const unwrap = (result: PromiseSettledResult<Item | undefined>): Item | undefined => {
     if (result.status === 'rejected') throw result.reason;
     return result.value;

@@ -21,6 +21,7 @@ import { ChangePoller } from '../connectors/interfaces/change-poller.js';
 import { InterfaceConfigs } from '../connectors/interfaces/interface-configs.js';
 import { InterfaceLinks, type InterfaceLinksOptions } from '../connectors/interfaces/interface-links.js';
 import { MessageLog } from '../connectors/interfaces/message-log.js';
+import { ListPoller } from '../connectors/polling/list-poller.js';
 import { OutboxStore, type Backlog } from '../his-outbox/outbox-store.js';
 import { WriteOutbox, type ReadConsentPdf } from '../his-outbox/write-outbox.js';
 import { IndexConflicts } from '../patient-index/index-conflicts.js';
@@ -78,6 +79,7 @@ export class HisFeature implements Feature {
   readonly #messages: MessageLog;
   readonly #links: InterfaceLinks;
   readonly #poller: ChangePoller;
+  readonly #lists: ListPoller;
   readonly #table: OutboxStore;
   readonly #outbox: WriteOutbox;
   readonly #cards: PatientCards;
@@ -139,6 +141,7 @@ export class HisFeature implements Feature {
     this.#messages = messages;
     this.#links = links;
     this.#poller = new ChangePoller(context, { keys, links, reviews, directory });
+    this.#lists = new ListPoller(context, { keys, writer, ingest, reviews, counts, directory, links });
     this.#table = table;
     this.#outbox = outbox;
     this.#cards = new PatientCards(context, { keys, directory, identity });
@@ -181,17 +184,9 @@ export class HisFeature implements Feature {
         run: () => this.#findWork(),
       },
       this.parts.queue.job,
-      {
-        name: 'his-changes',
-        scope: 'site',
-        topics: ['config_versions'],
-        run: async () => {
-          // The job `his` opens the interfaces too, but may not have run yet.
-          await Promise.all([this.#configs.load(), this.#numberPlan.load()]);
-          await this.#applyConfigs();
-          return this.#poller.run();
-        },
-      },
+      this.#pollJob('his-changes', () => this.#poller.run()),
+      this.#pollJob('his-lists', () => this.#lists.run()),
+      this.#pollJob('his-slots', () => this.parts.slots.copy.refresh()),
       {
         name: 'his-reconciliation',
         scope: 'site',
@@ -200,6 +195,20 @@ export class HisFeature implements Feature {
         run: async () => (!this.#keys.isReady || (await this.#outbox.reconcileRecent()) ? AGAIN : IDLE),
       },
     ];
+  }
+
+  #pollJob(name: string, poll: () => Promise<number>): Job {
+    return {
+      name,
+      scope: 'site',
+      topics: ['config_versions'],
+      run: async () => {
+        // The job `his` opens the interfaces too, but may not have run yet.
+        await this.parts.load();
+        await this.#applyConfigs();
+        return poll();
+      },
+    };
   }
 
   get statusFields(): Partial<BusinessStatus> {
@@ -215,7 +224,13 @@ export class HisFeature implements Feature {
   get alarms(): BusinessStatus['alarms'] {
     const { isServing, clock } = this.#context;
     return isServing()
-      ? decideAlarms(this.#links, this.#backlog, this.parts.queue, this.#doubtCount, clock.wallMs())
+      ? decideAlarms(
+          this.#links,
+          this.#backlog,
+          this.parts.queue,
+          { doubtCount: this.#doubtCount, heldCount: this.#lists.heldCount },
+          clock.wallMs(),
+        )
       : [];
   }
 

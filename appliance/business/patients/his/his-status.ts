@@ -30,7 +30,7 @@ export function decideAlarms(
   links: InterfaceLinks,
   backlog: Backlog,
   queue: MessageQueue,
-  doubtCount: number,
+  { doubtCount, heldCount }: Readonly<Record<'doubtCount' | 'heldCount', number>>,
   nowWallMs: number,
 ): BusinessStatus['alarms'] {
   const backlogs = [...backlog.byInterface];
@@ -56,6 +56,7 @@ export function decideAlarms(
     ['hisDeadLetters', backlogs.flatMap(([id, { dead }]) => (dead > 0 ? `${id}: ${String(dead)}` : []))],
     ['hisUnindexed', queue.overdue.map(([id, { count }]) => `${id}: ${String(count)}`)],
     ['hisReview', doubtCount > 0 ? [String(doubtCount)] : []],
+    ['hisMassChange', heldCount > 0 ? [String(heldCount)] : []],
   ] as const;
   return causes.flatMap(([code, details]) =>
     details.length === 0 ? [] : { code, detail: details.join('; ') },

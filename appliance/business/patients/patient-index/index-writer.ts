@@ -242,7 +242,7 @@ export class IndexWriter {
     return events.flatMap((event) => [
       this.#keys.patientRef(patientIdOf(event)),
       ...(event.kind === 'encounter' && event.source !== undefined ? [this.#encounterHolderRef(event)] : []),
-      ...(event.kind === 'report' ? [this.#itemRef(event)] : []),
+      ...(event.kind === 'report' ? [this.itemRef(event)] : []),
       ...(event.kind === 'appointment' && event.notice !== undefined
         ? [this.#holderRef(event), `@${this.#keys.patientRef(event.patientId)}`]
         : []),
@@ -293,25 +293,31 @@ export class IndexWriter {
   /**
    * Plans what follows from a complete list of one kind. Future appointments and medication that it lacks are removed,
    * unless they were written after the HIS was asked.
+   * @param spared `all` if the list is partial. `polled` leaves the appointments that a poll has seen to the poller.
    */
   planListEnd(
     kind: ItemKind,
     patientRef: string,
     events: readonly ItemEvent[],
     askedWallMs: number,
+    spared?: 'all' | 'polled',
   ): readonly Statement[] {
-    const refs = JSON.stringify(events.map((event) => this.#itemRef(event)));
+    const refs = JSON.stringify(events.map((event) => this.itemRef(event)));
     const fromDay = kind === 'appointment' ? Math.floor(askedWallMs / DAY_MS) : 0;
     const values = [kind, fromDay, askedWallMs, patientRef, patientRef, refs];
+    const missing = spared === 'polled' ? `${MISSING} AND ref NOT IN (SELECT ref FROM his_polled)` : MISSING;
     const remove: readonly Statement[] = [
-      [`INSERT OR REPLACE INTO his_removals (ref, wall_ms) SELECT ref, ? ${MISSING}`, askedWallMs, ...values],
-      [`DELETE ${MISSING}`, ...values],
+      [`INSERT OR REPLACE INTO his_removals (ref, wall_ms) SELECT ref, ? ${missing}`, askedWallMs, ...values],
+      [`DELETE ${missing}`, ...values],
     ];
-    return [...(kind === 'report' ? [] : remove), [NOTE_SYNCED, `$.${kind}`, askedWallMs, patientRef]];
+    return [
+      ...(kind === 'report' || spared === 'all' ? [] : remove),
+      [NOTE_SYNCED, `$.${kind}`, askedWallMs, patientRef],
+    ];
   }
 
   /** Includes the patient, because two systems may use the same ID for different reports. */
-  #itemRef(event: ItemEvent): string {
+  itemRef(event: ItemEvent): string {
     return this.#keys.hash(event.kind, event.patientId, itemOf(event).item.id);
   }
 
@@ -385,7 +391,7 @@ export class IndexWriter {
   #putItem(event: ItemEvent, draft: Draft): Statement {
     const { eventWallMs, isCurrent, askedWallMs, nowWallMs } = draft;
     const { item, wallMs } = itemOf(event);
-    const [ref, patientRef] = [this.#itemRef(event), this.#keys.patientRef(event.patientId)];
+    const [ref, patientRef] = [this.itemRef(event), this.#keys.patientRef(event.patientId)];
     const isListedByHis = event.kind === 'appointment' && askedWallMs !== null;
     const values = isListedByHis ? { ...item, isOnlyInFile: false } : item;
     const fields = encryptFields(this.#context.dataKey, 'his_items.fields', values);
@@ -606,7 +612,7 @@ export class IndexWriter {
 
   #planReport(event: EventOf<'report'>, patientRef: string, draft: Draft): Statement {
     const { dataKey } = this.#context;
-    const ref = this.#itemRef(event);
+    const ref = this.itemRef(event);
     const row = draft.verdict === 'replace' ? draft.written.get(ref) : draft.findRow(ref);
     const stated = draft.isCurrent
       ? historyOfAnswer(event.report, draft.nowWallMs)

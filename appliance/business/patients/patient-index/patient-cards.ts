@@ -7,8 +7,8 @@ import type { FeatureContext } from '../../base/feature.js';
 import { businessErrors } from '../../errors.js';
 import type { IdentityChecks } from './identity-checks.js';
 import type { IndexKeys } from './index-keys.js';
-import type { IndexedPatient } from './index-reader.js';
-import type { PatientDirectory } from './patient-directory.js';
+import type { IndexedPatient, IndexReader } from './index-reader.js';
+import type { FoundPatients, PatientDirectory } from './patient-directory.js';
 
 interface Parts {
   readonly keys: IndexKeys;
@@ -19,6 +19,7 @@ interface Parts {
 export interface CardQuery {
   readonly number?: string;
   readonly identifier?: string;
+  readonly isSearch?: boolean;
   readonly callId?: string;
   readonly refresh: boolean;
 }
@@ -52,16 +53,18 @@ export class PatientCards {
   async find(
     query: CardQuery,
   ): Promise<{ readonly cards: readonly PatientCard[]; readonly isStale: boolean }> {
-    const { number, identifier, callId, refresh } = query;
+    const { number, identifier, callId, refresh, isSearch = false } = query;
     const { keys, directory, identity } = this.#parts;
     if (!keys.isReady) return { cards: [], isStale: false };
     const deadline = this.#deadlineFor(refresh);
     const [identified, byNumber, byId] = await Promise.all([
       callId === undefined ? undefined : identity.findForDisplay(callId),
       number === undefined ? undefined : directory.findByNumber(number, deadline),
-      identifier === undefined ? [] : this.#findByIdentifier(identifier),
+      identifier === undefined
+        ? undefined
+        : this.#findByIdentifier(identifier, this.#deadlineFor(refresh || isSearch)),
     ]);
-    const found = [identified ?? [], byId, byNumber?.patients ?? []].flat();
+    const found = [identified ?? [], byId?.patients ?? [], byNumber?.patients ?? []].flat();
     const patients = [...new Map(found.map((one) => [one.ref, one])).values()].slice(0, CARDS_MAX);
     const isUnconfirmed = (one: IndexedPatient): boolean =>
       byNumber?.patients.some(({ ref }) => ref === one.ref) === true &&
@@ -72,7 +75,7 @@ export class PatientCards {
         ...(isUnconfirmed(one) && { isNumberUnconfirmed: true }),
       })),
     );
-    return { cards, isStale: byNumber?.isStale ?? false };
+    return { cards, isStale: byNumber?.isStale === true || byId?.isStale === true };
   }
 
   /** @throws HIS_NOT_FOUND */
@@ -97,14 +100,23 @@ export class PatientCards {
     return patient;
   }
 
-  async #findByIdentifier(typed: string): Promise<readonly IndexedPatient[]> {
+  /** @param deadline For asking the HIS, if the index does not know the patient. */
+  async #findByIdentifier(typed: string, deadline: Deadline | undefined): Promise<FoundPatients> {
     const { keys, directory } = this.#parts;
     const ids = [...new Set([typed.trim(), plainText(typed)])];
-    const found = await Promise.all([
-      ...ids.map((id) => directory.replica.find(keys.patientRef(id))),
-      ...keys.idNumberKeys(typed).map((key) => directory.replica.findByKey(key)),
-    ]);
-    return found.flatMap((one) => one ?? []);
+    const read = async (index: IndexReader): Promise<readonly IndexedPatient[]> => {
+      const found = await Promise.all([
+        ...ids.map((id) => index.find(keys.patientRef(id))),
+        ...keys.idNumberKeys(typed).map((key) => index.findByKey(key)),
+      ]);
+      return found.flatMap((one) => one ?? []);
+    };
+    const patients = await read(directory.replica);
+    // A card that comes from a list of appointments has nothing to check a caller's identity against.
+    const isKnown = patients.some(({ patient }) => (patient.birthDate ?? patient.idNumber) !== undefined);
+    if (isKnown || deadline === undefined || plainText(typed) === '') return { patients, isStale: false };
+    const isFresh = await directory.fetchByIdentifier(plainText(typed), deadline);
+    return { patients: await read(directory.latest), isStale: !isFresh };
   }
 
   #deadlineFor(refresh: boolean): Deadline | undefined {

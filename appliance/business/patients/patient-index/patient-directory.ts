@@ -2,10 +2,11 @@
  * Answers questions about patients. It asks the HIS if an interface can be asked, stores the answer in the index, and then
  * reads the index. If the HIS does not answer in time, the index alone is used and the result is marked as stale.
  */
+import { findResidentId, isValidResidentId } from '#cluster/base/written-text.js';
 import type { Freshness } from '#cluster/contracts/business.js';
 import type { Patient } from '#cluster/contracts/patient.js';
 import { capabilitiesOf } from '#cluster/schema/his-capabilities.js';
-import type { OperationName } from '#cluster/schema/his-catalogue.js';
+import { DAYS_AHEAD, type OperationName } from '#cluster/schema/his-catalogue.js';
 import type { InterfaceUse } from '#cluster/schema/interfaces.js';
 import type { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
@@ -14,8 +15,10 @@ import {
   type Exchange,
   type HisAdapter,
   type HisEvent,
+  type Listed,
   type StatedPatient,
 } from '../connectors/his-adapter.js';
+import { markPartial } from '../connectors/read-each.js';
 import type { InterfaceLink } from '../connectors/interfaces/interface-link.js';
 import type { InterfaceLinks } from '../connectors/interfaces/interface-links.js';
 import type { MessageQueue } from './queue/message-queue.js';
@@ -35,7 +38,7 @@ export interface FoundItems<Kind extends ItemKind> extends Freshness {
 }
 
 type ItemEvent = Extract<HisEvent, { kind: ItemKind }>;
-type List = (patient: Patient, exchange: Exchange) => Promise<readonly ItemEvent[]>;
+type List = (patient: Patient, exchange: Exchange) => Promise<Listed<ItemEvent>>;
 
 const USES: Readonly<Record<ItemKind, InterfaceUse>> = {
   appointment: 'appointments',
@@ -49,18 +52,28 @@ const FEEDS: Readonly<Record<ItemKind, OperationName>> = {
   medication: 'receiveMedication',
 };
 
+/** The poll that takes the place of a feed. */
+const POLLS: Readonly<Partial<Record<OperationName, OperationName>>> = {
+  receivePatients: 'pollPatients',
+  receiveAppointments: 'pollAppointments',
+  receiveReports: 'pollReports',
+};
+
 /** Bounds one transaction, whatever the HIS returns. */
 const RESULTS_MAX = 200;
 
 /** @param isOnlySource No feed knows more than the answer, so a doctor or a room that it lacks has been removed. */
 function findList(adapter: HisAdapter, kind: ItemKind, isOnlySource: boolean): List | undefined {
   const list = <Item>(
-    operation: ((patient: Patient, exchange: Exchange) => Promise<readonly Item[]>) | undefined,
+    operation: ((patient: Patient, exchange: Exchange) => Promise<Listed<Item>>) | undefined,
     toEvent: (item: Item, patientId: string) => ItemEvent,
   ): List | undefined =>
     operation &&
-    (async (patient, exchange) =>
-      (await operation(patient, exchange)).map((item) => toEvent(item, patient.id)));
+    (async (patient, exchange) => {
+      const items = await operation(patient, exchange);
+      const events = items.slice(0, RESULTS_MAX).map((item) => toEvent(item, patient.id));
+      return markPartial(events, items.isPartial ?? items.length > RESULTS_MAX);
+    });
   switch (kind) {
     case 'appointment':
       return list(adapter.listAppointments?.bind(adapter), (appointment, patientId) => ({
@@ -110,7 +123,40 @@ export class PatientDirectory {
 
   /** Whether the index has the appointments of all patients. A platform may push them without pushing patients. */
   get hasAppointmentFeed(): boolean {
-    return this.#feedsOf(FEEDS.appointment).length > 0;
+    return this.#feedsOf(FEEDS.appointment).length > 0 || this.#feedsOf('pollAppointments').length > 0;
+  }
+
+  /** Whether the index has all appointments of the day that is so many days ahead. */
+  hasAppointmentsIn(days: number): boolean {
+    const reaches = (link: InterfaceLink): boolean =>
+      link.isCurrent('pollAppointments') &&
+      days <= (link.findOperation('pollAppointments')?.daysAhead ?? DAYS_AHEAD);
+    return this.#feedsOf(FEEDS.appointment).length > 0 || this.#feedsOf('pollAppointments').some(reaches);
+  }
+
+  /**
+   * Asks the HIS who has an ID number or a patient ID, and stores the answer.
+   * @returns False if the HIS can be asked, and the index may still lack such a patient.
+   */
+  async fetchByIdentifier(identifier: string, deadline: Deadline): Promise<boolean> {
+    const link = this.#parts.links.findFor('patients');
+    const idNumber = findResidentId(identifier);
+    const doubted: StatedPatient[] = [];
+    const ask = async (
+      name: 'findPatientsByIdNumber' | 'findPatientsById',
+      wanted: string,
+    ): Promise<void> => {
+      const find = link?.adapter[name]?.bind(link.adapter);
+      if (link === undefined || find === undefined) return;
+      for (const patient of (await link.query((exchange) => find(wanted, exchange))).slice(0, RESULTS_MAX))
+        if ((await this.#storePatient(link, patient)).length === 0) doubted.push(patient);
+    };
+    const isFresh = await this.#refresh(deadline, async () => {
+      if (idNumber !== undefined) await ask('findPatientsByIdNumber', idNumber);
+      // A long patient ID can have the form of an ID number, but hardly its date and its check digit.
+      if (!isValidResidentId(identifier.toUpperCase())) await ask('findPatientsById', identifier);
+    });
+    return isFresh && doubted.length === 0;
   }
 
   /** @param index Is read unless the HIS has answered. */
@@ -167,11 +213,15 @@ export class PatientDirectory {
     const isFresh =
       isAsked &&
       (await this.#refresh(deadline, async () => {
-        const events = (await link.query((exchange) => list(indexed.patient, exchange))).slice(
-          0,
-          RESULTS_MAX,
+        const events = await link.query((exchange) => list(indexed.patient, exchange));
+        const whenWhole = this.#feedsOf('pollAppointments').length > 0 ? 'polled' : undefined;
+        const statements = writer.planListEnd(
+          kind,
+          indexed.ref,
+          events,
+          askedWallMs,
+          events.isPartial === true ? 'all' : whenWhole,
         );
-        const statements = writer.planListEnd(kind, indexed.ref, events, askedWallMs);
         await ingest.submit({
           interfaceId: link.config.id,
           events,
@@ -215,7 +265,9 @@ export class PatientDirectory {
   /** @param queried The interface that can be asked. Without one, the data is as current as the feeds. */
   #isDown(queried: InterfaceLink | undefined, feed: OperationName): boolean {
     const sources = queried === undefined ? this.#feedsOf(feed) : [queried];
-    const isBehind = queried === undefined && this.#parts.queue.overdue.length > 0;
+    const poll = POLLS[feed];
+    const isPollBehind = poll !== undefined && this.#feedsOf(poll).some((link) => !link.isCurrent(poll));
+    const isBehind = queried === undefined && (isPollBehind || this.#parts.queue.overdue.length > 0);
     return !this.#context.isServing() || isBehind || sources.some(({ status }) => status.health === 'down');
   }
 

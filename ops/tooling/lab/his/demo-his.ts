@@ -228,7 +228,8 @@ export class DemoHis implements Handlers<DemoHisContract> {
   #findPatients(request: Message): Answer {
     const query = request.get('QPD');
     const number = query.get(3, 2);
-    const patients = findDemoPatients(number);
+    const patients =
+      query.get(3, 1) === '@PID.3.1' ? [findDemoPatientById(number) ?? []].flat() : findDemoPatients(number);
     // Reports cannot be queried, so they are sent for each patient who turns up.
     for (const patient of patients) this.#feedOnce(patient).catch(() => undefined);
     const found = [...patients, ...this.#registered.filter(({ phones }) => phones.includes(number))];

@@ -70,8 +70,13 @@ async function findPatient(
   actor: Session['account'],
   identifier: string,
 ): Promise<PatientCard | undefined> {
-  return (await admit(context, 'addressConsent', { actor })('patientCards', { identifier, refresh: false }))
-    .cards[0];
+  return (
+    await admit(context, 'addressConsent', { actor })('patientCards', {
+      identifier,
+      isSearch: true,
+      refresh: false,
+    })
+  ).cards[0];
 }
 
 async function getServedPatient(

@@ -11,6 +11,7 @@ const SITE_WIDE: readonly string[] = [
   'codeGuessing',
   'hisBacklog',
   'hisDeadLetters',
+  'hisMassChange',
   'hisReview',
   'hisUnindexed',
   'phoneCodeBudget',

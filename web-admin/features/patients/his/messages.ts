@@ -540,6 +540,64 @@ export const messages = {
   'outboxState.dead': { en: 'Dead letter: not delivered', zh: '死信：未送达' },
   'outboxState.unknown': { en: 'Dead letter: outcome unknown', zh: '死信：结果未知' },
 
+  'polling.help': {
+    en: 'Wardline repeats this query for each day, from its midnight to the next. Return one record for each ID, including the cancelled ones.',
+    zh: '系统按天重复执行此查询，时段为当日零点至次日零点。每个 ID 只返回一条记录，已取消的记录也应返回。',
+  },
+  'polling.interval': { en: 'Polling interval in seconds (optional)', zh: '轮询间隔（秒，可选）' },
+  'polling.slotsHelp': {
+    en: 'For a slow HIS: keeps a copy of two weeks of sessions for searches. The query must also work without a department.',
+    zh: '适用于响应较慢的 HIS：缓存两周的号源供查询。该查询须支持不指定科室。',
+  },
+  'interfaceField.operations.daysAhead': { en: 'Days ahead (optional)', zh: '向后查询天数（可选）' },
+  'interfaceHelp.operations.daysAhead': {
+    en: 'At least as far ahead as patients can book.',
+    zh: '不应少于可提前预约的天数。',
+  },
+  'massChanges.title': {
+    en: 'A mass change in the HIS waits for a decision',
+    zh: 'HIS 数据批量变动，等待确认',
+  },
+  'massChanges.help': {
+    en: 'Check these days in the HIS. Until you accept, the records stay as they were and their reminders are still sent. If the HIS returns to its earlier data, the entry disappears.',
+    zh: '请在 HIS 中核对这些日期。接受之前，记录保持原样，提醒照常发送。若 HIS 恢复为原有数据，条目会自动消失。',
+  },
+  'massChanges.day': { en: 'Day', zh: '日期' },
+  'massChanges.records': { en: 'Records', zh: '记录' },
+  'massChanges.kind': { en: 'In the HIS', zh: 'HIS 中的情况' },
+  'massChanges.found': { en: 'Found', zh: '发现时间' },
+  'massChanges.apply': { en: 'Accept the change', zh: '接受变动' },
+  'massChanges.dismiss': { en: 'Ignore the change', zh: '忽略变动' },
+  'massChanges.applySure': {
+    en: 'Update {count} records at the next poll? Those no longer listed are cancelled, and patients may be told.',
+    zh: '在下次轮询时更新 {count} 条记录？已查不到的记录将按取消处理，并可能通知患者。',
+  },
+  'massChanges.dismissSure': {
+    en: 'Keep {count} records as they were, until the HIS changes them again?',
+    zh: '保持这 {count} 条记录不变，直至 HIS 再次修改？',
+  },
+  'massChangeOf.pollPatients': { en: 'Patients: {count}', zh: '患者：{count}' },
+  'massChangeOf.pollAppointments': { en: 'Appointments: {count}', zh: '预约：{count}' },
+  'massChangeOf.pollEncounters': { en: 'Discharges and visits: {count}', zh: '出院和就诊：{count}' },
+  'massChangeOf.pollReports': { en: 'Reports: {count}', zh: '报告：{count}' },
+  'massChangeKind.missing': { en: 'No longer listed', zh: '已查不到' },
+  'massChangeKind.cancelled': { en: 'Cancelled or closed', zh: '已取消或已结束' },
+  'massChangeKind.changed': {
+    en: 'Time, place, doctor or patient details changed',
+    zh: '时间、地点、医生或患者资料有变',
+  },
+  'alarm.business.hisMassChange': {
+    en: 'Records have changed or vanished in the HIS in unusual numbers, and are not updated yet',
+    zh: 'HIS 中的记录出现异常的批量变动或缺失，尚未更新',
+  },
+  'alarm.business.hisMassChange.next': {
+    en: 'Check the HIS, then accept or ignore the change under “HIS interfaces”. Patients have not been told.',
+    zh: '请核对 HIS，然后在“接入管理 → HIS 接口”页面接受或忽略变动。尚未通知患者。',
+  },
+  'audit.hisMassChangeAccepted': { en: 'Accepted a mass change in the HIS', zh: '接受 HIS 批量变动' },
+  'audit.hisMassChangeIgnored': { en: 'Ignored a mass change in the HIS', zh: '忽略 HIS 批量变动' },
+  'auditDetail.heldRecords': { en: 'Records: {value}', zh: '记录数：{value}' },
+
   'hisReview.title': { en: 'Review list', zh: '待核对消息' },
   'hisReview.help': {
     en: "These messages are on no patient's card. Correct the cause and replay them, or have a compliance officer decide which patient is meant. They are kept for 90 days.",

@@ -1,12 +1,14 @@
 /** Routes for the review list. Only a role that may read a message can say which patient it is about. */
 import Type from 'typebox';
 import { frozen, strict, text } from '#appliance/business/base/schemas.js';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { admit } from '#appliance/business/patients/access/index.js';
 import { hisHints } from '#appliance/business/patients/his/model/hints.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { plainText } from '#cluster/base/written-text.js';
 import { FILE_CHANGE_KINDS, type HeldFileRecord } from '#cluster/contracts/his-review.js';
+import { HOLD_KINDS, POLL_NAMES } from '#cluster/schema/his-catalogue.js';
 import { assertSecondPerson, findRefusal } from '#web-admin/auth/approvals.js';
 import { IdParams } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
@@ -65,6 +67,15 @@ const Count = Type.Object({
   lastWallMs: Type.Number(),
 });
 
+const listed = { description: requestHints.listedValue.en };
+const heldChanges = {
+  feed: Type.Enum([...POLL_NAMES], listed),
+  kind: Type.Enum([...HOLD_KINDS], listed),
+  day: text(10, listed.description),
+  count: Type.Integer({ minimum: 1, maximum: Number.MAX_SAFE_INTEGER, ...listed }),
+  wallMs: Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER, ...listed }),
+};
+
 const maybe = Type.Optional(Type.String());
 const Identity = Type.Optional(
   Type.Object({
@@ -111,12 +122,32 @@ export const reviewRoutes = {
     handle: async ({ commands }) => (await commands.ask('business', 'inputCounts')).counts,
   }),
   'GET /api/his/reviews': route({
-    summary: 'List up to 200 messages that were put on no card, without patient data',
+    summary:
+      'List up to 200 messages that were put on no card, and the held mass changes, without patient data',
     access: INTERFACE_VIEWERS,
     response: frozen(
-      Type.Object({ entries: Type.Array(Entry), count: Type.Integer(), fileChangeCount: Type.Integer() }),
+      Type.Object({
+        entries: Type.Array(Entry),
+        count: Type.Integer(),
+        fileChangeCount: Type.Integer(),
+        heldChanges: Type.Optional(Type.Array(Type.Object(heldChanges))),
+      }),
     ),
     handle: ({ commands }) => commands.ask('business', 'reviews'),
+  }),
+  'POST /api/his/held-changes': route({
+    summary: 'Accept or ignore one listed group of the mass changes that a poll has found; audited',
+    access: OPERATOR_ROLES,
+    body: Type.Object({ ...heldChanges, decision: Type.Enum(['apply', 'dismiss'], listed) }, strict),
+    async handle({ commands, body, audit }) {
+      await commands.ask('business', 'decideHeldChanges', body);
+      const { feed, kind, day, count: heldRecords, decision } = body;
+      audit(
+        decision === 'apply' ? 'hisMassChangeAccepted' : 'hisMassChangeIgnored',
+        `${feed} ${kind} ${day}`,
+        { heldRecords },
+      );
+    },
   }),
   'GET /api/his/file-changes': route({
     summary: 'List the held changes from files that the user may approve, of the 100 oldest; audited',

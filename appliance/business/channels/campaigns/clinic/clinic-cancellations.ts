@@ -74,7 +74,7 @@ export class ClinicCancellations {
     return {
       clinicSessions: async ({ day }) => ({
         sessions: await this.#listSessions(day),
-        isComplete: this.#parts.his.hasFeed,
+        isComplete: this.#parts.his.hasAppointmentsOf(day),
       }),
       previewClinicCancellation: ({ session }) => this.#preview(session),
       cancelClinic: async (request) => ({ id: await this.#start(request) }),

@@ -105,6 +105,14 @@ export class FhirAdapter implements HisAdapter {
     return this.#queries.findPatients(number, exchange);
   }
 
+  findPatientsById(patientId: string, exchange: Exchange): Promise<readonly Patient[]> {
+    return this.#queries.findPatientsBy('id', patientId, exchange);
+  }
+
+  findPatientsByIdNumber(idNumber: string, exchange: Exchange): Promise<readonly Patient[]> {
+    return this.#queries.findPatientsBy('idNumber', idNumber, exchange);
+  }
+
   listAppointments(patient: Patient, exchange: Exchange): Promise<readonly Appointment[]> {
     return this.#queries.listAppointments(patient, exchange);
   }

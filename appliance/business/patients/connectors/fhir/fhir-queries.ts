@@ -127,6 +127,27 @@ export class FhirQueries {
     );
   }
 
+  /** A server that refuses or ignores the parameter finds nobody. */
+  async findPatientsBy(
+    key: 'id' | 'idNumber',
+    wanted: string,
+    exchange: Exchange,
+  ): Promise<readonly Patient[]> {
+    const { tally } = this.#context;
+    const system = key === 'id' ? this.#config.patientIdSystem : this.#config.idNumberSystem;
+    const query: Query = [
+      system === undefined ? ['_id', escapeValue(wanted)] : ['identifier', token(system, wanted)],
+    ];
+    const entries = await this.#client.search('Patient', query, exchange, ENOUGH).catch((error: unknown) => {
+      if (error instanceof FhirStatusError && !error.isTemporary) return [];
+      throw error;
+    });
+    const read = (match: unknown) => readPatient(parseResource('Patient', match), this.#rules, tally);
+    return readEach(new Answer(this.#config.url).add('Patient', entries), read, tally).filter(
+      (patient) => patient[key] === wanted,
+    );
+  }
+
   listAppointments(patient: Patient, exchange: Exchange): Promise<readonly Appointment[]> {
     const query = [['date', `ge${instant(this.#context.clock.wallMs() - DAY_MS)}`]] as const;
     return this.#list(

@@ -12,11 +12,12 @@ import {
   type AdapterContext,
   type Exchange,
   type HisAdapter,
+  type Listed,
   type StatedPatient,
   type WriteExchange,
 } from '../his-adapter.js';
 import { checkSubject } from '../../patient-index/decide-identity.js';
-import { readEach } from '../read-each.js';
+import { markPartial, readEach } from '../read-each.js';
 import { readPatient } from './read-patient.js';
 import type { Dialect } from './read-records.js';
 import { findAppointmentStatus, readSlot } from './read-schedule.js';
@@ -67,7 +68,7 @@ function readAnsweredPatient(pid: Segment, dialect: Dialect): StatedPatient {
   }
 }
 
-function readAppointments(response: Message, patient: Patient, dialect: Dialect): Appointment[] {
+function readAppointments(response: Message, patient: Patient, dialect: Dialect): Listed<Appointment> {
   // The index removes the appointments that the result lacks.
   if (response.find('DSC') !== undefined)
     throw new HisError('unknown', 'the list of appointments is incomplete');
@@ -81,7 +82,10 @@ function readAppointments(response: Message, patient: Patient, dialect: Dialect)
   };
   const records = readEach(getRecords(response, 'SCH'), read, dialect.tally);
   for (const subject of records.flatMap(({ subjects }) => subjects)) checkSubject(subject, patient);
-  return records.flatMap(({ appointments }) => appointments);
+  return markPartial(
+    records.flatMap(({ appointments }) => appointments),
+    records.isPartial,
+  );
 }
 
 /** The HIS has changed something, so a response about another patient is not a refusal. */
@@ -129,16 +133,29 @@ function createOperations(
     (await sender.connect(exchange.signal)).close();
     return 'connected; no message was sent';
   };
+  const find = (field: '@PID.13.1' | '@PID.3.1', value: string, exchange: Exchange) =>
+    sender.send(buildPatientQuery(createControlId(), value, field), exchange, (response) =>
+      readEach(
+        getRecords(response, 'PID'),
+        (group) => readAnsweredPatient(group.get('PID'), dialect),
+        dialect.tally,
+      ),
+    );
+  /** PID-3 lists every kind of identifier. A HIS that can be asked only for phone numbers refuses the query. */
+  const findBy = (key: 'id' | 'idNumber') => async (wanted: string, exchange: Exchange) => {
+    try {
+      return (await find('@PID.3.1', wanted, exchange)).filter((patient) => patient[key] === wanted);
+    } catch (error) {
+      if (error instanceof HisError && error.failure === 'refused' && !(error instanceof IdentityError))
+        return [];
+      throw error;
+    }
+  };
   return {
     test,
-    findPatients: (number, exchange) =>
-      sender.send(buildPatientQuery(createControlId(), number), exchange, (response) =>
-        readEach(
-          getRecords(response, 'PID'),
-          (group) => readAnsweredPatient(group.get('PID'), dialect),
-          dialect.tally,
-        ),
-      ),
+    findPatients: (number, exchange) => find('@PID.13.1', number, exchange),
+    findPatientsById: findBy('id'),
+    findPatientsByIdNumber: findBy('idNumber'),
     listAppointments: (patient, exchange) => {
       const nowWallMs = clock.wallMs();
       const range = { fromWallMs: nowWallMs - DAY_MS, toWallMs: nowWallMs + APPOINTMENT_DAYS * DAY_MS };

@@ -46,13 +46,13 @@ function resourceSegments(departmentCode: string | undefined): string[] {
 }
 
 /** IHE ITI-21, Patient Demographics Query. */
-export function buildPatientQuery(controlId: string, number: string): Request {
+export function buildPatientQuery(controlId: string, value: string, field = '@PID.13.1'): Request {
   return {
     type: ['QBP', 'Q22', 'QBP_Q21'],
     responseType: 'RSP',
     controlId,
     segments: [
-      segment('QPD', { 1: 'IHE PDQ Query', 2: controlId, 3: ['@PID.13.1', number] }),
+      segment('QPD', { 1: 'IHE PDQ Query', 2: controlId, 3: [field, value] }),
       segment('RCP', { 1: 'I', 2: [String(PATIENTS_MAX), 'RD'] }),
     ],
   };

@@ -10,9 +10,11 @@ import {
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
+import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import type { InterfaceStatus, InterfaceTest } from '#cluster/contracts/business.js';
 import type { Attempts } from '#cluster/jobs/attempts.js';
-import type { InterfaceConfig } from '#cluster/schema/interfaces.js';
+import type { OperationName } from '#cluster/schema/his-catalogue.js';
+import type { InterfaceConfig, MappedOperation } from '#cluster/schema/interfaces.js';
 import { Deadline } from '../../../base/deadline.js';
 import {
   HisError,
@@ -67,6 +69,9 @@ export class InterfaceLink {
   readonly #inFlight = new Set<Promise<unknown>>();
   readonly #counts = { received: 0, refused: 0, sent: 0, failed: 0 };
   readonly #closing = new AbortController();
+  readonly #inTurn = createSerialQueue();
+  #restUntilMs = 0;
+  #currentLists: readonly string[] = [];
   #isListening = false;
   #pollFailure: { readonly problem: string; readonly sinceMs: number } | undefined;
   #listenProblem: string | null = null;
@@ -163,8 +168,39 @@ export class InterfaceLink {
     return this.#exchange(untilClosed, POLL_DEADLINE_MS, this.#pollFailure === undefined && 'failure');
   }
 
+  /**
+   * Like `poll`, but the HIS gets one such query at a time, and then rests for as long as it has taken.
+   * @throws HisError
+   */
+  pollInTurn<T>(operation: Operation<T>): Promise<T> {
+    const { clock } = this.#options;
+    return this.#inTurn(async () => {
+      await clock
+        .sleep(Math.max(0, this.#restUntilMs - clock.monotonicMs()), this.#closing.signal)
+        .catch(() => {
+          throw new HisError('notSent', 'the interface has been closed');
+        });
+      const startMs = clock.monotonicMs();
+      try {
+        return await this.poll(operation);
+      } finally {
+        this.#restUntilMs = clock.monotonicMs() + Math.min(clock.monotonicMs() - startMs, POLL_DEADLINE_MS);
+      }
+    });
+  }
+
+  findOperation(name: OperationName): MappedOperation | undefined {
+    return 'operations' in this.config ? this.config.operations.find((one) => one.name === name) : undefined;
+  }
+
+  /** Whether a polled list has been read completely, and its last round has succeeded. */
+  isCurrent(list: OperationName): boolean {
+    return this.#currentLists.includes(list);
+  }
+
   /** @param problem Undefined if every poll of a round has succeeded. */
-  notePoll(problem: string | undefined): void {
+  notePoll(problem: string | undefined, currentLists: readonly string[] = []): void {
+    this.#currentLists = currentLists;
     const { clock, log } = this.#options;
     if (problem !== undefined && this.#pollFailure === undefined && !this.#closing.signal.aborted)
       log.warn({ problem }, 'cannot poll the HIS for changes');

@@ -96,11 +96,11 @@ function checkRequestPath({ path }: { readonly path: string }, index: number): P
 }
 
 function checkKind(config: InterfaceConfig): Problem[] {
-  if (config.kind !== 'fhir' && config.uses.includes('encounters'))
+  if (config.kind === 'hl7' && config.uses.includes('encounters'))
     return [
       {
         path: 'uses',
-        problem: 'only a FHIR interface can be asked for encounters',
+        problem: 'an HL7 interface cannot be asked for encounters',
         fix: hisHints.removeUse.en,
       },
     ];

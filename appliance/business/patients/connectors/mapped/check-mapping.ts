@@ -146,6 +146,19 @@ function checkCompleteness({ kind }: MappedConfig, at: string, operation: Mapped
       'does not say which patient is meant',
       { en: fillHint(hisHints.insertPlaceholder, { placeholders: takes.join(', ') }) },
     ),
+    // A poll is sent once for each day.
+    ...unless(
+      mode !== 'poll' || listPlaceholders(template + path).includes('from'),
+      `${at}.template`,
+      'does not say which day is meant',
+      { en: fillHint(hisHints.insertPlaceholder, { placeholders: 'from' }) },
+    ),
+    ...unless(
+      name !== 'findPatientsByIdNumber' || 'idNumber' in fields,
+      `${at}.fields.idNumber`,
+      'is missing',
+      configHints.mappedPath,
+    ),
     ...unless(
       itemsPath !== undefined || kind === 'sql' || !isList(name),
       `${at}.itemsPath`,

@@ -1,5 +1,4 @@
 /** The adapter for a HIS that is described by a mapping: database views, or an XML or JSON service (docs/integrator/mapped.md). */
-import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import { findResidentId } from '#cluster/base/written-text.js';
 import type { Appointment, Patient, Slot } from '#cluster/contracts/patient.js';
 import type { OperationName } from '#cluster/schema/his-catalogue.js';
@@ -10,7 +9,9 @@ import {
   type AdapterContext,
   type Exchange,
   type HisAdapter,
+  type HisEvent,
   type Poll,
+  type PolledRow,
   type StatedPatient,
 } from '../his-adapter.js';
 import { checkSubject } from '../../patient-index/decide-identity.js';
@@ -34,6 +35,43 @@ import { createXmlService } from './xml-service.js';
 
 type Config = InterfaceOfKind<'soap' | 'http' | 'sql'>;
 type Call = (name: OperationName, values: Values, exchange: Exchange) => Promise<readonly MappedRecord[]>;
+
+class MappedRow implements PolledRow {
+  readonly #record: MappedRecord;
+
+  constructor(record: MappedRecord) {
+    this.#record = record;
+  }
+
+  describe(): string {
+    return JSON.stringify(
+      Object.keys(this.#record.operation.fields)
+        .toSorted()
+        .map((field) => this.#record.findWritten(field)),
+    );
+  }
+
+  read(): readonly HisEvent[] | undefined {
+    const {
+      rows: [events = []],
+      errors,
+    } = readRows([this.#record]);
+    if (errors.length > 0) return undefined;
+    // Unlike a message, a row is the whole record, so a doctor or a room that it lacks has been removed.
+    const { fields } = this.#record.operation;
+    const cleared = {
+      ...('doctor' in fields && { doctor: '' }),
+      ...('location' in fields && { location: '' }),
+    };
+    return events.map((event) =>
+      event.kind === 'appointment' ? { ...event, appointment: { ...cleared, ...event.appointment } } : event,
+    );
+  }
+
+  findId(): string | undefined {
+    return this.#record.findWritten('id')?.find(Boolean);
+  }
+}
 
 function patientValues({ id, name, idNumber }: Patient): Values {
   return { patientId: id, patientName: name, idNumber };
@@ -74,14 +112,10 @@ function createOperations(
       }
       return readEach(records, read, tally);
     };
-  // However many polls are due, the HIS gets one at a time.
-  const inTurn = createSerialQueue();
   const poll =
     (name: OperationName): Poll =>
-    async ({ fromWallMs: from, toWallMs: to }, exchange) => {
-      const { rows, errors } = readRows(await inTurn(() => call(name, { from, to }, exchange)));
-      return { rows, unusableCount: errors.length };
-    };
+    async ({ fromWallMs: from, toWallMs: to }, exchange) =>
+      (await call(name, { from, to }, exchange)).map((record) => new MappedRow(record));
   const change =
     (name: 'confirm' | 'cancel') =>
     async (patient: Patient, appointment: Appointment, exchange: Exchange): Promise<void> => {

@@ -116,13 +116,14 @@ export class MappedRecord {
     return others.length === 0 ? text : this.fail(field, 'has several values');
   }
 
-  #read(field: FieldName): readonly string[] {
+  /** Returns the texts before any translation, or undefined if the value cannot be read as text. */
+  findWritten(field: string): readonly string[] | undefined {
     const path = this.operation.fields[field];
-    if (path === undefined) return [];
-    const texts =
-      CONSTANT.exec(path)?.slice(1) ??
-      this.#item.texts(path) ??
-      this.fail(field, 'is missing, or is not text');
+    return path === undefined ? [] : (CONSTANT.exec(path)?.slice(1) ?? this.#item.texts(path));
+  }
+
+  #read(field: FieldName): readonly string[] {
+    const texts = this.findWritten(field) ?? this.fail(field, 'is missing, or is not text');
     const translation = this.operation.translations?.[field];
     if (translation === undefined) return texts;
     const pairs = splitTranslation(translation);

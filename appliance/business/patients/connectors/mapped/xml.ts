@@ -2,7 +2,7 @@
 import { DOMParser, Element, Node } from '@xmldom/xmldom';
 import xpath, { type XPathValue } from '#xpath';
 import { withCpuLimit } from '#cluster/base/cpu-limit.js';
-import { HisError } from '../his-adapter.js';
+import { HisError, TooLargeError } from '../his-adapter.js';
 import type { Item, Message } from './transport.js';
 
 /** Parsing and XPath evaluation block the process, and their cost grows faster than the number of nodes. */
@@ -53,7 +53,10 @@ export function parseXml(text: string): Node {
   if (/<!(DOCTYPE|ENTITY)/i.test(text))
     throw invalid('has a DOCTYPE or an entity declaration, which is not allowed');
   if (text.split(/[<=]/, TAGS_AND_ATTRIBUTES_MAX + 1).length > TAGS_AND_ATTRIBUTES_MAX)
-    throw invalid(`has more than ${String(TAGS_AND_ATTRIBUTES_MAX)} XML tags and attributes`);
+    throw new TooLargeError(
+      'unknown',
+      `the response has more than ${String(TAGS_AND_ATTRIBUTES_MAX)} XML tags and attributes`,
+    );
   const parser = new DOMParser({
     locator: false,
     onError: (level) => {

@@ -14,6 +14,7 @@ import {
 import { describeRefusal } from '../../connectors/hl7/refusals.js';
 import type { InterfaceConfigs } from '../../connectors/interfaces/interface-configs.js';
 import type { MessageLog } from '../../connectors/interfaces/message-log.js';
+import { decideHeldChanges, listHeldChanges } from '../../connectors/polling/held-changes.js';
 import type { IndexIngest, Submission } from '../index-ingest.js';
 import type { IndexKeys } from '../index-keys.js';
 import { patientIdOf, type IndexChange } from '../index-writer.js';
@@ -63,7 +64,11 @@ export class ReviewList {
   get handlers(): Omit<Handlers<HisReviewContract>, 'inputCounts'> {
     const { store, clock } = this.#context;
     return {
-      reviews: () => this.table.list(),
+      reviews: async () => ({ ...(await this.table.list()), heldChanges: await listHeldChanges(store) }),
+      decideHeldChanges: async ({ decision, ...seen }) => {
+        await decideHeldChanges(store, seen, decision);
+        return { done: true };
+      },
       reviewContent: async ({ id }) => (await this.table.get(id)).content,
       fileChanges: async ({ id }) => {
         const held = id === undefined ? await this.table.listFileChanges() : [await this.table.get(id)];

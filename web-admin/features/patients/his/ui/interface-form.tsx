@@ -37,7 +37,9 @@ const ALL_USES: readonly InterfaceUse[] = [
   'questionnaires',
 ];
 const usesOf = (kind: MappedConfig['kind']): readonly InterfaceUse[] =>
-  ALL_USES.filter((use) => operationsOf(kind).some((name) => OPERATIONS[name].use === use));
+  [...ALL_USES, 'encounters' as const].filter((use) =>
+    operationsOf(kind).some((name) => OPERATIONS[name].use === use),
+  );
 const USES: Readonly<Record<InterfaceKind, readonly InterfaceUse[]>> = {
   // HL7 receives reports without being asked, and has no medication query.
   hl7: ALL_USES.filter((use) => use !== 'reports' && use !== 'medication'),

@@ -11,6 +11,7 @@ import { FILE_CHANGE_APPROVERS } from '../model/roles.ts';
 import { BulkLoad } from './bulk-load.tsx';
 import { FileChanges } from './file-changes.tsx';
 import { InterfaceList } from './interface-list.tsx';
+import { MassChanges } from './mass-changes.tsx';
 import { MessageLog } from './message-log.tsx';
 import { Outbox } from './outbox.tsx';
 import { REFRESH_MS } from './parts.tsx';
@@ -31,6 +32,7 @@ export default function InterfacesPage(): ReactNode {
       <p className="hint">
         {t('interfaces.help')} {site && t('interfaces.patients', { count: site.patientCount })}
       </p>
+      <MassChanges groups={reviews.data?.heldChanges ?? []} done={() => reviews.refetch()} />
       <Tabs
         defaultActiveKey={linked ?? 'list'}
         items={[

@@ -1,8 +1,10 @@
 /** A card for each operation of a mapped interface: its request, a sample, and the fields of the catalogue. */
-import { AutoComplete, Button, Card, Dropdown, Form, Input } from 'antd';
+import { AutoComplete, Button, Card, Dropdown, Form, Input, InputNumber } from 'antd';
 import { useState, type ReactNode } from 'react';
 import {
+  DAYS_AHEAD,
   fieldsOf,
+  INTERVAL_SECONDS,
   isList,
   OPERATIONS,
   operationsOf,
@@ -37,6 +39,7 @@ function OperationCard({ kind, syntax, index, name, remove }: CardProps): ReactN
   const [sample, setSample] = useState<Sample>();
   const row = ['operations', index] as const;
   const fields = Object.entries(fieldsOf(name));
+  const isPolled = OPERATIONS[name].mode === 'poll';
   const paths = sample?.paths.map(({ path }) => ({ value: path })) ?? [];
   return (
     <Card
@@ -48,6 +51,7 @@ function OperationCard({ kind, syntax, index, name, remove }: CardProps): ReactN
       <Field hidden name={[index, 'name']}>
         <Input />
       </Field>
+      {isPolled ? <p className="hint">{t('polling.help')}</p> : null}
       {kind === 'soap' && <ConfigField row={row} name="action" />}
       {kind === 'http' && <ConfigField row={row} name="path" />}
       {kind !== 'push' && (
@@ -89,14 +93,24 @@ function OperationCard({ kind, syntax, index, name, remove }: CardProps): ReactN
               />
             ),
         )}
+        {isPolled || name === 'listSlots' ? (
+          <Field
+            name={[index, 'intervalSeconds']}
+            label={t('polling.interval')}
+            extra={isPolled ? undefined : t('polling.slotsHelp')}
+          >
+            <InputNumber precision={0} placeholder={isPolled ? String(INTERVAL_SECONDS) : ''} />
+          </Field>
+        ) : null}
+        {name === 'pollAppointments' && (
+          <ConfigField row={row} name="daysAhead">
+            <InputNumber precision={0} placeholder={String(DAYS_AHEAD)} />
+          </ConfigField>
+        )}
       </div>
     </Card>
   );
 }
-
-/** The menu leaves out the queries that no feature makes use of. */
-const isOffered = (name: OperationName): boolean =>
-  OPERATIONS[name].use !== undefined || ['test', 'event'].includes(OPERATIONS[name].mode);
 
 export function Operations({ kind, syntax }: Props): ReactNode {
   const t = useTexts();
@@ -116,10 +130,7 @@ export function Operations({ kind, syntax }: Props): ReactNode {
       <Form.List name="operations">
         {(rows, { add, remove }) => {
           const items = operationsOf(kind)
-            .filter(
-              (name) =>
-                isOffered(name) && (kind === 'push' || rows.every((row) => nameAt(row.name) !== name)),
-            )
+            .filter((name) => kind === 'push' || rows.every((row) => nameAt(row.name) !== name))
             .map((name) => ({
               key: name,
               label: t(`hisOperation.${name}`),

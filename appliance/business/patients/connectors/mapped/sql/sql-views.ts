@@ -6,7 +6,7 @@ import type { Destination } from '#cluster/outbound/connector.js';
 import { OPERATIONS } from '#cluster/schema/his-catalogue.js';
 import type { InterfaceOfKind, MappedOperation } from '#cluster/schema/interfaces.js';
 import type { Timestamps } from '../../../../base/hl7/timestamp.js';
-import { HisError, type AdapterContext, type Exchange } from '../../his-adapter.js';
+import { HisError, TooLargeError, type AdapterContext, type Exchange } from '../../his-adapter.js';
 import { PLACEHOLDER, writeValue, type Values } from '../template.js';
 import type { Item, Transport } from '../transport.js';
 import type { Driver, Query } from './driver.js';
@@ -49,6 +49,9 @@ function describeFailure(error: unknown): HisError {
   if (error instanceof HisError) return error;
   const stated = error as Partial<Record<'number' | 'code' | 'errno', string | number>>;
   const code = String(stated.number ?? stated.code ?? stated.errno ?? 'no error code').slice(0, 60);
+  // An agent's typing error in a numeric patient ID must not open the circuit breaker.
+  if (/^(22P02|22003|24[58]|8114|ORA-01722)$/.test(code))
+    return new HisError('refused', `a value does not fit the type of its column (${code})`);
   const [, cause = 'the database connection or query has failed'] =
     CAUSES.find(([codes]) => codes.test(code)) ?? [];
   return new HisError('unknown', `${cause} (${code})`);
@@ -152,7 +155,7 @@ export class SqlViews implements Transport {
       );
       for (const [column, text = ''] of row) characters += column.length + text.length;
       if (rows.push(row) > ROWS_MAX || characters > CHARACTERS_MAX)
-        end.abort(new HisError('refused', 'the result is too large; select fewer rows or columns'));
+        end.abort(new TooLargeError('refused', 'the result is too large; select fewer rows or columns'));
     };
     const tls = database.isTls ? { ca, cert, key: secrets.privateKey } : undefined;
     const query = { ...statement, database, password: secrets.password ?? '', tls, connect, timeZone, onRow };

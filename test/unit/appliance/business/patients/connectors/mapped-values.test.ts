@@ -299,10 +299,14 @@ spec('a mapped JSON service', (it) => {
         appointment: { id: 'A1', startWallMs: at('09:00'), status: 'booked' },
       },
     ];
-    assert.equal(await adapter.pollAppointments!(DAY, createExchange()), {
-      rows: [events],
-      unusableCount: 1,
-    });
+    const rows = await adapter.pollAppointments!(DAY, createExchange());
+    assert.equal(
+      rows.map((one) => [one.findId(), one.read()]),
+      [
+        ['A1', undefined],
+        ['A1', events],
+      ],
+    );
     assert.is(received[0]!.url.search, '?day=2027-01-02');
   });
 

@@ -66,6 +66,8 @@ spec('the HL7 adapter', (it) => {
       ['P0000006', 'P0000007'],
     );
     assert.equal(await adapter.findPatients('13900000007', exchange), []);
+    assert.is((await adapter.findPatientsById('P0000006', exchange))[0]?.id, 'P0000006');
+    assert.equal(await adapter.findPatientsByIdNumber('P0000006', exchange), []);
 
     const query = { departmentCode: 'ORTH', fromWallMs: Date.now(), toWallMs: Date.now() + 5 * 86_400_000 };
     const [slot = SLOT] = await adapter.listSlots(query, exchange);
