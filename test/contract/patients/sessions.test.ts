@@ -195,10 +195,11 @@ spec('sessions', { deadlineMs: 60_000 }, (it, before) => {
     });
 
   it('reads back the fee and a clash in the assistant, and then says what was assigned', async (t) => {
-    const { his, nodes, verify, readSchedule } = await open(t);
+    const { his, nodes, verify, readSchedule, findSlots } = await open(t);
     his.appointments = [listed({ ...ORTHOPAEDICS, period: '09:00' })];
     his.answer = { period: '10:30-11:00', queueNumber: 18, feeYuan: 18.5 };
-    await readSchedule();
+    // The assistant does not wait long for the names of the clinics.
+    await Promise.all([readSchedule(), findSlots(), nodes.a.panel('clinics')]);
     await verify('c1');
     const call = clientOf<AssistantContract>(nodes.a.business.callMethods);
     let reply: AssistantReply | undefined;

@@ -1,5 +1,6 @@
 /** Executes the dialogue's effects. Whatever concerns a patient goes through patient access, which checks the identity. */
 import { dayOf } from '#cluster/base/calendar.js';
+import type { Unserialised } from '#cluster/base/contract.js';
 import type { Assigned, ChangeResult } from '#cluster/contracts/desk.js';
 import type { PublicArticle } from '#cluster/rules/knowledge/model/public-article.js';
 import { visitTimeOf, wordVisitTime } from '#cluster/rules/appointments/model/visit-time.js';
@@ -8,6 +9,7 @@ import type { FeatureContext } from '../../base/feature.js';
 import type { PatientAccess } from '../access/feature.js';
 import type { SelfChangeOutcome } from '../access/model/booking-limits.js';
 import type { SelfChange } from '../access/self-service.js';
+import { present } from '../connectors/records.js';
 import type { PublicArticles } from '../knowledge/public-articles.js';
 import type { Effect, Proposal, Result, Visit } from './model/dialogue-types.js';
 
@@ -140,7 +142,7 @@ export class Effects {
     return { kind: 'written', outcome, ...(assigned && { booked: this.#visitOf({ ...assigned, ref: '' }) }) };
   }
 
-  #visitOf(found: Assigned & { readonly ref: string }): Visit {
+  #visitOf(stated: Unserialised<Assigned> & { readonly ref: string }): Visit {
     const {
       ref,
       startWallMs,
@@ -150,7 +152,8 @@ export class Effects {
       doctorGrade,
       location,
       feeYuan,
-    } = found;
+    } = stated;
+    const found = { ...present(stated), startWallMs };
     const worded = wordVisitTime(found, this.#context.timeZone);
     const [time = '', endTime] = worded.time.split('-');
     const { queueNumber } = visitTimeOf(found);
