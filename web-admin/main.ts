@@ -61,8 +61,10 @@ import { panelFiles } from '#firmware-config/paths/panel-files.js';
 import { pkiFiles } from '#firmware-config/paths/recording-files.js';
 import { shadowFiles } from '#firmware-config/paths/shadow-files.js';
 import { siteRoleFile } from '#firmware-config/paths/site-role-file.js';
+import { BUNDLED_PACK, speechFiles } from '#firmware-config/paths/speech-files.js';
 import { dataKeyFile, sealKeyFile, storeLogin, storeMemberFile } from '#firmware-config/paths/store-files.js';
 import { backupHostOf } from '#ops/backup/backup-host.js';
+import { PackFolder } from '#ops/speech/pack-folder.js';
 import { callRecordsTask } from './jobs/cdr-upkeep.js';
 import { findTaskRunner } from './jobs/choose-runner.js';
 import { testCallsTask, type TestCallsTaskOptions } from './jobs/test-calls.js';
@@ -572,6 +574,11 @@ async function main(): Promise<void> {
       backupHost: backupHostOf(parts),
       storageFolders: storageFolders(parts.node.paths),
       attachmentFolder: files.attachments,
+      speechPacks: new PackFolder({
+        folder: speechFiles(node).packs,
+        bundled: BUNDLED_PACK,
+        wardline: node.paths.wardline,
+      }),
       store: new Store(history, clock),
       seals,
       dataKey,

@@ -2,12 +2,15 @@
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
+import { decodeALaw } from '#cluster/base/tone.js';
 import type { Handlers } from '#cluster/base/contract.js';
 import type { SpeechContract, SpeechStart, SpeechStatus } from '#cluster/contracts/speech.js';
 import type { Recogniser } from './engines/recogniser.js';
+import { speechErrors } from './errors.js';
 import { EventFeed } from './event-feed.js';
 import type { EchoFilter } from './model/clean-text.js';
 import { TELEPHONE_RATE, upsample } from './model/signal.js';
+import { VoiceDetector } from './model/voice-detector.js';
 import { Scheduler } from './scheduler.js';
 import { Streams } from './streams.js';
 
@@ -36,6 +39,7 @@ export class SpeechService {
       this.#hotwords = hotwords;
       return null;
     },
+    recognise: async ({ audio }) => ({ text: await this.#test(Buffer.from(audio, 'base64')) }),
     listen: async ({ after }) => ({ ...(await this.#feed.read(after)), status: this.#status() }),
   };
   readonly #options: SpeechServiceOptions;
@@ -110,6 +114,26 @@ export class SpeechService {
     const heard = outcome.text.trim().slice(0, TEXT_LENGTH_MAX);
     const text = priority === 'waiting' ? this.#options.echoes.remove(heard) : heard;
     this.#feed.add({ kind: 'utterance', ...start, endWallMs, ...outcome, text });
+  }
+
+  async #test(aLaw: Buffer): Promise<string> {
+    const recogniser = this.#recogniser;
+    if (recogniser === undefined) throw speechErrors.SPEECH_TEST_SKIPPED({ reason: this.#health.state });
+    const detector = new VoiceDetector();
+    const pause = new Float32Array(TELEPHONE_RATE);
+    const sounds = [pause, Float32Array.from(aLaw, (byte) => decodeALaw(byte) / 32_768), pause];
+    let heard = '';
+    for (const event of sounds.flatMap((sound) => detector.push(sound))) {
+      if (event.kind !== 'ended') continue;
+      const { text, skipped } = await this.#scheduler.submit({
+        priority: 'agent',
+        audioMs: (1000 * event.samples.length) / TELEPHONE_RATE,
+        recognise: () => recogniser.recognise(upsample(event.samples), this.#hotwords),
+      });
+      if (skipped !== undefined) throw speechErrors.SPEECH_TEST_SKIPPED({ reason: skipped });
+      heard += this.#options.echoes.remove(text.trim().slice(0, TEXT_LENGTH_MAX));
+    }
+    return heard;
   }
 
   #status(): SpeechStatus {

@@ -59,6 +59,14 @@ export interface ScheduledTest extends ControlTest {
   readonly dueWallMs: number;
 }
 
+export interface SpeechTestResult {
+  readonly heard: string;
+  /** Whether the call was queued as an emergency, without a question. */
+  readonly isEmergency: boolean;
+  /** The time that the recognition took. */
+  readonly ms: number;
+}
+
 export interface KeyTestResult {
   /** A call to an emergency number needs no key, and must stay an emergency if the caller presses it. */
   readonly place: 'menu' | 'queue' | 'afterHours' | 'emergencyNumber';
@@ -176,6 +184,8 @@ export const CALL_CONTROL_CONTRACT = {
   selfTest: method({}).returns<{ readonly fault?: string }>(),
   /** Presses the emergency key in calls to a routing rule's number, which never leave the process. */
   testEmergencyKey: method({ number: shortText }).returns<readonly KeyTestResult[]>(),
+  /** Says A-law audio, in base64, in such a call to the main number. This node's recogniser hears it. */
+  testSpeech: method({ audio: text() }).returns<SpeechTestResult>(),
   testCalls: method({}).returns<{ readonly isOn: boolean; readonly tests: readonly ScheduledTest[] }>(),
   /** Places a test call and returns when it has ended. */
   runTestCall: method({ number: shortText, trunk: shortText }).returns<ScheduledTest>(),

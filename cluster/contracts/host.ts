@@ -8,7 +8,7 @@ import { HARDWARE_CONTRACT } from './hardware.js';
 import { MEMBERSHIP_CONTRACT } from './membership.js';
 import { ADDRESS_CONTRACT } from './addresses.js';
 import { NETWORK_CONTRACT } from './network.js';
-import { array, number, oneOf, text } from '../base/params.js';
+import { array, boolean, number, oneOf, optional, text } from '../base/params.js';
 import { UPGRADE_CONTRACT } from './upgrade.js';
 
 export interface HostServiceStatus {
@@ -101,6 +101,10 @@ export const HOST_CONTRACT = {
   ...UPGRADE_CONTRACT,
   /** Replaces the addresses and networks from which the firewall admits media. They survive a reload and a reboot. */
   setMediaNetworks: method({ networks: array(text(18)) }).returns<null>(),
+  /** Turns speech recognition off or on and, with `packId`, switches to that speech pack. Returns the pack in use. */
+  useSpeech: method({ isDeclined: boolean, packId: optional(text(64)) }).returns<{
+    readonly packId: string | null;
+  }>(),
   hostStatus: method({}).returns<HostStatus>(),
   hostFacts: method({}).returns<MachineFacts>(),
   /** Inspects this machine or, in a site made by `wardline init`, any other. */

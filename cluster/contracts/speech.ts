@@ -95,12 +95,20 @@ const speechStream = object({
 
 export type SpeechStream = typeof speechStream extends Schema<infer Stream> ? Stream : never;
 
+/** Twelve seconds of A-law in base64. */
+export const TEST_AUDIO_LENGTH_MAX = 128_000;
+
 export const SPEECH_CONTRACT = {
   /**
    * Replaces the set of streams. Idempotent.
    * @param hotwords Phrases that the recogniser should favour, if it can.
    */
   sync: method({ streams: array(speechStream), hotwords: array(string) }).returns<null>(),
+  /**
+   * Hears A-law audio in base64 as if a waiting caller had said it, but at the lowest priority.
+   * @throws SPEECH_TEST_SKIPPED
+   */
+  recognise: method({ audio: text(TEST_AUDIO_LENGTH_MAX) }).returns<{ readonly text: string }>(),
   /**
    * Returns the events after a cursor, waiting for one if there is none. It returns at once without `after`, and with
    * the cursor of a previous process. Events are kept for 30 s.

@@ -13,7 +13,10 @@ export interface Collection<File> {
 }
 
 /** Copies a file from the first node that has it intact. Returns false if none has. */
-export async function pullFile<File>(collection: Collection<File>, file: File): Promise<boolean> {
+export async function pullFile<File>(
+  collection: Omit<Collection<File>, 'remove'>,
+  file: File,
+): Promise<boolean> {
   for (const nodeId of collection.sourcesOf(file)) if (await collection.copy(file, nodeId)) return true;
   return false;
 }

@@ -29,3 +29,4 @@ apt_from_bundle() {
 }
 apt_from_bundle -qq update
 apt_from_bundle install --no-install-recommends "$@" wardline
+[ ! -e speech.pack ] || install -D -m 644 speech.pack /usr/share/wardline-speech/speech.pack

@@ -1,5 +1,5 @@
-/** The file that enables speech recognition on a node. `wardline speech` writes it. */
-import { chmod, mkdir, readFile } from 'node:fs/promises';
+/** The file that enables speech recognition on a node. It is a link to a speech pack's setting, or root has written it. */
+import { chmod, lstat, mkdir, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { replaceFile } from '#cluster/base/durable-file.js';
 
@@ -34,7 +34,11 @@ export function describeSetting(setting: RecogniserSetting): string {
 
 /** @throws The system error, or a SyntaxError if the file has been edited wrongly. */
 export async function readSetting(file: string): Promise<RecogniserSetting> {
-  return JSON.parse(await readFile(file, 'utf8')) as RecogniserSetting;
+  const setting = JSON.parse(await readFile(file, 'utf8')) as RecogniserSetting;
+  // The panel's user can write behind the link, and must not be able to send the calls' audio elsewhere.
+  if (setting.engine !== 'local' && (await lstat(file)).isSymbolicLink())
+    throw new Error('a speech pack cannot name a server');
+  return setting;
 }
 
 /** Replaces the file atomically. It holds no secret, and two other users' processes read it. */

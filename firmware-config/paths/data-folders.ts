@@ -146,6 +146,17 @@ export const DATA_FOLDERS = {
     backup: { none: { en: 'The recogniser is installed again.', zh: '重新安装识别引擎即可。' } },
     encryption: 'none',
   },
+  'speech-packs': {
+    retention: 'bounded',
+    merge: 'copied',
+    backup: {
+      none: {
+        en: 'The speech pack comes from another node, the image or a new upload.',
+        zh: '语音包可从其他节点、安装镜像获取，或重新上传。',
+      },
+    },
+    encryption: 'none',
+  },
   triage: {
     retention: 'bounded',
     merge: 'local',

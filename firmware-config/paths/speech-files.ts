@@ -8,10 +8,12 @@ export const SPEECH_ADDRESS = '127.0.1.33';
 export interface SpeechFiles {
   /** Serves `SPEECH_CONTRACT` to call control. */
   readonly socket: string;
-  /** Holds the models. Only root writes here. */
+  /** Holds the setting, and a model that release 1.2 has installed. Only root writes here. */
   readonly folder: string;
   /** Names the active model or the FunASR server. The service runs only while this file exists. */
   readonly setting: string;
+  /** Holds the unpacked speech packs. The panel writes here. */
+  readonly packs: string;
 }
 
 export function speechFiles(node: NodeConfig): SpeechFiles {
@@ -20,5 +22,17 @@ export function speechFiles(node: NodeConfig): SpeechFiles {
     socket: `${run}/speech/admin.sock`,
     folder: dataPath(node.paths, 'speech'),
     setting: `${dataPath(node.paths, 'speech')}/engine.json`,
+    packs: dataPath(node.paths, 'speech-packs'),
+  };
+}
+
+/** Where an image or the offline bundle puts its speech pack (firmware-config/image). */
+export const BUNDLED_PACK = '/usr/share/wardline-speech/speech.pack';
+
+/** Returns one pack's settings, which are the targets of a node's links. */
+export function packFiles(packs: string, id: string): Readonly<Record<'recogniser' | 'encoder', string>> {
+  return {
+    recogniser: `${packs}/${id}.engine.json`,
+    encoder: `${packs}/${id}.model.json`,
   };
 }

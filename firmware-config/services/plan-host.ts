@@ -1,5 +1,6 @@
 /** Plans the host service, which does the few things that need root. Pure. */
 import { epochFiles } from '../paths/epoch-files.js';
+import { dataPath } from '../paths/data-folders.js';
 import { hostFiles, membershipFolder } from '../paths/host-files.js';
 import type { NodeConfig } from '../schema/node.js';
 import { ADMIN_USER, COMMON, ourCommand, OUT_OF_MEMORY } from './service-defaults.js';
@@ -32,6 +33,20 @@ export function planHost(node: NodeConfig): ServiceSpec {
       { path: membershipFolder(node), mode: 0o700, owner: 'root', group: 'root' },
     ],
     writablePaths: [runFolder, folder, membershipFolder(node)],
+  };
+}
+
+/** On a full node it also links the speech pack (ops/host/speech-pack.ts). */
+export function planNodeHost(node: NodeConfig): ServiceSpec {
+  const host = planHost(node);
+  const folders = [dataPath(node.paths, 'speech'), dataPath(node.paths, 'triage')];
+  return {
+    ...host,
+    directories: [
+      ...host.directories,
+      ...folders.map((path) => ({ path, mode: 0o755, owner: 'root', group: 'root' })),
+    ],
+    writablePaths: [...host.writablePaths, ...folders],
   };
 }
 

@@ -23,7 +23,8 @@ import { restartFolder } from '../paths/restart-commands.js';
 import { rqlitedFiles } from '../paths/store-files.js';
 import { installCertificate } from './own-certificate.js';
 import { BUSINESS_USER, planBusiness } from './plan-business.js';
-import { planHost, planWitnessHost } from './plan-host.js';
+import { speechFiles } from '../paths/speech-files.js';
+import { planHost, planNodeHost, planWitnessHost } from './plan-host.js';
 import { planMixer } from './plan-mixer.js';
 import { planPublic } from './plan-public.js';
 import { planRecorder, planVault } from './plan-recording.js';
@@ -313,6 +314,7 @@ const BACKUP_MOUNT = '/mnt/wardline-backup';
 function planPanel(site: Site, node: NodeConfig): ServiceSpec {
   const { folder, runFolder, secretsFolder, recordings, archive } = panelFiles(node);
   const folders = [folder, runFolder];
+  const { packs } = speechFiles(node);
   const certificate = planPanelCertificate(node);
   const gateway = getNode(site, node.nodeId).location === 'dr' ? [shadowGatewayFolder(node)] : [];
   return {
@@ -327,7 +329,8 @@ function planPanel(site: Site, node: NodeConfig): ServiceSpec {
     prepareAsService: [certificate.asService],
     user: ADMIN_USER,
     group: ADMIN_USER,
-    needs: ['nodejs', 'interfaces'],
+    // ONNX Runtime reads /proc/cpuinfo when a child process tests a speech pack.
+    needs: ['nodejs', 'interfaces', 'machineStatistics'],
     outOfMemoryScore: OUT_OF_MEMORY.panel,
     readiness: 'notify',
     // The panel has a low CPU priority, and restarting it on a busy node would only add load.
@@ -341,9 +344,19 @@ function planPanel(site: Site, node: NodeConfig): ServiceSpec {
       { path: recordings, mode: 0o755, owner: ADMIN_USER, group: ADMIN_USER },
       // The business process reads the archived consent forms.
       { path: archive, mode: 0o2750, owner: ADMIN_USER, group: BUSINESS_USER },
+      // The speech and business processes load the models.
+      { path: packs, mode: 0o755, owner: ADMIN_USER, group: ADMIN_USER },
       ...gateway,
     ],
-    writablePaths: [folder, runFolder, recordings, archive, BACKUP_MOUNT, ...gateway.map(({ path }) => path)],
+    writablePaths: [
+      folder,
+      runFolder,
+      recordings,
+      archive,
+      packs,
+      BACKUP_MOUNT,
+      ...gateway.map(({ path }) => path),
+    ],
   };
 }
 
@@ -363,7 +376,7 @@ export function planServices(site: Site, node: NodeConfig): readonly ServiceSpec
     planCalls(site, node),
     planRecorder(node),
     ...(hasPartner ? [planKeepalived(site, node)] : []),
-    planHost(node),
+    planNodeHost(node),
     planNodeService(site, node, hasPartner),
     ...(findVault(site, node.nodeId) === undefined ? [] : [planVault(node)]),
     ...(location === 'dr' ? [planShadow(node)] : []),

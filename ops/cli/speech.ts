@@ -1,5 +1,5 @@
-/** `wardline speech`: enables speech recognition on this node (docs/administrator/speech.md). */
-import { existsSync } from 'node:fs';
+/** `wardline speech`: makes a speech pack, and selects a FunASR server (docs/administrator/speech.md). */
+import { existsSync, lstatSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { Option, type Command } from 'commander';
 import { RealClock } from '#cluster/base/clock.js';
@@ -9,17 +9,19 @@ import type { HostContract } from '#cluster/contracts/host.js';
 import { SPEECH_PRIORITIES, type SpeechContract, type SpeechStatus } from '#cluster/contracts/speech.js';
 import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import { readConfigs } from '#firmware-config/load/read-config.js';
+import { readSetting } from '#firmware-config/load/recogniser-setting.js';
 import { hostFiles } from '#firmware-config/paths/host-files.js';
 import { speechFiles } from '#firmware-config/paths/speech-files.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
-import { DEFAULT_MODEL, HUB_MODELS } from '../speech/download-model.js';
+import { HUB_MODELS } from '../speech/download-model.js';
 import { speechSetupErrors } from '../speech/errors.js';
-import { installModel, selectFunAsr, type InstallOptions } from '../speech/install-recogniser.js';
-import { removeOtherModels } from '../speech/model-folder.js';
+import { selectFunAsr } from '../speech/install-recogniser.js';
+import { describePack } from '../speech/pack-file.js';
+import { buildPack, type PackSources } from '../triage/build-pack.js';
+import { RELEASE_FOLDER } from './release-folder.js';
 
 interface Options {
   readonly config: string;
-  readonly hub?: string;
   readonly ca?: string;
 }
 
@@ -50,14 +52,14 @@ async function readStatus(node: NodeConfig): Promise<SpeechStatus> {
   return (await speech('listen')).status;
 }
 
-/** Changes the setting, restarts the service and waits until it works. */
-async function enable(
-  options: Options,
-  change: (options: InstallOptions) => Promise<unknown>,
-): Promise<void> {
+/** Selects the server, restarts the service and waits until it works. */
+async function useFunAsr(url: string, options: Options): Promise<void> {
   const node = await readNode(options);
-  const settingFile = speechFiles(node).setting;
-  await change({ settingFile, wardline: node.paths.wardline, hub: options.hub, print, clock });
+  const trust = options.ca === undefined ? {} : { ca: await readFile(options.ca, 'utf8') };
+  await selectFunAsr(
+    { engine: 'funasr', url, ...trust },
+    { settingFile: speechFiles(node).setting, wardline: node.paths.wardline, hub: undefined, print, clock },
+  );
   const restartedWallMs = clock.wallMs();
   await controlService(node, 'restart');
   while (clock.wallMs() - restartedWallMs < START_DEADLINE_MS) {
@@ -75,7 +77,7 @@ async function enable(
 async function printStatus(options: Options): Promise<void> {
   const node = await readNode(options);
   if (!existsSync(speechFiles(node).setting)) {
-    print('Speech recognition is not enabled on this node. Enable it with "wardline speech install".');
+    print('Speech recognition is not enabled on this node. See Reports > Speech in the panel.');
     return;
   }
   const { model, state, problem, load, backlog, streams, counts } = await readStatus(node).catch(
@@ -92,32 +94,46 @@ async function printStatus(options: Options): Promise<void> {
   }
 }
 
-async function disable(options: Options): Promise<void> {
+async function stopFunAsr(options: Options): Promise<void> {
   const node = await readNode(options);
-  const { setting, folder } = speechFiles(node);
-  await rm(setting, { force: true });
-  await controlService(node, 'stop');
-  if (existsSync(folder)) await removeOtherModels(setting);
-  print('Speech recognition is disabled on this node.');
+  const { setting } = speechFiles(node);
+  // Root does not follow the link to a pack.
+  if (
+    lstatSync(setting, { throwIfNoEntry: false })?.isFile() === true &&
+    (await readSetting(setting)).engine === 'funasr'
+  ) {
+    await controlService(node, 'stop');
+    await rm(setting);
+  }
+  print("This node uses no FunASR server. The site's speech pack, if any, applies within a minute.");
+}
+
+async function makePack(file: string, options: PackSources & { readonly hub?: string }): Promise<void> {
+  const pack = await buildPack(file, options, { wardline: RELEASE_FOLDER, hub: options.hub, print, clock });
+  print(`Wrote ${file}: ${describePack(pack)}. Upload it in the panel under Reports > Speech.`);
 }
 
 export function addSpeechCommands(program: Command): void {
-  const speech = program.command('speech').description('speech recognition on this node');
+  const speech = program.command('speech').description('speech recognition');
   const add = (usage: string, description: string): Command =>
     speech
       .command(usage)
       .description(description)
       .option('--config <folder>', "the folder of this node's rendered configs", DEFAULTS.paths.config);
-  add('install', 'install a model, prove it on a known clip and use it')
-    .argument('[model]', `${[...HUB_MODELS.keys()].join(', ')}, or a folder`, DEFAULT_MODEL)
+  speech
+    .command('pack <file>')
+    .description('make a speech pack for the panel or an image; needs neither root nor a node')
+    .option(
+      '--recogniser <model>',
+      `${[...HUB_MODELS.keys()].join(', ')}, or a folder; default: the first that downloads`,
+    )
+    .option('--encoder <model>', 'minilm, or a folder')
+    .option('--training <file>', 'a TSV file with further training sentences for triage')
     .addOption(new Option('--hub <url>', 'a mirror of Hugging Face').env('HF_ENDPOINT'))
-    .action((model: string, options: Options) => enable(options, (install) => installModel(model, install)));
+    .action(makePack);
   add('use-funasr <url>', "prove the hospital's FunASR server on a known clip and use it")
     .option('--ca <file>', "the server's certificate or its CA, in PEM")
-    .action(async (url: string, options: Options) => {
-      const trust = options.ca === undefined ? {} : { ca: await readFile(options.ca, 'utf8') };
-      await enable(options, (install) => selectFunAsr({ engine: 'funasr', url, ...trust }, install));
-    });
+    .action(useFunAsr);
   add('status', 'show the model, the load and what was skipped').action(printStatus);
-  add('disable', 'stop speech recognition and delete the model').action(disable);
+  add('stop-funasr', 'stop using the FunASR server').action(stopFunAsr);
 }

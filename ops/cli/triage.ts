@@ -1,6 +1,5 @@
 /** `wardline triage`: scores labelled sentences, and installs the learned layer (docs/developer/triage.md). */
-import { existsSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
+import { existsSync, lstatSync } from 'node:fs';
 import { Option, type Command } from 'commander';
 import { RealClock } from '#cluster/base/clock.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
@@ -11,7 +10,7 @@ import { readConfigs } from '#firmware-config/load/read-config.js';
 import { readReadings } from '#firmware-config/load/read-readings.js';
 import { triageSettingFile } from '#firmware-config/paths/triage-files.js';
 import { DEFAULTS } from '#firmware-config/schema/defaults.js';
-import { removeOtherModels } from '../speech/model-folder.js';
+import { speechSetupErrors } from '../speech/errors.js';
 import { DEFAULT_ENCODER, installTriageModel } from '../triage/install-model.js';
 import { checkoutSettingFile, openTriageModel } from '../triage/open-model.js';
 import { readSentences } from '../triage/sentence-file.js';
@@ -29,11 +28,23 @@ function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }
 
-/** Returns the path of model.json: this node's, or the checkout's on a machine that is no node. */
+/**
+ * Returns the path of model.json: this node's, or the checkout's on a machine that is no node. If it is a speech pack's,
+ * the process gives up root, because the panel's user can write the model.
+ */
 export async function locateSetting({ config }: Pick<Options, 'config'>): Promise<string> {
   if (!existsSync(`${config}/node.json`)) return checkoutSettingFile(RELEASE_FOLDER);
   const { node } = await readConfigs(['--site', `${config}/site.json`, '--node', `${config}/node.json`]);
-  return triageSettingFile(node);
+  const settingFile = triageSettingFile(node);
+  if (
+    process.getuid?.() === 0 &&
+    lstatSync(settingFile, { throwIfNoEntry: false })?.isSymbolicLink() === true
+  ) {
+    process.setgroups?.([]);
+    process.setgid?.('nogroup');
+    process.setuid?.('nobody');
+  }
+  return settingFile;
 }
 
 async function score(file: string, options: Options): Promise<void> {
@@ -65,13 +76,19 @@ async function score(file: string, options: Options): Promise<void> {
   print(
     hasModel
       ? 'Scored with the rules and the model.'
-      : 'Scored with the rules alone. "wardline triage install" adds the model.',
+      : 'Scored with the rules alone. The speech pack adds the model; in a checkout, "wardline triage install" does.',
   );
 }
 
 async function install(model: string, options: Options): Promise<void> {
   const sentences = options.training === undefined ? [] : await readSentences(options.training);
   const settingFile = await locateSetting(options);
+  if (settingFile !== checkoutSettingFile(RELEASE_FOLDER))
+    throw speechSetupErrors.SPEECH_BAD_ARGUMENT({
+      argument: 'install',
+      problem: "a node takes the encoder from the site's speech pack",
+      fix: 'Make one with "wardline speech pack", and upload it in the panel under Reports > Speech.',
+    });
   await installTriageModel(model, {
     settingFile,
     sentences,
@@ -79,16 +96,7 @@ async function install(model: string, options: Options): Promise<void> {
     print,
     clock: new RealClock(),
   });
-  print(`Installed ${settingFile}. A node loads it within seconds. Repeat this command on the other nodes.`);
-}
-
-async function disable(options: Options): Promise<void> {
-  const settingFile = await locateSetting(options);
-  if (existsSync(settingFile)) {
-    await rm(settingFile);
-    await removeOtherModels(settingFile);
-  }
-  print('Triage uses the rules alone on this machine.');
+  print(`Installed ${settingFile}.`);
 }
 
 export function addTriageCommands(program: Command): void {
@@ -102,10 +110,9 @@ export function addTriageCommands(program: Command): void {
     .option('--json', 'print the figures as one line of JSON')
     .option('--rules-only', 'do not use the installed model')
     .action(score);
-  add('install', 'install a sentence encoder, train the classifier and use it')
+  add('install', 'in a checkout: install a sentence encoder and train the classifier, for scoring')
     .argument('[model]', `${DEFAULT_ENCODER}, or a folder`, DEFAULT_ENCODER)
     .addOption(new Option('--hub <url>', 'a mirror of Hugging Face').env('HF_ENDPOINT'))
     .option('--training <file>', 'a TSV file with further training sentences')
     .action(install);
-  add('disable', 'delete the model; the rules still apply').action(disable);
 }

@@ -32,7 +32,7 @@ function describeChecks(checks: readonly Check[], hasModel: boolean): readonly s
   });
   const source = hasModel
     ? 'Scored with the rules and the encoder.'
-    : 'Scored with the rules alone. "wardline triage install" adds the encoder.';
+    : 'Scored with the rules alone. The speech pack adds the encoder; in a checkout, "wardline triage install" does.';
   return [...faults, ...figures, source];
 }
 

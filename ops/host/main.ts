@@ -30,6 +30,7 @@ import { mediaNetworks } from './media-networks.js';
 import { machineMethods } from './machine-methods.js';
 import { openNetwork } from './network.js';
 import { serviceControl } from './service-control.js';
+import { speechPack } from './speech-pack.js';
 import { systemdManager } from './systemd-manager.js';
 import { usageMonitor } from './usage-monitor.js';
 
@@ -62,6 +63,7 @@ async function main(): Promise<void> {
     ...(await openMembership(context, () => inspectHost(context, guards), network)),
     ...mediaNetworks(context),
     ...machineMethods(context, guards),
+    ...speechPack(context),
     ...usageMonitor(context),
   };
   const methods = implement(HOST_CONTRACT, handlers, ({ field, expected }) =>

@@ -1,4 +1,4 @@
-/** Error catalogue of `wardline speech`. */
+/** Error catalogue of `wardline speech` and the speech pack. */
 import { defineErrors } from '#cluster/base/errors.js';
 
 export const speechSetupErrors = defineErrors({
@@ -13,7 +13,7 @@ export const speechSetupErrors = defineErrors({
     action:
       'Nothing was changed. Use a mirror (HF_ENDPOINT), a folder with the files, or another model:\n' +
       '  in the demo:  npm start -- --speech {other}\n' +
-      '  on a node:    sudo wardline speech install {other}',
+      '  for a site:   wardline speech pack speech.pack --recogniser {other}',
     retryable: true,
   },
   SPEECH_MODEL_REFUSED: {
@@ -21,6 +21,23 @@ export const speechSetupErrors = defineErrors({
     action: 'Nothing was changed. docs/administrator/speech.md lists the supported models and their files.',
     retryable: false,
     note: 'Install a [supported model](administrator/speech.md#models).',
+  },
+  SPEECH_PACK_REFUSED: {
+    message: 'the speech pack was refused: {problem}',
+    action: 'Nothing was changed. Upload an intact file that "wardline speech pack" has made.',
+    retryable: false,
+    page: {
+      zh: '语音包已被拒绝，未做任何更改。请确认文件完整、磁盘空间充足，然后重新上传。（{message}）',
+    },
+  },
+  SPEECH_PACK_BUSY: {
+    message: 'a speech pack is being installed',
+    action: 'Wait until it has been installed or refused.',
+    retryable: false,
+    page: {
+      en: 'A speech pack is being installed. Wait for the result.',
+      zh: '正在安装语音包，请等待安装结束。',
+    },
   },
   SPEECH_SERVER_REFUSED: {
     message: 'the FunASR server {url} was refused: {problem}',

@@ -2,7 +2,6 @@
  * Installs a model, or selects a FunASR server. The setting is replaced only after the candidate has passed its
  * checksums and has recognised the known clip, so a failure leaves the previous recogniser active.
  */
-import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { chmod, copyFile, mkdir, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
@@ -15,6 +14,7 @@ import {
   type LocalSetting,
   type RecogniserSetting,
 } from '#firmware-config/load/recogniser-setting.js';
+import { checkModel } from './check-model.js';
 import { convertWhisper } from './convert-whisper.js';
 import {
   ALTERNATIVE_MODEL,
@@ -40,31 +40,12 @@ export interface InstallOptions extends DownloadOptions {
   readonly wardline: string;
 }
 
-const CHECK_DEADLINE_MS = 180_000;
-const REASON_LENGTH_MAX = 400;
-
-/** Runs the speech program, because the runtime ends its process on some damaged models. */
 async function prove(setting: RecogniserSetting, options: InstallOptions): Promise<void> {
   const { settingFile, wardline, print } = options;
   const candidate = `${settingFile}.candidate`;
   await writeSetting(candidate, setting);
   print('recognising the test clip');
-  const args = [
-    `${wardline}/artefacts/programs/speech.js`,
-    '--check',
-    candidate,
-    `${wardline}/artefacts/prompts`,
-  ];
-  const heard = await new Promise<string>((resolve, reject) => {
-    execFile(process.execPath, args, { timeout: CHECK_DEADLINE_MS }, (error, stdout, stderr) => {
-      const reason = stderr.trim().split('\n').at(-1)?.trim().slice(0, REASON_LENGTH_MAX) ?? '';
-      if (error === null) resolve(stdout);
-      else
-        reject(
-          new Error(reason === '' ? `the test ended with ${String(error.signal ?? error.code)}` : reason),
-        );
-    });
-  }).finally(() => rm(candidate));
+  const heard = await checkModel(wardline, 'speech', candidate).finally(() => rm(candidate));
   print(`  heard: ${heard}`);
 }
 

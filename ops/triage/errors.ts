@@ -11,7 +11,7 @@ export const triageSetupErrors = defineErrors({
   TRIAGE_MODEL_REFUSED: {
     message: 'the triage model "{model}" was refused: {problem}',
     action:
-      'Nothing was changed. Run "wardline triage install" with a mirror (HF_ENDPOINT) or an intact folder. The rules work without a model.',
+      'Nothing was changed. Use a mirror (HF_ENDPOINT) or an intact folder. The rules work without a model.',
     retryable: false,
     note: '[Install it](developer/triage.md#installation) from a mirror or an intact folder.',
   },

@@ -23,7 +23,12 @@ import { convertEncoder } from './convert-encoder.js';
 import { ENCODER_FILES, openEncoder, shorten, type Encoder } from './encoder.js';
 import { triageSetupErrors } from './errors.js';
 import { trainIntentWeights } from './intent-classifier.js';
-import { CLASSIFIER_FILE, type ModelSetting, type StoredClassifiers } from './open-model.js';
+import {
+  CLASSIFIER_FILE,
+  proveTriageModel,
+  type ModelSetting,
+  type StoredClassifiers,
+} from './open-model.js';
 
 export const DEFAULT_ENCODER = 'minilm';
 
@@ -35,13 +40,6 @@ const MINILM: HubModel = {
     'model.safetensors': 'eaa086f0ffee582aeb45b36e34cdd1fe2d6de2bef61f8a559a1bbc9bd955917b',
   },
 };
-
-const KNOWN_SENTENCES = [
-  { text: '他倒在地上，怎么叫都不醒', isEmergency: true },
-  { text: 'She has stopped breathing', isEmergency: true },
-  { text: '我想预约明天的门诊', isEmergency: false },
-  { text: 'When does the pharmacy open', isEmergency: false },
-];
 
 export interface TriageInstallOptions extends DownloadOptions {
   /** The setting to replace. The model goes into a folder next to it. */
@@ -70,18 +68,16 @@ async function train(encode: Encoder, sentences: readonly LabelledSentence[]): P
   for (const one of sentences)
     embedded.push({ ...one, text: shorten(one.text), embedding: await encode(one.text) });
   const classifier = trainClassifier(embedded);
-  for (const { text, isEmergency } of KNOWN_SENTENCES) {
-    const { score } = decideOpinion(classifier, { text, embedding: await encode(text) });
-    if (score > 0.5 !== isEmergency) throw new Error(`after training it misjudges "${text}"`);
-  }
+  await proveTriageModel(async (text) => decideOpinion(classifier, { text, embedding: await encode(text) }));
   return classifier;
 }
 
 /**
  * @param model `DEFAULT_ENCODER`, or a folder with the hub's files or an installed model.
+ * @returns The model's folder.
  * @throws TRIAGE_MODEL_REFUSED
  */
-export async function installTriageModel(model: string, options: TriageInstallOptions): Promise<void> {
+export async function installTriageModel(model: string, options: TriageInstallOptions): Promise<string> {
   const { settingFile, print } = options;
   const sentences = [...TRAINING_SENTENCES, ...(options.sentences ?? [])];
   const folder = await createModelFolder(settingFile);
@@ -102,4 +98,5 @@ export async function installTriageModel(model: string, options: TriageInstallOp
   await chmod(dirname(settingFile), 0o755);
   await replaceFile(settingFile, `${JSON.stringify(setting, undefined, 2)}\n`, { mode: 0o644 });
   await removeOtherModels(settingFile, folder);
+  return folder;
 }

@@ -46,3 +46,16 @@ export async function openTriageModel(settingFile: string): Promise<TriageModel>
     throw triageSetupErrors.TRIAGE_MODEL_REFUSED({ model: settingFile, problem: describeErrorChain(error) });
   }
 }
+
+const KNOWN_SENTENCES = [
+  { text: '他倒在地上，怎么叫都不醒', isEmergency: true },
+  { text: 'She has stopped breathing', isEmergency: true },
+  { text: '我想预约明天的门诊', isEmergency: false },
+  { text: 'When does the pharmacy open', isEmergency: false },
+];
+
+/** @throws Error if the model misjudges a sentence that leaves no doubt. */
+export async function proveTriageModel(model: TriageModel): Promise<void> {
+  for (const { text, isEmergency } of KNOWN_SENTENCES)
+    if ((await model(text)).score > 0.5 !== isEmergency) throw new Error(`the encoder misjudges "${text}"`);
+}

@@ -2,7 +2,7 @@
  * Spoken keywords with a real model, in a lab site. `--clips FOLDER` supplies recordings of people; without it, the
  * callers speak with the voice of the prompts. `--model` selects the model.
  */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import process from 'node:process';
 import { decodeMuLaw, encodeALaw } from '#cluster/base/tone.js';
 import type { RecogniserSetting } from '#firmware-config/load/recogniser-setting.js';
@@ -14,7 +14,6 @@ import { assert, spec } from '#test/support/spec.js';
 import { obtainModel, readClips, speakMandarin, toMuLaw } from '#test/support/speech/clips.js';
 import { dtmfTones, silence } from '#test/support/speech/sounds.js';
 import { SpeechSite, type Caller } from '#test/support/speech/speech-site.js';
-import { makeFolder } from '#test/support/store/make-folder.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
 const { WARDLINE_SPEECH_CLIPS: clipFolder, WARDLINE_SPEECH_MODEL: model } = process.env;
@@ -42,16 +41,6 @@ spec('speech recognition with a real model', { deadlineMs: 120_000 }, (it, befor
     await site.say(caller, Buffer.concat(clips.flatMap((clip) => [clip, silence(1000)])));
     // A misheard description is unsure, and rings only after the question.
     await site.answer(phone, caller, await site.untilRinging(phone, caller, 60_000));
-  };
-  const wardline = async (...args: string[]): Promise<string> => {
-    const command = [
-      'sh',
-      '-c',
-      '"$@" 2>&1; echo "exit $?"',
-      'sh',
-      ...(await site.box.wardlineCommand('a')),
-    ] as const;
-    return run([...command, 'speech', ...args], { clock, deadlineMs: 100_000 });
   };
 
   before({ deadlineMs: 900_000 }, async (t) => {
@@ -131,21 +120,6 @@ spec('speech recognition with a real model', { deadlineMs: 120_000 }, (it, befor
     );
     assert.is((await lab.trunk.report(caller.id)).audio.lost, 0);
     await site.finish(feverClinic, caller);
-  });
-
-  it('refuses a corrupt model and keeps the old one, and installs one from a folder', async (t) => {
-    const corrupt = `${makeFolder(t)}/corrupt`;
-    mkdirSync(corrupt);
-    writeFileSync(`${corrupt}/model.int8.onnx`, t.rng.bytes(5000));
-    writeFileSync(`${corrupt}/tokens.txt`, '<unk> 0\n');
-    const { startedWallMs } = await site.untilReady('a');
-    assert.match(await wardline('install', corrupt), /was refused: .+\nNothing was changed[^]*exit 1/);
-    assert.is((await site.untilReady('a')).startedWallMs, startedWallMs);
-    assert.match(await wardline('disable'), /exit 0/);
-    assert.match(await wardline('status'), /not enabled/);
-    const folder = setting.engine === 'local' ? setting.folder : '';
-    assert.match(await wardline('install', folder), /verified tokens.txt[^]*is working[^]*exit 0/);
-    await site.untilReady('a', (now) => now.startedWallMs > startedWallMs);
   });
 
   it('leaves no text and no audio in a file of the node', async () => {

@@ -15,6 +15,7 @@ import type { Seals } from '#cluster/store/seals/seals.js';
 import type { Store } from '#cluster/store/store.js';
 import type { PromptFiles } from '#ops/backup/backup-file.js';
 import type { BackupHost } from '#ops/backup/backup-host.js';
+import type { PackFolder } from '#ops/speech/pack-folder.js';
 import { securityOf } from './access.js';
 import { findShapeProblem } from './body-shape.js';
 import { ErrorResponse, type Access, type Endpoint, type Priority } from './endpoint.js';
@@ -56,6 +57,7 @@ export interface PanelDependencies {
   >;
   /** Holds the encrypted attachments of tickets. It is created on first use. */
   readonly attachmentFolder: string;
+  readonly speechPacks: PackFolder;
   /** For a feature's own tables (cluster/store/tables). */
   readonly store: Store;
   /** For patient data in those tables. */

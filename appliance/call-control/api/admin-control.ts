@@ -47,7 +47,7 @@ export interface AdminControl {
   readonly engine: Pick<EngineStatus, 'isConnected'>;
   readonly events: CallEvents;
   readonly hasPartner: boolean;
-  readonly keyTest: Pick<KeyTest, 'run'>;
+  readonly keyTest: Pick<KeyTest, 'run' | 'say'>;
   readonly lines: Pick<TrunkCapacity, 'fullSinceWallMs' | 'inUse'>;
   readonly load: Pick<OverloadControl, 'isOverloaded'>;
   readonly partner: Pick<Partner, 'status'>;

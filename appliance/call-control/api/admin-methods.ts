@@ -423,6 +423,7 @@ export function adminMethods(parts: AdminParts): RpcMethods {
       return { isDraining, calls: control.calls.states.length };
     },
     testCalls: () => ({ isOn: telephony.testCallsEverySeconds > 0, tests: control.tests.list() }),
+    testSpeech: ({ audio }) => control.keyTest.say(audio),
     testEmergencyKey: ({ number }) => control.keyTest.run(number),
     selfTest: async () => ({ fault: await parts.selfTest.findFault() }),
     runTestCall: (params) => control.tests.run(params.number, params.trunk),

@@ -1,8 +1,9 @@
 /**
  * Tests the emergency key as a caller would: dials a number, listens until a prompt names the key, presses it, and
  * expects to be queued as an emergency. Each call runs in an isolated copy of call control (wiring/key-test.ts).
+ * A spoken emergency is tested in the same way.
  */
-import type { KeyTestResult } from '#cluster/contracts/call-control.js';
+import type { KeyTestResult, SpeechTestResult } from '#cluster/contracts/call-control.js';
 import { RESERVED_KEYS } from '#cluster/rules/flows/model/flow-steps.js';
 import { findNumberRule } from '#cluster/base/telephone-number.js';
 import { findAnnouncedKey } from '#cluster/rules/speech/model/emergency-key.js';
@@ -19,12 +20,14 @@ export interface IsolatedCall {
   /** Whether the call was ended because its department is closed or busy. */
   hasEndedUnserved(): boolean;
   press(key: string): void;
+  say(text: string): void;
   /** Lets virtual time pass, in which half a prompt is played. */
   wait(): Promise<void>;
 }
 
 export interface KeyTestOptions {
   readonly routing: () => RoutingConfig;
+  readonly recognise: (audio: string) => Promise<Omit<SpeechTestResult, 'isEmergency'>>;
   readonly dial: (routing: RoutingConfig, number: string) => IsolatedCall;
 }
 
@@ -38,6 +41,13 @@ const NUMBER_LENGTH = 13;
 const NEVER_OPEN = { weekly: [], exceptions: [] };
 
 const isInFlow = ({ application }: CallState): boolean => application?.name === 'ivr';
+
+/** Completes a prefix with nines. */
+function completeNumber(pattern: string): string {
+  return pattern.endsWith('*')
+    ? pattern.replace('*', '9').padEnd(pattern.startsWith('+') ? NUMBER_LENGTH : 2, '9')
+    : pattern;
+}
 
 function findHeardKey({ heard }: IsolatedCall): string | undefined {
   return heard.map(findAnnouncedKey).findLast((key) => key !== undefined);
@@ -97,13 +107,26 @@ export class KeyTest {
     this.#options = options;
   }
 
-  /** @param pattern The number of a routing rule. A prefix is completed with nines. */
+  /** Speaks in a call to the first number that has a flow, or else to the first that is no emergency number. */
+  async say(audio: string): Promise<SpeechTestResult> {
+    const { dial, recognise } = this.#options;
+    const result = await recognise(audio);
+    const routing = this.#options.routing();
+    const ordinary = routing.numbers.filter(({ isEmergency }) => !isEmergency);
+    const rule = ordinary.find(({ flowId }) => flowId !== undefined) ?? ordinary[0];
+    const call = dial(routing, completeNumber(rule?.number ?? '+*'));
+    await call.wait();
+    const wasEmergency = call.isEmergency();
+    call.say(result.heard);
+    await call.wait();
+    return { ...result, isEmergency: call.isEmergency() && !wasEmergency };
+  }
+
+  /** @param pattern The number of a routing rule. */
   async run(pattern: string): Promise<readonly KeyTestResult[]> {
     const { dial } = this.#options;
     const routing = this.#options.routing();
-    const number = pattern.endsWith('*')
-      ? pattern.replace('*', '9').padEnd(pattern.startsWith('+') ? NUMBER_LENGTH : 2, '9')
-      : pattern;
+    const number = completeNumber(pattern);
     const rule = findNumberRule(routing.numbers, number);
     const ownId = (rule ?? routing.otherwise)?.departmentId;
     // The number's own department is closed even if it has no business hours yet.

@@ -19,6 +19,8 @@ export interface SpeechAccess {
   readonly isEnabled: () => boolean;
   readonly destination: RtpEndpoint;
   readonly sync: (params: ParamsOf<SpeechContract['sync']>) => Promise<unknown>;
+  /** For test calls. */
+  readonly recognise?: (audio: string) => Promise<string>;
   readonly listen: (params: ParamsOf<SpeechContract['listen']>) => Promise<SpeechEvents>;
 }
 

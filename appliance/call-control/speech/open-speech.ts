@@ -17,6 +17,7 @@ export function openSpeech({ site, node }: ApplianceConfigs, clock: Clock): Spee
     isEnabled: () => existsSync(setting),
     destination: { address: SPEECH_ADDRESS, port: site.ports.recorderRtp },
     sync: (params) => client('sync', params),
+    recognise: async (audio) => (await waiting('recognise', { audio })).text,
     listen: (params) => waiting('listen', params),
   };
 }

@@ -149,8 +149,21 @@ export function wireKeyTest(
         const leg = { mediaCallId: CALL_ID, legTag: legId };
         legs.onMedia({ kind: 'dtmf', transport: 'rtp', leg, key, durationMs: 100 });
       },
+      say: (text) => {
+        const [call] = calls.states;
+        if (call === undefined) return;
+        const party = { callId: CALL_ID, legId, speaker: 'caller', priority: 'waiting' } as const;
+        const start = { ...party, id: CALL_ID, startWallMs: clock.wallMs() };
+        events.emit('speechStarted', { call, start });
+        events.emit('utterance', { call, utterance: { ...start, endWallMs: clock.wallMs(), text } });
+      },
       wait: () => clock.advance(PROMPT_MS / 2),
     };
   };
-  return { keyTest: new KeyTest({ routing: () => parts.dialPlan.routing, dial }) };
+  const recognise = async (audio: string) => {
+    const startMs = live.clock.monotonicMs();
+    const heard = (await live.speech?.recognise?.(audio)) ?? '';
+    return { heard, ms: Math.round(live.clock.monotonicMs() - startMs) };
+  };
+  return { keyTest: new KeyTest({ routing: () => parts.dialPlan.routing, dial, recognise }) };
 }

@@ -1,10 +1,12 @@
 #!/bin/sh
 # Builds the offline bundle: an apt repository with Wardline and the Debian packages that it depends on.
 #
-#     bundle.sh TARGET NAME SBOM DEB...
+#     bundle.sh TARGET NAME SBOM SPEECH_PACK DEB...
+#
+# SPEECH_PACK may be empty.
 set -eu
-target=$1 name=$2 sbom=$3
-shift 3
+target=$1 name=$2 sbom=$3 pack=$4
+shift 4
 definition=$(dirname "$0")/..
 scratch=$(mktemp -d "$target.XXXXXX")
 trap 'rm -rf "$scratch"' EXIT
@@ -15,6 +17,7 @@ mkdir -p "$files/packages"
 for deb; do cp "$deb" "$files/packages/$(basename "$deb" | sed 's/_[0-9]*%3a/_/')"; done
 (cd "$files/packages" && dpkg-scanpackages --hash sha256 . >Packages)
 install -m 755 "$definition/install-bundle.sh" "$files/install.sh"
+[ -z "$pack" ] || cp "$pack" "$files/speech.pack"
 cp "$sbom" "$files/sbom.cdx.json"
 (cd "$files" && find . -type f -print0 | sort -z | xargs -0 sha256sum) >"$scratch/SHA256SUMS"
 mv "$scratch/SHA256SUMS" "$files"

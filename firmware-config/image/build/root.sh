@@ -1,9 +1,9 @@
 #!/bin/sh
 # Builds the root file system from which every image is made.
 #
-#     root.sh TARGET BASE PACKAGE
+#     root.sh TARGET BASE PACKAGE [SPEECH_PACK]
 set -eu
-target=$1 base=$2 package=$3
+target=$1 base=$2 package=$3 pack=${4:-}
 definition=$(dirname "$0")/..
 
 cp -a --reflink=auto "$base" "$target"
@@ -11,6 +11,7 @@ cp "$package" "$target/tmp/wardline.deb"
 chroot "$target" dpkg --install /tmp/wardline.deb
 # The site gives this file to a spare. The package cannot keep it by itself here, because there is no /proc.
 chroot "$target" install -m 644 /tmp/wardline.deb /opt/wardline/package.deb
+[ -z "$pack" ] || install -D -m 644 "$pack" "$target/usr/share/wardline-speech/speech.pack"
 tar -C "$definition/root" --owner=0 --group=0 --mode=go=u,go-w -c . | tar -C "$target" --keep-directory-symlink -xp
 
 systemctl --root="$target" enable systemd-networkd.service

@@ -4,6 +4,7 @@ import { basename } from 'node:path';
 import type { Clock } from '#cluster/base/clock.js';
 import { runCommand } from '#cluster/base/run-command.js';
 import { hashFile } from '#cluster/base/sha256.js';
+import { openPackFile } from '../../speech/pack-file.js';
 import { DEBIAN_DEPENDENCIES } from '../package/dependencies.js';
 import { PACKAGE_FORMAT, parseDebianPackages, renderImageSbom, type DebianPackage } from './image-sbom.js';
 import { IMAGE_PACKAGES, IMAGE_RELEASE } from './packages.js';
@@ -17,6 +18,8 @@ export interface ImageOptions {
   readonly project: string;
   /** The path of Wardline's Debian package. */
   readonly packageFile: string;
+  /** The path of the speech pack, if the images get one. */
+  readonly speechPack?: string | undefined;
   readonly clock: Clock;
   /** Shows a line of progress. */
   readonly report: (line: string) => void;
@@ -42,7 +45,7 @@ export class ImageBuilder {
    * @throws COMMAND_FAILED
    */
   async ensureRoot(): Promise<string> {
-    const { packageFile, clock } = this.#options;
+    const { packageFile, speechPack = '', clock } = this.#options;
     const packages = [...DEBIAN_DEPENDENCIES, ...IMAGE_PACKAGES].join(',');
     // The date is an input, so that an image never lacks more than a day of Debian's security updates.
     const today = new Date(clock.wallMs()).toISOString().slice(0, 10);
@@ -58,10 +61,11 @@ export class ImageBuilder {
     const rootInputs = [
       base,
       await hashFile(packageFile),
+      speechPack === '' ? '' : await hashFile(speechPack),
       await this.#hashDefinition('build/root.sh', 'root'),
     ];
     return ensureStage('root', rootInputs, clock, (target) =>
-      this.#runScript('root', target, base, packageFile),
+      this.#runScript('root', target, base, packageFile, speechPack),
     );
   }
 
@@ -124,7 +128,8 @@ export class ImageBuilder {
     );
     const sbom = `${target}.cdx.json`;
     await this.#writeSbom(sbom, root, packages);
-    await this.#runScript('bundle', target, name, sbom, this.#options.packageFile, ...files);
+    const { packageFile, speechPack = '' } = this.#options;
+    await this.#runScript('bundle', target, name, sbom, speechPack, packageFile, ...files);
     await rm(sbom);
   }
 
@@ -133,9 +138,11 @@ export class ImageBuilder {
   }
 
   async #writeSbom(path: string, root: string, packages: readonly DebianPackage[]): Promise<void> {
+    const { speechPack } = this.#options;
+    const models = speechPack === undefined ? [] : (await openPackFile(speechPack)).pack.models;
     await writeFile(
       path,
-      renderImageSbom(await readFile(`${root}/usr/lib/wardline/sbom.cdx.json`, 'utf8'), packages),
+      renderImageSbom(await readFile(`${root}/usr/lib/wardline/sbom.cdx.json`, 'utf8'), packages, models),
     );
   }
 

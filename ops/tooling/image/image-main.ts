@@ -1,7 +1,7 @@
 /**
  * Entry point of `npm run image` (docs/developer/images.md).
  *
- *     npm run image -- [--package DEB] [iso] [qcow2] [bundle]
+ *     npm run image -- [--package DEB] [--speech-pack FILE|none] [iso] [qcow2] [bundle]
  */
 import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
@@ -12,6 +12,7 @@ import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import { buildPackage } from '../package/build-package.js';
 import { IMAGE_KINDS, ImageBuilder, type ImageKind } from './build-image.js';
 import { imageErrors } from './errors.js';
+import { obtainImagePack } from './image-pack.js';
 
 const project = resolve(import.meta.dirname, '../../../..');
 const clock = new RealClock();
@@ -37,16 +38,25 @@ async function getPackage(option: string | undefined): Promise<string> {
 
 try {
   const { values, positionals } = parseArgs({
-    options: { package: { type: 'string' } },
+    options: { package: { type: 'string' }, 'speech-pack': { type: 'string' } },
     allowPositionals: true,
   });
   const kinds = positionals.length === 0 ? IMAGE_KINDS : positionals.map(parseKind);
   const packageFile = await getPackage(values.package);
   const folder = `${project}/artefacts/image/${basename(packageFile, '.deb')}`;
-  const images = await new ImageBuilder({ project, packageFile, clock, report }).build(kinds, folder);
+  const given = values['speech-pack'];
+  const { file: speechPack, summary } = await obtainImagePack(
+    given === undefined || given === 'none' ? given : resolve(process.env['INIT_CWD'] ?? '.', given),
+    { wardline: project, hub: process.env['HF_ENDPOINT'], print: report, clock },
+  );
+  const images = await new ImageBuilder({ project, packageFile, speechPack, clock, report }).build(
+    kinds,
+    folder,
+  );
   for (const path of images) report(`${path} (${((await stat(path)).size / 1e6).toFixed(0)} MB)`);
   if (images.some((path) => basename(path).includes('.lab')))
     report('lab only: give a production package with --package (docs/developer/packaging.md)');
+  report(summary);
 } catch (error) {
   process.stderr.write(`${describeErrorChain(error)}${isOperatingError(error) ? `\n${error.action}` : ''}\n`);
   process.exitCode = 1;

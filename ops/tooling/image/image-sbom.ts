@@ -29,8 +29,17 @@ function describePackage({ name, version, architecture, source }: DebianPackage)
 }
 
 /** @param packageSbom The CycloneDX file of the package, whose Debian dependencies have no versions yet. */
-export function renderImageSbom(packageSbom: string, packages: readonly DebianPackage[]): string {
+export function renderImageSbom(
+  packageSbom: string,
+  packages: readonly DebianPackage[],
+  models: readonly Readonly<Record<'name' | 'licence', string>>[] = [],
+): string {
   const sbom = JSON.parse(packageSbom) as { components: { purl?: string }[] };
   const own = sbom.components.filter(({ purl }) => purl?.startsWith('pkg:deb/') !== true);
-  return `${JSON.stringify({ ...sbom, components: [...own, ...packages.map(describePackage)] }, undefined, 2)}\n`;
+  const packed = models.map(({ name, licence }) => ({
+    type: 'machine-learning-model',
+    name,
+    licenses: [{ license: { name: licence } }],
+  }));
+  return `${JSON.stringify({ ...sbom, components: [...own, ...packages.map(describePackage), ...packed] }, undefined, 2)}\n`;
 }

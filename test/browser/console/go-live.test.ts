@@ -39,8 +39,8 @@ spec('the go-live check in the panel', { deadlineMs: 120_000 }, (it) => {
       page.getByRole('button', { name: '开始检查' }).click(),
     ]);
     for (const [language, verdict, suffix] of [
-      ['zh', '尚不能上线：2 项未通过，1 项未能检查，12 项通过。', '.zh-CN'],
-      ['en', 'Not ready: 2 failed, 1 not tested, 12 passed.', ''],
+      ['zh', '尚不能上线：2 项未通过，1 项未能检查，13 项通过。', '.zh-CN'],
+      ['en', 'Not ready: 2 failed, 1 not tested, 13 passed.', ''],
     ] as const) {
       await pages.setLanguage(language);
       await pages.show({});

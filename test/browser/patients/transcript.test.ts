@@ -247,7 +247,7 @@ spec('the Speech page', { deadlineMs: 120_000 }, (it, before) => {
   it('says how to enable speech when no node has it', async () => {
     await poll();
     await pages.goTo('speech');
-    await pages.page.getByText('wardline speech install').waitFor();
+    await pages.page.getByText('尚未安装语音包').waitFor();
     await pages.page.getByText('该时段内没有识别到急症关键词').waitFor();
     assert.equal(await findViolations(pages.page), []);
     await screenshot(pages, 'speech-off');

@@ -75,6 +75,20 @@ function rejectMedia(site: Site, isTrunk: boolean): void {
 
 const FAULTS: readonly Fault[] = [
   {
+    line: 'speech',
+    code: 'NO_SPEECH',
+    page: 'speech',
+    advice: /not running on node d/,
+    cause: (site) => site.changeNode('d', { speech: 'failed' }),
+  },
+  {
+    line: 'speech',
+    code: 'SPEECH_IGNORED',
+    page: 'routing',
+    advice: /Node b did not escalate.*孩子今天/,
+    cause: (site) => (site.deafNode = 'b'),
+  },
+  {
     line: 'emergencyKey',
     code: 'KEY_IGNORED',
     page: 'routing',
@@ -256,7 +270,7 @@ const FAULTS: readonly Fault[] = [
     page: 'nodes',
     advice: /Node d does not respond.*WAN/,
     isUntested: true,
-    also: ['nodes', 'trunks', 'phones', 'emergency', 'clock', 'firewall', 'store', 'alarms'],
+    also: ['speech', 'nodes', 'trunks', 'phones', 'emergency', 'clock', 'firewall', 'store', 'alarms'],
     cause: (site) => site.changeNode('d', { state: 'silent', certificates: [] }),
   },
   {
@@ -798,6 +812,15 @@ spec('the go-live check', { deadlineMs: 60_000 }, (it, before) => {
       assert.is(problems[0]!.page, page);
       assert.match(linesOf(operation, zh).find(({ id }) => id === line)!.problems[0]!.text, /[一-龥]/);
     });
+
+  it('passes without speech once the site has declined it, and says so', async () => {
+    const site = new Site(vault);
+    site.changeNode('a', { speech: 'failed' });
+    site.isSpeechDeclined = true;
+    const lines = linesOf(await site.run(), en);
+    assert.equal(notPassed(lines), []);
+    assert.match(lines.find(({ id }) => id === 'speech')!.findings.join(), 'has been declined');
+  });
 
   it('blames only the node that is off, and does not advise a failback to it', async () => {
     const site = new Site(vault);

@@ -89,6 +89,7 @@ spec('the go-live check in the lab', { deadlineMs: 150_000 }, (it, before) => {
       /^NOT TESTED +Clock$/m,
       /^FAILED +Store\n +Machine a runs rqlited 8,/m,
       /There is no backup of the last two days/,
+      /Speech recognition is not running on node a/,
       /No recovery kit/,
       /key vault v knows 0/,
       /No alert channel is enabled/,
@@ -153,6 +154,7 @@ spec('the go-live check in the lab', { deadlineMs: 150_000 }, (it, before) => {
       '/var/lib/wardline/passphrase',
     );
 
+    await operator.post('speech/decision', { isDeclined: true });
     const result = await doctor('b');
     assert.equal(summarise(result), LAB_LIMITS, textOf(result));
     await assertUndisturbed();

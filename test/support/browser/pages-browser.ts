@@ -75,6 +75,7 @@ export interface PagesOptions extends Pick<
   | 'replicaOf'
   | 'cdrs'
   | 'hasDemoLogin'
+  | 'speechPacks'
   | 'attachmentFolder'
   | 'dataFolder'
   | 'clock'

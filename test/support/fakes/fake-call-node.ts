@@ -5,6 +5,7 @@
 import { basename } from 'node:path';
 import type { CallReport } from '#cluster/schema/call-report.js';
 import type { TonePartyPort } from '#appliance/call-control/ports/tone-party-port.js';
+import type { SpeechAccess } from '#appliance/call-control/speech/call-speech.js';
 import { composeCallControl, type CallControlParts } from '#appliance/call-control/compose.js';
 import type { MediaPort } from '#appliance/call-control/ports/media-port.js';
 import type {
@@ -41,6 +42,7 @@ const DR_ADDRESSES = new Map([['d', '10.78.0.11']]);
 const CARRIER = { address: '10.77.0.20', port: 5060, protocol: 'udp' };
 
 export interface FakeNetwork {
+  readonly speech?: SpeechAccess;
   readonly nodeEndpoints?: ReadonlyMap<string, Record<'udp' | 'tls', string>>;
   readonly signalling?: Partial<SignallingPort>;
   readonly media?: Partial<MediaPort>;
@@ -141,6 +143,7 @@ export class FakeCallNode {
       send: (message: PartnerMessage) => this.#send(message),
     };
     this.control = composeCallControl({
+      ...(network.speech && { speech: network.speech }),
       flows: {
         findActive: (id) => this.flows.findActive(id),
         findRevision: (id) => this.flows.findRevision(id),

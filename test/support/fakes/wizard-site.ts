@@ -24,7 +24,16 @@ export async function openWizardSite(t: TestContext) {
   const answered = parseFirstNodeAnswers(toAnswers({ ...INITIAL_VALUES, mainNumber: '010-6512 9000' }, 1));
   const given = planConfigs(answered, NETWORK, '0'.repeat(64));
   const clock = new FakeClock();
-  const node = new FakeCallNode('a', clock);
+  const node = new FakeCallNode('a', clock, undefined, {
+    // It taps no call, and hears a test's audio as that text.
+    speech: {
+      isEnabled: () => false,
+      destination: { address: '127.0.0.1', port: 9 },
+      sync: async () => null,
+      listen: () => Promise.reject(new Error('speech is not enabled')),
+      recognise: async (audio) => audio,
+    },
+  });
   const onChange = (routing: Routing, telephony: Telephony): void =>
     node.control.setRouting(routing, dispatchSettingsOf(telephony, routing));
   const config = await openConfig({

@@ -17,6 +17,7 @@ import { parseSite } from '#firmware-config/load/parse-site.js';
 import { storageFolders } from '#firmware-config/paths/data-folders.js';
 import { getNode, type Site } from '#firmware-config/derive/site-nodes.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
+import { PackFolder } from '#ops/speech/pack-folder.js';
 import { backupHostOf } from '#ops/backup/backup-host.js';
 import { IdentityCache } from '#web-admin/auth/identity-cache.js';
 import type { IdentityOptions } from '#web-admin/auth/identity-options.js';
@@ -170,6 +171,7 @@ export interface PanelSetup {
     ...request: [...Parameters<CommandsPort['forward']>, peerId?: string]
   ) => Promise<unknown>;
   readonly attachmentFolder?: string;
+  readonly speechPacks?: PackFolder;
   readonly archiveFolder?: string;
   /** The partner API also needs `tls`. */
   readonly partnerPort?: number;
@@ -492,6 +494,8 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
       own: getNode(site, nodeId),
     }),
     storageFolders: storageFolders({ data: setup.dataFolder ?? NO_FOLDER }),
+    speechPacks:
+      setup.speechPacks ?? new PackFolder({ folder: NO_FOLDER, bundled: NO_FOLDER, wardline: NO_FOLDER }),
     attachmentFolder: setup.attachmentFolder ?? NO_FOLDER,
     store: new Store(database, clock),
     seals,

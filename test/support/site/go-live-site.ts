@@ -52,7 +52,7 @@ function healthySnapshot(): SiteSnapshot {
   const [first] = exampleSeats({ '8001': '1001' });
   return {
     ...example,
-    nodes: example.nodes.map((node) => ({ ...node, certificates })),
+    nodes: example.nodes.map((node) => ({ ...node, certificates, speech: 'ready' as const })),
     seats: [{ ...first!, takesEmergencies: true, departmentIds: ['emergency'] }],
   };
 }
@@ -85,6 +85,9 @@ export class SimulatedGoLiveSite {
   testOutcome = 'ok';
   /** The result of the emergency key in every queue. */
   keyOutcome = 'ok';
+  isSpeechDeclined = false;
+  /** The node that mishears the test call. */
+  deafNode = '';
   mayLackEmergencyKey = false;
   mediaFault: string | undefined;
   usedChannels = 0;
@@ -208,6 +211,7 @@ export class SimulatedGoLiveSite {
       deviceStatus: () => ({ channels: { main: this.usedChannels / 2 } }),
       blockedAudio: () => this.blockedAudio.get(node) ?? [],
       testEmergencyKey: () => [{ place: 'queue', outcome: this.keyOutcome }],
+      testSpeech: () => ({ heard: '孩子今天', isEmergency: node !== this.deafNode }),
       selfTest: () => ({ fault: this.mediaFault }),
       testCalls: () => ({
         tests: numbers.some(({ number }) => number === NUMBER)
@@ -277,7 +281,9 @@ export class SimulatedGoLiveSite {
           return {};
         },
       },
+      isSpeechDeclined: async () => this.isSpeechDeclined,
       prompts: {
+        speak: async () => ({ wav: Buffer.alloc(800), readings: [] }),
         list: async () =>
           [{ language: 'en', name: 'ivrKeys', mayLackEmergencyKey: this.mayLackEmergencyKey }] as never,
       },

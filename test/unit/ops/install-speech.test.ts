@@ -1,4 +1,4 @@
-/** A model that cannot be downloaded or is damaged changes nothing. test/interop/speech.test.ts installs a real one. */
+/** A model that cannot be downloaded or is damaged changes nothing. test/interop/speech-pack.test.ts installs a real one. */
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -7,6 +7,8 @@ import { FakeClock } from '#cluster/base/clock.js';
 import type { OperatingError } from '#cluster/base/errors.js';
 import { parseStartArguments } from '#ops/tooling/lab/command/start-arguments.js';
 import { installLabModel, installModel } from '#ops/speech/install-recogniser.js';
+import { obtainImagePack } from '#ops/tooling/image/image-pack.js';
+import { makePack } from '#test/support/speech/fake-pack.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 
@@ -63,6 +65,19 @@ spec('installing a speech model', (it) => {
     const hub = await startHub(t, 200, { 'content-length': bytes });
     for (const refusal of [await refusalOf(t, 'whisper-small', hub), await refusalOf(t, source)])
       assert.match(refusal, /it needs 8000\d+ MB, and the disk has \d+ MB free/);
+  });
+
+  it('tells the builder of an image whether it has a pack, and refuses a damaged one', async (t) => {
+    const wardline = makeFolder(t);
+    const options = { wardline, hub: await startHub(t, 403), print: () => undefined, clock: new FakeClock() };
+    const { file: none, summary } = await obtainImagePack(undefined, options);
+    assert.match(summary, /^NO SPEECH PACK.*whisper-small.*403[^]*--speech-pack FILE/);
+    assert.equal([none, readdirSync(`${wardline}/artefacts/image`)], [undefined, []]);
+    const [file, pack] = [`${wardline}/speech.pack`, await makePack(t, 'whisper-small')];
+    writeFileSync(file, pack);
+    assert.is((await obtainImagePack(file, options)).file, file);
+    writeFileSync(file, pack.fill(0, pack.length - 1));
+    assert.match(await obtainImagePack(file, options).then(() => 'accepted', String), 'weights is damaged');
   });
 
   it('refuses a download with another checksum', async (t) => {

@@ -49,6 +49,16 @@ async function openOperator(site: Site) {
 }
 
 spec('the starting configuration', { deadlineMs: 60_000 }, (it) => {
+  it('escalates a test call in which chest pain is heard, and no other, without a trace', async (t) => {
+    const site = await openWizardSite(t);
+    const { control, recorded, triggers } = site.node;
+    const isEscalated = async (heard: string) => (await control.keyTest.say(heard)).isEmergency;
+    assert.equal(await Promise.all(['孩子今天胸痛', '我想挂号', ''].map(isEscalated)), [true, false, false]);
+    await site.revertToRelease12();
+    assert.ok(await isEscalated('孩子今天胸痛'));
+    assert.equal([recorded, triggers, control.queue.waiting].flat(), []);
+  });
+
   it("passes the key test with the wizard's default answers, which leaves no trace", async (t) => {
     const site = await openWizardSite(t);
     assert.equal(await site.testKey(), PASSED);

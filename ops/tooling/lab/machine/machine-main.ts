@@ -111,7 +111,7 @@ if (isIsolated) {
   await writeRendered([{ path: nftablesPath(node), content }]);
   await run(['nft', '-f', nftablesPath(node)], { clock });
 }
-if (speech !== undefined && !existsSync(speechFiles(node).folder))
+if (speech !== undefined && !existsSync(speechFiles(node).setting))
   await writeSetting(speechFiles(node).setting, speech);
 await mkdir(layout.logs, { recursive: true });
 await mkdir(`${root}/run/notify`, { recursive: true });

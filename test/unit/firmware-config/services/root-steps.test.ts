@@ -66,6 +66,7 @@ const REVIEWED: Readonly<Record<string, string>> = {
   'ops/console/read-facts.ts (3)': 'sockets, and the free space of the top folder',
   'ops/console/root-account.ts (3)': 'only tests that top folders exist',
   'ops/console/save-files.ts (2)': "root's own mount point and folder",
+  'ops/host/speech-pack.ts (1)': "makes links in root's own folders, and follows none",
   'ops/host/support-bundle.ts (1)': 'sockets',
   'ops/host/usage-monitor.ts (3)': 'a socket, and the free space of the top folders',
   'ops/host/witness-store.ts (4)':

@@ -46,6 +46,25 @@ export const goLiveErrors = defineErrors({
     retryable: false,
     page: { zh: '节点 {node} 已暂停接入，只接受急救来电。请恢复接入。' },
   },
+  GO_LIVE_NO_SPEECH: {
+    message: 'speech recognition is not running on node {node}',
+    action: 'Install a speech pack on the Speech page, or decline speech there.',
+    retryable: false,
+    page: {
+      en: 'Speech recognition is not running on node {node}. Install a speech pack, or decline speech.',
+      zh: '节点 {node} 的语音识别未运行。请安装语音包，或确认不使用语音识别。',
+    },
+  },
+  GO_LIVE_SPEECH_IGNORED: {
+    message: 'node {node} did not escalate a spoken chest pain; it heard "{heard}"',
+    action:
+      'If it heard correctly, apply the starting configuration on the Routing page. Otherwise install another speech pack.',
+    retryable: false,
+    page: {
+      en: 'Node {node} did not escalate a spoken chest pain; it heard "{heard}". If that is correct, apply the starting configuration. Otherwise install another speech pack.',
+      zh: '测试呼叫说出“胸痛”后，节点 {node} 未转急救，识别结果为“{heard}”。如识别无误，请应用“基础配置”；否则请更换语音包。',
+    },
+  },
   GO_LIVE_KEY_IGNORED: {
     message: 'the emergency key does nothing on {numbers} ({place})',
     action: 'Apply the starting configuration on the Routing page.',

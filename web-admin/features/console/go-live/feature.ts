@@ -11,6 +11,7 @@ const NEEDS = [
   'clock',
   'commands',
   'connector',
+  'context',
   'dataKey',
   'hooks',
   'identity',

@@ -127,6 +127,23 @@ export const messages = {
     en: 'On each number the key is announced and works: in the menu, in the queue and after hours.',
     zh: '每个号码在菜单中、排队时和非服务时间都会播报急症键，且按键有效。',
   },
+  'goLive.task.speech': {
+    en: 'Install the speech pack, or decline speech',
+    zh: '安装语音包，或确认不使用语音识别',
+  },
+  'operationStep.goLive.speech': { en: 'Spoken emergency', zh: '口述急症' },
+  'goLive.help.speech': {
+    en: 'On each node, a test caller who reports chest pain is queued as an emergency, or the site has declined speech.',
+    zh: '每个节点上，测试呼叫说出“胸痛”后都按急救来电排队；或已确认不使用语音识别。',
+  },
+  'finding.speechNodes': {
+    en: 'Nodes that heard chest pain and escalated, in internal calls without the carrier: {value}',
+    zh: '系统内部呼叫（不经运营商）中识别出“胸痛”并转急救的节点：{value}',
+  },
+  'finding.isSpeechDeclined': {
+    en: 'Speech recognition has been declined, so spoken emergencies are not heard',
+    zh: '已确认不使用语音识别，来电人口述的急症不会被识别',
+  },
   'goLive.place.menu': { en: 'in the menu', zh: '在菜单中' },
   'goLive.place.queue': { en: 'in the queue', zh: '排队时' },
   'goLive.place.afterHours': { en: 'after hours', zh: '在非服务时间' },

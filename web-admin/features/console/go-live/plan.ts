@@ -13,6 +13,7 @@ import {
   checkStore,
 } from './checks/machines.js';
 import { checkAlarms, checkAlerts, checkBackup, checkCustodians, checkLastDrill } from './checks/recovery.js';
+import { checkSpeech } from './checks/speech.js';
 import { LINES, stepIdOf, type LineId } from './model/lines.js';
 
 const CHECKS: Readonly<Record<LineId, Check>> = {
@@ -21,6 +22,7 @@ const CHECKS: Readonly<Record<LineId, Check>> = {
   phones: checkPhones,
   emergency: checkEmergencyPath,
   emergencyKey: checkEmergencyKey,
+  speech: checkSpeech,
   clock: checkClocks,
   certificates: checkCertificates,
   firewall: checkFirewalls,

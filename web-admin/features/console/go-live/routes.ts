@@ -6,6 +6,7 @@ import Type from 'typebox';
 import { CONSOLE_ACTOR, OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { GO_LIVE_CONTRACT } from '#ops/drill/go-live-contract.js';
 import { routeWith } from '#web-admin/http/route.js';
+import { readSpeechChoice } from '../../patients/speech/pack-keeper.js';
 import { textsOf } from '../../platform/operations/texts.js';
 import { backupsOf } from '../../site/backups/routes.js';
 import { openDrillSite } from '../../site/drills/routes.js';
@@ -23,6 +24,7 @@ function openSite(parts: Parts): GoLiveSite {
     alerts,
     operations,
     prompts: parts.prompts,
+    isSpeechDeclined: async () => (await readSpeechChoice(parts)).isDeclined,
     backups: backupsOf(parts),
     rolesOf: (accountId) => {
       const account = identity.options.cache.findAccount(accountId);

@@ -1,5 +1,8 @@
+import { speechSetupErrors } from '#ops/speech/errors.js';
 import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
+import { SPEECH_APPROVALS } from './model/approvals.js';
+import { packRoutes } from './pack-routes.js';
 import { routes, setUp } from './routes.js';
 
 const NEEDS = [
@@ -8,12 +11,21 @@ const NEEDS = [
   'context',
   'hooks',
   'identity',
+  'isTaskRunner',
   'live',
   'peers',
+  'prompts',
   'records',
   'schedule',
   'settings',
+  'speechPacks',
 ] as const;
 export type Parts = PartsOf<typeof NEEDS>;
 
-export const speech = defineFeature(NEEDS, { routes, setUp, messages });
+export const speech = defineFeature(NEEDS, {
+  routes: { ...routes, ...packRoutes },
+  setUp,
+  messages,
+  errors: [speechSetupErrors],
+  approvals: SPEECH_APPROVALS,
+});

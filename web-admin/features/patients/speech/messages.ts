@@ -76,12 +76,81 @@ export const messages = {
   'nav.speech': { en: 'Speech', zh: '语音识别' },
   'speech.offTitle': { en: 'Speech recognition is not enabled', zh: '尚未启用语音识别' },
   'speech.offHow': {
-    en: 'Keys and typed symptoms work without it. For spoken emergency keywords, spoken menus and transcripts, run this on every node:',
-    zh: '按键和文字分诊均可正常使用。如需急症关键词识别、语音导航和通话转写，请在每个节点上运行：',
+    en: 'Keys and typed symptoms work without it. Spoken emergency keywords, spoken menus and transcripts need a speech pack, which an operator installs below. No audio leaves the hospital.',
+    zh: '按键和文字分诊均可正常使用。急症关键词识别、语音导航和通话转写需要语音包，由运维人员在下方安装。音频不会离开医院。',
   },
-  'speech.offMore': {
-    en: 'Recognition runs on the premises, and no audio leaves the hospital. To install a model offline or to use your own FunASR server, see "Speech recognition" in the administrator guide.',
-    zh: '识别在院内完成，音频不会离开医院。离线安装模型或接入本院 FunASR 服务器的方法，见管理员手册的“语音识别”一章。',
+  'speechPack.title': { en: 'Speech pack', zh: '语音包' },
+  'speechPack.none': {
+    en: 'No speech pack is installed. Get one from your supplier, or make one with "wardline speech pack speech.pack" on a computer with Internet access.',
+    zh: '尚未安装语音包。请向供应商索取，或在可联网的电脑上运行“wardline speech pack speech.pack”制作。',
+  },
+  'speechPack.part.recogniser': {
+    en: 'Recogniser: {name} (licence: {licence})',
+    zh: '识别模型：{name}（许可：{licence}）',
+  },
+  'speechPack.part.encoder': {
+    en: 'Sentence encoder: {name} (licence: {licence})',
+    zh: '语义模型：{name}（许可：{licence}）',
+  },
+  'speechPack.identity': { en: '{size} · Fingerprint {id}', zh: '{size} · 指纹 {id}' },
+  'speechPack.origin.uploaded': { en: 'Uploaded pack', zh: '已上传的语音包' },
+  'speechPack.origin.bundled': { en: 'Pack from the installation image', zh: '安装镜像自带的语音包' },
+  'speechPack.upload': { en: 'Upload a speech pack', zh: '上传语音包' },
+  'speechPack.install': { en: 'Install on all nodes', zh: '安装到所有节点' },
+  'speechPack.new': { en: 'New pack', zh: '新语音包' },
+  'speechPack.state.unknown': { en: 'Has not reported yet', zh: '尚未报告' },
+  'speechPack.state.waiting': {
+    en: 'No node that it can reach has the pack. If this lasts, upload the pack again.',
+    zh: '可连接的节点上都没有该语音包。如持续如此，请重新上传。',
+  },
+  'speechPack.state.copying': { en: 'Copying and verifying', zh: '正在复制并校验' },
+  'speechPack.state.testing': { en: 'Testing the models', zh: '正在测试模型' },
+  'speechPack.state.installed': { en: 'Installed', zh: '已安装' },
+  'speechPack.state.failed': {
+    en: 'Not installed. The previous models stay in use.',
+    zh: '未能安装，继续使用原有模型。',
+  },
+  'speechPack.decline': { en: 'Decline speech recognition', zh: '不使用语音识别' },
+  'speechPack.declineQuestion': {
+    en: 'Spoken emergencies will not be heard on any node. Continue?',
+    zh: '所有节点都将不再识别来电人口述的急症。确定吗？',
+  },
+  'speechPack.declined': {
+    en: 'This site has declined speech recognition. Callers must use the keys.',
+    zh: '本站点已确认不使用语音识别，来电人只能按键操作。',
+  },
+  'speechPack.accept': { en: 'Use speech recognition', zh: '恢复使用语音识别' },
+  'speechTest.title': { en: 'Try it', zh: '试一试' },
+  'speechTest.help': {
+    en: 'The built-in voice says your sentence in an internal test call on each node. No phone rings.',
+    zh: '内置语音会在每个节点的内部测试呼叫中说出这句话，不会有话机振铃。',
+  },
+  'speechTest.sentence': { en: 'Sentence in Chinese', zh: '中文句子' },
+  'speechTest.say': { en: 'Say it', zh: '开始测试' },
+  'speechTest.emergency': {
+    en: 'Heard "{heard}" in {ms} ms, and queued the call as an emergency',
+    zh: '识别为“{heard}”，用时 {ms} 毫秒，已按急救来电排队',
+  },
+  'speechTest.routine': {
+    en: 'Heard "{heard}" in {ms} ms; not escalated at once',
+    zh: '识别为“{heard}”，用时 {ms} 毫秒，未直接转急救',
+  },
+  'speechTest.noAnswer': {
+    en: 'The recogniser is not running, or is too busy',
+    zh: '语音识别未运行或过于繁忙',
+  },
+  'approvalAction.speechPack': { en: 'Install the speech pack {subject}', zh: '安装语音包 {subject}' },
+  'audit.speechPackUploaded': { en: 'Speech pack uploaded', zh: '上传语音包' },
+  'audit.speechPackInstalled': { en: 'Speech pack installed', zh: '安装语音包' },
+  'audit.speechDeclined': { en: 'Speech recognition declined', zh: '确认不使用语音识别' },
+  'audit.speechAccepted': { en: 'Speech recognition turned on again', zh: '恢复使用语音识别' },
+  'alarm.speechPackMissing': {
+    en: "Node {node} cannot install the site's speech pack",
+    zh: '节点 {node} 无法安装本站点的语音包',
+  },
+  'alarm.speechPackMissing.next': {
+    en: 'It keeps the models that it has, if any. The Speech page shows the reason.',
+    zh: '该节点继续使用原有模型（如有）。请在“报表 → 语音识别”页面查看原因。',
   },
   'speech.state.ready': { en: 'Running', zh: '运行中' },
   'speech.state.loading': { en: 'Loading the model', zh: '正在加载模型' },
@@ -93,8 +162,8 @@ export const messages = {
     zh: '该节点上的通话不做识别，按键不受影响。',
   },
   'speech.nodeOff': {
-    en: 'Calls that this node handles are not recognised. Run {command} on it.',
-    zh: '该节点接管的通话不做识别。请在该节点上运行 {command}。',
+    en: 'Calls that this node handles are not recognised. It needs the speech pack.',
+    zh: '该节点接管的通话不做识别。该节点需要语音包。',
   },
   'speech.nodeUnknown': {
     en: 'Call control on this node is not responding.',
@@ -165,8 +234,8 @@ export const messages = {
     zh: '节点 {node} 未启用语音识别，而其对端节点已启用',
   },
   'alarm.speechMissing.next': {
-    en: 'Spoken emergency keywords are not heard on this node. Run wardline speech install on it.',
-    zh: '该节点上的通话无法识别急症关键词。请在该节点上运行 wardline speech install。',
+    en: 'Spoken emergency keywords are not heard on this node. Install a speech pack on the Speech page.',
+    zh: '该节点上的通话无法识别急症关键词。请在“报表 → 语音识别”页面安装语音包。',
   },
   'alarm.speechOverloaded': {
     en: 'Speech recognition on node {node} is overloaded, and has skipped utterances in the last 10 minutes',
@@ -180,6 +249,10 @@ export const messages = {
 } satisfies TextTable;
 
 export const hints = {
+  testSentence: {
+    en: 'Enter a Chinese sentence of at most 20 characters.',
+    zh: '请输入不超过 20 个字的中文句子。',
+  },
   cursor: { en: 'Use the cursor of the previous response.', zh: '请使用上一次响应返回的游标。' },
 } as const satisfies TextTable;
 

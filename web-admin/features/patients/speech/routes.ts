@@ -18,6 +18,7 @@ import { getAnsweredCall } from '../screen-pop/call-access.js';
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
 import { SPEECH_VIEWERS } from './model/roles.js';
+import { PackKeeper } from './pack-keeper.js';
 import { LiveTranscriptView, LoadSample, SpeechNodeView } from './schemas.js';
 import { SpeechMonitor } from './speech-monitor.js';
 
@@ -79,7 +80,10 @@ export function setUp(parts: Parts) {
     },
   });
   const views: string[] = [];
-  return { views, monitor };
+  const keeper = new PackKeeper(parts);
+  live.addAlarms(() => keeper.alarms());
+  schedule(keeper.job);
+  return { views, monitor, keeper };
 }
 
 const route = routeWith<Parts, ReturnType<typeof setUp>>();

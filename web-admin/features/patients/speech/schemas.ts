@@ -56,3 +56,40 @@ export const LoadSample = Type.Object({
   ),
 });
 export type LoadSample = Frozen<Static<typeof LoadSample>>;
+
+const PackView = Type.Object({
+  id: Type.String(),
+  bytes: Type.Number(),
+  models: Type.Array(
+    Type.Object({
+      part: Type.Enum(['recogniser', 'encoder']),
+      name: Type.String(),
+      licence: Type.String(),
+    }),
+  ),
+});
+
+export const PackProgress = Type.Object({
+  id: Type.String(),
+  state: Type.Enum(['waiting', 'copying', 'testing', 'installed', 'failed'], {
+    description: 'waiting: no node that can be reached has the pack.',
+  }),
+  percent: Type.Number(),
+  problem: Type.Optional(Type.String()),
+});
+export type PackProgress = Frozen<Static<typeof PackProgress>>;
+
+export const SpeechPackView = Type.Object({
+  pack: nullable(PackView),
+  isDeclined: Type.Boolean(),
+  nodes: Type.Array(Type.Object({ nodeId: Type.String(), progress: nullable(PackProgress) })),
+  offers: Type.Array(Type.Object({ origin: Type.Enum(['uploaded', 'bundled']), pack: PackView })),
+  installation: nullable(PackProgress),
+});
+export type SpeechPackView = Frozen<Static<typeof SpeechPackView>>;
+
+export const SpeechTestView = Type.Object({
+  nodeId: Type.String(),
+  result: nullable(Type.Object({ heard: Type.String(), isEmergency: Type.Boolean(), ms: Type.Number() })),
+});
+export type SpeechTestView = Frozen<Static<typeof SpeechTestView>>;

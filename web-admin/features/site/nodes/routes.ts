@@ -52,6 +52,7 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
     'controlPhone',
     'runTestCall',
     'testCalls',
+    'testSpeech',
     'selfTest',
     'drStatus',
     'routingDryRun',

@@ -18,7 +18,8 @@ export interface GoLiveSite extends DrillSite {
     readonly channels: Pick<AlertService['channels'], 'all' | 'refresh'>;
   };
   readonly operations: Pick<Operations, 'listCompleted'>;
-  readonly prompts: Pick<PromptsPort, 'list'>;
+  readonly prompts: Pick<PromptsPort, 'list' | 'speak'>;
+  readonly isSpeechDeclined: () => Promise<boolean>;
   readonly backups: Backups;
   /** Returns no roles for a disabled or unknown account. */
   readonly rolesOf: (accountId: string) => readonly string[];

@@ -16,6 +16,7 @@ const TASKS = [
   { id: 'phones', page: 'phones', lines: ['phones'] },
   { id: 'trunks', page: 'trunks', lines: ['trunks'] },
   { id: 'emergency', page: 'phones', lines: ['emergency'] },
+  { id: 'speech', page: 'speech', lines: ['speech'] },
   { id: 'custodians', page: 'keys', lines: ['custodians', 'recordings'] },
   { id: 'backup', page: 'backups', lines: ['backup'] },
   { id: 'alerts', page: 'alerts', lines: ['alerts'] },

@@ -1,5 +1,5 @@
 /** Page that shows each node's speech recognition, how well keywords work, and what was skipped under overload. */
-import { Alert, Card, Tag, Typography } from 'antd';
+import { Alert, Card, Tag } from 'antd';
 import type { ReactNode } from 'react';
 import { Chart } from '#web-admin/ui/chart.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
@@ -13,32 +13,13 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { axisTimeText } from '#cluster/base/formats.ts';
 import type { LoadSample, SpeechNodeView } from '../schemas.ts';
 import { KeywordQualityCard } from './keyword-quality.tsx';
+import { PackCards } from './pack-card.tsx';
 import './speech.css';
 
 type Recogniser = NonNullable<SpeechNodeView['recogniser']>;
 
 const REFRESH_MS = 5000;
-const INSTALL_COMMAND = 'sudo wardline speech install';
 const DOTS = { ready: 'good', loading: 'warn', failed: 'bad', off: 'unknown', unknown: 'unknown' };
-
-function HowToEnable(): ReactNode {
-  const t = useTexts();
-  return (
-    <Notice
-      type="info"
-      title={t('speech.offTitle')}
-      description={
-        <>
-          {t('speech.offHow')}
-          <Typography.Text className="speech-command" code copyable>
-            {INSTALL_COMMAND}
-          </Typography.Text>
-          {t('speech.offMore')}
-        </>
-      }
-    />
-  );
-}
 
 function RecogniserDetails({
   engine,
@@ -92,7 +73,7 @@ function NodeCard({ nodeId, state, problem, recogniser }: SpeechNodeView): React
       {state === 'failed' ? (
         <Alert type="error" title={t('speech.failedHelp')} description={problem} />
       ) : null}
-      {state === 'off' ? <p>{t('speech.nodeOff', { command: INSTALL_COMMAND })}</p> : null}
+      {state === 'off' ? <p>{t('speech.nodeOff')}</p> : null}
       {state === 'unknown' ? <p>{t('speech.nodeUnknown')}</p> : null}
       {recogniser === null ? null : <RecogniserDetails {...recogniser} />}
     </Card>
@@ -150,7 +131,7 @@ export default function SpeechPage(): ReactNode {
         {({ nodes }) =>
           nodes.some(({ state }) => state === 'off') &&
           nodes.every(({ state }) => ['off', 'unknown'].includes(state)) ? (
-            <HowToEnable />
+            <Notice type="info" title={t('speech.offTitle')} description={t('speech.offHow')} />
           ) : (
             <div className="speech-cards">
               {nodes.map((node) => (
@@ -160,6 +141,7 @@ export default function SpeechPage(): ReactNode {
           )
         }
       </QueryResult>
+      <PackCards canHear={query.data?.nodes.some(({ state }) => state === 'ready') === true} />
       <KeywordQualityCard />
       {history.length === 0 ? null : <LoadHistory history={history} />}
     </Page>

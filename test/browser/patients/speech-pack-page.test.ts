@@ -1,0 +1,55 @@
+/** Uploading, installing, trying and declining a speech pack on the Speech page. */
+import { applyMigrations } from '#cluster/store/migrations.js';
+import { findViolations } from '#test/support/browser/find-violations.js';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { approvePending } from '#test/support/panel/approve-pending.js';
+import { exampleSpeechStatus } from '#test/support/panel/example-speech.js';
+import { EMPTY_CONTROL, NO_PROMPTS } from '#test/support/panel/open-panel.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, spec } from '#test/support/spec.js';
+import { makePack, makePackNode } from '#test/support/speech/fake-pack.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
+
+spec('the speech pack in the panel', { deadlineMs: 120_000 }, (it) => {
+  it('is uploaded, installed, tried and declined', async (t) => {
+    const { client: database } = await startRqlited(t);
+    await applyMigrations(database, { nowWallMs: Date.now(), deadlineMs: 30_000 });
+    const { speechPacks, useSpeech } = makePackNode(t);
+    const prompts = { ...NO_PROMPTS, speak: async () => ({ wav: Buffer.alloc(800), readings: [] }) };
+    const pages = await PagesBrowser.open({ roles: ['operations'], database, speechPacks, prompts });
+    t.defer(() => pages.close());
+    const { page, panel } = pages;
+    panel.answers.set('useSpeech', useSpeech);
+    panel.answers.set('testSpeech', { heard: '孩子今天胸痛', isEmergency: true, ms: 900 });
+    panel.answers.set('status', {
+      ...(EMPTY_CONTROL['status'] as object),
+      speech: { status: exampleSpeechStatus() },
+    });
+    panel.live.start();
+    panel.live.stop();
+    await panel.clock.advance(1);
+    const press = (name: string | RegExp) => page.getByRole('button', { name }).click();
+    const upload = (buffer: Buffer) =>
+      page.locator('input[type=file]:enabled').setInputFiles({ name: 'speech.pack', mimeType: '', buffer });
+
+    await pages.goTo('speech');
+    await upload(Buffer.from('something else'));
+    await page.getByText('语音包已被拒绝').waitFor();
+    await upload(await makePack(t, 'whisper-small'));
+    await Promise.all([
+      page.waitForResponse((one) => one.url().endsWith('/speech/pack') && !one.ok()),
+      press('安装到所有节点'),
+    ]);
+    await approvePending(panel);
+    await press('安装到所有节点');
+    await page.getByText('A · 已安装').waitFor();
+    await press('开始测试');
+    await page.getByText('识别为“孩子今天胸痛”，用时 900 毫秒，已按急救来电排队').waitFor();
+    assert.equal(await findViolations(page), []);
+    await page.screenshot({ path: `${projectRoot}/artefacts/panel-shots/speech-pack.png` });
+    await press('不使用语音识别');
+    await press(/确\s?定/);
+    await page.getByText('本站点已确认不使用语音识别').waitFor();
+    await panel.tasks.find(({ name }) => name === 'speech-pack')!.run();
+  });
+});

@@ -1,0 +1,171 @@
+/** Routes that install, decline and try the speech pack, and copy it between nodes. */
+import Type from 'typebox';
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { PACKAGE_CHUNK_LENGTH_MAX } from '#cluster/contracts/upgrade.js';
+import { speechSetupErrors } from '#ops/speech/errors.js';
+import { bytesOf, describePack, PACK_BYTES_MAX, PACK_FILE_PATH, type Pack } from '#ops/speech/pack-file.js';
+import { withApproval } from '#web-admin/auth/approvals.js';
+import { routeWith } from '#web-admin/http/route.js';
+import type { Parts } from './feature.js';
+import { hints } from './messages.js';
+import { SPEECH_VIEWERS } from './model/roles.js';
+import { readSpeechChoice, type PackKeeper } from './pack-keeper.js';
+import { PackProgress, SpeechPackView, SpeechTestView } from './schemas.js';
+import { speakForTest } from './test-audio.js';
+
+const PROGRESS_TIMEOUT_MS = 2000;
+const id = Type.String({ pattern: '^[0-9a-f]{64}$', description: requestHints.listedValue.en });
+const offset = Type.Integer({
+  minimum: 0,
+  maximum: PACK_BYTES_MAX,
+  description: requestHints.chunkOffset.en,
+});
+
+const viewOf = (pack: Pack) => ({ id: pack.id, models: pack.models, bytes: bytesOf(pack.files) });
+const listFullNodes = ({ live }: Parts) => live.siteSnapshot().nodes.filter(({ role }) => role === 'full');
+
+async function readPackView(parts: Parts, keeper: PackKeeper): Promise<SpeechPackView> {
+  const { speechPacks, settings, peers } = parts;
+  const { pack, isDeclined } = await readSpeechChoice(parts);
+  const ask = async (nodeId: string): Promise<PackProgress | null> => {
+    if (nodeId === settings.node) return keeper.progress;
+    const path = '/api/peer/speech-pack';
+    const answer = await peers.request({ nodeId, method: 'GET', path, timeoutMs: PROGRESS_TIMEOUT_MS });
+    return (answer as { readonly progress: PackProgress | null }).progress;
+  };
+  const nodes = (pack === undefined ? [] : listFullNodes(parts)).map(async ({ nodeId, state }) => {
+    const progress = state === 'silent' ? null : await ask(nodeId).catch(() => null);
+    return { nodeId, progress: progress?.id === pack?.id ? progress : null };
+  });
+  return {
+    pack: pack === undefined ? null : viewOf(pack),
+    isDeclined,
+    nodes: await Promise.all(nodes),
+    offers: (await speechPacks.listOffers())
+      .filter((offer) => offer.origin === 'uploaded' || offer.pack.id !== pack?.id)
+      .map((offer) => ({ origin: offer.origin, pack: viewOf(offer.pack) })),
+    installation: keeper.installation,
+  };
+}
+
+function assertIdle({ installation }: PackKeeper): void {
+  if (installation !== null && installation.state !== 'failed') throw speechSetupErrors.SPEECH_PACK_BUSY();
+}
+
+async function refuseUpload({ speechPacks }: Parts, error: unknown): Promise<never> {
+  await speechPacks.removeUpload();
+  throw speechSetupErrors.SPEECH_PACK_REFUSED({ problem: describeErrorChain(error) });
+}
+
+const route = routeWith<Parts, { readonly keeper: PackKeeper }>();
+
+export const packRoutes = {
+  'GET /api/speech/pack': route({
+    summary: "Get the site's speech pack, each node's progress with it, and the packs that this node offers",
+    access: SPEECH_VIEWERS,
+    response: frozen(SpeechPackView),
+    handle: ({ parts, keeper }) => readPackView(parts, keeper),
+  }),
+  'PUT /api/speech/pack/upload': route({
+    summary: 'Upload the next chunk of a speech pack; send all chunks to the same node',
+    access: OPERATOR_ROLES,
+    bodyBytesMax: PACKAGE_CHUNK_LENGTH_MAX + 100,
+    body: Type.Object({ offset, base64: text(PACKAGE_CHUNK_LENGTH_MAX, requestHints.chunk.en, 0) }, strict),
+    async handle({ parts, keeper, body }) {
+      assertIdle(keeper);
+      await parts.speechPacks
+        .appendUpload(body.offset, Buffer.from(body.base64, 'base64'))
+        .catch((error: unknown) => refuseUpload(parts, error));
+    },
+  }),
+  'POST /api/speech/pack/upload/finish': route({
+    summary: 'Check the format and length of the uploaded speech pack; installs nothing; audited',
+    access: OPERATOR_ROLES,
+    response: Type.Object({ id: Type.String() }),
+    async handle({ parts, keeper, audit }) {
+      assertIdle(keeper);
+      keeper.installation = null;
+      const { pack } = await parts.speechPacks.openUpload().catch((error: unknown) => {
+        audit('speechPackUploaded', '', {}, 'refused');
+        return refuseUpload(parts, error);
+      });
+      audit('speechPackUploaded', describePack(pack));
+      return { id: pack.id };
+    },
+  }),
+  'POST /api/speech/pack': route({
+    summary: 'Start to install an offered pack on all nodes, with the approval `speechPack`; audited',
+    access: OPERATOR_ROLES,
+    body: Type.Object({ id }, strict),
+    async handle({ speechPacks, identity, keeper, account, body }) {
+      const offer = (await speechPacks.listOffers()).find(({ pack }) => pack.id === body.id);
+      if (offer === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'speech pack', id: body.id });
+      await withApproval(identity, account, { kind: 'speechPack', subject: describePack(offer.pack) }, () => {
+        assertIdle(keeper);
+        keeper.install(offer, account.accountId);
+        return Promise.resolve();
+      });
+    },
+  }),
+  'POST /api/speech/decision': route({
+    summary: 'Decline speech recognition, which stops it on all nodes, or take that back; audited',
+    access: OPERATOR_ROLES,
+    body: Type.Object({ isDeclined: flag }, strict),
+    async handle({ keeper, account, body: { isDeclined }, audit }) {
+      await keeper.decline(isDeclined, account.accountId);
+      audit(isDeclined ? 'speechDeclined' : 'speechAccepted');
+    },
+  }),
+  'POST /api/speech/test': route({
+    summary: 'Have the built-in voice say a sentence in an internal test call on each node; rings no phone',
+    access: OPERATOR_ROLES,
+    body: Type.Object({ text: text(20, hints.testSentence.en) }, strict),
+    response: Type.Array(SpeechTestView),
+    async handle({ parts, prompts, commands, peers, settings, body }) {
+      const audio = await speakForTest(prompts, body.text);
+      const ask = (nodeId: string) =>
+        nodeId === settings.node
+          ? commands.ask('calls', 'testSpeech', { audio })
+          : peers.command(nodeId, 'calls', 'testSpeech', { audio });
+      return Promise.all(
+        listFullNodes(parts).map(async ({ nodeId, speech }) => ({
+          nodeId,
+          result: speech === 'ready' ? await ask(nodeId).catch(() => null) : null,
+        })),
+      );
+    },
+  }),
+  'GET /api/peer/speech-pack': route({
+    summary: "Get this node's progress with the speech pack (node to node)",
+    access: 'peer',
+    response: Type.Object({ progress: nullable(PackProgress) }),
+    handle: ({ keeper }) => ({ progress: keeper.progress }),
+  }),
+  'GET /api/peer/speech-pack/chunk': route({
+    summary: "Download a part of a speech pack's file (node to node)",
+    access: 'peer',
+    query: Type.Object(
+      {
+        id,
+        path: Type.String({ pattern: PACK_FILE_PATH.source, description: requestHints.listedValue.en }),
+        offset,
+      },
+      strict,
+    ),
+    response: Type.Object({ base64: Type.String() }),
+    async handle({ speechPacks, query }) {
+      const chunk = await speechPacks.read(query.id, query.path, query.offset).catch(() => {
+        throw requestErrors.PANEL_NOT_FOUND({ what: 'speech pack', id: query.id });
+      });
+      return { base64: chunk.toString('base64') };
+    },
+  }),
+};
+
+declare module '#web-admin/http/contract.js' {
+  interface Contract extends Readonly<typeof packRoutes> {}
+}
