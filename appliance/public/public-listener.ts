@@ -229,7 +229,7 @@ export class PublicListener {
     if (route === 'GET /chat/config') return json(200, (await this.#getSettingsFor(request)).widget);
     if (/^(?:GET|POST) \/s\/[\w./-]{1,100}$/.test(route)) return this.#serveSurvey(request, client, path);
     if (/^(?:GET|POST) \/c\/[\w-]{1,100}$/.test(route)) return this.#serveConsent(request, client, path);
-    if (/^(?:GET|POST) \/f\/[\w-]{1,100}$/.test(route)) return this.#serveFollowUp(request, client, path);
+    if (/^(?:GET|POST) \/[fr]\/[\w-]{1,100}$/.test(route)) return this.#serveLinkPage(request, client, path);
     const name = CHAT_METHODS.get(route);
     if (name === undefined) throw publicErrors.PUBLIC_NOT_FOUND();
     await this.#getSettingsFor(request);
@@ -313,10 +313,10 @@ export class PublicListener {
     return { status: 200, headers, body: Buffer.from(result.pdf, 'base64') };
   }
 
-  async #serveFollowUp(request: IncomingMessage, client: string, path: string): Promise<Answer> {
+  async #serveLinkPage(request: IncomingMessage, client: string, path: string): Promise<Answer> {
     const body = request.method === 'POST' ? await readBody(request, FORM_BYTES_MAX) : undefined;
     const { status, html } = await this.#pass(client, body, () =>
-      this.#options.business('followUpPage', {
+      this.#options.business(path.startsWith('/f/') ? 'followUpPage' : 'reportPage', {
         token: path.slice('/f/'.length),
         body: body?.toString() ?? '',
         language: languageOf(request),

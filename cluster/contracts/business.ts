@@ -124,7 +124,7 @@ export const SELF_SERVICE_CONTRACT = {
   >(),
 
   /**
-   * Sends an expiring link to the report portal by SMS, to a registered mobile number of the patient.
+   * Sends an expiring link to the report page or the portal by SMS, to a registered mobile number of the patient.
    * `callerNumber` is preferred if it is one.
    */
   sendReportLink: method({ callId, requestKey, callerNumber: string, deadlineMs }).returns<WriteResult>(),

@@ -9,6 +9,7 @@ import type {
   MessageBody,
 } from './conversations.js';
 import type { FOLLOW_UP_PAGE_CONTRACT } from './follow-up.js';
+import type { REPORT_PAGE_CONTRACT } from './report-page.js';
 import { boolean, integer, oneOf, optional, text, type Schema } from '../base/params.js';
 import type { SURVEY_PAGE_CONTRACT } from './surveys.js';
 
@@ -105,4 +106,5 @@ export const CHAT_WIDGET_CONTRACT = {
 export type PublicContract = typeof CHAT_WIDGET_CONTRACT &
   ConsentPageContract &
   typeof SURVEY_PAGE_CONTRACT &
+  typeof REPORT_PAGE_CONTRACT &
   typeof FOLLOW_UP_PAGE_CONTRACT;

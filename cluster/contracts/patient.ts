@@ -64,6 +64,19 @@ export interface Appointment extends Slot {
   readonly queueNumber?: string;
 }
 
+export type ReportKind = 'laboratory' | 'imaging' | 'functional' | 'pathology';
+/** `empty`: the HIS has sent no code. `unknown`: its code cannot be read, or has not been read. */
+export type Mark = 'yes' | 'no' | 'empty' | 'unknown';
+
+/** What decides whether the patient may read a report. */
+export interface ReportMarks {
+  readonly kind?: ReportKind;
+  readonly critical: Mark;
+  readonly sensitive: Mark;
+  /** `partial`: a result is missing from the text, or is not final. `unread`: the results need `readWholeReports`. */
+  readonly content: 'whole' | 'partial' | 'unread';
+}
+
 export interface Report {
   readonly id: string;
   /** The name of the examination. */
@@ -73,6 +86,8 @@ export interface Report {
   readonly wallMs: number;
   /** Present if the HIS gave no time of day. Show it instead of `wallMs`. */
   readonly date?: string;
+  /** Absent if the interface maps none, or release 1.2 has stored the report. Staff and partners do not get them. */
+  readonly marks?: ReportMarks;
   /** The findings. Only `readReport` returns them. */
   readonly text?: string;
 }

@@ -95,6 +95,9 @@ const RECORDS = {
     name: { en: 'Examination', zh: '项目名称', isRequired: true },
     time: { en: 'Time of issue', zh: '报告时间', isRequired: true },
     text: { en: 'Findings', zh: '报告结论' },
+    kind: { en: 'Kind of report', zh: '报告类别', codes: '1=检验, 2=影像, 3=功能检查, 4=病理' },
+    critical: { en: 'Critical result', zh: '危急值标志', codes: '0=否, 1=是' },
+    sensitive: { en: 'Sensitive result', zh: '敏感结果标志', codes: '0=否, 1=是' },
   },
   medication: {
     id: { en: 'Prescription ID', zh: '医嘱 ID', isRequired: true },

@@ -132,7 +132,14 @@ spec('FHIR adapter with Medplum', { deadlineMs: 110_000 }, (it) => {
     assert.equal(await adapter.listSlots({ ...FORTNIGHT, departmentCode: 'A04' }, exchange), []);
     const wallMs = SLOT.startWallMs;
     assert.equal(await adapter.listReports(PATIENT, exchange), [
-      { id: 'r1', title: '血常规', status: 'corrected', wallMs, text: '正常' },
+      {
+        id: 'r1',
+        title: '血常规',
+        status: 'corrected',
+        wallMs,
+        text: '正常',
+        marks: { critical: 'empty', sensitive: 'empty', content: 'whole' },
+      },
     ]);
     assert.equal(await adapter.listMedication(PATIENT, exchange), [
       { id: 'm1', name: '阿司匹林', status: 'active', wallMs, instructions: '每日一次' },

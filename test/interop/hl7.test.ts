@@ -54,7 +54,8 @@ async function exchangeAll(
   t.defer(() => peer.stop());
   await peer.line('the peer has sent its messages', (line) => line === 'ack AR', 60_000);
   const sender = sink.accepted[2]?.messageId.split('|', 2).join('|');
-  const report = { id: 'O1^CT', title: 'CT', status: 'final', text: 'a|b^c&d' };
+  const marks = { critical: 'empty', sensitive: 'empty', content: 'whole' };
+  const report = { id: 'O1^CT', title: 'CT', status: 'final', text: 'a|b^c&d', marks };
   assert.equal(
     sink.accepted
       .map(({ events }) => events.at(-1))

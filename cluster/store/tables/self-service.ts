@@ -1,4 +1,4 @@
-/** What the limits of self-service count (docs/administrator/self-service-limits.md). A `_key` is a keyed hash. */
+/** What the limits of self-service count (docs/administrator/self-service-limits.md), and its links to reports. A `_key` is a keyed hash. */
 import { defineTables } from '../table-rules.js';
 
 export const SELF_SERVICE_TABLES = defineTables({
@@ -34,8 +34,24 @@ export const SELF_SERVICE_TABLES = defineTables({
       'ALTER TABLE his_identity_checks ADD COLUMN source_key TEXT',
       'CREATE INDEX his_identity_checks_source ON his_identity_checks (source_key)',
     ],
+    66: [
+      `CREATE TABLE report_links (
+  token_hash TEXT NOT NULL PRIMARY KEY,
+  expires_wall_ms INTEGER NOT NULL,
+  sealed TEXT NOT NULL)`,
+    ],
   },
   tables: {
+    report_links: {
+      content: { authority: 'encrypted' },
+      retention: {
+        expire: [{ days: 0, after: 'expires_wall_ms' }],
+        note: { en: 'When the link expires.', zh: '链接过期时删除。' },
+      },
+      merge: 'ignore',
+      restore: 'never',
+      encrypted: ['report_links.sealed'],
+    },
     // A key rotation changes the hashes, which starts the budgets afresh.
     code_requests: {
       content: { authority: 'encrypted' },

@@ -9,6 +9,7 @@ import { SmsInbox } from '#appliance/business/channels/sms/sms-inbox.js';
 import { SmsOutbox } from '#appliance/business/channels/sms/sms-outbox.js';
 import { smsIdOf } from '#appliance/business/channels/sms/sms-rows.js';
 import { SurveyLinks } from '#appliance/business/channels/surveys/survey-links.js';
+import { findLink } from '#appliance/business/patients/access/reports/report-links.js';
 import { ConsentLinks } from '#appliance/business/patients/consents/consent-links.js';
 import { CallerIdentity } from '#appliance/business/patients/access/caller-identity.js';
 import { readSignedPdf } from '#appliance/business/patients/consents/index.js';
@@ -161,6 +162,16 @@ const ENCRYPTED: Readonly<Record<string, Probe>> = {
     prepare: () => insert('campaigns', {}),
     row: (encrypt) => ({ sealed: encrypt('campaign_recipients.sealed', MESSAGE) }),
     isUsed: () => hasAny(new RecipientStore(context).list('TRUE')),
+  },
+  report_links: {
+    row: (encrypt) => ({
+      token_hash: sha256Of('token'),
+      sealed: encrypt(
+        'report_links.sealed',
+        JSON.stringify({ tokenHash: sha256Of('token'), expiresWallMs: Number.MAX_SAFE_INTEGER }),
+      ),
+    }),
+    isUsed: () => isFound(findLink(context, 'token')),
   },
   code_requests: {
     row: (encrypt) => ({ id: 'sent', sealed: encrypt('code_requests.sealed', '{"phone":"1"}') }),

@@ -4,7 +4,7 @@ import {
   type HisAdapter,
   type InboundSink,
 } from '#appliance/business/patients/connectors/his-adapter.js';
-import type { Appointment, Patient, Slot } from '#cluster/contracts/patient.js';
+import type { Appointment, Patient, Report, Slot } from '#cluster/contracts/patient.js';
 
 export class FakeHis {
   /** `hung` applies a write and never answers. `garbage` makes the adapter throw an error that quotes a patient. */
@@ -14,6 +14,8 @@ export class FakeHis {
   /** If set, a booking is listed only for its patient, whose ID this holds by appointment ID. */
   owners: Map<string, string> | undefined;
   slots: readonly Slot[] = [];
+  /** An adapter can be asked for reports only if this is set when it is created. */
+  reports: readonly Report[] | undefined;
   /** Every request that has arrived, such as `cancel A1`. */
   readonly received: string[] = [];
   /** The sinks of the open listeners. */
@@ -44,6 +46,7 @@ export class FakeHis {
     };
     return {
       ...(hasFeed ? listener : {}),
+      ...(this.reports && { listReports: () => this.#serve('reports', () => this.reports ?? []) }),
       test: () => this.#serve('test', () => 'fake HIS'),
       findPatients: (number, exchange) => {
         exchange.trace('QBP^Q22', number);

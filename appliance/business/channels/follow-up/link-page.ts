@@ -4,6 +4,7 @@ import { nowOf } from '#cluster/base/clock.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import { findDate } from '#cluster/base/written-text.js';
 import type { FormResponse } from '#cluster/rules/surveys/form.js';
+import { escapeHtml } from '../../base/patient-frame.js';
 import { answer, decline, findCurrent, stepOf, verify, type Respondent } from './answers.js';
 import { retryIfChanged } from './contact-store.js';
 import { TEXT_LENGTH_MAX, textIn } from './model/questionnaire.js';
@@ -39,9 +40,6 @@ details,footer{margin-top:20px;color:#566364;font-size:14px}
 footer{display:flex;justify-content:space-between}
 a{color:#0b7468}
 [role=alert]{padding:10px;border-radius:8px;background:#fdecea;color:#9c1f15;font-weight:600}`;
-
-const escapeHtml = (text: string): string =>
-  text.replaceAll(/[&<>"']/g, (character) => `&#${String(character.charCodeAt(0))};`);
 
 function pageOf(status: number, language: Language, content: string, hasSwitch = false): FormResponse {
   const words = PAGE_TEXTS[language];

@@ -234,24 +234,29 @@ export class SmsFeature implements Feature {
   }
 
   /**
-   * Sends a patient the link to the report portal. It goes only to a registered mobile number, which is the
+   * Sends a patient the link to `page`, or else to the report portal. It goes only to a registered mobile number, which is the
    * calling number if that is one.
    * @returns `refused` if there is no portal, gateway or mobile number, or the number has reached its daily limit.
    */
-  async sendReportLink(patient: Patient, callerNumber: string, key: string): Promise<'done' | 'refused'> {
+  async sendReportLink(
+    patient: Patient,
+    callerNumber: string,
+    key: string,
+    page?: { readonly link: string; readonly validMinutes: number },
+  ): Promise<'done' | 'refused'> {
     const { store, clock } = this.#context;
     const {
       url,
       key: portalKey,
       validMinutes = REPORT_LINK_MINUTES,
       templateId,
-    } = this.#findLink()?.settings.reportPortal ?? {};
+    } = { ...this.#findLink()?.settings.reportPortal, ...page };
     const mobiles = this.listMobileNumbers(patient.phones ?? []);
     const number = mobiles.find((one) => one === this.#findNumber(callerNumber)) ?? mobiles[0];
-    if (url === undefined || portalKey === undefined || number === undefined || this.#isStillDown())
-      return 'refused';
     const validMs = validMinutes * 60_000;
-    const link = makeReportLink({ url, key: portalKey }, patient.id, clock.wallMs() + validMs);
+    const portal = url === undefined || portalKey === undefined ? undefined : { url, key: portalKey };
+    const link = page?.link ?? (portal && makeReportLink(portal, patient.id, clock.wallMs() + validMs));
+    if (link === undefined || number === undefined || this.#isStillDown()) return 'refused';
     const minutes = String(validMinutes);
     const text = `请在${minutes}分钟内打开链接查看您的报告，请勿转发：${link}`;
     const message = { key: `report ${key}`, ...draftSms(number, { link, minutes, text }, templateId) };

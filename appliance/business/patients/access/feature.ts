@@ -1,6 +1,7 @@
 /** The one way from the other features of the business process to a patient (docs/developer/patient-access.md). */
 import { SELF_SERVICE_CONTRACT } from '#cluster/contracts/business.js';
 import type { ConsentRecord, Patient, QuestionnaireRecord } from '#cluster/contracts/patient.js';
+import { REPORT_PAGE_CONTRACT } from '#cluster/contracts/report-page.js';
 import { Deadline } from '../../base/deadline.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import { businessErrors } from '../../errors.js';
@@ -8,7 +9,9 @@ import type { HisParts } from '../his/feature.js';
 import { OutreachIndex } from './outreach-index.js';
 import { PublicSlots } from './public-slots.js';
 import { recordUse } from './record-use.js';
-import { SelfService, type SendReportLink } from './self-service.js';
+import type { SendReportLink } from './reports/patient-reports.js';
+import { ReportVisits } from './reports/report-visits.js';
+import { SelfService } from './self-service.js';
 
 const action = 'patientAnswerWritten';
 const QUERY_MS = 4500;
@@ -30,7 +33,11 @@ export class PatientAccess implements Feature {
     this.selfService = new SelfService(context, { ...his, sendReportLink });
     this.slots = new PublicSlots(context, his);
     this.outreach = new OutreachIndex(context, his);
-    this.rpc = { calls: serve(SELF_SERVICE_CONTRACT, this.selfService.handlers) };
+    const visits = new ReportVisits(context, { ...his, sendReportLink });
+    this.rpc = {
+      calls: serve(SELF_SERVICE_CONTRACT, this.selfService.handlers),
+      public: serve(REPORT_PAGE_CONTRACT, { reportPage: (request) => visits.serve(request) }),
+    };
   }
 
   /**

@@ -13,3 +13,4 @@ export {
 export { asUnknown, CallerIdentity } from './caller-identity.js';
 export { readClinicMap, saveClinicMap, viewClinicMap } from './clinic-map.js';
 export { readSelfServiceLimits, saveSelfServiceLimits } from './limit-settings.js';
+export { previewReportRelease, readReportRelease, saveReportRelease } from './reports/release-settings.js';

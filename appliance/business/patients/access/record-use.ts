@@ -16,11 +16,14 @@ export interface Use {
   readonly action: 'selfServiceUsed' | 'patientAnswerWritten';
   /** The ID of the contact or the document. A repeated request with the same subject has one entry. */
   readonly subject: string;
+  /** Gives a repeated request an entry of its own. */
+  readonly occasion?: string;
   readonly patientRef: string;
   readonly request:
     | 'appointments'
     | 'reports'
     | 'reportLink'
+    | 'reportOpened'
     | 'confirm'
     | 'cancel'
     | 'book'
@@ -39,7 +42,7 @@ export function recordUse(
   const { action, subject, patientRef, request, proof } = use;
   return store.write([
     auditStatement({
-      entryId: keys.hash('use', subject, patientRef, request, proof),
+      entryId: keys.hash('use', use.occasion ?? subject, patientRef, request, proof),
       node: nodeId,
       wallMs: clock.wallMs(),
       actor: '',

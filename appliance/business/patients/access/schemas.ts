@@ -1,4 +1,4 @@
-/** The map from the HIS's clinics and wards to departments, and the limits of self-service. */
+/** The map from the HIS's clinics and wards to departments, the limits of self-service, and the release of reports. */
 import Type, { type Static } from 'typebox';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { fillHint } from '#cluster/base/text-table.js';
@@ -75,3 +75,59 @@ export const SelfServiceLimits = Type.Object(
   strict,
 );
 export type SelfServiceLimits = Static<typeof SelfServiceLimits>;
+
+const names = Type.Array(filled(200, accessHints.name200.en), {
+  maxItems: 500,
+  description: accessHints.names500.en,
+});
+
+const KindRelease = Type.Object(
+  {
+    isReleased: Type.Boolean(),
+    /** The hospital states that its system flags every critical result, so an empty flag means "not critical". */
+    flagsAllCritical: Type.Boolean(),
+    /** The hospital states that these are of this kind and not sensitive, where the HIS does not say. */
+    examinations: names,
+  },
+  strict,
+);
+
+/** See docs/administrator/patient-reports.md. */
+export const ReportRelease = Type.Object(
+  {
+    version: EditedClinicMap.properties.version,
+    /** Plain HTTP is only for the demo, on the loopback interface. */
+    publicUrl: Type.String({
+      pattern: '^((https://[\\w.-]+|http://(localhost|127\\.0\\.0\\.1))(:\\d{1,5})?/?)?$',
+      maxLength: 200,
+      description: accessHints.reportUrl.en,
+    }),
+    kinds: Type.Object(
+      { laboratory: KindRelease, imaging: KindRelease, functional: KindRelease, pathology: KindRelease },
+      strict,
+    ),
+    sensitiveWords: names,
+  },
+  strict,
+);
+export type ReportRelease = Static<typeof ReportRelease>;
+
+const VERDICTS = [
+  'released',
+  'notFinal',
+  'sensitive',
+  'critical',
+  'kindUnknown',
+  'kindWithheld',
+  'sensitivityUnknown',
+  'resultsUnread',
+  'criticalUnknown',
+  'incomplete',
+] as const;
+
+export const ReleasePreview = Type.Object({
+  title: Type.String(),
+  verdict: Type.Enum(VERDICTS),
+  count: Type.Integer(),
+});
+export type ReleasePreview = Static<typeof ReleasePreview>;

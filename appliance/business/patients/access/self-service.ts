@@ -12,7 +12,6 @@ import type {
 } from '#cluster/contracts/business.js';
 import type { Handlers, ParamsOf, ResultOf } from '#cluster/base/contract.js';
 import type { ChangeResult, DeskAbilities } from '#cluster/contracts/desk.js';
-import type { Patient } from '#cluster/contracts/patient.js';
 import {
   bookableUntil,
   lastArrivalOf,
@@ -22,29 +21,18 @@ import {
 import { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { ChangeRequest } from '../appointments/appointment-desk.js';
-import type { HisParts } from '../his/feature.js';
 import { HisError } from '../connectors/his-adapter.js';
 import { bookingTarget, changeTarget, listOpenIds } from '../his-outbox/appointment-writes.js';
 import type { AppointmentWrite } from '../his-outbox/outbox-store.js';
 import { resultOf, type Outcome } from '../his-outbox/write-outbox.js';
 import type { IndexedItem, IndexedPatient } from '../patient-index/index-reader.js';
 import { referenced } from '../patient-index/patient-cards.js';
-import { isVoid } from '../patient-index/report-history.js';
 import { isOpen, present } from '../connectors/records.js';
 import type { IdentifiedPatient, IdentityClaim } from '../patient-index/identity-checks.js';
 import type { SelfChangeOutcome } from './model/booking-limits.js';
 import { PhoneBookings } from './phone-bookings.js';
 import { recordUse, type Use } from './record-use.js';
-
-export type SendReportLink = (
-  patient: Patient,
-  callerNumber: string,
-  key: string,
-) => Promise<'done' | 'refused'>;
-
-interface Parts extends HisParts {
-  readonly sendReportLink: SendReportLink;
-}
+import { PatientReports, type ReportParts } from './reports/patient-reports.js';
 
 type Params<Name extends keyof SelfServiceContract> = ParamsOf<SelfServiceContract[Name]>;
 type Result<Name extends keyof SelfServiceContract> = ResultOf<SelfServiceContract[Name]>;
@@ -67,7 +55,6 @@ const STORE_RESERVE_MS = 800;
 const LISTED_MAX = 5;
 const COMPARED_MAX = 20;
 const SLOT_DAYS = 14;
-const REPORT_DAYS = 90;
 
 /** The identity level that each request needs. */
 const LEVELS = {
@@ -85,12 +72,14 @@ const UNKNOWN = { outcome: 'unknown' } as const;
 
 export class SelfService {
   readonly #context: FeatureContext;
-  readonly #parts: Parts;
+  readonly #parts: ReportParts;
+  readonly #reports: PatientReports;
   readonly #bookings: PhoneBookings;
 
-  constructor(context: FeatureContext, parts: Parts) {
+  constructor(context: FeatureContext, parts: ReportParts) {
     this.#context = context;
     this.#parts = parts;
+    this.#reports = new PatientReports(context, parts);
     this.#bookings = new PhoneBookings(context, parts);
   }
 
@@ -115,8 +104,10 @@ export class SelfService {
       cancelAppointment: (params) => this.#change('cancel', params),
       bookSlot: (params) => this.#book(params),
       sendReportLink: (params) =>
-        this.#forPatient('reportLink', params, UNKNOWN, async ({ patient }) => ({
-          outcome: await this.#parts.sendReportLink(patient, params.callerNumber, params.requestKey),
+        this.#forPatient('reportLink', params, UNKNOWN, async (found) => ({
+          outcome:
+            (await this.#reports.sendLink(params.callId, found)) ??
+            (await this.#parts.sendReportLink(found.patient, params.callerNumber, params.requestKey)),
         })),
       httpRequest: (params) => this.#httpRequest(params),
     };
@@ -125,6 +116,23 @@ export class SelfService {
   /** For the chat, which has checked a code that it sent to the number. Call control has no access to this. */
   identifyHolder(claim: IdentityClaim): Promise<IdentityResult> {
     return this.#identify(claim, true);
+  }
+
+  /** Names the latest reports, without findings. If any can be read online, a chat gets the link and a caller an SMS with it. */
+  nameReports(params: Params<'reportStatus'>, channel: 'phone' | 'chat') {
+    const { callId } = params;
+    return this.#forPatient('reports', params, UNAVAILABLE, async (patient, deadline) => {
+      const { reports: all, isStale } = await this.#reports.list(patient, deadline.less(STORE_RESERVE_MS));
+      if (all.length === 0 && !this.#isComplete('reports', isStale)) return UNAVAILABLE;
+      const way = all.some(({ released }) => released !== undefined) ? channel : undefined;
+      const link = way === 'chat' ? (await this.#reports.createLink(callId, patient))?.link : undefined;
+      const isLinkSent = way === 'phone' && (await this.#reports.sendLink(callId, patient)) === 'done';
+      const reports = all.slice(0, LISTED_MAX).map(({ released, ...named }) => ({
+        ...named,
+        isOnline: released !== undefined && (isLinkSent || link !== undefined),
+      }));
+      return { outcome: 'ok', reports, link, isLinkSent, isStale } as const;
+    });
   }
 
   /** What the configured interfaces support. */
@@ -269,13 +277,12 @@ export class SelfService {
   }
 
   async #reportStatus(patient: IndexedPatient, deadline: Deadline): Promise<Result<'reportStatus'>> {
-    const fromWallMs = this.#context.clock.wallMs() - REPORT_DAYS * DAY_MS;
-    const found = await this.#parts.directory.listItems(patient, 'report', deadline.less(STORE_RESERVE_MS));
-    const { items, asOfWallMs, isStale } = found;
+    const { items, asOfWallMs, isStale } = await this.#reports.listRecent(
+      patient,
+      deadline.less(STORE_RESERVE_MS),
+    );
     const reports = items
       .map(({ item: { status, wallMs } }) => ({ status: status === 'corrected' ? 'final' : status, wallMs }))
-      .filter(({ status, wallMs }) => !isVoid(status) && wallMs >= fromWallMs)
-      .toSorted((a, b) => b.wallMs - a.wallMs)
       .slice(0, LISTED_MAX);
     return reports.length === 0 && !this.#isComplete('reports', isStale)
       ? UNAVAILABLE

@@ -1,5 +1,4 @@
 /** Executes the dialogue's effects. Whatever concerns a patient goes through patient access, which checks the identity. */
-import { dayOf } from '#cluster/base/calendar.js';
 import type { Unserialised } from '#cluster/base/contract.js';
 import type { Assigned, ChangeResult } from '#cluster/contracts/desk.js';
 import type { PublicArticle } from '#cluster/rules/knowledge/model/public-article.js';
@@ -117,10 +116,10 @@ export class Effects {
   }
 
   async #list(contact: Contact, kind: 'listAppointments' | 'listReports'): Promise<Result> {
-    const { nextAppointments, reportStatus } = this.#patients.selfService.handlers;
+    const { selfService } = this.#patients;
     const found = await (kind === 'listReports'
-      ? reportStatus(paramsOf(contact))
-      : nextAppointments(paramsOf(contact)));
+      ? selfService.nameReports(paramsOf(contact), contact.channel)
+      : selfService.handlers.nextAppointments(paramsOf(contact)));
     if (found.outcome !== 'ok') return { kind: found.outcome };
     const { isStale } = found;
     // A caller cannot judge the age of cached data.
@@ -131,11 +130,7 @@ export class Effects {
         appointments: found.appointments.map((one) => this.#visitOf(one)),
         isStale,
       };
-    const reports = found.reports.map(({ wallMs, status }) => ({
-      date: dayOf(wallMs, this.#context.timeZone),
-      isReady: status === 'final',
-    }));
-    return { kind: 'reports', reports, isStale };
+    return { kind: 'reports', ...found };
   }
 
   #written({ outcome, assigned }: ChangeResult<SelfChangeOutcome>): Result {

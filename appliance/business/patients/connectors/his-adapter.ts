@@ -10,6 +10,7 @@ import type {
   CallNote,
   ConsentRecord,
   Encounter,
+  Mark,
   Medication,
   NewPatient,
   Patient,
@@ -119,6 +120,8 @@ export interface ResultVersion {
 export interface Observation extends ResultVersion {
   readonly id: string;
   readonly label: string;
+  /** Release 1.2 has not stored this. */
+  readonly critical?: Mark;
   /** Only for values without OBX-4: how many the message has, and how many of them are not void. */
   readonly unnumbered?: { readonly count: number; readonly validCount: number };
 }
@@ -224,6 +227,8 @@ export interface HisAdapter {
   /** Returns all appointments from today on. A future one that the index has and a whole list lacks is removed. */
   listAppointments?(patient: Patient, exchange: Exchange): Promise<Listed<Appointment>>;
   listReports?(patient: Patient, exchange: Exchange): Promise<readonly Report[]>;
+  /** For a HIS whose list lacks the single results. They are shown to the patient, and not indexed. */
+  readWholeReports?(patient: Patient, ids: readonly string[], exchange: Exchange): Promise<readonly Report[]>;
   listMedication?(patient: Patient, exchange: Exchange): Promise<Listed<Medication>>;
   listSlots?(query: SlotQuery, exchange: Exchange): Promise<readonly Slot[]>;
   listChanges?(query: ChangeQuery, exchange: Exchange): Promise<ChangePage>;

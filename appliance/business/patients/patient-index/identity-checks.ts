@@ -225,6 +225,17 @@ export class IdentityChecks {
     return (await this.#findLast(callId))?.level ?? undefined;
   }
 
+  async hasCheck(callId: string): Promise<boolean> {
+    return (await this.#findLast(callId)) !== undefined;
+  }
+
+  /** Returns the mobile number to which a further code for the call's patient can be sent now. */
+  async findCodeNumber(callId: string, patient: IndexedPatient): Promise<string | undefined> {
+    const { patientMessages } = this.#parts;
+    const phones = this.#phonesOf((await this.#findLast(callId))?.number_key ?? '', patient);
+    return patientMessages.canSendCodes ? patientMessages.findMobile(phones) : undefined;
+  }
+
   /** Returns the call's patient from this node's replica. */
   async findForDisplay(callId: string): Promise<IdentifiedPatient | undefined> {
     return findIdentified(await this.#findLast(callId, 'readReplica'), this.#parts.directory.replica);

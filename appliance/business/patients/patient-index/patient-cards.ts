@@ -28,12 +28,12 @@ const CARDS_MAX = 10;
 const ITEMS_MAX = 20;
 const REFRESH_DEADLINE_MS = 4500;
 
-/** Replaces the HIS's ID with the ref. */
+/** Replaces the HIS's ID with the ref, and drops a report's marks, which say something of its findings. */
 export function referenced<Item extends { readonly id: string }>(entry: {
   readonly ref: string;
   readonly item: Item;
 }): Referenced<Item> {
-  const fields = Object.entries(entry.item).filter(([name]) => name !== 'id');
+  const fields = Object.entries(entry.item).filter(([name]) => name !== 'id' && name !== 'marks');
   return { ...(Object.fromEntries(fields) as Omit<Item, 'id'>), ref: entry.ref };
 }
 

@@ -35,6 +35,8 @@ export interface FoundPatients {
 
 export interface FoundItems<Kind extends ItemKind> extends Freshness {
   readonly items: readonly IndexedItem<Kind>[];
+  /** What the HIS has just answered, if it was asked. */
+  readonly answer?: readonly ItemEvent[];
 }
 
 type ItemEvent = Extract<HisEvent, { kind: ItemKind }>;
@@ -210,10 +212,12 @@ export class PatientDirectory {
     const list = link && findList(link.adapter, kind, !this.hasAppointmentFeed);
     const isAsked = deadline !== undefined && link !== undefined && list !== undefined;
     const askedWallMs = Math.floor(this.#context.clock.wallMs());
+    let answer: readonly ItemEvent[] = [];
     const isFresh =
       isAsked &&
       (await this.#refresh(deadline, async () => {
         const events = await link.query((exchange) => list(indexed.patient, exchange));
+        answer = events;
         const whenWhole = this.#feedsOf('pollAppointments').length > 0 ? 'polled' : undefined;
         const statements = writer.planListEnd(
           kind,
@@ -231,7 +235,7 @@ export class PatientDirectory {
         });
       }));
     const items = await (deadline === undefined ? this.replica : this.latest).listItems(indexed, kind);
-    if (isFresh) return { items, asOfWallMs: askedWallMs, isStale: false };
+    if (isFresh) return { items, answer, asOfWallMs: askedWallMs, isStale: false };
     const known = [indexed.syncedWallMs[kind] ?? [], items.map(({ changedWallMs }) => changedWallMs)].flat();
     return {
       items,

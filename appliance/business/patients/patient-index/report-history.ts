@@ -2,9 +2,10 @@
  * Decides what a report says, from the versions that have arrived. `joinHistories` is commutative, associative and
  * idempotent, so the order of arrival and repeats make no difference. Pure.
  */
-import type { Report } from '#cluster/contracts/patient.js';
+import type { Report, ReportMarks } from '#cluster/contracts/patient.js';
 import type { Observation, ResultVersion, StatedReport } from '../connectors/his-adapter.js';
 import { present, REPORT_LENGTH_MAX, shorten } from '../connectors/records.js';
+import { ATTACHMENT, worstOf } from '../connectors/report-marks.js';
 
 type Status = Report['status'];
 type Sent<Version extends ResultVersion = ResultVersion> = Version & { readonly sentWallMs: number };
@@ -14,6 +15,8 @@ type Line = Sent<Observation> & { readonly isInDoubt?: boolean };
 
 /** Holds only the versions that can still be shown. */
 export interface ReportHistory {
+  /** The marks that any version has had. A later message often leaves them out, which must not release the report. */
+  readonly raised?: readonly (typeof LASTING_MARKS)[number][];
   /** `isWhole`: the text has all findings, because the source does not send them one by one. */
   readonly heads: Versions<Report & ResultVersion & { readonly isWhole: boolean }>;
   readonly lines: readonly {
@@ -23,6 +26,7 @@ export interface ReportHistory {
   }[];
 }
 
+const LASTING_MARKS = ['critical', 'sensitive'] as const;
 const RANKS: Readonly<Record<Status, number>> = {
   pending: 0,
   preliminary: 1,
@@ -100,16 +104,20 @@ function keepUnreplaced(versions: Versions<Observation>): Versions<Observation> 
 }
 
 /** A version that changes only the status takes the latest text, but never revives a withdrawn one. */
-function currentOf<Version extends Sent>(versions: readonly Version[]): Version {
+function currentOf(versions: Versions<Observation>): Sent<Observation> {
   const latest = versions.reduce(later);
   const worded = versions.filter(({ text }) => text !== undefined);
   if (latest.text !== undefined || worded.length === 0) return latest;
   const source = worded.reduce(later);
-  return RANKS[source.status] > RANKS.final ? source : { ...latest, text: source.text };
+  const critical = latest.critical === 'unknown' ? 'unknown' : (source.critical ?? 'unknown');
+  return RANKS[source.status] > RANKS.final ? source : { ...latest, text: source.text ?? '', critical };
 }
 
 export function historyOf({ observations, ...head }: StatedReport, sentWallMs: number): ReportHistory {
+  const critical = observations?.find((one) => one.critical === 'yes')?.critical ?? head.marks?.critical;
+  const marks = { ...head.marks, critical };
   return {
+    raised: LASTING_MARKS.filter((name) => marks[name] === 'yes'),
     heads: [
       {
         ...head,
@@ -146,6 +154,7 @@ export function joinHistories(a: ReportHistory, b: ReportHistory): ReportHistory
     });
   }
   return {
+    raised: LASTING_MARKS.filter((name) => [a, b].some(({ raised = [] }) => raised.includes(name))),
     heads: keepLatest([...a.heads, ...b.heads]),
     lines: [...lines.values()].toSorted((x, y) => x.position - y.position || compareText(x.id, y.id)),
   };
@@ -195,6 +204,25 @@ function formatLine({ label, text = '', status, isInDoubt = false }: Line): stri
     .join(' ');
 }
 
+function marksOf(stated: ReportMarks, lines: readonly Line[], { raised = [] }: ReportHistory): ReportMarks {
+  const results = lines.filter(({ status }) => status !== 'cancelled');
+  const critical =
+    results.length === 0 ? stated.critical : worstOf(results.map((one) => one.critical ?? 'unknown'));
+  const isPartial = results.some(
+    ({ status, text, isInDoubt = false }) =>
+      !['final', 'corrected'].includes(status) ||
+      isInDoubt ||
+      text === undefined ||
+      text.includes(ATTACHMENT),
+  );
+  return {
+    ...stated,
+    critical: raised.includes('critical') ? 'yes' : critical,
+    sensitive: raised.includes('sensitive') ? 'yes' : stated.sensitive,
+    content: isPartial ? 'partial' : stated.content,
+  };
+}
+
 export function reportOf(history: ReportHistory): Report {
   const { id, title, wallMs, date, ...head } = history.heads.reduce(later);
   const all = currentLines(history);
@@ -211,5 +239,6 @@ export function reportOf(history: ReportHistory): Report {
     ? lines.filter((line) => line.status === 'withdrawn').map(formatLine)
     : [isOutdated ? '' : head.text, ...lines.map(formatLine)];
   const text = shorten(parts.filter(Boolean).join('\n'), REPORT_LENGTH_MAX);
-  return { id, title, status, wallMs, ...present({ date, text }) };
+  const marks = head.marks && marksOf(head.marks, lines, history);
+  return { id, title, status, wallMs, ...present({ date, text, marks }) };
 }

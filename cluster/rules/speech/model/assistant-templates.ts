@@ -66,6 +66,27 @@ export const TEMPLATES = {
   askWhichToCancel: { zh: '您要取消哪一个预约？', en: 'Which appointment would you like to cancel?' },
   reportReady: { zh: '{date}的报告已出。', en: '{date}: the report is ready.' },
   reportPending: { zh: '{date}的报告尚未完成。', en: '{date}: the report is not ready yet.' },
+  namedReportReady: { zh: '{date}的{name}报告已出。', en: '{date}: the {name} report is ready.' },
+  namedReportOnline: {
+    zh: '{date}的{name}报告已出，可在线查看。',
+    en: '{date}: the {name} report is ready to read online.',
+  },
+  namedReportPending: {
+    zh: '{date}的{name}报告尚未完成。',
+    en: '{date}: the {name} report is not ready yet.',
+  },
+  reportLink: {
+    zh: '请在半小时内打开链接，核实身份后查看：{link}',
+    en: 'Open this link within half an hour, and confirm who you are: {link}',
+  },
+  reportLinkSent: {
+    zh: '报告链接将发送到登记的手机，半小时内有效。',
+    en: 'I am sending a link to the registered mobile number. It is valid for half an hour.',
+  },
+  reportAtHospital: {
+    zh: '已出但不能在线查看的报告，请及时联系开单医生或到医院领取。',
+    en: 'For a report that is ready but not online, please contact your doctor or collect it promptly.',
+  },
   noReports: { zh: '近90天内没有报告。', en: 'There are no reports from the last 90 days.' },
   mayBeOutdated: {
     zh: '医院系统暂无响应，以上信息可能不是最新的。',

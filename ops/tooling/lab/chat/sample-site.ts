@@ -1,6 +1,6 @@
 /**
  * The demo hospital's web server. It serves the sample page and, like a reverse proxy in a hospital's DMZ, forwards
- * `/chat/`, `/c/`, `/f/` and `/s/` to the public listener. It uses plain HTTP, because a browser silently refuses a script from a server
+ * `/chat/`, `/c/`, `/f/`, `/r/` and `/s/` to the public listener. It uses plain HTTP, because a browser silently refuses a script from a server
  * whose certificate it does not trust.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
@@ -69,7 +69,7 @@ export function createSampleSite({ target, onUnavailable, readSms }: SampleSiteO
         .end(body);
     };
     if (isRebound(request)) response.writeHead(403).end('Open the address that npm start prints.\n');
-    else if (/^\/(?:chat|c|f|s)(?:\/|$)/.test(path))
+    else if (/^\/(?:chat|c|f|r|s)(?:\/|$)/.test(path))
       proxy(request, response, { ...target(), agent }, onUnavailable);
     else if (path === '/') reply('text/html', renderSamplePage(query === 'lang=en' ? 'en' : 'zh'));
     else if (path !== '/sms') response.writeHead(404).end();

@@ -94,6 +94,75 @@ export const messages = {
   'accessProof.form': { en: 'A signed or withdrawn form', zh: '已签署或已撤回的同意书' },
   'changedDetail.name': { en: 'Name', zh: '姓名' },
   'changedDetail.isDeceased': { en: 'Whether the patient has died', zh: '是否死亡' },
+  'nav.reportRelease': { en: 'Patient reports', zh: '报告查看' },
+  'reportRelease.help': {
+    en: 'A verified patient can read final reports of the kinds that you release. Sensitive, critical and withdrawn results are never shown, nor is a report for which any of that is unknown. The page needs SMS codes, and an interface that receives reports or queries them by patient; a poll is not enough.',
+    zh: '通过身份核验的患者可在线查看已开放类别的正式报告。敏感结果、危急值和已撤回的报告一律不显示，无法判断的也不显示。此功能需要短信验证码，以及接收报告或按患者查询报告的接口；仅轮询不够。',
+  },
+  'reportRelease.publicUrl': { en: 'Public address', zh: '公网地址' },
+  'reportRelease.publicUrlHelp': {
+    en: 'Usually that of the web chat. The proxy must also forward /r/.',
+    zh: '通常与在线咨询的地址相同。反向代理还须转发 /r/。',
+  },
+  'reportRelease.isReleased': { en: 'Patients may read these', zh: '允许患者查看' },
+  'reportRelease.flagsAllCritical': { en: 'An empty flag means not critical', zh: '标志为空即非危急值' },
+  'reportRelease.examinations': { en: 'Examinations that are not sensitive', zh: '非敏感项目' },
+  'reportRelease.statementsHelp': {
+    en: 'Accept an empty flag only if the department confirms that its system flags every critical result on this interface. List examinations by their exact names if the HIS does not send their kind or confidentiality. Neither overrides a flag.',
+    zh: '只有相关科室确认其系统会在接口中标记全部危急值时，才可勾选“标志为空即非危急值”。HIS 不发送类别或保密级别时，请按完整名称列出非敏感项目。两者都不会覆盖 HIS 的标志。',
+  },
+  'reportRelease.sensitiveWords': { en: 'Further sensitive words', zh: '补充敏感词' },
+  'reportRelease.sensitiveWordsHelp': {
+    en: 'A report is withheld if its name or text has one. These always apply: {words}',
+    zh: '名称或内容含敏感词的报告不予显示。以下词语始终有效：{words}',
+  },
+  'reportRelease.preview': {
+    en: 'The latest reports under the saved rules',
+    zh: '已保存的规则对近期报告的效果',
+  },
+  'reportRelease.none': {
+    en: 'The HIS has sent no finished report recently.',
+    zh: 'HIS 近期未发送已完成的报告。',
+  },
+  'reportRelease.examination': { en: 'Examination', zh: '项目名称' },
+  'reportRelease.verdict': { en: 'For the patient', zh: '患者能否查看' },
+  'reportRelease.count': { en: 'Reports', zh: '报告数' },
+  'releasedKind.laboratory': { en: 'Laboratory', zh: '检验' },
+  'releasedKind.imaging': { en: 'Imaging', zh: '影像' },
+  'releasedKind.functional': { en: 'Functional tests', zh: '功能检查' },
+  'releasedKind.pathology': { en: 'Pathology', zh: '病理' },
+  'releaseVerdict.released': { en: 'Can be read', zh: '可查看' },
+  'releaseVerdict.notFinal': { en: 'Withheld: not final', zh: '不显示：非正式报告' },
+  'releaseVerdict.sensitive': { en: 'Withheld: sensitive', zh: '不显示：敏感结果' },
+  'releaseVerdict.critical': { en: 'Withheld: critical result', zh: '不显示：危急值' },
+  'releaseVerdict.kindUnknown': {
+    en: 'Withheld: kind unknown. List the examination under its kind.',
+    zh: '不显示：类别不明。请将该项目列入所属类别。',
+  },
+  'releaseVerdict.kindWithheld': { en: 'Withheld: its kind is not released', zh: '不显示：该类别未开放' },
+  'releaseVerdict.sensitivityUnknown': {
+    en: 'Withheld: may be sensitive. List the examination, or check the marks that the interface sends.',
+    zh: '不显示：无法判断是否敏感。请列为非敏感项目，或检查接口发送的标志。',
+  },
+  'releaseVerdict.resultsUnread': {
+    en: 'Depends on its results, which are read when the patient asks',
+    zh: '取决于各项结果，患者查询时才读取',
+  },
+  'releaseVerdict.criticalUnknown': {
+    en: 'Withheld: the critical flag is empty, unreadable or not mapped',
+    zh: '不显示：危急值标志为空、无法识别或未映射',
+  },
+  'releaseVerdict.incomplete': {
+    en: 'Withheld: a result is missing, not final or in an attachment',
+    zh: '不显示：部分结果缺失、未审核或在附件中',
+  },
+  'audit.reportReleaseChanged': {
+    en: 'Changed which reports patients may read',
+    zh: '修改患者查看报告的规则',
+  },
+  'audit.reportKindReleased': { en: 'Released a kind of report to patients', zh: '向患者开放报告类别' },
+  'auditDetail.releasedKind': { en: 'Kind: {value}', zh: '类别：{value}' },
+  'patientRequest.reportOpened': { en: 'Read a report online', zh: '在线查看报告' },
 } satisfies TextTable;
 
 declare module '#web-admin/ui/messages.js' {

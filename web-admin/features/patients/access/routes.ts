@@ -1,8 +1,23 @@
-import { saveClinicMap, viewClinicMap } from '#appliance/business/patients/access/index.js';
-import { CLINIC_MAP_READERS, CLINIC_MAPPERS } from '#appliance/business/patients/access/model/roles.js';
+import Type from 'typebox';
+import {
+  previewReportRelease,
+  readReportRelease,
+  saveClinicMap,
+  saveReportRelease,
+  viewClinicMap,
+} from '#appliance/business/patients/access/index.js';
+import { REPORT_KINDS } from '#appliance/business/patients/access/model/report-release.js';
+import {
+  CLINIC_MAP_READERS,
+  CLINIC_MAPPERS,
+  REPORT_RELEASE_READERS,
+  REPORT_RELEASERS,
+} from '#appliance/business/patients/access/model/roles.js';
 import {
   ClinicMapView,
   EditedClinicMap,
+  ReleasePreview,
+  ReportRelease,
   type ClinicMap,
 } from '#appliance/business/patients/access/schemas.js';
 import { routeWith } from '#web-admin/http/route.js';
@@ -32,6 +47,29 @@ export const routes = {
       for (const code of new Set([...before.keys(), ...after.keys()]))
         if (before.get(code) !== after.get(code))
           audit('clinicMapped', code, { clinicDepartments: after.get(code) || '–' });
+    },
+  }),
+  'GET /api/report-release': route({
+    summary: 'Get which reports patients may read online',
+    access: REPORT_RELEASE_READERS,
+    response: ReportRelease,
+    handle: ({ context }) => readReportRelease(context),
+  }),
+  'GET /api/report-release/preview': route({
+    summary: 'Count the latest reports by examination and by why they are withheld, without patients',
+    access: REPORT_RELEASE_READERS,
+    response: Type.Array(ReleasePreview),
+    handle: ({ context }) => previewReportRelease(context),
+  }),
+  'POST /api/report-release': route({
+    summary: 'Replace the rules; they apply at once, also to links that have been sent; audited',
+    access: REPORT_RELEASERS,
+    body: ReportRelease,
+    async handle({ context, account, body, audit }) {
+      await saveReportRelease(context, body, account.name);
+      audit('reportReleaseChanged', body.publicUrl);
+      for (const kind of REPORT_KINDS)
+        if (body.kinds[kind].isReleased) audit('reportKindReleased', '', { releasedKind: kind });
     },
   }),
 };

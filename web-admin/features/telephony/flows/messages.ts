@@ -306,7 +306,7 @@ export const messages = {
   'flowOperation.nextSlot': { en: 'Move to the following free slot', zh: '查询下一个号源' },
   'flowOperation.bookSlot': { en: 'Book the slot found', zh: '预约查到的号源' },
   'flowOperation.firstReport': { en: 'Find the status of the latest report', zh: '查询最新报告的进度' },
-  'flowOperation.sendReportLink': { en: 'Send the report portal link by SMS', zh: '用短信发送报告门户链接' },
+  'flowOperation.sendReportLink': { en: 'Send the report link by SMS', zh: '用短信发送报告链接' },
   'flowOperation.nextReport': { en: 'Move to the following report', zh: '查询下一份报告的进度' },
   'flowVariable.caller': { en: 'Caller’s number', zh: '主叫号码' },
   'flowVariable.dialled': { en: 'Called number', zh: '被叫号码' },

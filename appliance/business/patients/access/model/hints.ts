@@ -6,5 +6,10 @@ export const accessHints = {
   name200: { en: 'Enter a name of at most 200 characters.', zh: '请填写不超过 200 个字符的名称。' },
   clinics: { en: 'List at most 2,000 clinics.', zh: '最多可列出 2000 个门诊科室或病区。' },
   codeOnce: { en: 'List each code once.', zh: '每个代码只能出现一次。' },
+  reportUrl: {
+    en: 'Enter an HTTPS address without a path, such as https://chat.hospital.example.',
+    zh: '请填写不含路径的 HTTPS 地址，如 https://chat.hospital.example。',
+  },
+  names500: { en: 'List at most 500 names or words.', zh: '最多可列出 500 个名称或词语。' },
   editedVersion: { en: 'Send the version that you have edited.', zh: '请提交您所编辑的版本号。' },
 } as const satisfies TextTable;

@@ -209,7 +209,16 @@ export type Result =
   | { readonly kind: 'appointments'; readonly appointments: readonly Visit[]; readonly isStale: boolean }
   | {
       readonly kind: 'reports';
-      readonly reports: readonly { readonly date: string; readonly isReady: boolean }[];
+      readonly reports: readonly {
+        readonly date: string;
+        readonly title: string | undefined;
+        readonly kind: 'laboratory' | 'imaging' | 'functional' | 'pathology' | undefined;
+        readonly isReady: boolean;
+        readonly isOnline: boolean;
+      }[];
+      /** The address of the report page, for a chat. A caller gets it by SMS. */
+      readonly link?: string | undefined;
+      readonly isLinkSent?: boolean;
       readonly isStale: boolean;
     }
   | { readonly kind: 'article'; readonly title: string; readonly text: string }

@@ -13,6 +13,7 @@ import {
   pageSizeOf,
   say,
 } from './questions.js';
+import { reportLines } from './report-lines.js';
 import { isAt, rankSlots, shiftWhen } from './slot-choice.js';
 import { tellFee, tellQueueNumber, warnOfClash } from './visit-lines.js';
 
@@ -142,9 +143,7 @@ function tell(
           line('item', { item: visitValue(one) }),
           ...tellQueueNumber(one),
         ])
-      : found.reports.map(({ date, isReady }) =>
-          line(isReady ? 'reportReady' : 'reportPending', { date: [{ kind: 'date', date }] }),
-        );
+      : reportLines(found);
   const none = found.kind === 'appointments' ? 'noAppointments' : 'noReports';
   const heading = found.kind === 'appointments' ? [line('yourAppointments')] : [];
   const lines = [

@@ -121,6 +121,10 @@ export class FhirAdapter implements HisAdapter {
     return this.#queries.listReports(patient, exchange);
   }
 
+  readWholeReports(patient: Patient, ids: readonly string[], exchange: Exchange): Promise<readonly Report[]> {
+    return this.#queries.readWholeReports(patient, ids, exchange);
+  }
+
   listMedication(patient: Patient, exchange: Exchange): Promise<readonly Medication[]> {
     return this.#queries.listMedication(patient, exchange);
   }

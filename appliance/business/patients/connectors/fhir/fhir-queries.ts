@@ -20,6 +20,7 @@ import { isSameNumber, present } from '../records.js';
 import { Answer } from './answer.js';
 import { escapeValue, FhirStatusError, token, type FhirClient, type Query } from './fhir-client.js';
 import { readMedication, readPatient, readReport } from './read-resources.js';
+import { readWholeReport } from './read-results.js';
 import { readAppointment, readSlot } from './read-visits.js';
 import { findResource, parseResource, type Entry, type Reference, type Resource } from './resources.js';
 
@@ -162,6 +163,24 @@ export class FhirQueries {
     const query = [['_sort', '-_lastUpdated']] as const;
     return this.#list({ type: 'DiagnosticReport', patient, query, enough: ENOUGH }, exchange, (resource) =>
       readReport(resource, this.#rules.nowWallMs),
+    );
+  }
+
+  readWholeReports(patient: Patient, ids: readonly string[], exchange: Exchange): Promise<readonly Report[]> {
+    const query = [
+      ['_id', ids.map(escapeValue).join()],
+      ['_include', 'DiagnosticReport:result'],
+    ] as const;
+    return this.#list<'DiagnosticReport', Report>(
+      { type: 'DiagnosticReport', patient, query, enough: ENOUGH },
+      exchange,
+      async (resource, answer, subject) => {
+        const isPatient = (one: Reference): boolean =>
+          isOwn(one, resource, subject, answer) && !answer.isElsewhere(one);
+        return ids.includes(resource.id)
+          ? readWholeReport(resource, answer, isPatient, this.#rules.nowWallMs)
+          : undefined;
+      },
     );
   }
 

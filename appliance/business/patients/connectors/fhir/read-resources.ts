@@ -1,10 +1,11 @@
 /** Converts FHIR R4 resources to Wardline's records. A function returns undefined for a resource that does not count. */
 import { isDay, utcDayOf } from '#cluster/base/calendar.js';
 import { findResidentId } from '#cluster/base/written-text.js';
-import type { Medication, Report } from '#cluster/contracts/patient.js';
+import type { Mark, Medication, Report } from '#cluster/contracts/patient.js';
 import type { InterfaceOfKind } from '#cluster/schema/interfaces.js';
 import { EntryError, IdentityError, type StatedPatient, type Tally } from '../his-adapter.js';
 import { present, readDeath, readDemographics, REGION_CODE, REPORT_LENGTH_MAX, shorten } from '../records.js';
+import { findKind, readMark } from '../report-marks.js';
 import type { Answer } from './answer.js';
 import type { Concept, Resource } from './resources.js';
 
@@ -188,6 +189,13 @@ export function readPatient(
   };
 }
 
+export function readSensitivity({ meta }: Pick<Resource<'Observation'>, 'meta'>): Mark {
+  return readMark(
+    'confidentiality',
+    (meta?.security ?? []).map(({ code = '?' }) => code),
+  );
+}
+
 export function readReport(resource: Resource<'DiagnosticReport'>, nowWallMs: number): Report {
   const {
     id,
@@ -209,6 +217,12 @@ export function readReport(resource: Resource<'DiagnosticReport'>, nowWallMs: nu
     status: REPORT_STATUSES.get(status) ?? 'pending',
     ...readTime('DiagnosticReport.issued', nowWallMs, ...times),
     ...present({ text: shorten(text, REPORT_LENGTH_MAX) }),
+    marks: {
+      ...present({ kind: findKind(wordsOf(resource.category)) }),
+      critical: 'empty',
+      sensitive: readSensitivity(resource),
+      content: resource.result === undefined ? 'whole' : 'unread',
+    },
   };
 }
 

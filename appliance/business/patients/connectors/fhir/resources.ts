@@ -42,6 +42,17 @@ const referred = {
 };
 const common = { ...referred, id: text(64) };
 const service = { specialty: list(concept), serviceType: list(concept), serviceCategory: list(concept) };
+const labelled = { meta: single({ versionId: maybe, lastUpdated: maybe, security: list(coding) }) };
+const quantity = single({ value: optional(anyValue), comparator: maybe, unit: maybe, code: maybe });
+const measured = {
+  code: single(concept),
+  valueQuantity: quantity,
+  valueString: maybe,
+  valueInteger: optional(anyValue),
+  valueCodeableConcept: single(concept),
+  interpretation: list(concept),
+  referenceRange: list({ low: quantity, high: quantity, text: maybe }),
+};
 
 const SCHEMAS = {
   Patient: object({
@@ -99,6 +110,19 @@ const SCHEMAS = {
     effectivePeriod: period,
     conclusion: maybe,
     conclusionCode: list(concept),
+    ...labelled,
+    category: list(concept),
+    result: list(reference),
+  }),
+  Observation: object({
+    ...referred,
+    ...labelled,
+    ...measured,
+    status: string,
+    subject: single(reference),
+    note: list({ text: maybe }),
+    hasMember: list(reference),
+    component: list(measured),
   }),
   MedicationRequest: object({
     ...common,

@@ -7,7 +7,7 @@ import { isOpen, present, shorten } from '../records.js';
 import { findEncounter } from './read-encounter.js';
 import { readName, readPatient, readPatientId } from './read-patient.js';
 import { readMedication, type Dialect } from './read-records.js';
-import { readReport } from './read-report.js';
+import { readConfidentiality, readReport } from './read-report.js';
 import { findAppointmentStatus, readSchedule, readSlot } from './read-schedule.js';
 
 type Reader = (message: Message, dialect: Dialect, wallMs: number) => HisEvent[];
@@ -145,11 +145,12 @@ function readEnd(status: 'cancelled' | 'noShow'): Reader {
 
 const readResults: Reader = (message, dialect, wallMs) =>
   getPatientGroups(message).flatMap((group) =>
-    withPatient(group.get('PID'), dialect, (patientId) =>
-      getGroups(group, 'OBR')
-        .flatMap((order) => readReport(order, dialect, wallMs) ?? [])
-        .map((report) => ({ kind: 'report', patientId, report })),
-    ),
+    withPatient(group.get('PID'), dialect, (patientId) => {
+      const confidentiality = readConfidentiality(group);
+      return getGroups(group, 'OBR')
+        .flatMap((order) => readReport(order, dialect, wallMs, confidentiality) ?? [])
+        .map((report) => ({ kind: 'report', patientId, report }));
+    }),
   );
 
 const readPrescriptions: Reader = (message, dialect, wallMs) =>

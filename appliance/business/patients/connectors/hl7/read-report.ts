@@ -1,8 +1,10 @@
 /** Reads one version of a report from OBR, OBX and NTE (docs/integrator/hl7.md). Pure. */
+import type { Mark } from '#cluster/contracts/patient.js';
 import { Hl7Error, type Field, type Message, type Segment } from '../../../base/hl7/message.js';
 import type { Observation, ResultVersion, StatedReport } from '../his-adapter.js';
 import { isNumberedFrom, isVoid } from '../../patient-index/report-history.js';
 import { present, REPORT_LENGTH_MAX, shorten } from '../records.js';
+import { ATTACHMENT, findKind, readMark, worstOf } from '../report-marks.js';
 import { findTime, getId, type Dialect } from './read-records.js';
 
 type Status = ResultVersion['status'];
@@ -66,10 +68,13 @@ function findInstant({ timestamps }: Dialect, text: string): number | undefined 
 }
 
 function readValue(type: string, value: Field): string {
-  if (type === 'ED' || type === 'RP') return '[attachment]';
+  if (type === 'ED' || type === 'RP') return ATTACHMENT;
   if (type === 'SN') return value.components().join('');
   return ['CE', 'CWE', 'CNE'].includes(type) ? value.get(2) || value.get(1) : value.text();
 }
+
+const codesOf = (segment: Segment, field: number): readonly string[] =>
+  segment.repetitions(field).map((one) => one.get(1) || one.get(2));
 
 const isNarrative = (obx: Segment): boolean => ['TX', 'FT'].includes(obx.get(2));
 
@@ -157,6 +162,7 @@ function readObservations(order: Message, fallback: Status, dialect: Dialect): r
       id,
       ...(isUnnumbered && { unnumbered: { count: results.length, validCount: findings.length } }),
       label: shorten(obx.get(3, 2) || obx.get(3)),
+      critical: worstOf(results.map((one) => readMark('interpretation', codesOf(one.get('OBX'), 8)))),
       ...rankWithin(obr, status),
       // A withdrawal may repeat the time of an earlier version than the one that it withdraws.
       ...present({
@@ -177,13 +183,27 @@ function deriveStatus(observations: readonly Observation[]): Status {
 }
 
 /**
+ * Reads the confidentiality of one patient's results. Senders differ in which reports an ORC covers, so the strictest ORC-28
+ * applies to all of them. So does an access restriction (ARV), and an OBX-26 other than "share immediately".
+ */
+export function readConfidentiality({ segments }: Message): Mark {
+  const marks = segments.flatMap((one): Mark[] => {
+    if (one.name === 'ORC') return [readMark('confidentiality', codesOf(one, 28))];
+    return one.name === 'ARV' || (one.name === 'OBX' && !['', 'SIMM'].includes(one.get(26))) ? ['yes'] : [];
+  });
+  return worstOf(marks);
+}
+
+/**
  * Reads a group that starts with OBR. One order may cover several examinations, so the ID includes OBR-4.
+ * @param confidentiality See `readConfidentiality`.
  * @returns Undefined if the sender says that it has no such order.
  */
 export function readReport(
   order: Message,
   dialect: Dialect,
   messageWallMs: number,
+  confidentiality: Mark,
 ): StatedReport | undefined {
   const obr = order.get('OBR');
   if (NO_ORDER.includes(obr.get(25).toUpperCase())) {
@@ -202,5 +222,12 @@ export function readReport(
     ...present({ issuedWallMs: findInstant(dialect, obr.get(22)) }),
     text: readComments(order.segments).join('\n'),
     observations,
+    marks: {
+      ...present({ kind: findKind([obr.get(24)]) }),
+      // The flags are those of the observations, which may arrive in several messages.
+      critical: 'empty',
+      sensitive: confidentiality,
+      content: 'whole',
+    },
   };
 }

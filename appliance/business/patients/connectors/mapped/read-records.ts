@@ -1,11 +1,20 @@
 /** Builds the records of the catalogue from mapped fields, whatever has carried them. Pure. */
 import { dayOf } from '#cluster/base/calendar.js';
 import { plainText } from '#cluster/base/written-text.js';
-import type { Appointment, Encounter, Medication, Report, Slot } from '#cluster/contracts/patient.js';
+import type {
+  Appointment,
+  Encounter,
+  Mark,
+  Medication,
+  Report,
+  ReportMarks,
+  Slot,
+} from '#cluster/contracts/patient.js';
 import { OPERATIONS, STATUSES } from '#cluster/schema/his-catalogue.js';
 import type { HisEvent, StatedPatient } from '../his-adapter.js';
 import { countUnusable } from '../read-each.js';
 import { isOpen, present, readDeath, readDemographics, REPORT_LENGTH_MAX, shorten } from '../records.js';
+import { findKind, readMark } from '../report-marks.js';
 import type { MappedRecord } from './mapped-record.js';
 import { findWrittenTime } from './written-time.js';
 
@@ -111,11 +120,29 @@ function readIssue(record: MappedRecord): Pick<Report, 'id' | 'wallMs' | 'date'>
 
 const readText = (record: MappedRecord): string => shorten(record.find('text') ?? '', REPORT_LENGTH_MAX);
 
+/** An unusable mark withholds the report from the patient, and leaves it on the agent's card. */
+function findMarks(record: MappedRecord): ReportMarks | undefined {
+  const { fields } = record.operation;
+  if ((fields['kind'] ?? fields['critical'] ?? fields['sensitive']) === undefined) return undefined;
+  const read = (field: 'critical' | 'sensitive'): Mark =>
+    record.unlessUnusable(() => {
+      const mark = readMark('flag', record.list(field));
+      return mark === 'unknown' ? record.fail(field, 'is neither 是 nor 否; translate its codes') : mark;
+    }) ?? 'unknown';
+  return {
+    ...present({ kind: record.unlessUnusable(() => findKind(record.list('kind'))) }),
+    critical: fields['critical'] === undefined ? 'unknown' : read('critical'),
+    sensitive: read('sensitive'),
+    // Only the first of several texts is read.
+    content: record.list('text').length > 1 ? 'partial' : 'whole',
+  };
+}
+
 export function readReport(record: MappedRecord): Report | undefined {
   const status = record.findStatus(STATUSES.report);
   if (status === undefined) return undefined;
   const report = { ...readIssue(record), ...record.readPlain(), title: record.get('name'), status };
-  return { ...report, ...present({ text: readText(record) }) };
+  return { ...report, ...present({ text: readText(record), marks: findMarks(record) }) };
 }
 
 export function readMedication(record: MappedRecord): Medication | undefined {

@@ -35,7 +35,7 @@ const DEADLINE_MS = 8000;
 const CODE =
   /^(-?\d\d?|[A-Za-z]|AM|PM|true|false|[男女是否]|[上中下]午|晚上|全天|住院|[门急]诊|[已未待]?(预约|确认|取消|[取退挂]号|[就停]诊|爽约|支付|[出在]院|审核|完成|作废))$/;
 /** The members that a reader has chosen or computed, and that hold no text of the HIS. */
-const COMPUTED = /^(status|sex|is[A-Z]\w+)$/;
+const COMPUTED = /^(status|sex|kind|critical|sensitive|is[A-Z]\w+)$/;
 const QUERY_READERS: Readonly<Record<string, (record: MappedRecord) => object | undefined>> = {
   patient: readPatient,
   slot: readSlot,

@@ -1,4 +1,7 @@
-import { CLINIC_MAP_READERS } from '#appliance/business/patients/access/model/roles.ts';
+import {
+  CLINIC_MAP_READERS,
+  REPORT_RELEASE_READERS,
+} from '#appliance/business/patients/access/model/roles.ts';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { ClinicsTodo } from './todo.tsx';
@@ -13,6 +16,14 @@ export const patientAccess: UiFeature = {
       component: lazyPage(() => import('./clinics-page.tsx')),
       roles: CLINIC_MAP_READERS,
       todo: ClinicsTodo,
+    },
+    {
+      route: 'patient-reports',
+      entry: 'assistant',
+      position: 25,
+      title: 'nav.reportRelease',
+      component: lazyPage(() => import('./report-release-page.tsx')),
+      roles: REPORT_RELEASE_READERS,
     },
   ],
 };

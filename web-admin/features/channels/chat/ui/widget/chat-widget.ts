@@ -301,12 +301,17 @@ export class ChatWidget {
 
   #createRow({ sender, text, notice = null }: Shown): HTMLElement {
     const shown = notice === null ? text : this.#texts.notice[notice].split('{name}').join(text);
+    // Only the bot's link to the report page can be tapped.
+    const parts = (sender === 'bot' ? shown.split(/(https?:\/\/[\w.:-]+\/r\/[\w-]+)/) : [shown]).map(
+      (part, at) =>
+        at % 2 === 0 ? part : element('a', { href: part, target: '_blank', rel: 'noreferrer' }, part),
+    );
     const isUrgent = notice === 'emergency' || notice === 'callbackRefused';
     return element(
       'div',
       { class: `row ${sender}${isUrgent ? ' urgent' : ''}` },
       element('small'),
-      element('p', {}, shown),
+      element('p', {}, ...parts),
     );
   }
 
