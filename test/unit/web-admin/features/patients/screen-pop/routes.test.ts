@@ -127,6 +127,12 @@ spec('screen pop', (it) => {
     assert.not.match(JSON.stringify(panel.store.entries), /P000000/);
   });
 
+  it('has a search ask the HIS, and does not take its silence for "not found"', async () => {
+    const { agent, panel } = await open();
+    panel.answers.set('patientCards', ({ isSearch = false }: { isSearch?: boolean }) => ({ cards: [], isStale: isSearch }));
+    assert.is(await agent(`${CARD}/search`, { identifier: 'P9' }), 'HIS_UNAVAILABLE');
+  });
+
   it('opens a report only under an approved grant for that agent and patient, until it expires', async () => {
     const { agent, colleague, userOf, audited, panel, show } = await open();
     const report = `${MOTHER}/reports/r1`;
