@@ -141,11 +141,11 @@ export const reviewRoutes = {
     body: Type.Object({ ...heldChanges, decision: Type.Enum(['apply', 'dismiss'], listed) }, strict),
     async handle({ commands, body, audit }) {
       await commands.ask('business', 'decideHeldChanges', body);
-      const { feed, kind, day, count: heldRecords, decision } = body;
+      const { feed, kind, day, count, decision } = body;
       audit(
         decision === 'apply' ? 'hisMassChangeAccepted' : 'hisMassChangeIgnored',
         `${feed} ${kind} ${day}`,
-        { heldRecords },
+        { heldRecords: String(count) },
       );
     },
   }),

@@ -1,5 +1,4 @@
 /** One pass over the days of a feed. It turns the rows that differ from the last pass into the events that a HIS would have sent. */
-import { setImmediate } from 'node:timers/promises';
 import { addDays, dayOf } from '#cluster/base/calendar.js';
 import type { Patient } from '#cluster/contracts/patient.js';
 import { capabilitiesOf } from '#cluster/schema/his-capabilities.js';
@@ -144,7 +143,7 @@ export class PollRound {
     for (const part of split(rows, ROWS_PER_READ)) {
       fresh.push(...part.flatMap((row) => this.#findFresh(row, day) ?? []));
       // This process also answers for calls.
-      await setImmediate();
+      await this.#context.clock.sleep(0);
     }
     for (const part of split(fresh, ROWS_PER_READ)) {
       const [stored, cards] = await Promise.all([

@@ -12,8 +12,6 @@ import type { Item, Transport } from '../transport.js';
 import type { Driver, Query } from './driver.js';
 
 type Config = InterfaceOfKind<'sql'>;
-/** Keyed by column name in lower case. A value is undefined if it cannot be read as text. */
-type Row = ReadonlyMap<string, string | undefined>;
 
 const DRIVERS: Readonly<Record<Config['database']['engine'], () => Promise<{ readonly driver: Driver }>>> = {
   oracle: () => import('./oracle.js'),
@@ -69,14 +67,32 @@ function findText(value: unknown, charset: string): string | undefined {
   return findText(isBit ? value.readUInt8() : new TextDecoder(charset).decode(value), charset);
 }
 
-function itemOf(row: Row): Item {
-  return {
-    texts: (columns) => {
-      const texts = columns.split(',').map((column) => row.get(column.trim().toLowerCase()));
-      return texts.every((text) => text !== undefined) ? texts : undefined;
-    },
-    paths: () => [...row.keys()],
-  };
+/** A poll reads many thousand rows a minute, so the rows of a result share their column names. */
+class Row implements Item {
+  /** In lower case. */
+  readonly #columns: readonly string[];
+  /** A value is undefined if it cannot be read as text. */
+  readonly #values: readonly (string | undefined)[];
+
+  constructor(columns: readonly string[], values: readonly (string | undefined)[]) {
+    this.#columns = columns;
+    this.#values = values;
+  }
+
+  texts(columns: string): readonly string[] | undefined {
+    const texts = columns
+      .split(',')
+      .map((one) => this.#values[this.#columns.lastIndexOf(one.trim().toLowerCase())]);
+    return texts.every((text) => text !== undefined) ? texts : undefined;
+  }
+
+  paths(): readonly string[] {
+    return this.#columns;
+  }
+
+  toObject(): object {
+    return Object.fromEntries(this.#columns.map((column, at) => [column, this.#values[at]]));
+  }
 }
 
 export class SqlViews implements Transport {
@@ -118,8 +134,8 @@ export class SqlViews implements Transport {
     const rows = await this.#connections.execute(() =>
       this.#run(driver, { sql, parameters, timeoutMs }, exchange.signal),
     );
-    trace(JSON.stringify(rows.slice(0, LOGGED_ROWS).map((row) => Object.fromEntries(row))));
-    return rows.map(itemOf);
+    trace(JSON.stringify(rows.slice(0, LOGGED_ROWS).map((row) => row.toObject())));
+    return rows;
   }
 
   /** @throws HisError. It never returns a part of the result, which would look as if records had been removed. */
@@ -149,12 +165,12 @@ export class SqlViews implements Transport {
       });
     const rows: Row[] = [];
     let characters = 0;
+    let columns: readonly string[] | undefined;
     const onRow = (values: object): void => {
-      const row = new Map(
-        Object.entries(values).map(([column, value]) => [column.toLowerCase(), findText(value, charset)]),
-      );
-      for (const [column, text = ''] of row) characters += column.length + text.length;
-      if (rows.push(row) > ROWS_MAX || characters > CHARACTERS_MAX)
+      columns ??= Object.keys(values).map((column) => column.toLowerCase());
+      const texts = Object.values(values).map((value) => findText(value, charset));
+      for (const [at, column] of columns.entries()) characters += column.length + (texts[at]?.length ?? 0);
+      if (rows.push(new Row(columns, texts)) > ROWS_MAX || characters > CHARACTERS_MAX)
         end.abort(new TooLargeError('refused', 'the result is too large; select fewer rows or columns'));
     };
     const tls = database.isTls ? { ca, cert, key: secrets.privateKey } : undefined;

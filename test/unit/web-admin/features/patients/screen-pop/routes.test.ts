@@ -129,7 +129,10 @@ spec('screen pop', (it) => {
 
   it('has a search ask the HIS, and does not take its silence for "not found"', async () => {
     const { agent, panel } = await open();
-    panel.answers.set('patientCards', ({ isSearch = false }: { isSearch?: boolean }) => ({ cards: [], isStale: isSearch }));
+    panel.answers.set('patientCards', ({ isSearch = false }: { isSearch?: boolean }) => ({
+      cards: [],
+      isStale: isSearch,
+    }));
     assert.is(await agent(`${CARD}/search`, { identifier: 'P9' }), 'HIS_UNAVAILABLE');
   });
 
