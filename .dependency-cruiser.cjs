@@ -129,6 +129,7 @@ const LAYER_FOLDERS = {
     'tooling',
   ],
   'cluster/rules': [
+    'appointments',
     'knowledge',
     'qualifications',
     'risk',

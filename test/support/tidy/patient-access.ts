@@ -51,7 +51,9 @@ export function findPatientBypasses(files: ProjectFiles, methods: readonly strin
     const isInside = ['access', ...INTEGRATION].some((folder) => path.startsWith(`${PATIENTS}${folder}/`));
     const readsOutside = !isInside && !(path in KNOWN);
     const isBusinessImport = ([, from = '']: RegExpExecArray): boolean =>
-      (path.startsWith('appliance/') || from.startsWith('#appliance/')) && !HARMLESS.test(from);
+      ((path.startsWith('appliance/') && !from.startsWith('#cluster/rules/')) ||
+        from.startsWith('#appliance/')) &&
+      !HARMLESS.test(from);
     return [
       readsOutside
         ? report(IMPORT, 'imports the HIS integration; use patients/access', isBusinessImport)

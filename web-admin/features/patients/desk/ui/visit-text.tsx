@@ -2,6 +2,7 @@ import { Tag } from 'antd';
 import type { ReactNode } from 'react';
 import type { Visit } from '#appliance/business/patients/appointments/schemas.ts';
 import { localeTimeText } from '#cluster/base/calendar.ts';
+import { numberText } from '#cluster/base/formats.ts';
 import { isClash, wordVisitTime, type VisitTime } from '#cluster/rules/appointments/model/visit-time.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
@@ -24,7 +25,7 @@ export function useVisitDetails(): (visit: Visit) => string {
       department,
       doctor,
       doctorGrade,
-      feeYuan !== undefined && `¥${feeYuan.toFixed(Number.isInteger(feeYuan) ? 0 : 2)}`,
+      feeYuan !== undefined && `¥${numberText(feeYuan, Number.isInteger(feeYuan) ? 0 : 2)}`,
       placesLeft !== undefined && t('desk.placesLeft', { count: placesLeft }),
       queueNumber !== undefined && t('patient.queueNumber', { queueNumber }),
     ]

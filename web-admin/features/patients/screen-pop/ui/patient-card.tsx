@@ -1,12 +1,14 @@
 /** The patient card. It only displays what it is given, so any page can use it. */
 import { Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { axisTimeText } from '#cluster/base/formats.ts';
 import { lastArrivalOf } from '#cluster/rules/appointments/model/visit-time.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTimeOfDay } from '#web-admin/ui/clock.ts';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { Notice } from '#web-admin/ui/notice.tsx';
+import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { CardView, PatientSummary } from '../schemas.ts';
 import './screen-pop.css';
@@ -100,6 +102,7 @@ interface PatientCardProps {
 
 export function PatientCard({ card, openReport, children }: PatientCardProps): ReactNode {
   const { t, minute, phone } = useTranslator();
+  const { zone } = useSite().settings;
   const { patient, appointments, reports, asOfWallMs } = card;
   const identifiers = [
     [t('patient.id'), patient.patientId],
@@ -128,7 +131,7 @@ export function PatientCard({ card, openReport, children }: PatientCardProps): R
             <li key={ref}>
               <time>
                 {minute(startWallMs)}
-                {endWallMs !== undefined && `-${minute(endWallMs).slice(-5)}`}
+                {endWallMs !== undefined && `-${axisTimeText(endWallMs, zone)}`}
               </time>
               <span>
                 {[department, doctor, queueNumber && t('patient.queueNumber', { queueNumber })]
