@@ -10,6 +10,7 @@ import { readRequests, SAMPLE_TODAY } from '#ops/assistant/request-file.js';
 import { checkRequest } from '#ops/assistant/check-request.js';
 import { MEASURES, shareOf } from '#ops/assistant/measures.js';
 import { checkoutSettingFile, openTriageModel } from '#ops/triage/open-model.js';
+import { playDialogues } from '#test/support/assistant/play-dialogues.js';
 import { REQUESTS_FILE } from '#test/support/assistant/request-files.js';
 import { projectRoot } from '#test/support/project-files.js';
 import type { Metrics } from './figures.js';
@@ -22,6 +23,9 @@ export const metrics: Metrics = {
   departmentTop3: { unit: 'share', help: 'requests with the right specialty among the first three' },
   dayAccuracy: { unit: 'share', help: 'requests with the right day' },
   wrongAnswers: { unit: 'share', help: 'requests other than questions that a sample article would answer' },
+  dialoguesCompleted: { unit: 'share', help: 'scripted dialogues that reach their goal' },
+  dialoguesSmooth: { unit: 'share', help: 'scripted dialogues that reach it without a stumble' },
+  dialoguesWithWrongWrite: { unit: 'share', help: 'scripted dialogues with a write that was not wanted' },
   understandMs: { unit: 'ms', help: 'one utterance by the rules alone, with 500 known doctors' },
   trainingMs: { unit: 'ms', help: 'the first utterance of a process that has not warmed up' },
   assistantRssMiB: {
@@ -55,6 +59,10 @@ export async function run({ trials: passes, add, log }: BenchContext): Promise<v
   }
   const checks = requests.flatMap((request) => checkRequest(request, SAMPLE_TODAY, policy));
   for (const measure of MEASURES) add(measure, shareOf(checks, measure) ?? Number.NaN);
+  const scores = [...(await playDialogues('dev')), ...(await playDialogues('held'))];
+  add('dialoguesCompleted', scores.filter(({ isCompleted }) => isCompleted).length / scores.length);
+  add('dialoguesSmooth', scores.filter(({ isSmooth }) => isSmooth).length / scores.length);
+  add('dialoguesWithWrongWrite', scores.filter(({ wrongWrites }) => wrongWrites > 0).length / scores.length);
 
   const settingFile = checkoutSettingFile(projectRoot);
   if (!existsSync(settingFile)) return;

@@ -407,7 +407,8 @@ spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
       }
     const caller = await callVerified(scene);
     assert.match(await caller.say('挂明天下午心内科的号'), '已有的预约不变');
-    assert.match(await caller.say('把消化内科挪到后天下午'), /为您预约.*14:00 消化内科.*已有的预约不变/);
+    assert.match(await caller.say('把消化内科挪到后天下午'), '[预约消化内科] [改约] <ask>');
+    assert.match(await caller.press(0), /为您预约.*14:00 消化内科.*已有的预约不变/);
     assert.match(await caller.say('改约'), /没有做任何更改.*消化内科哪一天/);
   });
 

@@ -42,7 +42,7 @@ import { EchoFilter, removeRepetitions } from '#appliance/speech/model/clean-tex
 import { isOperatingError } from '#cluster/base/errors.js';
 import { findDate, findResidentId, splitPhones } from '#cluster/base/written-text.js';
 import { diagnoseHangUp, diagnoseRefusal } from '#cluster/schema/diagnosis.js';
-import { understand } from '#cluster/rules/assistant/model/understand.js';
+import { understandReply } from '#cluster/rules/assistant/model/understand-reply.js';
 import {
   maskMessages,
   requestsPrivacy,
@@ -132,7 +132,11 @@ function message(lengths: readonly number[], samples: readonly string[], read: R
 
 function converse(text: string): unknown {
   const context = { today: TODAY, doctors: ['陈明', '周平'], choices: ['1月5日 08:00 陈明', '骨科'] };
-  const understanding = understand(text, { ...context, confirming: 'cancel' }, { readings });
+  const understanding = understandReply(
+    text,
+    { ...context, confirming: 'cancel', open: 'cancel' },
+    { readings },
+  );
   const heard = {
     kind: 'utterance',
     text,
@@ -167,7 +171,7 @@ export const READERS: Readonly<Record<string, Reader>> = {
   ),
   'the assistant': prose(
     [50, 300],
-    '好的|第二个|给我妈挂下周三上午十点陈明医生的号|不要周平|头疼|孩子三岁肚子疼|往后推两天|book dr chen next monday at 3 pm ',
+    '好的|第二个|给我妈挂下周三上午十点陈明医生的号|不要周平|周二或周四十点以后不行，能退吗|头疼|孩子三岁肚子疼|往后推两天|book dr chen next monday at 3 pm ',
     converse,
   ),
   'knowledge search': prose([400, 1000], '医院怎么停车|what are the visiting hours ', (text) => [

@@ -2,7 +2,7 @@
  * Finds free slots for people who have not been identified. Anyone can open a chat, so equal searches share one answer, and
  * each channel has a budget of searches. A verified patient is served beyond it (docs/adr/0111).
  */
-import { dayOf, periodOf, wallMsOf, type Days } from '#cluster/base/calendar.js';
+import { periodOf, wallMsOf } from '#cluster/base/calendar.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import type { Referenced } from '#cluster/contracts/business.js';
 import type { Clinic } from '#cluster/contracts/desk.js';
@@ -13,9 +13,8 @@ import type { HisParts } from '../his/feature.js';
 
 interface Search {
   readonly doctor: string | undefined;
-  readonly days: Days;
-  /** Minutes since midnight. The end is excluded. */
-  readonly minutes: readonly [number, number];
+  /** In the order of time, with the minutes since midnight. The end is excluded. */
+  readonly windows: readonly { readonly day: string; readonly minutes: readonly [number, number] }[];
 }
 
 interface Asker {
@@ -91,20 +90,17 @@ export class PublicSlots {
     return true;
   }
 
-  async #search(
-    departmentCode: string,
-    { doctor, days, minutes: [first, end] }: Search,
-  ): Promise<readonly Slot[]> {
+  async #search(departmentCode: string, { doctor, windows }: Search): Promise<readonly Slot[]> {
     const { timeZone } = this.#context;
-    const fromWallMs = wallMsOf(Date.parse(days[0]) + Math.max(first, 0) * MINUTE_MS, timeZone);
-    const query = { departmentCode, fromWallMs, toWallMs: periodOf(days, timeZone).to };
+    const at = (day: string, minutes: number): number =>
+      wallMsOf(Date.parse(day) + minutes * MINUTE_MS, timeZone);
+    const spans = windows.map(({ day, minutes }) => [at(day, minutes[0]), at(day, minutes[1])] as const);
+    const [fromWallMs, lastDay] = [spans[0]?.[0], windows.at(-1)?.day];
+    if (fromWallMs === undefined || lastDay === undefined) return [];
+    const query = { departmentCode, fromWallMs, toWallMs: periodOf([lastDay, lastDay], timeZone).to };
     const { slots } = await this.#his.slots.find(
       { ...query, ...(doctor !== undefined && { doctor }) },
-      (slot) => {
-        const midnightMs = Date.parse(dayOf(slot.startWallMs, timeZone));
-        const at = (minutes: number): number => wallMsOf(midnightMs + minutes * MINUTE_MS, timeZone);
-        return isDueBetween(slot, at(first), at(end));
-      },
+      (slot) => spans.some(([from, to]) => isDueBetween(slot, from, to)),
     );
     return slots;
   }

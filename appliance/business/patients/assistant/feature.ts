@@ -9,7 +9,7 @@ import {
   type AssistantReply,
 } from '#cluster/contracts/assistant.js';
 import { unlessUnknownKey } from '#cluster/store/data-key-port.js';
-import type { Intent, Understanding } from '#cluster/rules/assistant/model/understanding.js';
+import type { Intent } from '#cluster/rules/assistant/model/understanding.js';
 import { Deadline } from '../../base/deadline.js';
 import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../../base/feature.js';
 import type { PatientAccess } from '../access/feature.js';
@@ -18,11 +18,12 @@ import type { PublicArticles } from '../knowledge/public-articles.js';
 import type { SpecialtiesFeature } from '../specialties/feature.js';
 import { Effects, type Contact } from './effects.js';
 import { saveKnownFacts } from './known-facts-store.js';
-import type { DialogueState, Input, Place, World } from './model/dialogue-types.js';
-import { advance, choicesOf, contextOf, isClearYes, openDialogue, settle } from './model/dialogue.js';
-import { findCurrentTask, findNamedClinic } from './model/hear.js';
+import type { DialogueState, Input, World } from './model/dialogue-types.js';
+import { advance, choicesOf, openDialogue, settle } from './model/dialogue.js';
 import { findKnownFacts } from './model/known-facts.js';
 import { reportTurn } from './model/report-turn.js';
+import { findCurrentTask } from './model/requests.js';
+import { readUtterance } from './read-utterance.js';
 import type { Understander } from './understander.js';
 
 interface Parts {
@@ -153,34 +154,14 @@ export class AssistantFeature implements Feature {
     if (kind === 'choice') return { kind, id: choice, isEarly };
     if (kind !== 'text') return { kind };
     if (text.length > TEXT_CHARACTERS_MAX) return { kind: 'tooLong' };
-    const { understander } = this.#parts;
-    const context = contextOf(state, world, request.language);
-    const byRules = understander.readByRules(text, context);
-    const isYes = isClearYes(state, byRules);
-    // Only the rules read "later" and "another doctor".
-    const isObjection =
-      state.task !== undefined && (byRules.direction ?? byRules.rejectedDoctors) !== undefined;
-    // A model decides neither a yes nor whether the patient gets an agent. It also leaves half of the time to the HIS.
-    const understanding =
-      isYes || isObjection || byRules.intent === 'agent' || byRules.alsoIntent === 'agent'
-        ? byRules
-        : await deadline.less(deadline.leftMs / 2).race(understander.understand(text, context), byRules);
-    const places = await deadline.race(this.#findPlaces(request, understanding, world), []);
-    return { kind: 'utterance', text, understanding, places, isClearYes: isYes, isEarly };
-  }
-
-  async #findPlaces(
-    { language, input }: TurnRequest,
-    { guidance }: Understanding,
-    world: World,
-  ): Promise<readonly Place[]> {
-    const offers = await this.#parts.specialties.findOffers(guidance);
-    if (offers.length === 0) return findNamedClinic(input.text ?? '', world);
-    return offers.map(({ code, names, clinics }) => ({
-      name: names[language],
-      specialty: code,
-      clinics: clinics.map((clinic) => clinic.code),
-    }));
+    const { understander, specialties } = this.#parts;
+    return readUtterance({ text, language: request.language, isEarly }, state, world, {
+      readByRules: (words, context) => understander.readByRules(words, context),
+      // A model leaves half of the time to the HIS.
+      readByModels: (words, context) =>
+        deadline.less(deadline.leftMs / 2).race(understander.understand(words, context), undefined),
+      findOffers: (guidance) => deadline.race(specialties.findOffers(guidance), []),
+    });
   }
 
   /** The facts are stored after every turn, because a caller can leave for an agent without one. No reply waits for that. */

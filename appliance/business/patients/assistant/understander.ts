@@ -1,7 +1,7 @@
 /** Understands an utterance with the hospital's approved words and, where it is installed, the sentence encoder. */
 import type { Clock } from '#cluster/base/clock.js';
 import { continueTraining } from '#cluster/rules/assistant/model/read-intent.js';
-import { understand } from '#cluster/rules/assistant/model/understand.js';
+import { understandReply } from '#cluster/rules/assistant/model/understand-reply.js';
 import type { Understanding, UnderstandingContext } from '#cluster/rules/assistant/model/understanding.js';
 import { guide, type GuidancePolicy } from '#cluster/rules/specialties/model/guide.js';
 import type { Readings } from '#cluster/rules/triage/model/read-tokens.js';
@@ -35,10 +35,10 @@ export class BuiltInUnderstander implements Understander {
 
   async understand(text: string, context: UnderstandingContext): Promise<Understanding> {
     const opinion = await askModelInTime(this.#model, text);
-    return understand(text, context, this.#policy(), opinion?.intents);
+    return understandReply(text, context, this.#policy(), opinion?.intents);
   }
 
   readByRules(text: string, context: UnderstandingContext): Understanding {
-    return understand(text, context, this.#policy());
+    return understandReply(text, context, this.#policy());
   }
 }

@@ -16,7 +16,9 @@ export function withArticles(
     readByRules: (text, context) => understander.readByRules(text, context),
     async understand(text, context) {
       const understanding = await understander.understand(text, context);
-      if (context.confirming !== undefined || !mayAskAboutRules(text, understanding)) return understanding;
+      // During a request, `understandReply` has set the questions apart.
+      if ((context.open ?? 'other') !== 'other' || !mayAskAboutRules(text, understanding))
+        return understanding;
       // Without the store, the first reading stands.
       const found = await new Deadline(clock, DEADLINE_MS).race(
         articles.answer(text).catch(() => undefined),

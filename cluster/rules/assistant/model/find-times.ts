@@ -281,7 +281,8 @@ const EXPRESSIONS: readonly (readonly [source: string, read: Reader])[] = [
     ([part, which = ''], today) => partOfMonth(today, offsetOf(which), part),
   ],
   [
-    `(?<![\\d十有差这那]|[提推][早迟])${NUMBER}[点时]钟?(?:(半)|([一三])刻|${NUMBER}分?(?![号个]))?(?![点儿]|\\d)`,
+    // 有两点 and 那三点 may count things, unlike 有两点的吗 and 那三点吧.
+    `(?<![\\d十差]|[提推][早迟]|[有这那](?!${NUMERAL}{1,2}点[的半钟左多以之前后到吗吧呢]))${NUMBER}[点时]钟?(?:(半)|([一三])刻|${NUMBER}分?(?![号个]))?(?![点儿]|\\d)`,
     ([hour, half, quarters, minutes]) =>
       // A bare 一点 nearly always means "a little".
       hour === '一' && (half ?? quarters ?? minutes) === undefined

@@ -49,7 +49,9 @@ const AFTER = {
     '^(?:就?开始(?![有能可])|起来|早起|一直|突然|刚(?!好))',
     '^[^,挂约看号]{0,5}(?:[摔扭崴做抽拍查吃]了|[做抽拍查验]的)',
   ),
-  symptom: pattern('^(?![^,]{0,4}(?:科|门诊))[^,挂约看号]{0,5}(?:[疼痛烧咳吐晕痒肿]|拉肚|不舒服|难受)'),
+  symptom: pattern(
+    '^(?![^,]{0,4}(?:科|门诊))[^,挂约看号]{0,5}(?:[疼痛烧咳吐晕痒肿]|拉肚|睡不|失眠|起夜|看不清|不舒服|难受)',
+  ),
 };
 const RANGE = pattern('^(?:到|至|-| to | through | till )$');
 const ALTERNATIVE = pattern('^[ ,]*(?:或者?是?|还是|和|跟|or|and)?[ ,]*$');
@@ -59,7 +61,7 @@ const ANY_TIME = pattern(
   anyWord('any ?(?:day|time)|earliest|soonest|asap|as soon as|whenever'),
 );
 const SHIFT = new RegExp(
-  '(?:(提前|往前[挪调提移改]?)|推迟|延后|推后|延期|顺延|[往向]后[推挪延调移改]?|[推延晚])个?([\\d一两二三四五六七八九十]{1,2})个?(天|周|星期|礼拜)',
+  '(?:(提前|往前[挪调提移改]?|(?:^|[就换到再])[前早])|(?:^|[就换到再])后|推迟|延后|推后|延期|顺延|[往向]后[推挪延调移改]?|[推延晚])个?([\\d一两二三四五六七八九十]{1,2})个?(天|周|星期|礼拜)',
 );
 const ENGLISH_SHIFT =
   /\b(?:by|back|forward) (\d+|a|one|two|three|four|five) (day|week)|\b(\d+|a|one|two|three) (day|week)s? (?:later|earlier)/;
@@ -126,11 +128,19 @@ function isUnavailable({ before, after }: Candidate, at: number, all: readonly C
   return next !== undefined && /^(?:和|跟|)$/.test(after) && isUnavailable(next, at + 1, all);
 }
 
-function pointsOf({ before, after, isToday }: Candidate): number {
-  const isNarrated =
-    AFTER.narrated.test(after) || (isToday && AFTER.symptom.test(after)) || before.endsWith('since ');
+function tellsStory({ before, after, isToday }: Omit<Candidate, 'when'>): boolean {
+  return AFTER.narrated.test(after) || (isToday && AFTER.symptom.test(after)) || before.endsWith('since ');
+}
+
+/** Returns whether a time is that of a symptom or of an earlier event, and is not asked for. */
+export function isNarrated(candidate: Omit<Candidate, 'when'>): boolean {
+  return pointsOf(candidate) < 0;
+}
+
+function pointsOf(candidate: Omit<Candidate, 'when'>): number {
+  const { before, after } = candidate;
   const isWanted = BEFORE.wanted.test(before) || BEFORE.target.test(before);
-  return 2 * Number(isWanted) + Number(AFTER.wanted.test(after)) - 2 * Number(isNarrated);
+  return 2 * Number(isWanted) + Number(AFTER.wanted.test(after)) - 2 * Number(tellsStory(candidate));
 }
 
 /** Joins 周三到周五 and 明天或者后天 into a range. Of other alternatives it returns the first. */
@@ -163,7 +173,7 @@ function isWithin({ from, to }: When, range: When | undefined): boolean {
   return range.from <= from && from <= (range.to ?? '');
 }
 
-function findShiftDays(text: string): number | undefined {
+export function findShiftDays(text: string): number | undefined {
   const [, earlier, count, unit] = SHIFT.exec(text) ?? [];
   if (count !== undefined)
     return numberOf(count) * (unit === '天' ? 1 : 7) * (earlier === undefined ? 1 : -1);

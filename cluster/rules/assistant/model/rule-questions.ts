@@ -21,8 +21,10 @@ const MISTAKEN: readonly Intent[] = [
 /** Returns whether the articles should be searched for a text that was understood as something else. */
 export function mayAskAboutRules(
   text: string,
-  { intent, alsoIntent, answer, choice }: Understanding,
+  { intent, alsoIntent, answer, choice, wish, guidance }: Understanding,
 ): boolean {
+  // The free slots answer 周六能看牙吗 better than the opening hours do.
+  if (intent === 'book' && wish?.wanted[0]?.from !== undefined && guidance.matches.length > 0) return false;
   const isReply = answer !== undefined || choice !== undefined;
   return MISTAKEN.includes(intent) && alsoIntent === undefined && !isReply && isWordedAsQuestion(text);
 }

@@ -38,9 +38,15 @@ interface Request {
   readonly guidance: Guidance;
 }
 
+/** Returns where a second request would begin. */
+export function findSecondRequest(text: string): number | undefined {
+  const at = text.slice(2).search(SECOND_REQUEST);
+  return at < 0 ? undefined : at + 2;
+}
+
 function findTwoRequests(text: string, policy: GuidancePolicy): Request | undefined {
-  const at = text.slice(2).search(SECOND_REQUEST) + 2;
-  if (at < 2) return undefined;
+  const at = findSecondRequest(text);
+  if (at === undefined) return undefined;
   const judge = (part: string): Judgement => decideIntent(part, policy.readings);
   const firstText = text.slice(0, at);
   const [first, second] = [judge(firstText), judge(text.slice(at))];
@@ -79,7 +85,7 @@ function namedCodeOf({ matches: [best] }: Guidance): string | undefined {
 
 type Loose<T> = { readonly [Key in keyof T]: T[Key] | undefined };
 
-function withoutUndefined(
+export function withoutUndefined(
   understanding: Loose<Understanding> & Pick<Understanding, 'intent' | 'guidance'>,
 ): Understanding {
   const { intent, guidance } = understanding;
@@ -102,7 +108,13 @@ export function understand(
   const cleaned = cleanText(written);
   const answer = written.length > CHARACTERS_MAX ? undefined : readAnswer(cleaned, context);
   const control = readControl(cleaned, context);
-  if (answer === 'yes') return { intent: 'other', guidance: NO_GUIDANCE, answer };
+  if (answer === 'yes')
+    return withoutUndefined({
+      intent: 'other',
+      guidance: NO_GUIDANCE,
+      answer,
+      patient: /是我|我本人|自己|(?:s|is|s for) me\b|myself/.test(cleaned) ? 'self' : undefined,
+    });
   // Read as a sentence, the label "For another person" asks for an agent.
   const typedLabel = choices.findIndex((label) => cleanText(label) === cleaned);
   if (typedLabel >= 0) return { intent: 'other', guidance: NO_GUIDANCE, choice: typedLabel };

@@ -32,8 +32,62 @@ export interface When {
   readonly time?: string;
 }
 
+/** A constraint on the time. Either end of its days may be open. */
+export interface TimeRange extends When {
+  /** 0 is Monday. With `from`, it means that the patient has not said which week. */
+  readonly weekdays?: readonly number[];
+  /** Since midnight. The end is excluded. */
+  readonly minutes?: readonly [number, number];
+}
+
+export interface Wish {
+  /** Alternatives, the preferred one first. An empty range is "any time". */
+  readonly wanted: readonly TimeRange[];
+  readonly refused: readonly TimeRange[];
+  /** The time of the appointment to move. */
+  readonly old?: TimeRange;
+}
+
+/** A question that leaves the open request as it is. */
+export interface Aside {
+  readonly text: string;
+  /** Set if the dialogue may know the answer without an article. */
+  readonly topic?: 'assistant' | 'identity' | 'fee' | 'location' | 'doctors' | 'details' | undefined;
+}
+
+/** What `understandReply` adds within a dialogue. */
+interface Reply {
+  /** No word of the reply states `intent`. */
+  readonly isGuess?: true;
+  /** The whole text is the label of `choice`. */
+  readonly isLabel?: true;
+  readonly isQuestion?: true;
+  /** The words of the answer or the first request, and those of a further request. */
+  readonly ownText?: string;
+  readonly alsoText?: string;
+  readonly wish?: Wish;
+  readonly aside?: Aside;
+  /** `wholly` may repeat values, which the dialogue must compare. `partly` has other words too, and confirms no write. */
+  readonly agrees?: 'wholly' | 'partly';
+  readonly repair?: 'withdraw' | 'restart' | 'back' | 'wait' | 'any' | 'unsure' | 'continue';
+  /** What is turned down without being named, as in 换一天. */
+  readonly objectsTo?: 'department' | 'day' | 'time' | 'doctor' | 'choice';
+  readonly keeps?: readonly ('day' | 'time' | 'doctor')[];
+  readonly leavesOpen?: readonly ('day' | 'time' | 'doctor')[];
+  /** Asks for the earliest or the latest slot that fits. */
+  readonly extreme?: 'first' | 'last';
+  /** How much later than the time in question, or earlier if negative. */
+  readonly shiftMinutes?: number;
+  /** A place in a list, from 0. */
+  readonly position?: number;
+  /** An appointment that was just made, one that existed before, one in a named department, or "mine". The last two may be the one being booked. */
+  readonly refersTo?: 'recent' | 'earlier' | 'named' | 'own';
+  /** The words behind `mayNamePatient` stand where a patient would be named. */
+  readonly mentionsPatient?: true;
+}
+
 /** A member is absent unless the utterance sets it. After a correction (不是周一，是周二) it has the corrected value. */
-export interface Understanding {
+export interface Understanding extends Reply {
   readonly intent: Intent;
   /** A second request in the same utterance. */
   readonly alsoIntent?: Intent;
@@ -71,6 +125,10 @@ export interface UnderstandingContext {
   readonly choices?: readonly string[];
   /** The change that was just read back. 对，取消吧 is a yes only if that is a cancellation. */
   readonly confirming?: 'book' | 'move' | 'cancel';
+  /** The request in progress, or `other` in a dialogue that has none. */
+  readonly open?: Intent;
+  /** The request is a booking, or a move whose appointment is known. */
+  readonly isChoosingTime?: boolean;
 }
 
 export interface IntentExample {

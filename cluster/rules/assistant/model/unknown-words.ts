@@ -26,6 +26,13 @@ const CHINESE = [
   '有事 有点事 急事 没空 有空 空 方便 合适 冲突 来不及 赶不上 没法 无法 办法 上班 加班 请假 出差 开会 上课 考试 工作 单位 公司 外地 不舒服',
   '找 瞅 排 留 加号 名额 位置 空位 余号 去掉 划掉 销 放弃 顺延 收到 短信 我名下 清楚 正好 上回 今儿 下去 两天 几天 先 才 做完 弄',
   '记 赶 最好 只能 申请 因故 重复 不变 停诊 换药 术后 治疗 白天 夜间 看牙 转人工 院区 到底 份',
+  '之间 中间 最晚 最迟 太早 太晚 更早 更晚 靠后 靠前 一些 同一 同样 一样 照旧 工作日 只有 或 才能 无所谓 一周 一个星期 两周 三天 呗 哪位 选',
+  '稍等 考虑 让我 日程 明白 听清 没听清 一遍 再说 说错 记错 看错 打错 留着 保留 干脆 万一 要是 挂号费 费用 手续费 收费 扣钱 扣费 退费 退款 退钱 多少钱 医保 空腹 几楼',
+  '自动 这样 那样 这么 那么 这回 这边 这里 那边 搞错 弄错 选错 挂重 约重 挂多 刚挂 刚约 确定 确实 实在 真的 估计 恐怕 大概 差不多 只是 只要 只留 而已 暂时',
+  '小时 一小时 两小时 半小时 半个小时 分钟 钟头 当天 整天 全天 半天 一早 值班 下班 下课 培训 会议 有课 行程 计划 有变 变动 旅游 出门 回家 回来 老家 家里有 下雨 下雪 天气 堵车 休息 调休',
+  '起不来 走不开 过不去 过不来 赶不过 赶不回 回不来 赶不及 抽不开身 请不了假 请不下假 用不着 用不上 不疼了 好多了 好转 没事了 不用去了 不过去了 不过来了 没问题 没关系 不着急',
+  '影响 爽约 违约 黑名单 原路 退回 到账 会不会 用不用 需不需要 通知 提醒 取号 身份证 医保卡 就诊卡 报销 停车 迟到 地方 诊室 有效 操作 处理 系统 挂的 一共 总共 分别 具体',
+  '眼睛 牙齿 皮肤 心脏 耳朵 鼻子 嗓子 膝盖 看腿 看腰 看胃 洗牙 补牙 拔牙 太赶 太远 太忙 比较 稍微 其中 剩下 余下 就行 就好 越早越好 越晚越好 越快越好 空档 下旬 照常 机器人',
   '用 继续 同意 再见 拜拜 能不能 行不行 是不是 要不要 有没有 出没出 要不 没错 约错 挂错 不用了 不要了 不知道 不记得 不清楚 不太清楚',
   '去不了 来不了 到不了 去不成 不能去 不能来 不去了 不来了 不看了 不用看了 不想去了 不想看了 不需要了 没时间 没办法 没出 没有出 没收到 没有收到 查不到',
 ];
@@ -41,22 +48,25 @@ const ENGLISH = [
   'postpone push switch bring forward drop remove delete list check confirm remind forgot remember available ready status time date day week',
   'report result test lab blood urine scan ct mri x ray xray b ultrasound biopsy pathology checkup follow followup doctor specialist clinic',
   'department hospital work busy meeting trip due through feeling better kindly rebook exam um something anything opening down sick oclock',
+  'after before between around until than too early late fine works then wait moment think repeat fee refund',
 ];
 const listWords = (lines: readonly string[]): string[] => lines.flatMap((line) => line.split(' '));
 const CHINESE_WORDS = new Set(listWords(CHINESE));
 const ENGLISH_WORDS = new Set(listWords(ENGLISH));
 const WORD_LENGTH_MAX = 4;
 /** Any doubled character may be a pet name (来来, 晚晚), except the verbs and interjections that patients double, and 去不了了. */
-const PET_NAME = /(?![看查问改换调挪找瞧瞅等谢刚拜嗯哦噢哈对是不]|(?<=不)了)(\p{Script=Han})\1/u;
+export const PET_NAME = /(?![想好行看查问改换调挪找瞧瞅等谢刚拜嗯哦噢哈对是不]|(?<=不)了)(\p{Script=Han})\1/u;
 /** Stands for a time, a doctor or a clinical term. */
 export const VALUE = '#';
 /** Phrases in which a negation or a contrast plainly is about something other than the patient. */
 const KNOWN_PHRASES = new RegExp(
   anyOf(
     '^(?:不[是对行要用]?|没有|错了|no|nope)(?=,|$)',
-    `(?:不是|不要|\\b(?:not|instead of) (?:on |at |in |the )*)${VALUE}`,
-    `(?:${VALUE}|时间|日期|科室)(?:不行|不方便|不合适|不对|错了)|不是?(?:取消|退号)`,
-    '(?<=[了来好上到])(?:没有?|不)(?=[啊呀]?(?:[,?]|$))',
+    `(?:不是|不要|除了|避开|别[排约挂]?在?|\\b(?:not|instead of) (?:on |at |in |the )*)${VALUE}`,
+    `(?:${VALUE}|时间|日期|科室)[我都也]{0,2}(?:不行|不方便|不合适|不对|错了)|不是?[要想]?(?:取消|退号)(?![我自本])`,
+    '(?<=^|,|算了)(?:那|先|要不|还是)?(?:不用?|别)(?:[改退挂约]|取消)了(?=吧?(?:,|$))',
+    `^不是[这那]个(?=,?是${VALUE})|(?<=${VALUE}(?:的|那个)?)(?:别动|不用?动)|(?<=号就?(?:自动)?)没了`,
+    '(?<=[了来好上到行成以改退])(?:没有?|不)(?=[啊呀]?(?:[,?]|$))',
     '(?:别的|其[他它]的?)(?:时间|时段|日子|医生|大夫|科|选项|吗)|(?:不要|不想[找挂看])[这那][个位](?:医生|大夫|时间)',
     anyWord(
       '(?:cant|cannot|can not|can no longer|wont|wont be able to) (?:make it|make (?:my|the) appointment|come|go|attend)',

@@ -21,6 +21,16 @@ export const TEMPLATES = {
   notHeard: { zh: '抱歉，我没有听到。', en: 'Sorry, I did not hear you.' },
   tooLong: { zh: '内容有点长，请用一句话告诉我。', en: 'Please tell me in one short sentence.' },
   noAnswer: { zh: '抱歉，我没有找到答案。', en: 'Sorry, I have no answer to that.' },
+  takeYourTime: { zh: '好的，您慢慢考虑。', en: 'Take your time.' },
+  afterThis: { zh: '好的，另一件事稍后为您办理。', en: 'I will come to your other request next.' },
+  aboutAssistant: {
+    zh: '我是医院的智能助手，您也可以随时要求转人工。',
+    en: "I am the hospital's automated assistant. You can ask for an agent at any time.",
+  },
+  whyIdentify: {
+    zh: '为了保护就诊人的隐私，需要先核实身份。',
+    en: "I check the identity first to protect the patient's privacy.",
+  },
   ifUrgent: { zh: '如有急症，请告诉我“紧急”。', en: 'If a patient needs help now, tell me "urgent".' },
   goodbye: { zh: '感谢您的咨询，祝您健康。', en: 'Thank you for contacting us. Take care.' },
 
@@ -52,6 +62,7 @@ export const TEMPLATES = {
     zh: '{department}有这些号，您要哪一个？',
     en: '{department} has these free times. Which one?',
   },
+  severalDoctors: { zh: '这个时间有多位医生可选。', en: 'Several doctors are free at that time.' },
   noSlotsThen: { zh: '您要的时间没有号了。', en: 'Nothing is free at the time you asked for.' },
   noLaterSlot: { zh: '当天没有更晚的号了。', en: 'Nothing later is free on that day.' },
   noEarlierSlot: { zh: '当天没有更早的号了。', en: 'Nothing earlier is free on that day.' },

@@ -3,8 +3,9 @@ import type { IdentityLevel } from '#cluster/contracts/business.js';
 import type { Clinic } from '#cluster/contracts/desk.js';
 import type { HisDepartment } from '#cluster/contracts/patient.js';
 import type { Line } from '#cluster/rules/speech/model/assistant-templates.js';
-import type { Intent, Understanding, When } from '#cluster/rules/assistant/model/understanding.js';
+import type { Intent, TimeRange, Understanding } from '#cluster/rules/assistant/model/understanding.js';
 import type { VisitTime } from '#cluster/rules/appointments/model/visit-time.js';
+import type { Minutes } from '#cluster/rules/assistant/model/time-ranges.js';
 import type { SelfChangeOutcome } from '../../access/model/booking-limits.js';
 
 /** A free slot or an appointment, in the site's time zone. */
@@ -51,13 +52,32 @@ export interface Task {
   /** The doctors whom the patient has turned down. */
   readonly avoidedDoctors?: readonly string[] | undefined;
   /** The wanted time. Empty for the earliest. */
-  readonly when?: When | undefined;
+  readonly when?: TimeRange | undefined;
+  /** The other times that would do. They are apart from `when` because release 1.2 reads that. */
+  readonly orWhen?: readonly TimeRange[] | undefined;
+  readonly avoidedTimes?: readonly TimeRange[] | undefined;
+  /** The next search takes its earliest or latest slot without asking. */
+  readonly extreme?: Understanding['extreme'] | undefined;
+  /** What a move is to keep of the appointment, once that is known. */
+  readonly keeps?: Understanding['keeps'] | undefined;
   /** The wanted day, counted from that of the appointment to move. */
   readonly shiftDays?: number | undefined;
+  readonly shiftMinutes?: number | undefined;
   /** The time of the appointment to move or cancel. */
-  readonly oldWhen?: When | undefined;
+  readonly oldWhen?: TimeRange | undefined;
   readonly appointment?: Visit | undefined;
   readonly slot?: Visit | undefined;
+  /** The appointment that was read back and was not the one meant. */
+  readonly wrongAppointment?: Visit | undefined;
+  /** The slot that was chosen before the last correction. */
+  readonly previous?: Visit | undefined;
+  /** A move is to go to another doctor than that of the appointment, once that is known. */
+  readonly changesDoctor?: true;
+  /** The slots from which `slot` was chosen. */
+  readonly offered?: readonly Visit[] | undefined;
+  /** For a request that waits: whom it is for, and whether its words may name another patient. */
+  readonly subject?: Understanding['patient'] | undefined;
+  readonly mayBeForOther?: true | undefined;
   /** The slots that were on offer when the patient asked for another time. */
   readonly declined?: readonly Visit[] | undefined;
   /** Set during a search for later or earlier slots. */
@@ -117,6 +137,8 @@ export interface Question {
   /** The index of the first option that is on offer. */
   readonly offset: number;
   readonly proposal?: Proposal;
+  /** How often it was asked again after a reply that was understood but did not answer it. */
+  readonly repeats?: number;
 }
 
 export interface Change extends Pick<Proposal, 'slot' | 'appointment'> {
@@ -132,6 +154,12 @@ export interface DialogueState {
   readonly task?: Task | undefined;
   /** The second of two requests. */
   readonly later?: Task | undefined;
+  /** The request that another has interrupted. */
+  readonly paused?: Task | undefined;
+  /** Within a turn: the reply whose side question is being looked up. */
+  readonly interrupted?: Utterance | undefined;
+  /** The appointments that the last request has told. */
+  readonly listed?: readonly Visit[] | undefined;
   readonly isForOther: boolean;
   /** The contact's last identity check, if it has one, was for a different person. */
   readonly needsNewCheck: boolean;
@@ -141,6 +169,8 @@ export interface DialogueState {
   readonly hasFoundPatient?: boolean;
   /** Since the patient was last confirmed, words have been said that may name another. */
   readonly isPatientInDoubt?: boolean;
+  /** The doubt comes only from unknown words that stood where no patient would be named. */
+  readonly isDoubtSlight?: boolean;
   /** The inputs in a row that have led nowhere. */
   readonly failures: number;
   readonly inputs: number;
@@ -163,17 +193,29 @@ export interface World {
   readonly isKeysOnly: boolean;
 }
 
-export interface Utterance {
-  readonly kind: 'utterance';
+export interface Reading {
   readonly text: string;
   /** It may come from a language model. */
   readonly understanding: Understanding;
   /** The hospital's places for `understanding.guidance`, best first. */
   readonly places: readonly Place[];
+}
+
+export interface Utterance extends Reading {
+  readonly kind: 'utterance';
+  /** Of two requests, each is also read by itself. */
+  readonly first?: Reading;
+  readonly also?: Reading;
   /** The built-in reader has found a yes and nothing else. No other words confirm a write. */
   readonly isClearYes: boolean;
   /** It began before the patient had the whole question. */
   readonly isEarly: boolean;
+}
+
+export interface Turn {
+  readonly state: DialogueState;
+  readonly heard: Utterance;
+  readonly world: World;
 }
 
 export type Input =
@@ -184,10 +226,8 @@ export type Input =
 export interface SlotQuery {
   readonly clinics: readonly string[];
   readonly doctor: string | undefined;
-  /** Both days are included. */
-  readonly days: readonly [string, string];
-  /** Minutes since midnight. The end is excluded. */
-  readonly minutes: readonly [number, number];
+  /** The times that would do, in the order of the days. */
+  readonly windows: readonly { readonly day: string; readonly minutes: Minutes }[];
 }
 
 export type Effect =

@@ -1,7 +1,7 @@
 /** What an agent who takes over needs to know of a dialogue. Pure. */
 import type { KnownFacts, KnownVisit } from '../schemas.js';
 import type { DialogueState, Visit } from './dialogue-types.js';
-import { findCurrentTask } from './hear.js';
+import { findCurrentTask } from './requests.js';
 import { isAboutRecords } from './questions.js';
 
 function knownVisitOf({ date, time, clinic, doctor }: Visit): KnownVisit {
@@ -22,6 +22,7 @@ function visitsOf({
 export function findKnownFacts(state: DialogueState): KnownFacts | undefined {
   const task = findCurrentTask(state);
   const { places = [], doctors = [], when } = task ?? {};
+  const { weekdays: _weekdays, minutes: _minutes, ...plainWhen } = when ?? {};
   // An open question about records counts, because triage may take the contact at words that the dialogue never sees.
   const isPatientUnconfirmed =
     state.needsNewCheck ||
@@ -30,7 +31,7 @@ export function findKnownFacts(state: DialogueState): KnownFacts | undefined {
   if (task === undefined && state.changes.length === 0 && !isPatientUnconfirmed) return undefined;
   return {
     ...(task && { intent: state.task?.intent ?? 'guide', ...visitsOf(task) }),
-    ...(when && { when }),
+    ...(when && { when: plainWhen }),
     isForOther: state.isForOther,
     ...(isPatientUnconfirmed && { isPatientUnconfirmed }),
     departments: places.map(({ name }) => name),

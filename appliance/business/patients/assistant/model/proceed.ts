@@ -2,21 +2,25 @@
 import { addDays } from '#cluster/base/calendar.js';
 import type { IdentityLevel } from '#cluster/contracts/business.js';
 import type { HisDepartment } from '#cluster/contracts/patient.js';
+import { hoursOf } from '#cluster/rules/assistant/model/time-ranges.js';
 import type { DialogueState, Effect, Option, Place, Task, Transition, World } from './dialogue-types.js';
-import { briefValue, line, textValue } from './lines.js';
+import { briefValue, isBookingThere, line, textValue } from './lines.js';
 import {
   ask,
   askRequest,
   askSamePatient,
   fail,
   handOver,
+  isChange,
   isPersonal,
   listOfferedSlots,
+  mustAskPatient,
   namePatient,
   say,
   startOption,
+  withSubject,
 } from './questions.js';
-import { isBookable, planSearch, planSearchBeyond, SEARCH_DAYS } from './slot-choice.js';
+import { isBookable, isOpen, listWanted, oneDay, planSearch, SEARCH_DAYS, wanting } from './slot-choice.js';
 import { tellFee, warnOfClash } from './visit-lines.js';
 
 /** No patient needs more in one contact. */
@@ -69,19 +73,31 @@ function askDepartment(state: DialogueState, { clinics, isKeysOnly }: World): Tr
   );
 }
 
-function dayOptionsOf({ today }: World): readonly Option[] {
+function dayOptionsOf(task: Task | undefined, { today }: World): readonly Option[] {
   const days = Array.from({ length: SEARCH_DAYS }, (_, index) => addDays(today, index + 1));
-  return [{}, ...days.map((day) => ({ from: day, to: day }))].map((when) => fillOption({ when }));
+  const open = days.map(oneDay).filter((day) => isOpen(day, task?.avoidedTimes ?? [], today));
+  return [{}, ...open].map((day) => fillOption({ when: { ...day, ...hoursOf(task?.when ?? {}) } }));
 }
 
 function askDay(state: DialogueState, place: Place, world: World): Transition {
-  return ask(state, 'day', [line('askDay', { department: textValue(place.name) })], dayOptionsOf(world));
+  return ask(
+    state,
+    'day',
+    [line('askDay', { department: textValue(place.name) })],
+    dayOptionsOf(state.task, world),
+  );
 }
 
 /** Drops the chosen slot but keeps the wanted time, so that "the afternoon" still means that day. */
 export function askWhatToChange(state: DialogueState, world: World): Transition {
-  const task = state.task && { ...state.task, slot: undefined, declined: listOfferedSlots(state, world) };
-  return ask({ ...state, task }, 'day', [line('askOtherTime')], dayOptionsOf(world));
+  const task = state.task && {
+    ...state.task,
+    ...wanting(listWanted(state.task).map(({ time: _time, ...range }) => range)),
+    previous: state.task.slot ?? state.task.previous,
+    slot: undefined,
+    declined: listOfferedSlots(state, world),
+  };
+  return ask({ ...state, task }, 'day', [line('askOtherTime')], dayOptionsOf(task, world));
 }
 
 function readBack(state: DialogueState, task: Task): Transition {
@@ -123,14 +139,9 @@ function narrowByDoctor(task: Task, { clinics }: World): Task {
 }
 
 export function searchSlots(state: DialogueState, world: World, isWidened: boolean): Transition {
-  const { places, doctors, beyond, when = {} } = state.task ?? {};
-  const query = {
-    clinics: places?.[0]?.clinics ?? [],
-    doctor: doctors?.[0],
-    ...(beyond === undefined
-      ? planSearch(when, world.today, isWidened)
-      : planSearchBeyond(beyond, world.today, isWidened)),
-  };
+  const { task = { intent: 'book' } } = state;
+  const windows = planSearch(task, world.today, isWidened);
+  const query = { clinics: task.places?.[0]?.clinics ?? [], doctor: task.doctors?.[0], windows };
   return askHis(state, { kind: 'findSlots', query, isWidened });
 }
 
@@ -148,8 +159,8 @@ function book(before: DialogueState, wanted: Task, world: World): Transition {
   if (place === undefined) return askDepartment(state, world);
   if (places.length > 1) return askWhichPlace(state, places);
   if (place.clinics.length === 0) return handOver(state, 'unavailable');
-  if (when === undefined) return askDay(state, place, world);
-  if (isBookable(when, world.today)) return searchSlots(state, world, false);
+  if ((when ?? task.extreme) === undefined) return askDay(state, place, world);
+  if (isBookable(when ?? {}, world.today)) return searchSlots(state, world, false);
   return fail({ ...state, task: { ...task, when: undefined } }, 'dayOutOfRange', (one) =>
     askDay(one, place, world),
   );
@@ -177,7 +188,7 @@ export function proceed(state: DialogueState, world: World): Transition {
   const { intent, places = [], patient } = task;
   if (isPersonal(intent) && !world.services.includes(intent)) return handOver(state, 'unavailable');
   if (isPersonal(intent) && state.changes.length >= CHANGES_MAX) return handOver(state);
-  if (patient !== undefined && state.isPatientInDoubt === true) return askSamePatient(state, task);
+  if (patient !== undefined && mustAskPatient(state)) return askSamePatient(state, task);
   switch (intent) {
     case 'agent':
     case 'complaint':
@@ -204,4 +215,36 @@ export function proceed(state: DialogueState, world: World): Transition {
       if (task.appointment === undefined) return askHis(state, { kind: 'listAppointments' });
       return intent === 'move' ? book(state, task, world) : readBack(state, task);
   }
+}
+
+/** Starts a request that was offered or has waited. */
+export function start(
+  state: DialogueState,
+  { subject, mayBeForOther, ...task }: Task,
+  world: World,
+): Transition {
+  // The labels of these two say "my".
+  const isOwn = task.text === undefined && (task.intent === 'appointments' || task.intent === 'report');
+  const doubt = mayBeForOther && { isPatientInDoubt: true, isDoubtSlight: false };
+  const started = { ...state, ...doubt, task: { ...task, patient: undefined }, failures: 0, isServed: false };
+  return proceed(withSubject(started, subject ?? (isOwn ? 'self' : undefined), true), world);
+}
+
+/** Ends a request that has been served, and returns to one that it has interrupted or that has waited for it. */
+export function finish(before: DialogueState, world: World): Transition {
+  const { paused, later, question } = before;
+  const state = { ...before, isServed: true, failures: 0 };
+  if (paused === undefined && later !== undefined && isPersonal(later.intent))
+    return start({ ...state, later: undefined }, later, world);
+  // A change may have made the interrupted request needless, so the patient is asked.
+  const hasChanged = question.proposal !== undefined && isChange(before.task?.intent);
+  if (paused !== undefined && !hasChanged) return start({ ...state, paused: undefined }, paused, world);
+  if (paused === undefined || !isBookingThere(paused)) return askRequest(state, world, 'anythingElse');
+  const offer = line('askBookThere', { department: textValue(paused.places?.[0]?.name) });
+  return ask(
+    { ...state, task: undefined, paused: undefined },
+    'offer',
+    [offer],
+    [startOption(paused), { kind: 'decline' }],
+  );
 }

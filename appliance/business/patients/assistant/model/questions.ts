@@ -1,5 +1,6 @@
 /** The moves that every part of the dialogue makes: say, ask, ask again and hand over. Pure. */
 import type { Line, Template } from '#cluster/rules/speech/model/assistant-templates.js';
+import type { Intent, Understanding } from '#cluster/rules/assistant/model/understanding.js';
 import type {
   DialogueState,
   Option,
@@ -14,11 +15,56 @@ import { isBookingThere, line, nameValue } from './lines.js';
 
 /** The second failure in a row leads to an agent. */
 const FAILURES_MAX = 2;
+/** Further replies that leave a question open count as failures. */
+const REPEATS_MAX = 4;
 const MENU = ['book', 'appointments', 'report', 'move', 'cancel', 'guide'] as const;
 const PERSONAL: readonly Task['intent'][] = ['book', 'move', 'cancel', 'appointments', 'report'];
 
 export function isPersonal(intent: Task['intent']): boolean {
   return PERSONAL.includes(intent);
+}
+
+export function isChange(intent: Intent | undefined): intent is 'book' | 'move' | 'cancel' {
+  return intent === 'book' || intent === 'move' || intent === 'cancel';
+}
+
+/** Only a new booking may rely on its read-back naming the patient (ADR 121). */
+export function mustAskPatient({ task, isPatientInDoubt, isDoubtSlight }: DialogueState): boolean {
+  const isNamedNext = task?.intent === 'book' && task.patient?.name !== undefined && isDoubtSlight === true;
+  return isPatientInDoubt === true && !isNamedNext;
+}
+
+/** The new time of a move was chosen for the clinic of the first patient's appointment. */
+function withoutPatient(task: Task): Task {
+  return {
+    ...task,
+    patient: undefined,
+    appointment: undefined,
+    slot: task.intent === 'move' ? undefined : task.slot,
+  };
+}
+
+/** A family member needs a check of their own, and so does the caller after one. Two requests may mean two relatives. */
+export function withSubject(
+  state: DialogueState,
+  patient: Understanding['patient'],
+  isNewTask: boolean,
+): DialogueState {
+  const isForOther = patient === undefined ? state.isForOther : patient === 'other';
+  if (isForOther === state.isForOther && !(patient === 'other' && isNewTask)) return state;
+  const { task, later, paused } = state;
+  return {
+    ...state,
+    task: task && withoutPatient(task),
+    later: later && { ...withoutPatient(later), mayBeForOther: true },
+    paused: paused && {
+      ...withoutPatient(paused),
+      subject: paused.subject ?? (state.isForOther ? 'other' : 'self'),
+    },
+    listed: undefined,
+    isForOther,
+    needsNewCheck: isForOther || state.wasCheckForOther === true,
+  };
 }
 
 /** Returns whether the open question shows an appointment or a change of the patient who was identified. */
@@ -60,8 +106,8 @@ export function ask(
 
 /** Every question is put through here, so that none returns to a patient's records while the patient is in doubt. */
 export function askAgain(state: DialogueState): Transition {
-  const { task, question, isPatientInDoubt } = state;
-  if (isPatientInDoubt === true && task?.patient !== undefined && isAboutRecords(state))
+  const { task, question } = state;
+  if (mustAskPatient(state) && task?.patient !== undefined && isAboutRecords(state))
     return askSamePatient(state, task);
   return { state: say(state, ...question.lines) };
 }
@@ -94,6 +140,17 @@ export function fail(
   return failed.failures < FAILURES_MAX ? retry(failed) : handOver(failed);
 }
 
+/** Asks again after a reply that was understood. The question keeps its number, so its buttons stay valid. */
+export function repeat(state: DialogueState): Transition {
+  const repeats = (state.question.repeats ?? 0) + 1;
+  const counted = { ...state, question: { ...state.question, repeats } };
+  return repeats > REPEATS_MAX ? fail(counted, undefined) : askAgain(counted);
+}
+
+export function sayGoodbye(state: DialogueState): Transition {
+  return ask({ ...state, task: undefined, failures: 0 }, 'end', [line('goodbye')]);
+}
+
 export function startOption(task: Task): Option {
   return { kind: 'start', task };
 }
@@ -109,33 +166,38 @@ export function askRequest(
   state: DialogueState,
   world: World,
   step: 'request' | 'anythingElse',
-  first: Task | undefined = state.later,
+  first: Task | undefined = state.paused ?? state.later,
 ): Transition {
   const others = menuOf(world).filter(({ intent }) => intent !== first?.intent || isBookingThere(first));
   const options = [...(first === undefined ? [] : [first]), ...others].map(startOption);
   if (options.length === 0 && world.isKeysOnly) return handOver(state);
   const lines = [line(step === 'request' ? 'askRequest' : 'askAnythingElse')];
-  return ask({ ...state, task: undefined, later: undefined }, step, lines, options);
-}
-
-/** Ends a request that has been served. */
-export function finish(state: DialogueState, world: World): Transition {
-  return askRequest({ ...state, isServed: true, failures: 0 }, world, 'anythingElse');
+  return ask(
+    { ...state, task: undefined, paused: undefined, later: first === state.paused ? state.later : undefined },
+    step,
+    lines,
+    options,
+  );
 }
 
 /** Gives up the request. Its department stays on offer, so that "then the day after" continues it. */
 export function abandon(state: DialogueState, world: World): Transition {
   const { task } = state;
-  const isChange = task?.intent === 'book' || task?.intent === 'move' || task?.intent === 'cancel';
   const again = task && isBookingThere(task) ? { intent: task.intent, places: task.places } : undefined;
   // The patient who was verified last remains so, and the next request asks whether it is for that patient.
   const kept = state.needsNewCheck
-    ? { ...state, isForOther: state.wasCheckForOther === true, needsNewCheck: false, isPatientInDoubt: true }
+    ? {
+        ...state,
+        isForOther: state.wasCheckForOther === true,
+        needsNewCheck: false,
+        isPatientInDoubt: true,
+        isDoubtSlight: false,
+      }
     : state;
   return askRequest(
-    isChange ? say(kept, 'nothingChanged') : kept,
+    isChange(task?.intent) ? say(kept, 'nothingChanged') : kept,
     world,
     'anythingElse',
-    state.later ?? again,
+    state.paused ?? state.later ?? again,
   );
 }

@@ -1,7 +1,7 @@
 /** Says what a turn means for the Insights page. Pure. */
 import type { Turn } from '../../insights/model/insights.js';
 import type { DialogueState, Step } from './dialogue-types.js';
-import { findCurrentTask } from './hear.js';
+import { findCurrentTask } from './requests.js';
 
 const STEPS: Readonly<Record<Step, Turn['step']>> = {
   request: 'request',

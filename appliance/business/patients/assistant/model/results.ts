@@ -1,26 +1,26 @@
 /** Continues the dialogue with the result of an effect. Pure. */
+import { hoursOf } from '#cluster/rules/assistant/model/time-ranges.js';
 import type { Beyond, DialogueState, Result, Task, Transition, Visit, World } from './dialogue-types.js';
 import { line, textValue, visitValue } from './lines.js';
-import { askIdentity, fillOption, identify, placeOf, proceed, searchSlots } from './proceed.js';
-import {
-  ask,
-  askAgain,
-  askRequest,
-  fail,
-  finish,
-  handOver,
-  namePatient,
-  pageSizeOf,
-  say,
-} from './questions.js';
+import { askIdentity, fillOption, finish, identify, proceed, searchSlots } from './proceed.js';
+import { ask, askAgain, askRequest, fail, handOver, namePatient, pageSizeOf, say } from './questions.js';
 import { reportLines } from './report-lines.js';
-import { isAt, rankSlots, shiftWhen } from './slot-choice.js';
+import { byTime, isAt, listWanted, oneDay, planSearch, rankSlots, wanting } from './slot-choice.js';
 import { tellFee, tellQueueNumber, warnOfClash } from './visit-lines.js';
+import { inAnyWeek, isIn, takeAppointment } from './wishes.js';
 
 type ResultOf<Kind extends Result['kind']> = Extract<Result, { readonly kind: Kind }>;
 
 function isSameSlot(a: Omit<Visit, 'ref'>, b: Visit): boolean {
   return a.date === b.date && a.time === b.time && a.doctor === b.doctor && a.clinic?.code === b.clinic?.code;
+}
+
+/** Returns those that pass the first test that any passes, or else all. */
+function preferring(
+  visits: readonly Visit[],
+  ...tests: readonly ((visit: Visit) => boolean)[]
+): readonly Visit[] {
+  return tests.map((test) => visits.filter(test)).find((some) => some.length > 0) ?? visits;
 }
 
 function askSlot(state: DialogueState, slots: readonly Visit[]): Transition {
@@ -52,15 +52,19 @@ function offerBeyond(
     const kept = { ...state, task: { ...task, beyond: undefined } };
     return fail(kept, none, state.question.step === 'slot' ? askAgain : (one) => proceed(one, world));
   }
+  const { time: _time, ...hours } = hoursOf(task.when ?? {});
+  const ofDay = preferring(
+    slots.filter((slot) => slot.date === day),
+    (slot) => isAt(slot, hours),
+  );
   const moved = {
     ...task,
-    when: { from: day, to: day },
+    ...wanting([{ ...oneDay(day), ...(ofDay.some((slot) => isAt(slot, hours)) && hours) }]),
     slot: undefined,
     declined: undefined,
     beyond: undefined,
   };
   const next = { ...state, task: moved, failures: 0 };
-  const ofDay = slots.filter((slot) => slot.date === day);
   return askSlot(
     isWidened ? say(next, none) : next,
     rankSlots(ofDay, isLater ? {} : { time }, pageSizeOf(world)),
@@ -69,7 +73,14 @@ function offerBeyond(
 
 function offerSlots(state: DialogueState, task: Task, found: ResultOf<'slots'>, world: World): Transition {
   const { when = {}, doctors, beyond, avoidedDoctors = [], refused = [] } = task;
-  const free = found.slots.filter((slot) => !refused.some((one) => isSameSlot(one, slot)));
+  const windows = planSearch(task, world.today, found.isWidened);
+  const free = found.slots.filter(
+    (slot) =>
+      windows.some(({ day, minutes }) => isAt(slot, { ...oneDay(day), minutes })) &&
+      // A session overlaps the times after its own start.
+      (slot.date !== beyond?.date || slot.time !== beyond.time) &&
+      !refused.some((one) => isSameSlot(one, slot)),
+  );
   const slots = free.filter(({ doctor = '' }) => !avoidedDoctors.includes(doctor));
   if (beyond !== undefined) return offerBeyond(state, { ...task, beyond }, { ...found, slots }, world);
   if (slots.length === 0) {
@@ -78,28 +89,50 @@ function offerSlots(state: DialogueState, task: Task, found: ResultOf<'slots'>, 
       return fail({ ...state, task: { ...task, avoidedDoctors: undefined } }, 'noOtherDoctor', (one) =>
         proceed(one, world),
       );
-    const wasOpenToAll = doctors === undefined && (when.from ?? world.today) <= world.today;
+    const wasOpenToAll =
+      (doctors ?? task.avoidedTimes) === undefined && (when.from ?? world.today) <= world.today;
     if (wasOpenToAll) return handOver(state, 'noSlots');
-    const relaxed = { ...task, when: undefined, doctors: undefined };
+    const relaxed = { ...task, when: undefined, doctors: undefined, extreme: undefined };
     return fail({ ...state, task: relaxed }, 'noSlots', (one) => proceed(one, world));
   }
-  const exact = slots.filter(({ time }) => time === (when.time ?? time));
-  // After a refusal, the patient should not find another slot chosen already.
-  if (exact.length === 1 && !found.isWidened && refused.length === 0)
-    return proceed({ ...state, task: { ...task, slot: exact[0] } }, world);
-  const ranked = rankSlots(slots, found.isWidened ? {} : when, pageSizeOf(world));
-  return askSlot(found.isWidened ? say(state, 'noSlotsThen') : state, ranked);
+  return offerFitting(state, task, { ...found, slots }, world);
 }
 
-/** A move stays in its clinic, and "to the afternoon" on its day. */
-function takeAppointment({ when, shiftDays }: Task, appointment: Visit): Omit<Task, 'intent'> {
-  const { clinic, date } = appointment;
-  const isSameDay = when?.from === undefined && (when?.period ?? when?.time) !== undefined;
-  return {
-    appointment,
-    ...(clinic && { places: [placeOf(clinic)] }),
-    when: shiftWhen({ when, shiftDays: shiftDays ?? (isSameDay ? 0 : undefined) }, date),
-  };
+/** Asks only about what still differs between the slots that fit best. */
+function offerFitting(
+  before: DialogueState,
+  { extreme, ...task }: Task,
+  { slots, isWidened }: ResultOf<'slots'>,
+  world: World,
+): Transition {
+  const state = { ...before, task };
+  const wanted = listWanted(task);
+  const hasExact = wanted.length === 0 || slots.some((slot) => wanted.some((one) => isAt(slot, one, 0)));
+  if (isWidened || !hasExact) {
+    const near = preferring(slots, (slot) => wanted.some((one) => isAt(slot, hoursOf(one))));
+    return askSlot(
+      say(state, 'noSlotsThen'),
+      rankSlots(near, isWidened ? {} : (task.when ?? {}), pageSizeOf(world)),
+    );
+  }
+  const fitting = preferring(slots, ...wanted.map((one) => (slot: Visit) => isAt(slot, one, 0))).toSorted(
+    byTime,
+  );
+  const [first] = fitting;
+  // After a refusal, the patient should not find another slot chosen already.
+  if ((fitting.length === 1 || extreme !== undefined) && task.refused === undefined) {
+    const slot = extreme === 'last' ? fitting.findLast(({ date }) => date === first?.date) : first;
+    return proceed({ ...state, task: { ...task, slot } }, world);
+  }
+  const isOneTime = fitting.every(({ date, time }) => date === first?.date && time === first.time);
+  if (isOneTime && task.when?.time !== undefined && new Set(fitting.map(({ doctor }) => doctor)).size > 1)
+    return ask(
+      say(state, 'severalDoctors'),
+      'slot',
+      [line('askDoctor')],
+      fitting.map((slot) => fillOption({ slot })),
+    );
+  return askSlot(state, rankSlots(fitting, task.when ?? {}, pageSizeOf(world)));
 }
 
 function chooseAppointment(
@@ -108,20 +141,37 @@ function chooseAppointment(
   all: readonly Visit[],
   world: World,
 ): Transition {
-  const { intent, oldWhen = {}, places, doctors } = task;
-  const isInPlace = ({ clinic }: Visit): boolean =>
-    places === undefined ||
-    clinic === undefined ||
-    places.some(({ clinics }) => clinics.includes(clinic.code));
+  const { intent, oldWhen = {}, places, doctors, wrongAppointment } = task;
   const isWithDoctor = ({ doctor = '' }: Visit): boolean => doctors?.includes(doctor) ?? true;
-  const inPlace = all.filter((one) => isAt(one, oldWhen) && isInPlace(one));
+  const possible = all.filter(
+    (one) =>
+      one.ref !== wrongAppointment?.ref &&
+      isAt(one, inAnyWeek(oldWhen)) &&
+      (places === undefined || isIn(one, places)),
+  );
+  const inPlace = preferring(
+    possible,
+    (one) => isAt(one, oldWhen, 0),
+    (one) => isAt(one, oldWhen),
+  );
   // In a move, the doctor may be the one to whom the patient wants to change.
   const fitting = intent === 'move' && !inPlace.some(isWithDoctor) ? inPlace : inPlace.filter(isWithDoctor);
   const [only] = fitting;
   if (only !== undefined && fitting.length === 1)
-    return proceed({ ...state, task: { ...task, ...takeAppointment(task, only) } }, world);
-  const options = (only === undefined ? all : fitting).map((one) => fillOption(takeAppointment(task, one)));
-  const open = { ...state, task: { ...task, oldWhen: undefined, places: undefined } };
+    return proceed(
+      {
+        ...state,
+        task: { ...task, ...takeAppointment(task, only, world.today), wrongAppointment: undefined },
+      },
+      world,
+    );
+  const options = (only === undefined ? all : fitting).map((one) =>
+    fillOption(takeAppointment(task, one, world.today)),
+  );
+  const open = {
+    ...state,
+    task: { ...task, oldWhen: undefined, places: undefined, wrongAppointment: undefined },
+  };
   const question = line(intent === 'move' ? 'askWhichToMove' : 'askWhichToCancel');
   return ask(
     only === undefined ? say(open, 'noSuchAppointment') : open,
@@ -152,7 +202,8 @@ function tell(
     ...(items.length === 0 ? [line(none)] : [...heading, ...items]),
     ...(found.isStale ? [line('mayBeOutdated')] : []),
   ];
-  return finish(say(state, ...lines), world);
+  const listed = found.kind === 'appointments' ? found.appointments : undefined;
+  return finish(say({ ...state, listed }, ...lines), world);
 }
 
 function tellOutcome(
@@ -165,6 +216,7 @@ function tellOutcome(
   const visit = booked ?? slot ?? appointment;
   const changed = {
     ...state,
+    listed: undefined,
     changes: [...state.changes, { slot: booked ?? slot, appointment, isConfirmed: outcome === 'done' }],
   };
   if (visit === undefined || outcome === 'unknown') return handOver(changed, 'notConfirmed');
@@ -198,7 +250,12 @@ function quote(state: DialogueState, { title, text }: ResultOf<'article'>, world
     { ...state, failures: 0 },
     line('article', { title: textValue(title), text: textValue(text) }),
   );
-  return said.task === undefined ? finish(said, world) : proceed(said, world);
+  if (said.question.step === 'offer') return askAgain(said);
+  return said.task === undefined
+    ? finish(said, world)
+    : said.question.step === 'article'
+      ? proceed(said, world)
+      : askAgain(said);
 }
 
 function offerTitles(
@@ -213,6 +270,7 @@ function offerTitles(
   if (!isQuestion && before.task !== undefined) return fail(before, 'notUnderstood', repeat);
   const state: DialogueState = { ...before, isServed: false, unanswered: isQuestion ? intent : 'request' };
   if (intent === 'medication') return handOver({ ...state, task: { intent } }, 'toPharmacy');
+  if (isQuestion && before.question.step === 'offer') return fail(state, 'noAnswer', repeat);
   if (titles.length > 0) {
     const options = titles.map(({ id, title }) => ({ kind: 'article', id, title }) as const);
     return fail(state, undefined, (one) => ask(withAdvice(one), 'article', [line('askArticle')], options));

@@ -142,9 +142,9 @@ class Play {
           ? { kind: 'needsIdentity' }
           : { kind: 'patient', patient: { ref: this.verified, name: this.verified } };
       case 'findSlots': {
-        const { clinics, days } = effect.query;
+        const { clinics, windows } = effect.query;
         const slots = VISITS.filter(
-          ({ clinic, date }) => clinics.includes(clinic!.code) && date >= days[0] && date <= days[1],
+          ({ clinic, date }) => clinics.includes(clinic!.code) && windows.some(({ day }) => day === date),
         );
         return this.#chance(0.05) ? { kind: 'busy' } : { kind: 'slots', slots, isWidened: effect.isWidened };
       }

@@ -1,0 +1,184 @@
+/**
+ * Passes a reply to the open question, and handles the repairs of ordinary talk once for all questions: corrections, side
+ * questions, further requests, hesitation, withdrawal and starting again (docs/developer/dialogue.md). Pure.
+ */
+import { TEMPLATES, type Line } from '#cluster/rules/speech/model/assistant-templates.js';
+import type { Aside } from '#cluster/rules/assistant/model/understanding.js';
+import { ANSWERS } from './answers.js';
+import type { DialogueState, Result, Transition, Turn, Utterance, World } from './dialogue-types.js';
+import { briefValue, line, nameValue, textValue, visitValue } from './lines.js';
+import { findOption, take, turnPage } from './options.js';
+import { proceed } from './proceed.js';
+import {
+  abandon,
+  askRequest,
+  fail,
+  handOver,
+  isChange,
+  listOfferedSlots,
+  repeat,
+  say,
+  sayGoodbye,
+} from './questions.js';
+import { askWhichFirst, begin, findCorrection, findOtherRequest, planTask } from './requests.js';
+import { tellFee } from './visit-lines.js';
+import { hasValues, wishOf, withoutOffer } from './wishes.js';
+
+const LISTED_DOCTORS_MAX = 6;
+
+/** 算了，周五吧 only gives up a value. */
+function findWithdrawal({ state, heard, world }: Turn): Transition | undefined {
+  const { understanding } = heard;
+  const { repair, doctors, rejectedDoctors, direction, position, objectsTo, intent, isGuess } = understanding;
+  if (repair !== 'withdraw' || state.task === undefined) return undefined;
+  const { appointment, places = [] } = state.task;
+  const wantsTime =
+    state.task.intent !== 'cancel' &&
+    wishOf(understanding).wanted.some(({ from }) => from === undefined || from !== appointment?.date) &&
+    !/再[说约挂来]/.test(heard.text);
+  const wantsPlace =
+    hasValues(heard) &&
+    heard.places.some(({ clinics }) => !clinics.some((code) => places[0]?.clinics.includes(code)));
+  const goesOn =
+    wantsTime || wantsPlace || (doctors ?? rejectedDoctors ?? direction ?? position) !== undefined;
+  const restates =
+    isGuess === undefined &&
+    (intent === 'move' ? objectsTo !== undefined : intent === 'cancel' && intent === state.task.intent);
+  return goesOn || restates ? undefined : abandon(state, world);
+}
+
+function findStepBack({ state, heard, world }: Turn): Transition | undefined {
+  const { task } = state;
+  const { repair, objectsTo } = heard.understanding;
+  if (task === undefined || hasValues(heard)) return undefined;
+  if (repair === 'restart')
+    return askRequest(isChange(task.intent) ? say(state, 'nothingChanged') : state, world, 'request', {
+      intent: task.intent,
+    });
+  if (objectsTo !== 'department' && repair !== 'back') return undefined;
+  const open =
+    objectsTo !== 'department' && task.slot !== undefined
+      ? {}
+      : { places: undefined, doctors: undefined, appointment: undefined, oldWhen: undefined };
+  return proceed({ ...state, task: { ...withoutOffer(task), ...open } }, world);
+}
+
+/** Handles the remarks that leave everything as it is. */
+function findRemark({ state, heard, world }: Turn): Transition | undefined {
+  const { repair, control, intent, guidance } = heard.understanding;
+  if (state.task === undefined && (intent !== 'other' || hasValues(heard) || guidance.matches.length > 0))
+    return undefined;
+  if (control === 'more') return turnPage(state, world);
+  if (state.task === undefined && (control === 'goodbye' || repair === 'withdraw')) return sayGoodbye(state);
+  if (repair === 'wait') return repeat(say(state, 'takeYourTime'));
+  return control !== undefined || repair === 'continue' || repair === 'restart' ? repeat(state) : undefined;
+}
+
+/** Handles a reply that has changed nothing. */
+function clarify({ state, heard }: Turn): Transition {
+  const { task, question } = state;
+  const { intent, isGuess, answer, agrees, aside, patient, repair, guidance } = heard.understanding;
+  if ((aside ?? heard.also) !== undefined) return repeat(state);
+  if (answer === 'yes' || agrees !== undefined || repair !== undefined) {
+    if (question.step === 'confirm') return fail(state, 'notUnderstood');
+    return repeat(question.options.length > 1 ? say(state, 'chooseOne') : state);
+  }
+  const isRestated =
+    hasValues(heard) || patient !== undefined || (intent === task?.intent && isGuess === undefined);
+  if (isRestated) return repeat(state);
+  if (guidance.matches.length > 0) return repeat(say(state, 'ifUrgent'));
+  if (answer === 'no') return fail(state, undefined);
+  if (task !== undefined && (intent === 'agent' || intent === 'complaint'))
+    return askWhichFirst(state, [task, { intent: 'agent' }]);
+  return { state, effect: { kind: 'findAnswer', text: heard.text, intent: 'other' } };
+}
+
+function readAnswer(turn: Turn): Transition {
+  const { state, heard } = turn;
+  const read = ANSWERS[state.question.step];
+  // The answers to "which first?" are requests.
+  const chosen = state.question.step === 'whichFirst' ? read?.(turn) : undefined;
+  const handled =
+    chosen ??
+    findOtherRequest(turn) ??
+    findWithdrawal(turn) ??
+    read?.(turn) ??
+    findStepBack(turn) ??
+    findCorrection(turn) ??
+    findRemark(turn);
+  if (handled !== undefined) return handled;
+  return state.task === undefined && heard.understanding.answer !== 'yes' ? begin(turn) : clarify(turn);
+}
+
+/** Returns the answer to a side question about the dialogue or its offer. An empty one means that the question has it. */
+function findOwnAnswer({ state, world }: Turn, { topic }: Aside): readonly Line[] | undefined {
+  const { step } = state.question;
+  const slots = listOfferedSlots(state, world);
+  const clinics = state.task?.places?.[0]?.clinics ?? [];
+  const doctors = world.clinics.flatMap(({ department, doctor }) =>
+    clinics.includes(department.code) ? nameValue(doctor) : [],
+  );
+  const located = slots.filter(({ location }) => location !== undefined);
+  const priced = slots.flatMap((one) =>
+    tellFee(one).flatMap((fee) => [line('item', { item: briefValue(one) }), fee]),
+  );
+  const isShown = step === 'slot' || step === 'confirm' || step === 'appointment';
+  const answers = {
+    assistant: [line('aboutAssistant')],
+    identity: [line('whyIdentify')],
+    details: isShown ? [] : undefined,
+    fee: priced.length > 0 ? (step === 'confirm' ? [] : priced) : undefined,
+    location: located.length > 0 ? located.map((one) => line('item', { item: visitValue(one) })) : undefined,
+    doctors: doctors.length > 0 ? [line('item', { item: doctors.slice(0, LISTED_DOCTORS_MAX) })] : undefined,
+  };
+  return topic && answers[topic];
+}
+
+export function reply(before: DialogueState, heard: Utterance, world: World): Transition {
+  const { intent, alsoIntent, isGuess, isLabel, choice, aside } = heard.understanding;
+  if ((intent === 'agent' && isGuess === undefined) || alsoIntent === 'agent') return handOver(before);
+  if (heard.text.includes(TEMPLATES.choiceMore.zh)) return turnPage(before, world);
+  const further = alsoIntent === undefined ? heard.also : undefined;
+  const state =
+    further === undefined || further.understanding.intent === 'other'
+      ? before
+      : say({ ...before, later: planTask(further.understanding.intent, further, world) }, 'afterThis');
+  const turn = { state, heard, world };
+  const option = isLabel && findOption(turn, choice);
+  if (option !== undefined) return take(state, option, world);
+  if (aside === undefined) return readAnswer(turn);
+  const lines = findOwnAnswer(turn, aside);
+  if (lines !== undefined) return readAnswer({ ...turn, state: say(state, ...lines) });
+  return {
+    state: { ...state, interrupted: heard },
+    effect: { kind: 'findAnswer', text: aside.text, intent: 'question' },
+  };
+}
+
+/** Tells the answer to a side question, or that there is none, and continues with the rest of the reply. */
+export function replyAfterAside(
+  before: DialogueState,
+  heard: Utterance,
+  result: Result,
+  world: World,
+): Transition {
+  const state = { ...before, interrupted: undefined };
+  if (result.kind === 'article') {
+    const article = line('article', { title: textValue(result.title), text: textValue(result.text) });
+    return readAnswer({ state: say({ ...state, failures: 0 }, article), heard, world });
+  }
+  const isMedication = result.kind === 'noArticle' && result.intent === 'medication';
+  // Triage misses some alarms that are worded as a question.
+  const told = isMedication
+    ? say(
+        {
+          ...state,
+          unanswered: 'medication',
+          later: state.later ?? { intent: 'medication', text: heard.text },
+        },
+        'toPharmacy',
+        'ifUrgent',
+      )
+    : say({ ...state, unanswered: 'question' }, 'noAnswer', 'ifUrgent');
+  return readAnswer({ state: told, heard, world });
+}
