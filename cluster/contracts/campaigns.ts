@@ -141,7 +141,7 @@ export const CAMPAIGNS_CONTRACT = {
    */
   controlCampaign: method({
     id,
-    action: oneOf('start', 'pause', 'resume', 'stop'),
+    action: oneOf('start', 'pause', 'resume', 'stop', 'sendWithheld'),
     approvedBy: optional(text(200)),
     changedWallMs,
   }).returns<Done>(),

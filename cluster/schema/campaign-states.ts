@@ -73,6 +73,8 @@ export const RECIPIENT_RESULTS = [
   'noOutcome',
   // Inherited at a DR promotion. An operator may release it.
   'held',
+  // A correction that Wardline itself may have caused. A supervisor may send it.
+  'withheld',
   'noNumber',
   'notMobile',
   'invalidMessage',

@@ -324,6 +324,8 @@ export const HIS_TABLES = defineTables({
       // Each site has read on from the same point, and the merge joins what they have stored.
       merge: { order: 334, since: ALWAYS, version: ['wall_ms'] },
       restore: 'records',
+      // Patients may have been told of a change after the backup was made.
+      beforeRestore: "DELETE FROM his_cursors WHERE feed = 'baseline'",
       encrypted: [],
     },
     his_polled: {

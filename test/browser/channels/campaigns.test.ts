@@ -154,6 +154,33 @@ spec('campaigns in the panel', { deadlineMs: 200_000 }, (it, before) => {
     });
     await inspect('reminder', '+8613911110605');
     await see('Cancelled by the patient: 1');
+
+    const { a } = scene.site;
+    await scene.untilTrue(
+      'the HIS has the answers',
+      async () => (await a.admin.store.read(["SELECT 1 FROM his_outbox WHERE state <> 'done'"])).length === 0,
+    );
+    await a.admin.store.write([
+      ["UPDATE his_cursors SET wall_ms = ? WHERE feed = 'baseline'", scene.nowWallMs + HOUR_MS],
+    ]);
+    await scene.book(601, scene.nowWallMs + 22 * HOUR_MS, 'booked', {
+      name: demoPatient(1).family + demoPatient(1).given,
+    });
+    await scene.catchUp();
+    await see('Change withheld: 1');
+    const { config } = (await a.panel('interfaces')).interfaces[0]!;
+    await a.panel('putInterface', { config: { ...config, isEnabled: false }, by: 'test' });
+    await see('No HIS interface polls or receives');
+    await pages.page.getByRole('heading', { name: /Blocked/ }).waitFor();
+    await pages.page.getByRole('button', { name: 'Send the changes' }).waitFor();
+    assert.equal(await findViolations(pages.page), []);
+    await a.panel('putInterface', { config, by: 'test' });
+    await scene.tick();
+    assert.is(
+      (await post(['dutyManager'], `/api/campaigns/${id}/control`, { action: 'sendWithheld' })).statusCode,
+      200,
+    );
+    await pages.page.getByText('Change withheld: 1').waitFor({ state: 'hidden' });
   });
 
   it('sends a broadcast only after a second person has approved its preview', async () => {

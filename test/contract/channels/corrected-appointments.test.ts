@@ -1,4 +1,5 @@
 /** Reminders and clinic cancellations under corrections, on two business processes and a test store. */
+import { writeDate } from '#appliance/business/channels/campaigns/campaign-messages.js';
 import { dayOf } from '#cluster/base/calendar.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { seededRng, type Rng } from '#cluster/base/rng.js';
@@ -55,16 +56,7 @@ async function open(t: TestContext, hour = 10) {
     scene.deliverHl7(write(index, [type, { ...BOOKED, ...changes }]));
   const read = (index: number): string[] =>
     scene.readSms(numberOf(index)).map((text) => text.replace(/【.*】/, ''));
-  const settle = async (): Promise<void> => {
-    await scene.catchUp();
-    const pending = `SELECT 1 FROM campaign_recipients
-      WHERE news IS NOT NULL OR (channel = 'sms' AND (state = 'queued' OR (state = 'waiting' AND due_wall_ms <= ?)))`;
-    await scene.untilTrue(
-      'all SMS are out',
-      async () => (await store.query([pending, scene.nowWallMs], 'weak', 5000)).length === 0,
-    );
-  };
-  return { scene, write, send, read, settle };
+  return { scene, write, send, read, settle: () => scene.settle() };
 }
 
 /** Returns the random history of an appointment and its patient. */
@@ -215,10 +207,12 @@ spec('reminders and notices under corrections', { deadlineMs: 60_000 }, (it, bef
     await send(1, 'SIU^S13', { days: 6, time: '0900' });
     await settle();
     const moved = FIRST.replace('14:00', '09:00');
-    assert.equal(read(1), [FIRST, CORRECTED + moved]);
+    // The campaign's text has no date.
+    const corrected = `预约时间变更为${writeDate(dayOf(scene.nowWallMs + 6 * DAY_MS, 'Asia/Shanghai'))}09:00，请以本次通知为准：${moved}`;
+    assert.equal(read(1), [FIRST, corrected]);
     scene.skip(5 * DAY_MS);
     await settle();
-    assert.equal(read(1), [FIRST, CORRECTED + moved, moved]);
+    assert.equal(read(1), [FIRST, corrected, moved]);
   });
 
   it('takes the place and the doctor of a listed appointment from the feed', async (t) => {

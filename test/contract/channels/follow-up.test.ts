@@ -1,4 +1,6 @@
 /** Follow-up plans from the HL7 feed to the record in the HIS, on two business processes, a panel and a test store. */
+import { saveFollowUpSettings } from '#appliance/business/channels/follow-up/index.js';
+import { readSmsSettings, saveSmsSettings } from '#appliance/business/channels/sms/index.js';
 import type { OutcomeWeek, PlanView } from '#appliance/business/channels/follow-up/schemas.js';
 import { getMessageText, listMessages } from '#appliance/business/channels/sms/index.js';
 import { dayOf } from '#cluster/base/calendar.js';
@@ -368,6 +370,15 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
     assert.is((await outsider('follow-up/enrolments/search', {})).body, '[]');
   });
 
+  it('try again after a wrong number that no answered call supports', async (t) => {
+    const scene = await open(t, { channels: ['agent'] });
+    await scene.sendAdt('A03', WANG);
+    await (await takeCall(scene)).post('finish', { result: 'wrongNumber' });
+    assert.equal(await query('SELECT problem FROM follow_up_contacts WHERE agent_due_wall_ms IS NOT NULL'), [
+      { problem: 'noAnswer' },
+    ]);
+  });
+
   it('wait for room in the contact limit', async (t) => {
     const scene = await open(t, { channels: ['link'], days: [0, 1, 2] });
     await (
@@ -434,5 +445,31 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
     await scene.sendAdt('A03', LI);
     await supervisor(`follow-up/enrolments/${(await scene.listEnrolments())[0]!.id}/stop`, {});
     assert.equal(await scene.readStatuses(), ['王珅 stopped']);
+  });
+
+  it('do not start while the connections could reach no patient, and say what is missing', async (t) => {
+    const scene = await open(t);
+    const { a } = scene.nodes.site;
+    const manager = await scene.user('dutyManager');
+    const read = async (): Promise<string> => {
+      const [plan] = JSON.parse((await manager('follow-up/plans')).body) as PlanView[];
+      return `${plan?.isEnrolling} ${plan?.obstacle}`;
+    };
+    const start = () => manager('follow-up/plans/heart/enrolling', { isEnrolling: true });
+    const { config } = (await a.panel('interfaces')).interfaces[0]!;
+    await a.panel('putInterface', { config: { ...config, isEnabled: false }, by: 'test' });
+    await scene.approve({ channels: ['link'] });
+    assert.match((await start()).body, 'polls or receives discharges');
+    assert.is(await read(), 'false noEncounters');
+    await a.panel('putInterface', { config, by: 'test' });
+    await start();
+    assert.is(await read(), 'true null');
+    const { settings, version } = await readSmsSettings(a.admin);
+    await saveSmsSettings(a.admin, { settings: { ...settings, isEnabled: false }, version, by: 'test' });
+    assert.is(await read(), 'true noSms');
+    await saveFollowUpSettings(a.admin, { fromHour: 9, toHour: 20 }, 'test');
+    assert.is(await read(), 'true noLinkAddress');
+    await scene.approve({ channels: ['link', 'call'] });
+    assert.is(await read(), 'true null');
   });
 });

@@ -275,4 +275,23 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
       [404, 404, 200],
     );
   });
+
+  it('refuses a provider that release 1.2 lacks during an upgrade, and later hides it from that release', async (t) => {
+    const { scene, panel, url, save, withSecondPerson } = await open(t);
+    const gateway = { kind: 'mas', url, enterpriseName: '医院', account: 'a', secret: 's', signCode: 'c' };
+    panel.operations.findUnfinished = async () => [{ kind: 'upgrade' } as never];
+    for (const kind of ['mas', 'cmpp2', 'cmpp3'])
+      assert.is(await save({ isEnabled: false, gateway: { kind } }), 'PANEL_BAD_REQUEST');
+    assert.match(await save({ perSecond: 7 }), /^\{/);
+    panel.operations.findUnfinished = async () => [];
+    await withSecondPerson(() => save({ gateway }));
+    const current = await readSmsSettings(scene.a.admin);
+    const stored = JSON.parse(
+      (await scene.a.admin.settingsVersions.findActiveAtLeader('sms'))!.json,
+    ) as typeof current;
+    assert.equal(
+      [current, stored].map(({ settings }) => `${settings.gateway.kind} ${settings.isEnabled}`),
+      ['mas true', 'smpp false'],
+    );
+  });
 });

@@ -334,6 +334,26 @@ spec('SMS providers', { deadlineMs: 60_000 }, (it, before) => {
     await untilSent('13911110001', '09:00的门诊已取消');
   });
 
+  it('corrects under the only approved wording, and has the staff tell a cancellation that has none', async (t) => {
+    const { scene, cloud, configure, useCloud, makeToken } = await openCampaigns(t);
+    const startWallMs = scene.nowWallMs + 19 * HOUR_MS;
+    await store.execute([['DELETE FROM tickets']], 5000);
+    await useCloud();
+    await configure({ templates: CLOUD_TEMPLATES.filter(({ id }) => id === 'reminder') });
+    await makeToken();
+    await scene.book(1, startWallMs);
+    const id = await scene.start(REMINDER);
+    await scene.until(id, { delivered: 1 });
+    await scene.book(1, startWallMs + HOUR_MS);
+    await scene.catchUp();
+    await scene.until(id, { delivered: 2 });
+    assert.match(cloud.smsReceived()[1]?.text ?? '', '10:00的门诊');
+    await scene.book(1, startWallMs + HOUR_MS, 'cancelled');
+    await scene.catchUp();
+    await scene.until(id, { delivered: 2, 'failed invalidMessage': 1 });
+    assert.is((await store.query(['SELECT 1 FROM tickets'], 'weak', 5000)).length, 1);
+  });
+
   it('holds a running campaign whose template asks for a reply, with an alarm, until replies can arrive', async (t) => {
     const { scene, cloud, configure, useCloud, makeToken } = await openCampaigns(t);
     const hasAlarm = async () =>
@@ -346,6 +366,7 @@ spec('SMS providers', { deadlineMs: 60_000 }, (it, before) => {
     await scene.untilTrue('there is an alarm', hasAlarm);
     await scene.until(id, { waiting: 1 });
     assert.equal(cloud.smsReceived(), []);
+    assert.is((await scene.read(id)).obstacle, 'noReplies');
     await makeToken();
     await scene.until(id, { delivered: 1 });
     await scene.untilTrue('the alarm has ended', async () => !(await hasAlarm()));
@@ -359,7 +380,7 @@ spec('SMS providers', { deadlineMs: 60_000 }, (it, before) => {
     await scene.book(1, startWallMs);
     await scene.feed({ kind: 'appointment', patientId: 'P1', appointment: { id: 'A1', doctor: '陈甲' } });
     await scene.catchUp();
-    await scene.untilSms('13911110001', /到院。退订回TD$/);
+    await scene.untilSms('13911110001', /到院。退订请致电医院$/);
     const session = {
       day: dayOf(startWallMs, 'Asia/Shanghai'),
       part: 'morning',

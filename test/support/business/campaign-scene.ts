@@ -16,6 +16,7 @@ import { DemoSmsCentre } from '#ops/tooling/lab/sms/demo-sms-centre.js';
 import { DEMO_SMS_LOGIN } from '#ops/tooling/lab/sms/sms-centre-contract.js';
 import type { TestContext } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';
+import type { BusinessNode } from './business-node.js';
 import { HisScene } from './his-scene.js';
 
 export const HOUR_MS = 3_600_000;
@@ -39,6 +40,7 @@ export class CampaignScene {
   readonly site: HisScene;
   readonly dialer: Client<DialerContract>;
   readonly #store: StorePort;
+  readonly #nodes: BusinessNode[];
   #sequence = 0;
 
   static async open(t: TestContext, store: StorePort): Promise<CampaignScene> {
@@ -62,6 +64,7 @@ export class CampaignScene {
   private constructor(site: HisScene, store: StorePort) {
     this.#store = store;
     this.site = site;
+    this.#nodes = [site.a, site.b];
     this.dialer = createClient(async (name, params) => await site.b.business.callMethods[name]?.(params));
   }
 
@@ -69,20 +72,41 @@ export class CampaignScene {
     return Math.floor(this.site.a.clock.wallMs());
   }
 
+  /** Adds a process that has just started. */
+  add(node: BusinessNode): void {
+    node.clock.shiftMs = this.site.a.clock.shiftMs;
+    this.#nodes.push(node);
+  }
+
   async tick(): Promise<void> {
-    await Promise.all([this.site.a.tick(), this.site.b.tick()]);
+    await Promise.all(this.#nodes.map((node) => node.tick()));
   }
 
   /** Lets two minutes pass, and resolves when every campaign has read the changes of the index. */
   async catchUp(): Promise<void> {
+    const features = this.#nodes.flatMap((node) => node.features);
+    const finishRounds = () =>
+      Promise.all(features.filter((one) => one instanceof CampaignsFeature).map((one) => one.settle()));
+    // A round that spans the jump of the clock would take the campaigns out of order.
+    await finishRounds();
     this.skip(120_000);
     await this.tick();
-    const features = [...this.site.a.features, ...this.site.b.features];
-    await Promise.all(features.filter((one) => one instanceof CampaignsFeature).map((one) => one.settle()));
+    await finishRounds();
+  }
+
+  /** Catches up, and resolves when every SMS that is due has gone out. */
+  async settle(): Promise<void> {
+    await this.catchUp();
+    const pending = `SELECT 1 FROM campaign_recipients
+      WHERE news IS NOT NULL OR (channel = 'sms' AND (state = 'queued' OR (state = 'waiting' AND due_wall_ms <= ?)))`;
+    await this.untilTrue(
+      'all SMS are out',
+      async () => (await this.#store.query([pending, this.nowWallMs], 'weak', 5000)).length === 0,
+    );
   }
 
   skip(ms: number): void {
-    for (const { clock } of [this.site.a, this.site.b]) clock.shiftMs += ms;
+    for (const { clock } of this.#nodes) clock.shiftMs += ms;
   }
 
   /** Moves the clocks forward to the next such hour in Shanghai. */

@@ -1,24 +1,15 @@
 /** Keeps reminders in step with the appointments of the HIS, and passes the patients' answers back. */
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import { batchesOf } from '#cluster/base/lists.js';
-import type { Appointment } from '#cluster/contracts/patient.js';
-import type { Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
-import type { PatientSchedule } from '../../patients/access/outreach-index.js';
 import type { CampaignParts } from './campaign-parts.js';
 import { offsetMsOf, validMsOf } from './campaign-rules.js';
 import type { StoredCampaign } from './campaign-store.js';
-import { deriveContent, findCurrent, isCancellationOwed, listRecipientsOf } from './current-recipient.js';
+import { findCurrent } from './current-recipient.js';
 import { outreachOf } from './model/settings.js';
 import { openPatientTicket } from './patient-tickets.js';
-import { planWithdrawal, type Contact, type Recipient } from './recipient-store.js';
-import {
-  decideCancellation,
-  decideReminder,
-  isWanted,
-  type Reminder,
-  type ReminderRound,
-} from './reminder-rules.js';
+import { planReminders } from './plan-reminders.js';
+import { planWithdrawal, type Recipient } from './recipient-store.js';
 
 interface Enrolment {
   readonly toWallMs: number;
@@ -35,10 +26,14 @@ const CHANGE_MARGIN_MS = 30_000;
 const CHECK_INTERVAL_MS = 4000;
 const PATIENTS_AT_ONCE = 100;
 const REFS_AT_ONCE = 1000;
-const AHEAD_OF_PATIENTS = `patient_ref IN ${LISTED} AND +campaign_id = ? AND +expires_wall_ms > ?`;
+/** After a restart, a patient who was told of a move to a later day is found for this long. */
+const MOVED_MS = 14 * DAY_MS;
+const TOLD = `SELECT patient_ref FROM campaign_recipients
+  WHERE +campaign_id = ? AND (+expires_wall_ms > ? OR id GLOB '*.c[0-9]*')`;
 const PENDING_OF_PATIENTS = `+state IN ('waiting', 'queued') AND patient_ref IN ${LISTED}`;
-const VOID_CONFIRMATIONS = `UPDATE campaign_recipients SET result = 'appointmentChanged', revision = revision + 1,
-  changed_wall_ms = ? WHERE id IN ${LISTED} AND result IN ('confirmed', 'confirmedUnwritten')`;
+/** The list finishes again once its corrections are out. */
+const REOPEN_LIST =
+  "UPDATE campaigns SET state = 'running' WHERE id = ? AND state = 'finished' AND kind = 'list'";
 /**
  * A promoted site cannot tell a lost primary site from one that still enrols and sends the same reminders. The primary
  * site does not hold them, because then every WAN outage would stop its reminders.
@@ -47,7 +42,7 @@ const HOLD_UNTIL_MERGED = `UPDATE campaign_recipients SET state = 'unknown', res
   WHERE EXISTS (SELECT 1 FROM site_merges m WHERE m.state = 'pending' AND NOT is_released)
     AND state = 'waiting' AND campaign_id = ?`;
 
-/** Selects the SMS that correct a reminder. `#keyOf` marks them in the ID, because the content is encrypted. */
+/** Selects the SMS that correct a reminder. `keyOf` marks them in the ID, because the content is encrypted. */
 export const IS_CORRECTION_SMS = "id GLOB '*.c[0-9]*.sms'";
 
 export class AppointmentReminders {
@@ -60,56 +55,46 @@ export class AppointmentReminders {
     this.#parts = parts;
   }
 
-  /** Adds the reminders and corrections that become due within a day. Does so at most once a minute. */
+  /** Adds the reminders that become due within a day, and the corrections. Does so at most once a minute. */
   async enrol(campaign: StoredCampaign, isWorking: () => boolean): Promise<void> {
     const { his, sms, store, nowWallMs } = this.#parts;
     const { id, settings } = campaign;
-    const [known, now] = [this.#enrolled.get(id), nowWallMs()];
+    const [known, now, isList] = [this.#enrolled.get(id), nowWallMs(), settings.kind === 'list'];
     const isRecent =
       known !== undefined && Math.abs(now - known.wallMs - CHANGE_MARGIN_MS) < ENROL_INTERVAL_MS;
-    if (isRecent || !(await his.isReady())) return;
-    const isBefore = settings.kind === 'appointment';
+    // Without a feed, a list may be more recent than the index.
+    if (isRecent || !(await his.isReady()) || (isList && !his.hasFeed)) return;
+    const isBefore = settings.kind !== 'followUp';
     const fromWallMs = isBefore ? now : now - offsetMsOf(settings) - validMsOf(settings);
     const toWallMs = now + DAY_MS + (isBefore ? 1 : -1) * offsetMsOf(settings);
     const scope = await his.readScope(outreachOf(settings));
-    const changed = await his.listWithAppointments(
-      { fromWallMs, toWallMs },
-      known?.scopeVersion === scope.version ? known : undefined,
-    );
-    const reminded = isBefore ? await this.#listReminded(id, known?.wallMs ?? now - HOUR_MS) : [];
-    // Only a recent change is announced as a cancellation, so that an upgrade or a restore does not bring up old ones.
-    const recent = new Set([...reminded, ...(known?.undecidedRefs ?? [])]);
-    const refs = [...new Set([...changed, ...recent])];
-    // The index finds appointments by their UTC day, and the next enrolment skips this one's last day.
-    const endWallMs = (Math.floor(toWallMs / DAY_MS) + 1) * DAY_MS;
     const round = {
+      campaignId: id,
       settings,
       scope,
       smsTemplate: sms.getTemplate(settings.templateId),
       nowWallMs: now,
-      endWallMs,
+      fromWallMs,
+      // The index finds appointments by their UTC day, and the next enrolment skips this one's last day.
+      endWallMs: isList ? 0 : (Math.floor(toWallMs / DAY_MS) + 1) * DAY_MS,
     };
+    // The baseline must exist before the first change, even if there is no patient yet.
+    if (known === undefined) await his.readBaseline();
+    const due = isList
+      ? []
+      : await his.listWithAppointments(
+          { fromWallMs, toWallMs },
+          known?.scopeVersion === scope.version ? known : undefined,
+        );
+    const told = isBefore ? await this.#listTold(campaign, known?.wallMs) : [];
+    const refs = [...new Set([...due, ...told, ...(known?.undecidedRefs ?? [])])];
     const undecidedRefs: string[] = [];
     for (const batch of batchesOf(refs, PATIENTS_AT_ONCE)) {
       if (!isWorking()) return;
-      const schedules: PatientSchedule[] = [];
-      const watched: PatientSchedule[] = [];
-      for (const ref of batch) {
-        const schedule = await his.findSchedule(ref);
-        if (schedule === undefined) continue;
-        if (isBefore && recent.has(ref)) watched.push(schedule);
-        const appointments = schedule.appointments.filter(
-          (one) => one.startWallMs > fromWallMs && isWanted(one, settings),
-        );
-        schedules.push({ ...schedule, appointments });
-      }
-      const earlier = await listRecipientsOf(this.#parts, [id], ...schedules);
-      undecidedRefs.push(
-        ...earlier.flatMap(({ state, patientRef }) => (state === 'queued' ? (patientRef ?? []) : [])),
-      );
-      const additions = [...(await this.#planMissing(id, round, schedules, earlier))];
-      for (const schedule of watched) additions.push(...(await this.#planCancellations(id, schedule)));
-      if (additions.length > 0) await store.write([...additions, [HOLD_UNTIL_MERGED, id]]);
+      const planned = await planReminders(this.#parts, round, batch);
+      undecidedRefs.push(...planned.undecidedRefs);
+      if (planned.statements.length > 0)
+        await store.write([[REOPEN_LIST, id], ...planned.statements, [HOLD_UNTIL_MERGED, id]]);
     }
     // Nothing was added if the campaign has been paused meanwhile.
     const { changedWallMs } = await this.#parts.campaigns.get(id);
@@ -147,88 +132,34 @@ export class AppointmentReminders {
     this.#checkedWallMs = now;
   }
 
-  /** Returns the patients with a reminder whose appointments have changed, perhaps to a day outside the period. */
-  async #listReminded(campaignId: string, sinceWallMs: number): Promise<readonly string[]> {
-    const { his, recipients, nowWallMs } = this.#parts;
-    const reminded: Recipient[] = [];
-    for (const refs of batchesOf(await his.listWithChangedAppointments(sinceWallMs), REFS_AT_ONCE))
-      reminded.push(
-        ...(await recipients.list(AHEAD_OF_PATIENTS, JSON.stringify(refs), campaignId, nowWallMs())),
+  /**
+   * Returns the patients who have been told of an appointment that may have changed, perhaps to a day outside the period.
+   * @param sinceWallMs Undefined after a restart. All are then compared, however long no process has run.
+   */
+  async #listTold(
+    { id, settings }: StoredCampaign,
+    sinceWallMs: number | undefined,
+  ): Promise<readonly string[]> {
+    const { his, store, nowWallMs } = this.#parts;
+    // A session lasts beyond the expiry of its reminder.
+    const afterWallMs = nowWallMs() - DAY_MS / 2;
+    const rows = [];
+    if (sinceWallMs === undefined)
+      rows.push(
+        await store.read([
+          `${TOLD} AND changed_wall_ms > ?`,
+          id,
+          afterWallMs,
+          afterWallMs - offsetMsOf(settings) - MOVED_MS,
+        ]),
       );
-    return reminded.flatMap(({ patientRef }) => patientRef ?? []);
-  }
-
-  async #planMissing(
-    id: string,
-    round: ReminderRound,
-    schedules: readonly PatientSchedule[],
-    recipients: readonly Recipient[],
-  ): Promise<readonly Statement[]> {
-    const parts = this.#parts;
-    const statements: Statement[] = [];
-    for (const channel of round.settings.channels) {
-      const contacts: Contact[] = [];
-      for (const schedule of schedules) {
-        const refs = [schedule.ref, ...schedule.mergedRefs];
-        const earlier = recipients.filter(
-          (one) => one.channel === channel && refs.includes(one.patientRef ?? ''),
+    else
+      for (const refs of batchesOf(await his.listWithChangedAppointments(sinceWallMs), REFS_AT_ONCE))
+        rows.push(
+          await store.read([`${TOLD} AND patient_ref IN ${LISTED}`, id, afterWallMs, JSON.stringify(refs)]),
         );
-        for (const appointment of schedule.appointments) {
-          const current = await deriveContent(parts, schedule, appointment);
-          const reminder = decideReminder(appointment, current, earlier, round);
-          if (reminder !== undefined)
-            contacts.push({
-              ...reminder,
-              key: this.#keyOf(id, appointment, reminder),
-              patientRef: schedule.ref,
-            });
-        }
-      }
-      const added = await parts.recipients.filterNew([channel], contacts);
-      if (added.length > 0) statements.push(parts.recipients.planAdd(id, [channel], added));
-    }
-    return statements;
-  }
-
-  async #planCancellations(id: string, schedule: PatientSchedule): Promise<readonly Statement[]> {
-    const { campaigns, recipients, nowWallMs } = this.#parts;
-    const now = nowWallMs();
-    const cancelled = schedule.appointments.filter(
-      (one) => one.status === 'cancelled' && one.startWallMs > now - DAY_MS,
-    );
-    if (cancelled.length === 0) return [];
-    const [all, sessions] = await Promise.all([
-      recipients.list(`patient_ref IN ${LISTED}`, JSON.stringify([schedule.ref, ...schedule.mergedRefs])),
-      campaigns.listCancelledSessions(now),
-    ]);
-    const statements: Statement[] = [];
-    for (const appointment of cancelled) {
-      const { number } = await deriveContent(this.#parts, schedule, appointment);
-      const own = all.filter(
-        ({ content }) => content.link?.id === appointment.id && content.number === number,
-      );
-      const notice = decideCancellation(id, own, now);
-      if (
-        notice === undefined ||
-        !(await isCancellationOwed(this.#parts, sessions, schedule, notice.content))
-      )
-        continue;
-      // The key names no campaign, because the other node may be enrolling for another one at this moment.
-      const contact = { ...notice, key: this.#keyOf('', appointment, notice), patientRef: schedule.ref };
-      statements.push(recipients.planAdd(id, [notice.channel], [contact]), [
-        VOID_CONFIRMATIONS,
-        now,
-        JSON.stringify(own.map((one) => one.id)),
-      ]);
-    }
-    return statements;
-  }
-
-  /** Both nodes and both sites derive the same key. The patient's ID is left out, because a merge changes it. */
-  #keyOf(campaignId: string, { id, startWallMs }: Appointment, { content }: Reminder): string {
-    const { number, sequence, corrects } = content;
-    const key = this.#parts.his.keys.hash('reminder', campaignId, id, String(startWallMs), number);
-    return sequence === undefined ? key : `${key}.${corrects === undefined ? 'r' : 'c'}${String(sequence)}`;
+    const booked = settings.kind === 'list' ? [] : await his.listWithBookings(sinceWallMs);
+    return [...rows.flat().flatMap((row) => row.patient_ref ?? []), ...booked];
   }
 }
 

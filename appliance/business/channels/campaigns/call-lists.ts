@@ -27,8 +27,14 @@ const RESERVATION_MS = 30 * MINUTE_MS;
 const CANDIDATES = 20;
 /** Another agent may take the same recipient at the same moment. */
 const TAKE_ATTEMPTS = 10;
-/** These claim that the agent has spoken to the patient. */
-const SPOKEN_RESULTS: readonly AgentResult[] = ['confirmed', 'declined', 'reached', 'doNotContact'];
+/** These claim that the agent has spoken to someone, and they end the attempts. */
+const SPOKEN_RESULTS: readonly AgentResult[] = [
+  'confirmed',
+  'declined',
+  'reached',
+  'wrongNumber',
+  'doNotContact',
+];
 const COUNT_DUE = `SELECT COUNT(*) AS due FROM campaign_recipients
   WHERE state = 'waiting' AND campaign_id = ? AND channel = 'agent' AND due_wall_ms <= ?`;
 

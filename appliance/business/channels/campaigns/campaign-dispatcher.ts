@@ -4,6 +4,7 @@ import { isOperatingError } from '#cluster/base/errors.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import { LISTED } from '#cluster/store/store.js';
 import { admitContacts } from '../contact-limit/contact-limit.js';
+import type { SmsDraft } from '../sms/model/sms-draft.js';
 import { IS_CORRECTION_SMS, writeAnswer } from './appointment-reminders.js';
 import { findSpeech, planSmsFor, sampleSms, withTextsFor } from './campaign-messages.js';
 import type { CampaignParts } from './campaign-parts.js';
@@ -11,7 +12,8 @@ import { decideOutcome, findCountedContact, untilQuietMs } from './campaign-rule
 import type { StoredCampaign } from './campaign-store.js';
 import { escalate } from './clinic/clinic-rules.js';
 import { checkRecipients } from './contact-check.js';
-import type { Recipient } from './recipient-store.js';
+import { openPatientTicket } from './patient-tickets.js';
+import type { Content, Recipient } from './recipient-store.js';
 
 /** The most entries that a campaign has in an outbox. They last from one run to the next at the highest usual rate. */
 const WINDOWS = { sms: 1000, call: 100 };
@@ -71,7 +73,7 @@ function settingsFor(channel: 'sms' | 'call', settings: CampaignSettings): Campa
 async function dispatchUrgentCorrections(parts: CampaignParts, campaign: StoredCampaign): Promise<boolean> {
   const { id, settings } = campaign;
   const { kind, quietFrom = '', quietUntil = '' } = settings;
-  if (kind !== 'appointment' || !isQuiet(parts, settings)) return false;
+  if ((kind !== 'appointment' && kind !== 'list') || !isQuiet(parts, settings)) return false;
   const now = parts.nowWallMs();
   const leftMs = untilQuietMs(
     { ...settings, quietFrom: quietUntil, quietUntil: quietFrom },
@@ -168,6 +170,8 @@ async function handOver(
     if (!isDisabled && (await hasMessage(parts, settings, recipient))) valid.push(recipient);
     else if (isNotice) invalid.push(escalate(recipient, 'undelivered', nowWallMs()));
     else invalid.push({ ...recipient, state: 'failed', result: 'invalidMessage' });
+  for (const one of invalid)
+    if (one.content.corrects !== undefined) await openPatientTicket(parts, 'notTold', one);
   await recipients.save(invalid);
   if (valid.length === 0) return true;
 
@@ -191,7 +195,7 @@ async function handOver(
   if (channel === 'sms') {
     const messages = keyed.map(({ id, key, contact, ...content }) => ({
       key,
-      ...planSmsFor(settings, content, (templateId) => sms.getTemplate(templateId)),
+      ...draftFor(parts, settings, content),
       ...(!['broadcast', 'followUp'].includes(settings.kind) && { about: id }),
       ...(contact && { contact }),
     }));
@@ -210,6 +214,13 @@ async function handOver(
   return true;
 }
 
+/** If the provider has approved only the reminder's wording, a correction is the reminder with the new values. */
+function draftFor({ sms }: CampaignParts, settings: CampaignSettings, content: Content): SmsDraft {
+  const plan = (one: Content): SmsDraft => planSmsFor(settings, one, (id) => sms.getTemplate(id));
+  const [{ corrects, ...plain }, draft] = [content, plan(content)];
+  return corrects !== undefined && sms.findObstacle(draft) === 'noTemplate' ? plan(plain) : draft;
+}
+
 async function hasMessage(
   parts: CampaignParts,
   settings: CampaignSettings,
@@ -218,7 +229,7 @@ async function hasMessage(
   const texts = withTextsFor(settings, content);
   if (channel !== 'sms') return findSpeech(texts, content.values) !== undefined;
   try {
-    await parts.sms.preview(planSmsFor(settings, content, (id) => parts.sms.getTemplate(id)));
+    await parts.sms.preview(draftFor(parts, settings, content));
     return true;
   } catch (error) {
     if (isOperatingError(error, 'SMS_INVALID')) return false;

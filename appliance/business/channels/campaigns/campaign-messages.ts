@@ -24,6 +24,8 @@ const KEYS_PROMPT = '确认请按1，取消请按2。';
 /** Anyone may hold the phone, so it names neither the patient nor the clinic. */
 const CANCELLED_TEXT = '您或家人预约的{date} {time}门诊已取消，请勿按原时间到院。如有疑问请致电医院。';
 const CORRECTION_PREFIX = '预约信息有变更，请以本次通知为准：';
+/** For a text that would not state the new date or time. */
+const MOVE_PREFIX = '预约时间变更为{date}{time}，请以本次通知为准：';
 /** Carriers require this to be the end of a message. */
 const OPT_OUT_HINT = /(?:退订请?回复?TD?|拒收请回复R)?$/;
 /** A scheme, or a host name that ends in a common top-level domain or is followed by a path. */
@@ -102,16 +104,22 @@ export function writeText(template: string | undefined = '', values: Values = {}
 /** Returns the settings with the texts that one recipient gets. */
 export function withTextsFor(
   settings: CampaignSettings,
-  { corrects, isCancellation }: Content,
+  { corrects, isCancellation, values }: Content,
 ): CampaignSettings {
   if (isCancellation) return { ...settings, callText: CANCELLED_TEXT.replace(' ', ''), asksAnswer: false };
   if (corrects === undefined) return settings;
   const { smsText, callText } = settings;
+  const correct = (text: string): string => {
+    const hidesMove = (['date', 'time'] as const).some(
+      (name) => corrects[name] !== values[name] && !text.includes(`{${name}}`),
+    );
+    return (hidesMove ? MOVE_PREFIX : CORRECTION_PREFIX) + text;
+  };
   return {
     ...settings,
     ...present({
-      smsText: smsText && CORRECTION_PREFIX + smsText,
-      callText: callText && CORRECTION_PREFIX + callText,
+      smsText: smsText && correct(smsText),
+      callText: callText && correct(callText),
     }),
   };
 }

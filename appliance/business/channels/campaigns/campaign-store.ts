@@ -49,6 +49,10 @@ const START = `UPDATE campaigns SET started_wall_ms = ?, ends_wall_ms = ?, appro
 const CANCELLED_SESSIONS = `SELECT json_set(settings ->> 'session', '$.campaignId', id) AS session /* string */, id, settings, proof
   FROM campaigns WHERE kind = 'clinic' AND state <> 'stopped' AND settings ->> '$.session.toWallMs' > ?1`;
 
+/** Selects the lists that have been sent, and whose appointments are still ahead. It takes the time. */
+export const IS_WATCHED_LIST = `state = 'finished' AND kind = 'list'
+  AND changed_wall_ms + IFNULL(settings ->> 'offsetHours', 24) * 3600000 > ?`;
+
 export class CampaignStore {
   readonly #context: DataContext;
 
@@ -67,13 +71,18 @@ export class CampaignStore {
     return this.#list('WHERE state = ? ORDER BY created_wall_ms', state);
   }
 
+  listWatchedLists(): Promise<readonly StoredCampaign[]> {
+    return this.#list(`WHERE ${IS_WATCHED_LIST}`, nowOf(this.#context.clock));
+  }
+
   listRecent(): Promise<readonly StoredCampaign[]> {
     return this.#list("ORDER BY state IN ('stopped', 'finished'), created_wall_ms DESC LIMIT 200");
   }
 
   /** @returns A function that gives the counts of one of the campaigns. */
   async readCounts(ids: readonly string[]): Promise<(id: string) => CampaignProgress['counts']> {
-    const sql = `SELECT campaign_id, channel, state, NULLIF(result, '') AS result /* campaign_recipients.result | null */, count FROM campaign_counts
+    const sql = `SELECT campaign_id, channel, state,
+        iif(state = 'cancelled' AND result = '', 'withheld', NULLIF(result, '')) AS result /* campaign_recipients.result | null */, count FROM campaign_counts
       WHERE campaign_id IN ${LISTED} AND count > 0`;
     const rows = await this.#context.store.readLatest([sql, JSON.stringify(ids)]);
     return (id) => rows.flatMap(({ campaign_id: owner, ...count }) => (owner === id ? [count] : []));

@@ -16,7 +16,7 @@ import type { StoredSession } from './campaign-store.js';
 import { matchSession, needsNotice, restartNotice } from './clinic/clinic-rules.js';
 import { followsHis, outreachOf } from './model/settings.js';
 import type { Content, Recipient } from './recipient-store.js';
-import { isInClinics, isWanted, needsCorrection } from './reminder-rules.js';
+import { isInClinics, isWanted, needsCorrection, updateListed } from './reminder-rules.js';
 
 export async function deriveContent(
   { timestamps, getNumberPlan }: CampaignParts,
@@ -69,18 +69,19 @@ export async function isCancellationOwed(
 ): Promise<boolean> {
   const { patient, appointments } = schedule;
   const appointment = appointments.find(({ id }) => id === link?.id);
-  if (appointment?.status !== 'cancelled') return false;
+  // The answer to a query removes a cancelled appointment that it does not list.
+  if (link === undefined || (appointment?.status ?? 'cancelled') !== 'cancelled') return false;
   if (findPatientNumber(patient, await parts.getNumberPlan()) !== number) return false;
   // The message names only the time, so it would keep the patient from a replacement at that time.
-  if (appointments.some((one) => isOpen(one) && one.startWallMs === link?.startWallMs)) return false;
+  if (appointments.some((one) => isOpen(one) && one.startWallMs === link.startWallMs)) return false;
   const notices = await listRecipientsOf(
     parts,
     sessions.map(({ campaignId }) => campaignId),
     schedule,
   );
-  if (notices.some(({ state, content }) => state !== 'cancelled' && content.link?.id === appointment.id))
+  if (notices.some(({ state, content }) => state !== 'cancelled' && content.link?.id === link.id))
     return false;
-  return !(await parts.his.hasCancelled(schedule, appointment));
+  return !(await parts.his.hasCancelled(schedule, link));
 }
 
 /** For a row of a list that the index does not know. A list names a department in its own words. */
@@ -132,18 +133,18 @@ export async function findCurrent(
     return schedule === undefined
       ? recipient
       : findCurrentNotice(parts, recipient, settings.session, schedule);
+  if (content.isCancellation)
+    return schedule && (await isCancellationOwed(parts, sessions, schedule, content)) ? recipient : undefined;
   const appointment = schedule?.appointments.find(({ id }) => id === link?.id);
   if (schedule === undefined || appointment === undefined)
     return followsHis(settings) || sessions.some((one) => isListedIn(one, values, timestamps))
       ? undefined
       : recipient;
-  if (content.isCancellation)
-    return (await isCancellationOwed(parts, sessions, schedule, content)) ? recipient : undefined;
   if (!isWanted(appointment, settings) || appointment.startWallMs !== link?.startWallMs) return undefined;
   if (sessions.some((session) => matchSession(session, appointment) === 'yes')) return undefined;
   if (await isChosenForNotice(parts, sessions, schedule, appointment)) return undefined;
   const scope = await his.readScope(outreachOf(settings));
-  if (!followsHis(settings)) {
+  if (!followsHis(settings) && corrects === undefined) {
     if (!scope.includes(appointment.department)) return undefined;
     // Without a feed, the file may be more recent than the index.
     const { doctor, location } = valuesOf(schedule.patient, appointment, timestamps);
@@ -151,11 +152,12 @@ export async function findCurrent(
     return { ...recipient, content: { ...content, values: { ...values, ...known } } };
   }
   const derived = await deriveContent(parts, schedule, appointment);
+  const current = followsHis(settings) ? derived.values : updateListed(values, derived.values);
   const isDue =
     corrects === undefined
       ? isInClinics(appointment, settings, scope)
       : needsCorrection(corrects, derived.values, channel, settings, sms.getTemplate(settings.templateId));
   return isDue && derived.number === content.number
-    ? { ...recipient, content: { ...content, ...derived } }
+    ? { ...recipient, content: { ...content, ...derived, values: current } }
     : undefined;
 }

@@ -25,11 +25,13 @@ import { dispatch, isSmsBlocked, settleNews } from './campaign-dispatcher.js';
 import { findSpeech, sampleSms, sampleValues } from './campaign-messages.js';
 import type { CampaignParts, CampaignServices } from './campaign-parts.js';
 import { checkSettings, findPatientNumber, invalid } from './campaign-rules.js';
-import { CampaignStore } from './campaign-store.js';
+import { CampaignStore, IS_WATCHED_LIST } from './campaign-store.js';
 import { ClinicCancellations } from './clinic/clinic-cancellations.js';
 import { checkOutbox } from './contact-check.js';
 import { keepHouse } from './housekeeping.js';
-import { followsHis, applyEdit } from './model/settings.js';
+import { applyEdit } from './model/settings.js';
+import { OBSTACLE_HINTS } from './model/obstacles.js';
+import { readObstacles } from './read-campaigns.js';
 import { readList } from './read-list.js';
 import { planWithdrawal, RecipientStore } from './recipient-store.js';
 import { carryOutAnswers } from './replies/carry-out-answers.js';
@@ -45,6 +47,7 @@ const ROUND_PAUSE_MS = 1000;
 const SELECTION_STALLED_MS = 15_000;
 const IMPORT_BATCH = 1000;
 const SURVEY = `SELECT EXISTS (SELECT 1 FROM campaigns) AS is_used,
+  EXISTS (SELECT 1 FROM campaigns WHERE ${IS_WATCHED_LIST}) AS has_lists,
   EXISTS (SELECT 1 FROM campaigns WHERE state IN ('preparing', 'running', 'paused'))
     OR EXISTS (SELECT 1 FROM campaign_recipients WHERE news IS NOT NULL) AS is_active`;
 
@@ -156,8 +159,9 @@ export class CampaignsFeature implements Feature {
 
   /** An active campaign is checked after each pause, because it depends on the time, the HIS and both outboxes. */
   async #findWork(): Promise<number> {
-    const [row] = await this.#parts.store.readReplica([SURVEY]);
-    const hasWork = row?.is_active === 1 || (row?.is_used === 1 && (await keepHouse(this.#parts)));
+    const [row] = await this.#parts.store.readReplica([SURVEY, this.#parts.nowWallMs()]);
+    const hasWork =
+      row?.is_active === 1 || row?.has_lists === 1 || (row?.is_used === 1 && (await keepHouse(this.#parts)));
     if (hasWork) this.#wake();
     else this.#blocked = [];
     return hasWork ? AGAIN : IDLE;
@@ -193,9 +197,12 @@ export class CampaignsFeature implements Feature {
     }
     // An enrolment gives way to a new broadcast, and starts again afterwards.
     const isFree = (): boolean => this.#isWorking() && this.#created.size === 0;
-    for (const campaign of await campaigns.listInState('running'))
-      if (followsHis(campaign.settings)) await this.#reminders.enrol(campaign, isFree);
-      else if (campaign.settings.kind === 'clinic') await this.#clinics.enrol(campaign);
+    for (const campaign of [
+      ...(await campaigns.listInState('running')),
+      ...(await campaigns.listWatchedLists()),
+    ])
+      if (campaign.settings.kind === 'clinic') await this.#clinics.enrol(campaign);
+      else if (campaign.settings.kind !== 'broadcast') await this.#reminders.enrol(campaign, isFree);
   }
 
   /** @throws CAMPAIGN_INVALID if the campaign needs more than the SMS connection can do. */
@@ -274,13 +281,18 @@ export class CampaignsFeature implements Feature {
       throw businessErrors.CAMPAIGN_NOT_APPROVED();
     if (action === 'start') this.#checkConnection(campaign.settings);
     const isHalted = action === 'pause' || action === 'stop';
-    await campaigns.control(
-      campaign,
-      action,
-      approvedBy ?? null,
-      isHalted ? planWithdrawal('campaign_id = ?', id) : [],
-      changedWallMs ?? null,
-    );
+    const obstacle = isHalted ? null : (await readObstacles(this.#parts))(campaign);
+    if (obstacle !== null)
+      throw invalid(obstacle === 'noAppointments' ? 'kind' : 'channels', OBSTACLE_HINTS[obstacle].en);
+    if (action === 'sendWithheld') await this.#parts.recipients.sendWithheld(id);
+    else
+      await campaigns.control(
+        campaign,
+        action,
+        approvedBy ?? null,
+        isHalted ? planWithdrawal('campaign_id = ?', id) : [],
+        changedWallMs ?? null,
+      );
     this.#wake();
   }
 }

@@ -2,7 +2,7 @@
 import { DAY_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { CampaignParts } from './campaign-parts.js';
-import { isWaitingFor, OUTBOX_TABLES, WITHDRAW } from './recipient-store.js';
+import { IS_WITHHELD, isWaitingFor, OUTBOX_TABLES, WITHDRAW } from './recipient-store.js';
 
 type Rule = readonly [table: string, condition: string, assignments: string];
 
@@ -34,6 +34,7 @@ function listRules(nowWallMs: number): readonly Rule[] {
     OR number_hash IN (SELECT number_hash FROM sms_opt_outs WHERE is_opted_out))`;
   const hasEnded = ofCampaigns(`state IN ('running', 'paused') AND ends_wall_ms <= ${now}`);
   const hasCount = 'EXISTS (SELECT 1 FROM campaign_counts n WHERE campaign_id = campaigns.id AND count > 0';
+  const countsWithheld = "n.state = 'cancelled' AND n.result = ''";
   return [
     // This also catches a message that was being sent during a pause, and that the gateway has refused for now.
     ...Object.values(OUTBOX_TABLES).map((outbox): Rule => [outbox, isWaitingFor(isUnwanted), WITHDRAW]),
@@ -58,9 +59,16 @@ function listRules(nowWallMs: number): readonly Rule[] {
       'unknown',
       "'noOutcome'",
     ),
+    // The counts spare a scan of every cancelled recipient.
+    recipients(
+      `${IS_WITHHELD} AND campaign_id IN (SELECT campaign_id FROM campaign_counts n WHERE ${countsWithheld} AND count > 0)
+        AND (+expires_wall_ms <= ${now} OR +${ofCampaigns("state IN ('stopped', 'finished')")})`,
+      'cancelled',
+      "'expired'",
+    ),
     campaigns(
       `state IN ('running', 'paused') AND (ends_wall_ms IS NOT NULL OR settings ->> '$.session.toWallMs' <= ${now})
-        AND NOT ${hasCount} AND (n.state IN ('waiting', 'queued', 'sent') OR n.result = 'held'))`,
+        AND NOT ${hasCount} AND (n.state IN ('waiting', 'queued', 'sent') OR n.result = 'held' OR ${countsWithheld}))`,
       'finished',
     ),
     campaigns(

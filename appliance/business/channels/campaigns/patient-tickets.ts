@@ -10,6 +10,7 @@ const SUBJECTS = {
   rebooking: '停诊改约 Rebook after a clinic cancellation',
   notCancelled: '患者要求取消，HIS 未确认 Cancellation not confirmed by the HIS',
   toldInError: '已通知停诊，但预约仍然有效 Told of a clinic cancellation, but the appointment stands',
+  notTold: '预约已变更或取消，通知无法发出 Appointment changed or cancelled, but the message cannot be sent',
   notChosen: '患者要求取消，未指明哪个预约 Asked to cancel, without saying which appointment',
   agentsWord: '未接通的外呼结果，请坐席主管核实 A result without an answered call: supervisor to check',
 };
@@ -18,6 +19,7 @@ const CLAIMS: Readonly<Record<string, string>> = {
   confirmed: '患者确认就诊 confirms the appointment',
   declined: '患者取消预约 cancels the appointment',
   reached: '已告知患者 has been told',
+  wrongNumber: '号码错误，患者未获通知 wrong number, so the patient has not been told',
   doNotContact: '患者拒绝再联系 wants no further contact',
 };
 

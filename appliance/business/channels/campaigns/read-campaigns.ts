@@ -2,20 +2,41 @@
 import { nowOf } from '#cluster/base/clock.js';
 import type { DataContext } from '../../base/context.js';
 import { Timestamps } from '../../base/hl7/timestamp.js';
-import { previewSms } from '../sms/staff-settings.js';
+import { canHisSupply } from '../../patients/access/his-features.js';
+import { previewSms, readSmsObstacles } from '../sms/staff-settings.js';
 import { callTemplateOf, sampleSms, sampleValues, writeText } from './campaign-messages.js';
 import { untilQuietMs } from './campaign-rules.js';
 import { CampaignStore } from './campaign-store.js';
+import type { Obstacle } from './model/obstacles.js';
+import { followsHis } from './model/settings.js';
 import { RecipientStore } from './recipient-store.js';
 import type { Campaign, CampaignDetail, CampaignProgress } from './schemas.js';
 
+/** Returns a function that says what the connections lack for a campaign. */
+export async function readObstacles(context: DataContext): Promise<(campaign: Campaign) => Obstacle | null> {
+  const [hasAppointments, findSmsObstacle] = await Promise.all([
+    canHisSupply(context, 'reminders'),
+    readSmsObstacles(context),
+  ]);
+  return ({ state, settings }) => {
+    // The notice of a clinic cancellation moves on to a call.
+    if (state === 'stopped' || state === 'finished' || settings.kind === 'clinic') return null;
+    if (followsHis(settings) && !hasAppointments) return 'noAppointments';
+    return settings.channels.includes('sms') ? findSmsObstacle(sampleSms(settings)) : null;
+  };
+}
+
 /** @returns A function that adds its progress to one of the campaigns. */
 async function readProgress(context: DataContext, ids: readonly string[]) {
-  const countsOf = await new CampaignStore(context).readCounts(ids);
+  const [countsOf, obstacleOf] = await Promise.all([
+    new CampaignStore(context).readCounts(ids),
+    readObstacles(context),
+  ]);
   const timestamps = new Timestamps(context.timeZone);
   return (campaign: Campaign): CampaignProgress => ({
     ...campaign,
     isQuiet: untilQuietMs(campaign.settings, nowOf(context.clock), timestamps) === 0,
+    obstacle: obstacleOf(campaign),
     counts: countsOf(campaign.id),
   });
 }

@@ -41,6 +41,8 @@ export interface Content {
   readonly isEarly?: true;
   /** Marks a correction that says that the appointment is cancelled. */
   readonly isCancellation?: true;
+  /** The directions that a correction names. Another campaign does not repeat them. */
+  readonly named?: readonly string[];
 }
 
 /** One patient, who becomes a recipient for each channel. */
@@ -54,6 +56,7 @@ export interface Contact {
   /** For a recipient that changes its channel. Its ID keeps the channel that it was added for. */
   readonly firstChannel?: CampaignChannel;
   readonly isDeceased?: boolean;
+  readonly isWithheld?: boolean;
 }
 
 export interface Recipient {
@@ -81,13 +84,18 @@ export interface Recipient {
 
 export const OUTBOX_TABLES = { sms: 'sms_messages', call: 'outbound_calls' } as const;
 
+/** The result `withheld` is stored as none, because the panel of release 1.2 fails on a result that it does not know. */
+export const IS_WITHHELD = "state = 'cancelled' AND result IS NULL";
+const RESULT = `iif(${IS_WITHHELD}, 'withheld', result)`;
+
 const ENCRYPTED_FIELD = 'campaign_recipients.sealed';
 /** The members of a JSON parameter that lists rows. */
 const given = (...names: readonly string[]): string =>
   names.map((name) => `json_extract(given.value, '$.${name}')`).join(', ');
 const IS_UNCHANGED = `campaign_recipients.id = ${given('id')} AND revision = ${given('revision')}`;
 
-const SELECT = `SELECT id, campaign_id AS campaignId, revision, channel, state, result, attempts, patient_ref AS patientRef,
+const SELECT = `SELECT id, campaign_id AS campaignId, revision, channel, state, ${RESULT} AS result /* campaign_recipients.result | null */,
+    attempts, patient_ref AS patientRef,
     news, problem, pressed_key AS pressedKey, call_id AS callId, agent, write_id AS writeId, due_wall_ms AS dueWallMs,
     expires_wall_ms AS expiresWallMs, delivery_id AS deliveryId, sealed FROM campaign_recipients`;
 /** A DR merge adds the recipients before their campaign. */
@@ -98,9 +106,9 @@ const ADD = `INSERT INTO campaign_recipients
     (campaign_id, changed_wall_ms, id, channel, state, result, number_hash, patient_ref, due_wall_ms, expires_wall_ms, sealed)
   SELECT ?, ?, ${given('id', 'channel', 'state', 'result', 'hash', 'patientRef', 'due', 'expires', 'sealed')}
   FROM json_each(?) given
-  WHERE (SELECT state = 'preparing' OR (state = 'running' AND ends_wall_ms IS NULL) FROM campaigns WHERE campaigns.id = ?)
+  WHERE (SELECT state = 'preparing' OR (state = 'running' AND kind <> 'broadcast') FROM campaigns WHERE campaigns.id = ?)
   ON CONFLICT (id) DO UPDATE SET state = excluded.state, result = excluded.result, revision = revision + 1,
-    changed_wall_ms = excluded.changed_wall_ms WHERE ${IS_REVIVABLE}`;
+    sealed = excluded.sealed, expires_wall_ms = excluded.expires_wall_ms, changed_wall_ms = excluded.changed_wall_ms WHERE ${IS_REVIVABLE}`;
 const SAVE = `UPDATE campaign_recipients SET revision = revision + 1, changed_wall_ms = ?, news = NULL,
     (channel, state, result, attempts, due_wall_ms, agent, write_id)
       = (${given('channel', 'state', 'result', 'attempts', 'dueWallMs', 'agent', 'writeId')}),
@@ -192,15 +200,15 @@ export class RecipientStore {
     );
   }
 
-  /** Adds the contacts whose keys are new. Only a campaign that follows the HIS takes any after its preparation. */
+  /** Adds the contacts whose keys are new. A broadcast takes none after its preparation. */
   planAdd(campaignId: string, channels: readonly CampaignChannel[], contacts: readonly Contact[]): Statement {
     const rows = contacts.flatMap((contact) => {
       const { content, patientRef, dueWallMs: due, expiresWallMs: expires } = contact;
       const { hash, sealed } = this.#encrypt(content);
       return channels.map((listed) => {
-        const { firstChannel: channel = listed, isDeceased = false } = contact;
+        const { firstChannel: channel = listed, isDeceased = false, isWithheld = false } = contact;
         const result = isDeceased ? 'deceased' : findObstacle(content.number, channel);
-        const state = isDeceased ? 'cancelled' : result === undefined ? 'waiting' : 'failed';
+        const state = isDeceased || isWithheld ? 'cancelled' : result === undefined ? 'waiting' : 'failed';
         return { id: idOf(contact, listed), channel, state, result, hash, patientRef, due, expires, sealed };
       });
     });
@@ -235,6 +243,12 @@ export class RecipientStore {
       'hash',
     ];
     await this.#context.store.write([[SAVE, nowOf(this.#context.clock), JSON.stringify(recipients, fields)]]);
+  }
+
+  sendWithheld(campaignId: string): Promise<void> {
+    const sql = `UPDATE campaign_recipients SET state = 'waiting', revision = revision + 1, changed_wall_ms = ?
+      WHERE ${IS_WITHHELD} AND campaign_id = ?`;
+    return this.#context.store.write([[sql, nowOf(this.#context.clock), campaignId]]);
   }
 
   /** Like `save`, and stores their content too. */
@@ -296,11 +310,12 @@ export class RecipientStore {
       limit,
     } = filter;
     const hashes = number === undefined ? null : JSON.stringify(dataKey.hashes(number));
-    const sql = `SELECT rowid AS position, channel, state, result, problem, attempts, agent, due_wall_ms AS dueWallMs,
+    const sql = `SELECT rowid AS position, channel, state, ${RESULT} AS result /* campaign_recipients.result | null */,
+        problem, attempts, agent, due_wall_ms AS dueWallMs,
         changed_wall_ms AS changedWallMs, sealed,
         iif(write_id = '', 'done', (SELECT o.state FROM his_outbox o WHERE o.id = write_id)) AS writeState /* his_outbox.state | null */
       FROM campaign_recipients WHERE campaign_id = ? AND rowid < ? AND state = COALESCE(?, state)
-        AND result IS COALESCE(?, result) AND (? IS NULL OR number_hash IN ${LISTED}) ORDER BY rowid DESC LIMIT ?`;
+        AND ${RESULT} IS COALESCE(?, ${RESULT}) AND (? IS NULL OR number_hash IN ${LISTED}) ORDER BY rowid DESC LIMIT ?`;
     const rows = await store.readLatest([sql, id, beforePosition, state, result, hashes, hashes, limit]);
     return rows.map(({ sealed, ...row }) => {
       const content = this.#open(sealed);

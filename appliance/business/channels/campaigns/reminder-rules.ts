@@ -1,8 +1,9 @@
 /** Decides which reminder an appointment needs, given what its patient has been told. Pure. */
-import { HOUR_MS } from '#cluster/base/durations.js';
+import { HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.js';
 import type { Appointment } from '#cluster/contracts/patient.js';
 import { CAMPAIGN_CHANNELS, type CampaignChannel } from '#cluster/schema/campaign-states.js';
+import { lastArrivalOf } from '#cluster/rules/appointments/model/visit-time.js';
 import { listVariables } from '#cluster/rules/sms/model/sms-text.js';
 import type { ClinicScope } from '../../patients/access/outreach-index.js';
 import { isOpen } from '../../patients/connectors/records.js';
@@ -12,7 +13,19 @@ import type { Contact, Content, Recipient } from './recipient-store.js';
 
 export type Reminder = Pick<Contact, 'content' | 'dueWallMs' | 'expiresWallMs'>;
 
+/** A message that has, or may have, reached the patient. */
+type Told = Pick<Recipient, 'channel' | 'result' | 'content'>;
+
+/** What Wardline has said, or is about to say, of one appointment to the patient's current number. */
+export interface History {
+  /** Those of all reminder campaigns, oldest first. */
+  readonly recipients: readonly Recipient[];
+  /** The SMS that has confirmed a booking through Wardline. */
+  readonly booking: Content | undefined;
+}
+
 export interface ReminderRound {
+  readonly campaignId: string;
   readonly settings: CampaignSettings;
   readonly scope: ClinicScope;
   /** The text of the campaign's SMS template. */
@@ -43,8 +56,36 @@ export function isInClinics(
   return isChosen && scope.includes(department);
 }
 
+/** An end or a number that appears or disappears does not contradict what the patient knows. */
 const isSameTime = (one: Values, other: Values): boolean =>
-  one.date === other.date && one.time === other.time;
+  one.date === other.date &&
+  one.time === other.time &&
+  (['endTime', 'queueNumber'] as const).every(
+    (name) => (one[name] ?? other[name]) === (other[name] ?? one[name]),
+  );
+
+const listChanged = (told: Values, current: Values, named: readonly string[]): readonly string[] =>
+  DIRECTIONS.filter((name) => named.includes(name) && (current[name] ?? told[name]) !== told[name]);
+
+/** A list names a department in its own words. */
+function listNamed(
+  channel: CampaignChannel,
+  { kind, smsText = '', callText = '' }: CampaignSettings,
+  smsTemplate: string,
+): readonly string[] {
+  const used = listVariables(channel === 'sms' ? `${smsText} ${smsTemplate}` : callText);
+  return DIRECTIONS.filter((name) => used.includes(name) && (kind !== 'list' || name !== 'department'));
+}
+
+/** Returns the last moment at which a patient who follows the message may arrive. */
+function expectedUntil({ link, values: { time = '', endTime = time } }: Content): number {
+  const minutesOf = (text: string): number => Number(text.slice(0, 2)) * 60 + Number(text.slice(3));
+  return (link?.startWallMs ?? 0) + Math.max(0, minutesOf(endTime) - minutesOf(time)) * MINUTE_MS;
+}
+
+/** The start decides whether a correction can wait for the morning, but a session that is under way still needs one. */
+const expiryOf = (content: Content, nowWallMs: number): number =>
+  Math.min(expectedUntil(content), Math.max(content.link?.startWallMs ?? 0, nowWallMs + HOUR_MS));
 
 /**
  * Whether the time has changed, or a direction that the message names and that the HIS still states.
@@ -54,18 +95,17 @@ export function needsCorrection(
   told: Values,
   current: Values,
   channel: CampaignChannel,
-  { smsText = '', callText = '' }: CampaignSettings,
+  settings: CampaignSettings,
   smsTemplate: string,
 ): boolean {
-  const named = listVariables(channel === 'sms' ? `${smsText} ${smsTemplate}` : callText);
   return (
     !isSameTime(told, current) ||
-    DIRECTIONS.some((name) => named.includes(name) && (current[name] ?? told[name]) !== told[name])
+    listChanged(told, current, listNamed(channel, settings, smsTemplate)).length > 0
   );
 }
 
 const isPending = ({ state, result }: Recipient): boolean =>
-  state === 'waiting' || state === 'queued' || result === 'held';
+  state === 'waiting' || state === 'queued' || result === 'held' || result === 'withheld';
 
 /** A correction that has failed counts too, or it would be made again and again. */
 function mayHaveBeenTold(recipient: Recipient): boolean {
@@ -74,81 +114,164 @@ function mayHaveBeenTold(recipient: Recipient): boolean {
   return state !== 'cancelled' && !isPending(recipient);
 }
 
-function findLastTold(recipients: readonly Recipient[]): Recipient | undefined {
+function findLastTold(
+  { recipients }: History,
+  campaignId: string,
+  channel: CampaignChannel,
+): Told | undefined {
   return recipients
-    .filter(mayHaveBeenTold)
+    .filter((one) => one.campaignId === campaignId && one.channel === channel && mayHaveBeenTold(one))
     .toSorted((a, b) => (a.content.sequence ?? 0) - (b.content.sequence ?? 0))
     .at(-1);
+}
+
+/** Until a reminder has gone out, the campaigns that will send one answer for the confirmation of the booking. */
+function findBooking(
+  appointment: Appointment,
+  { recipients, booking }: History,
+  { settings, scope }: ReminderRound,
+): Told | undefined {
+  const channel = CAMPAIGN_CHANNELS.find((one) => settings.channels.includes(one));
+  const isOurs = settings.kind === 'appointment' && isInClinics(appointment, settings, scope);
+  return booking && channel && isOurs && !recipients.some(mayHaveBeenTold)
+    ? { channel, result: null, content: booking }
+    : undefined;
 }
 
 /**
  * Returns the message with which a campaign takes back its reminder of a cancelled appointment. A patient gets one,
  * however many campaigns and channels have reminded.
- * @param own The recipients of all campaigns for this appointment and number.
  */
 export function decideCancellation(
-  campaignId: string,
-  own: readonly Recipient[],
-  nowWallMs: number,
+  appointment: Appointment,
+  history: History,
+  round: ReminderRound,
 ): (Reminder & { readonly channel: CampaignChannel }) | undefined {
-  const lastOf = (id: string, channel: CampaignChannel): Recipient | undefined =>
-    findLastTold(own.filter((one) => one.campaignId === id && one.channel === channel));
-  const isKnown = own.some(
+  const { campaignId, nowWallMs } = round;
+  const isKnown = history.recipients.some(
     (one) =>
       (one.content.isCancellation === true || one.result?.startsWith('declined') === true) &&
-      (isPending(one) || lastOf(one.campaignId, one.channel) === one),
+      (isPending(one) || findLastTold(history, one.campaignId, one.channel) === one),
   );
-  const [last] = CAMPAIGN_CHANNELS.flatMap((channel) => lastOf(campaignId, channel) ?? []);
+  const last =
+    CAMPAIGN_CHANNELS.flatMap((channel) => findLastTold(history, campaignId, channel) ?? []).at(0) ??
+    findBooking(appointment, history, round);
   if (isKnown || last === undefined) return undefined;
-  const { number, values, link, sequence = 0 } = last.content;
-  if (link === undefined || link.startWallMs <= nowWallMs) return undefined;
+  // Another campaign may have told the patient a newer time.
+  const { content: latest } = findLaterCorrection(history, last, campaignId, mayHaveBeenTold) ?? last;
+  const [{ number, values, link }, expiresWallMs] = [latest, expiryOf(latest, nowWallMs)];
+  if (expiresWallMs <= nowWallMs) return undefined;
+  const sequence = (last.content.sequence ?? 0) + 1;
   return {
     channel: last.channel,
-    content: { number, values, link, sequence: sequence + 1, corrects: values, isCancellation: true },
+    content: { number, values, link, sequence, corrects: values, isCancellation: true },
     dueWallMs: nowWallMs,
-    expiresWallMs: link.startWallMs,
+    expiresWallMs,
   };
 }
 
-/**
- * Returns the reminder that is missing on one channel: the usual one, or the correction of the last one.
- * @param earlier The patient's recipients on that channel, oldest first.
- */
+/** Returns the latest correction that another campaign has made on the same channel since a message. */
+function findLaterCorrection(
+  { recipients }: History,
+  last: Told,
+  campaignId: string,
+  counts: (one: Recipient) => boolean,
+): Recipient | undefined {
+  return recipients
+    .slice(recipients.findIndex((one) => one.content === last.content) + 1)
+    .findLast(
+      (one) =>
+        one.campaignId !== campaignId &&
+        one.channel === last.channel &&
+        one.content.named !== undefined &&
+        one.state !== 'failed' &&
+        counts(one),
+    );
+}
+
+/** Returns the correction that a message needs, or `made` if another campaign has said all of it. */
+function decideCorrection(
+  last: Told,
+  current: Content,
+  history: History,
+  { campaignId, settings, smsTemplate, nowWallMs }: ReminderRound,
+): Content | 'made' | undefined {
+  const { values, isCancellation, sequence = 0 } = last.content;
+  // After a cancellation the patient expects no visit, so any time corrects it.
+  const told = isCancellation ? {} : values;
+  const differs = (one: Values): boolean =>
+    needsCorrection(one, current.values, last.channel, settings, smsTemplate);
+  // A patient who still means to come as told is corrected at once, even if the clinic is now another campaign's.
+  const isExpecting = expectedUntil(last.content) > nowWallMs && last.result?.startsWith('declined') !== true;
+  if (!isExpecting || !differs(told)) return undefined;
+  const named = listNamed(last.channel, settings, smsTemplate);
+  const other = findLaterCorrection(
+    history,
+    last,
+    campaignId,
+    (one) => isPending(one) || mayHaveBeenTold(one),
+  )?.content;
+  const changed = listChanged(told, current.values, named);
+  if (
+    other &&
+    !isCancellation &&
+    !differs(other.values) &&
+    changed.every((name) => other.named?.includes(name) === true)
+  )
+    return 'made';
+  const all = settings.kind === 'list' ? updateListed(values, current.values) : current.values;
+  return { ...current, values: all, sequence: sequence + 1, corrects: told, named };
+}
+
+/** Returns the values of a list's row with the time, the doctor and the place that the HIS now states. */
+export function updateListed(
+  { endTime, queueNumber, ...listed }: Values,
+  { name, department, ...current }: Values,
+): Values {
+  return { ...listed, ...current };
+}
+
+/** Returns the reminder that is missing on one channel: the usual one, or the correction of the last one. */
 export function decideReminder(
   appointment: Appointment,
   current: Content,
-  earlier: readonly Recipient[],
-  { settings, scope, smsTemplate, nowWallMs, endWallMs }: ReminderRound,
+  history: History,
+  channel: CampaignChannel,
+  round: ReminderRound,
 ): Reminder | undefined {
-  const { id, startWallMs } = appointment;
-  const own = earlier.filter(({ content }) => content.link?.id === id && content.number === current.number);
+  const { campaignId, settings, scope, nowWallMs, endWallMs } = round;
+  const { startWallMs } = appointment;
   // A pending reminder takes its values from the record when it goes out.
-  const pending = own.filter(
-    (one) => isPending(one) && !(one.content.isCancellation && one.state === 'waiting'),
-  );
-  if (pending.some(({ content }) => content.link?.startWallMs === startWallMs)) return undefined;
-  const isBefore = settings.kind === 'appointment';
-  const dueWallMs = startWallMs + (isBefore ? -1 : 1) * offsetMsOf(settings);
+  const pending = history.recipients
+    .filter((one) => one.campaignId === campaignId && one.channel === channel && isPending(one))
+    .filter(
+      ({ content, state }) =>
+        content.link?.startWallMs === startWallMs && !(content.isCancellation && state === 'waiting'),
+    );
+  if (pending.some(({ result, content }) => result !== 'withheld' || !content.isEarly)) return undefined;
+  const isBefore = settings.kind !== 'followUp';
+  const dueWallMs = isBefore
+    ? startWallMs - offsetMsOf(settings)
+    : lastArrivalOf(appointment) + offsetMsOf(settings);
   const expiresWallMs = isBefore ? startWallMs : dueWallMs + validMsOf(settings);
   const usual = (content: Content): Reminder | undefined =>
-    startWallMs < endWallMs && isInClinics(appointment, settings, scope)
+    startWallMs < endWallMs && expiresWallMs > nowWallMs && isInClinics(appointment, settings, scope)
       ? { content, dueWallMs, expiresWallMs }
       : undefined;
-  const last = findLastTold(own);
-  if (last === undefined || !isBefore) return usual(current);
-  const { link: { startWallMs: toldWallMs = 0 } = {}, sequence = 0, isEarly = false } = last.content;
-  // After a cancellation the patient expects no visit, so any time corrects it.
-  const told = last.content.isCancellation ? {} : last.content.values;
-  const next = { ...current, sequence: sequence + 1 };
-  // A patient who still means to come as told is corrected at once, even if the clinic is now another campaign's.
-  const isExpecting = toldWallMs > nowWallMs && last.result?.startsWith('declined') !== true;
-  if (!isExpecting || !needsCorrection(told, current.values, last.channel, settings, smsTemplate))
-    return isEarly || toldWallMs !== startWallMs ? usual(next) : undefined;
-  const content = { ...next, corrects: told };
-  if (dueWallMs < nowWallMs + REPLACES_MS) return { content, dueWallMs: nowWallMs, expiresWallMs };
+  const reminded = findLastTold(history, campaignId, channel);
+  const last = reminded ?? findBooking(appointment, history, round);
+  if (last?.channel !== channel || !isBefore) return usual(current);
+  const { link, sequence = 0, isEarly = false } = last.content;
+  const next = reminded === undefined ? current : { ...current, sequence: sequence + 1 };
+  const content = pending.length > 0 ? 'made' : decideCorrection(last, current, history, round);
+  if (content === undefined)
+    return reminded === undefined || isEarly || link?.startWallMs !== startWallMs ? usual(next) : undefined;
+  if (content === 'made') return dueWallMs > nowWallMs ? usual(next) : undefined;
+  if (dueWallMs < nowWallMs + REPLACES_MS)
+    return { content, dueWallMs: nowWallMs, expiresWallMs: expiryOf(current, nowWallMs) };
   return {
     content: { ...content, isEarly: true },
     dueWallMs: nowWallMs,
-    expiresWallMs: Math.min(toldWallMs, startWallMs),
+    expiresWallMs: Math.min(expiryOf(last.content, nowWallMs), startWallMs),
   };
 }

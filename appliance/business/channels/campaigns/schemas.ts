@@ -6,6 +6,7 @@ import type {
   RecipientResult,
   RecipientState,
 } from '#cluster/schema/campaign-states.js';
+import type { Obstacle } from './model/obstacles.js';
 
 /** Counts the patients whom the selection for a broadcast has examined. */
 export interface Selection {
@@ -30,6 +31,8 @@ export interface Campaign {
 
 export interface CampaignProgress extends Campaign {
   readonly isQuiet: boolean;
+  /** While there is one, the campaign cannot be started or resumed. */
+  readonly obstacle: Obstacle | null;
   readonly counts: readonly {
     readonly channel: CampaignChannel;
     readonly state: RecipientState;

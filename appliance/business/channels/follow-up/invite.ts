@@ -6,13 +6,13 @@ import { sha256Of } from '#cluster/base/sha256.js';
 import { LISTED } from '#cluster/store/store.js';
 import { isMobileNumber } from '#cluster/rules/sms/model/sms-text.js';
 import { admitContacts } from '../contact-limit/contact-limit.js';
-import { draftSms, type SmsDraft } from '../sms/model/sms-draft.js';
+import type { SmsDraft } from '../sms/model/sms-draft.js';
 import { planEnd, type Contact } from './contact-store.js';
 import type { FollowedPatient } from './followed-patients.js';
 import { FOLLOW_UP_CHANNELS, type ContactProblem, type FollowUpChannel } from './model/codes.js';
 import { progressOf } from './model/questionnaire.js';
 import { contactHoursAt } from './model/schedule.js';
-import { GREETING, invitationText, shortName } from './patient-texts.js';
+import { draftInvitation, GREETING } from './patient-texts.js';
 import type { FollowUpParts } from './parts.js';
 import type { FollowUpSettings } from './schemas.js';
 import { readFollowUpSettings } from './settings.js';
@@ -71,14 +71,12 @@ async function file(parts: FollowUpParts, contact: Contact): Promise<Contact> {
 /** Returns undefined if the gateway, its template or the address of the links is missing. */
 async function findDraft(
   parts: FollowUpParts,
-  { publicUrl, templateId }: FollowUpSettings,
+  settings: FollowUpSettings,
   contact: Contact,
   { number, patient }: FollowedPatient,
 ): Promise<SmsDraft | undefined> {
-  if (publicUrl === undefined) return undefined;
-  const token = tokenOf(parts, contact);
-  const [link, name] = [`${publicUrl.replace(/\/$/, '')}/f/${token}`, shortName(patient.name)];
-  const draft = draftSms(number, { link, token, name, text: invitationText(name, link) }, templateId);
+  const draft = draftInvitation(settings, number, patient.name, tokenOf(parts, contact));
+  if (draft === undefined) return undefined;
   try {
     await parts.sms.preview(draft);
     return draft;

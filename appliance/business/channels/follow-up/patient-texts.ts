@@ -1,4 +1,6 @@
 /** What patients read and hear. No text names the plan, the department or a diagnosis. */
+import { draftSms, type SmsDraft } from '../sms/model/sms-draft.js';
+import type { FollowUpSettings } from './schemas.js';
 
 export const GREETING = '您好，这里是医院的随访电话。';
 
@@ -8,8 +10,17 @@ export function shortName(name = ''): string {
   return /\p{Script=Han}/u.test(name) ? `*${characters.at(-1) ?? ''}` : `${characters[0] ?? ''}*`;
 }
 
-export function invitationText(name: string, link: string): string {
-  return `${name}您好，医院想了解您的近况，请填写问卷 ${link} 退订回TD`;
+/** Returns undefined if the links have no address. */
+export function draftInvitation(
+  { publicUrl, templateId }: FollowUpSettings,
+  number: string,
+  fullName: string | undefined,
+  token: string,
+): SmsDraft | undefined {
+  if (publicUrl === undefined) return undefined;
+  const [link, name] = [`${publicUrl.replace(/\/$/, '')}/f/${token}`, shortName(fullName)];
+  const text = `${name}您好，医院想了解您的近况，请填写问卷 ${link} 退订回TD`;
+  return draftSms(number, { link, token, name, text }, templateId);
 }
 
 export const PAGE_TEXTS = {

@@ -11,9 +11,14 @@ import { type Actor } from '../../base/model/actor.js';
 import { checkKnownDepartment } from '../../base/model/directory-lookups.js';
 import { admit, readClinicMap } from '../../patients/access/index.js';
 import { lacksClinics, type Outreach } from '../../patients/access/model/clinic-scope.js';
+import { canHisSupply } from '../../patients/access/his-features.js';
+import { OBSTACLE_HINTS, type Obstacle } from '../campaigns/model/obstacles.js';
+import { readSmsObstacles } from '../sms/staff-settings.js';
 import { EXAMPLE_PLANS } from './model/examples.js';
 import { findPlanProblem } from './model/questionnaire.js';
 import { manages } from './model/roles.js';
+import { draftInvitation } from './patient-texts.js';
+import { readFollowUpSettings } from './settings.js';
 import type { EditedPlan, Plan, PlanView } from './schemas.js';
 import { followUpHints } from './model/hints.js';
 
@@ -31,9 +36,9 @@ const SAVE = `INSERT INTO follow_up_plans (id, revision, draft, changed_wall_ms,
 const ADD_VERSION = `INSERT INTO follow_up_versions (id, plan_id, version, content, approved_by, wall_ms, proof)
   SELECT ?, id, (SELECT COUNT(*) + 1 FROM follow_up_versions WHERE plan_id = p.id), draft, ?, ?, ?
   FROM follow_up_plans p WHERE id = ? AND revision = ? ON CONFLICT DO NOTHING`;
-/** The first approval starts the plan. A later one leaves a paused plan paused. */
+/** The first approval starts the plan, if the connections can serve it. A later one leaves a paused plan paused. */
 const USE_VERSION = `UPDATE follow_up_plans SET revision = revision + 1, version_id = ?1, changed_wall_ms = ?2, authors = '[]',
-  enrols_since_wall_ms = iif(version_id IS NULL, ?2, enrols_since_wall_ms) WHERE id = ?3 AND revision = ?4`;
+  enrols_since_wall_ms = iif(version_id IS NULL AND ?5, ?2, enrols_since_wall_ms) WHERE id = ?3 AND revision = ?4`;
 const SWITCH = `UPDATE follow_up_plans SET enrols_since_wall_ms = iif(?1, COALESCE(enrols_since_wall_ms, ?2), NULL),
   changed_wall_ms = ?2 WHERE id = ?3`;
 
@@ -54,6 +59,21 @@ const outreachOf = ({ department, hisDepartments }: Plan): Outreach => ({
 /** The department of the version in force owns a plan, so that a draft cannot take it away. */
 const ownerOf = ({ content, draft }: PlanRow): string => parsePlan(content ?? draft).department;
 
+/** Returns a function that says why a plan would reach no patient. */
+async function readObstacles(context: ServiceContext): Promise<(plan: Plan) => Obstacle | null> {
+  const [hasEncounters, findSmsObstacle, settings] = await Promise.all([
+    canHisSupply(context, 'followUp'),
+    readSmsObstacles(context),
+    readFollowUpSettings(context),
+  ]);
+  const sample = draftInvitation(settings, '', '张三', 'sample');
+  return ({ channels }) => {
+    if (!hasEncounters) return 'noEncounters';
+    if (channels.some((one) => one !== 'link')) return null;
+    return sample === undefined ? 'noLinkAddress' : findSmsObstacle(sample);
+  };
+}
+
 async function findRow({ store }: ServiceContext, id: string): Promise<PlanRow | undefined> {
   return (await store.read([`${PLANS} WHERE p.id = ?`, id]))[0];
 }
@@ -69,10 +89,11 @@ async function getRow(context: ServiceContext, actor: Actor, id: string): Promis
 /** Lists the plans of the actor's departments, followed by the examples that have not been adopted. */
 export async function listPlans(context: ServiceContext, actor: Actor): Promise<PlanView[]> {
   const { store, clock, accounts } = context;
-  const [rows, counts, map] = await Promise.all([
+  const [rows, counts, map, obstacleOf] = await Promise.all([
     store.readLatest([`${PLANS} ORDER BY p.rowid`]),
     store.readReplica([PATIENTS, nowOf(clock)]),
     readClinicMap(context),
+    readObstacles(context),
   ]);
   const saved = rows
     .filter((row) => manages(actor, ownerOf(row)))
@@ -87,6 +108,7 @@ export async function listPlans(context: ServiceContext, actor: Actor): Promise<
         version === null ? null : { version, by: accounts.nameOf(approvedBy), wallMs: approvedWallMs },
       isEnrolling: isEnrolling === 1,
       lacksClinics: lacksClinics(map, outreachOf(parsePlan(content ?? draft))),
+      obstacle: obstacleOf(parsePlan(content ?? draft)),
       patients: counts.find(({ planId }) => planId === id)?.count ?? 0,
     }));
   const examples = [...EXAMPLE_PLANS]
@@ -101,6 +123,7 @@ export async function listPlans(context: ServiceContext, actor: Actor): Promise<
       approved: null,
       isEnrolling: false,
       lacksClinics: false,
+      obstacle: null,
       patients: 0,
     }));
   return [...saved, ...examples];
@@ -160,9 +183,10 @@ export async function approvePlan(
     content: row.draft,
     approved_by: actor.accountId,
   });
+  const canStart = (await readObstacles(context))(draft) === null;
   await context.store.write([
     [ADD_VERSION, versionId, actor.accountId, nowWallMs, proof, id, revision],
-    [USE_VERSION, versionId, nowWallMs, id, revision],
+    [USE_VERSION, versionId, nowWallMs, id, revision, Number(canStart)],
     planCatchUp(context),
   ]);
   const after = await findRow(context, id);
@@ -180,7 +204,11 @@ export async function setEnrolling(
   id: string,
   isEnrolling: boolean,
 ): Promise<void> {
-  if ((await getRow(context, actor, id)).versionId === null)
+  const { content } = await getRow(context, actor, id);
+  if (content === null)
     throw badField('isEnrolling', 'the plan is not approved', followUpHints.approveFirst.en);
+  const obstacle = isEnrolling ? (await readObstacles(context))(parsePlan(content)) : null;
+  if (obstacle !== null)
+    throw badField('isEnrolling', 'the plan would reach no patient', OBSTACLE_HINTS[obstacle].en);
   await context.store.write([[SWITCH, Number(isEnrolling), nowOf(context.clock), id], planCatchUp(context)]);
 }

@@ -3,6 +3,7 @@ import Type, { type Static } from 'typebox';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { fillHint } from '#cluster/base/text-table.js';
 import { filled, frozen, nullable, strict, text, type Frozen } from '../../base/schemas.js';
+import { OBSTACLES } from '../campaigns/model/obstacles.js';
 import {
   ANSWER_LEVELS,
   CONTACT_PROBLEMS,
@@ -110,6 +111,9 @@ export const PlanView = frozen(
     lacksClinics: Type.Boolean({
       description: 'Its department has not been given the clinics that it selects.',
     }),
+    obstacle: nullable(
+      Type.Enum(OBSTACLES, { description: 'What the HIS or the SMS connection lacks for it.' }),
+    ),
     isAuthor: Type.Boolean({ description: 'The account has edited the draft, and so cannot approve it.' }),
     approved: nullable(Type.Object({ version: Type.Integer(), by: Type.String(), wallMs: Type.Number() })),
     isEnrolling: Type.Boolean(),

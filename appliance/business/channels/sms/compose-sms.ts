@@ -13,7 +13,13 @@ import {
 import { businessErrors } from '../../errors.js';
 import type { SmsContent, SmsDraft } from './model/sms-draft.js';
 import { abilitiesOf, type ActiveSettings } from './sms-settings.js';
-import { asksForReply, findApproved, TEXT_TEMPLATE, withoutPrompts } from './model/abilities.js';
+import {
+  asksForReply,
+  findApproved,
+  TEXT_TEMPLATE,
+  withOptOutByPhone,
+  withoutPrompts,
+} from './model/abilities.js';
 import { PROVIDERS } from './model/providers.js';
 import { smsHints } from './model/hints.js';
 
@@ -66,11 +72,15 @@ export function composeText(
   );
   const { providerId } = template;
   const filled = fillVariables(template.text, values);
-  const fitted = abilitiesOf(active).includes('replies') ? filled : withoutPrompts(filled);
+  const unasked = abilitiesOf(active).includes('replies') ? filled : withoutPrompts(filled);
+  const { kind, isOneWay = false } = settings.gateway;
+  const { needsTemplates = false } = PROVIDERS[kind];
+  const byPhone = isOneWay ? withOptOutByPhone(unasked) : unasked;
+  // A reminder with a useless hint is better than none.
+  const fitted = needsTemplates && findApproved(settings, byPhone) === undefined ? unasked : byPhone;
   // Wardline's own texts, such as the emergency advice, name no template. They go out under one with the same wording.
   const isSought = fitted !== filled || providerId === undefined || templateId === TEXT_TEMPLATE.id;
-  const approved =
-    isSought && PROVIDERS[settings.gateway.kind].needsTemplates ? findApproved(settings, fitted) : undefined;
+  const approved = isSought && needsTemplates ? findApproved(settings, fitted) : undefined;
   // The provider has the wording of a template with a code, so nothing can be removed from it.
   const text = withSignature(
     approved === undefined && providerId !== undefined ? filled : fitted,

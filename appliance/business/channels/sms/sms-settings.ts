@@ -264,7 +264,12 @@ export class SmsSettingsStore extends StoredSettings<ActiveSettings> {
   }
 
   #toJson(changes: Partial<ActiveSettings>): string {
-    return JSON.stringify({ ...this.active, ...changes, version: undefined });
+    const active = { ...this.active, ...changes, version: undefined };
+    const { isEnabled, gateway } = active.settings;
+    if (!PROVIDERS[gateway.kind].isNew) return JSON.stringify(active);
+    // To release 1.2, on a node that has missed the upgrade or after a rollback, SMS is disabled.
+    const hidden = { isEnabled: false, gateway: INITIAL.settings.gateway, added: { isEnabled, gateway } };
+    return JSON.stringify({ ...active, settings: { ...active.settings, ...hidden } });
   }
 
   /** Validates the input and adds the saved secrets that it keeps. */
@@ -291,7 +296,11 @@ export class SmsSettingsStore extends StoredSettings<ActiveSettings> {
   }
 
   protected parse({ version, json }: StoredConfig): ActiveSettings {
-    const active = { ...(JSON.parse(json) as ActiveSettings), version };
+    const stored = JSON.parse(json) as ActiveSettings & {
+      readonly settings: { readonly added?: Pick<SmsSettings, 'isEnabled' | 'gateway'> };
+    };
+    const { added, ...settings } = stored.settings;
+    const active = { ...stored, settings: { ...settings, ...added }, version };
     // Release 1.1 made a token for every kind of gateway. It must not become valid when the kind changes.
     return active.settings.gateway.kind === 'http' ? active : { ...active, callbackToken: '' };
   }

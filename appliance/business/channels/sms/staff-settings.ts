@@ -1,10 +1,11 @@
 /** The SMS settings, as staff read and change them. The route obtains the second person's approval. */
+import { isOperatingError } from '#cluster/base/errors.js';
 import type { SmsSettings } from '#cluster/schema/sms.js';
 import type { BusinessClientContext, DataContext } from '../../base/context.js';
 import { readNumberPlan } from '../../base/number-plan-source.js';
 import { announceSettings, type SettingsEdit } from '../../base/stored-settings.js';
 import { businessErrors } from '../../errors.js';
-import { composeText } from './compose-sms.js';
+import { composeText, findObstacle, type SmsObstacle } from './compose-sms.js';
 import type { SmsDraft } from './model/sms-draft.js';
 import type { SmsSettingsView } from './schemas.js';
 import { SmsSettingsStore } from './sms-settings.js';
@@ -53,6 +54,23 @@ export async function addCallbackToken(context: BusinessClientContext, by: strin
 export async function retireCallbackTokens(context: BusinessClientContext, by: string): Promise<void> {
   await new SmsSettingsStore(context).retireEarlierTokens(by);
   await announceSettings(context);
+}
+
+/** Returns a function that says what the connection lacks for a draft. */
+export async function readSmsObstacles(
+  context: DataContext,
+): Promise<(draft: SmsDraft) => SmsObstacle | 'noSms' | null> {
+  const stored = new SmsSettingsStore(context);
+  await stored.refresh();
+  const { active } = stored;
+  return (draft) => {
+    try {
+      return active.settings.isEnabled ? (findObstacle(composeText(draft, active), active) ?? null) : 'noSms';
+    } catch (error) {
+      if (isOperatingError(error, 'SMS_INVALID')) return 'noSms';
+      throw error;
+    }
+  };
 }
 
 /**

@@ -11,7 +11,12 @@ import type { HisParts } from '../his/feature.js';
 import { changeTarget } from '../his-outbox/appointment-writes.js';
 import { isOpen } from '../connectors/records.js';
 import type { IndexKeys } from '../patient-index/index-keys.js';
-import { IndexReader, type IndexedPatient, type PatientPage } from '../patient-index/index-reader.js';
+import {
+  IndexReader,
+  type IndexedItem,
+  type IndexedPatient,
+  type PatientPage,
+} from '../patient-index/index-reader.js';
 import { scanAppointments, type ScannedAppointment } from '../patient-index/scan-appointments.js';
 import { readClinicMap } from './clinic-map.js';
 import { isLimited, reaches, type Clinic, type Outreach } from './model/clinic-scope.js';
@@ -22,6 +27,8 @@ export type { IndexedPatient };
 
 export interface PatientSchedule extends IndexedPatient {
   readonly appointments: readonly Appointment[];
+  /** The same appointments, with how they came into the index. */
+  readonly items: readonly IndexedItem<'appointment'>[];
 }
 
 export interface ClinicScope {
@@ -42,6 +49,9 @@ const WITH_CHANGED_APPOINTMENTS = `SELECT DISTINCT p.ref FROM his_items i INDEXE
   CROSS JOIN his_patients own ON own.ref = i.patient_ref
   CROSS JOIN his_patients p ON p.ref = COALESCE(own.merged_into, own.ref) OR p.merged_into = COALESCE(own.merged_into, own.ref)
   WHERE i.changed_wall_ms >= ? AND i.kind = 'appointment'`;
+const BOOKED = "kind = 'appointment' AND fields ->> 'bookedTime' IS NOT NULL";
+const WITH_BOOKINGS = `SELECT patient_ref FROM his_items INDEXED BY his_items_appointments WHERE ${BOOKED} AND day >= ?`;
+const WITH_CHANGED_BOOKINGS = `SELECT patient_ref FROM his_items INDEXED BY his_items_changed WHERE ${BOOKED} AND changed_wall_ms >= ?`;
 
 /** The patients with the given refs or phone keys. A death may have been recorded before a merge, on either record. */
 const VITAL_STATES = `SELECT asked.key, p.fields ->> 'name' AS name,
@@ -147,7 +157,7 @@ export class OutreachIndex {
       const indexed = await latest.find(ref);
       if (indexed === undefined) return undefined;
       const items = await latest.listItems(indexed, 'appointment');
-      return { ...indexed, appointments: items.map(({ item }) => item) };
+      return { ...indexed, items, appointments: items.map(({ item }) => item) };
     } catch (error) {
       if (isOperatingError(error, 'DATA_KEY_DAMAGED_VALUE')) return undefined;
       throw error;
@@ -178,8 +188,35 @@ export class OutreachIndex {
     return rows.map(({ ref }) => ref);
   }
 
+  /** Returns the refs of the patients who have booked through Wardline: all with a coming visit, or those with a change since a time. */
+  async listWithBookings(sinceWallMs: number | undefined): Promise<readonly string[]> {
+    const { store, clock } = this.#context;
+    const rows = await (sinceWallMs === undefined
+      ? store.read([WITH_BOOKINGS, dayOf(clock.wallMs())])
+      : store.read([WITH_CHANGED_BOOKINGS, sinceWallMs]));
+    return rows.map((row) => row.patient_ref);
+  }
+
+  /**
+   * Returns the time up to which a change in the index may be Wardline's own doing. A first poll or a changed mapping advances
+   * it. The first call after the upgrade from 1.2, or after a restore onto a new site, sets it.
+   */
+  async readBaseline(): Promise<number> {
+    const { store, clock } = this.#context;
+    const wallMs = Math.floor(clock.wallMs()) - 1;
+    const [row] = await store.read(["SELECT wall_ms FROM his_cursors WHERE feed = 'baseline'"]);
+    if (row === undefined)
+      await store.write([
+        ["INSERT OR IGNORE INTO his_cursors (feed, wall_ms) VALUES ('baseline', ?)", wallMs],
+      ]);
+    return row?.wall_ms ?? wallMs;
+  }
+
   /** Whether the appointment was cancelled through Wardline, which then tells the patient the outcome. */
-  async hasCancelled({ ref, mergedRefs }: IndexedPatient, appointment: Appointment): Promise<boolean> {
+  async hasCancelled(
+    { ref, mergedRefs }: IndexedPatient,
+    appointment: Pick<Appointment, 'id'>,
+  ): Promise<boolean> {
     const targets = [ref, ...mergedRefs].map((one) => changeTarget(this.keys, 'cancel', one, appointment));
     return (await this.#context.store.read([LIVE_WRITES, JSON.stringify(targets)])).length > 0;
   }

@@ -20,7 +20,7 @@ import type {
 } from '#cluster/contracts/patient.js';
 import type { Attempts } from '#cluster/jobs/attempts.js';
 import type { Connector } from '#cluster/outbound/connector.js';
-import type { Assignment } from '#cluster/rules/appointments/model/visit-time.js';
+import type { Assignment, VisitTime } from '#cluster/rules/appointments/model/visit-time.js';
 
 /**
  * - `refused`: the HIS understood the request and declined it. It had no effect, and the interface is healthy.
@@ -286,7 +286,8 @@ export type HisEvent =
       readonly assignment?: Assignment;
       readonly patientId: string;
       /** A cancellation may lack the time. */
-      readonly appointment: Pick<Appointment, 'id'> & Partial<Appointment>;
+      readonly appointment: Pick<Appointment, 'id'> &
+        Partial<Appointment> & { readonly bookedTime?: VisitTime };
       /** Only from an SIU message. `placerId` is SCH-1, and equals the appointment's ID if SCH-2 is empty. */
       readonly notice?: { readonly sender: string; readonly isNew: boolean; readonly placerId?: string };
     }

@@ -16,7 +16,7 @@ export function changeTarget(
   keys: IndexKeys,
   kind: 'confirm' | 'cancel',
   patientRef: string,
-  { id }: Appointment,
+  { id }: Pick<Appointment, 'id'>,
 ): string {
   return keys.hash('target', kind, patientRef, id);
 }

@@ -342,7 +342,21 @@ export class WriteOutbox {
       const kind = 'replaces' in write ? 'move' : write.kind;
       await patientMessages.sendChange(write.patient.phones ?? [], `change ${entry.id}`, kind, appointment);
     }
-    await table.end(stored, ending, [...writer.planAnswer(events), ...this.#planAfterBooking(stored)]);
+    // The reminder campaigns compare later changes with this time.
+    const booked: readonly HisEvent[] =
+      write.kind === 'book' && appointment !== undefined
+        ? [
+            {
+              kind: 'appointment',
+              patientId: write.patient.id,
+              appointment: { id: appointment.id, bookedTime: visitTimeOf(appointment) },
+            },
+          ]
+        : [];
+    await table.end(stored, ending, [
+      ...writer.planAnswer([...events, ...booked]),
+      ...this.#planAfterBooking(stored),
+    ]);
     if ('replaces' in write) this.wake();
   }
 

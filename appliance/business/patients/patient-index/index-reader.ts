@@ -1,5 +1,6 @@
 /** Reads the patient index. Every lookup uses an index of the store, and nothing is held in memory. */
 import type { Appointment, Encounter, Medication, Patient, Report } from '#cluster/contracts/patient.js';
+import type { VisitTime } from '#cluster/rules/appointments/model/visit-time.js';
 import { openGenuine, type DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { ReadRows, ResultRow } from '#cluster/store/result-rows.js';
 import type { TableRow } from '#cluster/store/table-rows.js';
@@ -41,6 +42,8 @@ interface Items {
 export interface IndexedItem<Kind extends keyof Items> {
   readonly ref: string;
   readonly item: Items[Kind];
+  /** The time that the patient was given when the appointment was booked through Wardline. */
+  readonly bookedTime?: VisitTime;
   readonly changedWallMs: number;
 }
 
@@ -177,13 +180,15 @@ export class IndexReader {
         kind === 'report' && own.length > 1
           ? reportOf(own.map((row) => readReportHistory(this.#dataKey, row)).reduce(joinHistories))
           : fields;
+      const { bookedTime, ...stated }: { readonly bookedTime?: VisitTime } = fields;
       const item: object = present({
-        ...(kind === 'appointment' ? { status: 'booked', ...settleTime(fields) } : joined),
+        ...(kind === 'appointment' ? { status: 'booked', ...settleTime(stated) } : joined),
         ...(latest.ref === textRef ? {} : { text: '' }),
       });
       return {
         ref: latest.ref,
         item: item as Items[Kind],
+        ...(bookedTime && { bookedTime }),
         changedWallMs: latest.changed_wall_ms,
       };
     });

@@ -65,9 +65,23 @@ export const messages = {
     en: 'Nothing has been sent. Once started, the campaign follows the appointments of the HIS until it is stopped.',
     zh: '尚未发送。开始后将持续跟踪 HIS 中的预约，直至终止。',
   },
-  'campaign.noSms': {
-    en: 'SMS is disabled, or the template no longer fits this campaign. Check Connections → SMS.',
-    zh: '短信未启用，或模板已不适用于此任务。请检查“接入管理 → 短信”页面。',
+  'campaign.withheld': {
+    en: 'Appointments that differ from what the patient was told, after a first poll, a changed mapping, an upgrade or a restore: {count}. Nothing has been sent. Check some of them in the HIS, and send the changes if they are real.',
+    zh: '首次轮询、修改映射、升级或恢复后，有 {count} 条预约与已告知患者的内容不一致，尚未通知患者。请在 HIS 中抽查，确属变更的请发送变更通知。',
+  },
+  'campaign.withheldTodo': {
+    en: 'Campaigns with changed appointments that the patients have not been told of',
+    zh: '预约已变更但尚未通知患者的任务',
+  },
+  'campaign.sendWithheld': { en: 'Send the changes', zh: '发送变更通知' },
+  'campaign.sendWithheldSure': {
+    en: 'Tell these patients that their appointment is changed or cancelled?',
+    zh: '确定通知这些患者其预约已变更或已取消？',
+  },
+  'campaign.blocked': { en: 'Blocked', zh: '无法执行' },
+  'campaign.blockedTodo': {
+    en: 'Running campaigns that the HIS or SMS connection cannot serve',
+    zh: '因 HIS 或短信连接能力不足而无法执行的任务',
   },
   'campaign.unwritten': {
     en: 'Cancellations that could not be written to the HIS: {count}. Filter by that result, and cancel them in the HIS by hand.',
@@ -162,6 +176,7 @@ export const messages = {
   'campaignResult.reached': { en: 'Informed', zh: '已告知' },
   'campaignResult.noAnswer': { en: 'No answer', zh: '无人接听' },
   'campaignResult.busy': { en: 'Busy', zh: '占线' },
+  'campaignResult.withheld': { en: 'Change withheld', zh: '变更通知已暂缓' },
   'campaignResult.wrongNumber': { en: 'Wrong number', zh: '号码错误' },
   'campaignResult.doNotContact': { en: 'Do not contact', zh: '免打扰' },
   'campaignResult.acknowledged': { en: 'Acknowledged', zh: '已知悉' },
@@ -246,6 +261,10 @@ export const messages = {
   'audit.campaignEdited': { en: 'Changed a reminder campaign', zh: '修改提醒任务' },
   'audit.campaignStarted': { en: 'Started a reminder campaign', zh: '开始提醒任务' },
   'audit.campaignPaused': { en: 'Paused a campaign', zh: '暂停联络任务' },
+  'audit.campaignChangesSent': {
+    en: 'Sent the withheld changes of a campaign',
+    zh: '发送联络任务暂缓的变更通知',
+  },
   'audit.campaignResumed': { en: 'Resumed a campaign', zh: '继续联络任务' },
   'audit.campaignStopped': { en: 'Stopped a campaign', zh: '终止联络任务' },
   'audit.campaignRecipientsRead': { en: 'Listed the recipients of a campaign', zh: '查看联络任务的联系对象' },
@@ -294,7 +313,10 @@ export const hints = {
   asksForAnswer: { en: 'Choose whether the patient is asked for an answer.', zh: '请选择是否请患者答复。' },
   sex: { en: 'Choose a sex, or leave it empty.', zh: '请选择性别，或留空。' },
   recipientState: { en: "Choose a recipient's state.", zh: '请选择联系对象的状态。' },
-  command: { en: 'Choose start, pause, resume or stop.', zh: '请选择开始、暂停、继续或终止。' },
+  command: {
+    en: 'Choose start, pause, resume, stop or sendWithheld.',
+    zh: '请选择开始、暂停、继续、终止或发送变更通知。',
+  },
   recipientCursor: {
     en: 'Give the position of the last recipient that you have.',
     zh: '请提供已取得的最后一个联系对象的序号。',

@@ -18,6 +18,7 @@ import {
   startBroadcast,
   type WithApproval,
 } from '#appliance/business/channels/campaigns/index.js';
+import { OBSTACLES } from '#appliance/business/channels/campaigns/model/obstacles.js';
 import { campaignHints } from '#appliance/business/channels/campaigns/model/hints.js';
 import { readContactLimit, saveContactLimit } from '#appliance/business/channels/contact-limit/index.js';
 import { ContactLimit } from '#appliance/business/channels/contact-limit/schemas.js';
@@ -53,6 +54,7 @@ const AUDITED = {
   start: 'campaignStarted',
   pause: 'campaignPaused',
   resume: 'campaignResumed',
+  sendWithheld: 'campaignChangesSent',
   stop: 'campaignStopped',
 } as const;
 
@@ -124,6 +126,9 @@ const PROGRESS = {
   changedWallMs: Type.Number(),
   startedWallMs: nullable(Type.Number()),
   isQuiet: Type.Boolean(),
+  obstacle: nullable(
+    Type.Enum(OBSTACLES, { description: 'What the HIS or the SMS connection lacks for it.' }),
+  ),
   counts: Type.Array(
     Type.Object({ channel: Channel, state: State, result: nullable(Result), count: Type.Integer() }),
   ),
@@ -267,12 +272,12 @@ export const routes = {
   }),
   'POST /api/campaigns/:id/control': route({
     summary:
-      'Start, pause, resume or stop a campaign; a broadcast is started by an approval of the kind "broadcast"',
+      'Start, pause, resume or stop a campaign, or send its withheld changes; a broadcast is started by an approval of the kind "broadcast"',
     access: REMINDER_MANAGERS,
     params: IdParams,
     body: Type.Object(
       {
-        action: Type.Enum(['start', 'pause', 'resume', 'stop'], {
+        action: Type.Enum(['start', 'pause', 'resume', 'stop', 'sendWithheld'], {
           description: hints.command.en,
         }),
       },

@@ -241,6 +241,11 @@ export const messages = {
     zh: '您编辑过该草稿，须由本科室另一位医师审核。',
   },
   'followUp.lacksClinics': { en: 'Its department lacks these clinics', zh: '负责科室名下没有这些门诊科室' },
+  'followUp.blocked': { en: 'Blocked', zh: '无法执行' },
+  'followUp.blockedTodo': {
+    en: 'Follow-up plans that the HIS or SMS connection cannot serve',
+    zh: '因 HIS 或短信连接能力不足而无法执行的随访方案',
+  },
   'followUp.toMap': {
     en: 'Follow-up plans whose department lacks their clinics',
     zh: '负责科室名下缺少门诊科室的随访方案',

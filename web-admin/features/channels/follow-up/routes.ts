@@ -261,15 +261,17 @@ export const routes = {
     async handle({ parts, context, account, session, params: { id }, body, audit }) {
       const { task } = await context.business('followUpCalls', agentOf(session));
       const isUnproven =
-        body.result === 'declined' &&
+        (body.result === 'declined' || (body.result === 'wrongNumber' && task?.step === 'identify')) &&
         task?.id === id &&
         task.step !== 'question' &&
         (await findCallProof(parts, account, task.number)) === undefined;
-      if (isUnproven) {
+      if (isUnproven && body.result === 'declined') {
         audit('followUpDeclined', id, { accessProof: 'agentsWord' }, 'refused');
         throw followUpErrors.FOLLOW_UP_NO_CALL();
       }
-      await context.business('finishFollowUpCall', { id, ...agentOf(session), ...body });
+      // Only a person who answers can say that the number is wrong, so the patient is tried again.
+      const { result } = isUnproven ? ({ result: 'noAnswer' } as const) : body;
+      await context.business('finishFollowUpCall', { id, ...agentOf(session), result });
       const action = body.result === 'declined' ? 'followUpDeclined' : 'followUpCallFinished';
       audit(action, id);
     },

@@ -3,7 +3,16 @@ import { messages } from './messages.js';
 import { SMS_APPROVALS } from './model/approvals.js';
 import { routes, setUp } from './routes.js';
 
-const NEEDS = ['commands', 'connector', 'context', 'identity', 'live', 'peers', 'settings'] as const;
+const NEEDS = [
+  'commands',
+  'connector',
+  'context',
+  'identity',
+  'live',
+  'operations',
+  'peers',
+  'settings',
+] as const;
 export type Parts = PartsOf<typeof NEEDS>;
 
 export const sms = defineFeature(NEEDS, {

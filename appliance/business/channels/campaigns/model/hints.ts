@@ -2,6 +2,18 @@
 import type { TextTable } from '#cluster/base/text-table.js';
 
 export const campaignHints = {
+  noAppointments: {
+    en: 'No HIS interface polls or receives the appointments of all patients. Have an operator add that to an interface, or use a CSV list.',
+    zh: '没有任何 HIS 接口轮询或接收全部患者的预约。请运维人员在 HIS 接口中添加，或改用 CSV 名单。',
+  },
+  noEncounters: {
+    en: 'No HIS interface polls or receives discharges and visits. Have an operator add that to an interface.',
+    zh: '没有任何 HIS 接口轮询或接收出院和就诊记录。请运维人员在 HIS 接口中添加。',
+  },
+  noLinkAddress: {
+    en: 'The links have no address. Enter it in the follow-up settings, or add another channel.',
+    zh: '问卷链接没有访问地址。请在随访设置中填写，或增加其他随访方式。',
+  },
   patientMismatch: {
     en: 'Check the patient ID and the name in the HIS.',
     zh: '患者 ID 与姓名不符，请在 HIS 中核对。',

@@ -27,18 +27,23 @@ export const SMS_ABILITIES = [
 export type SmsAbility = (typeof SMS_ABILITIES)[number];
 
 /** Carriers require an opt-out hint, and the provider acts on it, so it does not count as a request. */
-const NO_REQUEST =
-  /(?:退订|拒收)请?回复? ?(?:TD?|R|N)|回复? ?(?:TD?|R|N) ?(?:退订|拒收)|(?:勿|无[需须]|不[要用必可])(?:直接)?回复|(?:not|n't) reply|reply stop/gi;
+const OPT_OUT_HINT = /(?:退订|拒收)请?回复? ?(?:TD?|R|N)|回复? ?(?:TD?|R|N) ?(?:退订|拒收)/gi;
+const NO_REQUEST = /(?:勿|无[需须]|不[要用必可])(?:直接)?回复|(?:not|n't) reply|reply stop/gi;
 const REQUEST =
   /回复[ :“"「【]{0,2}(?:[\da-z是否]|数字|字母|确认|取消|[本此]?短信)|(?:请您?|可以?)(?:直接|及时|尽快|短信)?回复|(?:确认|取消)请?回[\da-z]|please reply|\breply "?(?:\d|(?:with|to this|y|n|yes|no)\b)/i;
 
 export function asksForReply(text: string): boolean {
-  return REQUEST.test(text.normalize('NFKC').replaceAll(NO_REQUEST, ' '));
+  return REQUEST.test(text.normalize('NFKC').replaceAll(OPT_OUT_HINT, ' ').replaceAll(NO_REQUEST, ' '));
 }
 
 /** Removes Wardline's own requests. An author's words are never cut, because the same clause may say to call 120. */
 export function withoutPrompts(text: string): string {
   return text.replace(REMINDER_PROMPT, '').replace(NOTICE_PROMPT, '需要改约请致电医院。');
+}
+
+/** On an account without replies not even the provider gets an opt-out, so the patient is given another way. */
+export function withOptOutByPhone(text: string): string {
+  return text.replaceAll(OPT_OUT_HINT, '退订请致电医院');
 }
 
 /** Returns the values with which a template gives exactly this text. */

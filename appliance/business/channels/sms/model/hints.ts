@@ -10,6 +10,14 @@ export const smsHints = {
     en: 'Use {number} and {text} in the URL or the body. The others are {id}, {account}, {secret}, {sender} and {token}.',
     zh: '地址或请求体中须有 {number} 和 {text}；还可使用 {id}、{account}、{secret}、{sender} 和 {token}。',
   },
+  noSms: {
+    en: 'SMS is disabled, or the template no longer fits this message. Check Connections → SMS.',
+    zh: '短信未启用，或模板已不适用。请检查“接入管理 → 短信”页面。',
+  },
+  afterUpgrade: {
+    en: 'Choose this provider once the upgrade has finished. The earlier release cannot send through it.',
+    zh: '请在升级完成后再选择该服务商，旧版本无法通过它发送短信。',
+  },
   noTemplate: {
     en: 'The SMS provider sends only approved templates. Choose one that has the provider’s code under Connections → SMS.',
     zh: '短信服务商只发送已审核的模板。请选择已在“接入管理 → 短信”中填写服务商模板代码的模板。',

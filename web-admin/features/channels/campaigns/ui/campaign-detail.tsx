@@ -1,6 +1,7 @@
 /** One campaign: its preview, its controls, its results and its recipients. */
 import { Button, Card, Flex, Space, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { OBSTACLE_HINTS } from '#appliance/business/channels/campaigns/model/obstacles.ts';
 import type { CampaignDetail as Detail } from '#appliance/business/channels/campaigns/schemas.ts';
 import { PATIENTS_ALONE_MAX } from '#appliance/business/patients/access/model/reach.ts';
 import { RECIPIENT_STATES, type CampaignChannel } from '#cluster/schema/campaign-states.ts';
@@ -33,6 +34,8 @@ const PLAIN_FIELDS = ['ageMin', 'ageMax', 'seenWithinDays', 'validHours'] as con
 
 const hasEnded = ({ state }: Detail): boolean => state === 'stopped' || state === 'finished';
 
+const countWithheld = (campaign: Detail): number => countOf(campaign, ({ result }) => result === 'withheld');
+
 function Controls({ campaign, show }: Props & { readonly show: (id: string) => void }): ReactNode {
   const t = useTexts();
   const { isBusy, notice, send } = useSubmission();
@@ -41,7 +44,7 @@ function Controls({ campaign, show }: Props & { readonly show: (id: string) => v
   const isBroadcast = settings.kind === 'broadcast';
   const isManager = useHasRole(...managersOf(settings.kind));
   const isOpen = isManager && !hasEnded(campaign);
-  const control = (action: 'start' | 'pause' | 'resume' | 'stop') => (): void =>
+  const control = (action: 'start' | 'pause' | 'resume' | 'stop' | 'sendWithheld') => (): void =>
     send(
       () => callApi('POST /api/campaigns/:id/control', { params: { id }, body: { action } }),
       () => show(id),
@@ -62,6 +65,14 @@ function Controls({ campaign, show }: Props & { readonly show: (id: string) => v
               label={t('common.start')}
               question={t('campaign.startSure')}
               onConfirm={control('start')}
+            />
+          )}
+          {isOpen && countWithheld(campaign) > 0 && (
+            <ConfirmButton
+              disabled={isBusy}
+              label={t('campaign.sendWithheld')}
+              question={t('campaign.sendWithheldSure')}
+              onConfirm={control('sendWithheld')}
             />
           )}
           {isOpen && state === 'running' && (
@@ -178,9 +189,10 @@ function Results({ campaign }: Props): ReactNode {
 }
 
 function Notices({ campaign }: Props): ReactNode {
-  const t = useTexts();
-  const { state, settings, smsPreview, doNotContact } = campaign;
+  const { t, language } = useTranslator();
+  const { state, settings, obstacle, doNotContact } = campaign;
   const unwritten = countOf(campaign, ({ result }) => result === 'declinedUnwritten');
+  const withheld = countWithheld(campaign);
   const planned = settings.channels.map((channel) => {
     const count = countOf(campaign, (one) => one.channel === channel && isPending(one));
     return `${t(`campaignChannel.${channel}`)} ${numberText(count)}`;
@@ -189,7 +201,6 @@ function Notices({ campaign }: Props): ReactNode {
   const draft = isStatic
     ? t('campaign.draft', { counts: planned.join(', '), doNotContact })
     : t('campaign.draftOfHis');
-  const lacksSms = settings.channels.includes('sms') && smsPreview === null && !hasEnded(campaign);
   const notices = [
     ['info', state === 'preparing' && t('campaign.preparing')],
     ['info', state === 'draft' && draft],
@@ -199,7 +210,8 @@ function Notices({ campaign }: Props): ReactNode {
         campaign.needsApproval &&
         t('campaign.needsApproval', { count: PATIENTS_ALONE_MAX }),
     ],
-    ['error', lacksSms && t('campaign.noSms')],
+    ['error', obstacle !== null && OBSTACLE_HINTS[obstacle][language]],
+    ['warning', withheld > 0 && t('campaign.withheld', { count: withheld })],
     ['warning', unwritten > 0 && t('campaign.unwritten', { count: unwritten })],
   ] as const;
   return notices.map(([type, title]) => title && <Notice key={title} type={type} title={title} />);

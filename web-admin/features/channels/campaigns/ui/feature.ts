@@ -3,7 +3,7 @@ import { AGENT_ROLES } from '#appliance/business/base/model/roles.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { CAMPAIGN_APPROVALS } from '../model/approvals.ts';
 import { CAMPAIGN_VIEWERS, BROADCAST_MANAGERS, REMINDER_MANAGERS } from '../model/roles.ts';
-import { UnattendedTodo } from './todo.tsx';
+import { CampaignsTodo } from './todo.tsx';
 
 export const campaigns: UiFeature = {
   approvals: CAMPAIGN_APPROVALS,
@@ -26,7 +26,7 @@ export const campaigns: UiFeature = {
       component: lazyPage(() => import('./campaigns-page.tsx')),
       roles: CAMPAIGN_VIEWERS,
       actions: [{ title: 'campaign.newReminder', roles: REMINDER_MANAGERS }],
-      todo: UnattendedTodo,
+      todo: CampaignsTodo,
     },
     {
       route: 'broadcasts',

@@ -22,7 +22,12 @@ export const isPending = ({ state }: Count): boolean => ['waiting', 'queued', 's
 export function StateTag({ campaign }: { readonly campaign: CampaignProgress }): ReactNode {
   const t = useTexts();
   const { state, isQuiet } = campaign;
-  const openCount = countOf(campaign, (count) => isPending(count) || count.result === 'held');
+  if (state === 'running' && campaign.obstacle !== null)
+    return <Tag color="red">{t('campaign.blocked')}</Tag>;
+  const openCount = countOf(
+    campaign,
+    (count) => isPending(count) || count.result === 'held' || count.result === 'withheld',
+  );
   if (state === 'running' && countOf(campaign) > 0 && openCount === 0)
     return (
       <Tag color="green" title={t('campaign.upToDateHelp')}>

@@ -1,6 +1,7 @@
 /** The follow-up plans, their patients and their settings. */
 import { Flex, Switch, Tabs, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { OBSTACLE_HINTS } from '#appliance/business/channels/campaigns/model/obstacles.ts';
 import type { PlanView } from '#appliance/business/channels/follow-up/schemas.ts';
 import { NO_VALUE } from '#cluster/base/formats.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
@@ -29,7 +30,7 @@ function Approval({ plan: { isExample, needsApproval, approved } }: { readonly p
 }
 
 export default function FollowUpPage(): ReactNode {
-  const { t, department } = useTranslator();
+  const { t, department, language } = useTranslator();
   const query = useApi('GET /api/follow-up/plans');
   const { isBusy, send } = useAction({ reload: query.refetch });
   const [edited, setEdited] = useState<PlanView | 'new'>();
@@ -58,6 +59,11 @@ export default function FollowUpPage(): ReactNode {
             <>
               <Approval plan={plan} />
               {plan.lacksClinics && <Tag color="orange">{t('followUp.lacksClinics')}</Tag>}
+              {plan.obstacle !== null && (
+                <div>
+                  <Tag color="red">{t('followUp.blocked')}</Tag> {OBSTACLE_HINTS[plan.obstacle][language]}
+                </div>
+              )}
             </>
           )),
           column(t('followUp.following'), 'patients'),

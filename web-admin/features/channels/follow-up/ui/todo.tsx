@@ -30,8 +30,16 @@ export function PlansTodo(): ReactNode {
     refetchInterval: TODO_REFRESH_MS,
     select: (plans) => plans.filter(({ isEnrolling, lacksClinics }) => isEnrolling && lacksClinics).length,
   });
+  const blocked = useApi('GET /api/follow-up/plans', {
+    enabled: mayApprove || mayMap,
+    refetchInterval: TODO_REFRESH_MS,
+    select: (plans) => plans.filter(({ isEnrolling, obstacle }) => isEnrolling && obstacle !== null).length,
+  });
   return (
     <>
+      {(mayApprove || mayMap) && (
+        <QueryTodo path="follow-up" text={t('followUp.blockedTodo')} query={blocked} />
+      )}
       {mayApprove && <QueryTodo path="follow-up" text={t('followUp.toApprove')} query={toApprove} />}
       {mayMap && <QueryTodo path="follow-up" text={t('followUp.toMap')} query={toMap} />}
     </>

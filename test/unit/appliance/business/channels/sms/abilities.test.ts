@@ -1,3 +1,5 @@
+import { composeText } from '#appliance/business/channels/sms/compose-sms.js';
+import { draftSms } from '#appliance/business/channels/sms/model/sms-draft.js';
 import { asksForReply, findApproved } from '#appliance/business/channels/sms/model/abilities.js';
 import type { SmsSettings } from '#cluster/schema/sms.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -38,5 +40,18 @@ spec('fitting a text to an SMS connection', (it) => {
     });
     assert.is(find('您1月2日 09:00的门诊。已取消')?.providerId, 'wide');
     assert.equal(['请复诊', '您', '请您复诊', '甲和乙'].filter(find), []);
+  });
+
+  it('offers an opt-out by phone on an account without replies, unless only the other wording is approved', () => {
+    const compose = (kind: string, text: string, ...approved: string[]): string => {
+      const templates = approved.map((one) => ({ text: one, providerId: '1' }));
+      const settings = { gateway: { kind, isOneWay: true }, templates } as SmsSettings;
+      return composeText(draftSms('', { text }), { settings, version: 1, callbackToken: '' }).text;
+    };
+    const [byReply, byPhone] = ['请复诊。退订回TD', '请复诊。退订请致电医院'];
+    for (const text of [byReply, '请复诊。拒收请回复R', '请复诊。回T退订'])
+      assert.is(compose('smpp', text), byPhone);
+    assert.is(compose('aliyun', byReply, byReply, byPhone), byPhone);
+    assert.is(compose('aliyun', byReply, byReply), byReply);
   });
 });
