@@ -1,12 +1,17 @@
 /** Follow-up plans from the HL7 feed to the record in the HIS, on two business processes, a panel and a test store. */
 import { saveFollowUpSettings } from '#appliance/business/channels/follow-up/index.js';
-import { readSmsSettings, saveSmsSettings } from '#appliance/business/channels/sms/index.js';
 import type { OutcomeWeek, PlanView } from '#appliance/business/channels/follow-up/schemas.js';
-import { getMessageText, listMessages } from '#appliance/business/channels/sms/index.js';
+import {
+  getMessageText,
+  listMessages,
+  readSmsSettings,
+  saveSmsSettings,
+} from '#appliance/business/channels/sms/index.js';
 import { dayOf } from '#cluster/base/calendar.js';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
 import type { FollowUpTask } from '#cluster/contracts/follow-up.js';
 import type { QuestionnaireRecord } from '#cluster/contracts/patient.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { resetStore } from '#test/support/business/business-node.js';
 import { FollowUpScene, PLAN, type Person } from '#test/support/business/follow-up-scene.js';
@@ -315,6 +320,38 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
     assert.equal(await query('SELECT problem FROM outbound_calls'), [{ problem: 'followUpEnded' }]);
     await scene.sendAdt('A11', WANG, { visit: 'V2' });
     await scene.answerCall();
+  });
+
+  it('end the link in a short code if the template asks for one, and keep that code from staff', async (t) => {
+    const scene = await open(t, {});
+    const { admin } = scene.nodes.site.a;
+    const { settings, version } = await readSmsSettings(admin);
+    const texts = {
+      short: '{name}请打开 https://chat.example/f/{code} 填写',
+      bare: '{name}请输入{code}',
+      dated: '{date} {link}',
+    };
+    const templates = Object.entries(texts).map(([id, text]) => ({ id, name: id, text }));
+    await saveSmsSettings(admin, { settings: { ...settings, templates }, version, by: 'test' });
+    const manager = await scene.user('dutyManager');
+    const choose = (templateId: string) =>
+      manager('follow-up/settings', {
+        publicUrl: 'https://chat.example',
+        fromHour: 9,
+        toHour: 20,
+        templateId,
+      });
+    for (const id of ['bare', 'dated', 'missing']) assert.match((await choose(id)).body, 'contains the link');
+    assert.is((await choose('short')).status, 200);
+    await scene.tick();
+    await scene.sendAdt('A03', WANG);
+
+    const code = await scene.untilToken(WANG);
+    assert.match(code, /^[A-Za-z\d]{8}$/);
+    assert.match(await scene.browse(code)({ birth: WANG.birth }), 'short of breath');
+    assert.match(await scene.browse('AAAAAAAA')({ birth: WANG.birth }), 'not valid');
+    assert.match(await getMessageText(admin, (await listMessages(admin))[0]!.id), '/f/*** ');
+    assert.equal(await query(`SELECT 1 FROM follow_up_contacts WHERE token_hash = '${sha256Of(code)}'`), []);
   });
 
   it("reveal nothing to a relative on a shared phone, even one who knows another patient's date of birth", async (t) => {

@@ -2,17 +2,17 @@
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
-import { sha256Of } from '#cluster/base/sha256.js';
 import { LISTED } from '#cluster/store/store.js';
 import { isMobileNumber } from '#cluster/rules/sms/model/sms-text.js';
 import { admitContacts } from '../contact-limit/contact-limit.js';
 import type { SmsDraft } from '../sms/model/sms-draft.js';
 import { planEnd, type Contact } from './contact-store.js';
 import type { FollowedPatient } from './followed-patients.js';
+import { hashLink, tokenOf } from './link-tokens.js';
 import { FOLLOW_UP_CHANNELS, type ContactProblem, type FollowUpChannel } from './model/codes.js';
 import { progressOf } from './model/questionnaire.js';
 import { contactHoursAt } from './model/schedule.js';
-import { draftInvitation, GREETING } from './patient-texts.js';
+import { codeOf, draftInvitation, GREETING } from './patient-texts.js';
 import type { FollowUpParts } from './parts.js';
 import type { FollowUpSettings } from './schemas.js';
 import { readFollowUpSettings } from './settings.js';
@@ -38,10 +38,6 @@ const UNSENT = `SELECT id FROM (SELECT id, state, problem FROM sms_messages WHER
     UNION ALL SELECT id, state, problem FROM outbound_calls WHERE id IN ${LISTED})
   WHERE state IN ('expired', 'limited') OR problem = 'contactLimit'`;
 const IS_REPLACED = 'SELECT 1 FROM his_removals WHERE ref IN (?, ?) AND person IS NOT NULL AND wall_ms >= ?';
-
-/** The same on both sites. It opens only the page that asks for the date of birth. */
-const tokenOf = ({ his }: FollowUpParts, { id }: Contact): string =>
-  his.outreach.keys.hash('followUpLink', id);
 
 /** Passes the answers of a closed contact to the outbox, in which the contact's ID makes them unique. */
 async function file(parts: FollowUpParts, contact: Contact): Promise<Contact> {
@@ -74,12 +70,13 @@ async function findDraft(
   settings: FollowUpSettings,
   contact: Contact,
   { number, patient }: FollowedPatient,
-): Promise<SmsDraft | undefined> {
-  const draft = draftInvitation(settings, number, patient.name, tokenOf(parts, contact));
+): Promise<{ readonly draft: SmsDraft; readonly tokenHash: string } | undefined> {
+  const token = tokenOf(parts, contact.id);
+  const draft = draftInvitation(settings, number, patient.name, token);
   if (draft === undefined) return undefined;
   try {
-    await parts.sms.preview(draft);
-    return draft;
+    const text = await parts.sms.preview(draft);
+    return { draft, tokenHash: await hashLink(parts, text.includes(token) ? token : codeOf(token)) };
   } catch (error) {
     if (isOperatingError(error, 'SMS_DISABLED') || isOperatingError(error, 'SMS_INVALID')) return undefined;
     throw error;
@@ -130,13 +127,13 @@ async function decideInvitation(
     if (channel === 'agent') return { ...moved, agentDueWallMs: nowWallMs };
     if (!canIdentify) continue;
     if (channel === 'call') return { contact: moved, before: contact, patient, draft: undefined };
-    const draft = isMobile ? await findDraft(parts, settings, contact, patient) : undefined;
-    if (draft !== undefined)
+    const sms = isMobile ? await findDraft(parts, settings, contact, patient) : undefined;
+    if (sms !== undefined)
       return {
-        contact: { ...moved, tokenHash: sha256Of(tokenOf(parts, contact)) },
+        contact: { ...moved, tokenHash: sms.tokenHash },
         before: contact,
         patient,
-        draft,
+        draft: sms.draft,
       };
   }
   if (!canIdentify) return retry('cannotVerify');

@@ -1,12 +1,12 @@
 /** Serves the patient's link, one question at a time. The pages have no script, set no cookie and load nothing else. */
 import { randomBytes } from 'node:crypto';
 import { nowOf } from '#cluster/base/clock.js';
-import { sha256Of } from '#cluster/base/sha256.js';
 import { findDate } from '#cluster/base/written-text.js';
 import type { FormResponse } from '#cluster/rules/surveys/form.js';
 import { escapeHtml } from '../../base/patient-frame.js';
 import { answer, decline, findCurrent, stepOf, verify, type Respondent } from './answers.js';
 import { retryIfChanged } from './contact-store.js';
+import { hashLink } from './link-tokens.js';
 import { TEXT_LENGTH_MAX, textIn } from './model/questionnaire.js';
 import { PAGE_TEXTS, shortName } from './patient-texts.js';
 import type { FollowUpParts } from './parts.js';
@@ -99,7 +99,7 @@ async function visit(
   respondent: Respondent,
 ): Promise<FormResponse> {
   const { language } = respondent;
-  let contact = await findCurrent(parts, 'token_hash = ?', sha256Of(token));
+  let contact = await findCurrent(parts, 'token_hash = ?', await hashLink(parts, token));
   if (contact === undefined) return messagePage('closed', language);
   const [birth, questionId] = [form.get('birth'), form.get('question')];
   const isRepeated = contact.answers.some((one) => one.questionId === questionId);

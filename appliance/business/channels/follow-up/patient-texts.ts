@@ -10,6 +10,11 @@ export function shortName(name = ''): string {
   return /\p{Script=Han}/u.test(name) ? `*${characters.at(-1) ?? ''}` : `${characters[0] ?? ''}*`;
 }
 
+/** The short code of a link has this many letters and digits, which makes 47 bits. */
+export const CODE_LENGTH = 8;
+
+export const codeOf = (token: string): string => token.replaceAll(/[-_]/g, '').slice(0, CODE_LENGTH);
+
 /** Returns undefined if the links have no address. */
 export function draftInvitation(
   { publicUrl, templateId }: FollowUpSettings,
@@ -20,7 +25,7 @@ export function draftInvitation(
   if (publicUrl === undefined) return undefined;
   const [link, name] = [`${publicUrl.replace(/\/$/, '')}/f/${token}`, shortName(fullName)];
   const text = `${name}您好，医院想了解您的近况，请填写问卷 ${link} 退订回TD`;
-  return draftSms(number, { link, token, name, text }, templateId);
+  return draftSms(number, { link, token, code: codeOf(token), name, text }, templateId);
 }
 
 export const PAGE_TEXTS = {

@@ -24,7 +24,8 @@ const TEST = `SELECT test.state, test.problem, reply.created_wall_ms AS wallMs /
   WHERE test.id = ? AND test.purpose = 'test' ORDER BY reply.created_wall_ms DESC LIMIT 1`;
 
 /** Anyone who has a consent link or a follow-up link can lock it, or use up the number's codes. */
-export const hideConsentLinks = (text: string): string => text.replaceAll(/\/([cf])\/[\w-]{22}/g, '/$1/***');
+export const hideConsentLinks = (text: string): string =>
+  text.replaceAll(/\/([cf])\/[\w-]{8,22}/g, '/$1/***');
 
 /**
  * Lists up to 200 messages, newest first.

@@ -4,6 +4,7 @@ import { approvePlan, saveFollowUpSettings, savePlan } from '#appliance/business
 import { EXAMPLE_PLANS } from '#appliance/business/channels/follow-up/model/examples.js';
 import { progressOf, type Answer } from '#appliance/business/channels/follow-up/model/questionnaire.js';
 import type { Plan } from '#appliance/business/channels/follow-up/schemas.js';
+import { readSmsSettings } from '#appliance/business/channels/sms/index.js';
 import { readClinicMap, saveClinicMap } from '#appliance/business/patients/access/index.js';
 import { loadSla, planOpenTicket } from '#appliance/business/patients/tickets/index.js';
 import { addDays, dayOf, periodOf } from '#cluster/base/calendar.js';
@@ -126,7 +127,17 @@ export async function addDemoFollowUp(context: DemoContext): Promise<void> {
   )
     return;
   const { publicUrl } = (await readChatSettings(context)).settings;
-  await saveFollowUpSettings(context, { ...(publicUrl && { publicUrl }), fromHour: 0, toHour: 24 }, 'demo');
+  const template = (await readSmsSettings(context)).settings.templates.find(({ id }) => id === 'follow-up');
+  await saveFollowUpSettings(
+    context,
+    {
+      ...(publicUrl && { publicUrl }),
+      ...(template && { templateId: template.id }),
+      fromHour: 0,
+      toHour: 24,
+    },
+    'demo',
+  );
   const allClinics = context.directory().departments.flatMap(({ id }) => (id === 'appointments' ? id : []));
   if ((await readClinicMap(context)).version === 0)
     await saveClinicMap(context, { ...CLINIC_MAP, allClinics }, 'demo');

@@ -17,6 +17,8 @@ import type { CentreMessage, SmsCentreContract, SmsCentreMode } from './sms-cent
 const KEPT_MAX = 20_000;
 const SKEW_MS_MAX = 15 * 60_000;
 const VALUE_LENGTH_MAX = 35;
+/** The address of a link is part of the approved text, and only its end may vary. */
+const LINK_PARAMETER = /^[A-Za-z\d]{1,8}$/;
 const PUSH_ATTEMPTS = 10;
 const PUSH_PAUSE_MS = 3000;
 /** A lab's panel has a self-signed certificate. */
@@ -137,6 +139,8 @@ export class CloudSmsProvider implements Handlers<SmsCentreContract> {
       if (typeof value !== 'string' || value === '') return { Code: 'isv.TEMPLATE_MISSING_PARAMETERS' };
       if (value.length > VALUE_LENGTH_MAX) return { Code: 'isv.PARAM_LENGTH_LIMIT' };
       if (/:\/\/|www\./.test(value)) return { Code: 'isv.PARAM_NOT_SUPPORT_URL' };
+      if (text.includes(`/${variable}`) && !LINK_PARAMETER.test(value))
+        return { Code: 'isv.TEMPLATE_PARAMS_ILLEGAL' };
       text = text.replace(variable, () => value);
     }
     if (this.#messages.push({ to, text }) > KEPT_MAX) this.#messages.shift();

@@ -4,6 +4,7 @@ import { AGENT_ROLES, callerScopeOf, OUTCOME_READERS } from '#appliance/business
 import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import {
   approvePlan,
+  checkLinkTemplate,
   listEnrolments,
   listPlans,
   readFollowUpSettings,
@@ -131,6 +132,7 @@ export const routes = {
     access: FOLLOW_UP_SETTERS,
     body: FollowUpSettings,
     async handle({ parts, context, account, body, audit }) {
+      await checkLinkTemplate(context, body);
       const link = { saved: (await readFollowUpSettings(context)).publicUrl, next: body.publicUrl };
       await withWordingApproval(parts, account, link, () =>
         saveFollowUpSettings(context, body, account.name),

@@ -6,6 +6,14 @@ export const followUpHints = {
     en: 'Use up to 32 lower-case letters, digits and hyphens.',
     zh: '请使用小写字母、数字和连字符，最多 32 个字符。',
   },
+  linkTemplate: {
+    en: 'Choose a template that contains the link, and no other variable than {name}.',
+    zh: '请选择含随访链接的模板，其他变量只能使用 {name}。',
+  },
+  approvedLink: {
+    en: 'The SMS provider accepts no link in a variable. Choose an approved template that has the address followed by /f/{code}, or leave the address empty and follow up by phone.',
+    zh: '短信服务商不接受变量中的链接。请选择写明地址并以 /f/{code} 结束链接的已审核模板；或将地址留空，改用电话随访。',
+  },
   text120: { en: 'Enter a text of at most 120 characters.', zh: '请填写不超过 120 个字符的内容。' },
   name60: { en: 'Enter a name of at most 60 characters.', zh: '请填写不超过 60 个字符的名称。' },
   options: { en: 'List at most 6 options.', zh: '最多 6 个选项。' },

@@ -17,7 +17,7 @@ export function SettingsForm(): ReactNode {
   const query = useApi('GET /api/follow-up/settings');
   const sms = useApi('GET /api/sms/settings', { enabled: mayEdit });
   const templates = (sms.data?.settings.templates ?? [])
-    .filter(({ text }) => /\{(link|token)\}/.test(text))
+    .filter(({ text }) => /\{(link|token)\}|\/f\/\{code\}/.test(text))
     .map(({ id, name }) => ({ value: id, label: name }));
   return (
     <QueryResult query={query}>
