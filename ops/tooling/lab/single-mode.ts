@@ -14,6 +14,8 @@ import { parseSite } from '#firmware-config/load/parse-site.js';
 import { opsErrors } from '../../errors.js';
 import { lanOf } from './box-plan.js';
 import { DEMO_MODELS_PORT } from './his/his-contract.js';
+import { REFERENCE_PORTS } from './his/reference/interfaces.js';
+import { CLOUD_SMS_PORT } from './sms/cloud-account.js';
 import { DEMO_SMS_PORT } from './sms/sms-centre-contract.js';
 
 /** A slot is a loopback network and a block of ports. `npm start` takes the first free one below the tests' slot. */
@@ -44,7 +46,13 @@ export function singleSite(slot: number, keptPorts: readonly string[] = []): Sit
     // The carrier, the HIS, the SMS centre and the model servers.
     outboundExceptions: [
       ...[DEFAULTS.ports.sip, BACKUP_TRUNK_PORT].map((port) => ({ address: `${lan}.20`, port })),
-      ...[HL7_PORTS.min, DEMO_SMS_PORT, DEMO_MODELS_PORT].map((port) => ({ address: `${lan}.30`, port })),
+      ...[
+        HL7_PORTS.min,
+        DEMO_SMS_PORT,
+        DEMO_MODELS_PORT,
+        CLOUD_SMS_PORT,
+        ...Object.values(REFERENCE_PORTS),
+      ].map((port) => ({ address: `${lan}.30`, port })),
     ],
   });
 }

@@ -11,7 +11,7 @@ import process from 'node:process';
 import { clearInterval, setInterval } from 'node:timers';
 import { fileURLToPath } from 'node:url';
 import { planBuild, productFingerprint, runBuild } from './build.mjs';
-import { findCommandNeeds, planCommand } from './command-plan.mjs';
+import { findCommandNeeds, planCommand, usesPostgresql } from './command-plan.mjs';
 import {
   BUILD_TOOLS,
   findMissingPackages,
@@ -45,7 +45,7 @@ const STEP_PROGRESS_MS = 10_000;
 const CHECKOUT_ONLY = '--checkout-only';
 const DISK_FULL = 'The disk is full: free some space and start again.';
 
-/** @typedef {import('./command-plan.mjs').CommandPlan & { needs: ReturnType<typeof findCommandNeeds> }} CommandPlan */
+/** @typedef {import('./command-plan.mjs').CommandPlan & { needs: ReturnType<typeof findCommandNeeds>, usesPostgresql: boolean }} CommandPlan */
 /** @typedef {import('./runner.mjs').Run} Run */
 
 /** @param {string} line */
@@ -203,7 +203,11 @@ async function main() {
   const argv = process.argv.slice(2);
   const isCheckoutOnly = argv[0] === CHECKOUT_ONLY;
   const plan = planCommand(argv.slice(isCheckoutOnly ? 1 : 0));
-  const command = { ...plan, needs: findCommandNeeds(plan, FOLDER) };
+  const command = {
+    ...plan,
+    needs: findCommandNeeds(plan, FOLDER),
+    usesPostgresql: usesPostgresql(plan, FOLDER),
+  };
   const problem = findHostProblem(readHostFacts(process));
   if (problem !== undefined) throw new SetupProblem(problem);
   const signals = new Signals(() => performance.now());

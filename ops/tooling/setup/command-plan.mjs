@@ -95,3 +95,20 @@ export function findCommandNeeds({ main, args }, folder) {
   }
   return selection.values.help ? [] : findNeeds(folder, selectTests(listTests(folder), selection));
 }
+
+/**
+ * @param {CommandPlan} command
+ * @param {string} folder root of the repository
+ * @returns {boolean} whether the command runs the reference hospital's HIS
+ */
+export function usesPostgresql({ name, main, args }, folder) {
+  if (name === 'start') return args.some((word) => /^(?:--hospital=)?reference$/.test(word));
+  if (name === 'bench') return args.includes('his-poll') || args.every((word) => word.startsWith('-'));
+  try {
+    const tests = main === TEST_RUNNER ? selectTests(listTests(folder), parseTestArguments(args)) : [];
+    return tests.some((test) => test.includes('reference-hospital'));
+  } catch {
+    // The runner explains the mistake.
+    return false;
+  }
+}

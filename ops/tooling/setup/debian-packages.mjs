@@ -67,10 +67,12 @@ const FOR_IMAGE_TESTS = ['openssh-client', 'ovmf', 'qemu-system-x86', 'swtpm', '
 /** @typedef {import('./runner.mjs').Run} Run */
 
 /**
- * @param {{ readonly name?: string, readonly isTest: boolean }} command
+ * @param {{ readonly name?: string, readonly isTest: boolean, readonly usesPostgresql?: boolean }} command
  * @returns {readonly string[]}
  */
 export function wantedPackages(command) {
+  if (command.usesPostgresql === true)
+    return [...wantedPackages({ ...command, usesPostgresql: false }), 'postgresql'];
   if (command.name === 'image') return [...ALWAYS, ...FOR_IMAGES];
   if (command.name === 'test:long')
     return [...new Set([...ALWAYS, ...FOR_TESTS, ...FOR_IMAGES, ...FOR_IMAGE_TESTS])];

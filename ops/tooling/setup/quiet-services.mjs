@@ -18,7 +18,7 @@ const PACKAGES_LINE = '# It installs: ';
 export const DPKG_ENVIRONMENT = { DEBIAN_FRONTEND: 'noninteractive', NEEDRESTART_SUSPEND: '1' };
 
 /** Packages that include a daemon, whose unit and init script have the package's name. */
-const DAEMON_PACKAGES = ['rtpengine-daemon', 'redis-server', 'keepalived', 'slapd'];
+const DAEMON_PACKAGES = ['rtpengine-daemon', 'redis-server', 'keepalived', 'slapd', 'postgresql'];
 
 /** @typedef {import('./runner.mjs').Run} Run */
 

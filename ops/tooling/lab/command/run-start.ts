@@ -281,13 +281,12 @@ class BoxStart {
 
   /** Never rejects: calls do not depend on the HIS. */
   async #startHis(): Promise<string> {
-    const { clock } = this.#options;
+    const { clock, args } = this.#options;
+    const isReference = args.hospital === 'reference';
     const describe = (error: unknown): string => `demo HIS: not connected: ${describeErrorChain(error)}`;
     try {
-      await this.#his.start();
-      await retrySetUp(clock, () =>
-        this.#options.args.hospital === 'reference' ? this.#his.connectCloudSms() : this.#his.connectSms(),
-      );
+      await this.#his.start(args.hospital);
+      await retrySetUp(clock, () => (isReference ? this.#his.connectCloudSms() : this.#his.connectSms()));
       await retrySetUp(clock, () => this.#his.connectModels());
       await sendDemoSms(this.#box, this.#his);
     } catch (error) {
@@ -296,9 +295,10 @@ class BoxStart {
     retrySetUp(clock, () => saveDemoSurgePlan(this.#box)).catch((error: unknown) => {
       this.#printEvent(describe(error));
     });
-    this.#his
-      .ask('feed', { patients: FED_PATIENTS })
-      .then(() => this.#his.ask('feedIrregular'))
+    const fed = isReference
+      ? Promise.resolve()
+      : this.#his.ask('feed', { patients: FED_PATIENTS }).then(() => this.#his.ask('feedIrregular'));
+    fed
       .then(() => this.#his.ask('feedEncounters', { kind: 'discharge', from: 40, count: 3 }))
       .then(() => this.#his.ask('feedEncounters', { kind: 'visit', from: 43, count: 3 }))
       .then(() => createDemoCampaigns(this.#box, clock))
@@ -306,7 +306,9 @@ class BoxStart {
       .catch((error: unknown) => {
         this.#printEvent(describe(error));
       });
-    return 'demo HIS: invented patients, connected by HL7 v2; demo SMS centre';
+    return isReference
+      ? 'reference HIS: views in PostgreSQL and a booking service; cloud SMS provider'
+      : 'demo HIS: invented patients, connected by HL7 v2; demo SMS centre';
   }
 
   /** Never rejects: calls do not depend on the web chat. */

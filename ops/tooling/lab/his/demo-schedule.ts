@@ -37,7 +37,7 @@ const FIRST_CLINICS = [
 ] as const;
 
 /** One entry for each doctor. The tour books 心内科 for tomorrow morning, so that has slots for many visitors. */
-const CLINICS: readonly DemoClinic[] = [
+export const CLINICS: readonly DemoClinic[] = [
   ...FIRST_CLINICS,
   clinicOf('CARD', '心内科', 303, '王建华', '0900 0915 0945 1015 1030 1045 1100 1115 1130 1530'),
   clinicOf('GAST', '消化内科', 305, '张伟民'),

@@ -1,4 +1,4 @@
-/** Starts the demo HIS next to a lab site, and configures it as the site's HL7 interface. */
+/** Starts the demo HIS next to a lab site, and configures it as the site's interface. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import type { Clock } from '#cluster/base/clock.js';
@@ -18,6 +18,7 @@ import {
 import { DEMO_SMS_LOGIN, DEMO_SMS_PORT, type SmsCentreContract } from '../sms/sms-centre-contract.js';
 import type { DemoHisSettings } from './demo-his.js';
 import { DEMO_MODELS_PORT, type DemoHisContract } from './his-contract.js';
+import { REFERENCE_PORTS, referenceInterfaces } from './reference/interfaces.js';
 import { LAB_PROGRAMS } from '../lab-programs.js';
 
 const CONFIGURE_TIMEOUT_MS = 30_000;
@@ -73,7 +74,7 @@ export class LabHis {
    * Call it once the lab site runs. The site has no patients until they are fed or looked up.
    * @throws LAB_FAULT_FAILED, or the error with which the business process refuses the interface.
    */
-  async start(): Promise<void> {
+  async start(hospital: 'demo' | 'reference' = 'demo'): Promise<void> {
     const { site, plan } = this.#box;
     const { namespace, addresses } = getSpace(plan, 'his');
     const host = addresses[0]?.split('/')[0] ?? '';
@@ -85,14 +86,18 @@ export class LabHis {
       ),
       timeZone: site.timeZone,
     };
-    const command = [process.execPath, LAB_PROGRAMS.his, this.#socket, JSON.stringify(settings)];
+    const command = [process.execPath, LAB_PROGRAMS.his, this.#socket, JSON.stringify(settings), hospital];
     const [program, ...args] = diesWithParent(inNamespace(namespace, command));
     const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'], detached: true });
     this.#child = child;
     await Promise.race([once(child.stdout, 'data'), once(child, 'exit')]);
     if (child.exitCode !== null || child.signalCode !== null)
       throw opsErrors.LAB_FAULT_FAILED({ what: 'the demo HIS', problem: 'it ended before it was ready' });
-    await this.#configure(site.nodes[0]?.id ?? '', demoInterface(host, sourceAddressOf(plan, 'his')));
+    const configs =
+      hospital === 'reference'
+        ? Object.values(referenceInterfaces({ host, ...REFERENCE_PORTS }))
+        : [demoInterface(host, sourceAddressOf(plan, 'his'))];
+    for (const config of configs) await this.#configure(site.nodes[0]?.id ?? '', config);
   }
 
   /** Makes the demo SMS centre the site's gateway. Call it after `start`. */

@@ -8,6 +8,17 @@ import type { LabHis } from '../his/lab-his.js';
 const DAYS_AHEAD = 4;
 const REPLIES = ['1', '收到，谢谢', '2'];
 const SEND_ATTEMPTS = 30;
+const POLL_ATTEMPTS = 45;
+
+/** Waits for the appointments of a HIS that is polled. */
+async function findSession(box: Box, day: string, clock: Clock) {
+  for (let attempt = 0; ; attempt += 1) {
+    const [first] = (await box.requestBusiness(box.site.nodes[0]?.id ?? '', 'clinicSessions', { day }))
+      .sessions;
+    if (first !== undefined || attempt === POLL_ATTEMPTS) return first;
+    await clock.sleep(2000);
+  }
+}
 
 /** Call it once the demo HIS has fed its patients. */
 export async function cancelDemoClinic(box: Box, his: LabHis, clock: Clock): Promise<void> {
@@ -15,7 +26,7 @@ export async function cancelDemoClinic(box: Box, his: LabHis, clock: Clock): Pro
   const campaigns = await box.runService(node, 'readCampaigns');
   if (campaigns.some(({ settings }) => settings.kind === 'clinic')) return;
   const day = addDays(dayOf(clock.wallMs(), box.site.timeZone), DAYS_AHEAD);
-  const [chosen] = (await box.requestBusiness(node, 'clinicSessions', { day })).sessions;
+  const chosen = await findSession(box, day, clock);
   if (chosen === undefined) return;
   const { id } = await box.requestBusiness(node, 'cancelClinic', {
     session: { day, part: 'morning', departmentCode: chosen.departmentCode, doctor: chosen.doctor },

@@ -52,7 +52,7 @@ spec('the fixed SQL statements', { deadlineMs: 60_000 }, (it) => {
     const statements = [...readProjectFiles()]
       .filter(
         ([path, text]) =>
-          /^(?!test\/|ops\/qualify\/|.*\/mapped\/sql\/|.*\/his\/model\/form-values|.*\/ui\/).*[.]ts$/.test(
+          /^(?!test\/|ops\/qualify\/|.*\/his\/reference\/|.*\/mapped\/sql\/|.*\/his\/model\/form-values|.*\/ui\/).*[.]ts$/.test(
             path,
           ) && MENTIONS_SQL.test(text),
       )
