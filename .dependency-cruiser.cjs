@@ -201,7 +201,11 @@ const PACKAGE_ROOMS = [
     room: '^appliance/business/base/hl7/charset[.]ts$',
   },
   { package: 'koffi', names: 'koffi', room: '^cluster/recording/opus[.]ts$' },
-  { package: 'onnxruntime', names: 'onnxruntime-node', room: '^ops/triage/encoder[.]ts$' },
+  {
+    package: 'onnxruntime',
+    names: 'onnxruntime-node',
+    room: '^(ops/triage/encoder|appliance/speech/engines/whisper-model)[.]ts$',
+  },
   { package: 'sherpa-onnx', names: 'sherpa-onnx-node', room: '^appliance/speech/engines/' },
   {
     package: 'opencc',

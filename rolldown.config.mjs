@@ -21,6 +21,7 @@ const PROGRAMS = {
   // It runs outside the hospital, and is not a service of a node.
   'survey-service': 'appliance/survey-service/main',
   speech: 'appliance/speech/main',
+  'whisper-worker-main': 'appliance/speech/engines/whisper-worker-main',
   'triage-model': 'ops/triage/model-main',
   mixer: 'appliance/mixer/main',
   vault: 'appliance/key-vault/main',

@@ -78,6 +78,7 @@ export function createFeatures(context: FeatureContext, options: FeatureOptions)
     understander,
     articles,
     insights,
+    readings: triageModel.readings,
   });
   const dialer = new DialerFeature(context, check);
   const chat = new ChatFeature(context, {

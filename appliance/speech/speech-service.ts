@@ -36,7 +36,7 @@ export class SpeechService {
   readonly handlers: Handlers<SpeechContract> = {
     sync: ({ streams, hotwords }) => {
       this.streams.replace(streams);
-      this.#hotwords = hotwords;
+      this.#hotwords = hotwords ?? this.#hotwords;
       return null;
     },
     recognise: async ({ audio }) => ({ text: await this.#test(Buffer.from(audio, 'base64')) }),
@@ -107,7 +107,8 @@ export class SpeechService {
       audioMs: (1000 * samples.length) / TELEPHONE_RATE,
       recognise: async () => {
         if (this.#recogniser === undefined) throw new Error('the recogniser is not ready');
-        return this.#recogniser.recognise(upsample(samples), this.#hotwords);
+        // Hotwords cost CPU time, and nothing acts on an agent's words.
+        return this.#recogniser.recognise(upsample(samples), priority === 'agent' ? [] : this.#hotwords);
       },
     });
     if (outcome.skipped === 'failed') void this.check();

@@ -69,6 +69,8 @@ export const ASSISTANT_CONTRACT = {
     /** Default: 6,000. */
     deadlineMs: optional(integer(100)),
   }).returns<AssistantReply>(),
+  /** Returns the clinics, doctors and other words that the speech recogniser should favour. None is patient data. */
+  assistantVocabulary: method({}).returns<{ readonly words: readonly string[] }>(),
 };
 
 export type AssistantContract = typeof ASSISTANT_CONTRACT;

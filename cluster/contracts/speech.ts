@@ -101,9 +101,9 @@ export const TEST_AUDIO_LENGTH_MAX = 128_000;
 export const SPEECH_CONTRACT = {
   /**
    * Replaces the set of streams. Idempotent.
-   * @param hotwords Phrases that the recogniser should favour, if it can.
+   * @param hotwords Phrases that the recogniser should favour, if it can. Absent if they have not changed.
    */
-  sync: method({ streams: array(speechStream), hotwords: array(string) }).returns<null>(),
+  sync: method({ streams: array(speechStream), hotwords: optional(array(string)) }).returns<null>(),
   /**
    * Hears A-law audio in base64 as if a waiting caller had said it, but at the lowest priority.
    * @throws SPEECH_TEST_SKIPPED

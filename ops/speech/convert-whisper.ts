@@ -1,5 +1,5 @@
 /**
- * Converts OpenAI's Whisper weights into the two ONNX graphs that sherpa-onnx runs. The makers' exporter would need
+ * Converts OpenAI's Whisper weights into two ONNX graphs. They have the layout of sherpa-onnx, whose own exporter would need
  * PyTorch on the node.
  */
 import { readFile, writeFile } from 'node:fs/promises';

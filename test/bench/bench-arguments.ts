@@ -8,7 +8,7 @@ export interface BenchArguments {
   readonly trials: number | undefined;
   readonly quick: boolean;
   readonly json: boolean;
-  /** For `speech`: the folder of the clips. For it and `triage`: the model's name or folder. */
+  /** For `speech`: the folder of the clips. For it, `voice` and `triage`: the model's name or folder. */
   readonly clips?: string;
   readonly model?: string;
   /** For `hospital`: records as a new site does, instead of in G.711. */

@@ -18,6 +18,7 @@ import { readings } from '#test/support/readings.js';
 import { obtainModel, readClips, type Clip } from '#test/support/speech/clips.js';
 import { LEADING_PAUSE_MS, withPauses } from '#test/support/speech/sounds.js';
 import { SpeechSite } from '#test/support/speech/speech-site.js';
+import { HOTWORDS } from '#test/support/speech/telephone-line.js';
 import { BenchUsageError, parseBenchArguments } from './bench-arguments.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
@@ -105,7 +106,7 @@ async function recogniseAll(
     for (let at = 160; at <= samples.length; at += 160)
       for (const event of detector.push(samples.subarray(at - 160, at))) {
         if (event.kind !== 'ended') continue;
-        heard += echoes.remove(await recogniser.recognise(upsample(event.samples), []));
+        heard += echoes.remove(await recogniser.recognise(upsample(event.samples), HOTWORDS));
         speechEndMs = (1000 * at) / TELEPHONE_RATE - event.agoMs;
       }
     results.push({ ...clip, heard, speechEndMs });

@@ -27,7 +27,7 @@ const ECHO_ONSET_MS = 1000;
 const ECHO_CHARACTERS_MIN = 4;
 const ECHO_SHARE_MIN = 0.8;
 /** How long to wait for the rest of a sentence, in addition to the pause that ends an utterance. */
-const SETTLE_MS = 400;
+export const SETTLE_MS = 400;
 /** How long speech or noise may extend the wait. */
 const EXTENSION_MS_MAX = 12_000;
 const TEXT_CHARACTERS_MAX = 500;

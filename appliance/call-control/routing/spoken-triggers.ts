@@ -50,7 +50,7 @@ const HANDLED_MAX = 50;
 /** Marks an unsure verdict among the handled phrases, so that it does not suppress a later sure one. */
 const UNSURE = '?';
 
-/** The list is sent with every change of the audio streams. */
+/** Leaves room for the hospital's clinics and doctors. */
 const HOTWORDS_MAX = 200;
 
 const RECOMMENDED = new Set(EMERGENCY_PHRASES.keywords);

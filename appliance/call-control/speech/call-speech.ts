@@ -13,6 +13,7 @@ import type { CallRegistry } from '../calls/call-registry.js';
 import { connectedLegs } from '../calls/model/call-media.js';
 import type { CallState } from '../calls/model/call-types.js';
 import type { RtpEndpoint } from '../ports/tap-port.js';
+import type { Hotwords } from './hotwords.js';
 
 /** The connection to this node's speech process. */
 export interface SpeechAccess {
@@ -28,8 +29,7 @@ export interface CallSpeechOptions {
   readonly access: SpeechAccess | undefined;
   readonly events: CallEventEmitter;
   readonly calls: Pick<CallRegistry, 'sessions' | 'states'>;
-  /** Returns the phrases that the recogniser should favour. */
-  readonly hotwords: () => readonly string[];
+  readonly hotwords: Hotwords;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -60,7 +60,8 @@ export class CallSpeech {
   readonly #described = new Map<string, string>();
   #report: ControlStatus['speech'];
   #cursor: string | undefined;
-  #isSynced = false;
+  /** The hotwords that the speech process has, joined. Undefined if it may lack them or the streams. */
+  #syncedHotwords: string | undefined;
   #running: Promise<void> = Promise.resolve();
   #next: Promise<void> | undefined;
   #timer: Timer | undefined;
@@ -124,7 +125,8 @@ export class CallSpeech {
       const isSameProcess = status.startedWallMs === this.#report?.status?.startedWallMs;
       this.#cursor = cursor;
       this.#report = { status };
-      if (!isSameProcess || !this.#isSynced) void this.#sync();
+      if (!isSameProcess) this.#syncedHotwords = undefined;
+      if (this.#syncedHotwords !== this.#options.hotwords.list().join()) void this.#sync();
       for (const event of events) this.#publish(event);
       return 0;
     } catch (error) {
@@ -163,6 +165,8 @@ export class CallSpeech {
     const described = JSON.stringify(streamsOf(call));
     if (described === (this.#described.get(call.callId) ?? '[]')) return;
     this.#described.set(call.callId, described);
+    // New words are sent after the next event, which is at the latest the start of the caller's speech.
+    void this.#options.hotwords.refresh();
     void this.#sync();
   }
 
@@ -179,10 +183,12 @@ export class CallSpeech {
   async #send(): Promise<void> {
     const { access, calls } = this.#options;
     try {
-      await access?.sync({ streams: calls.states.flatMap(streamsOf), hotwords: this.#options.hotwords() });
-      this.#isSynced = true;
+      const hotwords = this.#options.hotwords.list();
+      const isNew = hotwords.join() !== this.#syncedHotwords;
+      this.#syncedHotwords = hotwords.join();
+      await access?.sync({ streams: calls.states.flatMap(streamsOf), ...(isNew && { hotwords }) });
     } catch (error) {
-      this.#isSynced = false;
+      this.#syncedHotwords = undefined;
       this.#noteFailure(error);
     }
   }

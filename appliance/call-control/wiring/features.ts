@@ -22,6 +22,7 @@ import { hotwordsOf, SpokenTriggers } from '../routing/spoken-triggers.js';
 import { TriageCases } from '../routing/triage-cases.js';
 import { Triggers } from '../routing/triggers.js';
 import { DemoPhone } from '../speech/demo-phone.js';
+import { Hotwords } from '../speech/hotwords.js';
 import { CallSpeech } from '../speech/call-speech.js';
 import { Transcripts } from '../transcripts/transcripts.js';
 import type { CallControlOptions, Parts, Later } from './parts.js';
@@ -339,9 +340,9 @@ export function wireRecording(
 
 /** Creates the link to speech recognition. */
 export function wireSpeech(
-  { speech: access, clock, log }: CallControlOptions,
+  { speech: access, selfService, clock, log }: CallControlOptions,
   { events, calls, dialPlan }: Pick<Parts, 'events' | 'calls' | 'dialPlan'>,
 ): Pick<Parts, 'speech'> {
-  const hotwords = (): readonly string[] => hotwordsOf(dialPlan.routing.keywords);
+  const hotwords = new Hotwords(() => hotwordsOf(dialPlan.routing.keywords), selfService, clock);
   return { speech: new CallSpeech({ access, events, calls, hotwords, clock, log }) };
 }

@@ -530,6 +530,25 @@ export const SECTIONS: readonly Section[] = [
         unit: 'MiB',
         atMost: { max: 1000 },
       },
+      {
+        source: 'voice',
+        metric: 'completedShare',
+        what: 'Share of synthetic callers who book by voice',
+        atLeast: { median: 0.7 },
+      },
+      {
+        source: 'voice',
+        metric: 'emergencyRecall',
+        what: 'Share of synthetic emergencies that escalate',
+        atLeast: { median: 0.9 },
+      },
+      {
+        source: 'voice',
+        metric: 'replyMs',
+        what: 'From the end of speech to the reply',
+        unit: 'ms',
+        atMost: { p95: 2500 },
+      },
       { source: 'triage', metric: 'triageMs', what: 'Triage of a sentence', unit: 'ms', atMost: { p95: 50 } },
       {
         source: 'triage',

@@ -3,7 +3,7 @@ import type { BusinessClientContext } from '#appliance/business/base/context.js'
 import type { Feature } from '#appliance/business/base/feature.js';
 import type { ChangeSignal } from '#appliance/business/channels/conversations/change-signal.js';
 import { composeBusiness, type Business } from '#appliance/business/compose.js';
-import { createFeatures } from '#appliance/business/features.js';
+import { createFeatures, type FeatureOptions } from '#appliance/business/features.js';
 import { HisFeature, type HisOptions } from '#appliance/business/patients/his/feature.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { createClient, type Client, type Contract } from '#cluster/base/contract.js';
@@ -155,9 +155,9 @@ export class BusinessNode {
   beforeWrite: ((statements: readonly Statement[]) => Promise<void> | undefined) | undefined;
 
   constructor(
-    t: TestContext,
+    t: Pick<TestContext, 'defer'>,
     store: StorePort,
-    his: HisOptions['createAdapter'] | Omit<HisOptions, 'breakerOpenMs'>,
+    his: HisOptions['createAdapter'] | (Omit<HisOptions, 'breakerOpenMs'> & Pick<FeatureOptions, 'triage'>),
     key: DataKeyPort = dataKey,
     signal?: ChangeSignal,
   ) {
@@ -189,6 +189,7 @@ export class BusinessNode {
     this.features = createFeatures(context, {
       his: { ...(typeof his === 'function' ? { createAdapter: his } : his), breakerOpenMs: 300 },
       ...(signal && { signal }),
+      ...(typeof his === 'object' && his.triage && { triage: his.triage }),
     });
     this.changes = new ChangeFeed(faulty);
     this.business = composeBusiness(context, this.features, this.changes);

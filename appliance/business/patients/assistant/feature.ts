@@ -8,6 +8,7 @@ import {
   type AssistantNext,
   type AssistantReply,
 } from '#cluster/contracts/assistant.js';
+import type { Readings } from '#cluster/rules/triage/model/read-tokens.js';
 import { unlessUnknownKey } from '#cluster/store/data-key-port.js';
 import type { Intent } from '#cluster/rules/assistant/model/understanding.js';
 import { Deadline } from '../../base/deadline.js';
@@ -21,9 +22,11 @@ import { saveKnownFacts } from './known-facts-store.js';
 import type { DialogueState, Input, World } from './model/dialogue-types.js';
 import { advance, choicesOf, openDialogue, settle } from './model/dialogue.js';
 import { findKnownFacts } from './model/known-facts.js';
+import { correctChoice } from './model/misheard-choice.js';
 import { reportTurn } from './model/report-turn.js';
 import { findCurrentTask } from './model/requests.js';
 import { readUtterance } from './read-utterance.js';
+import { listVocabulary } from './model/vocabulary.js';
 import type { Understander } from './understander.js';
 
 interface Parts {
@@ -31,6 +34,7 @@ interface Parts {
   readonly patients: Pick<PatientAccess, 'selfService' | 'slots'>;
   readonly specialties: Pick<SpecialtiesFeature, 'findOffers' | 'findQueue' | 'defaultDepartmentId'>;
   readonly understander: Understander;
+  readonly readings: Readings;
   readonly insights: Pick<InsightsFeature, 'record'>;
 }
 
@@ -80,6 +84,9 @@ export class AssistantFeature implements Feature {
           });
           return { state, lines, choices, next };
         },
+        assistantVocabulary: async () => ({
+          words: listVocabulary(await parts.patients.slots.listClinics()),
+        }),
       }),
     };
   }
@@ -104,7 +111,7 @@ export class AssistantFeature implements Feature {
     const before = this.#findState(request) ?? openDialogue(randomUUID(), world);
     let { state, effect } = advance(
       before,
-      await this.#readInput(request, before, world, contact.deadline),
+      await this.#readInput(this.#correctSpeech(request, before, world), before, world, contact.deadline),
       world,
     );
     while (effect !== undefined)
@@ -125,6 +132,18 @@ export class AssistantFeature implements Feature {
       next,
       request: requestOf(state),
       tellsOutcome: state.changes.length > before.changes.length,
+    };
+  }
+
+  #correctSpeech(request: TurnRequest, state: DialogueState, world: World): TurnRequest {
+    const { channel, input } = request;
+    if (channel !== 'phone' || input.text === undefined || input.text.length > TEXT_CHARACTERS_MAX)
+      return request;
+    const { understander, readings } = this.#parts;
+    const read = understander.readByRules.bind(understander);
+    return {
+      ...request,
+      input: { ...input, text: correctChoice(input.text, state, world, { readings, read }) },
     };
   }
 

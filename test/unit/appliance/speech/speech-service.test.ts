@@ -19,7 +19,12 @@ const echoes = new EchoFilter((character) => HOMOPHONES[character]);
 class Scene {
   readonly clock = new FakeClock();
   /** The recognitions that have been started, oldest first. */
-  readonly jobs: { readonly ms: number; resolve(text: string): void; reject(error: Error): void }[] = [];
+  readonly jobs: {
+    readonly ms: number;
+    readonly hotwords: readonly string[];
+    resolve(text: string): void;
+    reject(error: Error): void;
+  }[] = [];
   readonly logged: string[] = [];
   isProven = true;
   readonly service = new SpeechService({
@@ -29,8 +34,8 @@ class Scene {
     open: () =>
       Promise.resolve({
         concurrency: 1,
-        recognise: ({ length }) =>
-          new Promise((resolve, reject) => this.jobs.push({ ms: length / 16, resolve, reject })),
+        recognise: ({ length }, hotwords) =>
+          new Promise((resolve, reject) => this.jobs.push({ ms: length / 16, hotwords, resolve, reject })),
       }),
     prove: () => (this.isProven ? Promise.resolve() : Promise.reject(new Error('connection refused'))),
     echoes,
@@ -92,6 +97,19 @@ spec('the speech service', (it) => {
     assert.equal(lines, ['caller:我胸痛']);
     assert.is(events[0]?.id, events[1]?.id);
     assert.not.match(scene.logged.join(), /胸痛/);
+  });
+
+  it('keeps the hotwords while the streams change, and uses none for an agent', async () => {
+    const scene = await Scene.open();
+    await scene.service.handlers.sync({ streams: [], hotwords: ['骨科'] });
+    await scene.service.handlers.sync({ streams: [] });
+    scene.attach();
+    scene.send('agent', UTTERANCE);
+    scene.send('waiting', UTTERANCE);
+    assert.equal(
+      scene.jobs.map(({ hotwords }) => hotwords),
+      [[], ['骨科']],
+    );
   });
 
   it('gives the recogniser nothing for silence, tones, music, noise or unknown packets', async (t) => {

@@ -1,0 +1,58 @@
+/** Passes audio through a noisy G.711 line, and then through the speech process's detector, recogniser and filter. */
+import { execFileSync } from 'node:child_process';
+import { listVocabulary } from '#appliance/business/patients/assistant/model/vocabulary.js';
+import { hotwordsOf } from '#appliance/call-control/routing/spoken-triggers.js';
+import { orderHotwords } from '#appliance/call-control/speech/hotwords.js';
+import type { Recogniser } from '#appliance/speech/engines/recogniser.js';
+import { EchoFilter } from '#appliance/speech/model/clean-text.js';
+import { levelOf, TELEPHONE_RATE, upsample } from '#appliance/speech/model/signal.js';
+import { VoiceDetector } from '#appliance/speech/model/voice-detector.js';
+import type { Rng } from '#cluster/base/rng.js';
+import { decodeALaw, encodeALaw } from '#cluster/base/tone.js';
+import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
+import { parseRouting } from '#firmware-config/load/parse-routing.js';
+import { readings } from '../readings.js';
+import { CLINICS } from './clinics.js';
+
+/** A large hospital has hundreds of doctors, whose names compete with what the caller says. */
+const OTHER_DOCTORS = Array.from('王李张刘陈杨黄赵吴周徐孙马朱胡郭何林罗高').flatMap((surname) =>
+  Array.from('建志晓文海').flatMap((middle) =>
+    Array.from('华军明红平', (last) => ({
+      department: { code: 'GP', name: '全科' },
+      doctor: surname + middle + last,
+    })),
+  ),
+);
+export const HOTWORDS = orderHotwords(
+  hotwordsOf(parseRouting(exampleRouting).keywords),
+  listVocabulary([...CLINICS, ...OTHER_DOCTORS]),
+);
+
+const SIGNAL_TO_NOISE_DB = 20;
+const echoes = new EchoFilter(readings);
+
+/** Limits headerless A-law (`al`) or mu-law (`ul`) to the telephone band, and adds a pause at each end and white noise. */
+export function overTelephone(audio: Uint8Array, format: 'al' | 'ul', rng: Rng): Float32Array {
+  const args = `-R -V1 -t ${format} -r 8000 -c 1 - -t f32 - gain -3 sinc 300-3400 pad 1 1`.split(' ');
+  const samples = new Float32Array(new Uint8Array(execFileSync('sox', args, { input: audio })).buffer);
+  const noiseDb = levelOf(samples.subarray(TELEPHONE_RATE, -TELEPHONE_RATE)) - SIGNAL_TO_NOISE_DB;
+  const noiseRange = Math.sqrt(12) * 10 ** (noiseDb / 20);
+  return samples.map(
+    (one) =>
+      decodeALaw(encodeALaw(Math.round(32_768 * (one + noiseRange * (rng.fraction() - 0.5))))) / 32_768,
+  );
+}
+
+/** Returns the text of each utterance that the detector finds. */
+export async function hear(
+  recogniser: Recogniser,
+  samples: Float32Array,
+  hotwords: readonly string[] = HOTWORDS,
+): Promise<readonly string[]> {
+  const detector = new VoiceDetector();
+  const texts = [];
+  for (const event of [...detector.push(samples), ...detector.flush()])
+    if (event.kind === 'ended')
+      texts.push(echoes.remove(await recogniser.recognise(upsample(event.samples), hotwords)));
+  return texts;
+}
