@@ -509,6 +509,33 @@ export const SECTIONS: readonly Section[] = [
         unit: 'MiB',
         atMost: { max: 250 },
       },
+      {
+        source: 'his-poll',
+        metric: 'changeSeenMs',
+        what: 'Time until a change among 70,000 polled appointments is seen',
+        unit: 'ms',
+        atMost: { p95: 60_000 },
+      },
+      {
+        source: 'his-poll',
+        metric: 'idlePollWrites',
+        what: 'Writes of a poll that finds no change',
+        atMost: { max: 2 },
+      },
+      {
+        source: 'his-poll',
+        metric: 'slotSearchMs',
+        what: 'Slot search while polling',
+        unit: 'ms',
+        atMost: { p95: 300 },
+      },
+      {
+        source: 'his-poll',
+        metric: 'businessRssMiB',
+        what: 'Memory of the business process that polls',
+        unit: 'MiB',
+        atMost: { max: 300 },
+      },
     ],
   },
   {

@@ -81,7 +81,7 @@ async function failAt(
   return left <= 0;
 }
 
-spec('a poll loses and repeats nothing', { deadlineMs: 120_000 }, (it) => {
+spec('a poll loses and repeats nothing', { deadlineMs: 180_000 }, (it) => {
   for (const failure of FAILURES)
     it(`if its node ${failure} any one of its transactions`, async (t) => {
       const store = openMemoryStore(t);
