@@ -67,7 +67,7 @@ async function open(t: TestContext) {
         status,
         desk: '收费处',
       });
-      his.appointments = [...rows.values()].filter((row) => row.status !== 'deleted');
+      his.appointments = [...rows.values()].filter((row) => row['status'] !== 'deleted');
     },
     /** Replaces the HL7 interface. */
     usePolling: async (fields: HisRow = {}): Promise<void> => {

@@ -14,6 +14,8 @@ export interface PendingInvite {
   readonly isRelayed: boolean;
   /** The number has a fallback route, but no target is left that could take the call. */
   readonly isLastResort?: boolean;
+  /** An application has connected, but takes no INVITEs yet. */
+  readonly isStarting?: boolean;
   /** The INVITE has just been delivered to an application. */
   readonly isHeld: boolean;
   /** How long the INVITE has had no response from any application. */
@@ -38,6 +40,8 @@ export interface InviteTimeoutLimits {
 const RELAYED_SHARE = 0.5;
 /** Enough for an application to start on a busy machine. After that, a 503 lets the carrier try another site. */
 const LAST_RESORT_MS = 15_000;
+/** An application that has connected only has to recover its calls, so it is nearer than any other site. */
+const STARTING_MS = 25_000;
 
 /** @returns The timeout and its action, or undefined to wait indefinitely. */
 export function decideInviteTimeout(
@@ -46,8 +50,10 @@ export function decideInviteTimeout(
 ): InviteTimeout | undefined {
   const { isListed, isRelayed, isHeld, silentMs, absentMs } = invite;
   const { pendingInviteMs, fallbackAfterMs } = limits;
-  if (invite.isLastResort === true)
-    return { forMs: Math.max(0, LAST_RESORT_MS - (isHeld ? 0 : absentMs)), then: 'refuse' };
+  if (invite.isLastResort === true) {
+    const patienceMs = invite.isStarting === true ? STARTING_MS : LAST_RESORT_MS;
+    return { forMs: Math.max(0, patienceMs - (isHeld ? 0 : absentMs)), then: 'refuse' };
+  }
   if (fallbackAfterMs === undefined || !(isListed || isRelayed))
     return isHeld ? undefined : { forMs: pendingInviteMs, then: 'refuse' };
   const limitMs = isRelayed ? fallbackAfterMs * RELAYED_SHARE : fallbackAfterMs;

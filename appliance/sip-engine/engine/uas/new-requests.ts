@@ -346,8 +346,8 @@ export class NewRequests {
   }
 
   /** @param isHeld Whether an application currently has the request. */
-  #startDeadline(request: ServerRequest, isHeld: boolean): void {
-    const { wheel, settings, clock } = this.#context;
+  #startDeadline(request: ServerRequest, isHeld: boolean, isStarting = false): void {
+    const { wheel, settings, clock, router } = this.#context;
     const nowMs = clock.monotonicMs();
     request.silentSinceMs ??= nowMs;
     const { isRelayed, silentSinceMs } = request;
@@ -356,6 +356,7 @@ export class NewRequests {
         isListed: this.#hasFallback(request),
         isRelayed,
         isLastResort: this.#isLastResort(request),
+        isStarting,
         isHeld,
         silentMs: nowMs - silentSinceMs,
         absentMs: nowMs - this.#absentSinceMs,
@@ -365,6 +366,10 @@ export class NewRequests {
     request.deadline?.cancel();
     if (timeout === undefined) return;
     const onDue = new Deadline(() => {
+      if (!isHeld && !isStarting && router.applications.length > 0 && this.#isLastResort(request)) {
+        this.#startDeadline(request, false, true);
+        return;
+      }
       // Even a rejected call continues elsewhere: on the other node or at an external target.
       this.#table.withdraw(request, true);
       if (timeout.then === 'relay') this.#relay(request);

@@ -459,6 +459,23 @@ spec('an emergency call with no other target', (it) => {
     assert.is(`${caller.take()}; ${slow.take()}`, '200 CANCEL, 487 INVITE; CANCEL');
   });
 
+  it('waits another 10 s for call control that has connected and is still recovering its calls', async () => {
+    for (const dialledMs of [0, 16_000]) {
+      const clock = new FakeClock();
+      const a = engine(clock, [ADDRESS_A, ADDRESS_B], ADDRESS_B);
+      const [first, second] = [a.phone('first', 50), a.phone('second', 51)];
+      a.application({ routes: [] });
+      await clock.advance(dialledMs);
+      callEmergency(first);
+      await clock.advance(24_000 - dialledMs);
+      assert.is(first.take(), '100 INVITE');
+      await clock.advance(1100);
+      callEmergency(second);
+      await clock.advance(100);
+      assert.equal([first.take(), second.take()], ['503 INVITE', '100 INVITE, 503 INVITE']);
+    }
+  });
+
   it('gets 503 once call control has been down for 15 s, so that the carrier tries another site', async () => {
     const clock = new FakeClock();
     const caller = engine(clock, [ADDRESS_A, ADDRESS_B], ADDRESS_B).phone('patient', 50);
