@@ -104,7 +104,7 @@ export const ReportRelease = Type.Object(
     }),
     kinds: Type.Object(
       { laboratory: KindRelease, imaging: KindRelease, functional: KindRelease, pathology: KindRelease },
-      strict,
+      { ...strict, description: accessHints.reportKinds.en },
     ),
     sensitiveWords: names,
   },

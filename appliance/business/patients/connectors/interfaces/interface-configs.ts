@@ -1,50 +1,12 @@
 /** Keeps the interface configuration, which is versioned and encrypted in the store, and follows changes to it. */
 import { randomBytes } from 'node:crypto';
 import type { InterfaceList } from '#cluster/contracts/business.js';
-import type { StoredConfig } from '#cluster/store/config/config-versions-port.js';
 import { identityFieldsOf, isList } from '#cluster/schema/his-catalogue.js';
 import type { InterfaceConfig } from '#cluster/schema/interfaces.js';
 import type { DataContext } from '../../../base/context.js';
 import { describeNewDestination, listChangedFields, showUrl } from '../../../base/new-destination.js';
-import { StoredSettings } from '../../../base/stored-settings.js';
 import { businessErrors } from '../../../errors.js';
-
-const KIND = 'interfaces';
-
-interface Stored {
-  /**
-   * The key of all refs and lookup hashes. It is kept here, encrypted, instead of being derived from the site data key, so
-   * that the index stays usable when the data key changes or a backup is restored at another site.
-   */
-  readonly indexKey: string;
-  readonly interfaces: readonly InterfaceConfig[];
-}
-
-export interface ActiveInterfaces extends Stored {
-  readonly version: number;
-}
-
-/** Release 1.2 cannot run the newer kinds. In `added`, it neither sees nor loses them during an upgrade or after a rollback. */
-function writeStored({ indexKey, interfaces }: Stored): string {
-  const isNewer = ({ kind }: InterfaceConfig): boolean => kind === 'sql' || kind === 'push';
-  return JSON.stringify({
-    indexKey,
-    interfaces: interfaces.filter((one) => !isNewer(one)),
-    added: interfaces.filter(isNewer),
-  });
-}
-
-function readStored(json: string): Stored {
-  const {
-    indexKey,
-    interfaces,
-    added = [],
-  } = JSON.parse(json) as Stored & { readonly added?: Stored['interfaces'] };
-  // A JSON interface of release 1.2 has only the requests of flows.
-  const migrate = (one: InterfaceConfig): InterfaceConfig =>
-    one.kind === 'http' && !Object.hasOwn(one, 'operations') ? { ...one, operations: [] } : one;
-  return { indexKey, interfaces: [...interfaces.map(migrate), ...added] };
-}
+import { readStored, StoredInterfaces, writeStored, type Stored } from './stored-interfaces.js';
 
 /** The validator loads the schema library, which a process that only runs its interfaces never needs. */
 async function parse(
@@ -134,11 +96,11 @@ function sendersOf(config: InterfaceConfig | undefined): readonly string[] {
   return config?.kind === 'hl7' || config?.kind === 'push' ? (config.inbound?.sources ?? []) : [];
 }
 
-export class InterfaceConfigs extends StoredSettings<ActiveInterfaces | undefined> {
+export class InterfaceConfigs extends StoredInterfaces {
   readonly #dataKey: DataContext['dataKey'];
 
   constructor(context: DataContext) {
-    super(context, KIND, undefined);
+    super(context);
     this.#dataKey = context.dataKey;
   }
 
@@ -221,9 +183,5 @@ export class InterfaceConfigs extends StoredSettings<ActiveInterfaces | undefine
       return writeStored({ ...stored, interfaces: await change(stored.interfaces) });
     };
     await this.save(rewrite, by);
-  }
-
-  protected parse({ version, json }: StoredConfig): ActiveInterfaces {
-    return { ...readStored(json), version };
   }
 }

@@ -13,6 +13,9 @@ const FORBIDDEN_WORDS = new Set(
   rollback save lock share updlock xlock tablock tablockx holdlock waitfor while goto kill shutdown backup restore dbcc checkpoint
   reconfigure trigger writetext updatetext openrowset openquery opendatasource`.split(/\s+/),
 );
+/** Functions that a read-only transaction still allows to lock, to end other sessions, or to reach files and hosts. */
+const FORBIDDEN_FUNCTION =
+  /\b(?:pg_(?:(?:try_)?advisory|terminate|cancel|read|ls)_|dblink|set_config|get_lock|load_file|utl_(?:http|tcp|smtp|file)|dbms_(?:lock|pipe))\w*/i;
 
 export function findStatementProblem(template: string): string | undefined {
   const marked = template.replaceAll(PLACEHOLDER, '{{}}');
@@ -22,6 +25,7 @@ export function findStatementProblem(template: string): string | undefined {
   if (!/^\s*(select|with)\b/i.test(code)) return 'does not start with SELECT';
   const forbidden =
     FORBIDDEN_SIGN.exec(code)?.[0] ??
+    FORBIDDEN_FUNCTION.exec(marked)?.[0] ??
     code.match(/[a-z_]+/gi)?.find((word) => FORBIDDEN_WORDS.has(word.toLowerCase()));
   return forbidden && `contains ${forbidden}`;
 }
