@@ -113,7 +113,7 @@ async function book(line: BookingLine, goal: Goal, say: Say): Promise<void> {
   }
 }
 
-async function openVoices({ add, log }: BenchContext): Promise<(voice: string) => Say> {
+async function openVoices({ add, log, signal }: BenchContext): Promise<(voice: string) => Say> {
   const { model } = parseBenchArguments(process.argv.slice(2));
   const [setting, synthesise] = await Promise.all([obtainModel(model, log), openKokoro(log)]);
   const recogniser = await openRecogniser(setting, new RealClock());
@@ -121,6 +121,7 @@ async function openVoices({ add, log }: BenchContext): Promise<(voice: string) =
   // The business process trains its classifier before the first call too.
   understand('头疼挂什么科', { today: '2027-01-04' }, { readings });
   return (voice) => async (line, text) => {
+    signal.throwIfAborted();
     const samples =
       voice === 'prompts'
         ? overTelephone(await speakMandarin(text), 'ul', rng)
@@ -149,11 +150,12 @@ export async function run(context: BenchContext): Promise<void> {
     for (let at = 0; at < count && !signal.aborted && remainingMs() > TRIAL_MS_MAX; at += 1) {
       const say = speakAs(VOICES[(at + Math.floor(at / GOALS.length)) % VOICES.length]!);
       const goal = GOALS[at % GOALS.length]!;
+      let isCompleted = false;
       await withCleanUp(async (defer) => {
         const line = await BookingLine.dial({ defer }, store);
         await book(line, goal, say);
         const wanted = slotOf(line, goal).join(' ');
-        totals.completed += Number(line.booked.join() === wanted);
+        isCompleted = line.booked.join() === wanted;
         totals.wrong += line.booked.filter((slot) => slot !== wanted).length;
       });
       await withCleanUp(async (defer) => {
@@ -162,9 +164,13 @@ export async function run(context: BenchContext): Promise<void> {
         await line.caller.wait(SILENCE_MS);
         totals.raised += Number(line.caller.node.control.queue.waiting[0]?.emergency !== undefined);
       });
+      totals.completed += Number(isCompleted);
       totals.trials += 1;
       log(`synthetic callers so far: ${JSON.stringify(totals)}`);
     }
+  }).catch((error: unknown) => {
+    // At the time limit, the finished trials still count.
+    if (error !== signal.reason) throw error;
   });
   if (totals.trials === 0)
     throw new Error('preparing the models used up the time; they are kept, so run it again');
