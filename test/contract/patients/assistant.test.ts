@@ -580,7 +580,8 @@ spec('the assistant', { deadlineMs: 60_000 }, (it, before) => {
     assert.is(scene.his.count('slots'), before);
     const times = Array.from({ length: SEARCHES_PER_MINUTE + 10 }, (_, index) => `9:${String(10 + index)}`);
     const replies = await Promise.all(
-      times.map((time) => new Caller(scene).say(`挂明天上午${time}心内科的号`)),
+      // The turns share one CPU, so the last ones need more than the usual deadline on a busy machine.
+      times.map((time) => new Caller(scene, { deadlineMs: 30_000 }).say(`挂明天上午${time}心内科的号`)),
     );
     assert.is(scene.his.count('slots'), before + SEARCHES_PER_MINUTE - 1);
     assert.is(replies.filter((reply) => reply === '<identify>').length, 11);

@@ -39,7 +39,7 @@ const AGREEMENT = anyOf(
   ),
 );
 const COURTESY = anyOf(
-  '(?:非常|太)?[谢多感]谢(?:[你您]们?|医生|大夫)?了?|谢[了啦]|(?:麻烦|辛苦|拜托|有劳|劳驾|费心)(?:[你您]们?)?了?|[ ,]|[嗯恩啊呀哦噢哎诶呃额啦哈呗哟喔亲]|那|就(?=[^,])|都|也(?=[行好可成])',
+  '(?:非常|太)?[谢多感]谢(?:[你您]们?|医生|大夫)?了?|谢[了啦]|(?<!是)(?:同志|师傅|美女|帅哥|小?助手)|(?<=[谢烦苦][你您]?[了啊]?,?)(?:老师|护士|医生|大夫|姑娘|小伙子|小姐姐)|(?:麻烦|辛苦|拜托|有劳|劳驾|费心)(?:[你您]们?)?了?|[ ,]|[嗯恩啊呀哦噢哎诶呃额啦哈呗哟喔亲]|那|就(?=[^,])|都|也(?=[行好可成])',
   anyWord('please|thanks(?: a lot)?|thank you(?: (?:very|so) much)?|thx|cheers|oh|um|uh|well'),
 );
 /** These may accompany a yes, but are none: the subject of 没错, who the patient is, and that the patient has checked. */

@@ -140,6 +140,14 @@ function decideRequest(
   const asksForVisit = stated.length === 0 && guidance.matches.length > 0 && VISIT_ON_DAY.test(skeleton);
   if (statesBooking(skeleton) || asksForVisit) return { intent: 'book' };
   const [verb] = stated;
+  const isOnlyAvailability =
+    verb === undefined &&
+    !/[号约挂]|[去来]不[了成]|那个|提前|[a-z]/.test(skeleton) &&
+    /@[^,]{0,3}(?:(?<!不)(?:行|可以)|有空)/.test(skeleton);
+  if (intent === 'move' && isOnlyAvailability && skeleton.includes('#')) return { intent: 'book' };
+  // Taking 眼科的号换到周一 for a booking would leave the patient with two appointments.
+  if (intent === 'book' && stated.join() === 'move' && readReference(skeleton) !== undefined)
+    return { intent: 'move' };
   return {
     intent:
       stated.length === 1 &&

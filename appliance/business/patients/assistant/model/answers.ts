@@ -139,8 +139,7 @@ const readPatient: TaskReader = (turn, task) => {
   const namesOther = mayNamePatient === true && !isOwnName && ON_BEHALF.test(text);
   if (patient === 'other' || (isPlainNo(turn) && patient === undefined) || namesOther)
     return take(state, { kind: 'otherPatient' }, world);
-  const isPlain =
-    mayNamePatient === undefined && (patient === 'self' || (understanding.agrees ?? answer) === 'partly');
+  const isPlain = mayNamePatient === undefined && (patient === 'self' || understanding.agrees === 'partly');
   if ((answer === 'yes' && mayNamePatient === undefined) || isOwnName || isWriter || isPlain)
     return pursue({ ...turn, state: { ...state, isPatientInDoubt: false } }, task);
   if (mayNamePatient === undefined) return hasValues(heard) ? undefined : findTaken(turn, choice);

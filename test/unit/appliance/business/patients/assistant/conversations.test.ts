@@ -169,7 +169,7 @@ spec('conversations with the assistant', { deadlineMs: 120_000 }, (it) => {
   });
 
   it('complete the scripted dialogues without a wrong write', async () => {
-    const scores = [...(await playDialogues('dev'))];
+    const scores = [...(await playDialogues('dev')), ...(await playDialogues('held'))];
     assert.equal(
       scores.filter(({ isCompleted }) => !isCompleted).map(({ transcript }) => transcript),
       [],
