@@ -222,9 +222,10 @@ export function fieldsOf(name: OperationName): Fields {
     : RECORDS[record];
 }
 
+/** The fields whose mapping needs a second person. Each field of a report decides what its patient may read. */
 export function identityFieldsOf(name: OperationName): readonly string[] {
   return Object.entries(fieldsOf(name)).flatMap(([field, { isIdentity }]) =>
-    isIdentity === true ? field : [],
+    isIdentity === true || OPERATIONS[name].record === 'report' ? field : [],
   );
 }
 

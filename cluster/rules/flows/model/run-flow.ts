@@ -52,6 +52,13 @@ const URGENCY_QUESTION: FlowAction = { kind: 'say', speech: prompts('ivrIsUrgent
 /** What a caller who needs help enters in place of an extension. */
 const CALLS_FOR_HELP: ReadonlySet<string> = new Set([RESERVED_KEYS.emergency, '120']);
 
+/** Release 1.2 answers without these, and a booking that it has made must not be announced as failed. */
+const OPTIONAL_VARIABLES: ReadonlySet<string> = new Set([
+  'appointment.queueNumber',
+  'slot.fee',
+  'slot.queueNumber',
+]);
+
 type EntryStep = StepOf<'collect' | 'extension' | 'identify'>;
 
 function isEntry(step: FlowStep | undefined): step is EntryStep {
@@ -520,9 +527,10 @@ class Run {
     if (exit === 'notVerified') return this.#failVerification();
     if (step.kind === 'identify' && exit === 'wrong') return this.#retry(step, 'ivrIdentityWrong');
     if (exit !== exitsOf(step)[0]) return this.#take(step, exit);
-    if (variablesSet(step).some((name) => !Object.hasOwn(received, name)))
-      return this.#take(step, 'unavailable');
-    this.#change({ variables: { ...this.#state.variables, ...received } });
+    const missing = variablesSet(step).filter((name) => !Object.hasOwn(received, name));
+    if (!missing.every((name) => OPTIONAL_VARIABLES.has(name))) return this.#take(step, 'unavailable');
+    const empty = Object.fromEntries(missing.map((name) => [name, '']));
+    this.#change({ variables: { ...this.#state.variables, ...empty, ...received } });
     if (step.kind === 'identify') this.#change({ isIdentified: true });
     return this.#take(step, exit);
   }

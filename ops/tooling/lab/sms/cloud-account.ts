@@ -30,6 +30,11 @@ const APPROVED = [
   ],
   ['flu', '流感疫苗', '本市流感进入高发期，60岁以上居民可到社区卫生服务中心免费接种疫苗。退订回TD'],
   ['heat', '天气预警', '今日发布{warning}预警，请老年人和慢性病患者减少外出，如有不适请及时就医。退订回TD'],
+  ['cancel-delayed', '取消处理中', '已收到取消申请（{visit}），目前尚未取消成功，有结果后会短信通知您。'],
+  ['cancel-failed', '取消未成功', '未能确认预约已取消（{visit}），工作人员将与您联系。'],
+  ['acknowledged', '已知悉停诊', '已记录您知悉停诊（{visit}），请勿按原时间到院。需要改约请回复2。'],
+  ['rebooking', '改约申请', '已收到改约申请（{visit}），请勿按原时间到院，工作人员将致电为您改约。'],
+  ['not-urgent', '不紧急', '好的，按不紧急处理。如果选错了或情况加重，请随时回复1。'],
 ] as const;
 
 /** The provider approves no template that is only a variable, so there is no free text. */

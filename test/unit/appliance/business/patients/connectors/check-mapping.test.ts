@@ -36,6 +36,8 @@ spec('a mapping', (it) => {
       'WITH d AS (DELETE FROM v RETURNING *) SELECT * FROM d',
       "SELECT * FROM v INTO OUTFILE 'x'",
       'SELECT * FROM v FOR UPDATE',
+      'SELECT pg_advisory_lock(1)',
+      'SELECT "pg_terminate_backend"(1)',
       "SELECT 1 AS [a'] DELETE FROM v SELECT 1 AS [']",
       "SELECT 1 /* ' */ DELETE FROM v /* ' */",
       "SELECT '\\'' INTO OUTFILE 'x' -- '",
