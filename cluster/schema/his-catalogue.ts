@@ -222,10 +222,13 @@ export function fieldsOf(name: OperationName): Fields {
     : RECORDS[record];
 }
 
+/** These reach patients inside approved SMS templates. */
+const SMS_FIELDS: ReadonlySet<string> = new Set(['departmentName', 'doctor', 'location']);
+
 /** The fields whose mapping needs a second person. Each field of a report decides what its patient may read. */
 export function identityFieldsOf(name: OperationName): readonly string[] {
   return Object.entries(fieldsOf(name)).flatMap(([field, { isIdentity }]) =>
-    isIdentity === true || OPERATIONS[name].record === 'report' ? field : [],
+    isIdentity === true || SMS_FIELDS.has(field) || OPERATIONS[name].record === 'report' ? field : [],
   );
 }
 

@@ -141,6 +141,35 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
     assert.is(await saveInterface({ ...config, ...withFields({ regionCode: 'region' }) }), 'done');
   });
 
+  it('shows patients only the approved fields of reports and appointments', async () => {
+    const config = sqlConfig({ engine: 'mysql', host: 'his.example', port: 3306 }, { id: 'views' });
+    const template = 'SELECT * FROM v WHERE patient = {{patientId}}';
+    const withFields = (report: object, appointment: object) => ({
+      operations: [
+        ...config.operations,
+        {
+          name: 'listReports',
+          template,
+          fields: { id: 'id', name: 'name', time: 'time', status: 's', ...report },
+          statuses: { final: '1' },
+        },
+        {
+          name: 'listAppointments',
+          template,
+          fields: { id: 'id', start: 'time', status: 's', ...appointment },
+          statuses: { booked: '1' },
+        },
+      ],
+    });
+    await approveOnly(
+      saveInterface,
+      { ...config, ...withFields({}, {}) },
+      withFields({ critical: "'否'" }, {}),
+      withFields({ sensitive: "'否'" }, {}),
+      withFields({}, { location: "'请加微信缴费'" }),
+    );
+  });
+
   it('takes pushed events only from approved senders', async () => {
     const config = pushConfig(2584);
     await approveOnly(

@@ -36,7 +36,8 @@ export function SampleRequest(props: {
   const { kind, index, name, done } = props;
   const t = useTexts();
   const form = Form.useFormInstance<FormValues>();
-  const { isBusy, notice, send } = useSubmission({ form });
+  // The form is long, so the fixes are listed beside the button and not on their fields.
+  const { isBusy, notice, send } = useSubmission();
   const [input, setInput] = useState('');
   const [key = 'message'] = OPERATIONS[name].takes ?? [];
   const take = (): void => {
