@@ -50,6 +50,7 @@ export function createFeatures(context: FeatureContext, options: FeatureOptions)
   const his = new HisFeature(context, options.his, {
     patientMessages: new PatientMessages(context, sms, codes),
     readConsentPdf,
+    readCancelledClinics: () => campaigns.readCancelledClinics(),
   });
   const patients = new PatientAccess(context, his.parts, sms.sendReportLink.bind(sms));
   const consents = new ConsentsFeature(context, {

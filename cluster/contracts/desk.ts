@@ -79,7 +79,7 @@ export interface ContactChange {
 
 export interface DeskSchedule {
   /** The upcoming appointments that are booked or confirmed, earliest first. */
-  readonly appointments: readonly Referenced<Appointment>[];
+  readonly appointments: readonly (Referenced<Appointment> & { readonly isClinicCancelled?: boolean })[];
   readonly openChanges: readonly OpenChange[];
   readonly isStale: boolean;
 }

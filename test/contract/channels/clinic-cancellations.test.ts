@@ -236,6 +236,42 @@ spec('a clinic cancellation', { deadlineMs: 120_000 }, (it, before) => {
     await scene.until(id, { 'waiting unacknowledged': 1, 'cancelled appointmentChanged': 1 });
   });
 
+  it('withholds the slots that the HIS still offers and marks the appointments, until it is withdrawn', async (t) => {
+    const { scene, nineWallMs, visit, patient, options } = await open(t);
+    const { a, b, his } = scene.site;
+    await scene.feed(patient(0), visit(0));
+    const slot = { startWallMs: nineWallMs + HOUR_MS, department: DEPARTMENT, doctor: DOCTOR };
+    his.appointments = [{ ...slot, id: 'A0', startWallMs: nineWallMs, status: 'booked' }];
+    his.slots = [
+      { ...slot, id: 'cancelled' },
+      { ...slot, id: 'sameName', doctorId: 'D1' },
+      { ...slot, id: 'colleague', doctor: '林华' },
+      { ...slot, id: 'afternoon', startWallMs: nineWallMs + 6 * HOUR_MS },
+    ];
+    const find = async () =>
+      (await b.panel('findSlots', { fromWallMs: 0, toWallMs: nineWallMs + 9 * HOUR_MS })).slots;
+    const findHours = async () =>
+      (await find()).map((one) => [one.doctor, (one.startWallMs - nineWallMs) / HOUR_MS + 9].join(' '));
+    const patientRef = (await b.panel('patientCards', { number: numberOf(0), refresh: false })).cards[0]!.ref;
+    const isMarked = async () =>
+      (await b.panel('deskSchedule', { patientRef })).appointments[0]!.isClinicCancelled === true;
+    const slotRef = (await find())[0]!.ref;
+    const booking = { callId: 'c1', channel: 'call', requestKey: 'k', patientRef, slotRef } as const;
+
+    const { id } = await a.panel('cancelClinic', options);
+    await scene.untilTrue('the appointment is marked', isMarked);
+    assert.equal(await findHours(), ['林华 10', '陈明 15']);
+    assert.equal([(await b.panel('changeAppointment', booking)).outcome, his.count('book')], ['outdated', 0]);
+    const { storeState } = b;
+    b.storeState = 'lost';
+    assert.equal(await findHours(), ['林华 10', '陈明 15']);
+    b.storeState = storeState;
+
+    await scene.control(id, 'stop');
+    await scene.untilTrue('the mark is gone', async () => !(await isMarked()));
+    assert.is((await find()).length, 4);
+  });
+
   it('calls at once if SMS is disabled and the HIS is down, and lets reminders go out again when it is withdrawn', async (t) => {
     const { scene, visit, patient, options } = await open(t);
     const { a } = scene.site;

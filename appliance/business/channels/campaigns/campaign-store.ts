@@ -98,10 +98,16 @@ export class CampaignStore {
     ]);
   }
 
-  /** Returns the cancelled sessions that end after a time. It asks the leader, because a reminder may be about to go out. */
-  async listCancelledSessions(afterWallMs: number): Promise<readonly StoredSession[]> {
+  /** Returns the cancelled sessions that end after a time. By default it asks the leader, because a reminder may be about to go out. */
+  async listCancelledSessions(
+    afterWallMs: number,
+    from: 'leader' | 'replica' = 'leader',
+  ): Promise<readonly StoredSession[]> {
     const { store, dataKey } = this.#context;
-    const rows = await store.read([CANCELLED_SESSIONS, afterWallMs]);
+    const rows =
+      from === 'leader'
+        ? await store.read([CANCELLED_SESSIONS, afterWallMs])
+        : await store.readReplica([CANCELLED_SESSIONS, afterWallMs]);
     return rows
       .filter((row) => isProven(dataKey, 'campaigns', row))
       .map(({ session }) => JSON.parse(session) as StoredSession);

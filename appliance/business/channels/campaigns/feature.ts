@@ -17,6 +17,7 @@ import { serve, type Feature, type FeatureContext, type FeatureRpc } from '../..
 import { NumberPlanSource } from '../../base/number-plan-source.js';
 import type { SendCheck } from '../../base/send-check.js';
 import { businessErrors } from '../../errors.js';
+import type { CancelledClinics } from '../../patients/appointments/slot-search.js';
 import type { PlanReply } from '../inbox/replies-port.js';
 import { smsHints } from '../sms/model/hints.js';
 import { AppointmentReminders } from './appointment-reminders.js';
@@ -54,6 +55,7 @@ const SURVEY = `SELECT EXISTS (SELECT 1 FROM campaigns) AS is_used,
 export class CampaignsFeature implements Feature {
   readonly check: SendCheck = (entries) => checkOutbox(this.#parts, entries);
   readonly planReply: PlanReply = (sms) => planReply(this.#parts, sms);
+  readonly readCancelledClinics = (): Promise<CancelledClinics> => this.#clinics.readCancelled();
   readonly #parts: CampaignParts;
   readonly #clinics: ClinicCancellations;
   readonly #reminders: AppointmentReminders;

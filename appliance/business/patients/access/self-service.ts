@@ -316,9 +316,9 @@ export class SelfService {
   }
 
   #book(request: WriteRequest): Promise<WriteResult> {
-    return this.#write('book', request, ({ patient }) => {
+    return this.#write('book', request, async ({ patient }) => {
       const slot = this.#parts.slots.findOffered(request.ref);
-      if (slot === undefined || bookableUntil(slot) <= this.#context.clock.wallMs()) return 'refused';
+      if (slot === undefined || !(await this.#parts.slots.isBookable(slot))) return 'refused';
       return { kind: 'book', patient, slot };
     });
   }

@@ -12,7 +12,7 @@ import type {
   OpenChange,
 } from '#cluster/contracts/desk.js';
 import type { Appointment, Slot } from '#cluster/contracts/patient.js';
-import { bookableUntil, lastArrivalOf } from '#cluster/rules/appointments/model/visit-time.js';
+import { lastArrivalOf } from '#cluster/rules/appointments/model/visit-time.js';
 import { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { businessErrors } from '../../errors.js';
@@ -175,8 +175,11 @@ export class AppointmentDesk {
       if (write.kind !== 'cancel' || !open.some(({ item }) => item.id === write.appointment.id)) return [];
       return { ...progress, kind: 'cancel', startWallMs: write.appointment.startWallMs };
     };
+    const { hasAppointment } = await this.#parts.slots.getCancelled();
     return {
-      appointments: open.map(referenced).toSorted((a, b) => a.startWallMs - b.startWallMs),
+      appointments: open
+        .map((one) => ({ ...referenced(one), ...(hasAppointment(one.item) && { isClinicCancelled: true }) }))
+        .toSorted((a, b) => a.startWallMs - b.startWallMs),
       openChanges: writes.flatMap(describe),
       isStale,
     };
@@ -248,7 +251,7 @@ export class AppointmentDesk {
       return isBeingMoved ? 'blocked' : { kind: 'cancel', patient, appointment: old };
     }
     if (patient.isDeceased === true) return 'deceased';
-    if (bookableUntil(slot) <= this.#context.clock.wallMs()) return 'outdated';
+    if (!(await this.#parts.slots.isBookable(slot))) return 'outdated';
     if (items.some(({ item }) => item !== old && isOpen(item) && isSameVisit(item, slot))) return 'duplicate';
     return {
       kind: 'book',

@@ -20,6 +20,9 @@ export const Visit = Type.Object({
   doctorGrade: Type.Optional(Type.String()),
   feeYuan: Type.Optional(Type.Number()),
   placesLeft: Type.Optional(Type.Integer()),
+  isClinicCancelled: Type.Optional(
+    Type.Boolean({ description: 'Staff have cancelled the session in Wardline.' }),
+  ),
 });
 export type Visit = Frozen<Static<typeof Visit>>;
 

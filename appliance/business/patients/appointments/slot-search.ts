@@ -16,6 +16,12 @@ import { SlotCopy } from './slot-copy.js';
 
 type Search = SlotQuery & { readonly doctor?: string };
 
+/** The sessions that staff have cancelled in Wardline. The HIS may still have them open. */
+export interface CancelledClinics {
+  readonly hasSlot: (slot: Slot) => boolean;
+  readonly hasAppointment: (appointment: Slot) => boolean;
+}
+
 /** A slot's ref is the encrypted slot, so any node can book it without a table of offers. */
 const SLOT_FIELD = 'his_outbox.sealed';
 /** The HL7 and FHIR adapters ask for 100 slots and leave out unusable ones, so a page of this size may have been cut off. */
@@ -24,6 +30,7 @@ const PAGES_MAX = 10;
 const SLOTS_MAX = 60;
 const SEARCH_MS = 4000;
 const COPY_AFTER_MS = 200;
+const CANCELLED_WAIT_MS = 300;
 /** The number of departments and doctors in a very large hospital. */
 const CLINICS_MAX = 5000;
 const SURVEY_DAYS = 7;
@@ -39,10 +46,17 @@ export class SlotSearch {
   readonly #context: FeatureContext;
   readonly #links: InterfaceLinks;
   readonly #clinics = new Map<string, Clinic>();
+  readonly #readCancelled: (() => Promise<CancelledClinics>) | undefined;
+  #cancelled: CancelledClinics = { hasSlot: () => false, hasAppointment: () => false };
   #survey = Promise.resolve();
   #surveyDueMs = -Infinity;
 
-  constructor(context: FeatureContext, links: InterfaceLinks) {
+  constructor(
+    context: FeatureContext,
+    links: InterfaceLinks,
+    readCancelled?: () => Promise<CancelledClinics>,
+  ) {
+    this.#readCancelled = readCancelled;
     this.#context = context;
     this.#links = links;
     this.copy = new SlotCopy(context, links);
@@ -50,10 +64,14 @@ export class SlotSearch {
 
   /**
    * Returns up to 60 free slots that can still be booked, including the sessions that are under way at the start of the period.
-   * @param fits A further condition that no protocol can express, such as the time of day.
+   * @param isWanted A further condition that no protocol can express, such as the time of day.
    * @throws HIS_NO_INTERFACE, HIS_UNAVAILABLE
    */
-  async find(query: Search, fits: (slot: Slot) => boolean = () => true): Promise<FoundSlots> {
+  async find(query: Search, isWanted: (slot: Slot) => boolean = () => true): Promise<FoundSlots> {
+    const { hasSlot } = await this.getCancelled();
+    // A HIS need not repeat the department that it was asked for.
+    const department = { code: query.departmentCode ?? '', name: '' };
+    const fits = (slot: Slot): boolean => isWanted(slot) && !hasSlot({ department, ...slot });
     const copied = this.copy.find(query);
     const ask = (): Promise<FoundSlots> => this.#search(query, fits, (page) => this.#ask(page));
     if (copied === undefined) return ask();
@@ -66,6 +84,23 @@ export class SlotSearch {
             .catch(() => undefined);
     const pages = [copied];
     return answer ?? this.#search(query, fits, () => Promise.resolve(pages.pop() ?? []));
+  }
+
+  /** Returns the last known cancellations if the store fails or is slow. */
+  async getCancelled(): Promise<CancelledClinics> {
+    const { clock, log } = this.#context;
+    const refresh = async (): Promise<void> => {
+      this.#cancelled = (await this.#readCancelled?.()) ?? this.#cancelled;
+    };
+    await new Deadline(clock, CANCELLED_WAIT_MS).race(refresh(), undefined).catch((error: unknown) => {
+      log.warn({ err: error }, 'cannot read the cancelled clinics');
+    });
+    return this.#cancelled;
+  }
+
+  /** A slot may have ended or been cancelled since it was offered. */
+  async isBookable(slot: Slot): Promise<boolean> {
+    return bookableUntil(slot) > this.#context.clock.wallMs() && !(await this.getCancelled()).hasSlot(slot);
   }
 
   async #search(

@@ -15,7 +15,7 @@ import type { PatientMessagesPort } from '../../base/sms-port.js';
 import { businessErrors } from '../../errors.js';
 import type { BulkParts } from '../patient-index/bulk/bulk-load.js';
 import { AppointmentDesk } from '../appointments/appointment-desk.js';
-import { SlotSearch } from '../appointments/slot-search.js';
+import { SlotSearch, type CancelledClinics } from '../appointments/slot-search.js';
 import { decideAlarms, describeInterface } from './his-status.js';
 import { ChangePoller } from '../connectors/interfaces/change-poller.js';
 import { InterfaceConfigs } from '../connectors/interfaces/interface-configs.js';
@@ -44,6 +44,7 @@ export interface HisOptions extends Pick<InterfaceLinksOptions, 'createAdapter' 
 interface Parts {
   readonly patientMessages: PatientMessagesPort;
   readonly readConsentPdf: ReadConsentPdf;
+  readonly readCancelledClinics?: () => Promise<CancelledClinics>;
 }
 
 /** What the patient-access module is built on. No other feature may be given the index or the outbox. */
@@ -90,7 +91,11 @@ export class HisFeature implements Feature {
   #doubtCount = 0;
   #isStopped = false;
 
-  constructor(context: FeatureContext, options: HisOptions, { patientMessages, readConsentPdf }: Parts) {
+  constructor(
+    context: FeatureContext,
+    options: HisOptions,
+    { patientMessages, readConsentPdf, readCancelledClinics }: Parts,
+  ) {
     this.#context = context;
     this.#patientMessages = patientMessages;
     this.#configs = new InterfaceConfigs(context);
@@ -145,7 +150,7 @@ export class HisFeature implements Feature {
     this.#table = table;
     this.#outbox = outbox;
     this.#cards = new PatientCards(context, { keys, directory, identity });
-    const slots = new SlotSearch(context, links);
+    const slots = new SlotSearch(context, links, readCancelledClinics);
     const desk = new AppointmentDesk(context, { keys, links, directory, table, outbox, slots });
     const conflicts = new IndexConflicts(context, keys);
     this.parts = {

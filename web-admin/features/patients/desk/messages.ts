@@ -60,6 +60,7 @@ export const messages = {
   'desk.confirm.cancel': { en: 'Cancel for {name}', zh: '为 {name} 取消预约' },
   'desk.readBack': { en: 'Read the name and the time back to the caller.', zh: '请向来电人复述姓名和时间。' },
   'desk.placesLeft': { en: '{count} left', zh: '余 {count} 号' },
+  'desk.clinicCancelled': { en: 'Clinic cancelled', zh: '停诊' },
   'desk.clash': { en: 'Clash', zh: '时间冲突' },
   'desk.clashesWith': {
     en: 'The patient has another appointment at this time. Point it out before confirming.',

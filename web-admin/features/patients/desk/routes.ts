@@ -73,7 +73,10 @@ async function viewOf(
     'viewAppointments',
     confirmed,
   )('deskSchedule', { patientRef: card.ref });
-  const appointments = schedule.appointments.map((one) => visitOf(one, showsDetails));
+  const appointments = schedule.appointments.map((one) => ({
+    ...visitOf(one, showsDetails),
+    ...(one.isClinicCancelled === true && { isClinicCancelled: true }),
+  }));
   const { ref, name, age } = summaryOf(card, dayOf(clock.wallMs(), settings.zone));
   return {
     ...abilities,

@@ -17,6 +17,7 @@ import { isMobileNumber } from '#cluster/rules/sms/model/sms-text.js';
 import { wordVisitTime } from '#cluster/rules/appointments/model/visit-time.js';
 import { businessErrors } from '../../../errors.js';
 import type { PatientSchedule } from '../../../patients/access/outreach-index.js';
+import type { CancelledClinics } from '../../../patients/appointments/slot-search.js';
 import { isOpen, present } from '../../../patients/connectors/records.js';
 import { NOTICE_TEMPLATE } from '../../sms/model/abilities.js';
 import { planSms } from '../campaign-messages.js';
@@ -85,6 +86,20 @@ export class ClinicCancellations {
         await store.write(planResult('reached', by, nowWallMs(), [isOpenNotice, position, id]));
         return { done: true };
       },
+    };
+  }
+
+  async readCancelled(): Promise<CancelledClinics> {
+    const { campaigns, nowWallMs } = this.#parts;
+    const sessions = await campaigns.listCancelledSessions(nowWallMs(), 'replica');
+    return {
+      // The name is enough to withhold a slot, because a HIS may give the doctor's ID only with appointments.
+      hasSlot: (slot) =>
+        sessions.some((one) => {
+          const match = matchSession(one, slot);
+          return match === 'yes' || (match === 'maybe' && one.doctor !== '' && one.doctor === slot.doctor);
+        }),
+      hasAppointment: (appointment) => sessions.some((one) => matchSession(one, appointment) === 'yes'),
     };
   }
 

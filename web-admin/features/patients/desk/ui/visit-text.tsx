@@ -50,6 +50,7 @@ export function VisitText({
   return (
     <span className="desk-visit-text">
       <time>{timeOf(visit)}</time>
+      {visit.isClinicCancelled === true && <Tag color="red">{t('desk.clinicCancelled')}</Tag>}
       {hasClash && <Tag color="orange">{t('desk.clash')}</Tag>}
       <span className="desk-clinic">{detailsOf(visit)}</span>
     </span>
