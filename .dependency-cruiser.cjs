@@ -233,12 +233,16 @@ const PACKAGE_ROOMS = [
     names: 'prom-client',
     room: '^(appliance/sip-engine/observability|web-admin/features/console/metrics)/',
   },
-  { package: 'xml', names: '@xmldom/xmldom|xpath', room: '^appliance/business/patients/connectors/mapped/' },
+  {
+    package: 'xml',
+    names: '@xmldom/xmldom|xpath',
+    room: '^appliance/business/patients/connectors/mapped/|^ops/tooling/lab/his/reference/',
+  },
   { package: 'jsonpath', names: 'jsonpath-rfc9535', room: '^appliance/business/patients/connectors/mapped/' },
   {
     package: 'sql-drivers',
     names: 'pg|mysql2|tedious|oracledb',
-    room: '^appliance/business/patients/connectors/mapped/sql/',
+    room: '^appliance/business/patients/connectors/mapped/sql/|^ops/tooling/lab/his/reference/',
   },
   { package: 'csv', names: 'csv-parse|csv-stringify', room: '^cluster/tabular/' },
   { package: 'luxon', names: 'luxon', room: '^cluster/base/calendar[.]ts$' },
