@@ -249,7 +249,7 @@ export class PollRound {
     return true;
   }
 
-  /** @returns Undefined for a new record that must wait for its patient's number. */
+  /** @returns Undefined for a new record that must wait for its patient's number or date of birth. */
   async #findEvents(
     { patient, item }: Row,
     card: Patient | undefined,
@@ -257,26 +257,34 @@ export class PollRound {
   ): Promise<readonly HisEvent[] | undefined> {
     const { directory, links } = this.#parts;
     if (item === undefined) return [directory.eventOf(patient)];
+    const isLive = item.kind === 'encounter' && this.#isNews(item.encounter.endWallMs, state);
+    // Follow-up verifies a patient by the date of birth, which a row of discharges lacks.
+    const lacksBirthDate = isLive && card?.birthDate === undefined;
     const isContacted =
       item.kind === 'encounter' ||
       (item.kind === 'appointment' && isUpcoming(item.appointment, this.#context.clock.wallMs()));
     const found =
-      isContacted && this.#needsLookup(patient, card)
+      lacksBirthDate || (isContacted && this.#needsLookup(patient, card))
         ? await this.#source.findPatients(patient.id, links.findFor('patients'))
         : [];
-    if (found === undefined && !state.isIndexed && (patient.phones ?? card?.phones) === undefined) {
+    const isIncomplete = lacksBirthDate || (patient.phones ?? card?.phones) === undefined;
+    if (found === undefined && !state.isIndexed && isIncomplete) {
       this.#hasDeferred = true;
       return undefined;
     }
-    // What a first poll finds is history, like a loaded file, and starts no follow-up.
-    const isLive =
-      item.kind === 'encounter' &&
-      ((item.encounter.endWallMs ?? 0) >= this.#feed.startWallMs || !(state.isBaseline || state.wasEnded));
     return [
       ...(found ?? []).map((one) => directory.eventOf(one)),
       { kind: 'patient', patient, isSecondary: true },
       isLive ? { ...item, encounter: { ...item.encounter, isLive } } : item,
     ];
+  }
+
+  /** What a first poll finds is history, like a loaded file, and starts no follow-up. */
+  #isNews(
+    endWallMs: number | undefined,
+    state: Readonly<Record<'isBaseline' | 'wasEnded', boolean>>,
+  ): boolean {
+    return (endWallMs ?? 0) >= this.#feed.startWallMs || !(state.isBaseline || state.wasEnded);
   }
 
   /** A row only fills the gaps of a card, so only the patient's own record can correct a name or a number. */
