@@ -599,7 +599,7 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     }
     nodes.b.clock.shiftMs += MINUTE_MS;
     await nodes.b.tick();
-    assert.is((await transcript('chat')).at(-1), 'emergency');
+    assert.equal((await transcript('chat')).slice(-2), ['emergency', 'queued']);
   });
 
   it('lets a patient take a denial back, and says how', async (t) => {
@@ -718,9 +718,10 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('lists a possible emergency that falls silent after a greeting', async (t) => {
-    const { write, dispatch, first, nodes } = await open(t);
+    const { write, dispatch, first, nodes, inbox } = await open(t);
     await write('sure', LAY);
     for (const message of [VAGUE, '2']) await write('hinted', message);
+    await inbox.handOver('hinted');
     await dispatch(['1001']);
     await first('POST conversations/hinted/messages', { messageId: 'm1', text: '您好' });
     await write('hinted', VAGUE);
@@ -732,9 +733,10 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
   });
 
   it('lists a chat that an agent ends before the urgency question is answered', async (t) => {
-    const { write, dispatch, first } = await open(t);
+    const { write, dispatch, first, inbox } = await open(t);
     await write('handled', LAY);
     for (const message of [VAGUE, '2']) await write('asked', message);
+    await inbox.handOver('asked');
     await dispatch(['1001']);
     await write('asked', '点错了');
     await first('POST conversations/handled/messages', REPLY);
