@@ -98,7 +98,8 @@ spec('access to every route', { deadlineMs: 120_000 }, (it, before) => {
       departmentId: 'reception',
       callText: '您好',
     };
-    const csvBase64 = Buffer.from(`number,name\n13800138000,${SECRET}`).toString('base64');
+    // Not the number of the generated requests, which may add it to the hospital-wide do-not-contact list.
+    const csvBase64 = Buffer.from(`number,name\n13800138765,${SECRET}`).toString('base64');
     const wallMs = Math.floor(panel.clock.wallMs());
     await store.execute(
       [
