@@ -96,7 +96,7 @@ spec('mapping a HIS in the panel', { deadlineMs: 120_000 }, (it, before) => {
       '测甲',
     );
     await page.getByRole('row', { name: /来电弹屏.*由 门诊系统 支持/ }).waitFor();
-    await page.getByRole('row', { name: /就诊提醒.*缺少：接收预约/ }).waitFor();
+    await page.getByRole('row', { name: /就诊提醒.*缺少：按时段查询全部预约.*接收预约/ }).waitFor();
     await page.getByText('按电话号码查询患者 · 患者 ID (1)').waitFor();
     await shoot('features-zh');
     assert.equal(await findViolations(page), []);

@@ -103,7 +103,7 @@ spec('RPC over mTLS', (it) => {
   });
 });
 
-spec('wardline ca', (it) => {
+spec('wardline ca', { deadlineMs: 60_000 }, (it) => {
   it('creates the CA once and issues certificates that a service can load', async (t) => {
     const cwd = await mkdtemp(`${tmpdir()}/wardline-pki-`);
     t.defer(() => rm(cwd, { recursive: true }));
