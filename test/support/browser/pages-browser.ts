@@ -80,6 +80,7 @@ export interface PagesOptions extends Pick<
   | 'dataFolder'
   | 'clock'
   | 'peer'
+  | 'serve'
   | 'vaults'
   | 'archives'
   | 'audit'

@@ -20,9 +20,13 @@ import { FakeConfigVersions } from './fake-config-versions.js';
 export const MAIN_NUMBER = '+861065129000';
 const NETWORK = { address: '10.0.0.5', subnet: '10.0.0.0/24', gateway: '10.0.0.1' };
 
-export async function openWizardSite(t: TestContext) {
+export function planWizardConfigs() {
   const answered = parseFirstNodeAnswers(toAnswers({ ...INITIAL_VALUES, mainNumber: '010-6512 9000' }, 1));
-  const given = planConfigs(answered, NETWORK, '0'.repeat(64));
+  return planConfigs(answered, NETWORK, '0'.repeat(64));
+}
+
+export async function openWizardSite(t: TestContext) {
+  const given = planWizardConfigs();
   const clock = new FakeClock();
   const node = new FakeCallNode('a', clock, undefined, {
     // It taps no call, and hears a test's audio as that text.
