@@ -6,7 +6,7 @@ import { BusinessNode } from '#test/support/business/business-node.js';
 
 const clock = new RealClock();
 const store = new RqliteClient({ host: '127.0.0.1', port: Number(process.argv[2]), access: 'plain', clock });
-const node = new BusinessNode({ defer: () => undefined } as never, store, createAdapter);
+const node = new BusinessNode({ defer: () => undefined }, store, createAdapter);
 
 async function answer([name, params]: [string, Record<string, unknown>]): Promise<void> {
   const result: unknown = await node.business.panelMethods[name]!(params);

@@ -12,12 +12,7 @@ import type {
 } from '#cluster/contracts/business.js';
 import type { Handlers, ParamsOf, ResultOf } from '#cluster/base/contract.js';
 import type { ChangeResult, DeskAbilities } from '#cluster/contracts/desk.js';
-import {
-  bookableUntil,
-  lastArrivalOf,
-  visitTimeOf,
-  type VisitTime,
-} from '#cluster/rules/appointments/model/visit-time.js';
+import { lastArrivalOf, visitTimeOf, type VisitTime } from '#cluster/rules/appointments/model/visit-time.js';
 import { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { ChangeRequest } from '../appointments/appointment-desk.js';
