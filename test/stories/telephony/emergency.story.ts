@@ -65,6 +65,7 @@ story('an emergency caller is answered after a burst of one-ring calls', async (
   const panel = await site.panel('dutyManager');
   for (const { callback } of await callbacks())
     if (callback?.isGivenUp === true) await closeOpenEntry(panel, callback.ofCallId!);
+  await waitFor('call control has ended the closed callbacks', async () => (await callbacks()).length <= 1);
   assert.equal(
     (await callbacks()).map(({ callback }) => callback?.number),
     ['13800130191'],
