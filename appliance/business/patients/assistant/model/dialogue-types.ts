@@ -203,7 +203,7 @@ export interface Reading {
 
 export interface Utterance extends Reading {
   readonly kind: 'utterance';
-  /** Of two requests, each is also read by itself. */
+  /** If there are two requests, each is also read by itself. */
   readonly first?: Reading;
   readonly also?: Reading;
   /** The built-in reader has found a yes and nothing else. No other words confirm a write. */

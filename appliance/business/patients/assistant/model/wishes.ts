@@ -121,7 +121,7 @@ export function addWish(
     merged.every((one) => !isOpen(one, old, today)) &&
     merged.some((one) => sharesDay(one, avoided) && overlaps(windowOf(one), windowOf(avoided)));
   const avoidedTimes = [...old.filter((one) => !isOverruled(one)), ...wish.refused].slice(-AVOIDED_MAX);
-  // Of a wish that is ruled out, as much as possible stays.
+  // Keep as much as possible of a wish that is ruled out.
   const relaxed = [
     merged,
     merged.map(({ time: _time, ...rest }) => rest),

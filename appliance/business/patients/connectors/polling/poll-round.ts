@@ -240,7 +240,7 @@ export class PollRound {
       : undefined;
   }
 
-  /** Of two rows with one ID, neither is known to be the true one. */
+  /** If two rows have one ID, neither is known to be the true one. */
   #isListedTwice({ ref, digest, storedDigest }: Version & { readonly storedDigest: string }): boolean {
     if (this.#versionCounts.get(ref) === 1 && !this.#seen.has(storedDigest)) return false;
     const { link, name } = this.#feed;
