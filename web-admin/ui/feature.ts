@@ -55,6 +55,10 @@ export interface Page {
   readonly entry: EntryName;
   /** The place among the tabs, lowest first. Positions go in tens, which leaves room for new pages. */
   readonly position: number;
+  /** Makes this a section of the page with that route, in the same entry. It keeps its own roles and address (page-parts.tsx). */
+  readonly partOf?: string;
+  /** Names the tab of a page with sections. Default: `title`. */
+  readonly tabTitle?: TextKey;
   /** Shown on the tab and on its menu entry. */
   readonly badge?: ComponentType<FrameProps>;
   /** A condition for opening the page, in addition to `roles`. */

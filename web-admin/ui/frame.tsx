@@ -1,7 +1,7 @@
 /** The application shell: navigation, site status and the logged-in user. */
 import { LogoutOutlined, MoonOutlined, SunOutlined } from '@ant-design/icons';
-import { Button, Layout, Spin, Tooltip } from 'antd';
-import { Suspense, useEffect, type ReactNode } from 'react';
+import { Button, Layout, Tooltip } from 'antd';
+import { useEffect, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
 import { isWallBoard } from '#appliance/business/base/model/roles.ts';
 import { decideLight } from '../site-state/model/decide-light.ts';
@@ -13,7 +13,7 @@ import { LinkStrip } from './link-strip.tsx';
 import { useLive, useLivePart } from './live.ts';
 import { PageGuard } from './page-guard.tsx';
 import { hasRole, useSite } from './site-context.ts';
-import { StaleOverlay } from './stale-overlay.tsx';
+import { PageParts } from './page-parts.tsx';
 import type { Page, ThemeProps } from './feature.ts';
 import { useTitle } from './use-title.ts';
 import { useLogOut } from './use-log-out.ts';
@@ -162,7 +162,6 @@ export function Frame({ isDark, setDark }: ThemeProps): ReactNode {
         </PageGuard>
       </main>
     );
-  const CurrentPage = page.component;
   return (
     <Layout hasSider className="frame">
       <SideMenu current={page} />
@@ -176,17 +175,7 @@ export function Frame({ isDark, setDark }: ThemeProps): ReactNode {
         ))}
         <PageTabs current={page} />
         <Layout.Content className="content" role="main">
-          <PageGuard key={page.route}>
-            <Suspense fallback={<Spin />}>
-              {page.isLive === true ? (
-                <StaleOverlay>
-                  <CurrentPage />
-                </StaleOverlay>
-              ) : (
-                <CurrentPage />
-              )}
-            </Suspense>
-          </PageGuard>
+          <PageParts key={page.route} current={page} />
         </Layout.Content>
       </Layout>
     </Layout>

@@ -1,6 +1,13 @@
 /** Page headings, lists of facts, and dialogs without a form. */
 import { Descriptions, Modal, type DescriptionsProps, type ModalProps } from 'antd';
-import type { ReactNode } from 'react';
+import { createContext, useContext, type ReactNode } from 'react';
+
+/** True in the sections below the first one of a page. */
+export const IsLowerPart = createContext(false);
+
+function Title({ children }: { readonly children: ReactNode }): ReactNode {
+  return useContext(IsLowerPart) ? <h2 className="part-title">{children}</h2> : <h1>{children}</h1>;
+}
 
 /** A page with its title and a line that explains it. */
 export function Page(props: {
@@ -11,7 +18,7 @@ export function Page(props: {
   const { title, help, children } = props;
   return (
     <>
-      <h1>{title}</h1>
+      <Title>{title}</Title>
       {help !== undefined && <p className="hint">{help}</p>}
       {children}
     </>
@@ -22,7 +29,7 @@ export function Page(props: {
 export function PageHead(props: { readonly title: ReactNode; readonly children?: ReactNode }): ReactNode {
   return (
     <div className="page-head">
-      <h1>{props.title}</h1>
+      <Title>{props.title}</Title>
       {props.children}
     </div>
   );

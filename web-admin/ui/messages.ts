@@ -85,6 +85,7 @@ export const shellMessages = {
 
   'nav.label': { en: 'Main navigation', zh: '主导航' },
   'nav.open': { en: 'Open the menu', zh: '打开菜单' },
+  'nav.alsoHere': { en: 'Also on this page:', zh: '本页还有：' },
   'nav.tabs': { en: 'Pages of this section', zh: '本栏目的页面' },
   'nav.overview': { en: 'Overview', zh: '总览' },
   'nav.calls': { en: 'Calls', zh: '通话' },

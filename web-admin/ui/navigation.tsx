@@ -6,7 +6,7 @@ import { ENTRIES } from './entries.ts';
 import type { Page } from './feature.ts';
 import { useI18n, useTexts } from './i18n.tsx';
 import { useSite } from './site-context.ts';
-import { useListedPages } from './use-pages.ts';
+import { listParts, useListedPages } from './use-pages.ts';
 
 interface Props {
   readonly current: Page;
@@ -97,19 +97,24 @@ function reveal(tab: HTMLElement | null): void {
 export function PageTabs({ current }: Props): ReactNode {
   const t = useTexts();
   const pages = useListedPages().filter(({ entry }) => entry === current.entry);
-  if (pages.length < 2) return null;
+  const tabs = pages.filter((page) => listParts(pages, page)[0] === page);
+  if (tabs.length < 2) return null;
   return (
     <div className="page-tabs" role="navigation" aria-label={t('nav.tabs')}>
-      {pages.map(({ route, title, badge: Badge }) => (
-        <a
-          key={route}
-          href={`#/${route}`}
-          {...(route === current.route && { 'aria-current': 'page', ref: reveal })}
-        >
-          {t(title)}
-          {Badge && <Badge route={current.route} />}
-        </a>
-      ))}
+      {tabs.map((page) => {
+        const parts = listParts(pages, page);
+        const { title, tabTitle = title } = page;
+        return (
+          <a
+            key={page.route}
+            href={`#/${page.route}`}
+            {...(parts.includes(current) && { 'aria-current': 'page', ref: reveal })}
+          >
+            {t(parts.length > 1 ? tabTitle : title)}
+            {parts.map(({ route, badge: Badge }) => Badge && <Badge key={route} route={current.route} />)}
+          </a>
+        );
+      })}
     </div>
   );
 }

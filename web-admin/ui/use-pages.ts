@@ -26,6 +26,11 @@ export function useListedPages(): readonly Page[] {
   );
 }
 
+/** Returns those of `pages` that share a tab with `page`. */
+export function listParts(pages: readonly Page[], page: Page): readonly Page[] {
+  return pages.filter(({ partOf, route }) => (partOf ?? route) === (page.partOf ?? page.route));
+}
+
 /**
  * Opens an urgent page in place of the usual first page. Only the first snapshot counts, so that the page never changes
  * under a user who is working.
