@@ -11,9 +11,13 @@ interface Action {
   readonly isBusy: boolean;
   /**
    * Runs `work` and shows any error.
-   * @param done A text to show after success, or a function that receives the result.
+   * @param done A text to show after success, or a function that receives the result. A plain text gets a green tick,
+   *   so use `pending` for a change that is not live yet.
    */
-  readonly send: <T>(work: () => Promise<T>, done?: string | ((value: T) => void)) => void;
+  readonly send: <T>(
+    work: () => Promise<T>,
+    done?: string | { readonly pending: string } | ((value: T) => void),
+  ) => void;
 }
 
 interface Options {
@@ -28,11 +32,18 @@ function useSending(fail: (error: ApiError) => void, { reload }: Options): Actio
   const send: Action['send'] = (work, done) => {
     setBusy(true);
     work()
-      .then(typeof done === 'string' ? () => void message.success(done) : done, (problem: unknown) => {
-        const error = toApiError(problem);
-        if (error.body.code === 'PANEL_JOB_CANCELLED') void message.info(errorText(t, error));
-        else fail(error);
-      })
+      .then(
+        (value) => {
+          if (typeof done === 'string') void message.success(done);
+          else if (typeof done === 'object') void message.info(done.pending);
+          else done?.(value);
+        },
+        (problem: unknown) => {
+          const error = toApiError(problem);
+          if (error.body.code === 'PANEL_JOB_CANCELLED') void message.info(errorText(t, error));
+          else fail(error);
+        },
+      )
       .finally(() => {
         setBusy(false);
         reload?.();

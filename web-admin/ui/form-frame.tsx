@@ -1,9 +1,10 @@
 /** Forms that save themselves: a busy state during submission, and server errors shown on their fields. */
 import { Button, Flex, Form, Modal, type FormInstance } from 'antd';
-import type { ReactNode } from 'react';
-import { useSubmission } from './actions.tsx';
+import { useState, type ReactNode } from 'react';
+import { useSubmission, type Submission } from './actions.tsx';
 import { SubmitButton } from './buttons.tsx';
 import { useTexts } from './i18n.tsx';
+import { useLeaveWarning } from './leave-warning.ts';
 
 interface FrameProps<T extends object> {
   readonly title: string;
@@ -23,13 +24,38 @@ interface FrameProps<T extends object> {
   readonly children: ReactNode;
 }
 
+/** A submission that warns before the user leaves a changed form. Pass `onValuesChange` to the form. */
+export function useGuardedSubmission(
+  form: FormInstance,
+): Submission & { readonly onValuesChange: () => void } {
+  const submission = useSubmission({ form });
+  const [isChanged, setChanged] = useState(false);
+  useLeaveWarning(isChanged);
+  return {
+    ...submission,
+    onValuesChange: () => setChanged(true),
+    send: (work, done) => {
+      // The work may itself open another page.
+      setChanged(false);
+      submission.send(
+        () =>
+          work().catch((error: unknown) => {
+            setChanged(true);
+            throw error;
+          }),
+        done,
+      );
+    },
+  };
+}
+
 /** A form in a dialog. */
 export function FormFrame<T extends object>(props: FrameProps<T>): ReactNode {
   const { title, initial = {}, close, saveText, width = 520, extra, children } = props;
   const t = useTexts();
   const [own] = Form.useForm<T>();
   const form = props.form ?? own;
-  const { isBusy, notice, send } = useSubmission({ form });
+  const { isBusy, notice, send, onValuesChange } = useGuardedSubmission(form);
   return (
     <Modal
       open
@@ -62,6 +88,7 @@ export function FormFrame<T extends object>(props: FrameProps<T>): ReactNode {
         layout="vertical"
         requiredMark={false}
         initialValues={initial}
+        onValuesChange={onValuesChange}
         onFinish={(values: T) => {
           send(() => props.send(values), props.onSaved ?? close);
         }}
@@ -92,7 +119,7 @@ export function PageForm<T extends object>(props: PageFormProps<T>): ReactNode {
   const { name, initial, save, savedText, mayEdit = true, extra, children } = props;
   const t = useTexts();
   const [form] = Form.useForm(props.form);
-  const { isBusy, notice, send } = useSubmission({ form });
+  const { isBusy, notice, send, onValuesChange } = useGuardedSubmission(form);
   return (
     <Form
       name={name}
@@ -100,6 +127,7 @@ export function PageForm<T extends object>(props: PageFormProps<T>): ReactNode {
       layout="vertical"
       disabled={!mayEdit}
       initialValues={initial}
+      onValuesChange={onValuesChange}
       onFinish={(values) => send(() => save(values), savedText)}
     >
       {children}

@@ -8,6 +8,7 @@ import { createRoot } from 'react-dom/client';
 import { Router } from 'wouter';
 import { useHashLocation } from 'wouter/use-hash-location';
 import { LanguageProvider, type Language } from './i18n.tsx';
+import { watchLeaving } from './leave-warning.ts';
 import { nonce } from './style-nonce.ts';
 import * as features from './features.ts';
 import { getInstalled, installFeatures } from './installed-features.ts';
@@ -124,6 +125,7 @@ if (link.has('lang')) window.localStorage.setItem('wardline.language', link.get(
 const isEnglishSetup = isSetup && !window.navigator.language.startsWith('zh');
 const firstLanguage = readPreference('language', LANGUAGES, isEnglishSetup ? 'en' : 'zh');
 installFeatures(Object.values(features));
+watchLeaving();
 // A top-level await would hold up the pages that are preloaded, because they import this chunk.
 void loadTexts(firstLanguage).then(() => {
   const root = document.querySelector('#root');

@@ -27,6 +27,10 @@ export const shellMessages = {
   'common.emergency': { en: 'Emergency', zh: '急救' },
   'common.export': { en: 'Export', zh: '导出' },
   'common.import': { en: 'Import', zh: '导入' },
+  'common.leaveSure': {
+    en: 'Your changes on this page are not live yet. Leave anyway?',
+    zh: '本页的修改尚未生效，仍要离开吗？',
+  },
   'common.line': { en: 'Line', zh: '行号' },
   'common.loadMore': { en: 'Load more', zh: '加载更多' },
   'common.seconds': { en: '{count} s', zh: '{count} 秒' },

@@ -12,9 +12,9 @@ interface UnsavedInput {
 
 const unsavedInputs = new Map<string, UnsavedInput>();
 
-/** Makes the browser ask for confirmation before unloading, even if the user has since moved to another page. */
-function warn(event: BeforeUnloadEvent): void {
-  event.preventDefault();
+/** Whether the browser must ask before unloading, even if the user has since moved to another page. */
+export function hasInputAtRisk(): boolean {
+  return [...unsavedInputs.values()].some((one) => !one.isKept);
 }
 
 /** Returns the unsaved input, or undefined if there is none or it belongs to another account. */
@@ -35,7 +35,4 @@ export function hasUnsavedInput(): boolean {
 export function keepUnsavedInput(what: string, accountId: string, value: unknown, isKept = false): void {
   if (value === undefined) unsavedInputs.delete(what);
   else unsavedInputs.set(what, { accountId, value, isKept });
-  const isAtRisk = [...unsavedInputs.values()].some((one) => !one.isKept);
-  if (isAtRisk) window.addEventListener('beforeunload', warn);
-  else window.removeEventListener('beforeunload', warn);
 }

@@ -5,6 +5,7 @@ import type { SessionView } from '../auth/session-view.ts';
 import { callApi, toApiError } from './api.ts';
 import { keepUnsavedInput } from './unsaved-input.ts';
 import { useTexts } from './i18n.tsx';
+import { confirmLeaving } from './leave-warning.ts';
 import { hasRole, useSite } from './site-context.ts';
 
 /**
@@ -23,6 +24,7 @@ export function useLogOut(): () => void {
   const { message } = App.useApp();
   const leavePhone = useLeavePhone();
   return () => {
+    if (!confirmLeaving()) return;
     leavePhone()
       .then((hasLeft) => {
         if (!hasLeft) void message.warning(t('seatPage.notLeft'));

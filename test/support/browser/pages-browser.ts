@@ -9,6 +9,7 @@ import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { openPanel, type OpenedPanel, type PanelSetup } from '../panel/open-panel.js';
 import { projectRoot } from '../project-files.js';
 import { scaledMs } from '../slowness.js';
+import { acceptLeaving } from './accept-leaving.js';
 import { EXAMPLE_DIRECTORY, exampleSnapshot } from './example-snapshot.js';
 
 const CHROMIUM = '/usr/bin/chromium';
@@ -110,6 +111,7 @@ export class PagesBrowser {
     this.panel = panel;
     this.#cookie = cookie;
     page.setDefaultTimeout(scaledMs(STEP_MS));
+    acceptLeaving(page);
     page.on('console', (message) => {
       if (message.type() === 'error') this.errors.push(message.text());
     });

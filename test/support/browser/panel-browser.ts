@@ -10,6 +10,7 @@ import { findEndpoint, findSchemaMismatches } from '../panel/find-schema-mismatc
 import { logArchive } from '../daemon-logs.js';
 import { projectRoot } from '../project-files.js';
 import { scaledMs } from '../slowness.js';
+import { acceptLeaving } from './accept-leaving.js';
 import { findViolations, type Violation } from './find-violations.js';
 import { waitFor } from '../wait.js';
 
@@ -118,6 +119,7 @@ export class PanelBrowser {
     });
     const page = await context.newPage();
     page.setDefaultTimeout(scaledMs(STEP_MS));
+    acceptLeaving(page);
     return new PanelBrowser(browser, page);
   }
 
