@@ -244,7 +244,7 @@ const PACKAGE_ROOMS = [
     names: 'pg|mysql2|tedious|oracledb',
     room: '^appliance/business/patients/connectors/mapped/sql/|^ops/tooling/lab/his/reference/',
   },
-  { package: 'csv', names: 'csv-parse|csv-stringify', room: '^cluster/tabular/' },
+  { package: 'csv', names: 'csv-parse|csv-stringify|htmlparser2', room: '^cluster/tabular/' },
   { package: 'luxon', names: 'luxon', room: '^cluster/base/calendar[.]ts$' },
   {
     package: 'pinyin-pro',

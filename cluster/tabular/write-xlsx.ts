@@ -25,6 +25,7 @@ const FORMATS = {
   score: '0.00',
   day: 'yyyy\\-mm\\-dd',
   time: 'yyyy\\-mm\\-dd\\ hh:mm:ss',
+  text: '@',
 } as const;
 const UNITS = Object.keys(FORMATS);
 const HEADER_STYLE = 1;
@@ -63,9 +64,11 @@ function widthOf(cell: Cell = ''): number {
 }
 
 async function* sheetXml({ header, rows, more }: Sheet): AsyncGenerator<string> {
+  // What is typed into an empty sheet, such as the template of an import, keeps its leading zeros and all its digits.
+  const style = rows.length === 0 ? ` style="${String(HEADER_STYLE + 1 + UNITS.indexOf('text'))}"` : '';
   const columns = header.map((title, at) => {
     const width = Math.max(WIDTH.min, widthOf(title), ...rows.map((row) => widthOf(row[at])));
-    return `<col min="${String(at + 1)}" max="${String(at + 1)}" width="${String(width)}" customWidth="1"/>`;
+    return `<col min="${String(at + 1)}" max="${String(at + 1)}" width="${String(width)}" customWidth="1"${style}/>`;
   });
   const frozen = '<pane ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"/>';
   yield `${XML}<worksheet ${MAIN}><sheetViews><sheetView workbookViewId="0">${frozen}</sheetView></sheetViews>`;

@@ -6,6 +6,7 @@ const loadPlanning = () => import('#appliance/business/workforce/staffing/model/
 
 export const WORKER_TASKS = {
   sheets: async () => (await import('#web-admin/jobs/write-sheets.js')).writeSheets,
+  readTables: async () => (await import('#cluster/tabular/read-tables.js')).readTables,
   operationPdf: async () => (await import('./platform/operations/report-pdf.js')).renderPdf,
   reportPdf: async () => (await import('./workforce/reports/write-pdf.js')).writePdf,
   accessReport: async () => (await import('./governance/access-report/render-report.js')).renderReport,

@@ -1,0 +1,167 @@
+/** Finds the sheet, the headings and the columns of a list, and checks every cell against a schema. Pure. */
+import type { Static, TObject } from 'typebox';
+import { fillHint } from '../base/text-table.js';
+import { foldKeyword, plainText } from '../base/written-text.js';
+import { importHints } from './hints.js';
+import { cellReader, type FieldSchema, type ImportField } from './read-cell.js';
+import type { Table, TableRow } from './table.js';
+
+/** In the order of the template. A property without a field cannot be imported. */
+export type ImportFields<S extends TObject> = { readonly [Key in keyof S['properties']]?: ImportField };
+
+export interface ListFormat<S extends TObject> {
+  /** A property's description is the fix for a cell that does not match it. */
+  readonly schema: S;
+  readonly fields: ImportFields<S>;
+  /** Default: 2,000. */
+  readonly rowsMax?: number;
+}
+
+export interface ImportRow<Value> {
+  readonly line: number;
+  readonly value: Value;
+}
+
+/** Adds a problem to the preview. Line 0 is the whole sheet, and an empty field is the whole row. */
+export type ReportProblem = (line: number, field: string, fix: string) => void;
+
+/** What the user may choose. Whatever is missing is detected. */
+interface Mapping {
+  readonly sheet: number;
+  /** 0 if the sheet has no headings. */
+  readonly headingLine: number;
+  /** The field of each column, or an empty text for one that is left out. */
+  readonly columns: readonly string[];
+}
+
+export interface Layout extends Mapping {
+  readonly table: Table;
+  readonly headings: readonly string[];
+  /** The rows below the headings. */
+  readonly entries: readonly TableRow[];
+}
+
+const ROWS_MAX = 2000;
+/** A title and instructions may precede the headings. */
+const HEADING_ROWS = 10;
+const NO_TABLE: Table = { name: '', rows: [], hiddenRows: 0 };
+
+export function listFields<S extends TObject>({ schema, fields }: ListFormat<S>) {
+  const { required = [], properties } = schema as {
+    required?: readonly string[];
+    properties: Record<string, FieldSchema>;
+  };
+  return Object.entries(fields as Record<string, ImportField>).map(([key, field]) => ({
+    ...field,
+    key,
+    schema: properties[key] ?? {},
+    isRequired: required.includes(key),
+  }));
+}
+
+/** Returns a function that gives each heading its field. Of 手机号 and 电话, only the better name gets the field. */
+function headingMatcher(fields: ReturnType<typeof listFields>) {
+  const known = fields
+    .flatMap(({ key, title, aliases = [] }) =>
+      [key, title.zh, title.en, ...aliases].map((name, rank) => [foldKeyword(name), { key, rank }] as const),
+    )
+    .sort(([, a], [, b]) => b.rank - a.rank);
+  const names = new Map(known);
+  return (headings: readonly string[]): string[] => {
+    const found = headings.map((heading) => {
+      const text = plainText(heading.slice(0, 64));
+      // A remark, as in 手机号（必填）, is no part of the name.
+      return names.get(foldKeyword(text)) ?? names.get(foldKeyword(text.replace(/[(【\n].*/s, '')));
+    });
+    return found.map((one) =>
+      one === undefined || found.some((other) => other?.key === one.key && other.rank < one.rank)
+        ? ''
+        : one.key,
+    );
+  };
+}
+
+/** Without a known heading, the first full row has the headings, unless a number in it shows that it is an entry. */
+function guessHeadingLine({ rows }: Table): number {
+  const widths = rows.slice(0, HEADING_ROWS).map(({ cells }) => cells.filter((cell) => cell !== '').length);
+  const first = rows[widths.indexOf(Math.max(...widths))];
+  return first === undefined || first.cells.some((cell) => /\d{3}/.test(cell)) ? 0 : first.line;
+}
+
+export function decideLayout<S extends TObject>(
+  tables: readonly Table[],
+  format: ListFormat<S>,
+  chosen: Partial<Mapping> = {},
+): Layout {
+  const match = headingMatcher(listFields(format));
+  const [best] = tables
+    .flatMap(({ rows }, sheet) =>
+      rows
+        .slice(0, sheet === (chosen.sheet ?? sheet) ? HEADING_ROWS : 0)
+        .map(({ line, cells }) => ({ sheet, line, known: new Set(['', ...match(cells)]).size - 1 })),
+    )
+    .filter(({ known }) => known > 0)
+    .sort((a, b) => b.known - a.known);
+  const sheet = chosen.sheet ?? best?.sheet ?? 0;
+  const table = tables[sheet] ?? NO_TABLE;
+  const headingLine = chosen.headingLine ?? best?.line ?? guessHeadingLine(table);
+  const headings = table.rows.find(({ line }) => line === headingLine)?.cells ?? [];
+  const width = table.rows.reduce((widest, { cells }) => Math.max(widest, cells.length), 0);
+  const wanted = chosen.columns ?? match(headings);
+  const columns = Array.from({ length: width }, (_, at) => wanted[at] ?? '').map((key) =>
+    Object.hasOwn(format.fields, key) ? key : '',
+  );
+  const used = columns.flatMap((key, at) => (key === '' ? [] : at));
+  // Forms have rows with nothing but a serial number, and repeat their headings on each page.
+  const isEntry = ({ cells }: TableRow): boolean =>
+    cells.some((cell, at) => cell !== '' && (columns[at] !== '' || !/^\d{1,3}$/.test(cell))) &&
+    (used.length === 0 || used.some((at) => cells[at] !== headings[at]));
+  const entries = table.rows.filter((row) => row.line > headingLine && isEntry(row));
+  return { sheet, table, headingLine, headings, columns, entries };
+}
+
+/**
+ * Reports every problem of the columns and cells.
+ * @returns The rows that have their required values. A row with a bad optional cell is among them, without that value, so
+ *   that its other faults are found in the same round.
+ */
+export async function mapRows<S extends TObject>(
+  { table, headings, columns, entries }: Layout,
+  format: ListFormat<S>,
+  report: ReportProblem,
+): Promise<readonly ImportRow<Static<S>>[]> {
+  const { rowsMax = ROWS_MAX } = format;
+  if (entries.length === 0 || entries.length > rowsMax) {
+    report(0, '', fillHint(importHints.rowCount, { max: rowsMax }));
+    return [];
+  }
+  // The validator takes half a second to load.
+  const { Check } = await import('typebox/value');
+  const fields = listFields(format);
+  const readers = fields.flatMap((field) => {
+    const at = columns.indexOf(field.key);
+    if (at < 0 && field.isRequired) report(0, field.key, importHints.missingColumn.en);
+    if (at !== columns.lastIndexOf(field.key)) report(0, field.key, importHints.repeatedColumn.en);
+    return at < 0
+      ? []
+      : { ...field, at, read: cellReader(field, field.schema), lines: new Map<unknown, number>() };
+  });
+  return entries.flatMap(({ line, cells }) => {
+    // In a CSV file, a stray comma moves the cells after it into the wrong columns.
+    if (table.name === '' && headings.length > 0 && cells.slice(headings.length).some((cell) => cell !== ''))
+      report(line, '', importHints.surplusCells.en);
+    const row: Record<string, unknown> = {};
+    for (const { key, schema, isRequired, isUnique, at, read, lines } of readers) {
+      const { value, fixes = isRequired ? [importHints.emptyCell.en] : [] } = read(cells[at] ?? '');
+      const first = lines.get(value);
+      if (value === undefined) for (const fix of fixes) report(line, key, fix);
+      else if (first !== undefined) report(line, key, fillHint(importHints.repeatedCell, { line: first }));
+      else if (Check(schema, value)) {
+        row[key] = value;
+        if (isUnique === true) lines.set(value, line);
+      } else report(line, key, schema.description ?? '');
+    }
+    const isComplete = fields.every(({ key, isRequired }) => !isRequired || key in row);
+    return isComplete ? { line, value: row as Static<S> } : [];
+  });
+}
