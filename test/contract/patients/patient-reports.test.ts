@@ -109,6 +109,12 @@ const updating = (changes: object) => (scene: HisScene) =>
 /** What happens between two views, and what the page then says. */
 const CHANGES: Readonly<Record<string, readonly ['feed' | 'query', (scene: HisScene) => unknown, string]>> = {
   'a withdrawal is acknowledged': ['feed', queueing({ ...BLOOD_COUNT, status: 'withdrawn' }), 'online now'],
+  'a withdrawal awaits review': ['feed', (scene) => scene.hold('PID|||P9\rOBR|1||L1\rOBX|1|W'), 'online now'],
+  'a result without an order awaits review': [
+    'feed',
+    (scene) => scene.hold('PID|||P1^^^H\rOBR|1'),
+    'online now',
+  ],
   'a critical flag is acknowledged': ['feed', queueing(CRITICAL), 'online now'],
   'reports are polled and cannot be queried': [
     'feed',
@@ -209,6 +215,12 @@ spec("a patient's reports", { deadlineMs: 30_000 }, (it, before) => {
       assert.not.match(html, FINDING);
       assert.match(html, shown);
     });
+
+  it("stay open while another patient's result awaits review", async (t) => {
+    const { scene, signIn } = await openSite(t, 'feed');
+    await scene.hold('PID|||P10\rOBR|1||L10');
+    await signIn();
+  });
 
   it('have the Observations that a FHIR server holds at each view', async (t) => {
     const { scene, signIn } = await openSite(t);

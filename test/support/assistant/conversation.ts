@@ -110,14 +110,12 @@ export class Conversation {
   }
 
   /** Returns the reply with its choices and the kind of its question. */
-  async say(text: string): Promise<string> {
+  async say(text: string, isEarly = false): Promise<string> {
     this.transcript.push(`> ${text}`);
     const { verdict } = triage(SHIPPED_POLICY, text);
     if (verdict === 'emergency') return this.send({ kind: 'choice', id: 'emergency', isEarly: false });
     if (verdict === 'unsure') this.urgencyQuestions += 1;
-    return this.send(
-      await readUtterance({ text, language: 'zh', isEarly: false }, this.state, WORLD, READERS),
-    );
+    return this.send(await readUtterance({ text, language: 'zh', isEarly }, this.state, WORLD, READERS));
   }
 
   send(input: Input): string {

@@ -32,6 +32,7 @@ import { PatientCards } from '../patient-index/patient-cards.js';
 import { PatientDirectory } from '../patient-index/patient-directory.js';
 import { MessageQueue } from '../patient-index/queue/message-queue.js';
 import type { SiteLocation } from '../patient-index/queue/queued-message.js';
+import { HeldReports } from '../patient-index/review/held-reports.js';
 import { InputCounts } from '../patient-index/review/input-counts.js';
 import { ReviewList } from '../patient-index/review/review-list.js';
 import { IdentityChecks } from '../patient-index/identity-checks.js';
@@ -54,6 +55,7 @@ export interface HisParts {
   readonly directory: PatientDirectory;
   readonly conflicts: IndexConflicts;
   readonly queue: MessageQueue;
+  readonly heldReports: HeldReports;
   readonly cards: PatientCards;
   readonly identity: IdentityChecks;
   readonly outbox: WriteOutbox;
@@ -159,6 +161,7 @@ export class HisFeature implements Feature {
       directory,
       conflicts,
       queue,
+      heldReports: new HeldReports(reviews.table),
       cards: this.#cards,
       identity,
       outbox,

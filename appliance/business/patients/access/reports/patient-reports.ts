@@ -137,8 +137,13 @@ export class PatientReports {
   async #readIndexed(
     patient: IndexedPatient,
     candidates: readonly IndexedItem<'report'>[],
-  ): Promise<Report[]> {
-    const reads = candidates.map(async ({ ref }) => {
+  ): Promise<Report[] | undefined> {
+    const isHeld = await this.#parts.heldReports.findMatcher();
+    if (isHeld === undefined) return undefined;
+    if (isHeld(patient.patient.id)) return [];
+    // An HL7 report's ID is the order number and the examination, and a faulty message may lack the latter.
+    const undisputed = candidates.filter(({ item }) => !isHeld(item.id.replace(/\^.*/, '')));
+    const reads = undisputed.map(async ({ ref }) => {
       const all = await this.#parts.directory.latest.listItems(patient, 'report', ref);
       return all.filter((one) => one.ref === ref).map(({ item }) => item);
     });

@@ -179,6 +179,8 @@ export interface DialogueState {
   readonly changes: readonly Change[];
   /** The patient has what was last asked for. */
   readonly isServed: boolean;
+  /** The last utterance was no reply to the open question, like the words that the urgency question has held back. */
+  readonly wasEarly?: boolean;
   /** What the last utterance has asked for in vain. */
   readonly unanswered?: 'question' | 'medication' | 'specialty' | 'request' | undefined;
 }

@@ -147,7 +147,7 @@ function receive(before: DialogueState, input: Input, world: World): Transition 
   const state = step === 'end' ? { ...askRequest(fresh, world, 'request').state, said: [] } : fresh;
   switch (input.kind) {
     case 'utterance':
-      return reply(withDoubt(state, input.understanding), input, world);
+      return reply(withDoubt({ ...state, wasEarly: input.isEarly }, input.understanding), input, world);
     case 'choice':
       return choose(state, input.id, world);
     case 'silence':

@@ -3,7 +3,17 @@ import { hoursOf } from '#cluster/rules/assistant/model/time-ranges.js';
 import type { Beyond, DialogueState, Result, Task, Transition, Visit, World } from './dialogue-types.js';
 import { line, textValue, visitValue } from './lines.js';
 import { askIdentity, fillOption, finish, identify, proceed, searchSlots } from './proceed.js';
-import { ask, askAgain, askRequest, fail, handOver, namePatient, pageSizeOf, say } from './questions.js';
+import {
+  ask,
+  askAgain,
+  askRequest,
+  fail,
+  handOver,
+  namePatient,
+  pageSizeOf,
+  repeat,
+  say,
+} from './questions.js';
 import { reportLines } from './report-lines.js';
 import { byTime, isAt, listWanted, oneDay, planSearch, rankSlots, wanting } from './slot-choice.js';
 import { tellFee, tellQueueNumber, warnOfClash } from './visit-lines.js';
@@ -266,16 +276,17 @@ function offerTitles(
   const isQuestion = intent === 'question' || intent === 'medication';
   // Triage misses some alarms that name no symptom, and the assistant does not understand those either.
   const withAdvice = (one: DialogueState): DialogueState => say(one, 'ifUrgent');
-  const repeat = (one: DialogueState): Transition => askAgain(withAdvice(one));
-  if (!isQuestion && before.task !== undefined) return fail(before, 'notUnderstood', repeat);
+  const retry = (one: DialogueState): Transition => askAgain(withAdvice(one));
+  if (!isQuestion && before.wasEarly === true) return repeat(withAdvice(before));
+  if (!isQuestion && before.task !== undefined) return fail(before, 'notUnderstood', retry);
   const state: DialogueState = { ...before, isServed: false, unanswered: isQuestion ? intent : 'request' };
   if (intent === 'medication') return handOver({ ...state, task: { intent } }, 'toPharmacy');
-  if (isQuestion && before.question.step === 'offer') return fail(state, 'noAnswer', repeat);
+  if (isQuestion && before.question.step === 'offer') return fail(state, 'noAnswer', retry);
   if (titles.length > 0) {
     const options = titles.map(({ id, title }) => ({ kind: 'article', id, title }) as const);
     return fail(state, undefined, (one) => ask(withAdvice(one), 'article', [line('askArticle')], options));
   }
-  if (!isQuestion) return fail(state, 'notUnderstood', repeat);
+  if (!isQuestion) return fail(state, 'notUnderstood', retry);
   return fail(state, 'noAnswer', (one) => proceed(withAdvice(one), world));
 }
 

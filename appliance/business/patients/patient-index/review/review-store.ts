@@ -134,11 +134,26 @@ export class ReviewStore {
     return Number((await this.#context.store.readReplica([sql]))[0]?.count);
   }
 
+  /** Returns the IDs of the open entries, except those whose type rules out a report. */
+  async listPossibleReports(): Promise<readonly string[]> {
+    const rows = await this.#context.store.read([
+      `SELECT id ${OPEN} AND substr(type, 1, 4) NOT IN ('ADT^', 'SIU^', 'RDE^')
+        AND (reason <> 'unsupported' OR substr(type, 1, 3) IN ('ORU', 'OUL', 'MDM'))`,
+    ]);
+    return rows.map(({ id }) => id);
+  }
+
+  /** Returns undefined unless the entry is open. */
+  async find(id: string): Promise<HeldMessage | undefined> {
+    const [row] = await this.#context.store.read([`SELECT ${COLUMNS}, sealed ${OPEN} AND id = ?`, id]);
+    return row && this.#decrypt(row);
+  }
+
   /** @throws HIS_NOT_FOUND unless the entry is open. */
   async get(id: string): Promise<HeldMessage> {
-    const [row] = await this.#context.store.read([`SELECT ${COLUMNS}, sealed ${OPEN} AND id = ?`, id]);
-    if (row === undefined) throw businessErrors.HIS_NOT_FOUND({ what: 'message' });
-    return this.#decrypt(row);
+    const held = await this.find(id);
+    if (held === undefined) throw businessErrors.HIS_NOT_FOUND({ what: 'message' });
+    return held;
   }
 
   async listFileChanges(): Promise<readonly HeldMessage[]> {

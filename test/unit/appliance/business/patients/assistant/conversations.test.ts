@@ -36,6 +36,17 @@ function offers(day: number, time = ''): RegExp {
 }
 
 spec('conversations with the assistant', { deadlineMs: 120_000 }, (it) => {
+  it('count no failure for a complaint that the urgency question has held back', async () => {
+    for (const opening of ['你好', '想挂周四的眼科', TO_READ_BACK])
+      for (const held of ['我突然很难受', '整个人不太对劲']) {
+        const { chat } = await talk(opening);
+        const { task, failures } = chat.state;
+        assert.not.match(await chat.say(held, true), '没有明白');
+        assert.equal([chat.state.failures, chat.writes], [failures, []], chat.transcript.join('\n'));
+        if (task !== undefined) assert.equal(chat.state.task, task);
+      }
+  });
+
   it('correct the booking, and leave an appointment on the refused day alone', () =>
     assertReplies('想挂周四的眼科', {
       '周四不行，换周五|周四我要看骨科，换周五|算了，周五吧|周四的取消，换周五|往后推一天|把眼科的号改到周五':

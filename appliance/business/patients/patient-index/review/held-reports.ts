@@ -1,0 +1,44 @@
+/**
+ * Finds out whether a message in the review list may withdraw or correct a report. Such a message often cannot be parsed, or its
+ * patient is in doubt, so it is searched as text.
+ */
+import type { HeldMessage, ReviewStore } from './review-store.js';
+
+/** Bounds the reads of one view. The next view continues. */
+const READS_MAX = 200;
+const ATTACHMENT = /[\w+/]{200,}/g;
+
+const wordsOf = (text: string): readonly string[] => text.match(/[a-z\d]+/gi) ?? [];
+
+/** Returns the distinct words, each between spaces. The text is cut at 16 kB, so the source is searched too. */
+function listWords({ content, source = { events: [] } }: HeldMessage): string {
+  const whole = 'hl7' in source ? atob(source.hl7) : JSON.stringify(source.events);
+  return ['', ...new Set(wordsOf(`${content.text} ${whole}`.replaceAll(ATTACHMENT, ' '))), ''].join(' ');
+}
+
+export class HeldReports {
+  readonly #reviews: ReviewStore;
+  /** Keyed by the entry's ID. */
+  readonly #words = new Map<string, string>();
+
+  constructor(reviews: ReviewStore) {
+    this.#reviews = reviews;
+  }
+
+  /** Returns a function that says whether an ID occurs in a held message, or undefined if some have not been read yet. */
+  async findMatcher(): Promise<((id: string) => boolean) | undefined> {
+    const open = new Set(await this.#reviews.listPossibleReports());
+    for (const id of this.#words.keys()) if (!open.has(id)) this.#words.delete(id);
+    const unread = [...open].filter((id) => !this.#words.has(id));
+    for (const id of unread.slice(0, READS_MAX)) {
+      const held = await this.#reviews.find(id);
+      if (held !== undefined) this.#words.set(id, listWords(held));
+    }
+    if ([...open].some((id) => !this.#words.has(id))) return undefined;
+    const messages = [...this.#words.values()];
+    return (id) => {
+      const wanted = wordsOf(id).map((word) => ` ${word} `);
+      return messages.some((words) => wanted.every((word) => words.includes(word)));
+    };
+  }
+}
