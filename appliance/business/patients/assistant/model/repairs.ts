@@ -86,7 +86,7 @@ function clarify({ state, heard }: Turn): Transition {
   const isRestated =
     hasValues(heard) || patient !== undefined || (intent === task?.intent && isGuess === undefined);
   if (isRestated) return repeat(state);
-  if (guidance.matches.length > 0) return repeat(say(state, 'ifUrgent'));
+  if (guidance.matches.length > 0 || heard.isEarly) return repeat(say(state, 'ifUrgent'));
   if (answer === 'no') return fail(state, undefined);
   if (task !== undefined && (intent === 'agent' || intent === 'complaint'))
     return askWhichFirst(state, [task, { intent: 'agent' }]);
