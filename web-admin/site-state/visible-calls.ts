@@ -6,7 +6,7 @@ import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { maskLiveCalls } from '../auth/model/mask-numbers.js';
 import { snapshotFor } from './build-site-snapshot.js';
 import { mayMonitor, withoutListeners } from './model/call-guests.js';
-import { findOwnSeat, isAtSeat } from './model/own-seat.js';
+import { callsAtSeat, findOwnSeat } from './model/own-seat.js';
 import type { SiteSnapshot, SnapshotCall } from './site-snapshot.js';
 
 export class VisibleCalls {
@@ -26,9 +26,7 @@ export class VisibleCalls {
     const maySit = AGENT_ROLES.some((role) => roles.includes(role));
     const seatId = maySit ? findOwnSeat(directory, snapshot, name)?.seatId : undefined;
     // The seat matters only while it has a call from outside the account's departments.
-    const addsCall = snapshot.calls.some(
-      (call) => isAtSeat(call, seatId) && !isInScope(scope, call.departmentId),
-    );
+    const addsCall = callsAtSeat(snapshot.calls, seatId).some((call) => !isInScope(scope, call.departmentId));
     const ownSeatId = addsCall ? seatId : undefined;
     const rights = JSON.stringify([roles, departments, ownSeatId]);
     const known = this.#byRights.get(rights);

@@ -1,7 +1,16 @@
 /** Links panel accounts to agents and seats. Pure. */
 import type { Directory } from '#appliance/business/base/directory.js';
 import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
+import { lookupBy } from '#cluster/base/group-by.js';
 import type { SiteSnapshot, SnapshotCall, SnapshotSeat } from '../site-snapshot.js';
+
+export const seatsOfAgent = lookupBy(({ agentId }: SnapshotSeat) => [agentId]);
+
+/** Finds the calls that are connected to a seat or ringing there. */
+export const callsAtSeat = lookupBy(
+  ({ caller, other, ringingSeatIds }: SnapshotCall): readonly (string | undefined)[] =>
+    [caller.seatId, other?.seatId, ...ringingSeatIds].filter((seatId) => seatId !== undefined),
+);
 
 export function findOwnSeat(
   directory: Directory,
@@ -9,7 +18,7 @@ export function findOwnSeat(
   account: string,
 ): SnapshotSeat | undefined {
   const own = findAgent(directory, account);
-  const taken = seats.filter(({ agentId }) => agentId === own?.id);
+  const taken = seatsOfAgent(seats, own?.id);
   // The agent may log in at another phone before the call at a failed phone has ended.
   return taken.find(({ isLeaving }) => !isLeaving) ?? taken[0];
 }

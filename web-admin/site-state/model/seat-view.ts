@@ -1,6 +1,11 @@
 /** Selects what an agent's workspace needs of the site snapshot. Pure. */
-import type { SiteSnapshot, SnapshotCall } from '../site-snapshot.js';
-import { isAtSeat } from './own-seat.js';
+import { lookupBy } from '#cluster/base/group-by.js';
+import type { SiteSnapshot, SnapshotCall, SnapshotSeat } from '../site-snapshot.js';
+import { callsAtSeat, seatsOfAgent } from './own-seat.js';
+
+// Every change of the site builds a view for each agent, so a view must not scan all seats or calls.
+const seatsWithId = lookupBy(({ seatId }: SnapshotSeat) => [seatId]);
+const callsWithId = lookupBy(({ callId }: SnapshotCall) => [callId]);
 
 function seatIdsIn({ caller, other, conference }: SnapshotCall): readonly string[] {
   const guests = conference?.guests.map(({ party }) => party) ?? [];
@@ -13,13 +18,12 @@ function seatIdsIn({ caller, other, conference }: SnapshotCall): readonly string
  * @param snapshot What the agent's account may see.
  */
 export function seatViewOf(snapshot: SiteSnapshot, agentId: string | undefined): SiteSnapshot {
-  const own = snapshot.seats.filter((seat) => seat.agentId === agentId);
+  const own = seatsOfAgent(snapshot.seats, agentId);
   if (own.length === 0) return { ...snapshot, calls: [] };
+  const ownIds = own.map(({ seatId }) => seatId);
   // A seat still names a call that it has transferred, or in which it is a guest.
-  const calls = snapshot.calls.filter((call) =>
-    own.some(({ seatId, callId }) => isAtSeat(call, seatId) || call.callId === callId),
-  );
-  const seatIds = new Set(calls.flatMap(seatIdsIn));
-  const seats = snapshot.seats.filter((seat) => own.includes(seat) || seatIds.has(seat.seatId));
+  const callIds = [...own, ...callsAtSeat(snapshot.calls, ...ownIds)].flatMap(({ callId }) => callId ?? []);
+  const calls = callsWithId(snapshot.calls, ...callIds);
+  const seats = seatsWithId(snapshot.seats, ...ownIds, ...calls.flatMap(seatIdsIn));
   return { ...snapshot, calls, seats };
 }

@@ -1,4 +1,5 @@
 /** Looks up agents, departments and numbers in the site directory. Pure. */
+import { lookupBy } from '#cluster/base/group-by.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { commonDigits, normaliseNumber, type NumberPlan } from '#cluster/base/telephone-number.js';
@@ -10,14 +11,16 @@ import { isInScope, type CallerScope } from './roles.js';
 type Agent = Directory['agents'][number];
 type Department = Directory['departments'][number];
 
+/** The telephony configuration stores the name as it was typed. */
+const agentsOfAccount = lookupBy(({ account }: Agent) => [account?.toLowerCase()]);
+
 /**
  * Finds the agent linked to an account.
  * @param account The account name, which is always lower case.
  * @returns Undefined if the account is not linked to an agent.
  */
 export function findAgent({ agents }: Directory, account: string): Agent | undefined {
-  // The telephony configuration stores the name as it was typed.
-  return agents.find((one) => one.account?.toLowerCase() === account);
+  return agentsOfAccount(agents, account)[0];
 }
 
 /** @throws PANEL_NOT_FOUND if the account is not linked to an agent. */

@@ -38,9 +38,9 @@ export function countSpare(seats: readonly Seat[], reserve: number): number {
   return Math.max(0, free.length - reserve);
 }
 
-/** Whether any ordinary call can be offered a seat now. */
-export function isOrdinarySeatFree(seats: readonly Seat[], spare: number): boolean {
-  return seats.some((seat) => isFree(seat) && (!seat.takesEmergencies || spare > 0));
+/** Returns the seats that can be offered an ordinary call now. */
+export function listOrdinarySeats(seats: readonly Seat[], spare: number): readonly Seat[] {
+  return seats.filter((seat) => isFree(seat) && (!seat.takesEmergencies || spare > 0));
 }
 
 /**

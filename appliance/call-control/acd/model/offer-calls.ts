@@ -1,12 +1,21 @@
 /** Offers seats to waiting calls in queue order. */
+import { lookupBy } from '#cluster/base/group-by.js';
 import { isLiveEmergencyWaiting, offerCappedCallbacks } from './capped-callbacks.js';
-import { chooseAllSeats, chooseEmergencySeat, chooseSeats, isOrdinarySeatFree } from './choose-seats.js';
+import { chooseAllSeats, chooseEmergencySeat, chooseSeats, listOrdinarySeats } from './choose-seats.js';
 import type { DispatchDraft } from './dispatch-draft.js';
 import { PARTNER_OFFER_TIMEOUT_MS } from './partner-events.js';
 import { isAnswering, isCapped, isDue, ringsSince, type QueueEntry } from './queue-entry.js';
 import { inOrder } from './queue-order.js';
 import { isAtWork, isFree, type Seat } from './seat.js';
 import { chooseUnattendedPhones } from './unattended-phones.js';
+
+interface FreeSeats {
+  readonly seats: readonly Seat[];
+  /** How many emergency seats ordinary calls may use. */
+  readonly spare: number;
+}
+
+const seatsOfDepartment = lookupBy(({ departmentIds }: Seat) => departmentIds);
 
 /** Processes the calls in queue order, re-reading each entry when its turn comes. */
 export function offerCalls(draft: DispatchDraft): void {
@@ -24,12 +33,20 @@ export function offerCalls(draft: DispatchDraft): void {
       offerEmergency(draft, entry, ringsSince(entry.emergency, entry));
   }
   offerCappedCallbacks(draft);
-  // If no seat is free, avoid sorting hundreds of ordinary entries.
-  if (draft.isTakingOver || !isOrdinarySeatFree(draft.nonRingingSeats(), draft.countSpare())) return;
-  for (const { callId } of listDue((one) => one.emergency === undefined)) {
+  if (draft.isTakingOver) return;
+  let free = findFreeSeats(draft);
+  // Hundreds of calls may wait for one department while others have free seats. They are neither sorted nor tried.
+  const served = new Set(free.seats.flatMap(({ departmentIds }) => departmentIds));
+  for (const { callId } of listDue((one) => one.emergency === undefined && served.has(one.departmentId))) {
     const entry = draft.entries.get(callId);
-    if (entry !== undefined && isWaiting(draft, entry) && !offerOrdinary(draft, entry)) return;
+    if (entry !== undefined && isWaiting(draft, entry) && offerOrdinary(draft, entry, free))
+      free = findFreeSeats(draft);
   }
+}
+
+function findFreeSeats(draft: DispatchDraft): FreeSeats {
+  const spare = draft.countSpare();
+  return { seats: listOrdinarySeats(draft.nonRingingSeats(), spare), spare };
 }
 
 /**
@@ -51,25 +68,23 @@ function isWaiting(draft: DispatchDraft, entry: QueueEntry): boolean {
 
 /**
  * Offers seats to an ordinary call.
- * @returns false if no seat is free for any ordinary call.
+ * @returns Whether any seat was offered.
  */
-function offerOrdinary(draft: DispatchDraft, entry: QueueEntry): boolean {
-  const nonRinging = draft.nonRingingSeats();
-  const spare = draft.countSpare();
-  if (!isOrdinarySeatFree(nonRinging, spare)) return false;
+function offerOrdinary(draft: DispatchDraft, entry: QueueEntry, free: FreeSeats): boolean {
+  const candidates = seatsOfDepartment(free.seats, entry.departmentId);
   const department = draft.departmentOf(entry);
-  if (department === undefined) return true;
+  if (department === undefined || candidates.length === 0) return false;
   const { strategy, ringMs } = department;
   const seats = chooseSeats({
     entry: withAvailableSkills(draft, entry),
-    seats: nonRinging,
+    seats: candidates,
     strategy,
-    spare,
+    spare: free.spare,
     nowWallMs: draft.nowWallMs,
   });
   if (draft.isOurs(entry)) ring(draft, entry, seats, ringMs);
   else for (const { seatId } of seats) offerToPartner(draft, entry.callId, seatId);
-  return true;
+  return seats.length > 0;
 }
 
 /**
