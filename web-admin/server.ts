@@ -35,6 +35,7 @@ import { UserJobs } from './jobs/user-jobs.js';
 import { Workers } from './jobs/workers.js';
 import { startFeatures } from './start-features.js';
 import { ERRORS, FEATURES, MESSAGES } from './manifests.js';
+import { withoutHintKeys } from '#cluster/base/text-table.js';
 
 export interface PanelOptions {
   readonly node: PanelNode;
@@ -138,6 +139,11 @@ async function addDescription(server: FastifyInstance, { settings }: PanelOption
       },
       components: { securitySchemes: SECURITY_SCHEMES },
     },
+    // The description of a request field is its hint.
+    transformObject: (made) =>
+      JSON.parse(
+        withoutHintKeys(JSON.stringify('openapiObject' in made ? made.openapiObject : {})),
+      ) as object,
   });
 }
 

@@ -2,6 +2,7 @@
  * Operational errors: failures that a correct program can meet, such as a full disk, an unavailable partner or mistyped
  * input. Each has a stable code, a message and the operator's next action. Any other exception is a programming error.
  */
+import { withoutHintKeys } from './text-table.js';
 
 export interface OperatingErrorFields {
   readonly code: string;
@@ -129,8 +130,8 @@ export function defineErrors<Code extends string>(
       new OperatingError(
         {
           code,
-          message: fill(message, details, code),
-          action: fill(action, details, code),
+          message: withoutHintKeys(fill(message, details, code)),
+          action: withoutHintKeys(fill(action, details, code)),
           retryable,
           details,
         },

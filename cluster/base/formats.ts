@@ -36,10 +36,13 @@ export function durationText(ms: number): string {
     : `${String(minutes)}:${two(seconds % 60)}`;
 }
 
-/** Like `durationText`, with hundredths for a measurement such as a failover: `0:01.25`. */
-export function preciseDurationText(ms: number): string {
+/**
+ * Formats a measured time, such as that of a failover: `0.1 s` or `12.35 s`, and from one minute on like `durationText`.
+ * @param withUnit Adds the word for seconds in the reader's language.
+ */
+export function elapsedText(ms: number, withUnit: (count: string) => string): string {
   const hundredths = Math.max(0, Math.round(ms / 10));
-  return `${durationText(hundredths * 10)}.${String(hundredths % 100).padStart(2, '0')}`;
+  return hundredths < 6000 ? withUnit(numberText(hundredths / 100)) : durationText(hundredths * 10);
 }
 
 /**

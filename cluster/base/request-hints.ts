@@ -1,7 +1,7 @@
 /** The validation hints that several features give. */
-import type { TextTable } from './text-table.js';
+import { defineHints } from './text-table.js';
 
-export const requestHints = {
+export const requestHints = defineHints('request', {
   numberBetween: {
     en: 'Enter a whole number between {min} and {max}.',
     zh: '请填写 {min} 至 {max} 之间的整数。',
@@ -113,4 +113,4 @@ export const requestHints = {
     zh: '请填写“路由”页中本院的完整号码，急救号码除外。',
   },
   configuredTrunk: { en: 'Use the ID of a configured trunk.', zh: '请填写已配置的中继编号。' },
-} as const satisfies TextTable;
+});

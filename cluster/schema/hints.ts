@@ -1,7 +1,7 @@
 /** The validation hints of the configuration schemas and their checks. */
-import type { TextTable } from '../base/text-table.js';
+import { defineHints } from '../base/text-table.js';
 
-export const configHints = {
+export const configHints = defineHints('config', {
   chatEnabled: { en: 'Choose whether web chat is enabled.', zh: '请选择是否启用在线咨询。' },
   chatOrigin: {
     en: 'Enter an address without a path, such as https://www.hospital.example.',
@@ -790,4 +790,4 @@ export const configHints = {
     en: 'Use {roles}; a duty manager must have a local account.',
     zh: '请从以下角色中选择：{roles}；值班经理必须使用本地账号。',
   },
-} as const satisfies TextTable;
+});

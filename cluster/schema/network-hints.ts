@@ -1,7 +1,7 @@
 /** The validation hints of a machine's network settings. */
-import type { TextTable } from '../base/text-table.js';
+import { defineHints } from '../base/text-table.js';
 
-export const networkHints = {
+export const networkHints = defineHints('network', {
   networkInterface: {
     en: 'Enter the ports and the address of the interface.',
     zh: '请填写该接口的网口和地址。',
@@ -108,4 +108,4 @@ export const networkHints = {
     en: "Choose another port. Wardline's own ports cannot be opened, except the panel's.",
     zh: '请改用其他端口。除管理面板端口外，Wardline 自用的端口不能放行。',
   },
-} as const satisfies TextTable;
+});

@@ -1,6 +1,7 @@
 /** Config validation problems and their fixes. */
 import type { OperatingError } from '../base/errors.js';
 import { configErrors } from './errors.js';
+import { withoutHintKeys } from '../base/text-table.js';
 
 export interface Problem {
   /** Path of the field, such as `nodes[1].serviceAddress`. Empty for the whole config. */
@@ -12,7 +13,7 @@ export interface Problem {
 
 /** Formats a problem as one line with its path, description and fix. */
 export function describeProblem({ path, problem, fix }: Problem): string {
-  return `${path === '' ? '(top level)' : path}: ${problem}. ${fix}`;
+  return `${path === '' ? '(top level)' : path}: ${problem}. ${withoutHintKeys(fix)}`;
 }
 
 /** The kinds of config that a node uses. */

@@ -1,7 +1,7 @@
 /** The validation hints of the backup target and the recovery kit. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const backupHints = {
+export const backupHints = defineHints('backup', {
   strongPassphrase: {
     en: 'Use at least 16 characters, of which 8 are different, such as five random words.',
     zh: '请使用至少 16 个字符，其中至少 8 个各不相同，例如五个随机单词。',
@@ -28,4 +28,4 @@ export const backupHints = {
     en: 'Mount a network share there on every node.',
     zh: '请在每个节点上将网络共享挂载到该路径。',
   },
-} as const satisfies TextTable;
+});

@@ -1,7 +1,7 @@
 /** The validation hints of the setup's answers. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const setupHints = {
+export const setupHints = defineHints('setup', {
   timeServer: {
     en: "Enter the time server's IP address or host name.",
     zh: '请填写时间服务器的 IP 地址或域名。',
@@ -23,4 +23,4 @@ export const setupHints = {
     en: 'Choose Generate. In an answers file, use the output of "openssl rand -hex 16".',
     zh: '请点击“生成”。在应答文件中，请使用“openssl rand -hex 16”的输出。',
   },
-} as const satisfies TextTable;
+});

@@ -14,6 +14,7 @@ import { membershipErrors } from '../membership/errors.js';
 import type { Answers, Credentials, FirstNodeAnswers, JoinAnswers } from './answers.js';
 import type { ReleaseProgress, SetupProblem, SetupResult, SetupStep, SetupView, StepId } from './contract.js';
 import type { Application, Membership, SetupMachine } from './machine-port.js';
+import { splitHint } from '#cluster/base/text-table.js';
 
 /** On a machine that joins, the site's release continues from what the release of the image has saved (ADR 130). */
 export interface Progress {
@@ -48,7 +49,7 @@ export function toProblem(error: unknown): SetupProblem {
     ? error
     : membershipErrors.SETUP_STEP_FAILED({ problem: describeErrorChain(error) });
   const fields = details['problems'] as Problem[] | undefined;
-  return { code, message, action, retryable, ...(fields && { fields }) };
+  return { code, message, action, retryable, ...(fields && { fields: fields.map(splitHint) }) };
 }
 
 function planSteps(ids: readonly (StepId | undefined)[]): SetupStep[] {

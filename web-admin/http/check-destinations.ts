@@ -2,6 +2,7 @@
 import { destinationOf, type Destination } from '#cluster/outbound/connector.js';
 import { outboundErrors } from '#cluster/outbound/errors.js';
 import type { RouteParts } from './route-registry.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 
 /** A URL, or a host and a port. Another process may have yet to validate it, so anything else is skipped. */
 type Entered = string | { readonly host?: unknown; readonly port?: unknown } | undefined;
@@ -30,10 +31,10 @@ export async function checkDestinations(
     const refusal = await connector.findRefusal(destination, signal);
     if (refusal === undefined) continue;
     identity.audit(accountId, 'outboundRefused', refusal.destination, 'refused', {});
-    const { message, action } = outboundErrors.OUTBOUND_REFUSED({ ...refusal });
+    const { message } = outboundErrors.OUTBOUND_REFUSED({ ...refusal });
     throw outboundErrors.OUTBOUND_REFUSED({
       ...refusal,
-      problems: [{ path, problem: message, fix: action }],
+      problems: [{ path, problem: message, fix: requestHints.outboundAddress.en }],
     });
   }
 }

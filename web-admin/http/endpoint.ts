@@ -92,7 +92,17 @@ export const ErrorResponse = Type.Object({
     retryable: Type.Boolean(),
     /** For invalid input, the problem and fix of each field. */
     fields: Type.Optional(
-      Type.Array(Type.Object({ path: Type.String(), problem: Type.String(), fix: Type.String() })),
+      Type.Array(
+        Type.Object({
+          path: Type.String(),
+          problem: Type.String(),
+          fix: Type.String(),
+          /** The key and the values of the fix, for a client that words it in another language. */
+          hint: Type.Optional(
+            Type.Object({ key: Type.String(), values: Type.Record(Type.String(), Type.String()) }),
+          ),
+        }),
+      ),
     ),
     retryAfterSeconds: Type.Optional(Type.Integer()),
   }),

@@ -5,6 +5,7 @@ import { requestErrors } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import type { ErrorBody } from './endpoint.js';
 import { panelErrors } from '../errors.js';
+import { splitHint } from '#cluster/base/text-table.js';
 
 /** Limits how much request-supplied text can appear in the log or an error message. */
 const SHOWN_LENGTH_MAX = 200;
@@ -27,7 +28,7 @@ function bodyOf(error: OperatingError, fields?: Fields): { readonly error: Error
       message,
       action,
       retryable,
-      ...(fields === undefined ? {} : { fields }),
+      ...(fields === undefined ? {} : { fields: fields.map(splitHint) }),
       ...(typeof seconds === 'number' ? { retryAfterSeconds: seconds } : {}),
     },
   };

@@ -60,7 +60,7 @@ export function useAction(options: Options & { readonly errorSeconds?: number } 
   const { t, language } = useI18n();
   const { message } = App.useApp();
   return useSending((error) => {
-    const fixes = (error.body.fields ?? []).map(({ fix }) => fixText(language, fix));
+    const fixes = (error.body.fields ?? []).map((field) => fixText(language, field));
     void message.error([errorText(t, error), ...fixes].join(' '), options.errorSeconds);
   }, options);
 }

@@ -23,7 +23,7 @@ export function showFieldErrors(
   const known = GENERAL.includes(body.code) ? undefined : knownErrorText(i18n.t, body);
   const names = form?.getFieldsError().map(({ name }) => name) ?? [];
   const problems = body.fields ?? [];
-  const shown = problems.flatMap(({ path, fix }) => {
+  const shown = problems.flatMap(({ path, ...fix }) => {
     const name = findFormField(path, names);
     return name === undefined ? [] : [{ name: [...name], errors: [known ?? fixText(i18n.language, fix)] }];
   });

@@ -3,6 +3,8 @@ import { createContext, useContext, useMemo, type ReactNode } from 'react';
 import { fillText } from '#cluster/base/formats.ts';
 import type { TextKey, Translator } from './messages.ts';
 import { getTexts, listLoadedMessages, type Language } from './page-texts.ts';
+import { withoutHintKeys, type Fix } from '#cluster/base/text-table.ts';
+import { translateHint } from '../http/model/translate-hint.ts';
 
 export type { Language };
 export type Texts = Translator['t'];
@@ -45,9 +47,10 @@ export function useTexts(): Texts {
   return useI18n().t;
 }
 
-/** Translates a validation hint from the server. */
-export function fixText(language: Language, fix: string): string {
-  return getTexts(language).translateHint(fix) ?? fix;
+/** Words the fix of a problem, which may come from the server or from a check in the page. */
+export function fixText(language: Language, given: Fix | string): string {
+  const problem = typeof given === 'string' ? { fix: given } : given;
+  return translateHint(getTexts(language).hints, problem) ?? withoutHintKeys(problem.fix);
 }
 
 /** Returns true if there is a text for this code. A node of a newer release may send unknown codes. */

@@ -31,13 +31,13 @@ export function ErrorNotice({
       description={
         <>
           {known === undefined ? action : null} <span className="code">{code}</span>
-          {(error.body.fields ?? []).map(({ path, problem, fix }) => (
+          {(error.body.fields ?? []).map(({ path, problem, ...advice }) => (
             <div key={`${path} ${problem}`}>
               {/* Show only the fix for request errors (worded by the validation library) and in Chinese (problems are English only). */}
               <b>{path}</b>{' '}
               {code === 'PANEL_BAD_REQUEST' || language !== 'en'
-                ? fixText(language, fix)
-                : `${problem}. ${fix}`}
+                ? fixText(language, advice)
+                : `${problem}. ${advice.fix}`}
             </div>
           ))}
         </>

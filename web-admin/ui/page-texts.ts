@@ -1,5 +1,4 @@
 /** Fetches and keeps the texts of a language. The build writes one file for each language (vite.config.mjs). */
-import { createHintTranslator, type HintPair } from '../http/model/translate-hint.ts';
 import { ApiError, NO_ANSWER } from './api.ts';
 import type { Translations } from './messages.ts';
 
@@ -11,7 +10,7 @@ declare const TEXT_FILES: Readonly<Record<Language, string>>;
 
 interface PageTexts {
   readonly messages: Translations[Language];
-  readonly translateHint: (hint: string) => string | undefined;
+  readonly hints: Readonly<Record<string, string>>;
 }
 
 const loaded = new Map<Language, PageTexts>();
@@ -24,8 +23,7 @@ export async function loadTexts(language: Language): Promise<void> {
   if (loaded.has(language)) return;
   const response = await fetch(TEXT_FILES[language]).catch(() => undefined);
   if (response?.ok !== true) throw new ApiError(response?.status ?? 0, NO_ANSWER);
-  const { messages, hints } = (await response.json()) as Pick<PageTexts, 'messages'> & { hints: HintPair[] };
-  loaded.set(language, { messages, translateHint: createHintTranslator(hints) });
+  loaded.set(language, (await response.json()) as PageTexts);
 }
 
 export function getTexts(language: Language): PageTexts {

@@ -1,6 +1,6 @@
 /** Turns keys, IDs and times into text, in the page's language and with this site's names and time zone. */
 import { dayOf } from '#cluster/base/calendar.ts';
-import { minuteText, phoneText } from '#cluster/base/formats.ts';
+import { elapsedText, minuteText, phoneText } from '#cluster/base/formats.ts';
 import { timeText } from './clock.ts';
 import { useI18n, codeText, hasCodeText, type Language } from './i18n.tsx';
 import { agentName, departmentName, useSite } from './site-context.ts';
@@ -17,6 +17,8 @@ interface PageTranslator extends Translator {
   readonly date: (wallMs: number) => string;
   /** Formats a configured length of time in its largest whole unit: `90 min`, `24 h` or `7 days`. */
   readonly period: (minutes: number) => string;
+  /** Formats a measured time: `0.1 s` or `1:05`. */
+  readonly elapsed: (ms: number) => string;
   readonly skill: (id: string) => string;
   readonly disposition: (code: string) => string;
 }
@@ -37,6 +39,7 @@ export function useTranslator(): PageTranslator {
         ? t('common.hours', { count: hours })
         : t('common.minutes', { count: minutes });
     },
+    elapsed: (ms) => elapsedText(ms, (count) => t('common.seconds', { count })),
     phone: (number) =>
       directory.seats.find(({ id }) => id === number)?.extension ?? phoneText(number, directory.numberPlan),
     // The configuration has no names for skills, so an ID without a translation is written as words.

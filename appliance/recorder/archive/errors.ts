@@ -33,7 +33,7 @@ export const archiveErrors = defineErrors({
     retryable: true,
     page: {
       en: 'The S3 request failed. Check the endpoint, the bucket and the keys ({message}).',
-      zh: 'S3 请求失败，请检查服务地址、存储桶和密钥（{message}）。',
+      zh: 'S3 请求失败，请检查接口地址、存储桶和密钥（{message}）。',
     },
   },
   RECORDING_S3_IN_USE: {

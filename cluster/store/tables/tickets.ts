@@ -140,7 +140,7 @@ export const TICKETS_TABLES = defineTables({
     },
     voicemail_grants: {
       content: { authority: 'sealed' },
-      retention: { forever: { en: 'They show who was allowed to listen.', zh: '证明何人曾获准收听留言。' } },
+      retention: { forever: { en: 'They show who was allowed to listen.', zh: '证明何人曾获准调阅留言。' } },
       merge: { order: 109, since: ALWAYS, version: ['revoked_wall_ms'] },
       restore: 'records',
       encrypted: [],

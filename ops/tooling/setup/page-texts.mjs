@@ -5,8 +5,8 @@ import { pathToFileURL } from 'node:url';
 
 const SOURCE_FOLDERS = ['appliance', 'cluster', 'firmware-config', 'ops', 'web-admin'];
 
-/** @typedef {Record<string, { en: string, zh: string }>} TextTable */
-/** @typedef {{ messages: Record<string, string>, hints: [string, string][] }} PageTexts */
+/** @typedef {Record<string, { key: string, en: string, zh: string }>} TextTable */
+/** @typedef {{ messages: Record<string, string>, hints: Record<string, string> }} PageTexts */
 
 /**
  * @param {string} folder root of the repository
@@ -57,7 +57,7 @@ export async function readPageTexts(folder) {
   const messages = /** @type {Record<'en' | 'zh', Record<string, string>>} */ (MESSAGES);
   const hints = (await readHintTables(folder)).flatMap(({ table }) => Object.values(table));
   return {
-    en: { messages: messages.en, hints: [] },
-    zh: { messages: messages.zh, hints: hints.map(({ en, zh }) => [en, zh]) },
+    en: { messages: messages.en, hints: {} },
+    zh: { messages: messages.zh, hints: Object.fromEntries(hints.map(({ key, zh }) => [key, zh])) },
   };
 }

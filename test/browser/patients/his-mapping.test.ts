@@ -73,7 +73,7 @@ spec('mapping a HIS in the panel', { deadlineMs: 120_000 }, (it, before) => {
     await choose('新增接口', 'JSON 服务');
     await field('名称').fill('门诊系统');
     await field('ID').fill('clinic');
-    await field('服务地址（URL）').fill(url);
+    await field('接口地址（URL）').fill(url);
     await choose('新增服务', '按电话号码查询患者');
     await field('URL 路径和查询参数（可选）').fill('/patients?phone={{phone}}');
     await field('记录列表的路径').fill('$.data[*]');

@@ -106,7 +106,7 @@ spec('the reference hospital', { deadlineMs: 90_000 }, (it, before) => {
     await seeRow(/^预约挂号.*缺少/);
 
     await addInterface('集成平台', service);
-    await fill({ '服务地址（URL）': service.url, '密码（可选）': service.secrets.password });
+    await fill({ '接口地址（URL）': service.url, '密码（可选）': service.secrets.password });
     await importAndSave(service, '患者建档');
     await scene.poll();
     for (const feature of ['来电弹屏', '预约挂号', '就诊提醒和停诊通知', '随访'])

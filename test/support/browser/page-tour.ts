@@ -10,7 +10,7 @@ const STREAMS = /\/api\/inbox(\?|$)/;
 const WRONG_TEXTS = {
   'a missing value': /\b(?:undefined|NaN|Invalid Date)\b|\[object /,
   'an unformatted phone number': /\+86[\d*]{10,}/,
-  'an unformatted duration': /(?:^|\t)[\d.]+\s(?:s|秒)(?:$|\t)/m,
+  'an unformatted duration': /(?:^|\t)(?:[6-9]\d|\d{3,})\s(?:s|秒)(?:$|\t)|(?<![\d:])\d+:\d\d\.\d/m,
   'an unformatted time': /\d{4}-\d\d-\d\dT\d\d|\d{4}\/\d+\/\d+/,
   'an ID in place of a name': /\benglish\b|\bseat-\d{4}\b/,
 };

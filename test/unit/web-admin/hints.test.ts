@@ -1,5 +1,5 @@
 /** Checks the tables of validation hints, and that every field's hint comes from one of them. */
-import { fillHint } from '#cluster/base/text-table.js';
+import { defineHints, fillHint, splitHint, withoutHintKeys } from '#cluster/base/text-table.js';
 import { readHintTables } from '#ops/tooling/setup/page-texts.mjs';
 import { projectRoot, readProjectFiles } from '#test/support/project-files.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
@@ -9,7 +9,7 @@ import { checkTelephony } from '#firmware-config/validate/check-telephony.js';
 import { parseRouting } from '#firmware-config/load/parse-routing.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseTelephony } from '#firmware-config/load/parse-telephony.js';
-import type { Problem } from '#cluster/schema/problems.js';
+import { describeProblem, type Problem } from '#cluster/schema/problems.js';
 import { FlowsConfigSchema } from '#cluster/schema/flows.js';
 import { RoutingConfigSchema } from '#cluster/schema/routing.js';
 import { InterfaceSchema } from '#cluster/schema/interfaces.js';
@@ -19,6 +19,10 @@ import { isOperatingError } from '#cluster/base/errors.js';
 import { assert, spec } from '#test/support/spec.js';
 import { CONTRACT } from '#test/support/panel/contract.js';
 import { fixInChinese } from '#test/support/panel/chinese-hints.js';
+import { openPanel } from '#test/support/panel/open-panel.js';
+import { requestHints } from '#cluster/base/request-hints.js';
+import { opsErrors } from '#ops/errors.js';
+import type { ErrorBody } from '#web-admin/http/endpoint.js';
 
 function* descriptionsOf(schema: unknown): Generator<string> {
   if (typeof schema !== 'object' || schema === null) return;
@@ -103,10 +107,43 @@ spec('Chinese validation hints', (it) => {
     assert.ok(found.length > 10, `${String(found.length)} problems`);
     assert.equal(untranslated(found.map(({ fix }) => fix)), []);
   });
+});
 
-  it('preserve names and numbers', () => {
-    assert.is(fixInChinese('Choose one of a, b, or leave it empty.'), '请从 a, b 中选择，或留空。');
-    assert.is(fixInChinese('Say something else.'), undefined);
+spec('a hint', (it) => {
+  it('is translated by its key, whatever its English sentence says', () => {
+    const reworded = defineHints('request', { numberRange: { en: 'Try {max} down to {min}.', zh: '' } });
+    assert.is(fixInChinese(fillHint(reworded.numberRange, { min: 1, max: 5 })), '请填写 1 至 5 之间的整数。');
+    assert.is(fixInChinese(withoutHintKeys(requestHints.day.en)), undefined);
+    assert.is(fixInChinese('New. [hint:constructor]'), undefined);
+  });
+
+  it('keeps any value, even one that looks like a key', () => {
+    const values = { min: 'a&b=% [hint:request.day]', max: "{min} $& 心内科\n~!'(🙂)" };
+    const { hint } = splitHint({ fix: fillHint(requestHints.numberRange, values) });
+    assert.equal(hint, { key: 'request.numberRange', values });
+  });
+
+  it('has its key in a field of its own in the API, and not in the API reference', async (t) => {
+    const panel = await openPanel();
+    t.defer(() => panel.server.close());
+    const headers = panel.headers(await panel.logIn(['operations']));
+    const refused = await panel.server.inject({
+      method: 'POST',
+      url: '/api/session',
+      headers,
+      payload: { colour: 1 },
+    });
+    const field = refused.json<{ error: ErrorBody }>().error.fields?.find(({ path }) => path === 'colour');
+    assert.equal(field?.hint, { key: 'request.remove', values: {} });
+    const reference = await panel.server.inject({ url: '/api/openapi.json', headers });
+    assert.ok(reference.body.includes(withoutHintKeys(requestHints.day.en)));
+    assert.is((refused.body + reference.body).includes('[hint:'), false);
+  });
+
+  it('is only a sentence on the command line', () => {
+    const fix = requestHints.day.en;
+    assert.is(describeProblem({ path: 'a', problem: 'b', fix }), 'a: b. Enter a date as YYYY-MM-DD.');
+    assert.is(opsErrors.PROMPT_BAD_WAV({ problem: 'b', fix }).action, 'Enter a date as YYYY-MM-DD.');
   });
 });
 
@@ -115,18 +152,14 @@ spec('the tables of hints', (it, before) => {
 
   before(async () => {
     hints = (await readHintTables(projectRoot)).flatMap(({ table, ...place }) =>
-      Object.entries(table).map(([key, text]) => ({ ...place, key, ...text })),
+      Object.entries(table).map(([key, text]) => ({ ...place, ...text, key })),
     );
     assert.ok(hints.length > 100);
   });
 
-  it('give each hint its own translation, with its values', () => {
-    // This fails for a sentence that two tables translate differently, and for a template that another one hides.
-    const filled = (text: string): string =>
-      fillHint({ en: text }, new Proxy({}, { get: (_, name) => name }));
-    const wrong = hints.filter(
-      ({ en, zh }) => fixInChinese(en) !== zh || fixInChinese(filled(en)) !== filled(zh),
-    );
+  it('give each hint a key of its own', () => {
+    // This fails for a table without `defineHints`, and for a key that two tables have.
+    const wrong = hints.filter(({ en, zh }) => fixInChinese(en) !== zh);
     assert.equal(wrong, []);
   });
 

@@ -4,7 +4,7 @@ import {
   numberText,
   percentText,
   phoneText,
-  preciseDurationText,
+  elapsedText,
 } from '#cluster/base/formats.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
@@ -39,7 +39,10 @@ spec('formats', (it) => {
 
   it('write durations and quantities', () => {
     assert.equal([2000, 478_000, 3_723_000].map(durationText), ['0:02', '7:58', '1:02:03']);
-    assert.equal([52, 59_999].map(preciseDurationText), ['0:00.05', '1:00.00']);
+    assert.equal(
+      [-5, 52, 100, 12_345, 59_999].map((ms) => elapsedText(ms, (count) => `${count} 秒`)),
+      ['0 秒', '0.05 秒', '0.1 秒', '12.35 秒', '1:00'],
+    );
     assert.equal(
       [numberText(-1_234_567), numberText(999.96, 1), numberText(0.12345)],
       ['-1,234,567', '1,000.0', '0.12345'],

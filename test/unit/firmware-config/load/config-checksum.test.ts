@@ -14,6 +14,7 @@ import { TelephonyConfigSchema } from '#cluster/schema/telephony.js';
 import { openChecksummed, SCHEMA_RELEASE, withChecksum } from '#firmware-config/load/config-checksum.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { withoutHintKeys } from '#cluster/base/text-table.js';
 
 const site = parseSite(exampleSite());
 const node = parseNode({ version: 1, nodeId: 'a', paths: {} });
@@ -59,7 +60,7 @@ spec('configs with a checksum', (it) => {
       TelephonyConfigSchema,
       FlowsConfigSchema,
     ];
-    const text = JSON.stringify([SCHEMA_RELEASE, ...schemas]);
+    const text = withoutHintKeys(JSON.stringify([SCHEMA_RELEASE, ...schemas]));
     const digest = createHash('sha256').update(text).digest('hex').slice(0, 16);
     assert.is(digest, SCHEMAS_OF_RELEASE, 'increment SCHEMA_RELEASE, then update this digest');
   });

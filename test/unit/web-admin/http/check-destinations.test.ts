@@ -88,7 +88,7 @@ spec('a form with a forbidden address', (it, before) => {
       const [problem] = response.json<{ error?: ErrorBody }>().error?.fields ?? [];
       assert.match(problem?.problem ?? '', /outbound address rule/, response.body);
       assert.match(problem?.path ?? '', field);
-      assert.match(fixInChinese(problem?.fix ?? '') ?? '', /root/);
+      assert.match(fixInChinese(problem ?? '') ?? '', /root/);
       assert.equal(
         panel.store.entries.slice(audited).map(({ action }) => action),
         ['outboundRefused'],

@@ -1,5 +1,5 @@
 /** Texts for reminders, broadcasts and call lists. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.reminders': { en: 'Reminders', zh: '就诊提醒' },
@@ -298,7 +298,7 @@ export const messages = {
   'campaign.noDepartment': { en: 'Check its department and clinics', zh: '请核对负责科室及其门诊科室' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('campaignsApi', {
   regions: {
     en: 'Choose up to 200 regions, or enter codes of 2 to 12 digits.',
     zh: '请选择最多 200 个区域，或输入 2 至 12 位的区划代码。',
@@ -321,7 +321,7 @@ export const hints = {
     en: 'Give the position of the last recipient that you have.',
     zh: '请提供已取得的最后一个联系对象的序号。',
   },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

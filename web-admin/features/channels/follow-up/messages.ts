@@ -1,5 +1,5 @@
 /** Texts for follow-up plans. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.followUp': { en: 'Follow-up', zh: '随访' },
@@ -97,7 +97,7 @@ export const messages = {
   'followUp.publicUrl': { en: 'Address that patients open', zh: '患者访问的地址' },
   'followUp.publicUrlHelp': {
     en: 'The public address of the web chat. Without it, no links are sent.',
-    zh: '与网页客服的公网地址相同。未填写时不发送短信链接。',
+    zh: '与在线咨询的公网地址相同。未填写时不发送短信链接。',
   },
   'followUp.template': { en: 'SMS template', zh: '短信模板' },
   'followUp.builtInText': { en: 'Built-in text', zh: '内置文本' },
@@ -252,7 +252,7 @@ export const messages = {
   },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('followUpApi', {
   longId: {
     en: 'Use up to 40 lower-case letters, digits and hyphens.',
     zh: '请使用小写字母、数字和连字符，最多 40 个字符。',
@@ -261,7 +261,7 @@ export const hints = {
     en: 'Enter the date of birth as 8 digits, or the last 6 characters of the ID number.',
     zh: '请输入 8 位出生日期，或身份证号后 6 位。',
   },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

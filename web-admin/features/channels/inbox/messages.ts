@@ -1,5 +1,5 @@
 /** Texts for chats and SMS conversations. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.conversations': { en: 'Conversations', zh: '在线会话' },
@@ -147,7 +147,7 @@ export const messages = {
   'auditDetail.conversationLimit': { en: 'limit {value}', zh: '上限 {value}' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('inboxApi', {
   conversationId: { en: 'Enter a conversation ID.', zh: '请填写会话 ID。' },
   lastVersion: {
     en: 'Give the version of the last response, or none.',
@@ -158,7 +158,7 @@ export const hints = {
     zh: '每条消息请使用新的 UUID，重发时沿用原 UUID。',
   },
   upTo10: { en: 'Enter a number from 0 to 10.', zh: '请填写 0 至 10 之间的数字。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts for SMS. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.sms': { en: 'SMS', zh: '短信' },
@@ -375,7 +375,7 @@ export const messages = {
   'audit.smsOptedIn': { en: 'Recorded an SMS opt-in', zh: '登记恢复接收短信' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('smsApi', {
   messageState: { en: 'Choose a message state.', zh: '请选择短信状态。' },
   messageCursor: {
     en: 'Give the time of the last message that you have.',
@@ -385,7 +385,7 @@ export const hints = {
   uniqueKey: { en: 'Give a key that is unique for this message.', zh: '请提供这条短信的唯一键。' },
   validityMinutes: { en: 'Enter a number of minutes from 1 to 4320.', zh: '请填写 1 至 4320 之间的分钟数。' },
   optOut: { en: 'Choose whether the number opts out.', zh: '请选择该号码是否退订。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -74,7 +74,7 @@ export const messages = {
   'surge.announcement': { en: 'Announcement', zh: '排队提示音' },
   'surge.announcementHelp': {
     en: 'Each waiting caller hears it once. Add your own under “Prompts”.',
-    zh: '每位排队的来电者收听一次。可在“呼叫处理 → 提示音”页添加。',
+    zh: '向每位排队的来电者播放一次。可在“呼叫处理 → 提示音”页添加。',
   },
   'surge.builtIn': { en: 'Built-in: we are receiving many calls', zh: '内置：目前来电较多' },
   'surge.agents': { en: 'Reserve agents', zh: '后备坐席' },

@@ -1,10 +1,10 @@
 /** Texts for approvals. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const hints = {
+export const hints = defineHints('approvalsApi', {
   requestedAction: {
     en: 'Describe the requested action in at most 200 characters.',
     zh: '请填写申请事项，最多 200 个字符。',
   },
   approvalDecision: { en: 'Use "approve", "refuse" or "withdraw".', zh: '请选择同意、拒绝或撤回。' },
-} as const satisfies TextTable;
+});

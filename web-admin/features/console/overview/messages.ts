@@ -424,7 +424,7 @@ export const messages = {
   },
   'alarm.trunkDown.next': {
     en: 'Calls use the remaining trunks. If another node reaches this trunk, check under Nodes that the affected node has its service address and its network. Otherwise contact the carrier.',
-    zh: '通话将改走其他中继。如其他节点可以连通该中继，请在“节点”页面检查受影响节点的服务地址和网络；否则请联系运营商。',
+    zh: '通话将改走其他中继。如其他节点可以连通该中继，请在“节点”页面检查受影响节点的虚拟IP和网络；否则请联系运营商。',
   },
   'alarm.phoneMediaBlocked': {
     en: 'Seat {party} cannot be heard: the firewall of node {node} drops audio from {address}',

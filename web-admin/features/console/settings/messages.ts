@@ -1,5 +1,5 @@
 /** Texts for the settings page. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'settings.siteTitle': { en: 'System information', zh: '系统信息' },
@@ -128,9 +128,9 @@ export const messages = {
   'strategy.ringAll': { en: 'Ring all', zh: '全员振铃' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('settingsApi', {
   settingsConfig: { en: 'Provide a settings config.', zh: '请提供话务设置。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts for the fraud and risk rules. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.risk': { en: 'Fraud and risk', zh: '风险防控' },
@@ -314,14 +314,14 @@ export const messages = {
   'builtInDepartment.risk': { en: 'Risk control', zh: '风险管控' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('riskApi', {
   csvFile: { en: 'Choose a CSV file of at most 8 MB.', zh: '请选择不超过 8 MB 的 CSV 文件。' },
   packFile: { en: 'Choose a pack file of at most 1 MB.', zh: '请选择不超过 1 MB 的规则包文件。' },
   packCommand: {
     en: 'Use trial, shadow, approve, reject or rollback.',
     zh: '请使用 trial、shadow、approve、reject 或 rollback。',
   },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts for consent forms. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.consents': { en: 'Consent forms', zh: '电子签署' },
@@ -210,7 +210,7 @@ export const messages = {
   'signing.credentialId': { en: 'Credential ID', zh: '凭据 ID' },
   'signing.username': { en: 'User name', zh: '用户名' },
   'signing.password': { en: 'Password or access token', zh: '密码或访问令牌' },
-  'signing.timeStampUrl': { en: 'Time-stamp service address', zh: '时间戳服务地址' },
+  'signing.timeStampUrl': { en: 'Time-stamp service address', zh: '时间戳接口地址' },
   'signing.timeStampUsername': { en: 'Time-stamp user name (optional)', zh: '时间戳用户名（选填）' },
   'signing.timeStampPassword': { en: 'Time-stamp password (optional)', zh: '时间戳密码（选填）' },
   'signing.trustedRoots': { en: 'Trusted root certificates', zh: '受信任的根证书' },
@@ -286,7 +286,7 @@ export const messages = {
   },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('consentsApi', {
   wholePatientId: { en: 'Enter the whole patient ID or ID number.', zh: '请填写完整的患者编号或身份证号。' },
   patientName: { en: "Enter the patient's name as the HIS has it.", zh: '请填写 HIS 中登记的患者姓名。' },
   formState: { en: 'Choose a state of a consent form.', zh: '请选择签署状态。' },
@@ -300,7 +300,7 @@ export const hints = {
   },
   passkeyResponse: { en: 'Give the response of your passkey.', zh: '请提供通行密钥的应答。' },
   pdfFile: { en: 'Choose a PDF file of at most 2 MB.', zh: '请选择不超过 2 MB 的 PDF 文件。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts for the agent's appointment desk. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'desk.title': { en: 'Appointments', zh: '预约台' },
@@ -167,7 +167,7 @@ export const messages = {
     zh: '这段时间没有通过坐席或自助语音完成的预约。',
   },
   'bookingChannel.call': { en: 'Agent, call', zh: '人工电话' },
-  'bookingChannel.chat': { en: 'Agent, chat', zh: '在线客服' },
+  'bookingChannel.chat': { en: 'Agent, chat', zh: '人工在线咨询' },
   'bookingChannel.sms': { en: 'Agent, SMS', zh: '人工短信' },
   'bookingChannel.ivr': { en: 'Self-service', zh: '自助服务' },
   'audit.callerIdentityChecked': { en: "Checked a caller's identity", zh: '核对来电人身份' },
@@ -194,7 +194,7 @@ export const messages = {
   },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('deskApi', {
   departmentOrDoctor: {
     en: 'Choose a department or a doctor from the list.',
     zh: '请从列表中选择科室或医生。',
@@ -209,7 +209,7 @@ export const hints = {
     en: 'Use a new UUID for each request, and the same one to repeat it.',
     zh: '每个请求请使用新的 UUID，重发时保持不变。',
   },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts for the HIS interfaces. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.interfaces': { en: 'HIS interfaces', zh: 'HIS 接口' },
@@ -200,7 +200,7 @@ export const messages = {
   },
   'interfaceField.deadlineMs': { en: 'Deadline (ms)', zh: '超时（毫秒）' },
   'interfaceField.isEnabled': { en: 'Enabled', zh: '启用' },
-  'interfaceField.url': { en: 'URL', zh: '服务地址（URL）' },
+  'interfaceField.url': { en: 'URL', zh: '接口地址（URL）' },
   'interfaceHelp.url': {
     en: 'With http://, patient data and credentials are sent unencrypted.',
     zh: '使用 http:// 时，患者信息和凭据将以明文传输。',
@@ -409,7 +409,7 @@ export const messages = {
   },
   'mapping.pushHelp': {
     en: 'The sender posts to this port of a service address, with the token as a Bearer token, as the HTTP Basic password, or as ?token= in the URL. The HL7 v3 preset has not been tested against a real platform.',
-    zh: '推送方向虚拟 IP 的该端口发送 POST 请求，令牌可作为 Bearer 令牌、HTTP Basic 密码或 URL 中的 ?token= 参数。HL7 v3 预设未经真实平台测试。',
+    zh: '推送方向虚拟IP的该端口发送 POST 请求，令牌可作为 Bearer 令牌、HTTP Basic 密码或 URL 中的 ?token= 参数。HL7 v3 预设未经真实平台测试。',
   },
   'mapping.optional': { en: '{label} (optional)', zh: '{label}（可选）' },
   'mapping.translation': { en: 'Translate codes: {label} (optional)', zh: '代码转换：{label}（可选）' },
@@ -874,7 +874,7 @@ export const messages = {
   'auditDetail.interfaceUses': { en: 'Used for: {value}', zh: '用途：{value}' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('hisApi', {
   interfaceObject: {
     en: 'Give the interface as an object, as GET /api/his/interfaces returns it.',
     zh: '请以对象形式给出接口配置，格式同 GET /api/his/interfaces。',
@@ -907,7 +907,7 @@ export const hints = {
     en: 'Say whether the slice reaches the end of the file.',
     zh: '请说明该分段是否到达文件末尾。',
   },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

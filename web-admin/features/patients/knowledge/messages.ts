@@ -1,5 +1,5 @@
 /** Texts for the knowledge base. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.knowledge': { en: 'Knowledge base', zh: '知识库' },
@@ -168,7 +168,7 @@ export const messages = {
   'auditDetail.articleCount': { en: 'Articles: {value}', zh: '文章数：{value}' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('knowledgeApi', {
   versionId: { en: "Use the ID of one of the article's versions.", zh: '请使用该文章某个版本的编号。' },
   articleId: {
     en: 'Use an article ID of at most 40 characters from a-z, 0-9 and "-".',
@@ -179,7 +179,7 @@ export const hints = {
     en: 'Choose submit, approve, reject, discard or withdraw.',
     zh: '请选择提交、通过、退回、作废或下架。',
   },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

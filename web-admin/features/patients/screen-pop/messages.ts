@@ -1,5 +1,5 @@
 /** Texts for the screen pop. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'patient.idle': {
@@ -187,16 +187,16 @@ export const messages = {
   'auditDetail.reportRef': { en: 'Report reference: {value}', zh: '报告引用编号：{value}' },
   'refusal.searchLimit': { en: 'The search limit was reached', zh: '查找次数已达上限' },
   'refusal.noPatient': { en: 'No patient was found', zh: '未找到患者' },
-  'callNote.ofContact': { en: 'Notes', zh: '通话备注' },
-  'callNote.noneOfContact': { en: 'No notes', zh: '没有备注' },
+  'callNote.ofContact': { en: 'Notes', zh: '通话小结' },
+  'callNote.noneOfContact': { en: 'No notes', zh: '没有小结' },
   'callNote.withheld': {
     en: 'Hidden notes: {count}. Notes are patient data, and are shown while you are on a call with this caller.',
-    zh: '有 {count} 条备注未显示。备注属于患者数据，仅在您接听该来电人的电话时可见。',
+    zh: '有 {count} 条小结未显示。小结属于患者数据，仅在您接听该来电人的电话时可见。',
   },
   'patient.withheld': { en: 'Another department', zh: '其他科室' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('screenPopApi', {
   noteKey: { en: 'Use a new UUID for each note.', zh: '每条小结请使用新的 UUID。' },
   completePatientId: {
     en: 'Enter the complete patient ID or ID card number.',
@@ -204,7 +204,7 @@ export const hints = {
   },
   note4000: { en: 'Enter a note of at most 4000 characters.', zh: '请填写通话小结，最多 4000 个字符。' },
   purpose: { en: 'Choose a purpose.', zh: '请选择用途。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

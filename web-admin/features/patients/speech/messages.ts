@@ -1,5 +1,5 @@
 /** Texts for transcripts, the keyword alert and Reports → Speech. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'transcript.title': { en: 'Transcript', zh: '实时转写' },
@@ -248,13 +248,13 @@ export const messages = {
   'audit.transcriptViewed': { en: 'Live transcript viewed', zh: '查看实时转写' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('speechApi', {
   testSentence: {
     en: 'Enter a Chinese sentence of at most 20 characters.',
     zh: '请输入不超过 20 个字的中文句子。',
   },
   cursor: { en: 'Use the cursor of the previous response.', zh: '请使用上一次响应返回的游标。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

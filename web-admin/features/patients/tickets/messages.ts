@@ -1,5 +1,5 @@
 /** Texts for tickets. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.tickets': { en: 'Tickets', zh: '工单' },
@@ -171,9 +171,9 @@ export const messages = {
   'tickets.unresolved': { en: 'Not resolved', zh: '未解决' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('ticketsApi', {
   revision: { en: 'Send the revision of the ticket that you have read.', zh: '请发送您读取的工单版本号。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -10,7 +10,7 @@ export const voicemailErrors = defineErrors({
     status: 403,
     page: {
       en: 'This department’s standing grant does not name you, or your account has been reset since. Ask a duty manager or compliance officer to add you under Workspace → Voicemail.',
-      zh: '您不是该科室留言授权的收听人，或账号在授权后被重置过。请值班主任或合规专员在“工作台 → 语音留言”页将您加入授权。',
+      zh: '您不是该科室留言授权的调阅人，或账号在授权后被重置过。请值班主任或合规专员在“工作台 → 语音留言”页将您加入授权。',
     },
   },
   VOICEMAIL_NO_AUDIO: {

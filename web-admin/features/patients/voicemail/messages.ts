@@ -1,5 +1,5 @@
 /** Texts for voicemail. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.voicemail': { en: 'Voicemail', zh: '语音留言' },
@@ -28,13 +28,13 @@ export const messages = {
   'audit.voicemailHandled': { en: 'Voicemail marked as handled', zh: '标记留言为已处理' },
   'voicemail.help': {
     en: 'Each message opens a ticket, requests a callback and lights the department’s message lamps. The listeners that its standing grant names can play the message; every playback is audited.',
-    zh: '每条留言都会生成一张工单和一个回拨任务，并点亮科室话机的留言灯。科室长期授权中指定的收听人可直接播放；每次播放都记入审计日志。',
+    zh: '每条留言都会生成一张工单和一个回拨任务，并点亮科室话机的留言灯。科室长期授权中指定的调阅人可直接播放；每次播放都记入审计日志。',
   },
   'voicemail.none': {
     en: 'No messages. Turn on voicemail for a department under Routing, or add a voicemail step to an IVR flow.',
     zh: '暂无留言。可在路由设置中为科室开启语音留言，或在 IVR 流程中加入留言节点。',
   },
-  'voicemail.listen': { en: 'Request access', zh: '申请收听' },
+  'voicemail.listen': { en: 'Request access', zh: '申请调阅' },
   'voicemail.play': { en: 'Play message', zh: '播放留言' },
   'voicemail.ticket': { en: 'Ticket', zh: '工单' },
   'voicemail.off': { en: 'Off', zh: '关闭' },
@@ -48,7 +48,7 @@ export const messages = {
   'voicemail.grants': { en: 'Standing grants', zh: '长期授权' },
   'voicemail.grantsHelp': {
     en: 'You choose the listeners and sign, and a second person approves. The listeners can then play the department’s voicemail for a year. The grant never covers a call recording.',
-    zh: '由您指定收听人并签名，经另一人审批后，收听人在一年内可播放本科室的留言。授权不包括通话录音。',
+    zh: '由您指定调阅人并签名，经另一人审批后，调阅人在一年内可播放本科室的留言。授权不包括通话录音。',
   },
   'voicemail.noGrant': { en: 'None', zh: '未授权' },
   'voicemail.grantedBy': { en: 'Signed by {name}, valid until {date}', zh: '{name} 签署，有效期至 {date}' },
@@ -60,7 +60,7 @@ export const messages = {
   },
   'voicemail.request': { en: 'Request', zh: '申请授权' },
   'voicemail.grantTitle': { en: 'Standing grant for {department}', zh: '{department}留言长期授权' },
-  'voicemail.listeners': { en: 'Listeners', zh: '收听人' },
+  'voicemail.listeners': { en: 'Listeners', zh: '调阅人' },
   'voicemail.listenersHelp': {
     en: 'Before you add a new or reset account, check with its owner that they can log in. The present grant stays in force until this one is approved.',
     zh: '添加新建或重置过的账号前，请向本人确认其能够登录。新授权获批前，原授权继续有效。',
@@ -116,12 +116,12 @@ export const messages = {
     en: 'A duty manager or compliance officer renews them under Voicemail > Standing grants, and a second person approves.',
     zh: '请值班主任或合规专员在“语音留言 > 长期授权”中续期，并由另一人审批。',
   },
-  'auditDetail.listeners': { en: 'Listeners: {value}', zh: '收听人：{value}' },
+  'auditDetail.listeners': { en: 'Listeners: {value}', zh: '调阅人：{value}' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('voicemailApi', {
   members: { en: 'Choose 1 to 300 members of the department.', zh: '请选择 1 至 300 名本科室成员。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

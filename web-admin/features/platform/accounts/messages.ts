@@ -1,5 +1,5 @@
 /** Texts for accounts, approvals and the audit log. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'account.add': { en: 'Add account', zh: '新建账号' },
@@ -375,12 +375,12 @@ export const messages = {
   'todo.outcomes': { en: 'Answers to your requests', zh: '我的申请有新结果' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('accountsApi', {
   checkCode: {
     en: 'Enter the check code that the owner sees after logging in.',
     zh: '请填写账号本人登录后看到的核对码。',
   },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

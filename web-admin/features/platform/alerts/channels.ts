@@ -42,7 +42,7 @@ function checkChannel(input: ChannelInput): void {
   const problems = wrong.map((path) => ({
     path,
     problem: 'is missing or invalid',
-    fix: (ChannelInput.properties[path] as { description?: string }).description,
+    fix: (ChannelInput.properties[path] as { description?: string }).description ?? '',
   }));
   if (username !== undefined && security === 'none')
     problems.push({

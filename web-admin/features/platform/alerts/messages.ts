@@ -1,5 +1,5 @@
 /** Texts for alerts, their channels and their messages. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.alerts': { en: 'Alerts', zh: '告警通知' },
@@ -155,7 +155,7 @@ export const messages = {
   'todo.alarms': { en: 'Alarms to acknowledge', zh: '待确认的告警' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('alertsApi', {
   mobileNumbers: { en: 'Enter 1 to 20 mobile numbers.', zh: '请填写 1 至 20 个手机号码。' },
   severity: { en: 'Choose critical or warning.', zh: '请选择严重或一般。' },
   channelName: { en: 'Enter a name for the channel.', zh: '请填写渠道名称。' },
@@ -191,7 +191,7 @@ export const hints = {
   },
   searchText: { en: 'Enter up to 100 characters to search for.', zh: '搜索内容最多 100 个字符。' },
   note200: { en: 'Enter a note of up to 200 characters.', zh: '备注最多 200 个字符。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

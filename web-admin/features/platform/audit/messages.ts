@@ -1,5 +1,5 @@
 /** Texts for the audit page. Each feature defines the texts `audit.<action>` of its own actions. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'auditPage.title': { en: 'Audit log', zh: '审计日志' },
@@ -200,7 +200,7 @@ export const messages = {
   },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('auditApi', {
   logId: { en: 'Enter the ID of an audit log.', zh: '请填写审计日志的编号。' },
   action: { en: 'Enter an action, such as login.', zh: '请填写操作，如 login。' },
   target: { en: 'Enter the target exactly as it is listed.', zh: '请填写与列表中完全一致的操作对象。' },
@@ -208,7 +208,7 @@ export const hints = {
     en: 'Enter wallMs:index:logId of the last entry received.',
     zh: '请填写已获取的最后一条记录的 wallMs:index:logId。',
   },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts for the version history of routing and settings. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'routing.version': { en: 'Version', zh: '版本' },
@@ -18,12 +18,12 @@ export const messages = {
   'routing.versions': { en: 'Version history', zh: '版本历史' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('configVersionsApi', {
   activeVersion: {
     en: 'Enter the active version number (0 if there is none), or leave it empty.',
     zh: '请填写当前生效的版本号，没有则填 0，或留空。',
   },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

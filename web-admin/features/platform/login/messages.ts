@@ -1,5 +1,5 @@
 /** Texts for login and initial setup. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'login.title': { en: 'Log in', zh: '登录' },
@@ -81,7 +81,7 @@ export const messages = {
   },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('loginApi', {
   demoAccount: { en: 'Choose one of the demo accounts.', zh: '请选择一个演示账号。' },
   username: { en: 'Enter your username.', zh: '请填写用户名。' },
   password: { en: 'Enter your password.', zh: '请填写密码。' },
@@ -108,7 +108,7 @@ export const hints = {
     en: 'Enter the enrolment code that the security administrator gave you.',
     zh: '请填写安全管理员提供的激活码。',
   },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

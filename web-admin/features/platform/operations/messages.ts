@@ -1,5 +1,5 @@
 /** Texts for operations and their reports. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'operation.scheduled': { en: 'Started automatically', zh: '自动执行' },
@@ -78,14 +78,14 @@ export const messages = {
   },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('operationsApi', {
   operationId: { en: 'Use an ID from the list of operations.', zh: '请使用操作列表中的 ID。' },
   parameters: {
     en: 'Give the parameters as an object of texts.',
     zh: '请以对象形式给出参数，各值均为文本。',
   },
   shortText: { en: 'Use a short text.', zh: '请填写简短的文本。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

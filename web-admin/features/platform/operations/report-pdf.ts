@@ -6,8 +6,8 @@ import type { Report } from '#ops/report/report.js';
 import { MARK } from '#ops/report/signed-file.js';
 import type { StepRecord } from '#ops/runner/plan.js';
 import { textsOf } from './texts.js';
-import { preciseDurationText } from '#cluster/base/formats.js';
 import {
+  describeElapsed,
   describeKind,
   describeSeconds,
   describeStep,
@@ -126,7 +126,7 @@ function addSummary(page: Layout, { siteId, rtoMs, rpoMs, operation }: Report, t
   page.field('report.started', `${dateTimeText(startedWallMs, texts.zone)} (${texts.zone})`);
   page.field(
     'report.ended',
-    `${dateTimeText(endedWallMs, texts.zone)} (${preciseDurationText(endedWallMs - startedWallMs)})`,
+    `${dateTimeText(endedWallMs, texts.zone)} (${describeElapsed(endedWallMs - startedWallMs, texts)})`,
   );
   page.field('report.participants', participants.join(', ') || page.t('operation.scheduled'));
   if (abortedBy !== undefined) page.field('report.abortedBy', abortedBy);

@@ -1,5 +1,5 @@
 /** Texts for keys, and for the alarms of the recorders and vaults. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.keys': { en: 'Keys', zh: '密钥' },
@@ -73,7 +73,7 @@ export const messages = {
   'approvalKey.title': { en: 'Approval keys', zh: '审批密钥' },
   'approvalKey.help': {
     en: 'An approval key signs your requests for recordings, your approvals and break-glass access. A new key becomes active once two other people have endorsed it under Compliance → Keys.',
-    zh: '审批密钥用于签署调阅申请、审批和紧急调听。新密钥须由另外两人在“合规 → 密钥”页背书后方可生效。',
+    zh: '审批密钥用于签署调阅申请、审批和紧急调阅。新密钥须由另外两人在“合规 → 密钥”页背书后方可生效。',
   },
   'approvalKey.passkeyHelp': {
     en: 'You can also use a passkey that you have added below.',
@@ -368,7 +368,7 @@ export const messages = {
   'auditDetail.problem': { en: 'Cause: {value}', zh: '原因：{value}' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('keysApi', {
   approvalSignature: { en: 'Sign with an approval key.', zh: '请使用审批密钥签署。' },
   approvalKeyId: { en: 'Enter the ID of an approval key.', zh: '请填写审批密钥的编号。' },
   vaultId: { en: 'Enter the ID of a key vault.', zh: '请填写密钥库的编号。' },
@@ -376,7 +376,7 @@ export const hints = {
     en: 'Enter a P-256 public key (SPKI, base64url), or the ID of one of your passkeys.',
     zh: '请填写 P-256 公钥（SPKI，base64url），或本人通行密钥的编号。',
   },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

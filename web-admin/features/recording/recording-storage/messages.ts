@@ -1,5 +1,5 @@
 /** Texts for recording storage. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.recordingStorage': { en: 'Recording storage', zh: '录音存储' },
@@ -36,7 +36,7 @@ export const messages = {
     en: 'Remove the S3 settings? This is possible only while no recording is in S3.',
     zh: '确定删除 S3 设置？仅当 S3 中没有录音时才能删除。',
   },
-  'storage.endpoint': { en: 'Endpoint', zh: '服务地址' },
+  'storage.endpoint': { en: 'Endpoint', zh: '接口地址' },
   'storage.bucket': { en: 'Bucket', zh: '存储桶' },
   'storage.region': { en: 'Region', zh: '区域' },
   'storage.accessKeyId': { en: 'Access key ID', zh: '访问密钥 ID' },
@@ -57,7 +57,7 @@ export const messages = {
   'audit.recordingStorageRemoved': { en: 'S3 settings removed', zh: '删除 S3 设置' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('recordingStorageApi', {
   s3Region: { en: 'Enter a region, such as us-east-1.', zh: '请填写区域，例如 us-east-1。' },
   s3Bucket: {
     en: 'Enter a bucket name of 3 to 63 lower-case letters, digits, dots or hyphens.',
@@ -68,7 +68,7 @@ export const hints = {
     en: 'Enter the secret access key, or leave it empty to keep it.',
     zh: '请填写私有访问密钥；留空则沿用已保存的密钥。',
   },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts for call recordings. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.recordings': { en: 'Recordings', zh: '录音' },
@@ -30,7 +30,7 @@ export const messages = {
   'callAudio.export': { en: 'Export', zh: '导出' },
   'callAudio.needsGrant': {
     en: 'Listening requires a request that you and a second person have signed.',
-    zh: '收听录音须先提出申请，并由您和审批人分别签名。',
+    zh: '调阅录音须先提出申请，并由您和审批人分别签名。',
   },
   'callAudio.pending': {
     en: 'Your request is waiting for approval. You can play the recording here once it is approved.',
@@ -89,7 +89,7 @@ export const messages = {
   'grant.voicemailScope': { en: 'Playing the department’s voicemail', zh: '播放该科室的语音留言' },
   'grant.voicemailReason': {
     en: 'Standing voicemail grant. Approve it only if you know every listener.',
-    zh: '留言长期授权。请核实每位收听人后再同意。',
+    zh: '留言长期授权。请核实每位调阅人后再同意。',
   },
   'grantState.pending': { en: 'Pending', zh: '待审批' },
   'grantState.approved': { en: 'Approved', zh: '已授权' },
@@ -162,7 +162,7 @@ export const messages = {
   'audioExport.wav': { en: 'Stereo WAV (not encrypted)', zh: '立体声 WAV（未加密）' },
   'audioExport.wavWarning': {
     en: 'Anyone who obtains this file can listen to it without leaving an audit entry.',
-    zh: '任何拿到此文件的人都能收听，且不会留下审计记录。',
+    zh: '任何拿到此文件的人都能播放，且不会留下审计记录。',
   },
   'audioExport.key': { en: 'The recipient’s OpenPGP public key', zh: '接收方的 OpenPGP 公钥' },
   'audioExport.keyFile': { en: 'Read from a file', zh: '从文件读取' },
@@ -199,7 +199,7 @@ export const messages = {
   'policy.secondPerson': { en: 'A requester cannot approve the request', zh: '申请人不能审批自己的申请' },
   'policy.grantRequired': {
     en: 'No role can listen without a valid grant',
-    zh: '没有有效授权，任何角色都不能收听',
+    zh: '没有有效授权，任何角色都不能调阅',
   },
   'policy.exportGranted': { en: 'Export must be granted explicitly', zh: '导出须经单独批准' },
   'audit.recordingRequested': { en: 'Recording requested', zh: '申请调阅录音' },
@@ -225,10 +225,10 @@ export const messages = {
   'auditDetail.recipient': { en: 'Recipient key: {value}', zh: '接收方密钥：{value}' },
   'error.PLAYER_FAILED': { en: 'Playback was interrupted. Try again.', zh: '播放中断，请重试。' },
   'callAudio.ofContact': { en: 'Recording and transcript', zh: '录音与转写' },
-  'callAudio.custody': { en: 'Copies, retention and requests', zh: '副本、保存期限与调听申请' },
+  'callAudio.custody': { en: 'Copies, retention and requests', zh: '副本、保存期限与调阅申请' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('recordingsApi', {
   playbackId: { en: 'Enter a playback ID.', zh: '请填写回放编号。' },
   endAfterStart: { en: 'Enter an end that is after the start.', zh: '结束时间须晚于开始时间。' },
   rangeInRecording: { en: 'Choose a range within the recording.', zh: '请选择录音范围内的时间段。' },
@@ -245,7 +245,7 @@ export const hints = {
     zh: '请粘贴接收方的 OpenPGP 公钥（ASCII 格式）。',
   },
   callIds: { en: 'List 1 to 100 call IDs.', zh: '请列出 1 至 100 个通话编号。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts for retention, legal holds and destruction certificates. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.retention': { en: 'Retention', zh: '保存期限' },
@@ -197,10 +197,10 @@ export const messages = {
   },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('retentionApi', {
   years: { en: 'Enter a number of years from 2 to 100.', zh: '请填写 2 至 100 之间的年数。' },
   destroyedKey: { en: 'Enter the fingerprint of a destroyed key.', zh: '请填写已销毁密钥的指纹。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts of the IP addresses page. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.addresses': { en: 'IP addresses', zh: 'IP 地址' },
@@ -91,7 +91,7 @@ export const messages = {
   'auditDetail.finishes': { en: 'Finishes operation {value}', zh: '接续操作 {value}' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('addressesApi', {
   hosts: {
     en: 'List the machines of this location that get new addresses.',
     zh: '请列出该站点中需要更换地址的主机。',
@@ -100,7 +100,7 @@ export const hints = {
     en: 'Trunk {trunk} has this address. Enter an unused one.',
     zh: '此地址属于中继 {trunk}，请填写未被占用的地址。',
   },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts for backups. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.backups': { en: 'Backups', zh: '备份与恢复' },
@@ -220,7 +220,7 @@ export const messages = {
     en: 'A network share that is mounted at this path on every node.',
     zh: '须为已在每个节点上挂载到该路径的网络共享。',
   },
-  'backupTarget.endpoint': { en: 'Endpoint', zh: '服务地址' },
+  'backupTarget.endpoint': { en: 'Endpoint', zh: '接口地址' },
   'backupTarget.bucket': { en: 'Bucket', zh: '存储桶' },
   'backupTarget.bucketHelp': {
     en: 'It needs Object Lock with a default retention, such as 35 days in compliance mode.',
@@ -402,7 +402,7 @@ export const messages = {
   },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('backupsApi', {
   schedule: { en: 'Use never or day.', zh: '请选择不定时或每天。' },
   keptDays: { en: 'Enter a number of days from 1 to 90.', zh: '请填写 1 至 90 之间的天数。' },
   keptMonths: { en: 'Enter a number of months from 0 to 36.', zh: '请填写 0 至 36 之间的月数。' },
@@ -411,7 +411,7 @@ export const hints = {
   passphrase: { en: 'Enter the passphrase.', zh: '请输入口令。' },
   kitFile: { en: 'Choose the file of the recovery kit.', zh: '请选择恢复包文件。' },
   targetValue: { en: 'Check the value, which is empty or too long.', zh: '该值为空或过长，请检查。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts for drills. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.drills': { en: 'Drills', zh: '演练' },
@@ -223,13 +223,13 @@ export const messages = {
   },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('drillsApi', {
   schedule: { en: 'Use never, day, week or month.', zh: '请选择不定时、每天、每周或每月。' },
   scheduleDay: {
     en: 'Enter a day of the week from 1 (Monday) to 7, or a day of the month from 1 to 28.',
     zh: '每周演练请填写 1（周一）至 7，每月演练请填写 1 至 28。',
   },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts for the machines' hardware. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.hardware': { en: 'Hardware', zh: '硬件' },
@@ -181,7 +181,7 @@ export const messages = {
   },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('hardwareApi', {
   kind: { en: 'Choose how the machine reads its UPS.', zh: '请选择主机读取 UPS 的方式。' },
   noPartner: { en: 'Choose a connection to the UPS itself.', zh: '请选择直接连接 UPS 的方式。' },
   delayMinutes: { en: 'Enter 1 to 120 minutes.', zh: '请填写 1 至 120 分钟。' },
@@ -213,7 +213,7 @@ export const hints = {
     en: 'Enter the privacy password: 8 to 64 characters, without spaces, quotation marks, number signs or backslashes.',
     zh: '请填写加密密码：8 至 64 个字符，不能含空格、双引号、井号或反斜杠。',
   },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

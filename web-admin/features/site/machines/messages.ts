@@ -1,5 +1,5 @@
 /** Texts for the page of one node. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'machine.back': { en: 'All nodes', zh: '全部节点' },
@@ -210,7 +210,7 @@ export const messages = {
   'fault.reboot': { en: 'it has not rebooted', zh: '主机未重启' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('machinesApi', {
   failbackMinutes: {
     en: 'Enter a number of minutes from 1 to 1440, or 0 to fail back only by hand.',
     zh: '请输入 1 至 1440 的分钟数；0 表示仅手动回切。',
@@ -218,7 +218,7 @@ export const hints = {
   interval: { en: 'Use hour, day or month.', zh: '请填写 hour、day 或 month。' },
   serviceName: { en: 'Enter the name of a service.', zh: '请输入服务名称。' },
   restartScope: { en: 'Use services or reboot.', zh: '请填写 services 或 reboot。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts for adding and replacing machines. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'membership.title': { en: 'Add, replace or remove a machine', zh: '添加、更换或移除主机' },
@@ -209,12 +209,12 @@ export const messages = {
   'auditDetail.mayInterrupt': { en: 'May interrupt calls: {value}', zh: '允许中断通话：{value}' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('membershipApi', {
   purpose: { en: 'Choose the purpose of the machine.', zh: '请选择主机用途。' },
   siteChange: { en: 'Use "replacement" or "removal".', zh: '请使用“replacement”或“removal”。' },
   tokenId: { en: 'Use the ID of a join token.', zh: '请使用加入令牌的编号。' },
   verificationWords: { en: 'Enter the verification words.', zh: '请填写校验词。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

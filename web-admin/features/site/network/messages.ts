@@ -1,5 +1,5 @@
 /** Texts for the Network page. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.network': { en: 'Network', zh: '网络' },
@@ -132,10 +132,10 @@ export const messages = {
   'auditDetail.networkUndoReason': { en: 'Reason: {value}', zh: '原因：{value}' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('networkApi', {
   changeId: { en: 'Enter the ID of the network change.', zh: '请填写网络变更的 ID。' },
   verdict: { en: 'Choose whether to keep or to undo the change.', zh: '请选择保留或撤销该变更。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts for nodes, their services and service addresses. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'node.calls': { en: 'Calls: {count}', zh: '{count} 路通话' },
@@ -225,9 +225,9 @@ export const messages = {
   'location.witness': { en: 'Witness', zh: '仲裁节点' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('nodesApi', {
   homeNode: { en: 'Enter the home node of the address.', zh: '请填写该虚拟IP的归属节点。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

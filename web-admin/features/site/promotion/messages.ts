@@ -1,5 +1,5 @@
 /** Texts for DR promotion and failback. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.promotion': { en: 'DR promotion', zh: '灾备切换' },
@@ -271,10 +271,10 @@ export const messages = {
   'finding.remainingDrCalls': { en: 'Remaining calls: {value}', zh: '剩余通话：{value}' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('promotionApi', {
   heldKind: { en: 'Choose one of sms, calls, recipients, surveys, hisWrites.', zh: '请选择暂缓任务的类型。' },
   heldDecision: { en: 'Choose release or dismiss.', zh: '请选择放行或不再发送。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts for rolling upgrades. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.upgrade': { en: 'Upgrade', zh: '系统升级' },
@@ -98,9 +98,9 @@ export const messages = {
   'auditDetail.isOverride': { en: 'Override: {value}', zh: '强制执行：{value}' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('upgradeApi', {
   packageVersion: { en: 'Enter the version of the uploaded package.', zh: '请填写已上传升级包的版本。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

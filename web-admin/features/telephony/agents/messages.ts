@@ -1,5 +1,5 @@
 /** Texts for extensions, agents and Workspace → My seat. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'seat.noAgent': { en: 'No agent', zh: '无坐席' },
@@ -237,7 +237,7 @@ export const messages = {
   'skill.vip': { en: 'VIP', zh: '贵宾' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('agentsApi', {
   skillIdList: { en: 'List skill IDs.', zh: '请选择技能。' },
   skill: { en: 'Enter a skill ID.', zh: '请选择技能。' },
   loginDigits: { en: 'Enter 1 to 16 digits, such as 1001.', zh: '请填写 1 至 16 位数字，如 1001。' },
@@ -260,7 +260,7 @@ export const hints = {
     en: 'Enter the username of an agent account in your own departments.',
     zh: '请填写您所管科室的坐席账号的用户名。',
   },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

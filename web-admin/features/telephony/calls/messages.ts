@@ -1,5 +1,5 @@
 /** Texts for active calls and call history. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'calls.state': { en: 'Status', zh: '状态' },
@@ -286,7 +286,7 @@ export const messages = {
   },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('callsApi', {
   contactId: { en: 'Enter the ID of a call or a conversation.', zh: '请填写通话或会话的编号。' },
   wholeOrLastFour: {
     en: 'Enter the whole phone number, or only its last four digits.',
@@ -305,7 +305,7 @@ export const hints = {
     en: 'Enter one of the configured test call numbers.',
     zh: '请填写测试呼叫列表中的号码。',
   },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

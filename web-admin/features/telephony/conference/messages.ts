@@ -1,5 +1,5 @@
 /** Texts for conferences and call monitoring. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'conference.add': { en: 'Conference', zh: '会议' },
@@ -83,7 +83,7 @@ export const messages = {
   },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('conferenceApi', {
   guestNumber: {
     en: 'Enter an extension or a phone number, such as 8012 or 13800138000.',
     zh: '请填写分机号或电话号码，例如 8012 或 13800138000。',
@@ -94,7 +94,7 @@ export const hints = {
     en: 'Enter the ID of the seat that should ring, or omit it for your own.',
     zh: '请填写应振铃的坐席编号；省略则使用您签入的坐席。',
   },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

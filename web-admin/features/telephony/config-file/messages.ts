@@ -1,5 +1,5 @@
 /** Texts for the export and import of the configuration. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'configFile.title': { en: 'Export and import', zh: '导出与导入' },
@@ -37,12 +37,12 @@ export const messages = {
   'audit.configImported': { en: 'Configuration imported', zh: '导入配置' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('configFileApi', {
   exportedFile: {
     en: 'Choose a file that was exported from the Settings page.',
     zh: '请选择从“设置”页导出的文件。',
   },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts for IVR flows. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.flows': { en: 'IVR flows', zh: 'IVR 流程' },
@@ -513,9 +513,9 @@ export const messages = {
   'flowTemplate.agent': { en: 'Agent queue', zh: '转人工' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('flowsApi', {
   flowsConfig: { en: 'Provide a flows config.', zh: '请提供 IVR 流程配置。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts for the tests of a line and of the duty mobile. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'lineTest.open': { en: 'Test this line', zh: '测试线路' },
@@ -117,12 +117,12 @@ export const messages = {
   'audit.dutyMobileTested': { en: 'Tested the duty mobile', zh: '测试值班手机' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('lineTestApi', {
   dutyMobileCaller: {
     en: 'Enter a number such as 13800138000, or leave it empty.',
     zh: '请填写号码（如 13800138000），或留空。',
   },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

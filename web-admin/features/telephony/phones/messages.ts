@@ -1,5 +1,5 @@
 /** Texts for phones, provisioning, and what they share with trunks. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.phones': { en: 'Phones', zh: '话机' },
@@ -315,7 +315,7 @@ export const messages = {
   'auditDetail.deviceAddress': { en: 'Device address {value}', zh: '设备地址 {value}' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('phonesApi', {
   phoneAddress: {
     en: "Enter the phone's address as an IPv4 address such as 10.77.0.1.",
     zh: '请填写话机的 IPv4 地址，如 10.77.0.1。',
@@ -323,7 +323,7 @@ export const hints = {
   admittedNetworks: { en: 'List the networks to admit.', zh: '请列出要放行的地址或网段。' },
   csvText: { en: 'Provide the text of a CSV file.', zh: '请提供 CSV 文件的内容。' },
   fileName: { en: 'Enter a file name.', zh: '请填写文件名。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

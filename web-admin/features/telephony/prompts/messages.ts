@@ -1,5 +1,5 @@
 /** Texts for voice prompts. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'prompt.help': {
@@ -89,7 +89,7 @@ export const messages = {
   'promptLanguage.music': { en: 'Music', zh: '音乐' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('promptsApi', {
   promptLanguage: { en: 'Enter a language or "music".', zh: '请填写语言或“music”。' },
   text: { en: 'Enter a text of at most 300 characters.', zh: '请输入不超过 300 个字符的文字。' },
   voiceLanguage: { en: 'Use zh-CN or en.', zh: '请使用 zh-CN 或 en。' },
@@ -109,7 +109,7 @@ export const hints = {
   },
   promptName: { en: 'Enter a prompt name.', zh: '请填写提示音名称。' },
   wavFile: { en: 'Send the file as audio/wav.', zh: '请以 audio/wav 格式发送文件。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

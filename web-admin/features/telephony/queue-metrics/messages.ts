@@ -1,5 +1,5 @@
 /** Texts for the queue metrics. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'metric.offered': { en: 'Offered', zh: '呼入量' },
@@ -78,9 +78,9 @@ export const messages = {
   'auditDetail.serviceTarget': { en: 'Target: {value}', zh: '目标：{value}' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('queueMetricsApi', {
   seconds: { en: 'Enter 1 to 600 seconds.', zh: '请填写 1 至 600 秒。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts for routing rules and dry runs. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'routing.dryRun': { en: 'Dry run', zh: '试运行' },
@@ -324,9 +324,9 @@ export const messages = {
   'triageCategory.other': { en: 'Other signs', zh: '其他征象' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('routingApi', {
   routingConfig: { en: 'Provide a routing config.', zh: '请提供路由配置。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts for licences and training. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.qualifications': { en: 'Qualifications', zh: '资质与培训' },
@@ -267,9 +267,9 @@ export const messages = {
   'todo.licences': { en: 'Licences that expire soon', zh: '即将到期的执业证书' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('qualificationsApi', {
   checkHours: { en: 'Enter 1 to 72 hours.', zh: '请填写 1 至 72 小时。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts for quality reviews. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.quality': { en: 'Quality review', zh: '质检' },
@@ -21,10 +21,10 @@ export const messages = {
     zh: '没有待质检的通话。请选择时间范围并随机抽样。',
   },
   'quality.notRequested': { en: 'Not requested', zh: '未申请' },
-  'quality.requestAll': { en: 'Request access ({count})', zh: '申请调听（{count} 通）' },
+  'quality.requestAll': { en: 'Request access ({count})', zh: '申请调阅（{count} 通）' },
   'quality.requestHelp': {
     en: 'One request covers these calls, and a second person approves it. Every playback is audited.',
-    zh: '一次申请涵盖所列通话，经另一人审批后即可调听。每次播放都会记入审计日志。',
+    zh: '一次申请涵盖所列通话，经另一人审批后即可调阅。每次播放都会记入审计日志。',
   },
   'quality.review': { en: 'Review', zh: '质检' },
   'quality.skip': { en: 'Skip', zh: '跳过' },
@@ -91,9 +91,9 @@ export const messages = {
   'auditDetail.reviewScore': { en: 'Score: {value}', zh: '得分：{value}' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('qualityApi', {
   sampleSize: { en: 'Enter 1 to 50 calls.', zh: '请填写 1 至 50 通。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts for the reports. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.contactReports': { en: 'Contact reports', zh: '话务报表' },
@@ -274,10 +274,10 @@ export const messages = {
   'auditDetail.mailTo': { en: 'Recipients: {value}', zh: '收件人：{value}' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('reportsApi', {
   tableFormat: { en: 'Choose xlsx or csv.', zh: '请选择 XLSX 或 CSV。' },
   schedule: { en: 'Choose a schedule from the list.', zh: '请从列表中选择定时报表。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,5 +1,5 @@
 /** Texts for forecasts, rosters and routing suggestions. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.forecast': { en: 'Forecast', zh: '话务预测' },
@@ -277,9 +277,9 @@ export const messages = {
   'auditDetail.rosterViolations': { en: 'Shifts that break a rule: {value}', zh: '违规班次数：{value}' },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('staffingApi', {
   shifts: { en: 'List at most 21 shifts.', zh: '最多填写 21 个班次。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

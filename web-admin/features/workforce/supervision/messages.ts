@@ -1,5 +1,5 @@
 /** Texts for the supervisor console and requests for help. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'nav.supervisor': { en: 'Console', zh: '主管工作台' },
@@ -55,9 +55,9 @@ export const messages = {
   },
 } satisfies TextTable;
 
-export const hints = {
+export const hints = defineHints('supervisionApi', {
   agentState: { en: 'Use ready, notReady or loggedOut.', zh: '请选择示闲、示忙或签出。' },
-} as const satisfies TextTable;
+});
 
 declare module '#web-admin/ui/messages.js' {
   interface Messages extends Readonly<typeof messages> {}

@@ -1,7 +1,7 @@
 /** The validation hints of the campaign service. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const campaignHints = {
+export const campaignHints = defineHints('campaign', {
   noAppointments: {
     en: 'No HIS interface polls or receives the appointments of all patients. Have an operator add that to an interface, or use a CSV list.',
     zh: '没有任何 HIS 接口轮询或接收全部患者的预约。请运维人员在 HIS 接口中添加，或改用 CSV 名单。',
@@ -90,4 +90,4 @@ export const campaignHints = {
     en: 'Use the page Clinic cancellations, whose notices cannot be edited.',
     zh: '请使用“停诊通知”页面；已发布的停诊通知不能修改。',
   },
-} as const satisfies TextTable;
+});

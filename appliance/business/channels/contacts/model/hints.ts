@@ -1,6 +1,6 @@
 /** The validation hints of the contact service. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const contactHints = {
+export const contactHints = defineHints('contact', {
   oneYear: { en: 'Choose a period of at most one year.', zh: '请选择不超过一年的时间范围。' },
-} as const satisfies TextTable;
+});

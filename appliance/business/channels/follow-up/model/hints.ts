@@ -1,7 +1,7 @@
 /** The validation hints of the follow-up service. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const followUpHints = {
+export const followUpHints = defineHints('followUp', {
   shortId: {
     en: 'Use up to 32 lower-case letters, digits and hyphens.',
     zh: '请使用小写字母、数字和连字符，最多 32 个字符。',
@@ -62,4 +62,4 @@ export const followUpHints = {
     en: 'Have someone else save the plan again, and then approve it.',
     zh: '请由他人重新保存该方案后再审核。',
   },
-} as const satisfies TextTable;
+});

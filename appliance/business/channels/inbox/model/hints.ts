@@ -1,7 +1,7 @@
 /** The validation hints of the inbox service. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const inboxHints = {
+export const inboxHints = defineHints('inbox', {
   reply: { en: 'Enter a reply of 1 to 600 characters.', zh: '请填写 1 至 600 个字符的回复。' },
   transferTarget: { en: 'Choose a department or an agent.', zh: '请选择科室或坐席。' },
   disposition: { en: 'Choose one of the disposition codes.', zh: '请选择一个小结代码。' },
@@ -15,4 +15,4 @@ export const inboxHints = {
   },
   replies: { en: 'List at most 100 replies.', zh: '最多 100 条快捷回复。' },
   replyTitle: { en: 'Enter a title of 1 to 30 characters.', zh: '请填写 1 至 30 个字符的标题。' },
-} as const satisfies TextTable;
+});

@@ -1,7 +1,7 @@
 /** The validation hints of the SMS service. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const smsHints = {
+export const smsHints = defineHints('sms', {
   gatewayField: {
     en: 'This gateway needs it. Enter the value from the provider.',
     zh: '此网关需要该项，请填写服务商提供的值。',
@@ -33,4 +33,4 @@ export const smsHints = {
     en: 'Use no other variables than {date}, {time} and {change}.',
     zh: '只能使用变量 {date}、{time} 和 {change}。',
   },
-} as const satisfies TextTable;
+});

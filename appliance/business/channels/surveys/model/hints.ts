@@ -1,7 +1,7 @@
 /** The validation hints of the survey service. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const surveyHints = {
+export const surveyHints = defineHints('survey', {
   firstIsRating: {
     en: 'Make the first question a rating. Its answer is the score.',
     zh: '第一题须为评分题，其答案即满意度得分。',
@@ -12,4 +12,4 @@ export const surveyHints = {
   },
   oneRule: { en: 'Keep one rule for each channel and department.', zh: '同一调查方式和科室只能有一条规则。' },
   httpsOutside: { en: 'Use an https address for an outside service.', zh: '院外服务须使用 https 地址。' },
-} as const satisfies TextTable;
+});

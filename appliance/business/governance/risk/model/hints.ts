@@ -1,7 +1,7 @@
 /** The validation hints of the risk service. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const riskHints = {
+export const riskHints = defineHints('risk', {
   number: {
     en: 'Enter a full phone number, or a prefix of 7 or more digits with its country code and an asterisk.',
     zh: '请填写完整的电话号码；号段须带国家代码、至少 7 位并以星号结尾，例如 +861351234*。',
@@ -28,4 +28,4 @@ export const riskHints = {
     zh: '请粘贴“wardline risk new-key”输出的 43 个字符。',
   },
   publishers: { en: 'List at most 20 publishers.', zh: '最多填写 20 个发布方。' },
-} as const satisfies TextTable;
+});

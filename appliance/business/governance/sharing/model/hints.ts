@@ -1,7 +1,7 @@
 /** The validation hints of the data sharing service. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const sharingHints = {
+export const sharingHints = defineHints('sharing', {
   certificate: {
     en: 'Paste a current X.509 certificate in PEM format, with a P-256, P-384 or RSA key of at least 2048 bits.',
     zh: '请粘贴未过期的 PEM 格式 X.509 证书，密钥须为 P-256、P-384 或不低于 2048 位的 RSA。',
@@ -62,4 +62,4 @@ export const sharingHints = {
     zh: '请填写患者索引中某位患者的完整患者编号或身份证号。',
   },
   patientIdInstead: { en: 'Enter the patient ID instead.', zh: '有多位患者使用该身份证号，请改用患者编号。' },
-} as const satisfies TextTable;
+});

@@ -1,7 +1,7 @@
 /** The validation hints of the patient access service. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const accessHints = {
+export const accessHints = defineHints('access', {
   hisCode: { en: 'Enter the code that the HIS sends.', zh: '请填写 HIS 发送的科室代码。' },
   name200: { en: 'Enter a name of at most 200 characters.', zh: '请填写不超过 200 个字符的名称。' },
   clinics: { en: 'List at most 2,000 clinics.', zh: '最多可列出 2000 个门诊科室或病区。' },
@@ -16,4 +16,4 @@ export const accessHints = {
   },
   names500: { en: 'List at most 500 names or words.', zh: '最多可列出 500 个名称或词语。' },
   editedVersion: { en: 'Send the version that you have edited.', zh: '请提交您所编辑的版本号。' },
-} as const satisfies TextTable;
+});

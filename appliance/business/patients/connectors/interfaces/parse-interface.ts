@@ -121,7 +121,7 @@ function checkKind(config: InterfaceConfig): Problem[] {
       {
         path: 'caCertificate',
         problem: 'is missing',
-        fix: "Paste the CA that signs the senders' certificates.",
+        fix: hisHints.sendersCa.en,
       },
     ];
   return [];

@@ -1,7 +1,7 @@
 /** The validation hints of the consent service. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const consentHints = {
+export const consentHints = defineHints('consent', {
   providerField: { en: 'Fill in this field for the chosen provider.', zh: '所选签章方式须填写此项。' },
   httpsUrl: { en: 'Enter a valid https address.', zh: '请填写有效的 https 地址。' },
   timeStampRoot: {
@@ -20,4 +20,4 @@ export const consentHints = {
   enabledTemplate: { en: 'Choose an enabled template.', zh: '请选择已启用的模板。' },
   clinician: { en: 'Choose the clinician who countersigns.', zh: '请选择负责签名的医师。' },
   details: { en: 'Enter details of at most 2,000 characters.', zh: '补充说明最多 2000 个字符。' },
-} as const satisfies TextTable;
+});

@@ -1,7 +1,11 @@
 /** The validation hints of the HIS interface service. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const hisHints = {
+export const hisHints = defineHints('his', {
+  sendersCa: {
+    en: "Paste the CA that signs the senders' certificates.",
+    zh: '请粘贴签发发送方证书的 CA 证书。',
+  },
   phoneNumber: {
     en: 'Enter a mobile number, or a number with its area code.',
     zh: '请填写手机号，或带区号的固定电话。',
@@ -91,4 +95,4 @@ export const hisHints = {
     en: 'A TLS listener needs a certificate and its key.',
     zh: '以 TLS 接收消息需要填写本系统的证书和私钥。',
   },
-} as const satisfies TextTable;
+});

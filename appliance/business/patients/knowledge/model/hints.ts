@@ -1,7 +1,7 @@
 /** The validation hints of the knowledge base service. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const knowledgeHints = {
+export const knowledgeHints = defineHints('knowledge', {
   category: { en: 'Enter a category of at most 40 characters.', zh: '请填写分类，不超过 40 个字。' },
   keywords: { en: 'Enter keywords of at most 200 characters in total.', zh: '关键词总共不超过 200 个字。' },
   text: {
@@ -25,4 +25,4 @@ export const knowledgeHints = {
     zh: '请选择不超过 5 MB 且未损坏的 .md、.html、.docx 或 .csv 文件。',
   },
   importLimit: { en: 'Import at most 200 articles per file.', zh: '每个文件最多导入 200 篇文章。' },
-} as const satisfies TextTable;
+});

@@ -1,7 +1,7 @@
 /** The validation hints of the hospital's models. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const modelHints = {
+export const modelHints = defineHints('model', {
   server: { en: 'Enter the server’s address and the name of the model.', zh: '请填写服务器地址和模型名称。' },
   uses: { en: 'Turn each of the three uses on or off.', zh: '请分别开启或关闭三种用途。' },
   serverUrl: {
@@ -24,4 +24,4 @@ export const modelHints = {
     en: 'Enter the server’s address, or turn this use off.',
     zh: '请填写服务器地址，或关闭此用途。',
   },
-} as const satisfies TextTable;
+});

@@ -1,7 +1,7 @@
 /** The validation hints of the specialty table. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const specialtyHints = {
+export const specialtyHints = defineHints('specialty', {
   rows: { en: 'List each specialty at most once.', zh: '每个专科只能填写一次。' },
   phrase: { en: 'Enter a phrase of 2 to 40 characters.', zh: '请填写 2 到 40 个字符的词语。' },
   example: { en: 'Enter a sentence of 2 to 100 characters.', zh: '请填写 2 到 100 个字符的句子。' },
@@ -18,4 +18,4 @@ export const specialtyHints = {
     en: 'Give at least one specialty a clinic or a queue first.',
     zh: '请先为至少一个专科指定门诊或队列。',
   },
-} as const satisfies TextTable;
+});

@@ -1,7 +1,7 @@
 /** The validation hints of the ticket service. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const ticketHints = {
+export const ticketHints = defineHints('ticket', {
   changedFields: { en: 'Send the fields that you want to change.', zh: '请发送要修改的字段。' },
   requestKey: {
     en: 'Send a random key, and the same key when you repeat the request.',
@@ -33,4 +33,4 @@ export const ticketHints = {
     zh: '每张工单最多 20 个附件，请先删除一个。',
   },
   ticketNumber: { en: 'Enter a ticket number.', zh: '请输入工单编号。' },
-} as const satisfies TextTable;
+});

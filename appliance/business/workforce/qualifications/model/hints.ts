@@ -1,7 +1,7 @@
 /** The validation hints of the qualification service. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const qualificationHints = {
+export const qualificationHints = defineHints('qualification', {
   licenceFile: {
     en: 'Choose a complete PDF, JPEG or PNG file of at most 5 MB, without scripts.',
     zh: '请选择完整的 PDF、JPEG 或 PNG 文件，不超过 5 MB，且不含脚本。',
@@ -55,4 +55,4 @@ export const qualificationHints = {
     en: 'Agents who would stop getting calls of a queue: {count}. Confirm to save anyway.',
     zh: '保存后将有 {count} 名坐席不再接到某些队列的来电。如仍要保存，请勾选确认。',
   },
-} as const satisfies TextTable;
+});

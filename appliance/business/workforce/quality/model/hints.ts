@@ -1,7 +1,7 @@
 /** The validation hints of the quality service. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const qualityHints = {
+export const qualityHints = defineHints('quality', {
   criteria: { en: 'List 1 to 30 criteria.', zh: '请填写 1 至 30 个评分项。' },
   rating: { en: 'Use met, partly, missed or notApplicable.', zh: '请选择达标、部分达标、未达标或不适用。' },
   allRated: {
@@ -14,4 +14,4 @@ export const qualityHints = {
     en: 'Score or skip some calls first; at most 100 can be pending.',
     zh: '待质检的通话最多 100 通，请先评分或跳过一部分。',
   },
-} as const satisfies TextTable;
+});

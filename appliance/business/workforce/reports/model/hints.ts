@@ -1,7 +1,7 @@
 /** The validation hints of the report service. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const reportHints = {
+export const reportHints = defineHints('report', {
   existingDate: {
     en: 'Enter an existing date in the form 2026-12-24.',
     zh: '请填写有效的日期，格式如 2026-12-24。',
@@ -36,4 +36,4 @@ export const reportHints = {
     en: 'Delete a schedule first: a site can have at most 100.',
     zh: '请先删除一个定时报表：每个站点最多 100 个。',
   },
-} as const satisfies TextTable;
+});

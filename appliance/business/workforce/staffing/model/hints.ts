@@ -1,7 +1,7 @@
 /** The validation hints of the staffing service. */
-import type { TextTable } from '#cluster/base/text-table.js';
+import { defineHints } from '#cluster/base/text-table.js';
 
-export const staffingHints = {
+export const staffingHints = defineHints('staffing', {
   monday: {
     en: 'Enter the date of a Monday, such as 2026-12-28.',
     zh: '请填写星期一的日期，如 2026-12-28。',
@@ -25,4 +25,4 @@ export const staffingHints = {
     en: 'Shorten the pattern, or raise the longest shift.',
     zh: '请缩短该班次，或提高单班时长上限。',
   },
-} as const satisfies TextTable;
+});

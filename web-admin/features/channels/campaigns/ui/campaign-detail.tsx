@@ -9,7 +9,7 @@ import { splitSms } from '#cluster/rules/sms/model/sms-text.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi, download } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
-import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { fixText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { FactList } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
@@ -210,7 +210,7 @@ function Notices({ campaign }: Props): ReactNode {
         campaign.needsApproval &&
         t('campaign.needsApproval', { count: PATIENTS_ALONE_MAX }),
     ],
-    ['error', obstacle !== null && OBSTACLE_HINTS[obstacle][language]],
+    ['error', obstacle !== null && fixText(language, { fix: OBSTACLE_HINTS[obstacle].en })],
     ['warning', withheld > 0 && t('campaign.withheld', { count: withheld })],
     ['warning', unwritten > 0 && t('campaign.unwritten', { count: unwritten })],
   ] as const;

@@ -16,6 +16,7 @@ import { Patients } from './patients.tsx';
 import { PlanForm } from './plan-form.tsx';
 import { criteriaText, PlanReview } from './plan-review.tsx';
 import { SettingsForm } from './settings-form.tsx';
+import { fixText } from '#web-admin/ui/i18n.tsx';
 
 function Approval({ plan: { isExample, needsApproval, approved } }: { readonly plan: PlanView }): ReactNode {
   const { t, date } = useTranslator();
@@ -61,7 +62,8 @@ export default function FollowUpPage(): ReactNode {
               {plan.lacksClinics && <Tag color="orange">{t('followUp.lacksClinics')}</Tag>}
               {plan.obstacle !== null && (
                 <div>
-                  <Tag color="red">{t('followUp.blocked')}</Tag> {OBSTACLE_HINTS[plan.obstacle][language]}
+                  <Tag color="red">{t('followUp.blocked')}</Tag>{' '}
+                  {fixText(language, { fix: OBSTACLE_HINTS[plan.obstacle].en })}
                 </div>
               )}
             </>

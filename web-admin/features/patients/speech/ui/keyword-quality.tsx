@@ -8,7 +8,7 @@ import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
-import { preciseDurationText } from '#cluster/base/formats.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 
 type Figures = KeywordQuality['total'];
 
@@ -17,8 +17,8 @@ const REFRESH_MS = 30_000;
 
 const secondsOf = (ms: number | null): number | null => (ms === null ? null : Math.round(ms / 100) / 10);
 
-function delayText(ms: number | null): string {
-  return ms === null ? '—' : preciseDurationText(ms);
+function delayText(ms: number | null, elapsed: (ms: number) => string): string {
+  return ms === null ? '—' : elapsed(ms);
 }
 
 function falseAlarmsText({ hits, falseAlarms }: Figures): string {
@@ -31,7 +31,7 @@ function FiguresTable(props: {
   readonly title: string;
   readonly rows: readonly (Figures & { readonly name: string })[];
 }): ReactNode {
-  const t = useTexts();
+  const { t, elapsed } = useTranslator();
   return (
     <DataTable<Figures & { readonly name: string }>
       rowKey="name"
@@ -41,7 +41,7 @@ function FiguresTable(props: {
         column(props.title, 'name'),
         column(t('speech.hits'), 'hits', { align: 'right' }),
         column(t('speech.falseAlarms'), (row) => falseAlarmsText(row), { align: 'right' }),
-        column(t('speech.answerMedian'), ({ answerMedianMs }) => delayText(answerMedianMs), {
+        column(t('speech.answerMedian'), ({ answerMedianMs }) => delayText(answerMedianMs, elapsed), {
           align: 'right',
         }),
       ]}
@@ -83,14 +83,14 @@ function Trends({ days }: Pick<KeywordQuality, 'days'>): ReactNode {
 }
 
 function Quality({ total, days, places, phrases, routed }: KeywordQuality): ReactNode {
-  const t = useTexts();
+  const { t, elapsed } = useTranslator();
   return (
     <>
       <div className="speech-figures">
         <Statistic title={t('speech.hits')} value={total.hits} />
         <Statistic title={t('speech.falseAlarms')} value={falseAlarmsText(total)} />
-        <Statistic title={t('speech.answerMedian')} value={delayText(total.answerMedianMs)} />
-        <Statistic title={t('speech.answerP95')} value={delayText(total.answerP95Ms)} />
+        <Statistic title={t('speech.answerMedian')} value={delayText(total.answerMedianMs, elapsed)} />
+        <Statistic title={t('speech.answerP95')} value={delayText(total.answerP95Ms, elapsed)} />
         <Statistic title={t('speech.tooLate')} value={total.tooLate} />
         <Statistic title={t('speech.routed')} value={routed} />
       </div>

@@ -16,7 +16,7 @@
 import { dateTimeText } from '#cluster/base/calendar.js';
 import type { StepText } from '#ops/runner/contract.js';
 import type { Failure, Findings, Operation, StepRecord } from '#ops/runner/plan.js';
-import { numberText, preciseDurationText } from '#cluster/base/formats.js';
+import { elapsedText, numberText } from '#cluster/base/formats.js';
 
 export interface OperationTexts {
   /** Returns the filled text, or undefined if the key has none. */
@@ -36,14 +36,18 @@ export function describeKind(
 /** Formats a measurement with its unit: `1.25 s`. */
 export function describeSeconds(ms: number, texts: OperationTexts): string {
   const count = numberText(Math.max(0, ms) / 1000, 2);
-  return texts.find('common.seconds', { count }) ?? preciseDurationText(ms);
+  return texts.find('common.seconds', { count }) ?? count;
+}
+
+export function describeElapsed(ms: number, texts: OperationTexts): string {
+  return elapsedText(ms, (count) => texts.find('common.seconds', { count }) ?? count);
 }
 
 function describeFinding(stepId: string, name: string, raw: Findings[string], texts: OperationTexts): string {
   let value = texts.find(`findingValue.${String(raw)}`) ?? String(raw);
   if (typeof raw === 'number' && name.endsWith('WallMs')) value = dateTimeText(raw, texts.zone);
   else if (typeof raw === 'number' && ['rpoMs', 'rtoMs'].includes(name)) value = describeSeconds(raw, texts);
-  else if (typeof raw === 'number' && name.endsWith('Ms')) value = preciseDurationText(raw);
+  else if (typeof raw === 'number' && name.endsWith('Ms')) value = describeElapsed(raw, texts);
   const text = texts.find(`finding.${name}.${stepId}`, { value }) ?? texts.find(`finding.${name}`, { value });
   return text ?? `${name}: ${value}`;
 }
@@ -80,7 +84,7 @@ export function describeStep(step: StepRecord, texts: OperationTexts): StepText 
     id,
     state,
     title: texts.find(`operationStep.${word}`, { node: node.toUpperCase(), name }) ?? id,
-    duration: durationMs === undefined ? '' : preciseDurationText(durationMs),
+    duration: durationMs === undefined ? '' : describeElapsed(durationMs, texts),
     findings: Object.entries(findings).map(([key, value]) => describeFinding(word, key, value, texts)),
     failure: listFailures(step)
       .map((failure) => `${describeFailure(failure, texts)} (${failure.code})`)

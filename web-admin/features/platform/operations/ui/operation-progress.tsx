@@ -12,11 +12,11 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { preciseDurationText } from '#cluster/base/formats.ts';
 import { describeStep } from '../model/describe-operation.ts';
 import { ReportButtons } from './report-buttons.tsx';
 import { useOperationTexts } from './use-operation-texts.ts';
 import { usePerson } from '#web-admin/ui/use-person.ts';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 
 const POLL_INTERVAL_MS = 700;
 
@@ -84,7 +84,7 @@ export function OperationPreview(props: { readonly kind: string; readonly params
 
 /** The state, the participants, and the buttons for the report and for aborting. */
 export function OperationSummary({ operation }: { readonly operation: Operation }): ReactNode {
-  const t = useTexts();
+  const { t, elapsed } = useTranslator();
   const person = usePerson();
   const texts = useOperationTexts();
   const { account } = useSite();
@@ -97,7 +97,7 @@ export function OperationSummary({ operation }: { readonly operation: Operation 
     dateTimeText(startedWallMs, texts.zone),
     participants.map(person).join(', ') || t('operation.scheduled'),
     t('operation.runBy', { node: nodeId.toUpperCase() }),
-    ...(endedWallMs === undefined ? [] : [preciseDurationText(endedWallMs - startedWallMs)]),
+    ...(endedWallMs === undefined ? [] : [elapsed(endedWallMs - startedWallMs)]),
     ...(abortedBy === undefined ? [] : [t('operation.abortedBy', { name: person(abortedBy) })]),
     ...(isIrreversible ? [t('operation.irreversible')] : []),
   ];

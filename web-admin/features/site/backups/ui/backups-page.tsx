@@ -13,7 +13,6 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
-import { preciseDurationText } from '#cluster/base/formats.ts';
 import { describeKind } from '../../../platform/operations/model/describe-operation.ts';
 import { OperationProgress, OperationState } from '../../../platform/operations/ui/operation-progress.tsx';
 import { useOperationTexts } from '../../../platform/operations/ui/use-operation-texts.ts';
@@ -22,6 +21,7 @@ import { KitCard, ScheduleCard } from './setup-cards.tsx';
 import { TargetCard } from './target-card.tsx';
 import { useRecentApprovals } from '../../../platform/accounts/ui/approval-gate.tsx';
 import { Approval } from '../../../platform/accounts/ui/approval.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 
 const REFRESH_MS = 5000;
 const DRAWER_WIDTH = 640;
@@ -46,7 +46,7 @@ function History(props: {
   readonly operations: readonly Operation[];
   readonly onShow: (operationId: string) => void;
 }): ReactNode {
-  const t = useTexts();
+  const { t, elapsed } = useTranslator();
   const texts = useOperationTexts();
   const link = (operation: Operation): ReactNode => (
     <SmallButton type="link" onClick={() => props.onShow(operation.operationId)}>
@@ -64,7 +64,7 @@ function History(props: {
         column(t('drills.operation'), link),
         column(t('report.result'), (one) => <OperationState state={one.state} />),
         column(t('common.duration'), ({ startedWallMs, endedWallMs }) =>
-          endedWallMs === undefined ? '' : preciseDurationText(endedWallMs - startedWallMs),
+          endedWallMs === undefined ? '' : elapsed(endedWallMs - startedWallMs),
         ),
         column(t('report.participants'), (one) => one.participants.join(', ') || t('operation.scheduled')),
       ]}

@@ -13,7 +13,7 @@ import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, QueryTable } from '#web-admin/ui/table.tsx';
-import { minuteText, preciseDurationText } from '#cluster/base/formats.ts';
+import { minuteText } from '#cluster/base/formats.ts';
 import { usePageAction } from '#web-admin/ui/page-action.tsx';
 import { describeKind } from '../../../platform/operations/model/describe-operation.ts';
 import {
@@ -27,6 +27,7 @@ import { TwoPeople } from './two-people.tsx';
 import type { DrillView } from '../schemas.ts';
 import { HistoryChart } from './history-chart.tsx';
 import { ScheduleDialog, scheduleText } from './schedule-dialog.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 
 const REFRESH_MS = 5000;
 const CHART_BARS = 30;
@@ -141,7 +142,7 @@ function DrillCard(props: {
 }
 
 function History({ onShow }: { readonly onShow: (operation: Shown) => void }): ReactNode {
-  const t = useTexts();
+  const { t, elapsed } = useTranslator();
   const texts = useOperationTexts();
   const [before, setBefore] = useState<string>();
   const query = useApi('GET /api/operations', {
@@ -183,7 +184,7 @@ function History({ onShow }: { readonly onShow: (operation: Shown) => void }): R
           column(t('drills.operation'), (one) => show(one, describeKind(one, texts))),
           column(t('report.result'), (one) => <OperationState state={one.state} />),
           column(t('common.duration'), ({ startedWallMs, endedWallMs }) =>
-            endedWallMs === undefined ? '' : preciseDurationText(endedWallMs - startedWallMs),
+            endedWallMs === undefined ? '' : elapsed(endedWallMs - startedWallMs),
           ),
           column(t('report.participants'), (one) => one.participants.join(', ') || t('operation.scheduled')),
           column(t('drills.report'), (one) => <ReportButtons operation={one} />),

@@ -3,14 +3,13 @@ import type { ReactNode } from 'react';
 import type { Operation } from '#ops/runner/plan.ts';
 import { EChart } from '#web-admin/ui/echart.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import { preciseDurationText } from '#cluster/base/formats.ts';
 
 const COLORS = { passed: '#2fb3a3', failed: '#e5484d', aborted: '#8b98a5' } as const;
 
 /** @param props.operations Finished operations, latest first. */
 export function HistoryChart({ operations }: { readonly operations: readonly Operation[] }): ReactNode {
-  const { t, minute } = useTranslator();
-  const seconds = (value: unknown): string => preciseDurationText(Number(value) * 1000);
+  const { t, minute, elapsed } = useTranslator();
+  const seconds = (value: unknown): string => elapsed(Number(value) * 1000);
   const shown = operations.toReversed();
   const option = {
     grid: { left: 64, right: 12, top: 12, bottom: 24 },

@@ -6,7 +6,6 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import { preciseDurationText } from '#cluster/base/formats.ts';
 
 function Owners({ addresses }: { readonly addresses: readonly SnapshotAddress[] }): ReactNode {
   const t = useTexts();
@@ -30,7 +29,7 @@ function Owners({ addresses }: { readonly addresses: readonly SnapshotAddress[] 
 }
 
 function Takeovers({ takeovers }: { readonly takeovers: readonly SnapshotTakeover[] }): ReactNode {
-  const { t, dateTime } = useTranslator();
+  const { t, dateTime, elapsed } = useTranslator();
   return (
     <DataTable<SnapshotTakeover>
       scroll={{ x: 'max-content' }}
@@ -46,7 +45,7 @@ function Takeovers({ takeovers }: { readonly takeovers: readonly SnapshotTakeove
         ),
         column(t('takeover.kept'), 'kept'),
         column(t('takeover.lost'), ({ lost }) => (lost === 0 ? 0 : <span className="bad-text">{lost}</span>)),
-        column(t('common.duration'), ({ tookMs }) => preciseDurationText(tookMs)),
+        column(t('common.duration'), ({ tookMs }) => elapsed(tookMs)),
       ]}
     />
   );

@@ -28,9 +28,14 @@ const saveCsv = (lines: readonly string[], name: string): void => {
 export function CsvProblems({ error }: { readonly error: ApiError }): ReactNode {
   const { t, language } = useI18n();
   if (!error.body.code.endsWith('_BAD_CSV')) return <ErrorNotice error={error} />;
-  const rows = (error.body.fields ?? []).map(({ path, problem, fix }, key) => {
+  const rows = (error.body.fields ?? []).map(({ path, problem, ...advice }, key) => {
     const [line, heading] = path.split(':');
-    return { key, line, heading, text: language === 'en' ? `${problem}. ${fix}` : fixText(language, fix) };
+    return {
+      key,
+      line,
+      heading,
+      text: language === 'en' ? `${problem}. ${advice.fix}` : fixText(language, advice),
+    };
   });
   return (
     <>

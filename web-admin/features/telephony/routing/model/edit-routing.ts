@@ -3,6 +3,7 @@ import { isObject, type Fields } from '#cluster/base/json.js';
 import { RESERVED_KEYS } from '#cluster/rules/flows/model/flow-steps.js';
 import type { Routing } from '#cluster/schema/routing.js';
 import { partsOf } from '#web-admin/http/model/field-path.js';
+import type { Fix } from '#cluster/base/text-table.js';
 
 export const SECTIONS = ['departments', 'numbers', 'callers', 'dtmf', 'keywords', 'outbound'] as const;
 export type Section = (typeof SECTIONS)[number];
@@ -10,16 +11,14 @@ export type Row<S extends Section = Section> = Routing[S][number];
 export type Times = readonly { readonly from: string; readonly to: string }[];
 
 /** A validation problem from the server, with a path such as `numbers[3].departmentId`. */
-export interface FieldProblem {
+export interface FieldProblem extends Fix {
   readonly path: string;
-  readonly fix: string;
 }
 
-export interface RowProblem {
+export interface RowProblem extends Fix {
   readonly at: number;
   /** Path of the field within its row, such as `['action', 'departmentId']`. */
   readonly name: readonly (string | number)[];
-  readonly fix: string;
 }
 
 const ID_PREFIXES: Readonly<Record<Section, string>> = {
@@ -110,9 +109,9 @@ export function removeRow(routing: Routing, section: Section, at: number): Routi
 }
 
 export function findRowProblems(problems: readonly FieldProblem[], section: Section): readonly RowProblem[] {
-  return problems.flatMap(({ path, fix }) => {
+  return problems.flatMap(({ path, ...fix }) => {
     const [list, at, ...name] = partsOf(path);
-    return list === section && typeof at === 'number' ? [{ at, name, fix }] : [];
+    return list === section && typeof at === 'number' ? [{ at, name, ...fix }] : [];
   });
 }
 

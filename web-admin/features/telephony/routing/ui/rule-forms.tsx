@@ -303,7 +303,10 @@ export function RuleForm(props: {
   const initial = preset ?? row ?? { id: nextId(routing, section), ...NEW_ROWS[section] };
   useEffect(() => {
     form.setFields(
-      problems.map(({ name, fix }) => ({ name: [...formFieldOf(name)], errors: [fixText(language, fix)] })),
+      problems.map(({ name, ...fix }) => ({
+        name: [...formFieldOf(name)],
+        errors: [fixText(language, fix)],
+      })),
     );
     // Show the problems only when the dialog opens, because later input may have fixed them.
   }, []);
