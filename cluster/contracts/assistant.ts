@@ -40,6 +40,8 @@ export interface AssistantReply {
    */
   readonly choices: readonly AssistantChoice[];
   readonly next: AssistantNext;
+  /** The patient's request has been answered or carried out. */
+  readonly isServed?: true;
 }
 
 export const ASSISTANT_CONTRACT = {

@@ -100,12 +100,12 @@ spec('report files in other programs', { deadlineMs: 180_000 }, (it, before) => 
     const summary = await readSheet('report-汇总');
     assert.match(summary, '"开始日期",2026-12-15,"Asia/Shanghai"');
     assert.match(summary, '演示数据');
-    assert.match(summary, `"呼入量",${String(offered)},"进入队列`);
+    assert.match(summary, `"排队量",${String(offered)},"进入队列`);
     assert.match(summary, `"服务水平",${((100 * answeredInTime) / (offered - shortAbandoned)).toFixed(1)}%,`);
     const days = parse(await readSheet('report-按时间')).slice(1);
     assert.equal(
       days.map((row) => row.slice(0, 2)),
-      report.trend.map(({ id, figures }) => [id, String(figures.offered)]),
+      report.trend.map(({ id, figures }) => [id, String(figures.incoming)]),
     );
     assert.match(await readSheet('report-按坐席'), '"王芳 (1001)"');
   });

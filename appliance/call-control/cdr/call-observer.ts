@@ -1,6 +1,6 @@
 /** The call events from which CDRs and live state are written. */
 import type { CallReport } from '#cluster/schema/call-report.js';
-import type { CallbackRecord } from '#cluster/store/cdr/cdr-port.js';
+import type { CallbackRecord, RefusedCall } from '#cluster/store/cdr/cdr-port.js';
 import type { CallState, CallStep, EndReason } from '../calls/model/call-types.js';
 import type { NotedTrigger, TriggerDecision } from '../routing/model/decide-trigger.js';
 
@@ -9,6 +9,8 @@ export interface CallObserver {
   onState(state: CallState): void;
   onStep(state: CallState, step: CallStep): void;
   onClosed(state: CallState, reason: EndReason, report: CallReport | undefined): void;
+  /** A carrier's call has been refused, and gets no CDR on this node. */
+  onRefused(sipCallId: string, call: Omit<RefusedCall, 'inviteKey'>): void;
   /** The call has been handed off and continues on the partner. */
   onHandedOff(callId: string): void;
   /**

@@ -2,9 +2,10 @@
  * Observes calls and writes their CDRs. Each call has one CDR, opened when its first INVITE is routed and closed with
  * the call. Each change in between is written once.
  */
+import { hash } from 'node:crypto';
 import { detailOfReport, type CallReport } from '#cluster/schema/call-report.js';
 import { diagnoseOwnRefusal, POOR_MOS } from '#cluster/schema/diagnosis.js';
-import type { CallAttributes, CdrPort, OpenedCall } from '#cluster/store/cdr/cdr-port.js';
+import type { CallAttributes, CdrPort, OpenedCall, RefusedCall } from '#cluster/store/cdr/cdr-port.js';
 import { findTalkEndWallMs } from '../calls/model/call-survey.js';
 import type { CallState, CallStep, EndReason, Leg, Party } from '../calls/model/call-types.js';
 import { profileOf } from '../media/sdp/srtp.js';
@@ -30,6 +31,11 @@ function nameOf(party: Party): string {
   return party.kind === 'trunk' ? party.number : party.seatId;
 }
 
+/** A Call-ID can be long, and some gateways put the caller's number into it. */
+function inviteKeyOf(sipCallId: string): string {
+  return hash('sha256', sipCallId, 'base64url').slice(0, 12);
+}
+
 export class CdrWriter implements CallObserver {
   readonly #options: CdrWriterOptions;
   /** The current CDR fields of each open call, keyed by call ID. */
@@ -38,6 +44,8 @@ export class CdrWriter implements CallObserver {
   readonly #described = new Set<string>();
   /** The details of each call's `ended` step, which is written when the CDR is closed. */
   readonly #endDetails = new Map<string, CallStep['detail']>();
+  /** The department behind the number that each caller has dialled. Reports need it for a call that reaches no queue. */
+  readonly #dialledDepartments = new Map<string, string>();
 
   constructor(options: CdrWriterOptions) {
     this.#options = options;
@@ -50,6 +58,7 @@ export class CdrWriter implements CallObserver {
     const { records } = this.#options;
     // A late update must not reopen the CDR of an ended call.
     if (before === undefined && name === 'ended') return;
+    if (state.fallback !== undefined) this.#dialledDepartments.set(callId, state.fallback.departmentId);
     // A clock step shifts all times of a call. Rewrite them together so that waiting and talk durations stay correct.
     if (before?.openedWallMs !== fields.openedWallMs) {
       this.#known.set(callId, fields);
@@ -92,7 +101,14 @@ export class CdrWriter implements CallObserver {
     const mos = worstMos(report);
     const noted = this.#endDetails.get(callId) ?? {};
     const stored = noted['status'] === undefined ? report : reportOfRejection(state, Number(noted['status']));
-    const detail = { ...noted, reason, ...(stored && detailOfReport(stored)) };
+    const dialledDepartment = this.#dialledDepartments.get(callId);
+    const detail = {
+      ...noted,
+      reason,
+      ...(dialledDepartment !== undefined && { dialledDepartment }),
+      ...(stored && detailOfReport(stored)),
+    };
+    this.#dialledDepartments.delete(callId);
     this.#endDetails.delete(callId);
     const talkEndWallMs = findTalkEndWallMs(state);
     this.#options.records.close(callId, {
@@ -108,7 +124,10 @@ export class CdrWriter implements CallObserver {
     const { records, generation } = this.#options;
     const from = state.automated === undefined ? nameOf(caller.party) : AUTOMATED_CALLER;
     const opened = { callId, direction, dialled, openedWallMs, caller: from };
-    const trunk = caller.party.kind === 'trunk' ? { trunkId: caller.party.trunkId } : {};
+    const trunk =
+      caller.party.kind === 'trunk'
+        ? { trunkId: caller.party.trunkId, inviteKey: inviteKeyOf(state.sipCallId) }
+        : {};
     records.open({ ...opened, ...trunk, generation: generation(), ...fields });
   }
 
@@ -121,7 +140,12 @@ export class CdrWriter implements CallObserver {
     this.#open(state, Object.fromEntries(fields.filter(([, value]) => Boolean(value))));
   }
 
+  onRefused(sipCallId: string, call: Omit<RefusedCall, 'inviteKey'>): void {
+    this.#options.records.refused({ ...call, inviteKey: inviteKeyOf(sipCallId) });
+  }
+
   onHandedOff(callId: string): void {
+    this.#dialledDepartments.delete(callId);
     this.#endDetails.delete(callId);
     this.#known.delete(callId);
     this.#described.delete(callId);

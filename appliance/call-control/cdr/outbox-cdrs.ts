@@ -18,6 +18,7 @@ import type {
   CdrPort,
   CallStepRecord,
   OpenedCall,
+  RefusedCall,
   TriggerRecord,
 } from '#cluster/store/cdr/cdr-port.js';
 import type { Keep } from '#cluster/store/journal-line.js';
@@ -69,7 +70,7 @@ export class OutboxCdrs implements CdrPort {
   }
 
   open(call: OpenedCall): void {
-    const { callId, generation, direction, caller, dialled, openedWallMs, trunkId } = call;
+    const { callId, generation, direction, caller, dialled, openedWallMs, trunkId, inviteKey } = call;
     this.#inherited.delete(callId);
     const known = this.#open.get(callId);
     const row: CallRow = {
@@ -83,7 +84,8 @@ export class OutboxCdrs implements CdrPort {
       opened_wall_ms: Math.floor(openedWallMs),
       ...columnsOf(call),
     };
-    const detail = trunkId === undefined ? {} : { trunk: trunkId };
+    const detail =
+      trunkId === undefined ? {} : { trunk: trunkId, ...(inviteKey !== undefined && { inviteKey }) };
     if (known !== undefined) this.#write(row);
     else
       this.#write(row, { ...this.#newStep(callId, { kind: 'opened', detail }), wall_ms: row.opened_wall_ms });
@@ -116,6 +118,10 @@ export class OutboxCdrs implements CdrPort {
 
   disposition(callId: string, code: string): void {
     this.#put('call-disposition', { callId, code, node: this.#options.node, wallMs: this.#wallMs() });
+  }
+
+  refused(call: RefusedCall): void {
+    this.#put('call-refused', { ...call, wallMs: this.#wallMs() });
   }
 
   trigger(trigger: TriggerRecord): void {

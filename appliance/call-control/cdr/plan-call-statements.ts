@@ -8,7 +8,12 @@ import type { AuditEntry } from '#cluster/contracts/audit.js';
 import type { EmergencyReport } from '#cluster/schema/emergencies.js';
 import { planEmergencyReport } from '#cluster/store/emergency-rows.js';
 import { PERIOD_MS } from '#cluster/store/tables/reports.js';
-import type { AgentStateRecord, CallbackRecord, TriggerRecord } from '#cluster/store/cdr/cdr-port.js';
+import type {
+  AgentStateRecord,
+  CallbackRecord,
+  RefusedCall,
+  TriggerRecord,
+} from '#cluster/store/cdr/cdr-port.js';
 import type { LoginRecord } from '../ports/site-recovery-port.js';
 import type { OutboxEntry } from '#cluster/store/journal-line.js';
 import { auditStatement } from '#cluster/store/identity/plan-panel-statements.js';
@@ -63,6 +68,7 @@ export interface CallEntries {
     readonly code: string;
     readonly wallMs: number;
   };
+  readonly 'call-refused': RefusedCall & { readonly wallMs: number };
   readonly trigger: TriggerRecord & { readonly node: string; readonly wallMs: number };
   readonly 'trigger-undone': { readonly triggerId: string; readonly wallMs: number };
   readonly callback: OldCallback & {
@@ -260,6 +266,13 @@ const PLANS: Plans = {
         'WHERE excluded.disposition_wall_ms >= COALESCE(calls.disposition_wall_ms, 0)',
     ),
   ],
+  'call-refused': ({
+    callId: call_id,
+    wallMs: wall_ms,
+    inviteKey: invite_key,
+    trunkId: trunk,
+    department,
+  }) => [insert('refused_calls', { wall_ms, call_id, invite_key, trunk, department }, 'DO NOTHING')],
   trigger: ({ triggerId, callId, wallMs, node, input, word, source, confidence, reason, outcome }) => [
     insert(
       'trigger_log',

@@ -1,6 +1,7 @@
 /** Handles a new INVITE: identifies the caller, plans the route, applies admission control and opens the call. */
 import type { Clock } from '#cluster/base/clock.js';
 import type { Log } from '#cluster/base/log.js';
+import { RateLimit } from '#cluster/base/rate-limit.js';
 import type { Telephony } from '#cluster/schema/telephony.js';
 import type { PhoneRequests } from '../agents/phone-requests.js';
 import type { CallbackCalls } from '../callbacks/callback-calls.js';
@@ -50,23 +51,33 @@ export interface InboundHandlerOptions {
   readonly tests: Pick<TestCalls, 'acceptsMark' | 'claims'>;
   readonly callbackCalls: Pick<CallbackCalls, 'awaitsEmergency' | 'inheritPosition'>;
   /** Writes the CDRs that call events do not cover, such as those of rejected calls. */
-  readonly observer: Pick<CallObserver, 'onClosed' | 'onState' | 'onStep' | 'onTrigger'>;
+  readonly observer: Pick<CallObserver, 'onClosed' | 'onRefused' | 'onState' | 'onStep' | 'onTrigger'>;
   readonly signalling: Pick<SignallingPort, 'end' | 'findReplaced' | 'refuse'>;
   readonly clock: Clock;
   readonly log: Log;
 }
 
 const REJECTED_CDR_INTERVAL_MS = 200;
+/** Reports count this many further refusals on each trunk. A longer flood must not fill the store. */
+const COUNTED_REFUSALS = { perSecond: 2, burst: 2000 } as const;
 
 /** Request Terminated: the caller has sent a CANCEL (RFC 3261 21.4.25). */
 const CANCELLED = 487;
 
+function findDepartmentId(plan: RoutePlan | undefined): string | undefined {
+  if (plan?.kind === 'queue') return plan.queuePosition.departmentId;
+  if (plan?.kind === 'dial') return plan.fallback?.departmentId;
+  return plan?.kind === 'closed' ? plan.departmentId : undefined;
+}
+
 export class InboundHandler {
   readonly #options: InboundHandlerOptions;
+  readonly #countedRefusals: RateLimit;
   #lastRejectedCdrMs = -Infinity;
 
   constructor(options: InboundHandlerOptions) {
     this.#options = options;
+    this.#countedRefusals = new RateLimit(options.clock, COUNTED_REFUSALS.perSecond, COUNTED_REFUSALS.burst);
   }
 
   route(received: IncomingCall): void {
@@ -110,7 +121,7 @@ export class InboundHandler {
     });
   }
 
-  /** Gives an emergency call that the SIP engine has rejected a CDR, an alarm and a callback. Ignores other calls. */
+  /** Gives an emergency call that the SIP engine has rejected a CDR, an alarm and a callback. Other calls are only counted. */
   onEngineRejected(received: IncomingCall, status: number): void {
     const peer = this.#options.peers.find(received);
     if (peer === undefined) return;
@@ -121,7 +132,10 @@ export class InboundHandler {
 
   #recordUnserved(incoming: IncomingCall, peer: Peer, status: number): void {
     const plan = this.#plan(incoming, peer);
-    if (plan.kind !== 'queue' || plan.queuePosition.trigger === undefined) return;
+    if (plan.kind !== 'queue' || plan.queuePosition.trigger === undefined) {
+      this.#countRefusal(incoming, peer, plan);
+      return;
+    }
     this.#recordEnded(incoming, peer, 'refused', { status: String(status) }, plan);
     this.#reportIfEmergency(incoming, peer, plan, status === CANCELLED);
   }
@@ -225,7 +239,9 @@ export class InboundHandler {
     const rejection = admission.check(incoming, peer, plan);
     if (rejection === undefined) return true;
     signalling.refuse(incoming.legId, rejection.status, rejection.retryAfterSeconds);
-    if (rejection.needsCdr) this.#recordRejectedThrottled(incoming, peer, rejection.status);
+    if (rejection.needsCdr && this.#mayRecordRejected())
+      this.#recordEnded(incoming, peer, 'refused', { status: String(rejection.status) }, plan);
+    else this.#countRefusal(incoming, peer, plan);
     return false;
   }
 
@@ -348,12 +364,19 @@ export class InboundHandler {
     call.apply({ kind: 'triggerNoted', triggerId });
   }
 
-  /** Writes a CDR for a rejected call, rate-limited so that a flood cannot overload the disk. */
-  #recordRejectedThrottled(incoming: IncomingCall, peer: Peer, status: number): void {
+  /** Limits the CDRs of rejected calls, so that a flood cannot overload the disk. */
+  #mayRecordRejected(): boolean {
     const nowMs = this.#options.clock.monotonicMs();
-    if (nowMs - this.#lastRejectedCdrMs < REJECTED_CDR_INTERVAL_MS) return;
+    if (nowMs - this.#lastRejectedCdrMs < REJECTED_CDR_INTERVAL_MS) return false;
     this.#lastRejectedCdrMs = nowMs;
-    this.#recordRejected(incoming, peer, status);
+    return true;
+  }
+
+  /** The carrier may not try another node, or that node may refuse the call too, as both do on a full trunk. */
+  #countRefusal({ callId, sipCallId }: IncomingCall, peer: Peer, plan: RoutePlan): void {
+    if (peer.kind !== 'trunk' || !this.#countedRefusals.take(peer.trunk.id)) return;
+    const department = findDepartmentId(plan) ?? '';
+    this.#options.observer.onRefused(sipCallId, { callId, trunkId: peer.trunk.id, department });
   }
 
   /** Writes a CDR for a rejected call so that the failure can be investigated later. */
@@ -381,8 +404,12 @@ export class InboundHandler {
     };
     const state = { ...this.#prepare(incoming, peer, undefined), ...emergency };
     const ended: CallState = { ...state, name: 'ended', endReason: reason };
+    const dialledDepartment = findDepartmentId(plan);
     observer.onState(state);
-    observer.onStep(ended, { kind: 'ended', detail: { reason, ...detail } });
+    observer.onStep(ended, {
+      kind: 'ended',
+      detail: { reason, ...detail, ...(dialledDepartment !== undefined && { dialledDepartment }) },
+    });
     observer.onClosed(ended, reason, undefined);
   }
 

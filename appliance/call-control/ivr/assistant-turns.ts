@@ -41,7 +41,10 @@ function withoutSameDate(
   return isSame && rest.length > 0 ? rest : label;
 }
 
-function toSpoken({ state, lines, choices, next }: AssistantReply, language: SpeechLanguage): SpokenReply {
+function toSpoken(
+  { state, lines, choices, next, isServed }: AssistantReply,
+  language: SpeechLanguage,
+): SpokenReply {
   // The flow has its own closing words.
   const said = lines.filter(({ template }) => template !== 'goodbye');
   const labelled = choices.map(({ id, label }) => ({ id, label: speechOfLine(label, language) }));
@@ -54,6 +57,7 @@ function toSpoken({ state, lines, choices, next }: AssistantReply, language: Spe
       label: withoutSameDate(label, labelled[at - 1]?.label),
     })),
     next: nextOf(next),
+    ...(isServed && { isServed }),
   };
 }
 

@@ -33,6 +33,7 @@ import type { DemoPhone } from '../speech/demo-phone.js';
 import type { AssistantTurns } from './assistant-turns.js';
 import type { FlowDestinations } from './flow-destinations.js';
 import type { IntentListener } from './intent-listener.js';
+import { decideFlowResult, type FlowResult } from './model/flow-result.js';
 import { UNAVAILABLE } from './model/self-service-answers.js';
 import type { SelfService } from './self-service.js';
 import type { TurnListener } from './turn-listener.js';
@@ -77,6 +78,7 @@ interface IvrState {
   readonly position?: FlowState;
   /** Whether a prompt has named the emergency key. Undefined until the flow speaks, and so replaces the queue's greeting. */
   readonly hasNamedKey?: boolean | undefined;
+  readonly result?: FlowResult;
 }
 
 type IvrAction = FlowAction &
@@ -98,8 +100,18 @@ function isToQueue(action: FlowAction | undefined): boolean {
 
 const EMERGENCY_KEY: readonly SpeechSegment[] = [{ kind: 'prompt', id: 'emergencyKey' }];
 
-/** @param exit How the flow ends; undefined if it continues. */
-function exitStepOf(flow: string, step: string, exit?: CallStep['detail']): CallStep {
+function flowEventOf(event: ApplicationEvent<FlowEvent>): FlowEvent {
+  if (event.kind === 'ready') return { kind: 'resumed' };
+  return event.kind === 'key' ? event : event.result;
+}
+
+/** A call can still end in the flow after it has chosen an exit, while the emergency key is announced. */
+function exitOf({ action, fault }: FlowTransition, result: FlowResult): CallStep['detail'] {
+  if (fault !== undefined) return { exit: 'fault', cause: fault };
+  return action?.kind === 'leave' ? { result, exit: action.to.kind } : { result };
+}
+
+function exitStepOf(flow: string, step: string, exit: CallStep['detail']): CallStep {
   return { kind: 'ivrExit', detail: { flow, step, ...exit } };
 }
 
@@ -125,7 +137,11 @@ export class IvrApplication implements CallApplication<IvrState, IvrAction, Flow
       return false;
     }
     const { flow, revision } = active;
-    this.#start(call, { state: { flowId, revision }, exitStep: exitStepOf(flowId, flow.start), fallback });
+    this.#start(call, {
+      state: { flowId, revision },
+      exitStep: exitStepOf(flowId, flow.start, { result: 'none' }),
+      fallback,
+    });
     return true;
   }
 
@@ -143,21 +159,19 @@ export class IvrApplication implements CallApplication<IvrState, IvrAction, Flow
     const flow = this.#options.flows.findRevision(revision);
     if (flow === undefined)
       throw new Error(`this process does not have the call's version of flow "${flowId}"`);
-    const { state: position, entered, action, fault } = this.#interpret(flow, state.position, event, call);
-    const exit = action?.kind === 'leave' ? { exit: action.to.kind } : undefined;
+    const flowEvent = flowEventOf(event);
+    const transition = this.#interpret(flow, state.position, flowEvent, call);
+    const { state: position, entered, action } = transition;
+    const result = decideFlowResult(flow, state.result ?? 'none', state.position, flowEvent, transition);
     const closesAlert = state.position?.urgency === 'asking' && position.urgency === 'denied';
     const hasNamedKey = decideHasNamedKey(state, action);
     const isLastChance = action?.kind === 'leave' || action?.kind === 'record';
     // A queue always names the key, because the caller may have interrupted the menu.
     const mustNameKey = isToQueue(action) ? hasNamedKey !== undefined : isLastChance && hasNamedKey === false;
     return {
-      state: { ...state, position, hasNamedKey: mustNameKey || hasNamedKey },
+      state: { ...state, position, result, hasNamedKey: mustNameKey || hasNamedKey },
       steps: entered.map((step) => ({ kind: 'ivrStep', detail: { flow: flowId, step } })),
-      exitStep: exitStepOf(
-        flowId,
-        position.stepId,
-        fault === undefined ? exit : { exit: 'fault', cause: fault },
-      ),
+      exitStep: exitStepOf(flowId, position.stepId, exitOf(transition, result)),
       action:
         action === undefined ? undefined : { ...action, language: flow.language, closesAlert, mustNameKey },
     };
@@ -242,12 +256,7 @@ export class IvrApplication implements CallApplication<IvrState, IvrAction, Flow
     return { kind: 'spoken', intent: { id: intent.rule.id, action } };
   }
 
-  #interpret(
-    flow: Flow,
-    position: FlowState | undefined,
-    event: ApplicationEvent<FlowEvent>,
-    call: CallState,
-  ): FlowTransition {
+  #interpret(flow: Flow, position: FlowState | undefined, event: FlowEvent, call: CallState): FlowTransition {
     const { dialPlan, callbacks, listener, demoPhone } = this.#options;
     const { dialled, fallback } = call;
     const context: FlowContext = {
@@ -263,8 +272,7 @@ export class IvrApplication implements CallApplication<IvrState, IvrAction, Flow
         context,
       );
     }
-    if (event.kind === 'ready') return nextFlowState(flow, position, { kind: 'resumed' }, context);
-    return nextFlowState(flow, position, event.kind === 'key' ? event : event.result, context);
+    return nextFlowState(flow, position, event, context);
   }
 
   #callerNumberOf({ caller: { party } }: CallState): string {

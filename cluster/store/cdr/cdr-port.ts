@@ -29,6 +29,14 @@ export interface OpenedCall extends Partial<CallAttributes> {
   readonly openedWallMs: number;
   /** The trunk on which the call arrived. It is stored in the `opened` step. */
   readonly trunkId?: string;
+  /** The same at every node that receives the carrier's INVITE. It is stored in the `opened` step. */
+  readonly inviteKey?: string;
+}
+
+/** A carrier's call that was refused without a CDR. Reports count it unless another node has taken the call. */
+export interface RefusedCall extends Required<Pick<OpenedCall, 'callId' | 'trunkId' | 'inviteKey'>> {
+  /** The department of the dialled number, or empty. */
+  readonly department: string;
 }
 
 /** A period that an agent spent in one state. */
@@ -125,6 +133,7 @@ export interface CdrPort {
    * corrected later.
    */
   disposition(callId: string, code: string): void;
+  refused(call: RefusedCall): void;
   trigger(trigger: TriggerRecord): void;
   undoTrigger(triggerId: string): void;
   callback(entry: CallbackRecord): void;

@@ -1,4 +1,4 @@
-/** The tables of the reports (docs/developer/reports.md). All but `agent_states` are derived from other tables. */
+/** The tables of the reports (docs/developer/reports.md). All but `agent_states` and `refused_calls` are derived from other tables. */
 import { defineTables } from '../table-rules.js';
 
 /** Changes are tracked by quarter hour, because the midnight of every time zone is the start of one. */
@@ -34,6 +34,31 @@ const MARK_CALL_AND_REPEATS = `${markChanged('new.opened_wall_ms')}
       AND opened_wall_ms > new.opened_wall_ms AND opened_wall_ms <= new.opened_wall_ms + 86400000
       ORDER BY opened_wall_ms LIMIT 1) WHERE true`,
   )}`;
+
+/** A carrier or a SIP engine offers the same call to another node within this time. */
+export const REATTEMPT_MS = 120_000;
+
+/** The other attempts of a call may be in the neighbouring period. */
+function markNeighbours(wallMs: string): string {
+  const startAt = (shiftMs: number): string =>
+    `(${wallMs} + ${String(shiftMs)}) / ${String(PERIOD_MS)} * ${String(PERIOD_MS)}`;
+  return `UPDATE report_periods SET changes = changes + 1
+    WHERE start_wall_ms IN (${startAt(-REATTEMPT_MS)}, ${startAt(REATTEMPT_MS)}) AND start_wall_ms <> ${startAt(0)};`;
+}
+
+const CALL_MEASURES = [
+  'incoming',
+  'calls_answered',
+  'calls_self_served',
+  'calls_callback',
+  'calls_left_queue',
+  'calls_left_ivr',
+  'calls_ended_in_ivr',
+  'calls_after_hours',
+  'calls_unanswered',
+  'calls_refused',
+  'calls_failed',
+];
 
 const DAY_KEY = 'day TEXT NOT NULL, department TEXT NOT NULL, agent TEXT NOT NULL, channel TEXT NOT NULL';
 const numbered = (name: string, count: number): string[] =>
@@ -186,6 +211,24 @@ export const REPORTS_TABLES = defineTables({
       ),
       markChanged('opened_wall_ms', 'FROM calls WHERE opened_wall_ms > 0'),
     ],
+    67: [
+      `CREATE TABLE refused_calls (
+  wall_ms INTEGER NOT NULL,
+  call_id TEXT NOT NULL,
+  invite_key TEXT NOT NULL,
+  trunk TEXT NOT NULL,
+  department TEXT NOT NULL,
+  PRIMARY KEY (wall_ms, call_id)) WITHOUT ROWID`,
+      `CREATE TRIGGER report_refusal_added AFTER INSERT ON refused_calls BEGIN
+  ${markChanged('new.wall_ms')} ${markNeighbours('new.wall_ms')} END`,
+      `CREATE TRIGGER report_attempt_added AFTER INSERT ON call_steps WHEN new.kind = 'opened' BEGIN
+  ${markNeighbours('new.wall_ms')} END`,
+      `CREATE TRIGGER report_attempt_ended AFTER UPDATE ON calls WHEN new.ended_wall_ms IS NOT NULL BEGIN
+  ${markNeighbours('new.opened_wall_ms')} END`,
+      ...CALL_MEASURES.map((name) => `ALTER TABLE report_days ADD COLUMN ${name} INTEGER NOT NULL DEFAULT 0`),
+      // Release 1.2 knows none of these columns, so the default marks its rows, also those written during an upgrade.
+      'ALTER TABLE report_days ADD COLUMN rows_without_outcomes INTEGER NOT NULL DEFAULT 1',
+    ],
   },
   tables: {
     agent_states: {
@@ -194,6 +237,14 @@ export const REPORTS_TABLES = defineTables({
         archive: { series: 'activity', key: 'from_wall_ms', time: 'from_wall_ms' },
       },
       merge: { order: 303, since: 'from_wall_ms >= ?', version: [] },
+      restore: 'records',
+      encrypted: [],
+    },
+    refused_calls: {
+      content: 'data',
+      // A refusal must not outlast the CDR of the node that took the call, which is archived after 40 days.
+      retention: { expire: [{ days: 35, after: 'wall_ms', key: 'wall_ms, call_id' }] },
+      merge: { order: 347, since: 'wall_ms >= ?', version: [] },
       restore: 'records',
       encrypted: [],
     },

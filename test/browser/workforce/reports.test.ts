@@ -5,6 +5,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
+import type { StorePort } from '#cluster/store/store-port.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { WALL_MS } from '#test/support/panel/open-panel.js';
@@ -15,11 +16,14 @@ import {
   REPORT_DIRECTORY,
   setDirectory,
   startStore,
+  STORE_MS,
 } from '#test/support/reports/report-site.js';
+import { playTenCalls } from '#test/support/sim/recorded-calls.js';
 import { assert, spec } from '#test/support/spec.js';
 
 spec('reports in a browser', { deadlineMs: 180_000 }, (it, before) => {
   let pages: PagesBrowser;
+  let database: StorePort;
 
   const button = (name: string): Locator => pages.page.getByRole('button', { name, exact: true });
   const tile = (metric: string): Locator => pages.page.locator(`[data-metric=${metric}] dd`);
@@ -53,11 +57,12 @@ spec('reports in a browser', { deadlineMs: 180_000 }, (it, before) => {
   }
 
   before({ deadlineMs: 120_000 }, async (t) => {
+    database = await startStore(t);
     pages = await PagesBrowser.open({
       roles: ['supervisor'],
       departments: REPORT_DIRECTORY.departments.map(({ id }) => id),
       displayName: '周敏',
-      database: await startStore(t),
+      database,
       width: 1366,
       height: 768,
     });
@@ -67,10 +72,41 @@ spec('reports in a browser', { deadlineMs: 180_000 }, (it, before) => {
     await pages.page.clock.setSystemTime(WALL_MS);
   });
 
+  it('tells a supervisor in Chinese, without scrolling, how many patients called and what became of them', async () => {
+    const { page, panel } = pages;
+    await database.execute(await playTenCalls(WALL_MS - 3_600_000), STORE_MS);
+    await panel.runTask('report-roll-up');
+    await pages.goTo('reports');
+    await pages.setLanguage('zh');
+    await pages.show({ atWallMs: WALL_MS });
+    await page.locator('.report-filters .input-days input').first().click();
+    await page.locator('.ant-picker-presets').getByText('今天').click();
+    await page.getByText('中继来电共 10 通，此处统计 10 通').waitFor();
+    const textOf = async (selector: string): Promise<string> =>
+      (await page.locator(selector).allInnerTexts()).join(' ').replaceAll(/\s+/g, ' ');
+    assert.match(
+      await textOf('.report-headlines'),
+      /^来电量 10 上期 [1-9]\d+ 接通率 20.0% 上期 \S+% 服务水平 100.0% 上期 \S+% 目标 80.0% 已达标/,
+    );
+    assert.is(
+      await textOf('.report-outcomes tbody tr > :nth-child(-n + 2)'),
+      '人工接听 2 IVR 自助完成 0 回拨或留言 0 等待中放弃 0 IVR 中放弃 4 非工作时间 4 无人接听 0 系统拒接 0 故障中断 0',
+    );
+    assert.is(await tile('selfService').innerText(), '0.0%');
+    const { y, height } = (await page.locator('.report-outcomes').boundingBox())!;
+    assert.ok(y + height <= 768, `the outcomes end at ${String(y + height)}`);
+    await page.locator('.report-outcomes tr', { hasText: '非工作时间' }).locator('.report-value').click();
+    await page
+      .locator('.ant-drawer tr.ant-table-row', { hasText: /138\*{4}.*投诉与建议.*非工作时间/s })
+      .nth(3)
+      .waitFor();
+    await page.locator('.ant-drawer-close').click();
+  });
+
   it('shows every chart with labelled demo data, and the contacts behind a figure', async () => {
     const { page } = pages;
     await inspect({
-      reports: () => page.locator('.chart canvas').waitFor(),
+      reports: () => page.locator('.report .chart canvas').waitFor(),
       'reports-charts': () =>
         page.evaluate("document.querySelector('.report-heat').scrollIntoView(); scrollBy(0, -120)"),
       'reports-contacts': async () => {
@@ -96,8 +132,10 @@ spec('reports in a browser', { deadlineMs: 180_000 }, (it, before) => {
     await button('Export').click();
     assert.is((await save(page.getByRole('menuitem', { name: 'PDF' }))).subarray(0, 4).toString(), '%PDF');
     // The 16th of 30 bars stands between margins of 48 and 64 pixels.
-    const { width } = (await page.locator('.chart').boundingBox())!;
-    await page.locator('.chart canvas').click({ position: { x: 48 + ((width - 112) * 15.5) / 30, y: 160 } });
+    const { width } = (await page.locator('.report .chart').boundingBox())!;
+    await page
+      .locator('.report .chart canvas')
+      .click({ position: { x: 48 + ((width - 112) * 15.5) / 30, y: 160 } });
     await page
       .locator('.ant-drawer-title')
       .getByText(/^Offered · 20/)

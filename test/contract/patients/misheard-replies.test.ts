@@ -36,8 +36,11 @@ spec('misheard replies', { deadlineMs: 90_000 }, (it, before) => {
       assert.is(line.reply?.next.kind, 'confirm');
       await say(line, likeYes);
       assert.equal(line.booked, []);
+      const resultOf = () => line.caller.node.control.calls.states[0]?.application?.exitStep.detail['result'];
+      assert.is(resultOf(), 'none');
       await say(line, '是的');
       assert.equal(line.booked, [`${addDays(line.today, 1)} 08:30 郑宏伟`]);
+      assert.is(resultOf(), 'served', 'reports count the call as self-service');
     });
 
   it("sends the recogniser the HIS's clinics and doctors once, and again after its restart", async (t) => {

@@ -114,8 +114,12 @@ spec('reports', { deadlineMs: 120_000 }, (it, before) => {
     const [sunday, monday] = [await reportOf('2026-02-01'), await reportOf('2026-02-02')];
     assert.equal([sunday.totals.answeredInTime, sunday.totals.abandoned, sunday.heatMap[6]![23]], [1, 0, 1]);
     assert.equal([monday.totals.answered, monday.totals.abandoned, monday.heatMap[0]![0]], [0, 1, 1]);
-    assert.equal(sunday.trunks, [{ id: 'main', calls: 1, busyMs: 10_000, peak: 1, channels: 200 }]);
-    assert.equal(monday.trunks, [{ id: 'main', calls: 1, busyMs: 90_000, peak: 2, channels: 200 }]);
+    assert.equal(sunday.trunks, [
+      { id: 'main', calls: 1, incoming: 1, busyMs: 10_000, peak: 1, channels: 200 },
+    ]);
+    assert.equal(monday.trunks, [
+      { id: 'main', calls: 1, incoming: 1, busyMs: 90_000, peak: 2, channels: 200 },
+    ]);
     assert.equal(
       sunday.trend.flatMap(({ id, figures }) => (figures.offered > 0 ? id : [])),
       ['23:00'],
@@ -156,6 +160,40 @@ spec('reports', { deadlineMs: 120_000 }, (it, before) => {
     // The partner reports that the call, whose end had been estimated, is still going on.
     await write(["UPDATE calls SET ended_wall_ms = NULL WHERE call_id = 'second'"]);
     assert.equal(await figures('2026-03-02'), [0, 0, 0, 0, 7000]);
+  });
+
+  it("compares with as many earlier days, and with the departments' targets", async () => {
+    const call = (id: string, day: string, department = 'reception'): QueuedCall => ({
+      id,
+      department,
+      at: `2026-07-${day}T10:00:00+08:00`,
+      waitSeconds: 9,
+    });
+    await addCalls(call('p1', '07'), call('p2', '08'), call('p3', '09', 'pharmacy'));
+    await addCalls(call('p4', '10'), call('p5', '11'), call('p6', '11', 'emergency'));
+    const compare = async (user: User) => {
+      const { totals, previous, targets } = await user<Report>(
+        'GET',
+        'reports?first=2026-07-10&last=2026-07-11',
+      );
+      return [totals.incoming, previous.first, previous.totals.incoming, targets.serviceLevel];
+    };
+    assert.equal(await compare(manager), [3, '2026-07-08', 2, 85]);
+    assert.equal(await compare(await a.user(['supervisor'], ['reception'])), [2, '2026-07-08', 1, 80]);
+  });
+
+  it('adds the outcomes to the recent days of release 1.2, and marks the older ones', async () => {
+    const days = ['2027-01-02', '2026-08-01'];
+    await addCalls(...days.map((day) => ({ id: day, at: `${day}T10:00:00+08:00`, waitSeconds: 9 })));
+    await write([
+      'UPDATE report_days SET incoming = 0, calls_left_queue = 0, rows_without_outcomes = 1 WHERE day IN (?, ?)',
+      ...days,
+    ]);
+    const reports = await Promise.all(days.map((day) => reportOf(day)));
+    assert.equal(
+      reports.map(({ totals }) => [totals.offered, totals.callsLeftQueue, totals.rowsWithoutOutcomes].join()),
+      ['1,1,0', '1,0,1'],
+    );
   });
 
   it('recovers when a slow node overwrites newer roll-ups', async () => {
@@ -395,7 +433,7 @@ spec('reports', { deadlineMs: 120_000 }, (it, before) => {
     );
     assert.match(
       mail.messages[0]!,
-      /To: head@hospital.example[^]*Offered: 1\n[^]*report-2027-01-14-2027-01-14.csv/,
+      /To: head@hospital.example[^]*Incoming calls: 1 \| Previous period 0\n[^]*Gave up waiting: 1\n[^]*report-2027-01-14-2027-01-14.csv/,
     );
     await store.execute([['UPDATE report_schedules SET due_wall_ms = 0']], STORE_MS);
     assert.equal(

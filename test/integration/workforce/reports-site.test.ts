@@ -289,6 +289,11 @@ spec('reports in a lab site', { deadlineMs: 30_000 }, (it, before) => {
     );
   });
 
+  it('gives each call one outcome', () => {
+    const { incoming, callsAnswered, callsLeftQueue, callsLeftIvr, callsCallback } = report.totals;
+    assert.equal([incoming, callsAnswered, callsLeftQueue, callsLeftIvr, callsCallback], [13, 9, 2, 1, 1]);
+  });
+
   it('reports the rates', () => {
     const expected = {
       // Patients 2 and 12 waited more than 20 s, and patient 8 more than the emergency department's 10 s.
@@ -297,7 +302,9 @@ spec('reports in a lab site', { deadlineMs: 30_000 }, (it, before) => {
       emergencyInTime: 1 / 2,
       transferRate: 2 / 12,
       callbackSuccess: 1,
-      selfService: 1 / 2,
+      // Patient 9 hung up in the menu.
+      selfService: 0,
+      servedRate: 9 / 13,
       repeatRate: 1 / 13,
     };
     for (const [metric, share] of Object.entries(expected))
@@ -312,7 +319,6 @@ spec('reports in a lab site', { deadlineMs: 30_000 }, (it, before) => {
       [8, 3, 1, 1, 0, 0, 0],
     );
     assert.equal(countsOf(report.departments, 'offered'), {
-      '': 0,
       appointments: 1,
       emergency: 2,
       reception: 10,

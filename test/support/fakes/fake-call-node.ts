@@ -22,7 +22,7 @@ import { openLog } from '#cluster/base/log.js';
 import { seededRng } from '#cluster/base/rng.js';
 import type { LoginRecord } from '#appliance/call-control/ports/site-recovery-port.js';
 import type { EmergencyReport, NewEmergency } from '#cluster/schema/emergencies.js';
-import type { CallbackUpdate } from '#appliance/call-control/cdr/call-observer.js';
+import type { CallbackUpdate, CallObserver } from '#appliance/call-control/cdr/call-observer.js';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { dispatchSettingsOf } from '#firmware-config/derive/dispatch-settings.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
@@ -46,6 +46,9 @@ export interface FakeNetwork {
   readonly nodeEndpoints?: ReadonlyMap<string, Record<'udp' | 'tls', string>>;
   readonly signalling?: Partial<SignallingPort>;
   readonly media?: Partial<MediaPort>;
+  /** Replaces the lists in which the node collects its records. */
+  readonly observer?: CallObserver;
+  readonly callIdPrefix?: string;
 }
 
 export class FakeCallNode {
@@ -186,7 +189,7 @@ export class FakeCallNode {
         client: (name, ...params) => this.recorderClient(name, ...params),
         hashFiles: (files) => this.hashFiles(files),
       },
-      observer: {
+      observer: network.observer ?? {
         onState: ({ callId, dialled }) => void this.dialled.set(callId, dialled),
         onStep: ({ callId }, { kind, detail }) =>
           void this.steps.push([callId, kind, ...Object.values(detail)].join(' ')),
@@ -194,6 +197,7 @@ export class FakeCallNode {
           this.records.set(callId, reason);
           this.reports.set(callId, report);
         },
+        onRefused: () => undefined,
         onHandedOff: () => undefined,
         onTrigger: (callId, input) => {
           this.triggers.push(input.kind === 'key' ? input.key : input.kind);
@@ -203,7 +207,7 @@ export class FakeCallNode {
         onDisposition: () => undefined,
         onCallback: (record) => void this.callbackRecords.push(record),
       },
-      nextCallId: () => `${id}${String((this.#calls += 1))}`,
+      nextCallId: () => `${network.callIdPrefix ?? ''}${id}${String((this.#calls += 1))}`,
       credentialsOf: (trunkId) => ({ username: trunkId, password: 'secret' }),
       isIsolated: () => Promise.resolve(false),
       isFenced: () => this.isFenced,

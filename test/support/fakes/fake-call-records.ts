@@ -101,6 +101,10 @@ export class FakeCdrs implements CdrPort, CdrReadPort, CallbackReadPort {
     if (call !== undefined) this.#calls.set(callId, { ...call, disposition: code });
   }
 
+  refused(): void {
+    // Only the reports read refusals, from the real store.
+  }
+
   trigger(trigger: TriggerRecord): void {
     const wallMs = this.#clock.wallMs();
     this.#triggers.push({ ...trigger, node: this.#node, wallMs, undoneWallMs: null });

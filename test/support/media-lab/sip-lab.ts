@@ -365,6 +365,7 @@ export class SipLab {
         onHandedOff: ignore,
         onTrigger: () => 'trigger',
         onUndone: ignore,
+        onRefused: ignore,
         onDisposition: ignore,
         onCallback: ignore,
       },

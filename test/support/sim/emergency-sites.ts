@@ -60,11 +60,13 @@ export class EmergencySites {
   readonly #packets = new Map<string, number>();
 
   /** @param disguise Changes what a node sees of the network, so that a test can plant a fault. */
-  constructor(disguise: (network: FakeNetwork) => FakeNetwork = (network) => network) {
+  constructor(
+    disguise: (network: FakeNetwork, id: NodeId, clock: ProcessClock) => FakeNetwork = (network) => network,
+  ) {
     const open = (id: NodeId): FakeCallNode => {
       const clock = new ProcessClock(this.clock, () => 0);
       this.#clocks.set(id, clock);
-      return new FakeCallNode(id, clock, undefined, disguise(this.#networkOf(id)));
+      return new FakeCallNode(id, clock, undefined, disguise(this.#networkOf(id), id, clock));
     };
     this.nodes = { a: open('a'), b: open('b'), d: open('d') };
     this.nodes.a.connect(this.nodes.b);
@@ -97,10 +99,14 @@ export class EmergencySites {
     await this.clock.advance(10);
   }
 
-  /** Places a call from an external number or an extension. */
-  dial(homeNodeId: NodeId, from: string, dialled: string): ModelLeg {
+  /** Places a call from an external number or an extension. A carrier that tries another node keeps the Call-ID. */
+  dial(
+    homeNodeId: NodeId,
+    from: string,
+    dialled: string,
+    sipCallId = `${from} ${String(this.legs.size)}`,
+  ): ModelLeg {
     const node = this.holderOf(homeNodeId)!;
-    const sipCallId = `${from} ${String(this.legs.size)}`;
     const callId = node.control.sip.callIdFor(sipCallId, false);
     const leg = this.#add({ legId: `${callId}-0`, homeNodeId, party: from, isIncoming: true, sipCallId });
     node.receiveInvite(callId, sipCallId, from, dialled, homeNodeId);

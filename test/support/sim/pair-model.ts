@@ -389,6 +389,7 @@ export class PairModel {
         if (this.#owners.get(callId) === id) this.#owners.delete(callId);
       },
       onTrigger: () => '',
+      onRefused: () => undefined,
       onUndone: () => undefined,
       onDisposition: () => undefined,
       onCallback: () => undefined,

@@ -77,12 +77,12 @@ export class AssistantFeature implements Feature {
     this.rpc = {
       calls: serve(ASSISTANT_CONTRACT, {
         assistantTurn: async (params) => {
-          const { state, lines, choices, next } = await this.turn({
+          const { state, lines, choices, next, isServed } = await this.turn({
             ...params,
             channel: 'phone',
             permission: 'changes',
           });
-          return { state, lines, choices, next };
+          return { state, lines, choices, next, ...(isServed && { isServed }) };
         },
         assistantVocabulary: async () => ({
           words: listVocabulary(await parts.patients.slots.listClinics()),
@@ -130,6 +130,7 @@ export class AssistantFeature implements Feature {
       lines: state.said,
       choices: choicesOf(state, world),
       next,
+      ...(state.isServed && { isServed: true }),
       request: requestOf(state),
       tellsOutcome: state.changes.length > before.changes.length,
     };

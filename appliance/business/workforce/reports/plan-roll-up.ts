@@ -63,8 +63,8 @@ const HALF_HOURS = `INSERT INTO report_half_hours
     ${sumOf('wait_ms')}, ${AGGREGATES.talkMs} + ${AGGREGATES.wrapUpMs}
   FROM ${WITH_SLOT} WHERE kind IN ('queue', 'direct', 'callback') GROUP BY slot, department, channel`;
 
-const labelsOf = (column: string): string => `INSERT INTO report_labels
-  SELECT ?1, department, agent, channel, '${column}', ${column}, COUNT(*) ${OF_DAY} AND ${column} IS NOT NULL
+const labelsOf = (column: string, condition = 'true'): string => `INSERT INTO report_labels
+  SELECT ?1, department, agent, channel, '${column}', ${column}, COUNT(*) ${OF_DAY} AND ${column} IS NOT NULL AND ${condition}
   GROUP BY department, agent, channel, ${column}`;
 
 const timeIn = (states: string): string => sumOf(`iif(state IN (${states}), to_wall_ms - from_wall_ms, 0)`);
@@ -100,12 +100,13 @@ export function planDay(day: string, zone: string): readonly Statement[] {
     ...ROLL_UPS.map((table): Statement => [`DELETE FROM ${table} WHERE day = ?`, day]),
     [DAYS, day, from, to, slots, zone],
     [HALF_HOURS, day, from, to, slots],
-    ...[labelsOf('enquiry'), labelsOf('disposition'), AGENT_DAYS, TRUNK_DAYS].map((sql): Statement => [
-      sql,
-      day,
-      from,
-      to,
-    ]),
+    ...[
+      labelsOf('enquiry'),
+      labelsOf('disposition'),
+      labelsOf('trunk', COUNTS.incoming),
+      AGENT_DAYS,
+      TRUNK_DAYS,
+    ].map((sql): Statement => [sql, day, from, to]),
     [DAY_TOTALS, day],
     [LABEL_TOTALS, day],
   ];

@@ -24,7 +24,7 @@ type ContactRow = ResultRow<typeof SELECT>;
 type Key = readonly [wallMs: number, contactId: string, kind: string, part: number];
 
 /** The prefix tells which field the number was encrypted for. */
-const NUMBERS = `SELECT call_id AS id, iif(direction = 'outbound', '>' || dialled, '<' || caller) AS number /* string */ FROM calls
+const NUMBERS = `SELECT call_id AS id, department, iif(direction = 'outbound', '>' || dialled, '<' || caller) AS number /* string */ FROM calls
   WHERE call_id IN ${LISTED}`;
 const SELECT = `SELECT wall_ms AS wallMs, contact_id AS contactId, kind, part, channel, department, agent, outcome,
     wait_ms AS waitMs, talk_ms AS talkMs, wrap_up_ms AS wrapUpMs, transferred_to AS transferredTo, enquiry, disposition,
@@ -50,7 +50,16 @@ function rangesOf(
   });
 }
 
-function contactOf({ dataKey }: DataContext, actor: Actor, row: ContactRow, number?: string): Contact {
+function contactOf(
+  { dataKey }: DataContext,
+  actor: Actor,
+  row: ContactRow,
+  call?: ResultRow<typeof NUMBERS>,
+): Contact {
+  // A call that ended in the IVR counts for the dialled number's department, but its CDR belongs to none.
+  const isVisible = call !== undefined && (call.department !== null || callerScopeOf(actor).kind === 'all');
+  const canOpen = row.kind !== 'unqueued' || isVisible;
+  const number = canOpen ? call?.number : undefined;
   const field = number?.startsWith('>') === true ? 'calls.dialled' : 'calls.caller';
   return {
     ...row,
@@ -58,6 +67,7 @@ function contactOf({ dataKey }: DataContext, actor: Actor, row: ContactRow, numb
     isResponseInTime: flagOf(row.isResponseInTime),
     isResolutionInTime: flagOf(row.isResolutionInTime),
     isDemo: row.isDemo === 1,
+    canOpen,
   };
 }
 
@@ -140,7 +150,7 @@ export async function readContacts(
     keys,
     idOf: ({ id }) => id,
   });
-  const numbers = new Map(calls.map(({ id, number }) => [id, number]));
+  const numbers = new Map(calls.map((call) => [call.id, call]));
   const contacts = rows
     .slice(0, limit)
     .map((row) => contactOf(context, actor, row, numbers.get(row.contactId)));

@@ -5,8 +5,10 @@ import { sum } from '#cluster/base/lists.js';
 import type { Row, Statement } from '#cluster/store/store-port.js';
 import { LISTED } from '#cluster/store/store.js';
 import { isInScope, type CallerScope } from '../../base/model/roles.js';
+import { DEFAULT_TARGETS } from '../../telephony/queue-metrics/model/queue-metrics.js';
+import { loadServiceTargets } from '../../telephony/queue-metrics/service-targets.js';
 import { allOf, checkFilter, conditionsOf, equals } from './filter.js';
-import { listDays, periodOf, slotsOf, weekdayOf } from '#cluster/base/calendar.js';
+import { addDays, listDays, periodOf, slotsOf, weekdayOf } from '#cluster/base/calendar.js';
 import { AGGREGATES, MEASURES, sumMeasures, type Measures } from './model/measures.js';
 import { hourText, type AgentTime } from './model/metrics.js';
 import { columnOf } from './model/segment.js';
@@ -37,7 +39,7 @@ function figuresOf(rows: readonly Row[], times: readonly Row[]): Measures & Agen
   };
 }
 
-/** A call that ends in the IVR has no department or agent, so a filter would make its rate meaningless. */
+/** A call that leaves the IVR counts for another department than one that ends there, so a filter would distort the rate. */
 function selfServiceOf(rows: readonly Row[]): Pick<Measures, 'ivrCalls' | 'selfServed'> {
   return { ivrCalls: total(rows, 'ivrCalls'), selfServed: total(rows, 'selfServed') };
 }
@@ -88,11 +90,7 @@ class ReportReader {
           '1, 2',
         ),
         this.#select(`agent, ${TIMES} FROM report_agent_days`, [days, ...this.#agentConditions()], '1'),
-        this.#select(
-          'day AS id, SUM(ivr_calls) AS ivrCalls, SUM(self_served) AS selfServed FROM report_days',
-          [days, ...equals('agent', ALL_AGENTS)],
-          '1',
-        ),
+        this.#readSelfService(days),
         this.#readTrunks(),
         this.#isCatchingUp(),
         filter.first === filter.last ? this.#readHours() : undefined,
@@ -107,11 +105,15 @@ class ReportReader {
     const timesOfDepartment = (id: string): readonly Row[] =>
       this.#agentsOf((one) => one === id).flatMap((agent) => where(times, 'agent', agent));
     const agents = idsOf([...groups, ...times], 'agent').filter((id) => id !== '');
+    const departments = breakDown('department', idsOf(groups, 'department'), timesOfDepartment);
+    const [previous, targets] = await Promise.all([this.#readPrevious(), this.#readTargets(departments)]);
     return {
       filter,
+      previous,
+      targets,
       totals: { ...figuresOf(groups, times), ...selfServiceOf(hospital) },
       trend: hours ?? trendOf(listDays([filter.first, filter.last]), byDay, timesByDay, hospital),
-      departments: breakDown('department', idsOf(groups, 'department'), timesOfDepartment),
+      departments,
       agents: breakDown('agent', agents, (id) => where(times, 'agent', id)),
       channels: breakDown('channel', idsOf(groups, 'channel'), (id) => (id === 'voice' ? times : [])),
       waits: WAIT_COLUMNS.map((column, at) => ({ id: String(at), contacts: total(groups, column) })),
@@ -123,6 +125,39 @@ class ReportReader {
       }),
       trunks,
       isCatchingUp,
+    };
+  }
+
+  #readSelfService(days: Statement): Promise<readonly Row[]> {
+    const source = 'day AS id, SUM(ivr_calls) AS ivrCalls, SUM(self_served) AS selfServed FROM report_days';
+    return this.#select(source, [days, ...equals('agent', ALL_AGENTS)], '1');
+  }
+
+  async #readPrevious(): Promise<Report['previous']> {
+    const filter = this.#filter;
+    const first = addDays(filter.first, -listDays([filter.first, filter.last]).length);
+    const last = addDays(filter.first, -1);
+    const days: Statement = ['day BETWEEN ? AND ?', first, last];
+    const selected = [days, ...conditionsOf({ agent: ALL_AGENTS, ...filter }, this.#scope)];
+    const [rows, times, hospital] = await Promise.all([
+      this.#select(`day, ${TOTALS} FROM report_days`, selected, '1'),
+      this.#select(`day, ${TIMES} FROM report_agent_days`, [days, ...this.#agentConditions()], '1'),
+      this.#readSelfService(days),
+    ]);
+    return { first, last, totals: { ...figuresOf(rows, times), ...selfServiceOf(hospital) } };
+  }
+
+  async #readTargets(departments: Report['departments']): Promise<Report['targets']> {
+    const { store, directory } = this.#context;
+    const targetOf = await loadServiceTargets(store);
+    const percentOf = (id = ''): number =>
+      targetOf(id, directory().departments.find((one) => one.id === id)?.isEmergency).value.percent;
+    const weighted = (valueOf: (id: string) => number): number =>
+      sum(departments.map(({ id, figures }) => valueOf(id) * (figures.offered - figures.shortAbandoned)));
+    const offered = weighted(() => 1);
+    return {
+      serviceLevel: offered === 0 ? percentOf(this.#filter.department) : weighted(percentOf) / offered,
+      emergencyInTime: DEFAULT_TARGETS.emergency.percent,
     };
   }
 
@@ -192,11 +227,17 @@ class ReportReader {
       'trunk AS id, SUM(calls) AS calls, SUM(busy_ms) AS busyMs, MAX(peak) AS peak FROM report_trunk_days';
     const rows = (await this.#select(source, [this.#days], '1')) as readonly Omit<
       Report['trunks'][number],
-      'channels'
+      'channels' | 'incoming'
     >[];
+    const incoming = await this.#select(
+      'label, SUM(contacts) AS calls FROM report_labels',
+      [this.#days, ...equals('agent', ALL_AGENTS), ...equals('dimension', 'trunk')],
+      '1',
+    );
     const { trunks } = this.#context.directory();
     return rows.map((row) => ({
       ...row,
+      incoming: total(where(incoming, 'label', row.id), 'calls'),
       channels: trunks.find(({ id }) => id === row.id)?.callsMax ?? null,
     }));
   }

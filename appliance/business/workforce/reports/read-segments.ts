@@ -2,8 +2,10 @@
 import { DAY_MS } from '#cluster/base/durations.js';
 import { PARTY, decryptParty } from '#cluster/store/cdr/call-numbers.js';
 import type { ResultRow } from '#cluster/store/result-rows.js';
+import { REATTEMPT_MS } from '#cluster/store/tables/reports.js';
 import type { ServiceContext } from '../../base/context.js';
 import { isSameNumber } from '../../base/model/directory-lookups.js';
+import { findSuperseded } from './model/call-outcomes.js';
 import { SEGMENT_STEPS, segmentsOfCall, type EndedCall, type QueueRules } from './model/call-segments.js';
 import { CHANNELS, flagOf, type Segment } from './model/segment.js';
 
@@ -19,12 +21,18 @@ const IS_REPORT_CHANNEL = `channel IN (${quoted(CHANNELS)})`;
 const STEPS = `SELECT kind, wall_ms, detail FROM call_steps
   WHERE call_id = calls.call_id AND kind IN (${quoted(SEGMENT_STEPS)})
   ORDER BY wall_ms, node, step_no`;
-const STEP =
-  "kind, wall_ms, detail ->> iif(kind = 'answered', '$.agent', '$.department'), detail ->> '$.trunk'";
+const STEP = `kind, wall_ms, detail ->> CASE kind WHEN 'answered' THEN '$.agent' WHEN 'ivrExit' THEN '$.result'
+  WHEN 'ended' THEN '$.dialledDepartment' ELSE '$.department' END, detail ->> '$.trunk'`;
+const INVITE_KEY =
+  "(SELECT detail ->> '$.inviteKey' FROM call_steps WHERE call_id = calls.call_id AND kind = 'opened')";
+/** A second CDR of the same call does not make it a repeat call. */
+const IS_OTHER_CALL = `NOT EXISTS (SELECT 1 FROM call_steps WHERE call_id = earlier.call_id
+  AND (kind = 'handedOver' OR (kind = 'opened' AND detail ->> '$.inviteKey' = ${INVITE_KEY})))`;
 /** A rule ID has no dot; the reason of a trigger that matched no rule has one. */
 const CALLS =
   `SELECT call_id AS callId, direction, department, agent, is_emergency AS isEmergency, mos, disposition,
-    opened_wall_ms AS openedWallMs, ended_wall_ms AS endedWallMs /* number */, end_reason AS endReason /* string */,
+    opened_wall_ms AS openedWallMs, answered_wall_ms AS answeredWallMs,
+    ended_wall_ms AS endedWallMs /* number */, end_reason AS endReason /* string */,
     (SELECT json_group_array(json_array(${STEP})) FROM (${STEPS})) AS steps /* string */,
     (SELECT json_group_array(json_array(agent, to_wall_ms - from_wall_ms)) FROM agent_states
       WHERE call_id = calls.call_id) AS wrapUps /* string */,
@@ -33,10 +41,35 @@ const CALLS =
     iif(party_hash IS NULL, NULL, ${PARTY}) AS party /* string | null */,
     (SELECT json_group_array(caller) FROM (SELECT caller FROM calls earlier WHERE party_hash = calls.party_hash
       AND direction = 'inbound' AND opened_wall_ms BETWEEN calls.opened_wall_ms - ${String(DAY_MS)}
-      AND calls.opened_wall_ms - 1 ORDER BY opened_wall_ms DESC LIMIT ${String(EARLIER_CALLS_MAX)})) AS earlierCallers /* string */
+      AND calls.opened_wall_ms - 1 AND ${IS_OTHER_CALL}
+      ORDER BY opened_wall_ms DESC LIMIT ${String(EARLIER_CALLS_MAX)})) AS earlierCallers /* string */
   FROM calls WHERE opened_wall_ms BETWEEN ?1 AND ?2 AND ended_wall_ms IS NOT NULL` as const;
 
 type CallRow = ResultRow<typeof CALLS>;
+
+const ATTEMPTS =
+  `SELECT call_id AS callId, opened_wall_ms AS wallMs, IFNULL(${INVITE_KEY}, call_id) AS inviteKey /* string */,
+    iif(answered_wall_ms IS NULL, iif(end_reason IN ('refused', 'transferred'), 1, 2), 3) AS progress /* number */
+  FROM calls WHERE opened_wall_ms BETWEEN ?1 AND ?2 AND direction = 'inbound'` as const;
+const REFUSALS = `SELECT call_id AS callId, wall_ms AS wallMs, invite_key AS inviteKey, 0 AS progress, trunk, department
+  FROM refused_calls WHERE wall_ms BETWEEN ?1 AND ?2`;
+
+function refusalOf({ callId, wallMs, trunk, department }: ResultRow<typeof REFUSALS>): Segment {
+  return {
+    wallMs,
+    contactId: callId,
+    kind: 'unqueued',
+    part: 0,
+    channel: 'voice',
+    department,
+    agent: '',
+    outcome: 'refused',
+    usedIvr: false,
+    trunk,
+    trunkFromWallMs: wallMs,
+    trunkMs: 0,
+  };
+}
 
 function isRepeat(
   { dataKey, directory }: SegmentSources,
@@ -111,10 +144,20 @@ export async function readSegments(
   [fromWallMs, toWallMs]: readonly [number, number],
   rules: QueueRules,
 ): Promise<readonly Segment[]> {
-  const read = <Sql extends string>(sql: Sql) =>
-    sources.store.within(TIMEOUT_MS).readOnce([sql, fromWallMs, toWallMs]);
+  const read = <Sql extends string>(sql: Sql, marginMs = 0) =>
+    sources.store.within(TIMEOUT_MS).readOnce([sql, fromWallMs - marginMs, toWallMs + marginMs]);
+  const [attempts, refusals] = [await read(ATTEMPTS, REATTEMPT_MS), await read(REFUSALS, REATTEMPT_MS)];
+  const superseded = findSuperseded([...attempts, ...refusals]);
+  // An INVITE that is redelivered after a takeover keeps its call ID, so a refusal can have the ID of a CDR.
+  const recorded = new Set(attempts.map(({ callId }) => callId));
+  const calls = (await read(CALLS)).filter(({ callId }) => !superseded.has(callId));
+  const refused = refusals.filter(
+    ({ callId, wallMs }) =>
+      wallMs >= fromWallMs && wallMs <= toWallMs && !superseded.has(callId) && !recorded.has(callId),
+  );
   return [
-    ...(await read(CALLS)).flatMap((row) => segmentsOfCall(callOf(sources, row), rules)),
+    ...calls.flatMap((row) => segmentsOfCall(callOf(sources, row), rules)),
+    ...refused.map(refusalOf),
     ...(await read(CONVERSATIONS)).map((row) => conversationOf(row, rules)),
     ...(await read(RATINGS)),
     ...(await read(TICKETS)).map(ticketOf),

@@ -37,7 +37,10 @@ const OF_PERIOD =
   `FROM report_segments WHERE wall_ms BETWEEN ?1 AND ?1 + ${String(SPAN_MS)} AND period_wall_ms = ?1` as const;
 /** The other segments keep their keys and are replaced, so they outlive a conversation that has been deleted. Those of an archived call stay too. */
 const DELETE_CALLS = `DELETE ${OF_PERIOD} AND channel = 'voice' AND kind NOT IN ('rating', 'ticket')
-  AND EXISTS (SELECT 1 FROM calls WHERE call_id = contact_id)`;
+  AND (EXISTS (SELECT 1 FROM calls WHERE call_id = contact_id)
+    OR EXISTS (SELECT 1 FROM refused_calls WHERE refused_calls.wall_ms = report_segments.wall_ms AND call_id = contact_id))`;
+const WITHOUT_OUTCOMES =
+  'SELECT day FROM report_days WHERE day >= ? AND rows_without_outcomes > 0 ORDER BY day DESC LIMIT 1';
 const MARK_DONE = 'UPDATE report_periods SET rolled_up = ? WHERE start_wall_ms = ?';
 const LAST_STORED =
   `SELECT MAX(MAX(wall_ms, COALESCE(trunk_from_wall_ms + trunk_ms, 0))) AS last ${OF_PERIOD}` as const;
@@ -86,7 +89,7 @@ export class RollUp {
   async step(): Promise<boolean> {
     const pending = await this.#store.readOnce([PENDING]);
     const isBehind = pending.length > 0 && (await this.#rollUp(pending));
-    return isBehind || (await this.#followZone());
+    return isBehind || (await this.#followZone()) || this.#addOutcomes();
   }
 
   async #rollUp(pending: readonly PendingPeriod[]): Promise<boolean> {
@@ -136,6 +139,15 @@ export class RollUp {
       },
       RECALL_MS,
     );
+  }
+
+  /** Rebuilds a day that release 1.2 has rolled up. Older days stay as they are, because their segments may have expired. */
+  async #addOutcomes(): Promise<boolean> {
+    const { clock, timeZone } = this.#context;
+    const oldest = addDays(dayOf(clock.wallMs(), timeZone), 2 - WORKING_DAYS);
+    const [row] = await this.#store.readOnce([WITHOUT_OUTCOMES, oldest]);
+    if (row !== undefined) await this.#store.writeOnce(planDay(String(row.day), timeZone));
+    return row !== undefined;
   }
 
   /** Rebuilds the days that were rolled up in another time zone, and the neighbours into which their contacts may have moved. */

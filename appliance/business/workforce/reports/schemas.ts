@@ -58,6 +58,14 @@ const distribution = (description: string) =>
 export const ReportView = Type.Object({
   filter: Filter,
   totals: FiguresView,
+  previous: Type.Object(
+    { first: Type.String(), last: Type.String(), totals: FiguresView },
+    { description: 'As many days, directly before the period.' },
+  ),
+  targets: Type.Object(
+    { serviceLevel: Type.Number(), emergencyInTime: Type.Number() },
+    { description: 'In percent. The targets of several departments are weighted by their offered contacts.' },
+  ),
   trend: breakdown('One row for each day, or for each hour of a single day.'),
   departments: breakdown('The ID is empty for contacts without a department.'),
   agents: breakdown('By agent ID.'),
@@ -72,6 +80,7 @@ export const ReportView = Type.Object({
     Type.Object({
       id: Type.String(),
       calls: Type.Integer(),
+      incoming: Type.Integer({ description: 'The incoming calls among them.' }),
       busyMs: Type.Number(),
       peak: Type.Integer({ description: 'Most simultaneous calls.' }),
       channels: nullable(Type.Integer()),
@@ -105,6 +114,7 @@ export const ContactView = Type.Object({
   isResponseInTime: nullable(Type.Boolean()),
   isResolutionInTime: nullable(Type.Boolean()),
   isDemo: Type.Boolean(),
+  canOpen: Type.Boolean({ description: 'False for a call without a CDR that the account may see.' }),
 });
 export type Contact = Frozen<Static<typeof ContactView>>;
 

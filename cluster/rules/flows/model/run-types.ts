@@ -41,6 +41,8 @@ export interface SpokenReply {
   readonly speech: readonly SpeechSegment[];
   /** The speech says what became of a write, so the caller cannot interrupt it. */
   readonly hasOutcome: boolean;
+  /** The caller's request has been answered or carried out. */
+  readonly isServed?: true;
   readonly choices: readonly { readonly id: string; readonly label: readonly SpeechSegment[] }[];
   /** `confirm` is a question whose speech reads back the values of a write. */
   readonly next:

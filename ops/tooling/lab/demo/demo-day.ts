@@ -153,7 +153,14 @@ export class DemoDay {
     const base = { wallMs, channel, department, agent: '' };
     const hour = this.#hourOf(wallMs);
     if (usedIvr && this.#happens(0.42))
-      return [{ ...base, kind: 'unqueued', department: '', outcome: 'selfService' }];
+      return [
+        {
+          ...base,
+          kind: 'unqueued',
+          department: 'reception',
+          outcome: wallMs % 5 === 0 ? 'leftIvr' : 'selfServed',
+        },
+      ];
     if (department === 'complaints' && (hour < 8 || hour > 16 || weekdayOf(this.#day) > 4))
       return [{ ...base, kind: 'unqueued', outcome: 'closed' }];
     const to =

@@ -502,7 +502,7 @@ spec('an emergency that is rejected', (it) => {
       const a = new FakeCallNode('a', clock);
       await rejectInEngine(a, clock, ordinary, emergency);
       assert.equal(followUp(a), { listed: 1, callbacks: [[PATIENT, true]] });
-      assert.equal(a.steps, ['rejected ended refused 420']);
+      assert.equal(a.steps, ['rejected ended refused 420 emergency']);
     }
   });
 

@@ -2,7 +2,7 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
-  'metric.offered': { en: 'Offered', zh: '呼入量' },
+  'metric.offered': { en: 'Offered', zh: '排队量' },
   'metric.answered': { en: 'Answered', zh: '接听量' },
   'metric.abandoned': { en: 'Abandoned', zh: '放弃量' },
   'metric.other': { en: 'Other', zh: '其他' },
@@ -22,11 +22,11 @@ export const messages = {
   },
   'metricHelp.serviceLevel': {
     en: 'Calls answered within the target time ÷ (offered − short abandons). In a total, each call is measured against the target time of its department.',
-    zh: '目标时间内的接听量 ÷（呼入量 − 短时放弃量）。合计时，每通来电按所属科室的目标时间计算。',
+    zh: '目标时间内的接听量 ÷（排队量 − 短时放弃量）。合计时，每通来电按所属科室的目标时间计算。',
   },
   'metricHelp.abandonment': {
     en: 'Abandoned ÷ (offered − short abandons).',
-    zh: '放弃量 ÷（呼入量 − 短时放弃量）。',
+    zh: '放弃量 ÷（排队量 − 短时放弃量）。',
   },
   'metricHelp.asa': {
     en: 'Average speed of answer: the mean wait of the answered calls.',

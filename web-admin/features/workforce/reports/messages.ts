@@ -57,14 +57,88 @@ export const messages = {
   'reports.responseLate': { en: 'Response overdue', zh: '响应超时' },
   'reports.resolutionLate': { en: 'Resolution overdue', zh: '解决超时' },
   'reports.trunk': { en: 'Trunk', zh: '中继' },
-  'reports.trunkCalls': { en: 'Calls', zh: '通话数' },
+  'reports.trunkCalls': { en: 'Calls in and out', zh: '呼入呼出合计' },
   'reports.trunkHours': { en: 'Channel hours', zh: '占用时长' },
   'reports.trunkPeak': { en: 'Peak calls', zh: '峰值并发' },
   'reports.trunkChannels': { en: 'Channels', zh: '通道数' },
   'reports.trunkUse': { en: 'Peak utilisation', zh: '峰值利用率' },
   'reportUnit.hours': { en: '{value} h', zh: '{value} 小时' },
 
-  'kpi.offered': { en: 'Offered', zh: '呼入量' },
+  'reports.outcomes': { en: 'What became of the calls', zh: '来电结果' },
+  'reports.outcomesHelp': {
+    en: 'Each incoming call has exactly one outcome. For the whole hospital, they add up to the trunks’ incoming calls.',
+    zh: '每通来电只有一个结果。全院各项之和等于各中继的来电量。',
+  },
+  'reports.ofTrunks': {
+    en: '{calls} of the {total} calls on the trunks',
+    zh: '中继来电共 {total} 通，此处统计 {calls} 通',
+  },
+  'reports.previous': { en: 'Previous period', zh: '上期' },
+  'reports.previousDays': { en: 'Previous period: {days}.', zh: '上期：{days}。' },
+  'reports.notOver': { en: 'Today is not over yet.', zh: '今天尚未结束。' },
+  'reports.target': { en: 'Target', zh: '目标' },
+  'reports.targetMet': { en: 'met', zh: '已达标' },
+  'reports.targetMissed': { en: 'missed', zh: '未达标' },
+  'reports.otherMetrics': { en: 'Other metrics', zh: '其他指标' },
+  'reports.withoutOutcomes': {
+    en: 'Incoming calls and their outcomes are missing for days that release 1.2 or older has totalled. The other figures are complete.',
+    zh: '由 1.2 及更早版本汇总的日期没有来电量和来电结果，其他指标完整。',
+  },
+
+  'incomingOutcome.callsAnswered': { en: 'Answered', zh: '人工接听' },
+  'incomingOutcome.callsSelfServed': { en: 'Served by the IVR', zh: 'IVR 自助完成' },
+  'incomingOutcome.callsCallback': { en: 'Callback or voicemail', zh: '回拨或留言' },
+  'incomingOutcome.callsLeftQueue': { en: 'Gave up waiting', zh: '等待中放弃' },
+  'incomingOutcome.callsLeftIvr': { en: 'Gave up in the IVR', zh: 'IVR 中放弃' },
+  'incomingOutcome.callsEndedInIvr': { en: 'Ended in the IVR', zh: '在 IVR 内结束' },
+  'incomingOutcome.callsAfterHours': { en: 'After hours', zh: '非工作时间' },
+  'incomingOutcome.callsUnanswered': { en: 'Not answered', zh: '无人接听' },
+  'incomingOutcome.callsRefused': { en: 'Rejected', zh: '系统拒接' },
+  'incomingOutcome.callsFailed': { en: 'Cut off by a fault', zh: '故障中断' },
+  'incomingOutcomeHelp.callsAnswered': {
+    en: 'A person answered, at either site. Transfers do not count again.',
+    zh: '任一站点有人接听。转接不重复计数。',
+  },
+  'incomingOutcomeHelp.callsSelfServed': {
+    en: 'The caller got an answer or made a change, or heard the whole announcement that they had chosen.',
+    zh: '来电人查到结果、办完业务，或听完了所选的播报。',
+  },
+  'incomingOutcomeHelp.callsCallback': {
+    en: 'The caller asked for a callback or left a message.',
+    zh: '来电人申请了回拨或留言。',
+  },
+  'incomingOutcomeHelp.callsLeftQueue': {
+    en: 'The caller hung up in a queue or while a phone rang, however soon.',
+    zh: '来电人在排队或振铃时挂机，含短时放弃。',
+  },
+  'incomingOutcomeHelp.callsLeftIvr': {
+    en: 'The call ended in the IVR before the caller had been served.',
+    zh: '来电人未获得服务，通话即在 IVR 内结束。',
+  },
+  'incomingOutcomeHelp.callsEndedInIvr': {
+    en: 'Release 1.2 and older did not record whether the IVR had served the caller.',
+    zh: '1.2 及更早版本未记录来电人是否在 IVR 中获得了服务。',
+  },
+  'incomingOutcomeHelp.callsAfterHours': {
+    en: 'The department was closed. The caller may have left a message.',
+    zh: '科室不在工作时间，含已留言的来电。',
+  },
+  'incomingOutcomeHelp.callsUnanswered': {
+    en: 'The maximum wait ran out, or the called phone was busy or not answered.',
+    zh: '排队超时，或被叫话机占线、无人接听。',
+  },
+  'incomingOutcomeHelp.callsRefused': {
+    en: 'The trunk was full, the nodes were overloaded, or the number was blocked or unknown.',
+    zh: '中继占满、节点过载、来电被拦截或被叫号码不存在。',
+  },
+  'incomingOutcomeHelp.callsFailed': {
+    en: 'A fault ended the call before it was answered.',
+    zh: '接听前因故障中断。',
+  },
+
+  'kpi.incoming': { en: 'Incoming calls', zh: '来电量' },
+  'kpi.servedRate': { en: 'Calls served', zh: '接通率' },
+  'kpi.offered': { en: 'Offered', zh: '排队量' },
   'kpi.answered': { en: 'Answered', zh: '接听量' },
   'kpi.abandoned': { en: 'Abandoned', zh: '放弃量' },
   'kpi.callbacks': { en: 'Callback requests', zh: '回拨请求' },
@@ -86,11 +160,19 @@ export const messages = {
   'kpi.mos': { en: 'Call quality (MOS)', zh: '通话质量（MOS）' },
   'kpi.poorQuality': { en: 'Poor-quality calls', zh: '音质不佳比例' },
 
+  'kpiHelp.incoming': {
+    en: 'Calls that arrived on a trunk, each counted once at its arrival. A call belongs to its first queue, or else to the department of the dialled number.',
+    zh: '从中继呼入的电话，按到达时间各计一次。归入首次排队的科室；未排队的归入被叫号码所属科室。',
+  },
+  'kpiHelp.servedRate': {
+    en: '(Answered + served by the IVR) ÷ incoming calls.',
+    zh: '（人工接听 + IVR 自助完成）÷ 来电量。',
+  },
   'kpiHelp.offered': {
     en: 'Contacts that entered a queue, counted at that time. A transfer to another queue counts again. An overflow counts for the department that was asked for.',
     zh: '进入队列的联络数，按进入队列的时间统计。转入另一队列时再计一次。溢出的联络仍计入原科室。',
   },
-  'kpiHelp.answered': { en: 'Offered contacts that an agent answered.', zh: '由坐席接听的呼入量。' },
+  'kpiHelp.answered': { en: 'Offered contacts that an agent answered.', zh: '由坐席接听的排队量。' },
   'kpiHelp.abandoned': {
     en: 'The patient left after waiting {seconds} s or longer. Leaving sooner is a short abandon, usually a wrong number.',
     zh: '等待 {seconds} 秒及以上后患者离开。更早离开的为短时放弃，多为误拨。',
@@ -100,12 +182,12 @@ export const messages = {
     zh: '排队时选择回拨或留言的来电数。',
   },
   'kpiHelp.serviceLevel': {
-    en: 'Answered within the department’s target time ÷ (offered − short abandons).',
-    zh: '科室目标时间内的接听量 ÷（呼入量 − 短时放弃量）。',
+    en: 'Answered within the department’s target time ÷ (offered − short abandons). Only contacts that reached a queue count.',
+    zh: '科室目标时间内的接听量 ÷（排队量 − 短时放弃量）。只统计进入队列的联络。',
   },
   'kpiHelp.abandonment': {
     en: 'Abandoned ÷ (offered − short abandons).',
-    zh: '放弃量 ÷（呼入量 − 短时放弃量）。',
+    zh: '放弃量 ÷（排队量 − 短时放弃量）。',
   },
   'kpiHelp.asa': {
     en: 'Average speed of answer: the mean wait of the answered contacts. It includes ringing, but not the IVR or the recording notice.',
@@ -136,8 +218,8 @@ export const messages = {
     zh: '患者接听的回拨次数 ÷ 回拨次数。',
   },
   'kpiHelp.selfService': {
-    en: 'Containment rate: calls that ended in the IVR ÷ calls that entered it. It includes callers who hung up there, and always covers the whole hospital.',
-    zh: '在 IVR 内结束的来电 ÷ 进入 IVR 的来电，含在 IVR 内中途挂机的来电。始终按全院统计。',
+    en: 'Calls that the IVR served ÷ calls that entered it. It always covers the whole hospital.',
+    zh: 'IVR 自助完成的来电 ÷ 进入 IVR 的来电。始终按全院统计。',
   },
   'kpiHelp.repeatRate': {
     en: 'Calls from a number that had called in the previous 24 hours ÷ incoming calls with a known number.',
@@ -166,7 +248,7 @@ export const messages = {
   },
 
   'reportChart.trend': { en: 'Trend', zh: '趋势' },
-  'reportChart.heatMap': { en: 'Offered by weekday and hour', zh: '各星期、各时段呼入量' },
+  'reportChart.heatMap': { en: 'Offered by weekday and hour', zh: '各星期、各时段排队量' },
   'reportChart.waits': { en: 'Waiting time', zh: '等待时长分布' },
   'reportChart.enquiries': { en: 'Enquiry types', zh: '咨询类型' },
   'reportChart.dispositions': { en: 'Disposition codes', zh: '小结' },
@@ -177,7 +259,7 @@ export const messages = {
   },
   'reportChartHelp.waits': {
     en: 'Offered contacts by their wait, answered or not. A class includes its upper limit.',
-    zh: '按等待时长统计的呼入量，不论是否接听。各区间含上限。',
+    zh: '按等待时长统计的排队量，不论是否接听。各区间含上限。',
   },
   'reportChartHelp.enquiries': {
     en: 'Incoming contacts by the first keyword rule that matched what the caller said or the agent typed. Chats and SMS are not classified.',
@@ -217,7 +299,7 @@ export const messages = {
   'reportChannel.sms': { en: 'SMS', zh: '短信' },
   'reportKind.queue': { en: 'Queued', zh: '排队' },
   'reportKind.direct': { en: 'Transfer to a seat', zh: '转给坐席' },
-  'reportKind.unqueued': { en: 'Not queued', zh: '未排队' },
+  'reportKind.unqueued': { en: 'Incoming call', zh: '来电' },
   'reportKind.callback': { en: 'Callback', zh: '回拨' },
   'reportKind.outbound': { en: 'Outgoing call', zh: '呼出' },
   'reportKind.rating': { en: 'Rating', zh: '评价' },
@@ -226,9 +308,6 @@ export const messages = {
   'reportOutcome.abandoned': { en: 'Abandoned', zh: '已放弃' },
   'reportOutcome.callback': { en: 'Callback or voicemail', zh: '回拨或留言' },
   'reportOutcome.unanswered': { en: 'Not answered', zh: '未接通' },
-  'reportOutcome.selfService': { en: 'Ended in the IVR', zh: '在 IVR 内结束' },
-  'reportOutcome.closed': { en: 'After hours', zh: '非工作时间' },
-  'reportOutcome.refused': { en: 'Rejected', zh: '已拒绝' },
 
   'reportMail.title': { en: 'Scheduled e-mail', zh: '定时邮件' },
   'reportMail.add': { en: 'Add a schedule', zh: '添加定时报表' },

@@ -4,8 +4,15 @@ import type { Report } from '#appliance/business/workforce/reports/schemas.js';
 import { utcDayOf } from '#cluster/base/calendar.js';
 import { createPdf } from '#cluster/pdf/create-pdf.js';
 import type { Cell, Sheet } from '#cluster/tabular/sheet.js';
-import { METRICS } from '#appliance/business/workforce/reports/model/metrics.js';
-import { breakdownSheet, DISTRIBUTIONS, metricsSheet, sharesOf, trunksSheet } from './model/sheets.js';
+import { HEADLINES, METRICS, OTHER_METRICS } from '#appliance/business/workforce/reports/model/metrics.js';
+import {
+  breakdownSheet,
+  DISTRIBUTIONS,
+  metricsSheet,
+  outcomesSheet,
+  sharesOf,
+  trunksSheet,
+} from './model/sheets.js';
 import { WEEKDAYS, wordsOf, type Vocabulary, type Words } from './model/words.js';
 
 /** In points, on A4. */
@@ -18,6 +25,7 @@ const [INK, GREY, RULE, TEAL, RED, AMBER] = [
   '#e5484d',
   '#b7791f',
 ];
+const METRIC_COLUMNS = [100, 54, 237, 54, 46];
 const CHART_HEIGHT = 110;
 const AXIS_WIDTH = 32;
 const AXIS_LABELS_MAX = 12;
@@ -47,8 +55,13 @@ class ReportPdf {
     this.#paragraph(words.title, { size: 18 });
     this.#paragraph(`${period} (${zone}) · ${words.selection(report.filter)}`, { size: 10, color: GREY });
     for (const notice of words.notices(report)) this.#paragraph(notice, { size: 10, color: AMBER });
-    this.#table(metricsSheet(report, words), [120, 62, 309]);
+    this.#table(metricsSheet(report, words, HEADLINES), METRIC_COLUMNS);
+    this.#table(outcomesSheet(report, words), METRIC_COLUMNS);
     this.#trend();
+    this.#table(
+      { ...metricsSheet(report, words, OTHER_METRICS), title: t('reports.otherMetrics') },
+      METRIC_COLUMNS,
+    );
     this.#heatMap();
     for (const distribution of DISTRIBUTIONS)
       this.#bars(t(`reportChart.${distribution}`), sharesOf(report, distribution, words));

@@ -1,4 +1,5 @@
 /** Derives the segments of an ended call from its CDR. Pure. */
+import { QUARTER_HOUR_MS } from '#cluster/base/calendar.js';
 import {
   VISIT_STEPS,
   visitsOf,
@@ -14,9 +15,14 @@ export const SEGMENT_STEPS = [
   'ivrStep',
   'ivrExit',
   'surveyStarted',
+  'handedOver',
+  'ended',
 ] as const;
 
-/** `subject` is the step's department or agent. `trunk` is set if the party of the step is external. */
+/**
+ * `subject` is the step's department or agent, the flow's result for `ivrExit`, and the dialled number's department for `ended`.
+ * `trunk` is set if the party of the step is external.
+ */
 type Step = readonly [
   kind: (typeof SEGMENT_STEPS)[number],
   wallMs: number,
@@ -31,6 +37,8 @@ export interface EndedCall {
   readonly agent: string | null;
   readonly isEmergency: boolean;
   readonly openedWallMs: number;
+  /** Known even if the `answered` step is still in the journal of a failed node. */
+  readonly answeredWallMs: number | null;
   readonly endedWallMs: number;
   readonly endReason: string;
   readonly mos: number | null;
@@ -49,6 +57,9 @@ export interface QueueRules {
 }
 
 type Draft = Omit<Segment, 'contactId' | 'part' | 'channel'>;
+
+const findStep = ({ steps }: EndedCall, wanted: Step[0]): Step | undefined =>
+  steps.find(([kind]) => kind === wanted);
 
 /** Measures the conversation that begins with an `answered` step. It ends with a transfer, a requeue, a survey or the call. */
 function conversationFrom(call: EndedCall, answer: Step): Pick<Segment, 'talkMs' | 'transferredTo'> {
@@ -117,17 +128,18 @@ function draftIncoming(call: EndedCall, rules: QueueRules): readonly Draft[] {
       ...(answer !== undefined && agentId !== null ? conversationFrom(call, answer) : {}),
     };
   });
+  // The wait of a call that another node has handed over is counted at that node.
+  const handedOverTo = findStep(call, 'handedOver') && (call.department ?? '');
   const direct = [...answers].flatMap((answer): Draft[] => {
     const [, wallMs, agent] = answer;
-    const department = visits.findLast(({ queuedWallMs }) => queuedWallMs <= wallMs)?.departmentId;
+    const department =
+      visits.findLast(({ queuedWallMs }) => queuedWallMs <= wallMs)?.departmentId ?? handedOverTo;
     if (agent === null || department === undefined) return [];
     return [
       { kind: 'direct', wallMs, department, agent, outcome: 'answered', ...conversationFrom(call, answer) },
     ];
   });
-  if (queued.length > 0 || call.direction !== 'inbound') return [...queued, ...direct];
-  const { openedWallMs: wallMs, department, endReason: outcome } = call;
-  return [{ kind: 'unqueued', wallMs, department: department ?? '', agent: '', outcome }];
+  return [...queued, ...direct];
 }
 
 /** Each external party that Wardline has dialled uses a trunk channel from its answer until the call ends. */
@@ -162,30 +174,51 @@ function draftOutgoing(call: EndedCall): readonly Draft[] {
   return [callback, ...drafts.slice(1)];
 }
 
-/** Returns the facts about a whole incoming call. */
-function describeIncoming(call: EndedCall): Partial<Segment> {
-  const trunk = call.steps.find(([kind]) => kind === 'opened')?.[3] ?? undefined;
-  const { openedWallMs, endedWallMs } = call;
-  return {
+/** Returns a value that `callOutcomeOf` classifies, or `transferred` if another CDR continues the call. */
+function decideOutcome(call: EndedCall): string {
+  const { answeredWallMs, endReason, steps } = call;
+  if (answeredWallMs !== null || findStep(call, 'answered') !== undefined) return 'answered';
+  const results = steps.flatMap(([kind, , result]) => (kind === 'ivrExit' ? (result ?? []) : []));
+  const isInIvr = endReason === 'selfService';
+  if (endReason === 'closed' || (isInIvr && results.includes('closed'))) return 'closed';
+  if (findStep(call, 'callbackRequested') ?? findStep(call, 'voicemailStarted')) return 'callback';
+  if (!isInIvr) return endReason;
+  if (results.includes('served')) return 'selfServed';
+  return results.length > 0 ? 'leftIvr' : endReason;
+}
+
+/** Makes the first segment of an incoming call stand for the whole call. Usually its first queue visit can. */
+function withWholeCall(call: EndedCall, drafts: readonly Draft[]): readonly Draft[] {
+  const { direction, openedWallMs, endedWallMs } = call;
+  if (direction !== 'inbound' || findStep(call, 'handedOver') !== undefined) return drafts;
+  const outcome = decideOutcome(call);
+  if (outcome === 'transferred') return [];
+  const whole = {
     enquiry: call.enquiry ?? '',
-    usedIvr: call.steps.some(([kind]) => kind === 'ivrStep' || kind === 'ivrExit'),
+    usedIvr: (findStep(call, 'ivrStep') ?? findStep(call, 'ivrExit')) !== undefined,
     isRepeat: call.isRepeat ?? undefined,
-    ...(trunk === undefined
-      ? {}
-      : { trunk, trunkFromWallMs: openedWallMs, trunkMs: Math.max(0, endedWallMs - openedWallMs) }),
+    trunk: findStep(call, 'opened')?.[3] ?? '',
+    trunkFromWallMs: openedWallMs,
+    trunkMs: Math.max(0, endedWallMs - openedWallMs),
   };
+  const [first, ...later] = drafts;
+  const periodAt = (wallMs: number): number => Math.floor(wallMs / QUARTER_HOUR_MS);
+  if (first?.outcome === outcome && periodAt(first.wallMs) === periodAt(openedWallMs))
+    return [{ ...first, ...whole }, ...later];
+  const department = first?.department ?? call.department ?? findStep(call, 'ended')?.[2] ?? '';
+  const agent = findStep(call, 'answered')?.[2] ?? '';
+  return [{ kind: 'unqueued', wallMs: openedWallMs, department, agent, outcome, ...whole }, ...drafts];
 }
 
 /** A call between two seats has no segments. */
 export function segmentsOfCall(call: EndedCall, rules: QueueRules): readonly Segment[] {
-  const drafts = [...draftIncoming(call, rules), ...draftOutgoing(call)];
+  const drafts = [...withWholeCall(call, draftIncoming(call, rules)), ...draftOutgoing(call)];
   const handled = drafts.filter(({ talkMs }) => talkMs !== undefined);
   return drafts.map((draft, part) => {
     const isAgentsLast = handled.findLast(({ agent }) => agent === draft.agent) === draft;
     const wrapUps = call.wrapUps.filter(([agent]) => agent === draft.agent);
     return {
       ...draft,
-      ...(part === 0 && call.direction === 'inbound' ? describeIncoming(call) : {}),
       contactId: call.callId,
       part,
       channel: 'voice',

@@ -7,6 +7,7 @@ import {
   DEFAULT_TARGETS,
   SHORT_ABANDON_SECONDS,
 } from '../../../telephony/queue-metrics/model/queue-metrics.js';
+import { STORED_OUTCOMES, type CallOutcome } from './call-outcomes.js';
 
 export const SATISFIED_SCORE_MIN = 4;
 /** The upper limits of the classes of the waiting-time distribution. One more class holds the longer waits. */
@@ -17,7 +18,22 @@ const ANSWERED = `${QUEUED} AND outcome = 'answered'`;
 const HUNG_UP = `${QUEUED} AND outcome = 'abandoned'`;
 const IS_SHORT = `wait_ms < ${String(SHORT_ABANDON_SECONDS * 1000)}`;
 
+/** Only the first segment of an incoming call has `used_ivr`. Release 1.2 also stored the second CDR of a call, as `transferred`. */
+const INCOMING = "used_ivr IS NOT NULL AND outcome <> 'transferred'";
+const listOf = (words: readonly string[]): string => `('${words.join("', '")}')`;
+const BY_OUTCOME = {
+  ...Object.fromEntries(
+    Object.entries(STORED_OUTCOMES).map(([name, stored]) => [
+      name,
+      `outcome IN ${listOf(stored)} AND ${INCOMING}`,
+    ]),
+  ),
+  callsFailed: `outcome NOT IN ${listOf(Object.values(STORED_OUTCOMES).flat())} AND ${INCOMING}`,
+} as Readonly<Record<CallOutcome, string>>;
+
 export const COUNTS = {
+  incoming: INCOMING,
+  ...BY_OUTCOME,
   offered: QUEUED,
   answered: ANSWERED,
   answeredInTime: `${ANSWERED} AND wait_ms <= target_ms`,
@@ -31,7 +47,7 @@ export const COUNTS = {
   identifiedCalls: 'is_repeat IS NOT NULL',
   repeatCalls: 'is_repeat = 1',
   ivrCalls: 'used_ivr = 1',
-  selfServed: "used_ivr = 1 AND outcome = 'selfService'",
+  selfServed: "used_ivr = 1 AND outcome IN ('selfServed', 'selfService')",
   callbacksDialled: "kind = 'callback'",
   callbacksReached: "kind = 'callback' AND outcome = 'answered'",
   ratings: 'score IS NOT NULL',
@@ -55,6 +71,8 @@ const AMOUNTS = {
   wrapUpMs: sumOf('wrap_up_ms'),
   ratingSum: sumOf('score'),
   mosHundredths: sumOf('CAST(round(mos * 100) AS INTEGER)'),
+  /** Above 0 only in a day that release 1.2 has rolled up. */
+  rowsWithoutOutcomes: '0',
 } as const;
 
 export type Count = keyof typeof COUNTS;

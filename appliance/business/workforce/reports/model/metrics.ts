@@ -25,6 +25,12 @@ const share = (part: Count, whole: Count, lists: Count): Definition => ({
 });
 
 const DEFINITIONS = {
+  incoming: count('incoming'),
+  servedRate: {
+    unit: 'percent',
+    of: (all) => divide(100 * (all.callsAnswered + all.callsSelfServed), all.incoming - all.callsEndedInIvr),
+    lists: 'incoming',
+  },
   offered: count('offered'),
   answered: count('answered'),
   abandoned: count('abandoned'),
@@ -60,6 +66,10 @@ export type Metric = keyof typeof DEFINITIONS;
 export const METRICS: Readonly<Record<Metric, Definition>> = DEFINITIONS;
 export const METRIC_NAMES = Object.keys(METRICS) as readonly Metric[];
 
+/** The figures with which a report begins. */
+export const HEADLINES: readonly Metric[] = ['incoming', 'servedRate', 'serviceLevel', 'emergencyInTime'];
+export const OTHER_METRICS = METRIC_NAMES.filter((name) => !HEADLINES.includes(name));
+
 const OF_QUEUES: readonly Metric[] = [
   'offered',
   'answered',
@@ -73,10 +83,10 @@ const OF_QUEUES: readonly Metric[] = [
 
 /** The columns of each breakdown. A caller who is never answered belongs to no agent. */
 export const BREAKDOWNS = {
-  departments: OF_QUEUES,
+  departments: ['incoming', ...OF_QUEUES],
   agents: ['answered', 'asa', 'handleTime', 'occupancy', 'transferRate', 'csat', 'mos'],
   channels: OF_QUEUES,
-  trend: OF_QUEUES,
+  trend: ['incoming', ...OF_QUEUES],
 } as const satisfies Record<string, readonly Metric[]>;
 
 export type Breakdown = keyof typeof BREAKDOWNS;

@@ -6,7 +6,7 @@ export type Channel = (typeof CHANNELS)[number];
 /**
  * - `queue`: one wait for an agent, and the conversation that followed it.
  * - `direct`: an agent received a department's call without a queue, usually by a transfer.
- * - `unqueued`: a call that reached no queue, such as one that ended in the IVR or after hours.
+ * - `unqueued`: an incoming call that reached no queue, or whose first visit differs from it in outcome or quarter hour.
  * - `callback`: one attempt to call a patient back.
  * - `outbound`: any other call to an external number.
  * - `rating`: a survey response, at the time when the survey was offered.
@@ -36,7 +36,7 @@ export interface Segment {
   readonly department: string;
   /** Empty if there is none. */
   readonly agent: string;
-  /** A queue visit's outcome, or the end reason of a call that reached no queue. */
+  /** A queue visit's outcome. The first segment of an incoming call has that of the whole call (call-outcomes.ts). */
   readonly outcome: string;
   readonly waitMs?: number | undefined;
   /** The department's service level target when the segment was derived. */
@@ -51,6 +51,7 @@ export interface Segment {
   /** The ID of the keyword rule that recognised the enquiry, or empty if none did. */
   readonly enquiry?: string | undefined;
   readonly disposition?: string | undefined;
+  /** Set in the first segment of an incoming call, and in no other. */
   readonly usedIvr?: boolean | undefined;
   /** Undefined if the caller's number is unknown. */
   readonly isRepeat?: boolean | undefined;

@@ -149,7 +149,7 @@ spec('the IVR', (it) => {
       steps('ivrStep'),
       path.map((step) => `test ${step}`),
     );
-    assert.equal([steps('ivrExit'), node.records.get('a1')], [['test bye hangUp'], 'selfService']);
+    assert.equal([steps('ivrExit'), node.records.get('a1')], [['test bye served hangUp'], 'selfService']);
     assert.equal([node.recorded, node.triggers], [['200 a1-0', 'end a1-0'], []]);
     assert.not.match(published.join(), BIRTH_DATE.slice(0, 4));
   });
@@ -171,16 +171,21 @@ spec('the IVR', (it) => {
       'enterCode a1:cancel:1:code:1',
       'cancelAppointment a1:cancel:1 r1',
     ]);
-    assert.equal(second.steps('ivrExit'), ['test bye hangUp']);
+    assert.equal(second.steps('ivrExit'), ['test bye served hangUp']);
   });
 
   for (const [title, outcome, keys, exit] of [
-    ['continues after the code of a caller at another phone', 'needsCode', '1097353', 'bye hangUp'],
-    ['takes * as the emergency key while it asks for the code', 'needsCode', '10*', 'identity emergency'],
-    ['connects an agent on 0#', 'needsCode', '0#', 'identity agent'],
-    ['connects an agent if no code is entered', 'needsCode', '', 'identity agent'],
-    ['connects an agent if no code can be sent', 'notVerified', '', 'identity agent'],
-    ['takes 1 as the emergency key while it says so', 'notVerified', '1', 'identity emergency'],
+    ['continues after the code of a caller at another phone', 'needsCode', '1097353', 'bye served hangUp'],
+    [
+      'takes * as the emergency key while it asks for the code',
+      'needsCode',
+      '10*',
+      'identity none emergency',
+    ],
+    ['connects an agent on 0#', 'needsCode', '0#', 'identity none agent'],
+    ['connects an agent if no code is entered', 'needsCode', '', 'identity none agent'],
+    ['connects an agent if no code can be sent', 'notVerified', '', 'identity none agent'],
+    ['takes 1 as the emergency key while it says so', 'notVerified', '1', 'identity none emergency'],
   ] as const)
     it(title, async () => {
       const { dial, press, wait, answers, steps } = openNode();
@@ -211,7 +216,7 @@ spec('the IVR', (it) => {
     finish();
     await second.wait(2 * PROMPT_MS);
     assert.equal(second.requests, [first.requests.at(-1)]);
-    assert.equal([first.steps('ivrExit'), second.steps('ivrExit')], [[], ['test bye hangUp']]);
+    assert.equal([first.steps('ivrExit'), second.steps('ivrExit')], [[], ['test bye served hangUp']]);
     assert.not(first.node.played.includes('closed'));
   });
 
@@ -246,7 +251,7 @@ spec('the IVR', (it) => {
         [queued(), node.triggers.length, node.played.at(-1)],
         [[`emergency ${trigger}`], 1, 'hold'],
       );
-      assert.match(steps('ivrExit').join(), /^test \w+ emergency$/);
+      assert.match(steps('ivrExit').join(), /^test \w+ \w+ emergency$/);
     }
   });
 
@@ -330,8 +335,8 @@ spec('the IVR', (it) => {
   it('queues the caller if the flow, a prompt, a department or a transfer target is missing', async () => {
     const flows = {
       '': { ...CANCELLATION_FLOW, id: 'other' },
-      'test a fault': flowOf(play('a', 'agent', prompt('gone')), AGENT),
-      'test q fault': flowOf({
+      'test a none fault': flowOf(play('a', 'agent', prompt('gone')), AGENT),
+      'test q none fault': flowOf({
         id: 'q',
         kind: 'queue',
         departmentId: 'gone',
@@ -339,8 +344,8 @@ spec('the IVR', (it) => {
         skills: [],
         exits: {},
       }),
-      'test t fault': flowOf({ id: 't', kind: 'transfer', number: '+4930123456', exits: {} }),
-      'test t transfer': flowOf({ id: 't', kind: 'transfer', number: '8007', exits: {} }),
+      'test t none fault': flowOf({ id: 't', kind: 'transfer', number: '+4930123456', exits: {} }),
+      'test t none transfer': flowOf({ id: 't', kind: 'transfer', number: '8007', exits: {} }),
     };
     for (const [exit, flow] of Object.entries(flows)) {
       const { node, dial, wait, steps, queued } = openNode(flow);
@@ -381,7 +386,10 @@ spec('the IVR', (it) => {
     await press('2');
     node.control.sip.onLeg({ kind: 'ended', legId: 'a1-0', cause: 'hung up' });
     await wait(30 * PROMPT_MS);
-    assert.equal([steps('ivrExit'), node.records.get('a1')], [['test identity callerHungUp'], 'selfService']);
+    assert.equal(
+      [steps('ivrExit'), node.records.get('a1')],
+      [['test identity chosen callerHungUp'], 'selfService'],
+    );
     assert.is(node.played.at(-1), 'ivrEnterPhone');
   });
 
@@ -419,7 +427,7 @@ spec('voicemail', (it) => {
       await site.wait(2 * PROMPT_MS);
       assert.equal(
         [site.steps('recordingStopped'), site.steps('ivrExit')],
-        [['voicemailEnded'], ['test bye hangUp']],
+        [['voicemailEnded'], ['test bye served hangUp']],
       );
     }
   });

@@ -7,6 +7,7 @@ export const outcomes: UiFeature = {
     {
       route: 'outcomes',
       entry: 'reports',
+      partOf: 'reports',
       position: 15,
       title: 'nav.outcomes',
       component: lazyPage(() => import('./outcomes-page.tsx')),

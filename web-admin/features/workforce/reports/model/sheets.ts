@@ -3,6 +3,7 @@ import type { Contact, Report } from '#appliance/business/workforce/reports/sche
 import { HOUR_MS } from '#cluster/base/durations.js';
 import type { Cell, Column, Rows, Sheet } from '#cluster/tabular/sheet.js';
 import { localMsOf } from '#cluster/base/calendar.js';
+import { INCOMING_OUTCOMES } from '#appliance/business/workforce/reports/model/call-outcomes.js';
 import {
   BREAKDOWNS,
   hourText,
@@ -40,15 +41,62 @@ export function breakdownSheet(
   };
 }
 
-export function metricsSheet({ totals }: Report, words: Words): Sheet {
+/** Returns a metric with what it is compared to. Each is undefined if there is nothing to show. */
+export function comparisonOf({ totals, previous, targets }: Report, metric: Metric) {
+  const { of } = METRICS[metric];
+  const isIncomplete = previous.totals.rowsWithoutOutcomes > 0 && METRICS[metric].lists === 'incoming';
+  return {
+    value: of(totals),
+    previous: isIncomplete ? undefined : of(previous.totals),
+    target: metric === 'serviceLevel' || metric === 'emergencyInTime' ? targets[metric] : undefined,
+  };
+}
+
+export function metricsSheet(report: Report, words: Words, metrics = METRIC_NAMES): Sheet {
   const { t } = words;
   return {
     title: t('reports.summary'),
-    header: [t('reports.metric'), t('reports.value'), t('reports.definition')],
-    rows: METRIC_NAMES.map((metric) => [
-      t(`kpi.${metric}`),
-      cellOf(metric, totals),
-      words.definition(metric),
+    header: (['metric', 'value', 'definition', 'previous', 'target'] as const).map((name) =>
+      t(`reports.${name}`),
+    ),
+    rows: metrics.map((metric) => {
+      const { value, previous, target } = comparisonOf(report, metric);
+      const { unit } = METRICS[metric];
+      return [t(`kpi.${metric}`), [value, unit], words.definition(metric), [previous, unit], [target, unit]];
+    }),
+  };
+}
+
+export function outcomesOf({ totals, previous }: Report, { t }: Words) {
+  return INCOMING_OUTCOMES.filter(
+    (id) => id !== 'callsEndedInIvr' || totals[id] + previous.totals[id] > 0,
+  ).map((id) => ({
+    id,
+    name: t(`incomingOutcome.${id}`),
+    definition: t(`incomingOutcomeHelp.${id}`),
+    calls: totals[id],
+    percent: totals.incoming === 0 ? undefined : (100 * totals[id]) / totals.incoming,
+    previous: previous.totals.rowsWithoutOutcomes > 0 ? undefined : previous.totals[id],
+  }));
+}
+
+export function outcomesSheet(report: Report, words: Words): Sheet {
+  const { t } = words;
+  return {
+    title: t('reports.outcomes'),
+    header: [
+      t('reportColumn.outcome'),
+      t('kpi.incoming'),
+      t('reports.definition'),
+      t('reports.previous'),
+      t('reports.share'),
+    ],
+    rows: outcomesOf(report, words).map(({ name, calls, definition, previous, percent }) => [
+      name,
+      [calls, 'count'],
+      definition,
+      [previous, 'count'],
+      [percent, 'percent'],
     ]),
   };
 }
@@ -74,11 +122,16 @@ export function sharesOf(report: Report, distribution: Distribution, words: Word
 export function trunksSheet({ trunks }: Report, { t }: Words): Sheet {
   return {
     title: t('reportChart.trunks'),
-    header: (['trunk', 'trunkCalls', 'trunkHours', 'trunkPeak', 'trunkChannels', 'trunkUse'] as const).map(
-      (name) => t(`reports.${name}`),
-    ),
-    rows: trunks.map(({ id, calls, busyMs, peak, channels }) => [
+    header: [
+      t('reports.trunk'),
+      t('kpi.incoming'),
+      ...(['trunkCalls', 'trunkHours', 'trunkPeak', 'trunkChannels', 'trunkUse'] as const).map((name) =>
+        t(`reports.${name}`),
+      ),
+    ],
+    rows: trunks.map(({ id, incoming, calls, busyMs, peak, channels }) => [
       id,
+      [incoming, 'count'],
       [calls, 'count'],
       [busyMs / HOUR_MS, 'hours'],
       [peak, 'count'],
@@ -102,6 +155,7 @@ export function reportSheets(report: Report, words: Words, zone: string): readon
   const additive = METRIC_NAMES.filter((metric) => metric !== 'selfService');
   return [
     { ...summary, rows: [...about, ...summary.rows] },
+    outcomesSheet(report, words),
     breakdownSheet(report, 'trend', words, METRIC_NAMES),
     breakdownSheet(report, 'departments', words, additive),
     breakdownSheet(report, 'agents', words),

@@ -5,6 +5,7 @@ import type { Contact, Filter, Report } from '#appliance/business/workforce/repo
 import { TOPICS } from '#cluster/rules/assistant/model/topics.js';
 import type { TextKey } from '#web-admin/ui/messages.js';
 import { SHORT_ABANDON_SECONDS } from '#appliance/business/telephony/queue-metrics/model/queue-metrics.js';
+import { callOutcomeOf } from '#appliance/business/workforce/reports/model/call-outcomes.js';
 import {
   SATISFIED_SCORE_MIN,
   WAIT_LIMITS_SECONDS,
@@ -22,15 +23,7 @@ import { durationText, numberText, percentText } from '#cluster/base/formats.js'
 type Translate = (key: TextKey, params?: Readonly<Record<string, string | number>>) => string;
 
 export const WEEKDAYS = ['day.1', 'day.2', 'day.3', 'day.4', 'day.5', 'day.6', 'day.7'] as const;
-const OUTCOMES = [
-  'answered',
-  'abandoned',
-  'callback',
-  'unanswered',
-  'selfService',
-  'closed',
-  'refused',
-] as const;
+const OUTCOMES = ['answered', 'abandoned', 'callback', 'unanswered'] as const;
 
 export class Words {
   readonly t: Translate;
@@ -89,6 +82,7 @@ export class Words {
 
   outcome({ kind, outcome, transferredTo, isResponseInTime, isResolutionInTime }: Contact): string {
     if (kind === 'rating') return '';
+    if (kind === 'unqueued') return this.t(`incomingOutcome.${callOutcomeOf(outcome)}`);
     if (kind === 'ticket') {
       if (isResolutionInTime === false) return this.t('reports.resolutionLate');
       return this.t(isResponseInTime === false ? 'reports.responseLate' : 'reports.withinSla');
@@ -133,6 +127,7 @@ export class Words {
   notices({ totals, isCatchingUp }: Report): readonly string[] {
     return [
       ...(totals.demoRows > 0 ? [this.t('reports.demoNotice')] : []),
+      ...(totals.rowsWithoutOutcomes > 0 ? [this.t('reports.withoutOutcomes')] : []),
       ...(isCatchingUp ? [this.t('reports.catchingUp')] : []),
     ];
   }

@@ -75,6 +75,7 @@ export function Trunks({ report, drill }: SectionProps): ReactNode {
   const { t } = words;
   const columns: Column<Trunk>[] = [
     column(t('reports.trunk'), 'id'),
+    column(t('kpi.incoming'), ({ incoming }) => words.value(incoming, 'count')),
     column(t('reports.trunkCalls'), ({ id, calls }) => (
       <button
         type="button"

@@ -28,9 +28,9 @@ export interface SectionProps {
 
 function ContactTime({ contact }: { readonly contact: Contact }): ReactNode {
   const { account, settings } = useSite();
-  const { contactId, kind, channel, isDemo, wallMs } = contact;
+  const { contactId, kind, channel, isDemo, canOpen, wallMs } = contact;
   const time = timeText(wallMs, settings.zone, true);
-  if (isDemo) return time;
+  if (isDemo || !canOpen) return time;
   if (kind === 'ticket')
     return hasRole(account, ...TICKET_READERS) ? <a href={`#/tickets/${contactId}`}>{time}</a> : time;
   return (

@@ -1,10 +1,10 @@
 /** The totals of a report, each with its definition. */
 import { QuestionCircleOutlined } from '@ant-design/icons';
-import { Tooltip } from 'antd';
+import { Card, Tooltip } from 'antd';
 import type { ReactNode } from 'react';
 import {
-  METRIC_NAMES,
   METRICS,
+  OTHER_METRICS,
   type Figures,
   type Metric,
 } from '#appliance/business/workforce/reports/model/metrics.ts';
@@ -56,20 +56,22 @@ export function MetricValue({ metric, figures, row, drill }: ValueProps): ReactN
   );
 }
 
-export function MetricTiles({ report, drill }: SectionProps): ReactNode {
+export function OtherMetrics({ report, drill }: SectionProps): ReactNode {
   const words = useWords();
   return (
-    <dl className="report-tiles">
-      {METRIC_NAMES.map((metric) => (
-        <div key={metric} data-metric={metric}>
-          <dt>
-            <Explained name={words.t(`kpi.${metric}`)} definition={words.definition(metric)} />
-          </dt>
-          <dd>
-            <MetricValue metric={metric} figures={report.totals} drill={drill} />
-          </dd>
-        </div>
-      ))}
-    </dl>
+    <Card size="small" title={words.t('reports.otherMetrics')}>
+      <dl className="report-metrics">
+        {OTHER_METRICS.map((metric) => (
+          <div key={metric} data-metric={metric}>
+            <dt>
+              <Explained name={words.t(`kpi.${metric}`)} definition={words.definition(metric)} />
+            </dt>
+            <dd>
+              <MetricValue metric={metric} figures={report.totals} drill={drill} />
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </Card>
   );
 }

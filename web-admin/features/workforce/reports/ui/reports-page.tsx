@@ -17,7 +17,8 @@ import { DaysPicker } from '#web-admin/ui/days-picker.tsx';
 import { Breakdowns, Trunks } from './breakdowns.tsx';
 import { Distributions, HeatMap, Trend } from './charts.tsx';
 import { ContactList, type DrillDown } from './contact-list.tsx';
-import { MetricTiles } from './metric-tiles.tsx';
+import { CallOutcomes, Headlines } from './headlines.tsx';
+import { OtherMetrics } from './metric-tiles.tsx';
 import './reports.css';
 import { ScheduleList } from './schedule-list.tsx';
 import { SELECTIONS, SelectionInput, useWords, type Selection } from './selection.tsx';
@@ -44,8 +45,10 @@ function ReportBody({ report }: { readonly report: Report }): ReactNode {
         <Empty description={words.t('reports.empty')} />
       ) : (
         <>
-          <MetricTiles {...props} />
+          <Headlines {...props} />
+          {(report.filter.channel ?? 'voice') === 'voice' ? <CallOutcomes {...props} /> : null}
           <Trend {...props} />
+          <OtherMetrics {...props} />
           <HeatMap {...props} />
           <Distributions {...props} />
           <Breakdowns {...props} />

@@ -3,6 +3,7 @@ import { findEndedState } from '#appliance/call-control/agents/model/login.js';
 import { openSeat } from '#appliance/call-control/agents/model/agent-state.js';
 import { planCallStatements } from '#appliance/call-control/cdr/plan-call-statements.js';
 import { segmentsOfCall, type EndedCall } from '#appliance/business/workforce/reports/model/call-segments.js';
+import { callOutcomeOf } from '#appliance/business/workforce/reports/model/call-outcomes.js';
 import { slotsOf } from '#cluster/base/calendar.js';
 import { coveredDays, nextDueWallMs } from '#appliance/business/workforce/reports/model/schedule-times.js';
 import type { Segment } from '#appliance/business/workforce/reports/model/segment.js';
@@ -19,6 +20,7 @@ function derive(steps: string, fields: readonly (keyof Segment)[], more: Partial
     agent: null,
     isEmergency: false,
     openedWallMs: 0,
+    answeredWallMs: null,
     endedWallMs: 100,
     endReason: 'completed',
     mos: null,
@@ -75,6 +77,22 @@ spec('the segments of a call', (it) => {
       ['-', '3'],
     );
     assert.equal(waitsOf('queued 0 desk, answered 5 amy, emergencyRaised 50'), ['-']);
+  });
+
+  it('begin with the outcome of the whole call', () => {
+    for (const [steps, endReason, outcome] of [
+      ['queued 0 desk', 'maxWait', 'callsUnanswered'],
+      ['opened 0', 'busy', 'callsUnanswered'],
+      ['queued 0 desk, voicemailStarted 50', 'maxWait', 'callsCallback'],
+      ['queued 0 desk, voicemailStarted 50', 'closed', 'callsAfterHours'],
+      ['queued 0 desk, voicemailStarted 50, queued 60 er, answered 65 amy', 'completed', 'callsAnswered'],
+      ['ivrExit 9 served, queued 9 desk', 'abandoned', 'callsLeftQueue'],
+      ['ivrExit 9 closed', 'selfService', 'callsAfterHours'],
+      ['ivrExit 9', 'selfService', 'callsEndedInIvr'],
+      ['queued 0 desk', 'siteLost', 'callsFailed'],
+    ] as const)
+      assert.is(callOutcomeOf(derive(steps, ['outcome'], { endReason })[0]!), outcome, steps);
+    assert.equal(derive('queued 0 desk', ['outcome'], { endReason: 'transferred' }), []);
   });
 
   it('tell callbacks from other outgoing calls, and count every trunk channel', () => {
