@@ -6,6 +6,7 @@
  * Invariant: no call depends on the panel, and it can start, log users in and show this node without the store or any
  * other node.
  */
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { Archive, type ArchiveOptions } from '#cluster/archive/archive.js';
 import { FileWorker } from '#cluster/archive/file-worker.js';
@@ -436,6 +437,7 @@ async function panelOptions({ site, node, own }: Parts, tls: PanelOptions['tls']
   for (const { id, serviceAddress } of site.nodes)
     if (serviceAddress !== undefined) homeNodeIds.set(serviceAddress, id);
   const { wardline } = node.paths;
+  const manualFolder = `${wardline}/artefacts/manual`;
   const about = JSON.parse(await readFile(`${wardline}/package.json`, 'utf8')) as { version: string };
   return {
     node: own,
@@ -452,6 +454,7 @@ async function panelOptions({ site, node, own }: Parts, tls: PanelOptions['tls']
       zone: site.timeZone,
     },
     ...(await findPages(`${wardline}/artefacts/panel`)),
+    manualFolder: existsSync(manualFolder) ? manualFolder : undefined,
   };
 }
 

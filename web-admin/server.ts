@@ -48,6 +48,8 @@ export interface PanelOptions {
   readonly tls?: { readonly key: string; readonly cert: string };
   /** The build output of web-admin/ui. Without it, / serves only the node status page. */
   readonly pages?: { readonly folder: string; readonly template: string };
+  /** The generated manual. */
+  readonly manualFolder?: string | undefined;
 }
 
 /** Default body limit. Validation reports every invalid field, so a body with very many would tie up the panel. */
@@ -189,6 +191,19 @@ async function addPages(server: FastifyInstance, options: PanelOptions, show: Pa
   );
 }
 
+/** The manual needs no login: it says nothing about this site, and is needed most when logging in fails. */
+async function addManual(server: FastifyInstance, { manualFolder }: PanelOptions): Promise<void> {
+  if (manualFolder === undefined) return;
+  await server.register(staticFiles, {
+    root: manualFolder,
+    prefix: '/manual/',
+    preCompressed: true,
+    dotfiles: 'ignore',
+    decorateReply: false,
+  });
+  server.get('/manual', { schema: { hide: true } }, (_request, reply) => reply.redirect('/manual/'));
+}
+
 type PageMaker = (request: FastifyRequest, reply: FastifyReply) => Promise<string>;
 
 /** Adds a new nonce for a page's inline scripts and styles to the response's policy, and returns it. */
@@ -246,6 +261,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     guardRoutes(scope, { identity: deps.identity, tokens: deps.identity.options.tokens });
     await addDescription(scope, options);
     await addPages(scope, options, showStatus);
+    await addManual(scope, options);
     scope.addContentTypeParser('audio/wav', { parseAs: 'buffer' }, (_request, body, done) => {
       done(null, body);
     });

@@ -28,7 +28,7 @@ const COPY = `
 cd "$0"
 mkdir -p "$1/wardline/node_modules" "$1/bin" "$1/layers"
 git ls-files -z --cached --others --exclude-standard | xargs -0 cp -a --parents -t "$1/wardline"
-cp -a --parents dist artefacts/programs artefacts/lab artefacts/panel artefacts/demo-page artefacts/prompts "$1/wardline"
+cp -a --parents dist artefacts/programs artefacts/lab artefacts/panel artefacts/manual artefacts/demo-page artefacts/prompts "$1/wardline"
 cp "$2" "$1/bin/node"
 cp -a "$(dirname "$(realpath "$(command -v npm)")")/.." "$1/npm"
 ln -s ../npm/bin/npm-cli.js "$1/bin/npm"

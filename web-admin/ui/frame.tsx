@@ -11,6 +11,7 @@ import { useTexts } from './i18n.tsx';
 import { LanguageButton } from './language-button.tsx';
 import { LinkStrip } from './link-strip.tsx';
 import { useLive, useLivePart } from './live.ts';
+import { HelpButton } from './manual/help-link.tsx';
 import { PageGuard } from './page-guard.tsx';
 import { hasRole, useSite } from './site-context.ts';
 import { PageParts } from './page-parts.tsx';
@@ -120,6 +121,7 @@ function Header({ page, ...theme }: ThemeProps & { readonly page: Page }): React
       </MenuButton>
       <SiteLight />
       <SearchButton />
+      <HelpButton route={page.route} />
       <span className="head-rest">
         <span className="served">
           {node === undefined ? '' : t('head.servedBy', { node: node.toUpperCase() })}

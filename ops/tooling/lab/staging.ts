@@ -10,6 +10,8 @@ import { listModules } from '../package/modules.js';
 import { run } from './shell.js';
 
 const RELEASE = ['package.json', 'artefacts/programs', 'artefacts/panel', 'artefacts/prompts'];
+/** It is not built for tests that do not read it. */
+const MANUAL = 'artefacts/manual';
 const COPY = ['cp', '--recursive', '--dereference', '--reflink=auto'] as const;
 const COPY_DEADLINE_MS = 300_000;
 
@@ -55,6 +57,7 @@ export class Staging {
     for (const [copy, original] of this.#originals) await run([...COPY, original, copy], options);
     if (this.#project !== undefined) {
       const paths = [...RELEASE, ...(await listModules(this.#project))];
+      if (existsSync(join(this.#project, MANUAL))) paths.push(MANUAL);
       const outermost = paths.filter((path) => !paths.some((other) => path.startsWith(`${other}/`)));
       await run(['env', '--chdir', this.#project, ...COPY, '--parents', ...outermost, this.#folder], options);
     }

@@ -1,4 +1,4 @@
-/** Builds the Debian package from the programs, pages and prompts in `artefacts`. */
+/** Builds the Debian package from the programs, pages, manual and prompts in `artefacts`. */
 import { createPublicKey, type KeyObject } from 'node:crypto';
 import { chmod, cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -117,7 +117,7 @@ async function addRelease(folder: string, scratch: string, options: PackageOptio
     'artefacts/programs',
     'artefacts/panel',
     'artefacts/prompts',
-    'docs/administrator',
+    'artefacts/manual',
     'ops/monitoring',
   ])
     await cp(join(project, path), join(folder, path), { recursive: true });

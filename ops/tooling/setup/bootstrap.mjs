@@ -26,6 +26,7 @@ import {
   readHostFacts,
   readResources,
 } from './host.mjs';
+import { makeManual } from './manual.mjs';
 import { compileNpmPackages, findMissingNpmPackages, unpackNpmPackages } from './npm-packages.mjs';
 import { findNpmWatch } from './npm-parent.mjs';
 import { listNames, SetupProblem } from './problem.mjs';
@@ -161,6 +162,7 @@ async function prepareCheckout(run, command, host = Promise.resolve()) {
   await finishAll([
     isDue ? host.then(() => compileNpmPackages(installation)) : host,
     built.then(() => ensure('pages', 'pages of the panel', makePages)),
+    built.then(() => ensure('manual', 'manual', makeManual)),
     ready.then(() => ensure('programs', 'programs of the nodes', makePrograms)),
     ready.then(() => ensure('prompts', 'prompts', makePrompts)),
   ]);

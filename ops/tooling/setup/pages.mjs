@@ -15,6 +15,7 @@ const FOLDERS = [
   'web-admin/features',
   'web-admin/auth/model',
   'web-admin/http/model',
+  'web-admin/manual/model',
   'web-admin/site-state/model',
   'appliance/business',
   'firmware-config/schema',
@@ -53,6 +54,15 @@ export function pagesFingerprint(folder) {
     ...FOLDERS.flatMap((one) => filesBelow(join(folder, one))),
     ...[...FILES, ...listTextFiles(folder)].map((one) => join(folder, one)),
   ];
+  return hashFiles(folder, paths);
+}
+
+/**
+ * @param {string} folder root of the repository
+ * @param {string[]} paths absolute
+ * @returns {string} a hash of their names and contents, which is the same in a copy of the repository
+ */
+export function hashFiles(folder, paths) {
   const hash = createHash('sha256');
   for (const path of paths.sort()) {
     const content = fs.readFileSync(path);
@@ -64,10 +74,10 @@ export function pagesFingerprint(folder) {
 /**
  * Compresses the assets at build time, so that a node handling calls need not do it per request. Compression cuts the
  * transfer to a tenth, which matters on slow links.
- * @param {string} folder
+ * @param {readonly string[]} paths
  */
-function compressAll(folder) {
-  for (const path of filesBelow(folder)) {
+export function compress(paths) {
+  for (const path of paths) {
     const content = fs.readFileSync(path);
     fs.writeFileSync(`${path}.br`, brotliCompressSync(content, BROTLI));
     fs.writeFileSync(`${path}.gz`, gzipSync(content));
@@ -94,7 +104,7 @@ export async function makePages({ run, folder, logPath }) {
         `The panel pages could not be built: fix the error at the end of the log and start again (log: ${logPath}).`,
       );
   }
-  compressAll(join(folder, OUTPUT, 'assets'));
+  compress(filesBelow(join(folder, OUTPUT, 'assets')));
   fs.writeFileSync(stampPath, stamp);
   return true;
 }

@@ -9,7 +9,7 @@ import { listFiles } from './build.mjs';
 /** @typedef {(typeof ALL_NEEDS)[number]} Need */
 
 /** What a command may need besides the npm packages and the transpiled sources. */
-export const ALL_NEEDS = /** @type {const} */ (['root', 'programs', 'prompts', 'pages']);
+export const ALL_NEEDS = /** @type {const} */ (['root', 'programs', 'prompts', 'pages', 'manual']);
 
 /** test/support/run-options.ts describes them. */
 const OPTIONS = /** @type {const} */ ({
@@ -44,6 +44,7 @@ const SIGNS = {
   programs: /@needs .*programs|projectRoot\W+artefacts\/programs/,
   prompts: /@needs .*prompts|projectRoot\W+artefacts\/prompts/,
   pages: /@needs .*pages|projectRoot\W+artefacts\/(?:panel(?!-)|demo-page)/,
+  manual: /@needs .*manual|projectRoot\W+artefacts\/manual/,
 };
 
 /**
@@ -108,7 +109,8 @@ function importsOf(path, text) {
  */
 export function findNeeds(folder, tests) {
   const modules = new Set(tests.filter((test) => !WITHOUT_DAEMONS.test(test)));
-  if ([...modules].some((test) => !/^test\/(?:contract|browser)\//.test(test))) return ALL_NEEDS;
+  if ([...modules].some((test) => !/^test\/(?:contract|browser|stories)\//.test(test))) return ALL_NEEDS;
+  const startsLab = tests.some((test) => test.startsWith('test/stories/'));
   /** @type {string[]} */
   const texts = [];
   for (const path of modules) {
@@ -117,7 +119,9 @@ export function findNeeds(folder, tests) {
     texts.push(text);
     for (const imported of importsOf(path, text)) modules.add(imported);
   }
-  return ALL_NEEDS.filter((need) => texts.some((text) => SIGNS[need].test(text)));
+  return ALL_NEEDS.filter(
+    (need) => (startsLab && need !== 'manual') || texts.some((text) => SIGNS[need].test(text)),
+  );
 }
 
 /**

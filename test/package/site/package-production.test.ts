@@ -1,5 +1,5 @@
 /** A production build from the archives of a local server. Their programs only print a version, so the suite is a stub. */
-import { mkdir, readdir, readFile, symlink, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { RealClock } from '#cluster/base/clock.js';
 import { runCommand } from '#cluster/base/run-command.js';
@@ -8,6 +8,7 @@ import { findPassedQualification, QUALIFICATION_FILE } from '#ops/release/qualif
 import { buildPackage } from '#ops/tooling/package/build-package.js';
 import { downloadNode, downloadRqlite, NODE_VERSION } from '#ops/tooling/package/makers.js';
 import { SIGNING_KEY } from '#test/support/containers/package-cache.js';
+import { findBrokenLinks } from '#test/support/manual-links.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
@@ -33,7 +34,8 @@ async function build(t: TestContext, rqlited: string, problem: string | null) {
   const project = makeFolder(t);
   await writeStubSuite(project, problem);
   for (const name of ['panel', 'prompts']) await mkdir(`${project}/artefacts/${name}`);
-  for (const name of ['docs', 'node_modules', 'ops', 'package.json', 'package-lock.json'])
+  await cp(`${projectRoot}/artefacts/manual`, `${project}/artefacts/manual`, { recursive: true });
+  for (const name of ['node_modules', 'ops', 'package.json', 'package-lock.json'])
     await symlink(`${projectRoot}/${name}`, `${project}/${name}`);
   const { origin } = await startMakerServer(t, {
     node: await pack(t, { 'bin/node': scriptOf(NODE_VERSION), LICENSE: 'MIT' }),
@@ -54,7 +56,7 @@ async function build(t: TestContext, rqlited: string, problem: string | null) {
 spec('a production package', { deadlineMs: 280_000 }, (it) => {
   const OFFICIAL = 'rqlited v8.43.4 linux amd64 (commit 1a2b3c)';
 
-  it('contains the qualification of its rqlited and the release key, and is not lab-only', async (t) => {
+  it('contains the qualification of its rqlited, the release key and the manual, and is not lab-only', async (t) => {
     const { project, path, version, labOnlyReasons } = await build(t, OFFICIAL, null);
     assert.equal([labOnlyReasons, version.endsWith('.lab')], [[], false]);
     await run('dpkg-deb', '--extract', path, `${project}/root`);
@@ -62,6 +64,7 @@ spec('a production package', { deadlineMs: 280_000 }, (it) => {
     const qualification = await findPassedQualification(`${release}/${QUALIFICATION_FILE}`);
     assert.is(qualification?.sha256, sha256Of(scriptOf(OFFICIAL)));
     assert.ok((await readdir(release)).includes('release-keys.pem'));
+    assert.equal(findBrokenLinks(`${release}/artefacts/manual`, ['index.html', 'index.zh-CN.html']), []);
   });
 
   it('is refused for an rqlited that fails, is too old or too new, or is a third-party build', async (t) => {

@@ -79,6 +79,7 @@ export interface PagesOptions extends Pick<
   | 'speechPacks'
   | 'attachmentFolder'
   | 'dataFolder'
+  | 'manualFolder'
   | 'clock'
   | 'peer'
   | 'serve'
@@ -142,6 +143,10 @@ export class PagesBrowser {
     const pages = new PagesBrowser(browser, page, panel, cookie);
     await page.addInitScript(STREAM + BUSY_BUTTONS);
     await page.route(`${PANEL}/**`, (route) => pages.#answer(route));
+    // The manual opens in another tab. Ctrl-K asks for its index also in the tests for which it is not built.
+    if (setup.manualFolder === undefined)
+      await page.route(`${PANEL}/manual/search-*`, (route) => route.fulfill({ json: [] }));
+    else await page.context().route(`${PANEL}/manual/**`, (route) => pages.#answer(route));
     return pages;
   }
 

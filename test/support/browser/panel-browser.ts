@@ -20,7 +20,7 @@ export const PASSWORD = 'a password of the test';
 const SHOTS = join(projectRoot, 'artefacts/panel-shots');
 const STEP_MS = 30_000;
 const LAST_SCREEN_TIMEOUT_MS = 3000;
-const TABS_MAX = 40;
+const TABS_MAX = 50;
 
 /** Passkeys require a host name. This one is not in the lab site's DNS. */
 export const HOST_NAME = 'wardline.hospital.example';

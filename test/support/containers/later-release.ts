@@ -52,9 +52,9 @@ function planEdits({ ahead, brokenNode, hasSameSettings = false }: LaterRelease)
 /** Fills a new folder with what `buildPackage` reads from a project. */
 export async function writeLaterRelease(folder: string, release: LaterRelease): Promise<void> {
   await mkdir(`${folder}/artefacts/programs`, { recursive: true });
-  for (const name of ['docs', 'node_modules', 'ops', 'package-lock.json'])
+  for (const name of ['node_modules', 'ops', 'package-lock.json'])
     await symlink(`${projectRoot}/${name}`, `${folder}/${name}`);
-  const unchanged = ['panel', 'prompts'].map((name) => `${projectRoot}/artefacts/${name}`);
+  const unchanged = ['manual', 'panel', 'prompts'].map((name) => `${projectRoot}/artefacts/${name}`);
   await run(['cp', '-rL', ...unchanged, `${folder}/artefacts`], {
     clock: new RealClock(),
     deadlineMs: 60_000,

@@ -18,7 +18,7 @@ const INPUTS = [
   'artefacts/programs',
   'artefacts/panel',
   'artefacts/prompts',
-  'docs/administrator',
+  'artefacts/manual',
   'ops/monitoring',
   'ops/release',
   'ops/tooling/package',

@@ -181,6 +181,7 @@ export interface PanelSetup {
   readonly dataKey?: DataKeyPort;
   readonly tls?: NonNullable<PanelOptions['tls']>;
   readonly pages?: NonNullable<PanelOptions['pages']>;
+  readonly manualFolder?: string;
 }
 
 export const NO_PROMPTS: PromptsPort = {
@@ -513,6 +514,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     ...options,
     ...(setup.tls === undefined ? {} : { tls: setup.tls }),
     ...(setup.pages === undefined ? {} : { pages: setup.pages }),
+    manualFolder: setup.manualFolder,
   });
   return {
     server,

@@ -1,5 +1,5 @@
 /** Ctrl-K. It follows the ARIA combobox pattern: the focus stays in the field while the arrow keys choose a result. */
-import { SearchOutlined } from '@ant-design/icons';
+import { QuestionCircleOutlined, SearchOutlined } from '@ant-design/icons';
 import { Input } from 'antd';
 import { useId, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
@@ -20,7 +20,7 @@ function reveal(option: HTMLElement | null): void {
 
 function ResultText({ result }: { readonly result: Result }): ReactNode {
   const t = useTexts();
-  const Icon = ENTRIES.find(({ name }) => name === result.entry)?.icon ?? SearchOutlined;
+  const Icon = ENTRIES.find(({ name }) => name === result.entry)?.icon ?? QuestionCircleOutlined;
   return (
     <>
       <Icon aria-hidden />
@@ -43,9 +43,10 @@ function SearchDialog({ close }: { readonly close: () => void }): ReactNode {
   const shown = results.slice(0, SHOWN_MAX);
   const chosen = shown.find(({ key }) => key === chosenKey) ?? shown[0];
   const idOf = ({ key }: Result): string => id + encodeURIComponent(key);
-  const open = ({ path, action }: Result): void => {
+  const open = ({ path, action, entry }: Result): void => {
     close();
-    navigate(`/${path}`, { state: action ?? null });
+    if (entry === 'manual') window.open(path, '_blank', 'noopener');
+    else navigate(`/${path}`, { state: action ?? null });
   };
   const press = (event: KeyboardEvent): void => {
     // An input method uses the same keys to choose characters.

@@ -1,8 +1,9 @@
-/** Collects what Ctrl-K can find from the manifests of the user's pages. */
+/** Collects what Ctrl-K can find from the manifests of the user's pages, and from the manual. */
 import { useQueries, useQuery } from '@tanstack/react-query';
 import type { EntryName } from '../entries.ts';
 import type { FoundRecord, Page } from '../feature.ts';
-import { useTexts } from '../i18n.tsx';
+import { codeText, useI18n, useTexts } from '../i18n.tsx';
+import { MANUAL_ROOT, manualUrl } from '../manual/help-link.tsx';
 import type { TextKey } from '../messages.ts';
 import { LANGUAGES, listLoadedMessages, loadTexts } from '../page-texts.ts';
 import { hasRole, useSite } from '../site-context.ts';
@@ -10,9 +11,12 @@ import { useListedPages } from '../use-pages.ts';
 import { useTranslator } from '../use-translator.ts';
 import { normalise, rank, type Searchable } from './rank.ts';
 
+const SECTIONS_MAX = 8;
+
 export interface Result extends FoundRecord, Searchable {
   readonly key: string;
-  readonly entry: EntryName;
+  /** The `path` of a part of the manual is its whole URL. */
+  readonly entry: EntryName | 'manual';
   /** Says whether it is a page, an action or a record of some page. */
   readonly kind: TextKey;
   readonly action?: TextKey;
@@ -62,6 +66,51 @@ function usePagesAndActions(): readonly Result[] {
   ];
 }
 
+function manualResult(path: string, title: string, detail: string): Result {
+  return { key: path, path, title, detail, entry: 'manual', kind: 'manual.title', names: [], context: [] };
+}
+
+/** The manual's index, and the first-day page of each of the user's roles. */
+function useGuides(): readonly Result[] {
+  const { t, language } = useI18n();
+  const names = [...inAllLanguages('manual.help'), ...inAllLanguages('manual.title')];
+  return [
+    {
+      ...manualResult(manualUrl(language), t('manual.help'), t('manual.index')),
+      names,
+      context: inAllLanguages('manual.index'),
+    },
+    ...useSite().account.roles.map((role) => ({
+      ...manualResult(manualUrl(language, `role.${role}`), t('manual.firstDay'), codeText(t, 'role', role)),
+      names: inAllLanguages('manual.firstDay'),
+      context: names,
+    })),
+  ];
+}
+
+function useManualSections(text: string): Results {
+  const { language } = useI18n();
+  const enabled = text.length > 1;
+  const { data, isLoading, isError } = useQuery({
+    queryKey: ['manual', language],
+    queryFn: async () => {
+      const { loadManualSearch } = await import('../manual/load-search.ts');
+      return { search: await loadManualSearch(MANUAL_ROOT, language) };
+    },
+    enabled,
+    staleTime: Infinity,
+    gcTime: Infinity,
+  });
+  const sections = enabled && data !== undefined ? data.search(text, SECTIONS_MAX) : [];
+  return {
+    results: sections.map(({ path, heading, guide }) =>
+      manualResult(MANUAL_ROOT + path, heading, guide === heading ? '' : guide),
+    ),
+    isLoading,
+    failed: isError ? ['manual.title'] : [],
+  };
+}
+
 function toResults({ entry, title: kind }: Page, records: readonly FoundRecord[] = []): Result[] {
   return records.map((one) => ({
     ...one,
@@ -82,7 +131,8 @@ export function useResults(typed: string): Results {
     queryKey: ['finder', 'languages'],
     queryFn: () => Promise.all(LANGUAGES.map(loadTexts)),
   });
-  const own = usePagesAndActions();
+  const own = [...usePagesAndActions(), ...useGuides()];
+  const manual = useManualSections(text);
   const pages = useListedPages().filter(({ finder }) => finder !== undefined);
   const pinyin = useQuery({
     queryKey: ['finder', 'pinyin'],
@@ -104,10 +154,13 @@ export function useResults(typed: string): Results {
   const distinct = new Map([...own, ...records].map((one) => [one.key, one]));
   const failed = pages
     .filter((_, at) => [lists[at], lookUps[at]].some((query) => query?.isError === true))
-    .map(({ title }) => title);
+    .map(({ title }) => title)
+    .concat(manual.failed);
   return {
-    results: text === '' ? own : rank([...distinct.values()], text, pinyin.data?.match),
-    isLoading: [languages, pinyin, ...lists, ...lookUps].some(({ isPending }) => isPending),
+    results:
+      text === '' ? own : [...rank([...distinct.values()], text, pinyin.data?.match), ...manual.results],
+    isLoading:
+      manual.isLoading || [languages, pinyin, ...lists, ...lookUps].some(({ isPending }) => isPending),
     failed: pinyin.isError ? [...failed, 'finder.pinyin'] : failed,
   };
 }

@@ -65,8 +65,10 @@ spec('what the set-up provides', (it) => {
     assert.is(needsOf('test', 'browser/site/hardware'), 'pages');
   });
 
-  it('is everything for a lab site', () => {
-    for (const argv of [['start'], ['test'], ['test', 'call.story'], ['test:long', 'takeover']])
+  it('is everything for a lab site, except that the stories do not wait for the manual', () => {
+    for (const argv of [['start'], ['package'], ['test:features'], ['test:long', 'takeover']])
+      assert.is(needsOf(...argv), 'root,programs,prompts,pages,manual');
+    for (const argv of [['test'], ['test', 'call.story']])
       assert.is(needsOf(...argv), 'root,programs,prompts,pages');
   });
 

@@ -6,6 +6,7 @@ import { unansweredEmergenciesOf } from '#web-admin/site-state/model/unanswered-
 import type { Alarm, SiteSnapshot, SnapshotQueue } from '#web-admin/site-state/site-snapshot.ts';
 import { durationText, useNow } from '#web-admin/ui/clock.ts';
 import { useI18n, useTexts, codeText } from '#web-admin/ui/i18n.tsx';
+import { HelpLink } from '#web-admin/ui/manual/help-link.tsx';
 import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
 import { Acknowledgement, useOpenAlerts } from '../../../platform/alerts/ui/acknowledgement.tsx';
 import { useAlarmWords } from '../../../platform/alerts/ui/use-alarm-words.ts';
@@ -78,7 +79,10 @@ export function Alarms({ snapshot }: { readonly snapshot: SiteSnapshot }): React
             }
             description={
               <>
-                {next}
+                <span>{next}</span>{' '}
+                <HelpLink topic={`alarm.${alarm.code}`} className="alarm-help">
+                  {t('manual.read')}
+                </HelpLink>
                 {detail === undefined ? null : <div className="hint">{detail}</div>}
                 {alarm.code === 'audioBlocked' && <AdmitAudio />}
                 <Acknowledgement alert={alertOf(alarm)} />

@@ -15,6 +15,7 @@ import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { Alert } from '../schemas.ts';
 import { Acknowledgement } from './acknowledgement.tsx';
+import { HelpLink } from '#web-admin/ui/manual/help-link.tsx';
 import { useAlarmWords } from './use-alarm-words.ts';
 
 interface SearchValues {
@@ -50,7 +51,11 @@ function AlertTable({ alerts }: { readonly alerts: readonly Alert[] }): ReactNod
         column(t('alerts.severity'), ({ severity }) => (
           <b className={severity === 'critical' ? 'bad-text' : undefined}>{t(`alertEvent.${severity}`)}</b>
         )),
-        column(t('alerts.alarm'), (alert) => wordsOf(alert).title),
+        column(t('alerts.alarm'), (alert) => (
+          <HelpLink topic={`alarm.${alert.code}`} className="alarm-help" title={t('manual.read')}>
+            {wordsOf(alert).title}
+          </HelpLink>
+        )),
         column(t('alerts.raised'), ({ raisedWallMs }) => dateTime(raisedWallMs)),
         column(t('alerts.cleared'), ({ clearedWallMs }) =>
           clearedWallMs === null ? <b>{t('alerts.open')}</b> : dateTime(clearedWallMs),

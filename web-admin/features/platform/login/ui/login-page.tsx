@@ -8,6 +8,7 @@ import type { SessionView } from '#web-admin/auth/session-view.ts';
 import { callApi, toApiError, type ApiError } from '#web-admin/ui/api.ts';
 import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { LanguageButton } from '#web-admin/ui/language-button.tsx';
+import { HelpButton } from '#web-admin/ui/manual/help-link.tsx';
 import { ErrorNotice } from '#web-admin/ui/notice.tsx';
 import { authenticateWithPasskey } from '#web-admin/ui/passkeys.ts';
 import { useTitle } from '#web-admin/ui/use-title.ts';
@@ -362,7 +363,10 @@ function LoginFrame({ node, children }: { readonly node: string; readonly childr
           <h1>
             <span className="brand-mark" aria-hidden="true" /> Wardline
           </h1>
-          <LanguageButton />
+          <span className="user-controls">
+            <HelpButton route="login" />
+            <LanguageButton />
+          </span>
         </div>
         {children}
         <p className="login-foot">{node === '' ? '' : t('head.servedBy', { node: node.toUpperCase() })}</p>

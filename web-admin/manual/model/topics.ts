@@ -1,0 +1,230 @@
+/** Which part of the manual explains each page, alarm and role. Pure. */
+import type { Role } from '#cluster/schema/roles.js';
+
+/** A page's route, an alarm's code or a role. */
+export type Topic = `${'page' | 'alarm' | 'role'}.${string}`;
+
+/** A file below docs/ without its ending, and optionally the anchors of a section. */
+type Guide = readonly [file: string] | readonly [file: string, en: string, zh: string];
+
+const PAGES: Readonly<Record<string, Guide>> = {
+  'access-report': ['compliance/sharing', 'patient-access-report', '患者数据访问报告'],
+  accounts: ['administrator/two-people'],
+  addresses: ['administrator/addresses'],
+  agents: ['agent/supervisor'],
+  alerts: ['administrator/alerts'],
+  approvals: ['administrator/two-people'],
+  audit: ['administrator/audit'],
+  backups: ['administrator/backup'],
+  broadcasts: ['agent/campaigns', 'broadcasts', '区域通知'],
+  'call-lists': ['agent/campaigns', 'call-lists', '外呼任务'],
+  calls: ['agent/guide', 'for-supervisors', '主管功能'],
+  'clinic-cancellations': ['agent/clinic-cancellations'],
+  clinics: ['agent/clinics'],
+  calendar: ['administrator/calendar'],
+  compliance: ['compliance/checks'],
+  consents: ['compliance/consents'],
+  contacts: ['agent/contacts'],
+  conversations: ['agent/conversations'],
+  cryptography: ['compliance/cryptography'],
+  departments: ['administrator/departments'],
+  'dr-status': ['administrator/alerts', 'the-disaster-recovery-page', '灾备页'],
+  drills: ['administrator/drills'],
+  emergencies: ['agent/emergencies'],
+  flows: ['administrator/ivr-editor'],
+  'follow-up': ['agent/follow-up'],
+  'follow-up-calls': ['agent/follow-up'],
+  forecast: ['agent/staffing', 'forecast', '话务预测'],
+  'go-live': ['administrator/go-live'],
+  hardware: ['administrator/hardware'],
+  insights: ['administrator/insights'],
+  integrity: ['administrator/restore', 'store-integrity', '数据完整性'],
+  interfaces: ['administrator/his-interfaces'],
+  keys: ['compliance/approval-keys'],
+  knowledge: ['agent/knowledge-base'],
+  login: ['administrator/two-people'],
+  'missed-calls': ['agent/tickets', 'missed-calls', '未接来电'],
+  models: ['administrator/models'],
+  'my-shifts': ['agent/staffing', 'my-shifts', '我的班表'],
+  network: ['administrator/network'],
+  nodes: ['administrator/nodes'],
+  outcomes: ['agent/reports'],
+  overview: ['agent/navigation'],
+  people: ['administrator/people'],
+  'patient-reports': ['administrator/patient-reports'],
+  phones: ['administrator/phones'],
+  phrases: ['administrator/phrases'],
+  promotion: ['administrator/disaster-recovery'],
+  prompts: ['administrator/prompts'],
+  qualifications: ['agent/qualifications'],
+  quality: ['agent/quality'],
+  'recording-storage': ['administrator/storage', 'recordings', '录音'],
+  recordings: ['compliance/recordings'],
+  reminders: ['agent/campaigns', 'reminders', '就诊提醒'],
+  reports: ['agent/reports'],
+  retention: ['compliance/retention'],
+  risk: ['administrator/risk'],
+  roster: ['agent/staffing', 'roster', '排班'],
+  routing: ['administrator/call-handling'],
+  seat: ['agent/workspace'],
+  settings: ['administrator/panel'],
+  sharing: ['compliance/sharing'],
+  'site-keys': ['administrator/stolen-node', 'rotate-the-site-keys', '轮换站点密钥'],
+  sms: ['administrator/sms'],
+  specialties: ['administrator/specialties'],
+  speech: ['administrator/speech'],
+  storage: ['administrator/storage'],
+  suggestions: ['agent/staffing', 'routing-suggestions', '路由建议'],
+  supervisor: ['agent/supervisor'],
+  surge: ['administrator/surge'],
+  surveys: ['agent/surveys'],
+  tickets: ['agent/tickets'],
+  triage: ['administrator/triage'],
+  trunks: ['administrator/phones', 'add-a-trunk', '新增中继'],
+  upgrade: ['administrator/upgrade'],
+  voicemail: ['agent/tickets', 'voicemail', '语音留言'],
+  'web-chat': ['administrator/web-chat'],
+};
+
+/** A key lists prefixes of alarm codes. The longest one that matches decides. */
+const ALARMS: Readonly<Record<string, Guide>> = {
+  'accounts consoleOverride setUpUnfinished': ['administrator/two-people'],
+  'address heartbeatLost nodeOffline noRedundancy notHeld notReplicated takenOver': [
+    'administrator/failures',
+    'a-node-fails',
+    '节点故障',
+  ],
+  alert: ['administrator/alerts'],
+  'archive diskFull storageLow recorder.': ['administrator/storage', 'alarms', '告警'],
+  'attachmentsMissing tickets': ['agent/tickets'],
+  'audioBlocked mediaNetworks mediaSource phoneMediaBlocked trunkMediaBlocked': [
+    'administrator/phones',
+    'phones-that-cannot-be-heard',
+    '单通的话机',
+  ],
+  'audit vault.vaultAuditMismatch': ['administrator/audit', 'recovering', '故障恢复'],
+  backup: ['administrator/backup', 'alarms', '告警'],
+  recoveryKit: ['administrator/backup', 'the-recovery-kit', '恢复包'],
+  breakGlass: ['compliance/recordings', 'break-glass', '紧急调阅'],
+  'business.chatCode business.codeGuessing business.phoneCode': ['administrator/self-service-limits'],
+  'business.consents': ['compliance/consents'],
+  'business.hisBacklog business.hisDeadLetters': [
+    'administrator/his-interfaces',
+    'backlog-and-dead-letters',
+    '积压与死信',
+  ],
+  'business.hisMassChange': ['administrator/his-interfaces', 'mass-changes', '批量变动'],
+  'business.hisReview business.hisMessagesRefused': [
+    'administrator/his-interfaces',
+    'review-list',
+    '待核对消息',
+  ],
+  'business.hisUnindexed': [
+    'administrator/his-interfaces',
+    'messages-waiting-to-be-indexed',
+    '待写入索引的消息',
+  ],
+  'business.his': ['administrator/his-interfaces', 'health', '运行状态'],
+  'business.model': ['administrator/models'],
+  'business.publicListener': ['administrator/web-chat'],
+  'business.sms business.campaignSms': ['administrator/sms', 'when-something-fails', '故障时'],
+  'business.surge': ['administrator/surge'],
+  'business.survey': ['administrator/survey-service', 'operate', '运维'],
+  'calls.callbacks': ['administrator/call-handling', 'callbacks', '回拨'],
+  'calls.devices trunkChangeUndone': ['administrator/phones'],
+  'calls.ivr': ['administrator/ivr', 'failures', '故障'],
+  'calls.mixer': ['agent/conferences', 'if-something-fails', '发生故障时'],
+  'calls.notRecorded calls.notice calls.record': [
+    'administrator/call-handling',
+    'recording-and-consent',
+    '录音与同意',
+  ],
+  'callsDown daemonDown engineDown hostServiceDown mediaDown panelUnreachable serviceFrozen': [
+    'administrator/failures',
+    'a-service-fails',
+    '服务故障',
+  ],
+  certificate: ['administrator/panel', 'host-name-and-certificate', '主机名和证书'],
+  clock: ['administrator/failures', 'clocks-differ', '时钟不一致'],
+  'clusterCertificate calls.tieUnencrypted recorder.recordingCertificate': [
+    'administrator/manual-installation',
+    'issue-the-cluster-certificates',
+    '签发集群证书',
+  ],
+  dataKey: ['administrator/maintenance', 'site-data-key', '站点数据密钥'],
+  'disk raid': ['administrator/hardware', 'disks-and-raid', '磁盘和-raid'],
+  'draining rebootRequired': ['administrator/nodes', 'restart-and-reboot', '重启服务与重启主机'],
+  drill: ['administrator/drills', 'schedule-and-alarms', '演练计划与告警'],
+  drOffline: ['administrator/failures', 'the-dr-site', '灾备站点'],
+  drServing: ['administrator/disaster-recovery', 'fail-back', '回切'],
+  primarySiteDown: ['administrator/disaster-recovery', 'promote', '切换'],
+  workHeld: ['administrator/disaster-recovery', 'held-work', '暂缓发送'],
+  'emergency calls.emergency': ['agent/emergencies'],
+  emergencyUnstaffed: ['administrator/call-handling', 'emergency-calls', '急救来电'],
+  emergencyText: ['agent/conversations', 'emergencies', '急救'],
+  'fenced isolated': ['administrator/failures', 'isolated-and-fenced-nodes', '孤岛运行和已隔离的节点'],
+  'firewall network': ['administrator/network'],
+  keyPackets: ['compliance/approval-keys', 'the-keys-page', '密钥页'],
+  'licence noQualifiedAgent': ['agent/qualifications'],
+  line: ['administrator/dedicated-line', 'if-something-fails', '发生故障时'],
+  nodeStalling: ['administrator/failures', 'a-node-stalls', '节点停顿'],
+  'noQuorum storeUnavailable storeBehind witnessOffline business.businessNoStore': [
+    'administrator/failures',
+    'the-store-has-no-quorum',
+    '数据库失去多数派',
+  ],
+  'overloaded panelOverloaded': ['administrator/failures', 'a-node-is-overloaded', '节点过载'],
+  partnerApi: ['compliance/sharing', 'failures-and-limits', '故障与限制'],
+  phonesUnreachable: ['administrator/line-test', 'a-phone-that-does-not-register', '话机无法注册'],
+  'reencryption rotation': ['administrator/stolen-node', 'rotate-the-site-keys', '轮换站点密钥'],
+  'replica store': ['administrator/alerts', 'the-disaster-recovery-page', '灾备页'],
+  retention: ['compliance/retention'],
+  risk: ['administrator/risk'],
+  routing: ['administrator/call-handling', 'routing-rules', '路由规则'],
+  runningOut: ['administrator/nodes', 'forecast', '容量预测'],
+  seal: ['administrator/restore', 'store-integrity', '数据完整性'],
+  speech: ['administrator/speech'],
+  test: ['administrator/call-handling', 'test-calls', '拨测'],
+  'trunk allTrunksDown callersCannotGetThrough': ['administrator/line-test'],
+  trunkFull: ['administrator/sizing', 'agents-and-trunk-channels', '坐席和中继通道'],
+  ups: ['administrator/hardware', 'the-ups', 'ups'],
+  'vault. recorder.recordingKey recorder.recordingNoKey recorder.recordingSm2 recorder.recordingVault': [
+    'administrator/key-vault',
+  ],
+  voicemail: ['agent/tickets', 'voicemail', '语音留言'],
+};
+
+const ROLES: Readonly<Record<Role, Guide>> = {
+  agent: ['first-day/agent'],
+  auditAdministrator: ['first-day/auditor'],
+  auditor: ['first-day/auditor'],
+  clinician: ['first-day/clinician'],
+  complianceOfficer: ['first-day/compliance-officer'],
+  dutyManager: ['first-day/duty-manager'],
+  integration: ['first-day/integrator'],
+  operations: ['first-day/operations'],
+  pharmacist: ['first-day/pharmacist'],
+  securityAdministrator: ['first-day/security-administrator'],
+  supervisor: ['first-day/supervisor'],
+  systemAdministrator: ['first-day/operations'],
+  wallBoard: ['first-day/wallboard'],
+};
+
+function findGuide(topic: string): Guide | undefined {
+  const findIn = (kind: string, guides: Readonly<Record<string, Guide>>): Guide | undefined =>
+    Object.entries(guides).find(([name]) => topic === `${kind}.${name}`)?.[1];
+  const [alarm] = Object.entries(ALARMS)
+    .flatMap(([prefixes, guide]) => prefixes.split(' ').map((prefix) => ({ prefix, guide })))
+    .filter(({ prefix }) => topic.startsWith(`alarm.${prefix}`))
+    .sort((a, b) => b.prefix.length - a.prefix.length);
+  return alarm?.guide ?? findIn('page', PAGES) ?? findIn('role', ROLES);
+}
+
+/** Returns a path relative to the manual's root. The topic comes from a URL, so it may be any text. */
+export function findTopicPath(topic: string, language: 'en' | 'zh'): string | undefined {
+  const guide = findGuide(topic);
+  if (guide === undefined) return undefined;
+  const [file, en, zh] = guide;
+  const [page, anchor] = language === 'zh' ? [`${file}.zh-CN.html`, zh] : [`${file}.html`, en];
+  return anchor === undefined ? page : `${page}#${anchor}`;
+}
