@@ -80,10 +80,6 @@ export const requestHints = defineHints('request', {
   trunk: { en: 'Enter a trunk ID.', zh: '请填写中继编号。' },
   methodName: { en: 'Enter the method name.', zh: '请填写方法名。' },
   sha256: { en: 'Enter the SHA-256 hash in hexadecimal.', zh: '请填写十六进制的 SHA-256 哈希值。' },
-  csvShape: {
-    en: 'Save the file as CSV, with a header line and 1 to {max} further lines.',
-    zh: '请将文件保存为 CSV：首行为列名，其后 1 至 {max} 行，每行的列数不多于首行。',
-  },
   ownDepartment: { en: 'Choose one of your departments.', zh: '请选择您负责的科室。' },
   wholeUpTo100: { en: 'Enter a whole number from 1 to 100.', zh: '请填写 1 至 100 之间的整数。' },
   outboundAddress: {

@@ -121,6 +121,7 @@ const change = object({
     'changePhone',
     'resetPhone',
     'removePhone',
+    'removePhones',
     'addTrunks',
     'changeTrunk',
     'removeTrunk',

@@ -121,10 +121,13 @@ export const CAMPAIGNS_CONTRACT = {
    * Creates a draft. A broadcast is `preparing` until its recipients have been selected.
    * @param rows The lines of a list. `cells` is in the order of `LIST_COLUMNS`.
    * @param problems The lines that could not be read. They are reported together with those that are invalid.
+   * @param isDryRun Checks the settings and any rows, and creates nothing.
    * @throws CAMPAIGN_INVALID, CAMPAIGN_BAD_CSV, SMS_DISABLED, HIS_NO_INTERFACE
    */
   createCampaign: method({
     settings,
+    id: optional(id),
+    isDryRun: optional(boolean),
     rows: optional(array(object({ line: integer(1), cells: array(string) }))),
     problems: optional(array(object({ line: integer(0), column: string, problem: string, fix: string }))),
     by: text(200),

@@ -2,7 +2,7 @@
 
 /**
  * - `appointment`, `followUp`: continuously contacts the patients of the HIS's appointments, before or after them.
- * - `list`: contacts the rows of a CSV file.
+ * - `list`: contacts the rows of an imported sheet.
  * - `broadcast`: contacts the patients of administrative regions, after a second person's approval.
  * - `clinic`: tells the patients of a doctor's session that it is cancelled, on one channel after the other.
  */
@@ -89,7 +89,7 @@ export const RECIPIENT_RESULTS = [
 ] as const;
 export type RecipientResult = (typeof RECIPIENT_RESULTS)[number];
 
-/** The variables of a reminder's text, which are also columns of a CSV file. */
+/** The variables of a reminder's text, which are also columns of a list. */
 export const CAMPAIGN_VARIABLES = [
   'name',
   'date',

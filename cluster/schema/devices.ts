@@ -132,6 +132,7 @@ export type DeviceChange = { readonly seen?: string | undefined } & (
   /** Generates a password. If the device is revoked, it cannot fetch that password without a new approval. */
   | { readonly kind: 'resetPhone'; readonly id: string; readonly isDeviceRevoked: boolean }
   | { readonly kind: 'removePhone'; readonly id: string }
+  | { readonly kind: 'removePhones'; readonly ids: readonly string[] }
   | { readonly kind: 'addTrunks'; readonly trunks: readonly TrunkInput[] }
   /** The trunk keeps its password unless one is given or its user is removed. */
   | { readonly kind: 'changeTrunk'; readonly id: string; readonly trunk: Omit<TrunkInput, 'id'> }

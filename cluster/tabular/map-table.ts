@@ -70,8 +70,8 @@ function headingMatcher(fields: ReturnType<typeof listFields>) {
   return (headings: readonly string[]): string[] => {
     const found = headings.map((heading) => {
       const text = plainText(heading.slice(0, 64));
-      // A remark, as in 手机号（必填）, is no part of the name.
-      return names.get(foldKeyword(text)) ?? names.get(foldKeyword(text.replace(/[(【\n].*/s, '')));
+      // A remark, as in 手机号（必填）, is no part of the name, and neither is the 是否 of a question.
+      return names.get(foldKeyword(text)) ?? names.get(foldKeyword(text.replaceAll(/^是否|[(【\n].*/gs, '')));
     });
     return found.map((one) =>
       one === undefined || found.some((other) => other?.key === one.key && other.rank < one.rank)

@@ -50,12 +50,14 @@ const FLAGS = new Map([
 /** What people write in a cell that does not apply. */
 const NOTHING = /^(-*|\/|无|暂无)$/;
 
-const foldName = (name: string): string => foldText(name.slice(0, 200)).replaceAll(/\s/g, '');
+const foldName = (name: string): string => foldText(name.slice(0, 200)).replaceAll(/[\s()]/g, '');
 
 function choiceReader(choices: NonNullable<ImportField['choices']>, isList: boolean) {
   const ids = new Map<string, readonly string[]>();
   for (const { id, names, aliases = [] } of choices)
-    for (const name of new Set([id, names.en, names.zh, ...aliases].map(foldName)))
+    for (const name of new Set(
+      [id, names.en, names.zh, names.zh + names.en, names.en + names.zh, ...aliases].map(foldName),
+    ))
       ids.set(name, [...(ids.get(name) ?? []), id]);
   const idsOf = (name: string): readonly string[] => {
     const found = ids.get(foldName(name)) ?? [];

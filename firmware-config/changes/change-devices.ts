@@ -182,6 +182,10 @@ export function changeDevices(
     case 'resetPhone':
     case 'removePhone':
       return changeOnePhone(devices, change, context);
+    case 'removePhones': {
+      const removed = new Set(change.ids.map((id) => getDevice('phone', devices.seats, id)));
+      return { ...devices, seats: devices.seats.filter((one) => !removed.has(one)) };
+    }
     case 'addTrunks':
       return { ...devices, trunks: [...devices.trunks, ...(change.trunks as readonly TelephonyTrunk[])] };
     case 'changeTrunk':

@@ -1,6 +1,7 @@
 /** A table whose rows can be searched, selected, and acted on together. */
-import { App, Button, Flex, Input } from 'antd';
-import { useState, type ComponentProps, type Key, type ReactNode } from 'react';
+import { App, Button, Flex, Input, Progress } from 'antd';
+import { useRef, useState, type ComponentProps, type Key, type ReactNode } from 'react';
+import { maskNumber } from '#cluster/base/masks.ts';
 import { toApiError } from './api.ts';
 import { errorText } from './error-text.ts';
 import { FormFrame } from './form-frame.tsx';
@@ -9,7 +10,7 @@ import { Notice } from './notice.tsx';
 import { DataTable } from './table.tsx';
 
 /** It has either `run` or `runAll`. They are methods, so that each action can declare the values of its own fields. */
-interface BulkAction<Row> {
+export interface BulkAction<Row> {
   readonly label: string;
   readonly danger?: boolean;
   /** The consequences, for the dialog. */
@@ -40,6 +41,10 @@ const NAMES_SHOWN = 40;
 /** Numbers and MAC addresses are found however they are grouped. */
 const fold = (text: string): string => text.normalize('NFKC').toLowerCase().replaceAll(/[:.-]/g, '');
 
+/** A whole phone number also finds its masked form. */
+const hasWord = (text: string, word: string): boolean =>
+  text.includes(word) || text.includes(maskNumber(word));
+
 export function BulkTable<Row extends object>(props: BulkTableProps<Row>): ReactNode {
   const { idOf, nameOf, search, actions, reload, rows, ...table } = props;
   const { t, language } = useI18n();
@@ -48,18 +53,23 @@ export function BulkTable<Row extends object>(props: BulkTableProps<Row>): React
   const [keys, setKeys] = useState<readonly Key[]>([]);
   const [asked, setAsked] = useState<{ action: BulkAction<Row>; targets: readonly Row[]; skipped: number }>();
   const [failures, setFailures] = useState<readonly { id: string; name: string; reason: string }[]>([]);
+  const [sent, setSent] = useState(0);
+  const running = useRef<AbortController>(undefined);
   const words = fold(query).match(/\S+/g) ?? [];
-  const found = rows.filter((row) => words.every((word) => fold(search?.textOf(row) ?? '').includes(word)));
+  const found = rows.filter((row) => words.every((word) => hasWord(fold(search?.textOf(row) ?? ''), word)));
   // A row that the search hides is never acted on.
   const selected = found.filter((row) => keys.includes(idOf(row)));
   const perform = async (action: BulkAction<Row>, targets: readonly Row[], values: object): Promise<void> => {
+    const { signal } = (running.current = new AbortController());
     await action.runAll?.(targets, values);
     const failed = [];
     let outage: unknown;
     for (const row of targets) {
       try {
         if (outage !== undefined) throw toApiError(outage);
-        await action.run?.(row, values);
+        if (action.run === undefined) break;
+        if (signal.aborted) throw new Error(t('bulk.stopped'));
+        await action.run(row, values).finally(() => setSent((count) => count + 1));
       } catch (problem) {
         const { status, body } = toApiError(problem);
         // Without a node, every further row would wait for its own timeout.
@@ -69,6 +79,7 @@ export function BulkTable<Row extends object>(props: BulkTableProps<Row>): React
         failed.push({ id: idOf(row), name: nameOf(row), reason });
       }
     }
+    setSent(0);
     setFailures(failed);
     setKeys(failed.map(({ id }) => id));
     if (failed.length < targets.length)
@@ -148,7 +159,10 @@ export function BulkTable<Row extends object>(props: BulkTableProps<Row>): React
           title={asked.action.label}
           saveText={t('bulk.confirm', { count: asked.targets.length })}
           send={(values) => perform(asked.action, asked.targets, values).finally(() => void reload())}
-          close={() => setAsked(undefined)}
+          close={() => {
+            running.current?.abort();
+            setAsked(undefined);
+          }}
         >
           <p>
             {asked.targets.slice(0, NAMES_SHOWN).map(nameOf).join(' · ')}
@@ -157,6 +171,13 @@ export function BulkTable<Row extends object>(props: BulkTableProps<Row>): React
           {asked.skipped > 0 && <p className="hint">{t('bulk.skipped', { count: asked.skipped })}</p>}
           {asked.action.note !== undefined && <Notice type="warning" title={asked.action.note} />}
           {asked.action.fields}
+          {sent > 0 && (
+            <Progress
+              aria-label={t('bulk.title')}
+              status="normal"
+              percent={Math.floor((100 * sent) / asked.targets.length)}
+            />
+          )}
         </FormFrame>
       )}
     </>

@@ -277,6 +277,7 @@ export const shellMessages = {
   'bulk.confirm': { en: 'Confirm ({count})', zh: '确认（{count} 项）' },
   'bulk.done': { en: 'Done: {count}', zh: '已处理 {count} 项' },
   'bulk.failed': { en: 'Not done: {count}', zh: '{count} 项未能处理' },
+  'bulk.stopped': { en: 'Stopped, because the dialog was closed.', zh: '对话框已关闭，未继续处理。' },
   'bulk.noMatch': { en: 'Nothing matches the search', zh: '没有符合条件的记录' },
 
   'login.needed': { en: 'This field is required', zh: '此项为必填项' },

@@ -250,8 +250,9 @@ export class CampaignsFeature implements Feature {
     await this.#check(settings);
     this.#checkConnection(settings);
     if (kind !== 'list' && !(await his.isReady())) throw businessErrors.HIS_NO_INTERFACE({ use: 'patients' });
-    const id = randomBytes(6).toString('hex');
+    const { id = randomBytes(6).toString('hex') } = request;
     const contacts = kind === 'list' ? await readList(this.#parts, id, request) : [];
+    if (request.isDryRun === true) return id;
     await campaigns.add(id, settings, by);
     if (kind === 'broadcast') {
       this.#created.add(id);

@@ -6,6 +6,7 @@ export {
   editCampaign,
   exportRecipients,
   getCampaign,
+  identifyList,
   listCampaigns,
   listRecipients,
   needsApprovalToStart,

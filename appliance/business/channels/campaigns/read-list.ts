@@ -1,4 +1,4 @@
-/** Turns the lines of a CSV file into contacts, or reports every bad line. */
+/** Turns the rows of an imported list into contacts, or reports every bad line. */
 import { DAY_MS } from '#cluster/base/durations.js';
 import { findDate, foldText, plainText } from '#cluster/base/written-text.js';
 import type { CampaignsContract, CampaignSettings } from '#cluster/contracts/campaigns.js';
@@ -22,7 +22,7 @@ import { campaignHints } from './model/hints.js';
 type Cells = Readonly<Partial<Record<ListColumn, string>>>;
 type Report = (column: ListColumn, problem: string, fix: string) => void;
 
-const PROBLEMS_MAX = 500;
+const PROBLEMS_MAX = 2000;
 const CELL_LENGTH_MAX = 64;
 /** Spreadsheets write times without a leading zero. */
 const TIME = /^([01]?\d|2[0-3]):([0-5]\d)(?::\d\d)?$/;
@@ -144,9 +144,14 @@ async function listForeignLinks(
 export async function readList(
   parts: CampaignParts,
   campaignId: string,
-  { settings, rows = [], problems: unread = [] }: ParamsOf<CampaignsContract['createCampaign']>,
+  {
+    settings,
+    rows = [],
+    problems: unread = [],
+    isDryRun = false,
+  }: ParamsOf<CampaignsContract['createCampaign']>,
 ): Promise<readonly Contact[]> {
-  if (rows.length + unread.length === 0) throw invalid('csvBase64', campaignHints.csvFile.en);
+  if (rows.length + unread.length === 0 && !isDryRun) throw invalid('csvBase64', campaignHints.csvFile.en);
   const { channels, templateId, smsText = '', callText = '' } = settings;
   const smsTemplate = channels.includes('sms') ? `${smsText} ${parts.sms.getTemplate(templateId)}` : '';
   const used = listVariables(

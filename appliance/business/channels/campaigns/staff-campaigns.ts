@@ -1,16 +1,14 @@
 /** What the staff may see and change of campaigns. The business process runs them. */
-import Type from 'typebox';
 import { buffer } from 'node:stream/consumers';
+import { dayOf } from '#cluster/base/calendar.js';
 import type { ParamsOf } from '#cluster/base/contract.js';
-import { decodeText } from '#cluster/base/decode-text.js';
 import { sum } from '#cluster/base/lists.js';
 import { maskNumber } from '#cluster/base/masks.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import type { CampaignsContract, CampaignSettings, RecipientEntry } from '#cluster/contracts/campaigns.js';
-import { readCsv } from '#cluster/tabular/read-csv.js';
 import { openSheet, timeCell, type Column, type Pages, type SheetWriter } from '#cluster/tabular/sheet.js';
-import { LIST_COLUMNS } from '#cluster/schema/campaign-states.js';
 import type { ServiceContext } from '../../base/context.js';
 import { checkDepartment, seesFullNumbers, type Actor } from '../../base/model/actor.js';
 import { callerScopeOf, isInScope } from '../../base/model/roles.js';
@@ -31,29 +29,9 @@ import { readCampaign, readCampaigns } from './read-campaigns.js';
 import type { CampaignDetail, CampaignProgress } from './schemas.js';
 import { campaignHints } from './model/hints.js';
 
-const LIST_ROWS_MAX = 10_000;
 const REPORT_ROWS = { page: 2000, max: 100_000 };
 const REPORT_CUT =
   '已达导出上限，更早的记录未导出。 Export limit reached; earlier recipients are not included.';
-
-/** The business process checks the cells, because it knows the number plan. */
-const ListRow = Type.Object({
-  ...Object.fromEntries(LIST_COLUMNS.map((column) => [column, Type.Optional(Type.String())])),
-  number: Type.String(),
-});
-
-/** @returns The lines that could be split into cells, and the problems of the others. */
-async function readRows(csvBase64: string) {
-  const csv = decodeText(Buffer.from(csvBase64, 'base64'));
-  const { rows, problems } = await readCsv(csv, ListRow, LIST_ROWS_MAX);
-  return {
-    rows: rows.map(({ line, value }) => {
-      const cells: Readonly<Record<string, string>> = value;
-      return { line, cells: LIST_COLUMNS.map((column) => cells[column] ?? '') };
-    }),
-    problems,
-  };
-}
 
 /** A campaign without a department belongs to the whole hospital. */
 function isVisible(actor: Actor, { settings: { departmentId } }: CampaignProgress): boolean {
@@ -164,21 +142,40 @@ function describeReach(campaign: CampaignProgress): string {
 }
 
 /**
- * @param csvBase64 The recipients of a list.
+ * Returns the ID for an imported list. It follows from the content and the day, so that a repeated import finds its campaign
+ * instead of telling each patient twice. A campaign that was stopped, or never got all its rows, does not count.
+ */
+export async function identifyList(
+  { store, dataKey, clock, timeZone }: ServiceContext,
+  { accountId }: Actor,
+  settings: CampaignSettings,
+  rows: readonly object[],
+): Promise<{ readonly id: string; readonly exists: boolean }> {
+  const content = JSON.stringify([accountId, dayOf(clock.wallMs(), timeZone), settings, rows]);
+  const [hash = ''] = dataKey.hashes(`campaign list ${content}`);
+  for (let attempt = 0; ; attempt += 1) {
+    const id = sha256Of(`${hash} ${String(attempt)}`).slice(0, 12);
+    const [found] = await store.readLatest(['SELECT state FROM campaigns WHERE id = ?', id]);
+    if (found?.state !== 'stopped' && found?.state !== 'preparing')
+      return { id, exists: found !== undefined };
+  }
+}
+
+/**
+ * @param list The recipients of a list.
  * @throws PATIENT_CLINICS_NOT_MAPPED, PATIENT_OTHER_DEPARTMENT, PANEL_BAD_REQUEST, and as the business process does.
  */
 export async function createCampaign(
   context: ServiceContext,
   actor: Actor,
   given: CampaignSettings,
-  csvBase64?: string,
+  list: Omit<ParamsOf<CampaignsContract['createCampaign']>, 'settings' | 'by'> = {},
 ): Promise<string> {
   const map = await readClinicMap(context);
   const { clinics } = outreachOf({ departmentId: '', ...given });
   const settings = { ...given, ...decideOwnership(actor, map, given.departmentId, clinics) };
   const business = admit(context, 'startOutreach', { actor, map, work: outreachOf(settings) });
   if (settings.channels.includes('agent')) checkAttended(context, map, outreachOf(settings));
-  const list = csvBase64 === undefined ? {} : await readRows(csvBase64);
   return (await business('createCampaign', { settings, ...list, by: actor.name })).id;
 }
 

@@ -2,11 +2,6 @@
 import { defineErrors } from '#cluster/base/errors.js';
 
 export const riskErrors = defineErrors({
-  RISK_BAD_CSV: {
-    message: 'the file has {count} problem(s), so nothing was imported',
-    action: 'Correct the listed lines and import the file again.',
-    retryable: false,
-  },
   RISK_LISTS_FULL: {
     message: 'the lists may hold {count} numbers in all, so nothing was added',
     action: 'Remove numbers, or replace them with prefixes.',

@@ -3,17 +3,18 @@ import { endOfDay, isDay } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { batchesOf } from '#cluster/base/lists.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
-import { requestHints } from '#cluster/base/request-hints.js';
 import { normalisePattern, type NumberPlan } from '#cluster/base/telephone-number.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import { normaliseTypedNumber, plainText } from '#cluster/base/written-text.js';
 import { IS_IN_FORCE, matchingKeys, PREFIX_DIGITS_MIN, selectEntries } from '#cluster/store/risk-numbers.js';
 import { numberKeys } from '#cluster/store/cdr/call-numbers.js';
-import { readCsv, type LineProblem } from '#cluster/tabular/read-csv.js';
+import { importHints } from '#cluster/tabular/hints.js';
+import type { ImportRow, ReportProblem } from '#cluster/tabular/map-table.js';
 import type { RiskList, RiskRule } from '#cluster/schema/risk.js';
 import type { DataContext, ServiceContext } from '../../base/context.js';
 import { numberFor, type Actor } from '../../base/model/actor.js';
 import { riskErrors } from './errors.js';
-import { CsvEntry, type EntryInput, type ListedNumber, type NumberSearch } from './schemas.js';
+import type { EntryInput, ImportedEntry, ListedNumber, NumberSearch } from './schemas.js';
 import { riskHints } from './model/hints.js';
 
 export interface NewEntry {
@@ -25,15 +26,14 @@ export interface NewEntry {
   readonly expiresWallMs: number | null;
 }
 
+type PlannedEntry = NewEntry & { readonly action: 'add' | 'change' | 'unchanged' };
 type EntryContent = Pick<NewEntry, 'number' | 'note'>;
 
 export const PAGE_ROWS = 200;
-const IMPORT_ROWS_MAX = 100_000;
 /** Bounds the memory of call control. */
 const ENTRIES_MAX = 200_000;
 /** Kept small because a write blocks all others. */
 const BATCH = 1000;
-const PROBLEMS_MAX = 1000;
 /** The screen pop does not wait longer than this for the warning. */
 const WARNING_TIMEOUT_MS = 300;
 const PUBLIC_PATTERN = new RegExp(`^\\+\\d{${String(PREFIX_DIGITS_MIN)},15}\\*?$`);
@@ -126,31 +126,50 @@ export async function saveEntries(
   }
 }
 
-/** @throws RISK_BAD_CSV with the problems by line. */
-export async function parseCsv(context: ServiceContext, csv: string): Promise<readonly NewEntry[]> {
+/** Adds to each entry what saving it would do. */
+async function compareEntries(context: ServiceContext, entries: readonly NewEntry[]) {
+  const keys = entries.flatMap(({ number }) => numberKeys(context.dataKey, number));
+  const rows = await context.store.readLatest([MATCHING, nowOf(context.clock), JSON.stringify(keys)]);
+  const listed = new Map(
+    rows.map((row) => ({ ...row, ...openEntry(context, row.sealed) })).map((row) => [row.number, row]),
+  );
+  return entries.map((entry): PlannedEntry => {
+    const before = listed.get(entry.number);
+    if (before === undefined) return { ...entry, action: entry.list === 'none' ? 'unchanged' : 'add' };
+    const isSame = (['list', 'note', 'expiresWallMs'] as const).every((name) => before[name] === entry[name]);
+    return { ...entry, action: isSame ? 'unchanged' : 'change' };
+  });
+}
+
+/**
+ * Returns an entry for each row of a sheet. They may be saved only if no problem was reported.
+ * @param defaultList For the rows that name no list.
+ */
+export async function planImport(
+  context: ServiceContext,
+  rows: readonly ImportRow<ImportedEntry>[],
+  report: ReportProblem,
+  defaultList?: RiskList,
+): Promise<readonly PlannedEntry[]> {
   const plan = getNumberPlan(context);
-  const file = await readCsv(csv, CsvEntry, IMPORT_ROWS_MAX);
-  const problems: LineProblem[] = [...file.problems];
   const expiries = new Map<string, ReturnType<typeof findExpiry>>();
-  const entries = new Map<string, NewEntry>();
-  for (const { line, value } of file.rows) {
-    const { list, note = '', expiresOn = '' } = value;
+  const lines = new Map<string, number>();
+  const entryOf = ({ line, value }: ImportRow<ImportedEntry>): NewEntry => {
+    const { list = defaultList, note = '', expiresOn = '' } = value;
     if (!expiries.has(expiresOn)) expiries.set(expiresOn, findExpiry(context, expiresOn));
-    const [number, expiresWallMs] = [findPattern(value.number, plan), expiries.get(expiresOn)];
-    if (number === undefined)
-      problems.push({ line, column: 'number', problem: 'is not valid', fix: riskHints.number.en });
-    else if (entries.has(number))
-      problems.push({ line, column: 'number', problem: 'is repeated', fix: requestHints.numberOnce.en });
-    else entries.set(number, { number, list, note, expiresWallMs: expiresWallMs ?? null });
-    if (expiresWallMs === undefined)
-      problems.push({ line, column: 'expiresOn', problem: 'is not valid', fix: riskHints.expiry.en });
-  }
-  if (problems.length === 0) return [...entries.values()];
-  const fields = problems
-    .sort((a, b) => a.line - b.line)
-    .slice(0, PROBLEMS_MAX)
-    .map(({ line, column, problem, fix }) => ({ path: `${String(line)}:${column}`, problem, fix }));
-  throw riskErrors.RISK_BAD_CSV({ count: problems.length, problems: fields });
+    const [number = '', expiresWallMs] = [findPattern(value.number, plan), expiries.get(expiresOn)];
+    const first = lines.get(number);
+    if (number === '') report(line, 'number', riskHints.number.en);
+    else if (first === undefined) lines.set(number, line);
+    else report(line, 'number', fillHint(importHints.repeatedCell, { line: first }));
+    if (list === undefined) report(line, 'list', riskHints.listOrNone.en);
+    if (expiresWallMs === undefined) report(line, 'expiresOn', riskHints.expiry.en);
+    return { number, list: list ?? 'none', note, expiresWallMs: expiresWallMs ?? null };
+  };
+  const planned: PlannedEntry[] = [];
+  for (const batch of batchesOf(rows, BATCH))
+    planned.push(...(await compareEntries(context, batch.map(entryOf))));
+  return planned;
 }
 
 /** Returns what an agent should know about a calling number. Never rejects, because the screen pop must not fail with it. */

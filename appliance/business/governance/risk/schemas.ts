@@ -17,12 +17,11 @@ const ENTRY = {
   note: Type.Optional(text(200, riskHints.note.en, 0)),
 };
 
-export const CsvEntry = Type.Object({
+export const ImportedEntry = Type.Object({
   ...ENTRY,
-  list: Type.Enum([...RISK_LISTS, 'none'], {
-    description: riskHints.listOrNone.en,
-  }),
+  list: Type.Optional(Type.Enum([...RISK_LISTS, 'none'])),
 });
+export type ImportedEntry = Static<typeof ImportedEntry>;
 
 const Names = Type.Object({ zh: Type.String(), en: Type.String() });
 const Rule = Type.Object({

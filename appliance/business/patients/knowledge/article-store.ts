@@ -173,10 +173,10 @@ export class ArticleStore {
   }
 
   /** Returns how many of the articles exist. */
-  async countExisting(articleIds: readonly string[]): Promise<number> {
+  async listExisting(articleIds: readonly string[]): Promise<readonly string[]> {
     const sql =
       'SELECT DISTINCT article_id FROM article_versions WHERE article_id IN (SELECT value FROM json_each(?))';
-    return (await this.#read([sql, JSON.stringify(articleIds)], true)).length;
+    return (await this.#read([sql, JSON.stringify(articleIds)], true)).map((row) => row.article_id);
   }
 
   /**

@@ -7,26 +7,13 @@ import { parse } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import mammoth from 'mammoth';
 import { marked } from 'marked';
-import Type from 'typebox';
 import { decodeText } from '#cluster/base/decode-text.js';
-import { readCsv } from '#cluster/tabular/read-csv.js';
 import type { Conversion } from './import-file.js';
 import { textOfHtml } from '#cluster/rules/knowledge/model/article-text.js';
 import { ARTICLE_LIMITS } from './model/articles.js';
 import { sanitise } from './sanitise.js';
-import { ArticleContent } from './schemas.js';
+import type { ArticleContent } from './schemas.js';
 import { knowledgeHints } from './model/hints.js';
-
-const { title, category, keywords, html, isMedication, isPublic, expiresOn } = ArticleContent.properties;
-const CsvArticle = Type.Object({
-  title,
-  text: html,
-  category: Type.Optional(category),
-  keywords: Type.Optional(keywords),
-  isMedication: Type.Optional(isMedication),
-  isPublic,
-  expiresOn,
-});
 
 /** An article before it is sanitised, with its place in the file. */
 type Found = ArticleContent & { readonly path: string };
@@ -36,9 +23,9 @@ const defaults = { category: defaultCategory, keywords: '', isMedication: false 
 const problems: Conversion['problems'][number][] = [];
 
 function decode(content: Buffer): string {
-  if (content[0] === 0xff && content[1] === 0xfe) return new TextDecoder('utf-16le').decode(content);
-  if (content.includes(0)) throw new Error('not a text file');
-  return decodeText(content, { fatal: true });
+  const text = decodeText(content, { fatal: true });
+  if (text.includes('\0')) throw new Error('not a text file');
+  return text;
 }
 
 function fromMarkdown(text: string): string {
@@ -60,28 +47,13 @@ function fromDocument(source: string): readonly Found[] {
   ];
 }
 
-async function fromCsv(csv: string): Promise<readonly Found[]> {
-  const read = await readCsv(csv, CsvArticle);
-  const pathOf = (line: number): string => `${name}:${String(line)}`;
-  for (const { line, column, problem, fix } of read.problems)
-    problems.push({ path: `${pathOf(line)} ${column}`.trim(), problem, fix });
-  if (read.rows.length > ARTICLE_LIMITS.fileArticles) {
-    problems.push({
-      path: name,
-      problem: 'has too many articles',
-      fix: knowledgeHints.importLimit.en,
-    });
-    return [];
-  }
-  return read.rows.map(({ line, value: { text, ...fields } }) => ({
-    ...defaults,
-    ...fields,
-    path: pathOf(line),
-    html: fromMarkdown(text),
-  }));
+function fromRows(content: Buffer): readonly Found[] {
+  const rows = JSON.parse(content.toString()) as readonly Pick<Found, 'path' | 'title' | 'html'>[];
+  return rows.map((row) => ({ ...defaults, ...row, html: fromMarkdown(row.html) }));
 }
 
 async function readArticles(content: Buffer): Promise<readonly Found[]> {
+  if (name === '') return fromRows(content);
   switch (parse(name).ext.toLowerCase()) {
     case '.md':
     case '.markdown':
@@ -89,8 +61,6 @@ async function readArticles(content: Buffer): Promise<readonly Found[]> {
     case '.html':
     case '.htm':
       return fromDocument(decode(content));
-    case '.csv':
-      return fromCsv(decode(content));
     case '.docx': {
       // Images are only counted, so their data is never unpacked.
       const convertImage = mammoth.images.imgElement(() => Promise.resolve({ src: '' }));

@@ -89,24 +89,13 @@ export async function addExample(
   });
 }
 
-/**
- * Adds the articles that were found in a file. Their IDs come from its content, so a second import adds nothing.
- * @throws ARTICLE_BAD_FILE
- */
+/** Adds the articles that were found in a document. Their IDs come from its content, so a second import adds nothing. */
 export async function importArticles(
   articles: ArticleStore,
   actor: Actor,
   { content, found }: { readonly content: Buffer; readonly found: readonly ArticleContent[] },
   submit = false,
 ): Promise<{ readonly added: number; readonly existing: number }> {
-  const problems = found
-    .filter((article) => !hasValidExpiry(article, articles.dateIn(0)))
-    .map(({ title }) => ({
-      path: `${title} expiresOn`,
-      problem: 'is invalid or in the past',
-      fix: knowledgeHints.expiry.en,
-    }));
-  if (problems.length > 0) throw articleErrors.ARTICLE_BAD_FILE({ problems });
   const fileId = sha256Of(content).slice(0, 24);
   const versions = found.map((article, index) => ({
     ...article,
@@ -114,7 +103,7 @@ export async function importArticles(
     state: submit ? ('review' as const) : ('draft' as const),
     author: actor.accountId,
   }));
-  const existing = await articles.countExisting(versions.map(({ articleId }) => articleId));
+  const { length: existing } = await articles.listExisting(versions.map(({ articleId }) => articleId));
   await articles.add(versions);
   return { added: versions.length - existing, existing };
 }

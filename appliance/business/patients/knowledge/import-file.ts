@@ -4,7 +4,6 @@
  */
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { articleErrors } from './errors.js';
 import type { ArticleContent } from './schemas.js';
 import { knowledgeHints } from './model/hints.js';
 
@@ -19,10 +18,10 @@ const PROGRAM = fileURLToPath(new URL('./convert-article-main.js', import.meta.u
 const LAUNCHER = 'ulimit -c 0 && ulimit -d 600000 && exec "$@"';
 const LIMITS = { timeout: 10_000, killSignal: 'SIGKILL', maxBuffer: 16 * 1024 * 1024 } as const;
 
-/** @throws ARTICLE_BAD_FILE with the problems of the file. */
-export async function convertFile(name: string, content: Buffer, category: string): Promise<Conversion> {
+/** @param name Empty if the content is the rows of a sheet: a JSON list of articles with Markdown as their `html`. */
+export function convertFile(name: string, content: Buffer, category: string): Promise<Conversion> {
   const command = [process.execPath, '--max-old-space-size=256', PROGRAM, name, category];
-  const conversion = await new Promise<string>((resolve, reject) => {
+  return new Promise<string>((resolve, reject) => {
     const child = execFile(
       '/bin/sh',
       ['-c', LAUNCHER, 'sh', ...command],
@@ -41,6 +40,4 @@ export async function convertFile(name: string, content: Buffer, category: strin
       const fix = knowledgeHints.importFile.en;
       return { articles: [], imagesRemoved: 0, problems: [{ path: name, problem, fix }] };
     });
-  if (conversion.problems.length > 0) throw articleErrors.ARTICLE_BAD_FILE({ problems: conversion.problems });
-  return conversion;
 }

@@ -1,5 +1,5 @@
 /** The voicemail service, as the panel uses it. */
-export { dismissMissedCall, getMissedCall, listMissedCalls } from './missed-calls.js';
+export { dismissMissedCall, dismissMissedCalls, getMissedCall, listMissedCalls } from './missed-calls.js';
 export {
   getVoicemail,
   listVoicemails,

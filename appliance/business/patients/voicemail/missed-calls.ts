@@ -112,3 +112,16 @@ export async function dismissMissedCall(
   await getMissedCall(context, actor, callId);
   await markCall(context, actor, callId, 'missedCallDismissed');
 }
+
+/** Dismisses and audits those of the calls that are still on the actor's list. An emergency needs its own decision. */
+export async function dismissMissedCalls(
+  context: ServiceContext,
+  actor: Actor,
+  callIds: readonly string[],
+): Promise<void> {
+  for (const { callId, isEmergency } of await readMissedCalls(context, actor)) {
+    if (isEmergency || !callIds.includes(callId)) continue;
+    await markCall(context, actor, callId, 'missedCallDismissed');
+    context.audit(actor.accountId, 'missedCallDismissed', callId, 'done', {});
+  }
+}

@@ -98,6 +98,6 @@ export async function addDemoArticles({
     ...(sample.state === undefined ? { reviewer: 'demo-dutyManager' } : {}),
     ...sample,
   }));
-  const existing = await articles.countExisting(versions.map(({ articleId }) => articleId));
+  const { length: existing } = await articles.listExisting(versions.map(({ articleId }) => articleId));
   if (existing < versions.length) await articles.add(versions);
 }

@@ -97,9 +97,11 @@ export const messages = {
     en: 'Search by Chinese name, or enter a code. The home address from the HIS counts, or else the ID number.',
     zh: '可按名称搜索或直接输入区划代码。以 HIS 中的住址为准，没有住址时按身份证号判断。',
   },
-  'campaign.csvHelp': {
-    en: 'UTF-8 or GB18030, up to 10,000 rows. With patientId and appointmentId, answers are written to the HIS.',
-    zh: 'UTF-8 或 GB18030 编码，最多 10000 行。填写 patientId 和 appointmentId 后，患者的答复可回写 HIS。',
+  'campaign.import': { en: 'Import recipients', zh: '导入名单' },
+  'campaign.toImport': { en: 'Next: import recipients', zh: '下一步：导入名单' },
+  'campaign.importHelp': {
+    en: 'Up to 10,000 rows. With a patient ID and an appointment ID, answers are written to the HIS. The import creates a draft, which sends nothing until it is started.',
+    zh: '最多 10000 行。填写患者 ID 和预约 ID 后，患者的答复可回写 HIS。导入后生成草稿，启动后才会发送。',
   },
   'campaign.variables': { en: 'Variables: {names}', zh: '可用变量：{names}' },
   'campaign.callTextHelp': {
@@ -138,7 +140,7 @@ export const messages = {
   'campaignSex.male': { en: 'Male', zh: '男' },
   'campaignKind.appointment': { en: 'HIS appointments', zh: 'HIS 预约' },
   'campaignKind.followUp': { en: 'Follow-up of HIS visits', zh: 'HIS 诊后随访' },
-  'campaignKind.list': { en: 'CSV file', zh: 'CSV 文件' },
+  'campaignKind.list': { en: 'Imported list', zh: '表格名单' },
   'campaignKind.broadcast': { en: 'Broadcast', zh: '区域通知' },
   'campaignKind.clinic': { en: 'Clinic cancellation', zh: '停诊通知' },
   'campaignKindHelp.appointment': {

@@ -42,9 +42,11 @@ import type { Session } from '#web-admin/auth/identity.js';
 import { panelErrors } from '#web-admin/errors.js';
 import { Done, IdParams } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
+import { importEndpoint, ImportRequest } from '#web-admin/http/run-import.js';
 import { findCallProof } from '../../patients/screen-pop/call-access.js';
 import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
 import type { Parts } from './feature.js';
+import { importRecipients, readRecipients } from './import.js';
 import { hints } from './messages.js';
 import { RECIPIENTS_MAX } from './model/limits.js';
 import { CAMPAIGN_VIEWERS, CONTACT_LIMIT_EDITORS, managersOf, REMINDER_MANAGERS } from './model/roles.js';
@@ -226,7 +228,7 @@ export const routes = {
     handle: ({ context, account }) => listCampaigns(context, account),
   }),
   'POST /api/campaigns': route({
-    summary: 'Create a draft; a list needs a CSV file in UTF-8 or GB18030, and a broadcast a duty manager',
+    summary: 'Create a draft; a list needs a CSV or XLSX file, and a broadcast a duty manager',
     access: REMINDER_MANAGERS,
     bodyBytesMax: 2 * CSV_BASE64_MAX,
     body: Type.Object(
@@ -234,11 +236,28 @@ export const routes = {
       strict,
     ),
     response: IdParams,
-    async handle({ context, account, body: { csvBase64, ...settings }, audit }) {
+    async handle({ context, workers, account, body: { csvBase64, ...settings }, audit }) {
       checkManager(account, settings.kind);
-      const id = await createCampaign(context, account, settings, csvBase64);
+      const list = csvBase64 === undefined ? {} : await readRecipients(workers, csvBase64);
+      const id = await createCampaign(context, account, settings, list);
       audit('campaignCreated', id, { name: settings.name });
       return { id };
+    },
+  }),
+  'POST /api/campaigns/import': route({
+    summary: 'Preview a sheet of recipients, or accept the preview and create the draft of a list',
+    access: REMINDER_MANAGERS,
+    ...importEndpoint(IdParams),
+    body: Type.Object(
+      { ...SETTINGS, ...ImportRequest.properties, kind: Type.Enum(['list'], { description: hints.kind.en }) },
+      strict,
+    ),
+    async handle({ context, account, workers, job, body, audit }) {
+      const { fileBase64, language, sheet, headingLine, columns, accept, ...settings } = body;
+      const response = await importRecipients(context, account, settings, { workers, job, body });
+      if (response.result !== undefined)
+        audit('campaignCreated', response.result.id, { name: settings.name });
+      return response;
     },
   }),
   'GET /api/campaigns/:id': route({

@@ -4,7 +4,7 @@ import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
 import { routes, setUp } from './routes.js';
 
-const NEEDS = ['clock', 'connector', 'context', 'identity', 'live', 'schedule'] as const;
+const NEEDS = ['clock', 'connector', 'context', 'identity', 'live', 'schedule', 'workers'] as const;
 export type Parts = PartsOf<typeof NEEDS>;
 
 export const risk = defineFeature(NEEDS, {

@@ -190,10 +190,10 @@ export const messages = {
   'risk.emptyList': { en: 'This list is empty.', zh: '此名单为空。' },
   'risk.notListed': { en: 'The number is on no list.', zh: '该号码不在任何名单中。' },
   'risk.importHelp': {
-    en: 'A file has up to 100,000 lines. The list is block, watch or allow, or none to remove a number. If a line is wrong, nothing is imported.',
-    zh: '每个文件最多 100,000 行。list 列填写 block（黑名单）、watch（关注名单）或 allow（白名单），填写 none 则移除该号码。任何一行有误时都不会导入。',
+    en: 'Up to 100,000 rows. A row that names no list goes to the one in the title.',
+    zh: '最多 100,000 行。未填写名单的行将导入标题所示的名单。',
   },
-  'risk.imported': { en: 'Entries imported: {count}', zh: '已导入 {count} 条' },
+  'risk.import': { en: 'Import numbers ({list})', zh: '导入号码（{list}）' },
   'risk.warning': {
     en: 'Caution with this number: {reasons}. Verify the identity of the caller.',
     zh: '此号码有风险提示：{reasons}。请核实来电者身份。',
@@ -315,7 +315,6 @@ export const messages = {
 } satisfies TextTable;
 
 export const hints = defineHints('riskApi', {
-  csvFile: { en: 'Choose a CSV file of at most 8 MB.', zh: '请选择不超过 8 MB 的 CSV 文件。' },
   packFile: { en: 'Choose a pack file of at most 1 MB.', zh: '请选择不超过 1 MB 的规则包文件。' },
   packCommand: {
     en: 'Use trial, shadow, approve, reject or rollback.',

@@ -12,7 +12,7 @@ import {
   liftEvent,
   listEvents,
   listPacks,
-  parseCsv,
+  planImport,
   readAlarms,
   readOverview,
   readSettings,
@@ -27,6 +27,7 @@ import {
 import { PACK_BYTES_MAX } from '#appliance/business/governance/risk/model/limits.js';
 import {
   EntryInput,
+  ImportedEntry,
   EventFilter,
   FeedCheck,
   id,
@@ -44,15 +45,37 @@ import { SelfServiceLimits } from '#appliance/business/patients/access/schemas.j
 import { DAY_MS } from '#cluster/base/durations.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
+import { findDate } from '#cluster/base/written-text.js';
 import { AGAIN } from '#cluster/jobs/job.js';
+import { RISK_LISTS } from '#cluster/schema/risk.js';
 import { assertSecondPerson, findRefusal } from '#web-admin/auth/approvals.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import { routeWith } from '#web-admin/http/route.js';
+import { importEndpoint, ImportRequest, runImport } from '#web-admin/http/run-import.js';
 import type { Parts } from './feature.js';
-import { hints } from './messages.js';
+import { hints, messages } from './messages.js';
 import { RISK_MANAGERS, RISK_SOURCE_MANAGERS, RISK_VIEWERS } from './model/roles.js';
 
-const CSV_BYTES_MAX = 8 * 1024 * 1024;
+const NUMBER_SHEET = {
+  schema: ImportedEntry,
+  fields: {
+    number: {
+      title: { en: 'Number', zh: '号码' },
+      aliases: ['电话号码', '来电号码', '手机号', '手机号码', '电话', 'phone'],
+    },
+    list: {
+      title: messages['risk.list'],
+      aliases: ['名单类型'],
+      choices: [
+        ...RISK_LISTS.map((id) => ({ id, names: messages[`riskList.${id}`] })),
+        { id: 'none', names: { en: 'Remove', zh: '移除' }, aliases: ['删除'] },
+      ],
+    },
+    expiresOn: { title: messages['risk.lastDay'], aliases: ['有效期', '截止日期'], normalise: findDate },
+    note: { title: messages['risk.note'], aliases: ['原因', '说明'], isVerbatim: true },
+  },
+  rowsMax: 100_000,
+};
 
 function isFeedUrl(url: string): boolean {
   return URL.canParse(url) && new URL(url).username + new URL(url).password === '';
@@ -163,21 +186,37 @@ export const routes = {
     },
   }),
   'POST /api/risk/numbers/import': route({
-    summary: 'Import up to 100,000 entries from CSV, unless a line is wrong; safe to repeat',
+    summary:
+      'Preview a sheet of up to 100,000 numbers, or accept the preview; `list` is for rows that name none',
     access: RISK_MANAGERS,
-    bodyBytesMax: 2 * CSV_BYTES_MAX,
-    body: Type.Object({ csv: text(CSV_BYTES_MAX, hints.csvFile.en) }, strict),
-    response: Type.Object({ count: Type.Integer() }),
-    async handle({ context, account, body: { csv }, audit }) {
-      const entries = await parseCsv(context, csv);
-      let outcome: 'done' | 'failed' = 'failed';
-      try {
-        await saveEntries(context, account.accountId, entries);
-        outcome = 'done';
-      } finally {
-        audit('riskNumbersImported', '', { riskEntries: String(entries.length) }, outcome);
-      }
-      return { count: entries.length };
+    ...importEndpoint(Type.Object({ count: Type.Integer() })),
+    body: Type.Object(
+      { ...ImportRequest.properties, list: Type.Optional(EntryInput.properties.list) },
+      strict,
+    ),
+    handle({ context, account, workers, job, body, audit }) {
+      let planned: Awaited<ReturnType<typeof planImport>> = [];
+      return runImport(
+        { workers, job, body },
+        {
+          ...NUMBER_SHEET,
+          async plan(rows, report) {
+            planned = await planImport(context, rows, report, body.list);
+            return planned.map(({ action }) => action);
+          },
+          async apply() {
+            const entries = planned.filter(({ action }) => action !== 'unchanged');
+            let outcome: 'done' | 'failed' = 'failed';
+            try {
+              await saveEntries(context, account.accountId, entries);
+              outcome = 'done';
+            } finally {
+              audit('riskNumbersImported', '', { riskEntries: String(entries.length) }, outcome);
+            }
+            return { count: entries.length };
+          },
+        },
+      );
     },
   }),
   'GET /api/risk/packs': route({

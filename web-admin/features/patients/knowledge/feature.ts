@@ -3,7 +3,7 @@ import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
 import { routes, setUp } from './routes.js';
 
-const NEEDS = ['clock', 'identity', 'settings', 'store'] as const;
+const NEEDS = ['clock', 'identity', 'settings', 'store', 'workers'] as const;
 export type Parts = PartsOf<typeof NEEDS>;
 
 export const knowledge = defineFeature(NEEDS, {

@@ -128,8 +128,13 @@ export const messages = {
   },
   'articleImport.busy': { en: 'Importing…', zh: '正在导入…' },
   'articleImport.help': {
-    en: 'Markdown, HTML, Word (.docx) or CSV, up to 5 MB each, without images. A CSV file has up to 200 articles, with the columns title and text, and optionally category, keywords, isMedication and expiresOn.',
-    zh: '支持 Markdown、HTML、Word（.docx）和 CSV，每个文件不超过 5 MB，不导入图片。CSV 每行一篇，最多 200 篇；必填列为 title 和 text，可选列为 category、keywords、isMedication 和 expiresOn。',
+    en: 'Markdown, HTML or Word (.docx), up to 5 MB each, without images.',
+    zh: '支持 Markdown、HTML 和 Word（.docx），每个文件不超过 5 MB，不导入图片。',
+  },
+  'articleImport.sheet': { en: 'Import articles from a spreadsheet', zh: '从表格导入文章' },
+  'articleImport.sheetHelp': {
+    en: 'Up to 200 articles. The text may be Markdown.',
+    zh: '最多 200 篇，正文可使用 Markdown。',
   },
   'articleImport.badSize': { en: 'The file is empty or larger than 5 MB.', zh: '文件为空或超过 5 MB。' },
   'articleImport.added': { en: 'Articles imported: {count}.', zh: '已导入 {count} 篇。' },

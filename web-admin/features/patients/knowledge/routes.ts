@@ -31,7 +31,9 @@ import {
 import { requestHints } from '#cluster/base/request-hints.js';
 import { assertSecondPerson } from '#web-admin/auth/approvals.js';
 import { routeWith, type AuditAction } from '#web-admin/http/route.js';
+import { importEndpoint, ImportRequest } from '#web-admin/http/run-import.js';
 import type { Parts } from './feature.js';
+import { importSheet } from './import.js';
 import { hints } from './messages.js';
 
 const AUDIT_ACTIONS: Readonly<Record<ArticleAction, AuditAction>> = {
@@ -58,8 +60,15 @@ const detailOf = ({ articleId, number }: VersionView) => ({ articleId, articleVe
 export function setUp({ identity, store, clock, settings }: Parts) {
   const nameOf = (accountId: string): string => identity.options.cache.nameOf(accountId);
   const articles = new ArticleStore({ store, clock, zone: settings.zone, nameOf });
-  const importer = { isConverting: false };
-  return { articles, importer };
+  let isConverting = false;
+  const convert: typeof convertFile = (...file) => {
+    if (isConverting) throw articleErrors.ARTICLE_IMPORT_BUSY();
+    isConverting = true;
+    return convertFile(...file).finally(() => {
+      isConverting = false;
+    });
+  };
+  return { articles, convert };
 }
 
 const route = routeWith<Parts, ReturnType<typeof setUp>>();
@@ -89,8 +98,7 @@ export const routes = {
     handle: async ({ articles, body }) => ({ articles: await articles.suggest(body.text) }),
   }),
   'POST /api/articles/import': route({
-    summary:
-      'Import a Markdown, HTML, DOCX or CSV file as drafts; importing the same file again adds nothing',
+    summary: 'Import a Markdown, HTML or DOCX file as a draft; importing the same file again adds nothing',
     access: ARTICLE_EDITORS,
     bodyBytesMax: Math.ceil(1.4 * ARTICLE_LIMITS.fileBytes),
     body: Type.Object(
@@ -107,18 +115,28 @@ export const routes = {
       existing: Type.Integer({ description: 'Articles that an earlier import of this file has added.' }),
       imagesRemoved: Type.Integer(),
     }),
-    async handle({ importer, articles, account, body, audit }) {
-      if (importer.isConverting) throw articleErrors.ARTICLE_IMPORT_BUSY();
-      importer.isConverting = true;
+    async handle({ convert, articles, account, body, audit }) {
       const content = Buffer.from(body.base64, 'base64');
-      const { articles: found, imagesRemoved } = await convertFile(body.name, content, body.category).finally(
-        () => {
-          importer.isConverting = false;
-        },
-      );
+      const { articles: found, imagesRemoved, problems } = await convert(body.name, content, body.category);
+      if (problems.length > 0) throw articleErrors.ARTICLE_BAD_FILE({ problems });
       const { added, existing } = await importArticles(articles, account, { content, found }, body.submit);
       audit('articlesImported', body.name, { articleCount: String(added) });
       return { added, existing, imagesRemoved };
+    },
+  }),
+  'POST /api/articles/import-sheet': route({
+    summary:
+      'Preview a sheet with one article in each row, or accept the preview and add the new ones as drafts',
+    access: ARTICLE_EDITORS,
+    ...importEndpoint(Type.Object({ added: Type.Integer() })),
+    body: Type.Object({ ...ImportRequest.properties, category, submit: Type.Optional(flag) }, strict),
+    async handle({ convert, articles, account, workers, job, body, audit }) {
+      const state = body.submit === true ? 'review' : 'draft';
+      const defaults = { category: body.category, state, author: account.accountId } as const;
+      const response = await importSheet(articles, convert, defaults, { workers, job, body });
+      if (response.result !== undefined)
+        audit('articlesImported', body.category, { articleCount: String(response.result.added) });
+      return response;
     },
   }),
   'GET /api/articles/:articleId': route({

@@ -35,6 +35,12 @@ export const messages = {
   'tickets.patient': { en: 'Patient', zh: '患者' },
   'tickets.system': { en: 'System', zh: '系统' },
   'tickets.take': { en: 'Take', zh: '我来受理' },
+  'tickets.assign': { en: 'Assign', zh: '分派' },
+  'tickets.setPriority': { en: 'Set priority', zh: '调整优先级' },
+  'tickets.urgentAlone': {
+    en: 'Urgent tickets are left out. Open each of them.',
+    zh: '紧急工单不参与此批量操作，请逐个打开处理。',
+  },
   'tickets.resolve': { en: 'Resolve', zh: '办结' },
   'tickets.close': { en: 'Close ticket', zh: '关闭工单' },
   'tickets.reopen': { en: 'Reopen', zh: '重新打开' },

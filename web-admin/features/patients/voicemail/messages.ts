@@ -102,6 +102,11 @@ export const messages = {
   'audit.missedCallDismissed': { en: 'Missed call dismissed', zh: '将未接来电标记为无需回拨' },
   'audit.voicemailGranted': { en: 'Standing voicemail grant signed', zh: '签署科室留言长期授权' },
   'audit.voicemailGrantRevoked': { en: 'Standing voicemail grant revoked', zh: '撤销科室留言长期授权' },
+  'missedCalls.search': { en: 'Number, department or reason', zh: '号码、科室或原因' },
+  'missedCalls.dismissAllNote': {
+    en: 'These callers leave the list without a call back. Emergency callers can only be dismissed one at a time.',
+    zh: '这些来电者将从列表中移除，不再回拨。急救来电只能逐个处理。',
+  },
   'missedCalls.call': { en: 'Call back', zh: '回拨' },
   'voicemailRenewal.keyRevoked': {
     en: 'A signer’s key was revoked: renew to play again',

@@ -1,8 +1,10 @@
 /** Routes for voicemail and missed calls, and the task that keeps the phones' message lamps up to date. */
 import Type from 'typebox';
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
+import { strict } from '#appliance/business/base/schemas.js';
 import {
   dismissMissedCall,
+  dismissMissedCalls,
   getMissedCall,
   getVoicemail,
   listMissedCalls,
@@ -10,7 +12,9 @@ import {
   listWaiting,
   resolveVoicemailTicket,
 } from '#appliance/business/patients/voicemail/index.js';
+import { MISSED_CALLS_MAX } from '#appliance/business/patients/voicemail/model/limits.js';
 import { MissedCall, VoicemailView } from '#appliance/business/patients/voicemail/schemas.js';
+import { requestHints } from '#cluster/base/request-hints.js';
 import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { controlOwnPhone } from '../../telephony/agents/phone-routes.js';
@@ -94,6 +98,21 @@ export const routes = {
       await dismissMissedCall(context, account, params.callId);
       audit('missedCallDismissed', params.callId);
     },
+  }),
+  'POST /api/missed-calls/dismiss': route({
+    summary: 'Remove several callers from the list; emergency callers and those who have called again stay',
+    access: AGENT_ROLES,
+    bodyBytesMax: 256 * MISSED_CALLS_MAX,
+    body: Type.Object(
+      {
+        callIds: Type.Array(voicemailParams.properties.callId, {
+          maxItems: MISSED_CALLS_MAX,
+          description: requestHints.idFromList.en,
+        }),
+      },
+      strict,
+    ),
+    handle: ({ context, account, body }) => dismissMissedCalls(context, account, body.callIds),
   }),
   ...grantRoutes,
 };

@@ -2,16 +2,6 @@
 import { defineErrors } from '#cluster/base/errors.js';
 
 export const deviceErrors = defineErrors({
-  DEVICES_BAD_CSV: {
-    message: 'the file has {count} problem(s), so nothing was imported',
-    action: 'Correct the listed lines and import the file again.',
-    retryable: false,
-    page: {
-      en: 'Nothing was imported. Correct these lines and choose the file again.',
-      zh: '未导入任何内容。请更正以下各行后重新选择文件。',
-    },
-    note: "A CSV file has invalid lines, so nothing was imported. Each field's path is `line:column`.",
-  },
   DEVICE_NOT_PROVISIONED: {
     message: 'the phone {extension} has no MAC address, vendor or known password',
     action: 'Edit the phone, and enter its MAC address and vendor.',

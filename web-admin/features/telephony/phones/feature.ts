@@ -16,6 +16,7 @@ const NEEDS = [
   'seals',
   'settings',
   'store',
+  'workers',
 ] as const;
 export type Parts = PartsOf<typeof NEEDS>;
 

@@ -25,10 +25,10 @@ export const messages = {
 
   'phone.add': { en: 'Add phone', zh: '新增话机' },
   'phone.none': {
-    en: 'No phones yet. Add one, or import a CSV file.',
-    zh: '暂无话机。请新增话机或导入 CSV 文件。',
+    en: 'No phones yet. Add one, or import a spreadsheet.',
+    zh: '暂无话机。请新增话机或导入表格。',
   },
-  'phone.search': { en: 'Extension, location or MAC', zh: '分机号、位置或 MAC' },
+  'phone.search': { en: 'Extension, location, department or MAC', zh: '分机号、位置、科室或 MAC' },
   'phone.label': { en: 'Location', zh: '位置' },
   'phone.mac': { en: 'MAC address', zh: 'MAC 地址' },
   'phone.macHelp': { en: 'Only for automatic provisioning', zh: '仅用于自动配置' },
@@ -163,15 +163,30 @@ export const messages = {
   'provisioningState.waiting': { en: 'Waiting for approval', zh: '待批准' },
   'provisioningState.notSeen': { en: 'Not seen yet', zh: '尚未请求' },
 
-  'csv.import': { en: 'Import CSV', zh: '导入 CSV' },
-  'csv.help': {
-    en: 'The first line names the columns; optional ones may be left out. Separate several values in a cell with spaces. If any line is invalid, nothing is imported.',
-    zh: '首行为列名，可选列可以省略。同一单元格内的多个值用空格分隔。只要有一行无效，就不会导入任何内容。',
+  'phone.import': { en: 'Import phones', zh: '导入话机' },
+  'devices.importTrunks': { en: 'Import trunks', zh: '导入中继' },
+  'devices.importHelp': {
+    en: 'Existing entries and their passwords stay as they are.',
+    zh: '已有的记录及其密码不会被修改。',
   },
-  'csv.sample': { en: 'Download sample', zh: '下载模板' },
-  'csv.column': { en: 'Column', zh: '列' },
-  'csv.imported': { en: 'Phones imported: {count}', zh: '已导入 {count} 部话机' },
-  'csv.passwords': { en: 'Download passwords', zh: '下载密码清单' },
+  'phone.savePasswords': { en: 'Download passwords', zh: '下载密码清单' },
+  'phone.setDepartments': { en: 'Set departments', zh: '设置科室' },
+  'phone.setDepartmentsNote': {
+    en: 'These replace the present departments of each phone.',
+    zh: '所选科室将替换这些话机现有的科室。',
+  },
+  'phone.resyncNote': {
+    en: 'A phone may restart. Emergency phones and those without a MAC address are left out.',
+    zh: '话机可能会重启。急救话机和没有 MAC 地址的话机不参与批量同步。',
+  },
+  'phone.resyncRefused': {
+    en: 'The phone did not accept the request. Restart it.',
+    zh: '话机未接受同步请求，请重启话机。',
+  },
+  'phone.deleteNote': {
+    en: 'These phones will get no more calls. Emergency phones can only be deleted one at a time.',
+    zh: '删除后这些话机将无法接打电话。急救话机只能逐部删除。',
+  },
 
   'deviceOptions.title': { en: 'Networks and policy', zh: '网络与策略' },
   'deviceOptions.phoneNetworks': { en: 'Phone networks', zh: '话机网段' },
@@ -282,6 +297,7 @@ export const messages = {
   'audit.phoneAdded': { en: 'Phone added', zh: '新增话机' },
   'audit.phoneChanged': { en: 'Phone edited', zh: '修改话机' },
   'audit.phoneRemoved': { en: 'Phone deleted', zh: '删除话机' },
+  'audit.phonesRemoved': { en: 'Phones deleted', zh: '批量删除话机' },
   'audit.phonesImported': { en: 'Phones imported', zh: '导入话机' },
   'audit.phonePasswordShown': { en: 'Phone password viewed', zh: '查看话机密码' },
   'audit.phonePasswordReset': { en: 'Phone password reset', zh: '重置话机密码' },
@@ -321,7 +337,10 @@ export const hints = defineHints('phonesApi', {
     zh: '请填写话机的 IPv4 地址，如 10.77.0.1。',
   },
   admittedNetworks: { en: 'List the networks to admit.', zh: '请列出要放行的地址或网段。' },
-  csvText: { en: 'Provide the text of a CSV file.', zh: '请提供 CSV 文件的内容。' },
+  existsAlready: {
+    en: 'This entry exists with another value. Edit it in the list, or remove this row.',
+    zh: '该记录已存在，且此项与现有设置不同。请在列表中编辑，或从文件中删除此行。',
+  },
   fileName: { en: 'Enter a file name.', zh: '请填写文件名。' },
 });
 

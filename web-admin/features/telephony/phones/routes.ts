@@ -1,37 +1,32 @@
 /** Routes for phones and trunks, which call control validates and applies. Only POST requests return secrets. */
 import { isDeepStrictEqual } from 'node:util';
-import Type, { type Static, type TObject } from 'typebox';
+import Type from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { isOperatingError, OperatingError } from '#cluster/base/errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
-import type { PhoneSecrets } from '#cluster/contracts/call-control-devices.js';
 import { REFUSAL_REASONS } from '#cluster/contracts/sip-engine.js';
 import {
   DeviceOptionsSchema,
   PhoneInputSchema,
   TrunkDigitsSchema,
   TrunkInputSchema,
-  type DeviceChange,
   type DeviceOptions,
 } from '#cluster/schema/devices.js';
 import { flag } from '#cluster/schema/fields.js';
 import { configHints } from '#cluster/schema/hints.js';
-import { TELEPHONY_DEFAULTS } from '#cluster/schema/telephony-defaults.js';
-import { readCsv, type LineProblem } from '#cluster/tabular/read-csv.js';
-import type { Session } from '#web-admin/auth/identity.js';
-import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import { CONFIG_BYTES_MAX } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { version, VersionView } from '../../platform/config-versions/schemas.js';
+import { change, credentialsOf, problemsOf, type Changed } from './change-devices.js';
 import { deviceErrors } from './errors.js';
 import type { Parts } from './feature.js';
+import { importRoutes } from './import.js';
 import { hints } from './messages.js';
-import { provisioningPathOf } from './model/phone-files.js';
 import { planAdmissions } from './model/plan-admissions.js';
 import { DEVICE_READERS } from './model/roles.js';
 import { provisioningRoutes, setUpProvisioning } from './provisioning-routes.js';
-import { askNode, callNodesOf, followMediaNetworks, rollOut, watchBlockedAudio } from './rollout.js';
+import { askNode, callNodesOf, followMediaNetworks, watchBlockedAudio } from './rollout.js';
 import {
   Answers,
   applied,
@@ -47,7 +42,6 @@ import { watchUndoneChanges } from './undone-change.js';
 const trunkParams = Type.Object({ id: text(64, requestHints.trunk.en) }, strict);
 /** The revision that the client last saw. Without it, the change is applied unconditionally. */
 const revision = Type.Optional(text(64, requestHints.optionalRevision.en));
-const csv = Type.Object({ csv: text(CONFIG_BYTES_MAX, hints.csvText.en) }, strict);
 const AppliedPhone = frozen(Type.Object({ ...applied, ...credentials }));
 
 const MediaAdmission = Type.Object({
@@ -62,63 +56,9 @@ const RefusedRegistration = Type.Object({
   atWallMs: Type.Number(),
 });
 
-type Changed = Applied & { readonly phones: readonly Credentials[] };
-
-function credentialsOf(phone: PhoneSecrets): Credentials {
-  const {
-    id,
-    extension,
-    user,
-    password = null,
-    servers,
-    drServers,
-    port,
-    isEncrypted,
-    provisioningKey,
-  } = phone;
-  const provisioningPath = provisioningKey === undefined ? null : provisioningPathOf(provisioningKey);
-  return { id, extension, user, password, servers, drServers, port, isEncrypted, provisioningPath };
-}
-
-/** Returns the trunk hosts that a change enters, keyed by the paths with which call control reports problems. */
-function hostsOf(command: DeviceChange) {
-  const { port } = TELEPHONY_DEFAULTS.trunk;
-  if (command.kind === 'changeTrunk') return { host: { port, ...command.trunk } };
-  const trunks = command.kind === 'addTrunks' ? command.trunks : [];
-  return Object.fromEntries(trunks.map((trunk, index) => [`${String(index)}.host`, { port, ...trunk }]));
-}
-
-/** Saves a change, audits it, and waits briefly for the nodes to apply it. */
-async function change(
-  parts: Parts,
-  { account }: Session,
-  command: DeviceChange,
-  [action, subject]: readonly [string, string],
-): Promise<Changed> {
-  const { commands, identity } = parts;
-  await checkDestinations(parts, account, hostsOf(command));
-  const { version, phones } = await commands.ask('calls', 'changeDevices', {
-    change: command,
-    by: account.name,
-  });
-  identity.audit(account.accountId, action, subject, 'done', { deviceVersion: String(version) });
-  return { ...(await rollOut(parts, version)), phones: phones.map(credentialsOf) };
-}
-
 function withPhone({ phones: [phone], ...applied }: Changed): Applied & Credentials {
   if (phone === undefined) throw new TypeError('call control did not return the changed phone');
   return { ...applied, ...phone };
-}
-
-/** Returns the problems of an addition, whose paths are `<index>.<field>`; undefined for any other error. */
-function problemsOf(error: unknown) {
-  if (!isOperatingError(error) || !['CONFIG_INVALID', 'OUTBOUND_REFUSED'].includes(error.code))
-    return undefined;
-  const problems = error.details['problems'] as readonly { path: string; problem: string; fix: string }[];
-  return problems.map(({ path, problem, fix }) => {
-    const [, index, field = path] = /^(\d+)\.(.*)$/.exec(path) ?? [];
-    return { index: Number(index), path: field, problem, fix };
-  });
 }
 
 /** Adds one phone or trunk, and reports problems with the names of the request's fields. */
@@ -131,37 +71,6 @@ async function addOne(...args: Parameters<typeof change>): Promise<Changed> {
     const { code, message, action, retryable } = error;
     throw new OperatingError({ code, message, action, retryable, details: { problems } });
   }
-}
-
-/**
- * Adds all entries of a file, or none.
- * @throws DEVICES_BAD_CSV with every problem and its line.
- */
-async function importCsv<S extends TObject>(
-  parts: Parts,
-  session: Session,
-  file: { readonly csv: string; readonly schema: S; readonly action: string },
-  commandOf: (values: readonly Static<S>[]) => DeviceChange,
-): Promise<Changed> {
-  const { rows, problems } = await readCsv(file.csv, file.schema);
-  const command = commandOf(rows.map(({ value }) => value));
-  const all: LineProblem[] = [...problems];
-  try {
-    if (problems.length === 0)
-      return await change(parts, session, command, [file.action, String(rows.length)]);
-    // Report the conflicts of the well-formed lines too, so that one round of corrections is enough.
-    if (rows.length > 0)
-      await parts.commands.ask('calls', 'changeDevices', { change: command, by: 'dry run', isDryRun: true });
-  } catch (error) {
-    const conflicts = problemsOf(error);
-    if (conflicts === undefined) throw error;
-    for (const { index, path: column, problem, fix } of conflicts)
-      all.push({ line: rows[index]?.line ?? 1, column, problem, fix });
-  }
-  const fields = all
-    .toSorted((a, b) => a.line - b.line)
-    .map(({ line, column, problem, fix }) => ({ path: `${String(line)}:${column}`, problem, fix }));
-  throw deviceErrors.DEVICES_BAD_CSV({ count: fields.length, problems: fields });
 }
 
 /** Asks every reachable node. An error of this node, such as an unknown ID, fails the request. */
@@ -376,28 +285,25 @@ export const routes = {
       return answers;
     },
   }),
-  'POST /api/devices/import/phones': route({
-    summary: 'Add the phones of a CSV file, or none if any line is invalid',
+  'POST /api/devices/delete/phones': route({
+    summary: 'Delete several phones in one version, or none; calls in progress continue',
     access: OPERATOR_ROLES,
     bodyBytesMax: CONFIG_BYTES_MAX,
-    body: csv,
-    response: frozen(Type.Object({ ...applied, phones: Type.Array(Credentials) })),
-    handle({ parts, session, body: { csv } }) {
-      const file = { csv, schema: PhoneInputSchema, action: 'phonesImported' };
-      return importCsv(parts, session, file, (phones) => ({ kind: 'addPhones', phones }));
-    },
-  }),
-  'POST /api/devices/import/trunks': route({
-    summary: 'Add the trunks of a CSV file, or none if any line is invalid',
-    access: OPERATOR_ROLES,
-    bodyBytesMax: CONFIG_BYTES_MAX,
-    body: csv,
+    body: Type.Object(
+      {
+        ids: Type.Array(phoneParams.properties.id, {
+          minItems: 1,
+          maxItems: 2000,
+          description: requestHints.idFromList.en,
+        }),
+      },
+      strict,
+    ),
     response: Applied,
-    handle({ parts, session, body: { csv } }) {
-      const file = { csv, schema: TrunkInputSchema, action: 'trunksImported' };
-      return importCsv(parts, session, file, (trunks) => ({ kind: 'addTrunks', trunks }));
-    },
+    handle: ({ parts, session, body: { ids } }) =>
+      change(parts, session, { kind: 'removePhones', ids }, ['phonesRemoved', String(new Set(ids).size)]),
   }),
+  ...importRoutes,
   'POST /api/digit-rules/try': route({
     summary:
       'Show what the trunk `id` would do with a number if it had these digit rules; nothing is saved or dialled',

@@ -3,8 +3,8 @@ import { defineHints } from '#cluster/base/text-table.js';
 
 export const campaignHints = defineHints('campaign', {
   noAppointments: {
-    en: 'No HIS interface polls or receives the appointments of all patients. Have an operator add that to an interface, or use a CSV list.',
-    zh: '没有任何 HIS 接口轮询或接收全部患者的预约。请运维人员在 HIS 接口中添加，或改用 CSV 名单。',
+    en: 'No HIS interface polls or receives the appointments of all patients. Have an operator add that to an interface, or import a list.',
+    zh: '没有任何 HIS 接口轮询或接收全部患者的预约。请运维人员在 HIS 接口中添加，或改为导入名单。',
   },
   noEncounters: {
     en: 'No HIS interface polls or receives discharges and visits. Have an operator add that to an interface.',
@@ -25,7 +25,10 @@ export const campaignHints = defineHints('campaign', {
     zh: '请至少选择一个渠道。区域通知可使用短信和自动外呼。',
   },
   callingDepartment: { en: 'Choose the department whose agents call.', zh: '请选择负责外呼的科室。' },
-  csvFile: { en: 'Choose a CSV file of at most 2 MB.', zh: '请选择 CSV 文件，最大 2 MB。' },
+  csvFile: {
+    en: 'Choose an .xlsx or .csv file of at most 2 MB.',
+    zh: '请选择 .xlsx 或 .csv 文件，最大 2 MB。',
+  },
   content: { en: 'Enter what the patient is told.', zh: '请填写外呼话术。' },
   answerOnlyInReminder: {
     en: 'Ask for an answer only in a reminder of an appointment.',
@@ -60,10 +63,13 @@ export const campaignHints = defineHints('campaign', {
     zh: '区域通知不能修改，请复制后重新提交审批。',
   },
   valueTooLong: { en: 'Shorten it to 64 characters.', zh: '请缩短到 64 个字符以内。' },
-  valueMissing: { en: 'Fill it in, because the message uses it.', zh: '通知内容用到此列，请填写。' },
+  valueMissing: {
+    en: 'Fill it in, or remove it from the text of the message.',
+    zh: '通知内容用到此列。请填写，或从通知内容中删除该变量。',
+  },
   appointmentColumns: {
-    en: 'Give patientId, appointmentId, date and time together.',
-    zh: 'patientId、appointmentId、date 和 time 须同时填写。',
+    en: 'Give the patient ID, the appointment ID, the date and the time together.',
+    zh: '患者 ID、预约 ID、日期和时间须同时填写。',
   },
   pastVisit: {
     en: 'Enter the date of the coming visit, or leave it empty.',

@@ -21,8 +21,7 @@ export const knowledgeHints = defineHints('knowledge', {
   articleList: { en: 'Choose one of the article lists.', zh: '请选择文章列表。' },
   page: { en: 'Enter a page number.', zh: '请填写页码。' },
   importFile: {
-    en: 'Choose a .md, .html, .docx or .csv file of at most 5 MB.',
-    zh: '请选择不超过 5 MB 且未损坏的 .md、.html、.docx 或 .csv 文件。',
+    en: 'Choose a .md, .html or .docx file of at most 5 MB.',
+    zh: '请选择不超过 5 MB 且未损坏的 .md、.html 或 .docx 文件。',
   },
-  importLimit: { en: 'Import at most 200 articles per file.', zh: '每个文件最多导入 200 篇文章。' },
 });

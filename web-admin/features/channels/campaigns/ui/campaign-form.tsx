@@ -1,17 +1,11 @@
 /** The dialog that creates or changes a reminder campaign or a broadcast. */
-import { Button, Checkbox, Flex, Form } from 'antd';
+import { Checkbox, Flex, Form } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { STANDARD_TEXTS } from '#appliance/business/channels/campaigns/model/wording.ts';
-import { dayOf } from '#cluster/base/calendar.ts';
 import type { CampaignSettings } from '#cluster/contracts/campaigns.ts';
-import {
-  CAMPAIGN_CHANNELS,
-  CAMPAIGN_VARIABLES,
-  LIST_COLUMNS,
-  type CampaignKind,
-} from '#cluster/schema/campaign-states.ts';
+import { CAMPAIGN_CHANNELS, CAMPAIGN_VARIABLES, type CampaignKind } from '#cluster/schema/campaign-states.ts';
 import type { Body } from '#web-admin/http/contract.ts';
-import { callApi, saveFile } from '#web-admin/ui/api.ts';
+import { callApi } from '#web-admin/ui/api.ts';
 import {
   CheckboxField,
   Field,
@@ -21,18 +15,16 @@ import {
   TextAreaField,
   TextField,
 } from '#web-admin/ui/fields.tsx';
-import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { IMPORT_TIMEOUT_MS, ImportDialog } from '#web-admin/ui/import-dialog.tsx';
 import { codeOptions, namedOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { toBase64 } from '#web-admin/ui/upload.ts';
 import { useClinicOptions } from '../../../patients/access/ui/use-clinic-options.ts';
 import { REGION_OPTIONS } from './regions.ts';
 import { TimeField } from '#web-admin/ui/date-fields.tsx';
 
-const WEEK_MS = 7 * 86_400_000;
 const REMINDER_KINDS = ['appointment', 'followUp', 'list'] as const;
 const TEXTS = {
   appointment: { ...STANDARD_TEXTS.appointment, asksAnswer: true, offsetHours: 24 },
@@ -98,33 +90,6 @@ function AudienceFields(): ReactNode {
         <NumberField name="seenWithinDays" />
       </Flex>
     </>
-  );
-}
-
-function FileField({
-  file,
-  choose,
-}: {
-  readonly file: File | undefined;
-  readonly choose: (file: File) => void;
-}): ReactNode {
-  const t = useTexts();
-  const { settings } = useSite();
-  const saveSample = (): void => {
-    const row = `13800138000,张三,${dayOf(Date.now() + WEEK_MS, settings.zone)},09:30,心内科,陈明,门诊楼302,请空腹,,`;
-    saveFile(
-      new Blob([`\ufeff${LIST_COLUMNS.join(',')}\r\n${row}\r\n`], { type: 'text/csv' }),
-      'reminders.csv',
-    );
-  };
-  return (
-    <Form.Item label={t('campaignKind.list')} extra={t('campaign.csvHelp')}>
-      <Flex gap={8} align="center">
-        <FileButton label={t('common.chooseFile')} accept=".csv,text/csv" onFile={choose} />
-        <Button onClick={saveSample}>{t('csv.sample')}</Button>
-        {file?.name}
-      </Flex>
-    </Form.Item>
   );
 }
 
@@ -203,20 +168,23 @@ export function CampaignForm(props: {
   const { initial, id, saved, close } = props;
   const t = useTexts();
   const [form] = Form.useForm<CampaignSettings>();
-  const [file, setFile] = useState<File>();
+  const [listSettings, setListSettings] = useState<Body<'POST /api/campaigns/:id'>>();
   const [kind, setKind] = useState(initial.kind);
   const [channels, setChannels] = useState(initial.channels);
   const clinicOptions = useClinicOptions();
   const isFixed = id !== undefined;
   const isBroadcast = kind === 'broadcast';
+  const needsList = kind === 'list' && !isFixed;
   const send = async (values: Partial<CampaignSettings>): Promise<void> => {
     // The form has no values for the fields that it does not show.
     const { attemptsMax, retryMinutes } = initial;
     const body = bodyOf({ attemptsMax, retryMinutes, ...values, kind });
-    if (id === undefined) {
-      const csv = kind === 'list' && file !== undefined && { csvBase64: await toBase64(file) };
-      saved((await callApi('POST /api/campaigns', { body: { ...body, ...csv } })).id);
-    } else {
+    if (needsList) {
+      // A wrong setting is shown on its field, before the user has chosen a file.
+      await callApi('POST /api/campaigns/import', { body: { ...body, kind: 'list' } });
+      setListSettings(body);
+    } else if (id === undefined) saved((await callApi('POST /api/campaigns', { body })).id);
+    else {
       await callApi('POST /api/campaigns/:id', { params: { id }, body });
       saved(id);
     }
@@ -233,7 +201,8 @@ export function CampaignForm(props: {
       width={720}
       form={form}
       initial={initial}
-      saveText={t(isFixed ? 'common.save' : 'campaign.saveDraft')}
+      saveText={t(isFixed ? 'common.save' : needsList ? 'campaign.toImport' : 'campaign.saveDraft')}
+      onSaved={needsList ? () => undefined : close}
       send={send}
       close={close}
     >
@@ -250,7 +219,6 @@ export function CampaignForm(props: {
           onChange={({ target }) => changeKind(target.value as CampaignKind)}
         />
       )}
-      {kind === 'list' && !isFixed && <FileField file={file} choose={setFile} />}
       {(kind === 'appointment' || kind === 'followUp') && (
         <SelectField
           name="hisDepartments"
@@ -294,6 +262,24 @@ export function CampaignForm(props: {
           </>
         )}
       </Flex>
+      {listSettings && (
+        <ImportDialog
+          title={t('campaign.import')}
+          help={t('campaign.importHelp')}
+          send={(file) =>
+            callApi(
+              'POST /api/campaigns/import',
+              { body: { ...listSettings, ...file, kind: 'list' } },
+              IMPORT_TIMEOUT_MS,
+            )
+          }
+          onImported={(draft) => {
+            saved(draft.id);
+            close();
+          }}
+          close={() => setListSettings(undefined)}
+        />
+      )}
     </FormFrame>
   );
 }

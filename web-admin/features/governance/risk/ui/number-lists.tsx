@@ -1,35 +1,25 @@
 /** The block, watch and allow lists. */
-import { Alert, Button, Flex, Input, Segmented } from 'antd';
+import { Button, Flex, Input, Segmented } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { ListedNumber } from '#appliance/business/governance/risk/schemas.ts';
 import { dayOf } from '#cluster/base/calendar.ts';
-import { decodeText } from '#cluster/base/decode-text.ts';
 import { RISK_LISTS, type RiskList } from '#cluster/schema/risk.ts';
 import type { Body } from '#web-admin/http/contract.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
-import { callApi, toApiError } from '#web-admin/ui/api.ts';
+import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { RadioField, TextField } from '#web-admin/ui/fields.tsx';
-import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { Dialog } from '#web-admin/ui/layout.tsx';
+import { IMPORT_TIMEOUT_MS, ImportButton } from '#web-admin/ui/import-dialog.tsx';
 import { LongListResult, useLongList } from '#web-admin/ui/long-list.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import { CsvProblems } from '../../../telephony/phones/ui/csv-import.tsx';
 import { useRisk } from './use-risk.ts';
 import { numberText } from '#cluster/base/formats.ts';
 import { DateField } from '#web-admin/ui/date-fields.tsx';
-
-const IMPORT_TIMEOUT_MS = 300_000;
-const SAMPLE = [
-  'number,list,expiresOn,note',
-  '17099990003,block,2030-06-30,Nuisance calls',
-  '+86106588*,allow,,Care home',
-];
 
 function AddDialog({ list, close }: { readonly list: RiskList; readonly close: () => void }): ReactNode {
   const t = useTexts();
@@ -48,37 +38,6 @@ function AddDialog({ list, close }: { readonly list: RiskList; readonly close: (
   );
 }
 
-function ImportDialog({ close }: { readonly close: () => void }): ReactNode {
-  const t = useTexts();
-  const [result, setResult] = useState<ReactNode>();
-  const upload = async (file: File): Promise<void> => {
-    setResult('busy');
-    try {
-      const body = { csv: decodeText(await file.arrayBuffer()) };
-      const { count } = await callApi('POST /api/risk/numbers/import', { body }, IMPORT_TIMEOUT_MS);
-      setResult(<Alert showIcon type="success" title={t('risk.imported', { count })} />);
-    } catch (error) {
-      setResult(<CsvProblems error={toApiError(error)} />);
-    }
-  };
-  return (
-    <Dialog width={760} title={t('csv.import')} close={close}>
-      <p>{t('risk.importHelp')}</p>
-      <pre className="config sample">{SAMPLE.join('\n')}</pre>
-      <div className="gap-below">
-        <FileButton
-          type="primary"
-          loading={result === 'busy'}
-          label={t('common.chooseFile')}
-          accept=".csv,text/csv"
-          onFile={upload}
-        />
-      </div>
-      {result !== 'busy' && result}
-    </Dialog>
-  );
-}
-
 export function NumberLists({ listed }: { readonly listed: Readonly<Record<RiskList, number>> }): ReactNode {
   const { t, phone } = useTranslator();
   const { zone } = useSite().settings;
@@ -86,7 +45,7 @@ export function NumberLists({ listed }: { readonly listed: Readonly<Record<RiskL
   const { notice, send } = useSubmission();
   const [list, setList] = useState<RiskList>('block');
   const [number, setNumber] = useState('');
-  const [dialog, setDialog] = useState<'add' | 'import'>();
+  const [isAdding, setAdding] = useState(false);
   const entries = useLongList<ListedNumber>(
     ['risk', 'numbers', list, number],
     async (last) => {
@@ -96,7 +55,7 @@ export function NumberLists({ listed }: { readonly listed: Readonly<Record<RiskL
     ({ entryId }) => entryId,
   );
   const close = (): void => {
-    setDialog(undefined);
+    setAdding(false);
     reload();
   };
   const remove = (entryId: string): void => {
@@ -125,10 +84,17 @@ export function NumberLists({ listed }: { readonly listed: Readonly<Record<RiskL
         </Flex>
         {mayEdit && (
           <>
-            <Button type="primary" onClick={() => setDialog('add')}>
+            <Button type="primary" onClick={() => setAdding(true)}>
               {t('risk.add')}
             </Button>
-            <Button onClick={() => setDialog('import')}>{t('csv.import')}</Button>
+            <ImportButton
+              title={t('risk.import', { list: t(`riskList.${list}`) })}
+              help={t('risk.importHelp')}
+              send={(body) =>
+                callApi('POST /api/risk/numbers/import', { body: { ...body, list } }, IMPORT_TIMEOUT_MS)
+              }
+              onImported={reload}
+            />
           </>
         )}
       </Flex>
@@ -162,8 +128,7 @@ export function NumberLists({ listed }: { readonly listed: Readonly<Record<RiskL
           ]}
         />
       </LongListResult>
-      {dialog === 'add' && <AddDialog list={list} close={close} />}
-      {dialog === 'import' && <ImportDialog close={close} />}
+      {isAdding && <AddDialog list={list} close={close} />}
     </>
   );
 }

@@ -3,7 +3,9 @@ import { InboxOutlined } from '@ant-design/icons';
 import { Alert, AutoComplete, Checkbox, Form, Upload } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
+import { DialogButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { IMPORT_TIMEOUT_MS, ImportDialog as SheetDialog } from '#web-admin/ui/import-dialog.tsx';
 import { Dialog } from '#web-admin/ui/layout.tsx';
 import { ErrorNotice } from '#web-admin/ui/notice.tsx';
 import { toBase64 } from '#web-admin/ui/upload.ts';
@@ -73,7 +75,7 @@ export function ImportDialog({
       </Form>
       <Upload.Dragger
         multiple
-        accept=".md,.markdown,.html,.htm,.docx,.csv"
+        accept=".md,.markdown,.html,.htm,.docx"
         showUploadList={false}
         disabled={isBusy || category.trim() === ''}
         beforeUpload={(file, files) => {
@@ -87,6 +89,26 @@ export function ImportDialog({
         <p>{t(isBusy ? 'articleImport.busy' : 'articleImport.choose')}</p>
       </Upload.Dragger>
       <p className="hint">{t('articleImport.help')}</p>
+      <DialogButton
+        className="gap-below"
+        label={t('articleImport.sheet')}
+        disabled={isBusy || category.trim() === ''}
+      >
+        {(closeSheet) => (
+          <SheetDialog
+            title={t('articleImport.sheet')}
+            help={t('articleImport.sheetHelp')}
+            send={(file) =>
+              callApi(
+                'POST /api/articles/import-sheet',
+                { body: { ...file, category, submit } },
+                IMPORT_TIMEOUT_MS,
+              )
+            }
+            close={closeSheet}
+          />
+        )}
+      </DialogButton>
       {results.map(([name, outcome]) => (
         <div key={name} className="gap-below">
           <b>{name}</b>

@@ -11,21 +11,23 @@ import {
   TICKET_TYPES,
   type TicketStatus,
 } from '#cluster/schema/tickets.ts';
+import { BulkTable } from '#web-admin/ui/bulk-table.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { codeOptions, namedOptions } from '#web-admin/ui/options.ts';
 import { useShortcut } from '#web-admin/ui/shortcuts.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
+import { column, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { minuteText } from '#cluster/base/formats.ts';
 import { ActionButton, usePageAction } from '#web-admin/ui/page-action.tsx';
 import { SlaDialog } from './sla-dialog.tsx';
 import { TicketDrawer } from './ticket-drawer.tsx';
 import { NewTicket } from './ticket-forms.tsx';
-import { Due, PriorityTag, StatusTag, titleOf, useTicketSearch } from './ticket-parts.tsx';
+import { Due, PriorityTag, StatusTag, titleOf, useReloadTickets, useTicketSearch } from './ticket-parts.tsx';
 import { UNRESOLVED } from './todo.tsx';
+import { useBulkActions } from './use-bulk-actions.tsx';
 
 const PAGE_SIZE = 20;
 const UNCLOSED: TicketStatus[] = ['open', 'inProgress', 'resolved'];
@@ -118,6 +120,8 @@ function Filters({ filter, hasStatus, onChange }: FiltersProps): ReactNode {
 function List({ filter }: { readonly filter: TicketFilter }): ReactNode {
   const { t, department } = useTranslator();
   const { settings } = useSite();
+  const actions = useBulkActions();
+  const reload = useReloadTickets();
   const [page, setPage] = useState(1);
   const query = useTicketSearch({
     ...filter,
@@ -144,8 +148,14 @@ function List({ filter }: { readonly filter: TicketFilter }): ReactNode {
   return (
     <QueryResult query={query}>
       {({ tickets, total }) => (
-        <DataTable<TicketSummary>
-          rowKey="ticketId"
+        <BulkTable<TicketSummary>
+          idOf={({ ticketId }) => ticketId}
+          nameOf={({ number }) => `#${String(number)}`}
+          actions={actions}
+          reload={() => {
+            setPage(1);
+            void reload();
+          }}
           columns={columns}
           rows={tickets}
           pagination={{

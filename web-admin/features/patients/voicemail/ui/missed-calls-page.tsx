@@ -6,19 +6,21 @@ import { MISSED_CALLS_MAX } from '#appliance/business/patients/voicemail/model/l
 import type { MissedCall } from '#appliance/business/patients/voicemail/schemas.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
+import { BulkTable, type BulkAction } from '#web-admin/ui/bulk-table.tsx';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { codeText } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
-import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
+import { column, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ContactLink } from '../../../telephony/calls/ui/contact-link.tsx';
 import { RevealNumber } from '../../../telephony/calls/ui/reveal-number.tsx';
 import { CallButton } from '../../tickets/ui/call-button.tsx';
 
 const REFRESH_MS = 15_000;
+const DISMISS_TIMEOUT_MS = 120_000;
 
 export default function MissedCallsPage(): ReactNode {
   const { t, dateTime, department, phone } = useTranslator();
@@ -45,6 +47,21 @@ export default function MissedCallsPage(): ReactNode {
       />
     </span>
   ));
+  const dismissAll: BulkAction<MissedCall> = {
+    label: t('missedCalls.dismiss'),
+    note: t('missedCalls.dismissAllNote'),
+    appliesTo: ({ isEmergency }) => !isEmergency,
+    runAll: (calls) =>
+      callApi(
+        'POST /api/missed-calls/dismiss',
+        { body: { callIds: calls.map(({ callId }) => callId) } },
+        DISMISS_TIMEOUT_MS,
+      ),
+  };
+  const textOf = (call: MissedCall): string =>
+    [call.caller, phone(call.caller), department(call.department), codeText(t, 'end', call.endReason)].join(
+      ' ',
+    );
   const columns: Column<MissedCall>[] = [
     column(t('missedCalls.time'), ({ wallMs }) => dateTime(wallMs)),
     column(t('calls.caller'), ({ callId, caller, isEmergency }) => (
@@ -67,8 +84,12 @@ export default function MissedCallsPage(): ReactNode {
         {(calls) => (
           <>
             {calls.length < MISSED_CALLS_MAX ? null : <Notice type="warning" title={t('missedCalls.more')} />}
-            <DataTable
-              rowKey="callId"
+            <BulkTable<MissedCall>
+              idOf={({ callId }) => callId}
+              nameOf={({ caller }) => phone(caller)}
+              search={{ label: t('missedCalls.search'), textOf }}
+              actions={hasRole(account, ...AGENT_ROLES) ? [dismissAll] : []}
+              reload={query.refetch}
               columns={columns}
               rows={calls}
               pageSize={50}

@@ -1,27 +1,29 @@
 /** The phones page: each phone's registration and device, provisioning, and the version history. */
-import { Badge, Input, Tabs, Tag, Tooltip } from 'antd';
+import { Badge, Tabs, Tag, Tooltip } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useRoute } from 'wouter';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
+import { BulkTable } from '#web-admin/ui/bulk-table.tsx';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
-import { useHasRole } from '#web-admin/ui/site-context.ts';
-import { column, DataTable } from '#web-admin/ui/table.tsx';
+import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import type { Credentials, DeviceRequest, DevicesView } from '../schemas.ts';
 import { VENDORS } from '../model/vendors.ts';
 import { BlockedAudioNotice } from './blocked-audio.tsx';
 import { CredentialsDialog } from './credentials-dialog.tsx';
-import { CsvImport } from './csv-import.tsx';
+import { PhoneImport } from './device-import.tsx';
 import { History } from './history.tsx';
 import { OpenQuestions, OptionsButton } from './options-form.tsx';
 import { PhoneForm } from './phone-form.tsx';
 import { Provisioning, useDeviceRequests } from './provisioning.tsx';
+import { useBulkActions } from './use-bulk-actions.tsx';
 import { useDevices, useDeviceStatus, useShowAnswers, type Phone } from './use-devices.ts';
 
 function Actions({ phone, edit }: { readonly phone: Phone; readonly edit: () => void }): ReactNode {
@@ -104,12 +106,10 @@ function useLinkedExtension(): string {
 function PhoneTable({ phones, requests, edit }: PhoneTableProps): ReactNode {
   const { t, department, dateTime } = useTranslator();
   const { data: nodes } = useDeviceStatus();
-  const [search, setSearch] = useState(useLinkedExtension());
-  const found = phones
-    .filter(({ extension, label, mac }) =>
-      [extension, label, mac].join(' ').toLowerCase().includes(search.toLowerCase()),
-    )
-    .sort((a, b) => a.extension.localeCompare(b.extension, 'en', { numeric: true }));
+  const { refresh } = useSite();
+  const { refetch } = useDevices();
+  const actions = useBulkActions();
+  const linked = useLinkedExtension();
   const registrationOf = ({ id }: Phone): ReactNode => {
     const registered = nodes?.filter(({ contacts }) => (contacts[id] ?? []).length > 0);
     if (registered?.length === 0) return <Tag color="red">{t('phone.notRegistered')}</Tag>;
@@ -131,52 +131,52 @@ function PhoneTable({ phones, requests, edit }: PhoneTableProps): ReactNode {
     );
   };
   return (
-    <>
-      <Input
-        allowClear
-        defaultValue={search}
-        className="input-id gap-below"
-        aria-label={t('phone.search')}
-        placeholder={t('phone.search')}
-        onChange={({ target }) => {
-          setSearch(target.value.trim());
-        }}
-      />
-      <DataTable<Phone>
-        rowKey="id"
-        rows={found}
-        pagination={{ defaultPageSize: 50, hideOnSinglePage: true }}
-        locale={phones.length === 0 ? { emptyText: t('phone.none') } : {}}
-        scroll={{ x: 'max-content' }}
-        columns={[
-          column(t('staff.phone'), ({ extension, label, takesEmergencies, departments }) => (
-            <>
-              <b>{extension}</b> {label}{' '}
-              {takesEmergencies ? <Tag color="red">{t('common.emergency')}</Tag> : null}
-              <div className="hint">{departments.map(department).join(' · ')}</div>
-            </>
-          )),
-          column(t('phone.registeredAt'), (phone) => (
-            <>
-              {registrationOf(phone)}
-              {refusalOf(phone)}
-            </>
-          )),
-          column(t('phone.encryption'), ({ media }) => t(`phoneMedia.${media}`)),
-          column(t('phone.device'), (phone) => <Device phone={phone} requests={requests} />),
-          column('', (phone) =>
-            edit === undefined ? null : (
-              <Actions
-                phone={phone}
-                edit={() => {
-                  edit(phone);
-                }}
-              />
-            ),
+    <BulkTable<Phone>
+      rows={[...phones].sort((a, b) => a.extension.localeCompare(b.extension, 'en', { numeric: true }))}
+      idOf={({ id }) => id}
+      nameOf={({ extension }) => extension}
+      search={{
+        label: t('phone.search'),
+        initial: linked,
+        textOf: ({ extension, label, mac, directNumber, departments }) =>
+          [extension, label, mac, directNumber, ...departments.map(department)].join(' '),
+      }}
+      actions={edit === undefined ? [] : actions}
+      reload={() => {
+        refresh();
+        void refetch();
+      }}
+      pagination={{ defaultPageSize: 50, hideOnSinglePage: true }}
+      emptyText={t('phone.none')}
+      scroll={{ x: 'max-content' }}
+      columns={[
+        column(t('staff.phone'), ({ extension, label, takesEmergencies, departments }) => (
+          <>
+            <b>{extension}</b> {label}{' '}
+            {takesEmergencies ? <Tag color="red">{t('common.emergency')}</Tag> : null}
+            <div className="hint">{departments.map(department).join(' · ')}</div>
+          </>
+        )),
+        column(t('phone.registeredAt'), (phone) => (
+          <>
+            {registrationOf(phone)}
+            {refusalOf(phone)}
+          </>
+        )),
+        column(t('phone.encryption'), ({ media }) => t(`phoneMedia.${media}`)),
+        column(t('phone.device'), (phone) => <Device phone={phone} requests={requests} />),
+        column('', (phone) =>
+          edit === undefined ? null : (
+            <Actions
+              phone={phone}
+              edit={() => {
+                edit(phone);
+              }}
+            />
           ),
-        ]}
-      />
-    </>
+        ),
+      ]}
+    />
   );
 }
 
@@ -197,7 +197,7 @@ function Phones({ devices }: { readonly devices: DevicesView }): ReactNode {
   const buttons = (
     <span className="row-acts">
       <OptionsButton devices={devices} />
-      <CsvImport kind="phones" />
+      <PhoneImport />
       <ActionButton
         action="phone.add"
         type="primary"

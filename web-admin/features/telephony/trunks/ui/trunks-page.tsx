@@ -17,7 +17,7 @@ import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import { DutyMobileDialog } from '../../line-test/ui/duty-mobile.tsx';
 import { LineTestDialog } from '../../line-test/ui/line-test-dialog.tsx';
 import { BlockedAudioNotice } from '../../phones/ui/blocked-audio.tsx';
-import { CsvImport } from '../../phones/ui/csv-import.tsx';
+import { TrunkImport } from '../../phones/ui/device-import.tsx';
 import { OptionsButton } from '../../phones/ui/options-form.tsx';
 import { useDevices, useDeviceStatus } from '../../phones/ui/use-devices.ts';
 import { LineStates } from './line-fields.tsx';
@@ -148,7 +148,7 @@ function PageActions(): ReactNode {
       <DialogButton label={t('dutyMobile.title')}>
         {(close) => <DutyMobileDialog close={close} />}
       </DialogButton>
-      <CsvImport kind="trunks" />
+      <TrunkImport />
       <EditButton />
     </span>
   );
