@@ -1,7 +1,7 @@
 /** What the importer says about a file, a column or a cell. */
-import type { TextTable } from '../base/text-table.js';
+import { defineHints } from '../base/text-table.js';
 
-export const importHints = {
+export const importHints = defineHints('import', {
   importFile: {
     en: 'Choose an .xlsx or .csv file of at most 8 MB.',
     zh: '请选择 .xlsx 或 .csv 文件，最大 8 MB。',
@@ -67,4 +67,4 @@ export const importHints = {
     zh: '请为文件的每一列指定对应项，不导入的列留空。',
   },
   previewDigest: { en: 'Give the digest of the preview that you accept.', zh: '请提供所确认预览的摘要。' },
-} as const satisfies TextTable;
+});

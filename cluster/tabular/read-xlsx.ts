@@ -4,7 +4,6 @@
  */
 import { posix } from 'node:path';
 import { Parser } from 'htmlparser2';
-import { decodeText } from '../base/decode-text.js';
 import { DAY_MS } from '../base/durations.js';
 import { importHints } from './hints.js';
 import { openZip } from './read-zip.js';
@@ -34,6 +33,9 @@ interface Workbook {
 }
 
 const DEPTH_MAX = 32;
+const CHUNK_BYTES = 65_536;
+/** The parser collects the attributes of a tag before it reports them. */
+const ELEMENT_BYTES_MAX = 6 * CHUNK_BYTES;
 const SHEETS_MAX = 100;
 /** 27 to 36 and 50 to 58 are the Chinese formats, such as 2027年1月2日, which a file uses without defining them. */
 const DATE_FORMAT_ID = /^(1[4-9]|2[0-27-9]|3[0-6]|4[5-7]|5[0-8])$/;
@@ -43,23 +45,36 @@ const LAST_DAY = 2_958_465;
 const isTrue = (value: string | undefined): boolean => value === '1' || value === 'true';
 
 /** Visits each element at its end, so children come before their parent. No tree is kept. */
-function walk(xml: Buffer, visit: (element: Element) => void): void {
+function walk(xml: Buffer, budget: FileBudget, visit: (element: Element) => void): void {
   let open: Element | undefined;
+  let bytesSinceTag = 0;
   const handlers = {
     onopentag(tag: string, attributes: Attributes) {
+      budget.spend('nodes', 1);
+      bytesSinceTag = 0;
       const depth = (open?.depth ?? 0) + 1;
       if (depth > DEPTH_MAX) throw badFile(importHints.unreadableFile.en);
       open = { name: tag.slice(tag.indexOf(':') + 1), attributes, parent: open, depth, text: '' };
     },
     ontext(text: string) {
-      if (open !== undefined) open.text += text;
+      if (open?.name !== 't' && open?.name !== 'v') return;
+      // Each entity arrives as a piece of its own.
+      if (open.text !== '') budget.spend('nodes', 1);
+      open.text += text;
     },
     onclosetag() {
       if (open !== undefined) visit(open);
       open = open?.parent;
     },
   };
-  new Parser(handlers, { xmlMode: true }).end(decodeText(xml));
+  const parser = new Parser(handlers, { xmlMode: true });
+  const decoder = new TextDecoder();
+  for (let at = 0; at < xml.length; at += CHUNK_BYTES) {
+    bytesSinceTag += CHUNK_BYTES;
+    if (bytesSinceTag > ELEMENT_BYTES_MAX) throw badFile(importHints.oversizedFile.en);
+    parser.write(decoder.decode(xml.subarray(at, at + CHUNK_BYTES), { stream: true }));
+  }
+  parser.end();
 }
 
 /** Returns what an element adds to a string. `rPh` is the pronunciation above the characters. */
@@ -71,7 +86,7 @@ function textOf({ name, parent, text }: Element): string {
 function readStrings(xml: Buffer, budget: FileBudget): readonly string[] {
   const strings: string[] = [];
   let text = '';
-  walk(xml, (element) => {
+  walk(xml, budget, (element) => {
     text += textOf(element);
     if (element.name !== 'si') return;
     budget.spend('cells', 1);
@@ -87,10 +102,11 @@ function formatOf(code: string): Format {
   return /^[0 -]+$/.test(symbols) ? symbols.replaceAll(/[ -]/g, '').length : 0;
 }
 
-function readFormats(xml: Buffer): readonly Format[] {
+function readFormats(xml: Buffer, budget: FileBudget): readonly Format[] {
   const defined = new Map<string, Format>();
   const ids: string[] = [];
-  walk(xml, ({ parent, attributes: { numFmtId = '', formatCode = '' } }) => {
+  walk(xml, budget, ({ parent, attributes: { numFmtId = '', formatCode = '' } }) => {
+    if (numFmtId !== '') budget.spend('rows', 1);
     if (parent?.name === 'numFmts') defined.set(numFmtId, formatOf(formatCode));
     if (parent?.name === 'cellXfs') ids.push(numFmtId);
   });
@@ -114,7 +130,11 @@ function numberText(written: string, format: Format, epochDay: number): string {
 
 function cellText({ t: type = 'n', s: style = '0' }: Attributes, value: string, book: Workbook): string {
   if (value === '') return '';
-  if (type === 's') return book.strings[Number(value)] ?? '#REF!';
+  if (type === 's') {
+    const text = book.strings[Number(value)];
+    if (text === undefined) throw badFile(importHints.unreadableFile.en);
+    return text;
+  }
   if (type === 'b') return isTrue(value) ? 'TRUE' : 'FALSE';
   if (type === 'd')
     return value
@@ -153,25 +173,26 @@ function fillMerged(rows: ReadonlyMap<number, string[]>, range: string, budget: 
 }
 
 function readSheet(xml: Buffer, book: Workbook): Omit<Table, 'name'> {
+  const { budget } = book;
   const rows = new Map<number, string[]>();
   const hidden = new Set<number>();
   let cells: string[] = [];
   let [line, column, value, isFormula] = [0, -1, '', false];
-  walk(xml, (element) => {
+  walk(xml, budget, (element) => {
     const { name, attributes } = element;
     value += name === 'v' ? element.text : textOf(element);
     if (name === 'f') isFormula = true;
-    else if (name === 'mergeCell') fillMerged(rows, attributes['ref'] ?? '', book.budget);
+    else if (name === 'mergeCell') fillMerged(rows, attributes['ref'] ?? '', budget);
     else if (name === 'c') {
       column = findPlace(attributes['r'])?.column ?? column + 1;
       // A program that writes a formula may leave its result for the spreadsheet to calculate.
       const lacksResult = isFormula && value === '' && attributes['t'] !== 'str';
-      put(cells, column, lacksResult ? '#N/A' : cellText(attributes, value.trim(), book), book.budget);
+      put(cells, column, lacksResult ? '#N/A' : cellText(attributes, value.trim(), book), budget);
       [value, isFormula] = ['', false];
     } else if (name === 'row') {
       line = Math.max(line + 1, findPlace(`A${attributes['r'] ?? ''}`)?.line ?? 0);
       if (cells.length > 0) {
-        book.budget.spend('rows', 1);
+        budget.spend('rows', 1);
         rows.set(line, cells);
         if (isTrue(attributes['hidden'])) hidden.add(line);
       }
@@ -185,35 +206,51 @@ function readSheet(xml: Buffer, book: Workbook): Omit<Table, 'name'> {
 }
 
 /** Returns the paths of the parts that a part refers to, keyed by the relationship's ID and also by its type. */
-function readLinks(unpack: (path: string) => Buffer, part: string): ReadonlyMap<string, string> {
+function readLinks(
+  unpack: (path: string) => Buffer,
+  budget: FileBudget,
+  part: string,
+): ReadonlyMap<string, string> {
   const { dir, base } = posix.parse(part);
   const links = new Map<string, string>();
-  walk(unpack(posix.join(dir, '_rels', `${base}.rels`)), ({ attributes: { Id, Type = '', Target = '' } }) => {
-    if (Id === undefined) return;
-    const path = posix.resolve('/', dir.slice(0, 200), Target.replaceAll('\\', '/')).slice(1);
-    links.set(Id, path).set(posix.basename(Type), path);
-  });
+  walk(
+    unpack(posix.join(dir, '_rels', `${base}.rels`)),
+    budget,
+    ({ attributes: { Id, Type = '', Target = '' } }) => {
+      if (Id === undefined) return;
+      budget.spend('rows', 1);
+      const path = posix.resolve('/', dir.slice(0, 200), Target.replaceAll('\\', '/')).slice(1);
+      links.set(Id, path).set(posix.basename(Type), path);
+    },
+  );
   return links;
 }
 
 /** @throws PANEL_BAD_REQUEST */
 export function readXlsx(file: Buffer, budget: FileBudget): readonly Table[] {
   const unpack = openZip(file, budget);
-  const main = readLinks(unpack, '').get('officeDocument') ?? 'xl/workbook.xml';
-  const links = readLinks(unpack, main);
-  const linked = (key = ''): Buffer => unpack(links.get(key) ?? '');
-  const sheets: Attributes[] = [];
+  const main = readLinks(unpack, budget, '').get('officeDocument') ?? 'xl/workbook.xml';
+  const links = readLinks(unpack, budget, main);
+  const linked = (key: string): Buffer => {
+    const xml = unpack(links.get(key) ?? '');
+    // Some writers refer to shared strings that they neither write nor use.
+    if (xml.length === 0 && key !== 'sharedStrings' && (key !== 'styles' || links.has(key)))
+      throw badFile(importHints.unreadableFile.en);
+    return xml;
+  };
+  const sheets: { name: string; id: string }[] = [];
   let epochDay = 25_569;
-  walk(unpack(main), ({ name, attributes }) => {
+  walk(unpack(main), budget, ({ name, attributes }) => {
     if (name === 'workbookPr' && isTrue(attributes['date1904'])) epochDay = 24_107;
-    if (name === 'sheet' && !/hidden/i.test(attributes['state'] ?? '')) sheets.push(attributes);
+    if (name === 'sheet' && !/hidden/i.test(attributes['state'] ?? ''))
+      sheets.push({
+        name: (attributes['name'] ?? '?').slice(0, 64),
+        id: Object.entries(attributes).find(([key]) => key.endsWith(':id'))?.[1] ?? '',
+      });
     if (sheets.length > SHEETS_MAX) throw badFile(importHints.oversizedFile.en);
   });
   if (sheets.length === 0) throw badFile(importHints.unreadableFile.en);
   const strings = readStrings(linked('sharedStrings'), budget);
-  const book = { strings, formats: readFormats(linked('styles')), epochDay, budget };
-  return sheets.map((sheet) => ({
-    name: (sheet['name'] ?? '?').slice(0, 64),
-    ...readSheet(linked(Object.entries(sheet).find(([key]) => key.endsWith(':id'))?.[1]), book),
-  }));
+  const book = { strings, formats: readFormats(linked('styles'), budget), epochDay, budget };
+  return sheets.map(({ name, id }) => ({ name, ...readSheet(linked(id), book) }));
 }

@@ -19,7 +19,13 @@ export interface Table {
 export const COLUMNS_MAX = 256;
 
 /** For a whole file. The longest list, 100,000 blocked numbers, needs about half of each. */
-const LIMITS = { unpackedBytes: 48 * 2 ** 20, rows: 200_000, cells: 1_500_000, characters: 10_000_000 };
+const LIMITS = {
+  unpackedBytes: 48 * 2 ** 20,
+  nodes: 3_000_000,
+  rows: 200_000,
+  cells: 1_500_000,
+  characters: 10_000_000,
+};
 
 export function badFile(fix: string): Error {
   return badField('fileBase64', 'the file cannot be read', fix);

@@ -7,6 +7,7 @@ import { buffer } from 'node:stream/consumers';
 import Type, { type Static, type TObject, type TSchema } from 'typebox';
 import { frozen, strict, text } from '#appliance/business/base/schemas.js';
 import { requestHints } from '#cluster/base/request-hints.js';
+import { splitHint } from '#cluster/base/text-table.js';
 import { importHints } from '#cluster/tabular/hints.js';
 import {
   decideLayout,
@@ -20,6 +21,7 @@ import {
 import { badFile, COLUMNS_MAX } from '#cluster/tabular/table.js';
 import type { UserJob } from '../jobs/user-jobs.js';
 import type { Workers } from '../jobs/workers.js';
+import { ErrorResponse } from './endpoint.js';
 import { IMPORT_BYTES_MAX } from './model/import-limits.js';
 
 const BASE64_MAX = 4 * Math.ceil(IMPORT_BYTES_MAX / 3);
@@ -45,6 +47,7 @@ export const ImportRequest = Type.Object(
 export type ImportRequest = Static<typeof ImportRequest>;
 
 const [string, integer] = [Type.String(), Type.Integer()];
+const { hint } = ErrorResponse.properties.error.properties.fields.items.properties;
 const ImportPreview = frozen(
   Type.Object({
     fields: Type.Array(
@@ -63,7 +66,7 @@ const ImportPreview = frozen(
         cells: Type.Array(string),
       }),
     ),
-    problems: Type.Array(Type.Object({ line: integer, field: string, value: string, fix: string })),
+    problems: Type.Array(Type.Object({ line: integer, field: string, value: string, fix: string, hint })),
     counts: Type.Object({ add: integer, change: integer, unchanged: integer, problems: integer }),
     digest: Type.String({ description: 'Send it as `accept`, with the same file and mapping, to import.' }),
   }),
@@ -181,7 +184,7 @@ export async function runImport<S extends TObject, Result>(
       line,
       field,
       value: field === '' ? '' : show(field, cellsOf.get(line)?.[columns.indexOf(field)]),
-      fix,
+      ...splitHint({ fix }),
     })),
     counts: {
       add: count('add'),

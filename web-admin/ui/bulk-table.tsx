@@ -68,13 +68,13 @@ export function BulkTable<Row extends object>(props: BulkTableProps<Row>): React
       try {
         if (outage !== undefined) throw toApiError(outage);
         if (action.run === undefined) break;
-        if (signal.aborted) throw new Error(t('bulk.stopped'));
+        if (signal.aborted) throw new Error(t('selection.stopped'));
         await action.run(row, values).finally(() => setSent((count) => count + 1));
       } catch (problem) {
         const { status, body } = toApiError(problem);
         // Without a node, every further row would wait for its own timeout.
         if (status === 0 && body.retryable) outage = problem;
-        const fixes = (body.fields ?? []).map(({ fix }) => fixText(language, fix));
+        const fixes = (body.fields ?? []).map((field) => fixText(language, field));
         const reason = body.code === 'PAGE' ? body.message : [errorText(t, problem), ...fixes].join(' ');
         failed.push({ id: idOf(row), name: nameOf(row), reason });
       }
@@ -83,7 +83,7 @@ export function BulkTable<Row extends object>(props: BulkTableProps<Row>): React
     setFailures(failed);
     setKeys(failed.map(({ id }) => id));
     if (failed.length < targets.length)
-      void message.success(t('bulk.done', { count: targets.length - failed.length }));
+      void message.success(t('selection.done', { count: targets.length - failed.length }));
   };
   return (
     <>
@@ -99,11 +99,11 @@ export function BulkTable<Row extends object>(props: BulkTableProps<Row>): React
           />
         )}
         {selected.length > 0 && (
-          <Flex wrap gap={8} align="center" role="group" aria-label={t('bulk.title')}>
-            <span>{t('bulk.selected', { count: selected.length })}</span>
+          <Flex wrap gap={8} align="center" role="group" aria-label={t('selection.title')}>
+            <span>{t('selection.selected', { count: selected.length })}</span>
             {selected.length < found.length && (
               <Button type="link" onClick={() => setKeys(found.map(idOf))}>
-                {t('bulk.selectAll', { count: found.length })}
+                {t('selection.selectAll', { count: found.length })}
               </Button>
             )}
             {actions.map((action) => {
@@ -125,7 +125,7 @@ export function BulkTable<Row extends object>(props: BulkTableProps<Row>): React
       {failures.length > 0 && (
         <Notice
           type="error"
-          title={t('bulk.failed', { count: failures.length })}
+          title={t('selection.failed', { count: failures.length })}
           action={<Button onClick={() => setFailures([])}>{t('common.dismiss')}</Button>}
           description={failures.map(({ id, name, reason }) => (
             <div key={id}>
@@ -136,7 +136,7 @@ export function BulkTable<Row extends object>(props: BulkTableProps<Row>): React
       )}
       <DataTable<Row>
         {...table}
-        {...(rows.length > 0 && { emptyText: t('bulk.noMatch') })}
+        {...(rows.length > 0 && { emptyText: t('selection.noMatch') })}
         rowKey={idOf}
         rows={found}
         {...(actions.length > 0 && {
@@ -145,11 +145,11 @@ export function BulkTable<Row extends object>(props: BulkTableProps<Row>): React
             onChange: (chosen) => setKeys(chosen),
             getCheckboxProps: (row) => ({
               disabled: false,
-              'aria-label': t('bulk.select', { name: nameOf(row) }),
+              'aria-label': t('selection.select', { name: nameOf(row) }),
             }),
             getTitleCheckboxProps: () => ({
               disabled: found.length === 0,
-              'aria-label': t('bulk.selectPage'),
+              'aria-label': t('selection.selectPage'),
             }),
           },
         })}
@@ -157,7 +157,7 @@ export function BulkTable<Row extends object>(props: BulkTableProps<Row>): React
       {asked && (
         <FormFrame
           title={asked.action.label}
-          saveText={t('bulk.confirm', { count: asked.targets.length })}
+          saveText={t('selection.confirm', { count: asked.targets.length })}
           send={(values) => perform(asked.action, asked.targets, values).finally(() => void reload())}
           close={() => {
             running.current?.abort();
@@ -168,12 +168,12 @@ export function BulkTable<Row extends object>(props: BulkTableProps<Row>): React
             {asked.targets.slice(0, NAMES_SHOWN).map(nameOf).join(' · ')}
             {asked.targets.length > NAMES_SHOWN && ' …'}
           </p>
-          {asked.skipped > 0 && <p className="hint">{t('bulk.skipped', { count: asked.skipped })}</p>}
+          {asked.skipped > 0 && <p className="hint">{t('selection.skipped', { count: asked.skipped })}</p>}
           {asked.action.note !== undefined && <Notice type="warning" title={asked.action.note} />}
           {asked.action.fields}
           {sent > 0 && (
             <Progress
-              aria-label={t('bulk.title')}
+              aria-label={t('selection.title')}
               status="normal"
               percent={Math.floor((100 * sent) / asked.targets.length)}
             />

@@ -62,7 +62,7 @@ export function ImportDialog<Result>(props: ImportProps<Result> & { readonly clo
     } catch (error) {
       const problem = toApiError(error).body.fields?.find(({ path }) => path === 'fileBase64');
       if (problem === undefined) throw error;
-      setRefusal(fixText(language, problem.fix));
+      setRefusal(fixText(language, problem));
     }
   };
   const choose = (file: File): void => {

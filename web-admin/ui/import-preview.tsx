@@ -40,9 +40,12 @@ function Problems({ preview: { problems, fields, counts } }: Pick<PreviewProps, 
           column(t('common.line'), ({ line }) => (line === 0 ? '' : String(line)), { width: 60 }),
           column(t('import.column'), ({ title, field }) => title ?? field, { width: 140 }),
           column(t('common.text'), 'value', { width: 200 }),
-          column(t('common.problem'), ({ fix, choices }) => (
+          column(t('common.problem'), (problem) => (
             <>
-              {fixText(language, fix)} <span className="hint">{choicesText(choices)}</span>
+              {fixText(language, problem)}{' '}
+              <span className="hint">
+                {problem.hint?.key === 'import.unknownName' && choicesText(problem.choices)}
+              </span>
             </>
           )),
         ]}

@@ -68,26 +68,26 @@ spec('campaigns in the panel', { deadlineMs: 200_000 }, (it, before) => {
     const { page } = pages;
     const choose = (csv: string): Promise<void> =>
       page
-        .locator('input[type=file]')
+        .locator('input[type=file]:enabled')
         .setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer: encodeText(csv, 'gb18030') });
     await pages.goTo('reminders');
     await click('New reminder campaign');
     await page.getByLabel('Name', { exact: true }).fill('出院随访');
-    await page.getByLabel('CSV file').first().check();
+    await page.getByLabel('Imported list').first().check();
     await page.getByLabel('SMS', { exact: true }).uncheck();
     await page.getByLabel('Agent call').check();
     await page
       .getByLabel('Call script')
       .fill('{name}您好，这里是示范医院随访中心。请问您出院后恢复得怎么样？{note}');
+    await click('Next: import recipients');
     await choose(
       'number,name,note\r\n13911110001,王珅,请两周后复诊。\r\n123,李弢,x\r\n13911110003,a,b,c\r\n',
     );
-    await click('Save and preview');
-    await see(/3:number.*is not a telephone number/);
-    await see(/4:.*has more cells than the header/);
+    await see(/^3Phone number123Enter a whole mobile/);
+    await see(/^4This row has more cells/);
     assert.equal(await findViolations(page), []);
     await choose('number,name,note\r\n13911110001,王珅,请两周后复诊。\r\n13911110002,=1+1,请按时服药。\r\n');
-    await click('Save and preview');
+    await click('Confirm import');
     await see('Recipients: Agent call 2');
     const id = idInUrl();
     await click('Edit');

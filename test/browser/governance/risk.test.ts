@@ -27,7 +27,7 @@ spec('fraud and risk rules in a browser', { deadlineMs: 200_000 }, (it, before) 
     pages.page.getByRole('tab').nth(TABS.indexOf(tab)).click();
   const choose = (name: string, content: string): Promise<void> =>
     pages.page
-      .locator('input[type=file]')
+      .locator('input[type=file]:enabled')
       .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(content) });
   const closeDialog = async (): Promise<void> => {
     await pages.page.locator('.ant-modal-close').click();
@@ -116,11 +116,12 @@ spec('fraud and risk rules in a browser', { deadlineMs: 200_000 }, (it, before) 
     await pages.page.getByLabel('Number', { exact: true }).fill('135 1234 0000');
     await click('Save');
     await sees('13512340000');
-    await click('Import CSV');
+    await click('Import');
     await choose('a.csv', 'number,list\n13512340001,block\n13512340002,red');
-    await sees('Use block, watch or allow');
-    await choose('b.csv', 'number,list\n13512340001,block');
-    await sees('Entries imported: 1');
+    await sees('“red” is not one of the choices');
+    await choose('b.csv', '手机号\n13512340001');
+    await click('Confirm import');
+    await sees('1 added');
     await closeDialog();
     // The totals and the rows come from separate requests.
     await sees('Block list (4)');

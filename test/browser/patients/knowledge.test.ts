@@ -124,7 +124,7 @@ spec('knowledge base and notes in a browser', { deadlineMs: DEADLINE_MS }, (it, 
   it('imports several files, and names the row that is wrong', async () => {
     const { page } = pages;
     await button('导入').click();
-    const files = { 'a.md': '# 探视时间\n\n下午三点', 'b.csv': 'title,text\n陪护,\n' };
+    const files = { 'a.md': '# 探视时间\n\n下午三点', 'b.md': '# 陪护' };
     await page.locator('input[type=file]').setInputFiles(
       Object.entries(files).map(([name, text]) => ({
         name,
@@ -133,9 +133,20 @@ spec('knowledge base and notes in a browser', { deadlineMs: DEADLINE_MS }, (it, 
       })),
     );
     await page.getByText('已导入 1 篇。').waitFor();
-    assert.match(await page.locator('.ant-modal .ant-alert-error').innerText(), /b\.csv:2 text.*请填写正文/);
+    assert.match(await page.locator('.ant-modal .ant-alert-error').innerText(), /b\.md.*请填写正文/);
     violations.push(...(await findViolations(page)));
-    await page.keyboard.press('Escape');
+    await button('从表格导入文章').click();
+    const sheet = page.getByRole('dialog').filter({ hasText: '下载模板' });
+    await sheet
+      .locator('input[type=file]')
+      .setInputFiles({ name: 'c.csv', mimeType: 'text/csv', buffer: Buffer.from('标题,正文\n陪护,\n') });
+    await sheet
+      .getByText(/^2正文此项必填/)
+      .first()
+      .waitFor();
+    await sheet.locator('.ant-modal-close').click();
+    await sheet.waitFor({ state: 'detached' });
+    await page.locator('.ant-modal-close').click();
   });
 
   it('saves a note through a store outage and a reload, and searches with the keyboard', async () => {

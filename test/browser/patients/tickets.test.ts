@@ -193,4 +193,43 @@ spec('tickets in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await page.locator('.caller-tickets').getByText('Could not get through').waitFor();
     await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/ticket-panel.png') });
   });
+
+  it('resolves the selected tickets, except an urgent one and one that a colleague has just changed', async () => {
+    const { page } = pages;
+    const update = (change: string, id: string) =>
+      store.execute([[`UPDATE tickets SET ${change} WHERE ticket_id = ?`, id]], DEADLINE_MS);
+    const ids = ['demo-4', 'demo-5', 'demo-6'] as const;
+    const read = () =>
+      store.query(
+        ['SELECT number, status FROM tickets WHERE ticket_id IN (?, ?, ?) ORDER BY ticket_id', ...ids],
+        'weak',
+        DEADLINE_MS,
+      );
+    await update("priority = 'urgent'", ids[0]);
+    await pages.goTo('tickets');
+    await pages.setLanguage('en');
+    await pages.show({});
+    for (const { number } of await read())
+      await page.getByRole('checkbox', { name: `Select #${String(number)}` }).check();
+    await button('Resolve').click();
+    await update('revision = revision + 1', ids[1]);
+    await button('Confirm (2)').click();
+    await page.getByText('Not done: 1').waitFor();
+    assert.equal(
+      (await read()).map(({ status }) => status),
+      ['open', 'open', 'resolved'],
+    );
+  });
+
+  it('finds missed callers by department, and dismisses them together', async () => {
+    const { page } = pages;
+    await pages.goTo('missed-calls');
+    await page.getByLabel('Number, department or reason').fill('appointments');
+    await page.getByRole('checkbox', { name: 'Select this page' }).check();
+    await page.getByRole('group', { name: 'Bulk actions' }).getByRole('button', { name: 'Dismiss' }).click();
+    await button('Confirm (2)').click();
+    await page.getByText('Nothing matches the search').waitFor();
+    await page.getByLabel('Number, department or reason').fill('139-0013-9217');
+    await page.getByRole('checkbox', { name: /9217$/ }).waitFor();
+  });
 });

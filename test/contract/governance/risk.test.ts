@@ -20,6 +20,7 @@ import { findSchemaMismatches } from '#test/support/panel/find-schema-mismatches
 import { audited, inboundCall, outboundCall, times } from '#test/support/panel/risk-records.js';
 import { callOf, FAMILY_NUMBER, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';
 import { projectRoot } from '#test/support/project-files.js';
+import { importFile, placesOf } from '#test/support/panel/import-file.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { openTestStore } from '#test/support/store/test-store.js';
@@ -237,10 +238,9 @@ spec('fraud and risk rules', { deadlineMs: 180_000 }, (it, before) => {
 
   it('imports a long list of numbers, or none if a line is wrong', async (t) => {
     const { manager, operator, agent, actionOf } = await open(t);
-    const importCsv = (lines: readonly string[], user = manager) =>
-      user<{ count: number }>('POST', 'risk/numbers/import', {
-        csv: ['number,list,expiresOn', ...lines].join('\r\n'),
-      });
+    const post = (body: object) => manager('POST', 'risk/numbers/import', body);
+    const importCsv = (lines: readonly string[]) =>
+      importFile(post, ['number,list,expiresOn', ...lines].join('\r\n'));
     const search = async (body: object) =>
       (await operator<{ entries: ListedNumber[] }>('POST', 'risk/numbers/search', { list: 'block', ...body }))
         .entries;
@@ -253,18 +253,15 @@ spec('fraud and risk rules', { deadlineMs: 180_000 }, (it, before) => {
       '13512340002,block,2020-01-01',
       '1351234*,block',
     ]);
-    assert.equal(
-      wrong.error?.fields?.map(({ path }) => path),
-      ['3:number', '4:number', '5:number', '6:list', '7:expiresOn', '8:number'],
-    );
-    assert.equal([await search({}), (await importCsv([`${SCALPER},block`], agent)).httpStatus], [[], 403]);
+    assert.equal(placesOf(wrong), ['3:number', '4:number', '5:number', '6:list', '7:expiresOn', '8:number']);
+    assert.equal([await search({}), (await agent('POST', 'risk/numbers/import', {})).httpStatus], [[], 403]);
 
     const count = 100_000;
     const lines = Array.from(
       { length: count },
       (_, index) => `${String(13_512_339_000 + index)},block,2998-12-31`,
     );
-    assert.is((await importCsv(lines)).count, count);
+    assert.equal((await importCsv(lines)).result, { count });
     assert.equal(
       [
         await actionOf('13512339000'),
@@ -280,7 +277,8 @@ spec('fraud and risk rules', { deadlineMs: 180_000 }, (it, before) => {
     const [entry] = await search({ number: SCALPER });
     assert.is(entry?.number, '+86135****0000');
     await manager('DELETE', `risk/numbers/${entry!.entryId}`);
-    await importCsv(['13512339000,none']);
+    const { preview } = await importCsv(['13512339000,移除', '13512339001,黑名单,2998/12/31']);
+    assert.equal(preview.counts, { add: 0, change: 1, unchanged: 1, problems: 0 });
     assert.equal([await actionOf(SCALPER), await actionOf('13512339000')], [undefined, undefined]);
   });
 
@@ -294,7 +292,7 @@ spec('fraud and risk rules', { deadlineMs: 180_000 }, (it, before) => {
     for (const user of [other, manager])
       await user('POST', 'risk/numbers', { number: SCALPER, list: 'block' });
     await other('POST', 'risk/numbers', { number: '13512340001', list: 'block' });
-    await manager('POST', 'risk/numbers/import', { csv: `number,list\n${SCALPER},none` });
+    await importFile((body) => manager('POST', 'risk/numbers/import', body), `number,list\n${SCALPER},none`);
     assert.is(await actionOf('13512340001'), undefined);
     await salvageRecords({ outdated, current: store }, 0);
     assert.equal([await actionOf(SCALPER), await actionOf('13512340001')], [undefined, 'block']);

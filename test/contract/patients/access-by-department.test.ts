@@ -1,4 +1,5 @@
 /** What the staff of one department can learn of, send to and write about the patients of another. */
+import { readFileSync } from 'node:fs';
 import { EXAMPLE_PLANS } from '#appliance/business/channels/follow-up/model/examples.js';
 import { ConsentStore } from '#appliance/business/patients/consents/consent-store.js';
 import { dayOf } from '#cluster/base/calendar.js';
@@ -12,6 +13,8 @@ import {
   PSYCHIATRIC,
   type User,
 } from '#test/support/business/access-scene.js';
+import { importFile, placesOf } from '#test/support/panel/import-file.js';
+import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 import { openTestStore } from '#test/support/store/test-store.js';
 import type { PopView } from '#web-admin/features/patients/screen-pop/schemas.js';
@@ -59,6 +62,42 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
   let store: StorePort;
   before(async (t) => {
     store = await openTestStore(t);
+  });
+
+  it('imports a list as the hospital keeps it, once, and only for a department with clinics', async (t) => {
+    const scene = await AccessScene.open(t, store);
+    await scene.mapClinics();
+    const user = await scene.user('supervisor', 'cardiology');
+    const settings = { ...COMMON, kind: 'list', channels: ['agent'], callText: '{name} {date} {time}' };
+    const upload = (name: string, file: string | Buffer) =>
+      importFile<{ id: string }>((body) => user('campaigns/import', { ...settings, name, ...body }), file);
+    const files = {
+      workbook: readFileSync(`${projectRoot}/test/support/tabular/recipients.xlsx`),
+      headings: '手机号,姓名,日期,时间\n13911113001,测甲,2099/1/2,9:30',
+      serial: '序号,手机号,姓名,日期,时间\n1,13911113001,测甲,2099年1月2日,9：30',
+      export: '患者姓名,联系电话,预约时间\n测甲,139 1111 3001,2099-01-02 09:30:00',
+    };
+    for (const [name, file] of Object.entries(files)) {
+      const { id } = (await upload(name, file)).result!;
+      const recipients = await user<{ appointmentWallMs: number }[]>(`campaigns/${id}/recipients`, {});
+      assert.equal(
+        recipients.map((one) => one.appointmentWallMs),
+        [Date.parse('2099-01-02T09:30+08:00')],
+        name,
+      );
+      assert.is((await upload(name, file)).preview.counts.unchanged, 1);
+      await user(`campaigns/${id}/control`, { action: 'stop' });
+    }
+    assert.ok((await upload('serial', files.serial)).result, 'a stopped list can be imported again');
+    assert.equal(placesOf(await upload('bad', `${files.headings}\n120,测乙,明天,9:30`)), [
+      '3:number',
+      '3:date',
+    ]);
+    assert.equal(await store.query(['SELECT COUNT(*) AS count FROM campaigns'], 'weak', 5000), [
+      { count: 5 },
+    ]);
+    const stranger = await scene.user('supervisor', 'complaints');
+    assert.is(await stranger('campaigns/import', settings), 'PATIENT_OTHER_DEPARTMENT');
   });
 
   it("keeps a supervisor of Complaints from making a call list of other clinics' patients", async (t) => {

@@ -20,6 +20,7 @@ import { openBackupNode, runPlan } from '#test/support/backup/backup-node.js';
 import { openPanel, WALL_MS, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { callOf, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';
 import { projectRoot } from '#test/support/project-files.js';
+import { importFile, placesOf, workbookOf } from '#test/support/panel/import-file.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { openTestStore } from '#test/support/store/test-store.js';
@@ -70,6 +71,8 @@ async function logIn(panel: OpenedPanel, role: string) {
       ask(`articles/${id}/versions`, { ...CONTENT, submit: true, ...fields }),
     act: ({ articleId, versionId }: ArticleView, action: string, more: object = {}) =>
       ask(`articles/${articleId}/versions/${String(versionId)}`, { action, ...more }),
+    importSheet: (file: Buffer | string) =>
+      importFile((body) => ask('articles/import-sheet', { ...body, category: '导入' }), file),
     upload: (name: string, content: Buffer | string) =>
       ask<{ added: number }>('articles/import', {
         name,
@@ -231,8 +234,14 @@ spec('knowledge base', { deadlineMs: DEADLINE_MS }, (it, before) => {
   it('imports Markdown, HTML, Word and GBK CSV as drafts, once', async () => {
     const { author, agent } = users;
     const csv = iconv.encode('title,text,isMedication\r\n陪护规定,"限一人\n**须登记**",否\r\n', 'gbk');
-    assert.equal(await author.upload('a.csv', csv), { added: 1, existing: 0, imagesRemoved: 0 });
-    assert.equal(await author.upload('b.csv', csv), { added: 0, existing: 1, imagesRemoved: 0 });
+    assert.equal((await author.importSheet(csv)).result, { added: 1 });
+    const again = await author.importSheet(
+      await workbookOf([
+        ['问题', '答案', '用药'],
+        ['陪护规定', '限一人\n**须登记**', '否'],
+      ]),
+    );
+    assert.equal([again.preview.counts.unchanged, again.result], [1, undefined]);
     assert.equal(await author.upload('a.md', '# 探视时间\n\n下午 ![图](a.png)'), {
       added: 1,
       existing: 0,
@@ -257,11 +266,10 @@ spec('knowledge base', { deadlineMs: DEADLINE_MS }, (it, before) => {
 
   it('refuses bad rows, a ZIP bomb and damaged files, and imports nothing of them', async (t) => {
     const { author } = users;
-    const { error } = await author.upload('bad.csv', 'title,text\n完好,正文\n缺正文,\n');
-    assert.equal(
-      error?.fields?.map(({ path }) => path),
-      ['bad.csv:3 text'],
+    const bad = await author.importSheet(
+      'title,text,有效期\n完好,正文\n缺正文,\n脚本,<script>x</script>,2001/1/1',
     );
+    assert.equal(placesOf(bad), ['3:text', '4:text', '4:expiresOn']);
     assert.equal(await author.search('完好', { list: 'draft' }), []);
     const folder = makeFolder(t);
     // Both sizes exceed the converter's heap.

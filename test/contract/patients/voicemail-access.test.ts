@@ -172,5 +172,16 @@ spec('voicemail and missed calls', { deadlineMs: 120_000 }, (it, before) => {
     await agent.call('missed-calls/c/dismiss', {});
     await site.execute(["UPDATE queue_entries SET state = 'givenUp'"]);
     assert.equal(await list(), ['promised 1 0']);
+
+    await addCall('urgent', 21, '+8613900000006', { is_emergency: 1 });
+    await addCall('unselected', 21, '+8613900000007');
+    await agent.call('missed-calls/dismiss', { callIds: ['promised', 'urgent', 'elsewhere'] });
+    assert.equal(await list(), ['urgent 1 0', 'unselected 1 0']);
+    assert.equal(
+      site.panel.store.entries.flatMap(({ action, subject }) =>
+        action === 'missedCallDismissed' ? subject : [],
+      ),
+      ['c', 'promised'],
+    );
   });
 });

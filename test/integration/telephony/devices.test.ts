@@ -26,6 +26,7 @@ import {
 import { measureConfigApply } from '#test/support/devices/config-apply.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { PanelClient } from '#test/support/panel/panel-client.js';
+import { importFile, placesOf } from '#test/support/panel/import-file.js';
 import { assert, spec } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
@@ -210,14 +211,12 @@ spec('phones and trunks in the panel', { deadlineMs: 60_000 }, (it, before) => {
     const duties = { departments: [], skills: [], takesEmergencies: false };
     assert.equal(await failure('POST', 'staff/seats/seat-9999', duties), [404]);
     const csv = 'extension,user,departments\n8020,,\nx,,\n8020,twin,\n8022,,nowhere\n';
-    const lines = ['3:extension', '4:extension', '5:departments[0]'];
-    assert.equal(await failure('POST', 'devices/import/phones', { csv }), [400, ...lines]);
+    const post = (body: object) => ok('POST', 'devices/import/phones', body);
+    assert.equal(placesOf(await importFile(post, csv)), ['3:extension', '4:extension', '5:departments']);
     assert.is((await ok<DevicesView>('GET', 'devices')).version, version);
-    const { phones } = await ok<{ phones: Credentials[] }>('POST', 'devices/import/phones', {
-      csv: 'extension\n8020\n8021\n',
-    });
+    const { result } = await importFile<{ phones: Credentials[] }>(post, 'extension\n8020\n8021\n');
     assert.equal(
-      phones.map(({ password }) => password?.length),
+      result?.phones.map(({ password }) => password?.length),
       [24, 24],
     );
   });

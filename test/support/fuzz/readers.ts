@@ -54,6 +54,8 @@ import { matchAllWords, matchSubject } from '#cluster/rules/knowledge/model/sear
 import { readFormValues } from '#cluster/rules/surveys/form.js';
 import { classify } from '#cluster/rules/triage/model/classify.js';
 import { triage } from '#cluster/rules/triage/model/triage.js';
+import { cellReader } from '#cluster/tabular/read-cell.js';
+import { readTables } from '#cluster/tabular/read-tables.js';
 import { hl7, line, obr, obx, pid } from '../his/hl7-text.js';
 import { readAllAsApplication } from '../sip-corpus/drachtio-srf-reader.js';
 import { SHIPPED_POLICY } from '../triage/triage-model.js';
@@ -270,6 +272,14 @@ export const READERS: Readonly<Record<string, Reader>> = {
   }),
   'times of a HIS': prose([80], '2027-01-02 下午2:00-5:00|2027-01-02T08:00:00+08:00', (text) =>
     findWrittenTime(text, 'Asia/Shanghai'),
+  ),
+  'an imported CSV file': message([8000], ['sep=,\na,"b ""c"" d",="01"\n'], (text) =>
+    readTables(Buffer.from(text).toString('base64')),
+  ),
+  'an imported cell': prose(
+    [4000],
+    '总机、药房 / a|1.39E+10',
+    cellReader({ title: { en: '', zh: '' }, choices: [] }, { type: 'array' }),
   ),
   'JSON of a HIS': message([16_000], ['{"id":1234567890123456789,"name":"a\\"b"}'], parseJsonMessage),
   XML: message(

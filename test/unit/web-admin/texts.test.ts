@@ -20,9 +20,9 @@ const TEXTS = [zh, en];
 const NOT_AT_A_PAGE =
   /^(PANEL_CANNOT_LISTEN|CONFIG_(BAD_ARGUMENT|DISCARDS_CHANGES|UNREADABLE)|COMMAND_FAILED|RPC_BAD_REQUEST|RETRY_\w+)$/;
 
-/** Feature errors that no request of a page fails with. `CsvProblems` has its own text for RISK_BAD_CSV. */
+/** Feature errors that no request of a page fails with. */
 const NEEDS_NO_TEXT =
-  /^(PARTNER_\w+|CHAT_BUSY|CHAT_UNAVAILABLE|HIS_OVERLOADED|RETENTION_BLOCKED|RISK_BAD_CSV|SURVEY_SERVICE_FAILED)$/;
+  /^(PARTNER_\w+|CHAT_BUSY|CHAT_UNAVAILABLE|HIS_OVERLOADED|RETENTION_BLOCKED|SURVEY_SERVICE_FAILED)$/;
 
 /** Returns the string literals of the first union type after `start`, up to the next semicolon. */
 function wordsOf(path: string, start: string): readonly string[] {

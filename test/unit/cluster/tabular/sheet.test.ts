@@ -1,15 +1,12 @@
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { unzipSync } from 'fflate';
-import Type from 'typebox';
-import { decodeText } from '#cluster/base/decode-text.js';
-import { readCsv } from '#cluster/tabular/read-csv.js';
+import { readTables } from '#cluster/tabular/read-tables.js';
 import { openSheet, type Column } from '#cluster/tabular/sheet.js';
 import { writeCsv } from '#cluster/tabular/write-csv.js';
 import { writeXlsx } from '#cluster/tabular/write-xlsx.js';
 import { assert, spec } from '#test/support/spec.js';
 
-const Entry = Type.Object({ name: Type.String(), count: Type.Integer() });
 const COLUMNS: readonly Column<{ name: string | null; count: number }>[] = [
   ['name', ({ name }) => name],
   ['count', ({ count }) => [count, 'count']],
@@ -32,20 +29,12 @@ spec('tabular files', (it) => {
 
   it('reads back what it wrote', async () => {
     const entries = ['张三', 'a\nb', 'a,"b"'].map((name, count) => ({ name, count }));
-    const { rows } = await readCsv(decodeText(await fileOf(writeCsv, [entries])), Entry);
-    assert.equal(
-      rows.map(({ value }) => value),
-      entries,
-    );
-  });
-
-  it('reads GB18030 and reports problems by line', async () => {
-    const file = Buffer.from('name,count\n\xd5\xc5,1\nb,many\n', 'latin1');
-    const { rows, problems } = await readCsv(decodeText(file), Entry);
-    assert.equal(rows, [{ line: 2, value: { name: '张', count: 1 } }]);
-    assert.equal(
-      problems.map(({ line, column }) => [line, column]),
-      [[3, 'count']],
-    );
+    for (const write of [writeCsv, writeXlsx]) {
+      const [table] = readTables((await fileOf(write, [entries])).toString('base64'));
+      assert.equal(
+        table?.rows.slice(1).map(({ cells: [name, count] }) => ({ name, count: Number(count) })),
+        entries,
+      );
+    }
   });
 });

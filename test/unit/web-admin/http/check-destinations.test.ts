@@ -110,7 +110,5 @@ spec('a form with a forbidden address', (it, before) => {
   }
   const { file } = sampleOf(CONTRACT['POST /api/config-file/import'].body as object) as { file: object };
   refuses('POST /api/config-file/import', 'trunks[0].host', { file: { ...file, trunks: [{ host: HOST }] } });
-  refuses('POST /api/devices/import/trunks', 'host', {
-    csv: `id,kind,host,allowedSources,callsMax,callerId,drWay\nmain,static,${HOST},10.0.0.1,10,+861065129000,manual`,
-  });
+  // The address in a sheet of trunks is tested in phones/import.test.ts.
 });

@@ -21,7 +21,6 @@ function save({ ticketId, revision }: TicketSummary, change: TicketChange): Prom
 export function useBulkActions(): readonly BulkAction<TicketSummary>[] {
   const t = useTexts();
   const assignees = useTicketSettings().data?.assignees ?? [];
-  const rules = [{ required: true, message: t('login.needed') }];
   if (!useHasRole(...AGENT_ROLES)) return [];
   return [
     {
@@ -31,7 +30,7 @@ export function useBulkActions(): readonly BulkAction<TicketSummary>[] {
         <SelectField
           name="assignee"
           label={t('ticketField.assignee')}
-          rules={rules}
+          required
           showSearch={{ optionFilterProp: 'label' }}
           options={assignees.map(({ accountId, name }) => ({ value: accountId, label: name }))}
         />
@@ -46,7 +45,7 @@ export function useBulkActions(): readonly BulkAction<TicketSummary>[] {
         <SelectField
           name="priority"
           label={t('ticketField.priority')}
-          rules={rules}
+          required
           options={codeOptions(t, 'ticketPriority', TICKET_PRIORITIES)}
         />
       ),

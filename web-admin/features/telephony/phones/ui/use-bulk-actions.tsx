@@ -20,7 +20,7 @@ export function useBulkActions(): readonly BulkAction<Phone>[] {
           name="departments"
           label={t('staff.departments')}
           mode="multiple"
-          rules={[{ required: true, message: t('login.needed') }]}
+          required
           showSearch={{ optionFilterProp: 'label' }}
           options={namedOptions(directory.departments, language)}
         />

@@ -1,13 +1,11 @@
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { planPhoneServers } from '#firmware-config/derive/phone-servers.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import { PhoneInputSchema } from '#cluster/schema/devices.js';
 import {
   findMac,
   renderPhoneFile,
   type Phone,
 } from '#web-admin/features/telephony/phones/model/phone-files.js';
-import { readCsv } from '#cluster/tabular/read-csv.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';
 import { assert, spec } from '#test/support/spec.js';
 
@@ -67,30 +65,5 @@ spec('provisioning files', (it) => {
       undefined,
       undefined,
     ]);
-  });
-});
-
-spec('a CSV file of phones', (it) => {
-  const problemsOf = async (csv: string): Promise<readonly string[]> =>
-    (await readCsv(csv, PhoneInputSchema)).problems.map(({ line, column }) => `${String(line)} ${column}`);
-
-  it('is read as a spreadsheet writes it', async () => {
-    const csv =
-      '\ufeffextension,label,departments,takesEmergencies\r\n8013,"Ward 3, east",a b,是\r\n,,,\r\n8014\r\n';
-    assert.equal((await readCsv(csv, PhoneInputSchema)).rows, [
-      {
-        line: 2,
-        value: { extension: '8013', label: 'Ward 3, east', departments: ['a', 'b'], takesEmergencies: true },
-      },
-      { line: 4, value: { extension: '8014' } },
-    ]);
-  });
-
-  it('has every problem reported with its line and column', async () => {
-    const csv = 'extension,mac,media\nx,1,srtp\n\n8014,,\n,,tls\n8016,,,surplus\n';
-    assert.equal(await problemsOf(csv), ['2 extension', '2 mac', '5 extension', '5 media', '6 ']);
-    assert.equal(await problemsOf('extension,colour,extension\n8013\n'), ['1 colour', '1 extension']);
-    assert.equal(await problemsOf('extension\n8013\n"8014\n'), ['3 ']);
-    assert.equal(await problemsOf(''), ['1 ']);
   });
 });
