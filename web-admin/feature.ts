@@ -69,6 +69,8 @@ export interface Hooks {
 export interface ApprovalAction<Parts> extends ApprovalRule {
   /** Validates the subject before the request is accepted. */
   readonly isKnown?: (parts: Parts, subject: string) => boolean | Promise<boolean>;
+  /** Returns what people call a known subject. It is stored unencrypted with the request. */
+  readonly nameOf?: (parts: Parts, subject: string) => Promise<string | undefined>;
   /**
    * Executes the approved action. If it rejects, the request can be approved again. If absent, staff perform the action
    * by hand and the approval is their authorisation.
@@ -84,6 +86,7 @@ export interface ApprovalAction<Parts> extends ApprovalRule {
 /** An `ApprovalAction` that has been given the parts of its feature. */
 export interface BoundAction extends ApprovalRule {
   readonly isKnown?: (subject: string) => boolean | Promise<boolean>;
+  readonly nameOf?: (subject: string) => Promise<string | undefined>;
   readonly execute?: (subject: string, requesterId: string, approverId: string) => Promise<unknown>;
 }
 

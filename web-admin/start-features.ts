@@ -10,12 +10,13 @@ function selectParts(all: RouteParts, { needs }: Feature): RouteParts {
 }
 
 function bindAction(
-  { isKnown, execute, ...rule }: ApprovalAction<RouteParts>,
+  { isKnown, nameOf, execute, ...rule }: ApprovalAction<RouteParts>,
   parts: RouteParts,
 ): BoundAction {
   return {
     ...rule,
     ...(isKnown && { isKnown: isKnown.bind(undefined, parts) }),
+    ...(nameOf && { nameOf: nameOf.bind(undefined, parts) }),
     ...(execute && { execute: execute.bind(undefined, parts) }),
   };
 }

@@ -156,11 +156,15 @@ interface ExactRequest {
   readonly subject: string;
 }
 
-type NewRequest = ExactRequest & { readonly reason: string; readonly hours: number };
+type NewRequest = ExactRequest & {
+  readonly reason: string;
+  readonly hours: number;
+  readonly name?: string | undefined;
+};
 
 export function planRequest(identity: Identity, requestedBy: string, request: NewRequest): ApprovalRecord {
   const { options } = identity;
-  const { kind, subject, reason, hours } = request;
+  const { kind, subject, reason, hours, name } = request;
   const { about, summary } = getRule(identity, kind);
   const requestedWallMs = Math.floor(options.clock.wallMs());
   return {
@@ -169,7 +173,7 @@ export function planRequest(identity: Identity, requestedBy: string, request: Ne
     kind,
     summary: summary(subject),
     reason,
-    details: { [about ?? 'subject']: subject },
+    details: { [about ?? 'subject']: subject, ...(name !== undefined && { name }) },
     requestedBy,
     requestedWallMs,
     expiresWallMs: requestedWallMs + hours * HOUR_MS,
@@ -227,13 +231,17 @@ export async function withApproval<T>(
   );
   const approved = own.find((one) => isUsable(identity, one));
   if (approved === undefined) {
-    const { approvalId } =
+    const { approvalId, reason } =
       own.find(
         (one) =>
           approvalStateOf(one, clock.wallMs()) === 'pending' && isStillEntitled(identity, account, one),
       ) ?? fileRequest(identity, accountId, { kind, subject, reason: '', hours: VALID_HOURS });
     identity.audit(accountId, 'approvalUsed', approvalId, 'refused', { kind, subject, why: 'notApproved' });
-    throw panelErrors.PANEL_APPROVAL_REQUIRED({ approvalId, roles: approvers.join(', ') });
+    throw panelErrors.PANEL_APPROVAL_REQUIRED({
+      approvalId,
+      roles: approvers.join(', '),
+      ...(reason === '' && { unexplainedApprovalId: approvalId }),
+    });
   }
   const { approvalId, revision, details } = approved;
   // Mark it before the work starts, so that a concurrent request cannot use it too.

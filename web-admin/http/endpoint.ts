@@ -105,6 +105,8 @@ export const ErrorResponse = Type.Object({
       ),
     ),
     retryAfterSeconds: Type.Optional(Type.Integer()),
+    /** With PANEL_APPROVAL_REQUIRED, the request that is waiting, unless it already has a reason. */
+    unexplainedApprovalId: Type.Optional(Type.String()),
   }),
 });
 

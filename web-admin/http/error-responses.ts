@@ -21,7 +21,7 @@ type Fields = NonNullable<ErrorBody['fields']>;
 
 function bodyOf(error: OperatingError, fields?: Fields): { readonly error: ErrorBody } {
   const { code, message, action, retryable, details } = error;
-  const seconds = details['seconds'];
+  const { seconds, unexplainedApprovalId } = details;
   return {
     error: {
       code,
@@ -29,6 +29,7 @@ function bodyOf(error: OperatingError, fields?: Fields): { readonly error: Error
       action,
       retryable,
       ...(fields === undefined ? {} : { fields: fields.map(splitHint) }),
+      ...(typeof unexplainedApprovalId === 'string' ? { unexplainedApprovalId } : {}),
       ...(typeof seconds === 'number' ? { retryAfterSeconds: seconds } : {}),
     },
   };

@@ -3,6 +3,7 @@ import type { UseQueryResult } from '@tanstack/react-query';
 import { Alert, Button, Empty, Skeleton, type AlertProps } from 'antd';
 import { useEffect, useState, type ReactNode } from 'react';
 import type { ApiError } from './api.ts';
+import { ApprovalReason } from './approval-reason.tsx';
 import { knownErrorText } from './error-text.ts';
 import { fixText, useI18n, useTexts } from './i18n.tsx';
 import { useQueryError } from './queries.tsx';
@@ -20,7 +21,7 @@ export function ErrorNotice({
   readonly again?: () => void;
 }): ReactNode {
   const { t, language } = useI18n();
-  const { code, message, action } = error.body;
+  const { code, message, action, unexplainedApprovalId: approvalId } = error.body;
   const known = knownErrorText(t, error.body);
   return (
     <Alert
@@ -31,6 +32,7 @@ export function ErrorNotice({
       description={
         <>
           {known === undefined ? action : null} <span className="code">{code}</span>
+          {approvalId !== undefined && <ApprovalReason key={approvalId} approvalId={approvalId} />}
           {(error.body.fields ?? []).map(({ path, problem, ...advice }) => (
             <div key={`${path} ${problem}`}>
               {/* Show only the fix for request errors (worded by the validation library) and in Chinese (problems are English only). */}

@@ -95,10 +95,14 @@ export class Seals {
     level: ReadLevel | 'latest',
     deadlineMs = DEADLINE_MS,
   ): Promise<readonly SealedRow<Table>[]> {
-    const { ledger } = this.options;
     if (level === 'latest') return this.read(table, 'weak', deadlineMs).catch(() => this.read(table, 'none'));
     await this.readSeals(this.#lastSeq, level, deadlineMs).catch(ifDropped);
-    return [...ledger.entries(table).values()]
+    return this.listKnown(table);
+  }
+
+  /** Like `read`, without waiting for the store. A panel reads the new seals of all tables every two seconds. */
+  listKnown<Table extends SealedTable>(table: Table): readonly SealedRow<Table>[] {
+    return [...this.options.ledger.entries(table).values()]
       .map(({ version }) => version.row)
       .filter((row) => row !== null) as SealedRow<Table>[];
   }

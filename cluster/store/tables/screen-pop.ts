@@ -1,6 +1,7 @@
-/** The patient that an agent chose for a call or a conversation, and the agents' notes. */
+/** The patient that an agent chose for a call or a conversation, the agents' notes, and the standing grants. */
 import { withCall } from '../archive/series.js';
-import { defineTables } from '../table-rules.js';
+import { endedBy } from '../compare-rows.js';
+import { ALWAYS, defineTables } from '../table-rules.js';
 
 export const SCREEN_POP_TABLES = defineTables({
   migrations: {
@@ -29,8 +30,28 @@ export const SCREEN_POP_TABLES = defineTables({
       'ALTER TABLE call_notes ADD COLUMN is_open INTEGER NOT NULL DEFAULT 0',
       'CREATE INDEX call_notes_open ON call_notes (author, wall_ms) WHERE is_open = 1',
     ],
+    68: [
+      `CREATE TABLE standing_grants (
+  grant_id TEXT NOT NULL PRIMARY KEY,
+  role TEXT NOT NULL,
+  access TEXT NOT NULL,
+  requested_by TEXT NOT NULL,
+  approved_by TEXT NOT NULL,
+  expires_wall_ms INTEGER NOT NULL,
+  revoked_wall_ms INTEGER
+)`,
+    ],
   },
   tables: {
+    standing_grants: {
+      content: { authority: 'sealed' },
+      retention: { forever: { en: 'They show who allowed an access.', zh: '证明调阅由何人授权。' } },
+      merge: { order: 129, since: ALWAYS, version: ['revoked_wall_ms'] },
+      // A backup's grant may have been revoked since, or be forged. The grants in force stay.
+      restore: 'never',
+      encrypted: [],
+      seal: { key: ['grant_id'], merge: endedBy('revoked_wall_ms') },
+    },
     call_patients: {
       content: 'data',
       retention: withCall('wall_ms', 'patient_ref'),

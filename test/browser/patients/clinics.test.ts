@@ -92,7 +92,11 @@ spec('the map of clinics in the panel', { deadlineMs: 120_000 }, (it, before) =>
     await click('Start');
     await click('OK');
     await see('Your request has been submitted');
+    await pages.page.getByLabel('Why is this needed?').fill('明日抽血');
+    await click('Explain');
+    await see('The approver can now read your reason');
     await pages.goTo('approvals');
+    await see('明日抽血');
     await see(/Contact patients: 空腹提醒.*请空腹到院/);
     assert.equal(await findViolations(pages.page), []);
   });

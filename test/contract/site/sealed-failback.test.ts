@@ -19,6 +19,7 @@ const REVOCABLE = [
   'sharing_partners',
   'sharing_agreements',
   'sharing_consents',
+  'standing_grants',
   'voicemail_grants',
 ] as const;
 const PASSKEY = { id: 'k', publicKey: '', counter: 0, name: '', addedWallMs: 0 };

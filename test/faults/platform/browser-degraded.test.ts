@@ -85,11 +85,11 @@ spec('panel during node failures', { deadlineMs: 240_000 }, (it, before) => {
     await browser.goTo('routing');
     await page.locator('tr', { hasText: '生效中' }).waitFor();
     await browser.goTo('approvals');
-    await page.getByRole('button', { name: '发起审批' }).click();
-    await page.getByLabel('申请事项').fill('启用灾备站点');
-    await page.getByLabel('申请原因').fill('机房断电');
+    await page.getByRole('button', { name: '申请长期授权' }).click();
+    await page.getByText('须通过短信验证码').click();
+    await page.getByLabel('申请原因').fill('启用灾备站点');
     await page.getByRole('button', { name: /提\s*交/ }).click();
-    await page.getByText('启用灾备站点').waitFor();
+    await page.locator('.ant-card', { hasText: '启用灾备站点' }).waitFor();
   });
 
   it('accepts a login with password and TOTP code without a quorum', async () => {

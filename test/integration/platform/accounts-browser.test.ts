@@ -109,13 +109,6 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
     assert.equal(output, []);
   };
 
-  const askFor = async ({ page }: PanelBrowser, what: string): Promise<void> => {
-    await page.getByRole('button', { name: '发起审批' }).click();
-    await page.getByLabel('申请事项').fill(what);
-    await page.getByLabel('申请原因').fill('家属申请，法院来函');
-    await page.getByRole('button', { name: /提\s*交/ }).click();
-  };
-
   /** Waits until node B, which the first user is not connected to, has this hospital name. */
   const isNamed = (name: string | undefined): Promise<unknown> =>
     waitFor('node B has the hospital name', async () => {
@@ -214,7 +207,7 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
 
   it('shows a request to the other user at once, lets only that user approve it, and notifies the requester', async () => {
     for (const one of [first(), second()]) await one.goTo('approvals');
-    await askFor(first(), '调取三月录音');
+    await first().requestApproval('调取三月录音');
     const [own, other] = [cardOf(first(), '调取三月录音'), cardOf(second(), '调取三月录音')];
     await other.waitFor({ timeout: AT_ONCE_MS });
     await second().page.locator('.menu a[title=合规] .ant-badge-count').waitFor();
@@ -225,7 +218,7 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
     await own.getByText('审批人：王磊', { exact: false }).waitFor({ timeout: AT_ONCE_MS });
     assert.match(await own.innerText(), /已同意/);
     // On other pages, a badge on the Compliance menu entry signals the decision.
-    await askFor(first(), '调取四月录音');
+    await first().requestApproval('调取四月录音');
     await first().goTo('overview');
     await cardOf(second(), '调取四月录音')
       .getByRole('button', { name: /同\s*意/ })
@@ -237,7 +230,7 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
   });
 
   it('shows the requester the reason for a rejection', async () => {
-    await askFor(second(), '导出全部账号');
+    await second().requestApproval('导出全部账号');
     const [own, other] = [cardOf(second(), '导出全部账号'), cardOf(first(), '导出全部账号')];
     await other.getByRole('button', { name: /拒\s*绝/ }).click({ timeout: AT_ONCE_MS });
     await first().page.getByLabel('拒绝原因', { exact: false }).fill('没有书面申请');

@@ -91,6 +91,17 @@ export class PanelBrowser {
     await this.page.evaluate((url) => fetch(url).then((response) => response.text()), path);
   }
 
+  /** Files a request for approval that authorises nothing, as a script of this user would. */
+  async requestApproval(subject: string): Promise<void> {
+    const body = JSON.stringify({ kind: 'general', subject, reason: '家属申请，法院来函', hours: 24 });
+    const headers = { 'x-wardline': '1', 'content-type': 'application/json' };
+    await this.page.evaluate((init) => fetch('/api/approvals', init).then((response) => response.text()), {
+      method: 'POST',
+      headers,
+      body,
+    });
+  }
+
   static async open(box: Box, { named, resolver }: BrowserOptions = {}): Promise<PanelBrowser> {
     await mkdir(SHOTS, { recursive: true });
     const wrapper = join(box.stateFolder, 'browser.sh');

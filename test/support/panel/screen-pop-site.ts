@@ -3,6 +3,8 @@ import type { PatientCard } from '#cluster/contracts/business.js';
 import { SEAT_DEFAULTS, EMPTY_CONTROL, type OpenedPanel } from './open-panel.js';
 
 export const FAMILY_NUMBER = '+8613800130901';
+/** Only the patient `stranger` is found by this number. */
+export const OWN_NUMBER = '+8613800130977';
 export const FINDINGS = '空腹血糖 9.1 mmol/L';
 
 function cardOf(ref: string, name: string, id: string, nowWallMs: number): PatientCard {
@@ -72,7 +74,8 @@ export async function prepareScreenPop(panel: OpenedPanel) {
   const asked = (): Readonly<Record<string, unknown>> => panel.commands.at(-1)?.params ?? {};
   answers.set('patientCards', () => {
     const { number, identifier, refresh } = asked();
-    const cards = number === FAMILY_NUMBER ? family : all.filter(({ patient }) => patient.id === identifier);
+    const id = number === OWN_NUMBER ? 'P0000003' : identifier;
+    const cards = number === FAMILY_NUMBER ? family : all.filter(({ patient }) => patient.id === id);
     return {
       cards: cards.map((card) => ({ ...card, isVerified: card.ref === his.verifiedRef })),
       isStale: his.isStale && refresh,

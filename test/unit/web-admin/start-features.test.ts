@@ -49,6 +49,7 @@ spec('a feature', (it) => {
       approvals: {
         restore: {
           requesters: [],
+          category: 'other',
           approvers: [],
           summary: String,
           execute: async (parts, subject) => note(subject, parts),

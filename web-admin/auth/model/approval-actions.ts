@@ -3,7 +3,8 @@
  * notifications, decisions, expiry and auditing are shared by all actions. Pure.
  */
 import type { TextKey } from '../../ui/messages.js';
-import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { CONFIRMER_ROLES, OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { RETENTION_APPROVER_ROLES } from './key-roles.js';
 
 export const DECIDERS = [
   'operations',
@@ -20,15 +21,36 @@ type ApprovalRole = (typeof APPROVAL_ROLES)[number];
 /** Roles that may read approvals: requesters, approvers and auditors. */
 export const APPROVAL_READERS = [...APPROVAL_ROLES, 'auditor'] as const;
 
+/** What needs two people, and who may be the second. Every action belongs to one of these categories (ADR 139). */
+export const CATEGORY_APPROVERS = {
+  patientAccess: ['complianceOfficer', 'dutyManager', 'securityAdministrator'],
+  dataFlow: DECIDERS,
+  massMessage: ['dutyManager', 'complianceOfficer'],
+  backups: DECIDERS,
+  legalHolds: RETENTION_APPROVER_ROLES,
+  keys: [...OPERATOR_ROLES, 'securityAdministrator'],
+  machines: DECIDERS,
+  continuity: OPERATOR_ROLES,
+  console: CONFIRMER_ROLES,
+  other: DECIDERS,
+} as const satisfies Record<string, readonly ApprovalRole[]>;
+
+export type ApprovalCategory = keyof typeof CATEGORY_APPROVERS;
+
+export function inCategory(category: ApprovalCategory): Pick<ApprovalRule, 'category' | 'approvers'> {
+  return { category, approvers: CATEGORY_APPROVERS[category] };
+}
+
 type KindOf<Key> = Key extends `approvalAction.${infer Kind}` ? Kind : never;
 
 /** Every action has the text `approvalAction.<kind>`. */
 export type ApprovalKind = KindOf<TextKey>;
 
 export interface ApprovalRule {
+  readonly category: ApprovalCategory;
   /** A supervisor cannot open the list of approvals, and learns the decision by repeating the request. */
   readonly requesters: readonly (ApprovalRole | 'supervisor')[];
-  /** Roles that may approve. The requester never may, regardless of role. */
+  /** Those of the category; see `inCategory`. The requester never may approve, regardless of role. */
   readonly approvers: readonly ApprovalRole[];
   /** The kind of object that `subject` identifies, such as `node`. If absent, `subject` is free text. */
   readonly about?: string;
@@ -44,11 +66,11 @@ export interface ApprovalRule {
 
 export type ApprovalRules = Readonly<Partial<Record<ApprovalKind, ApprovalRule>>>;
 
-/** A destination receives patient data or one-time codes. */
-export function destinationRule(summary: ApprovalRule['summary']): ApprovalRule {
+/** An operator's change of a setting, which the operator saves again once it is approved. */
+export function settingRule(category: ApprovalCategory, summary: ApprovalRule['summary']): ApprovalRule {
   return {
     requesters: OPERATOR_ROLES,
-    approvers: DECIDERS,
+    ...inCategory(category),
     summary,
     isRepeated: true,
     isAllowedInSetUp: true,

@@ -14,6 +14,8 @@ export interface AgentCall {
   readonly isAnswered: boolean;
   /** False if the agent dialled the number, rather than a patient calling or asking for a callback. */
   readonly isFromPatient: boolean;
+  /** An outside party has dialled this call, and is connected to the agent's seat now. A callback does not count. */
+  readonly isCallerOnLine?: boolean;
   readonly isRecorded: boolean;
   /** An outside caller, and no member of staff, made the call an emergency. Known only until it ends. */
   readonly hasArrivedAsEmergency?: boolean;

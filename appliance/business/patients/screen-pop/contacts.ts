@@ -215,12 +215,14 @@ export async function findContacts(
  * Returns the notes of a past call that the actor may read, and counts the others.
  * @param inWorkspace The notes of the caller whom the actor is serving. Apart from these, only the actor's own notes of
  *   the last hour are readable.
+ * @param isGranted Whether a standing grant opens the notes of this author as well.
  */
 export async function listCallNotes(
   { store, dataKey, accounts, clock }: ServiceContext,
   actor: Actor,
   callId: string,
   inWorkspace: readonly NoteView[],
+  isGranted?: (authorId: string) => boolean,
 ): Promise<{ readonly notes: readonly NoteView[]; readonly withheld: number }> {
   const rows = await store.history(
     ['SELECT * FROM call_notes WHERE call_id = ? ORDER BY wall_ms', callId],
@@ -230,6 +232,7 @@ export async function listCallNotes(
     .map((row) => ({ ...row, text: dataKey.decrypt('call_notes.text', row.text) }))
     .filter(({ text }) => text !== '');
   const isReadable = (row: NoteRow): boolean =>
+    isGranted?.(row.author) === true ||
     inWorkspace.some(({ noteId }) => noteId === row.note_id) ||
     (row.author === actor.accountId && clock.wallMs() - row.wall_ms < LATE_NOTE_MS);
   const notes = written.filter(isReadable).map((row) => ({

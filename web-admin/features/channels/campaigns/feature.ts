@@ -1,7 +1,7 @@
 import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { messages } from './messages.js';
 import { CAMPAIGN_APPROVALS } from './model/approvals.js';
-import { isDraftBroadcast, routes, startApprovedBroadcast } from './routes.js';
+import { broadcastNameOf, isDraftBroadcast, routes, startApprovedBroadcast } from './routes.js';
 
 const NEEDS = [
   'clock',
@@ -24,6 +24,7 @@ export const campaigns = defineFeature(NEEDS, {
     broadcast: {
       ...CAMPAIGN_APPROVALS.broadcast,
       isKnown: isDraftBroadcast,
+      nameOf: broadcastNameOf,
       execute: startApprovedBroadcast,
     },
     campaign: CAMPAIGN_APPROVALS.campaign,

@@ -177,6 +177,10 @@ export async function isDraftBroadcast({ context }: Parts, id: string): Promise<
   return state === 'draft' && settings.kind === 'broadcast';
 }
 
+export async function broadcastNameOf({ context }: Parts, id: string): Promise<string> {
+  return (await readCampaign(context, id)).settings.name;
+}
+
 export async function startApprovedBroadcast(
   { context }: Parts,
   id: string,

@@ -1,12 +1,13 @@
 /** Routes for two-person approvals. */
 import Type from 'typebox';
-import { strict, text } from '#appliance/business/base/schemas.js';
+import { filled, strict, text } from '#appliance/business/base/schemas.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { fillHint } from '#cluster/base/text-table.js';
 import type { AuditEntry } from '#cluster/contracts/audit.js';
 import type { ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import {
+  approvalStateOf,
   nextApprovalState,
   type ApprovalEvent,
   type ApprovalRefusal,
@@ -24,6 +25,7 @@ import type { Identity } from '#web-admin/auth/identity.js';
 import {
   APPROVAL_READERS,
   APPROVAL_ROLES,
+  DECIDERS,
   mayDecide,
   mayRequest,
   type ApprovalKind,
@@ -36,6 +38,7 @@ import { ApprovalView } from '../../platform/accounts/schemas.js';
 import { viewApproval } from '../../platform/accounts/view-approval.js';
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
+import { listWaiting } from './waiting.js';
 
 const REFUSALS: Readonly<Record<ApprovalRefusal, string>> = {
   notRequester: 'only the requester can withdraw the request',
@@ -47,6 +50,8 @@ const AUDITED = {
   refuse: 'approvalRefused',
   withdraw: 'approvalWithdrawn',
 } as const;
+
+const approvalParams = Type.Object({ approvalId: text(40, requestHints.approvalId.en) }, strict);
 
 /** Pagination parameters; results are newest first. */
 const pageQuery = Type.Object(
@@ -122,7 +127,13 @@ async function execute(
   }
 }
 
-export function setUp() {
+/** A reason that the approver may have read is never replaced. */
+function lacksReason({ options }: Identity, { kind, reason }: ApprovalRecord): boolean {
+  return reason === '' && options.approvalRules.get(kind)?.isRepeated === true;
+}
+
+export function setUp(parts: Parts) {
+  parts.alerts.notifyApprovers(() => listWaiting(parts.identity));
   /** IDs of the requests whose action is being executed. No other decision on them is accepted meanwhile. */
   const executing = new Set<string>();
   return { executing };
@@ -177,18 +188,37 @@ export function routes(kinds: ApprovalKind[]) {
       async handle({ parts, identity, clock, account, body }) {
         const { kind, subject } = body;
         const action = getAction(parts, kind);
-        const { requesters, about, isKnown } = action;
+        const { requesters, about, isKnown, nameOf } = action;
         if (!mayRequest(action, account.roles)) throw refuseRoles(identity, account, kind, requesters);
         if ((await isKnown?.(subject)) === false)
           throw requestErrors.PANEL_NOT_FOUND({ what: about ?? 'subject', id: subject });
-        return viewApproval(identity, fileRequest(identity, account.accountId, body), clock.wallMs());
+        const record = fileRequest(identity, account.accountId, { ...body, name: await nameOf?.(subject) });
+        return viewApproval(identity, record, clock.wallMs());
+      },
+    }),
+    'POST /api/approvals/:approvalId/reason': route({
+      summary: 'Give the reason for your own request that PANEL_APPROVAL_REQUIRED has named, once',
+      access: [...DECIDERS, 'supervisor'],
+      priority: 'essential',
+      params: approvalParams,
+      body: Type.Object({ reason: filled(500, requestHints.reason500.en) }, strict),
+      handle({ identity, clock, account, params: { approvalId }, body: { reason }, audit }) {
+        const record = identity.options.cache.approvals.find((one) => one.approvalId === approvalId);
+        if (record?.requestedBy !== account.accountId)
+          throw requestErrors.PANEL_NOT_FOUND({ what: 'request', id: approvalId });
+        if (record.reason === reason) return;
+        if (!lacksReason(identity, record) || approvalStateOf(record, clock.wallMs()) !== 'pending')
+          throw panelErrors.PANEL_APPROVAL_REFUSED({ problem: 'the request can no longer be changed' });
+        const explained = { ...record, revision: record.revision + 1, reason };
+        saveApproval(identity, explained);
+        audit('approvalExplained', approvalId, auditDetailOf(identity, explained));
       },
     }),
     'POST /api/approvals/:approvalId/decision': route({
       summary: "Approve or refuse another user's request, or withdraw your own",
       access: APPROVAL_ROLES,
       priority: 'essential',
-      params: Type.Object({ approvalId: text(40, requestHints.approvalId.en) }, strict),
+      params: approvalParams,
       body: Type.Object(
         {
           decision: Type.Enum(['approve', 'refuse', 'withdraw'], {

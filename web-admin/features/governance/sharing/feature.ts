@@ -1,5 +1,5 @@
 import { sharingErrors } from '#appliance/business/governance/sharing/errors.js';
-import { isUnsigned, signApproved } from '#appliance/business/governance/sharing/index.js';
+import { getAgreement, isUnsigned, signApproved } from '#appliance/business/governance/sharing/index.js';
 import { defineFeature, type PartsOf } from '#web-admin/feature.js';
 import { sharingContextOf } from './context.js';
 import { messages } from './messages.js';
@@ -36,6 +36,10 @@ export const sharing = defineFeature(NEEDS, {
     sharingAgreement: {
       ...SHARING_APPROVALS.sharingAgreement,
       isKnown: (parts, id) => isUnsigned(sharingContextOf(parts), id),
+      nameOf: async (parts, id) => {
+        const { title, partner } = (await getAgreement(sharingContextOf(parts), id)).document;
+        return `${title} (${partner.name})`;
+      },
       execute: (parts, id, requesterId, approverId) =>
         signApproved(sharingContextOf(parts), id, requesterId, approverId),
     },

@@ -68,6 +68,7 @@ async function findServed(
     const history = await records.findCall(callId);
     return history && agentCallOf(account, history.call);
   }
+  const isCallerOnLine = isAnswered && call.direction === 'inbound' && call.other?.seatId === seat?.seatId;
   return {
     account,
     callId,
@@ -76,6 +77,7 @@ async function findServed(
     isAnswered,
     isFromPatient: call.direction === 'inbound' || call.departmentId !== null,
     isRecorded: call.recording === 'recording' || call.recording === 'paused',
+    ...(isCallerOnLine && { isCallerOnLine }),
     ...(call.hasArrivedAsEmergency === true && { hasArrivedAsEmergency: true }),
   };
 }

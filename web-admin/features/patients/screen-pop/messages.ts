@@ -124,6 +124,75 @@ export const messages = {
   'recordPurpose.medicationQuery': { en: 'The patient asks about medication', zh: '患者咨询用药' },
   'recordPurpose.complaint': { en: 'Handling a complaint', zh: '处理投诉' },
   'recordPurpose.urgentCare': { en: 'Urgent care', zh: '紧急救治' },
+  'approvalAction.standingGrant': { en: 'Standing grant: {subject}', zh: '长期授权：{subject}' },
+  'standingGrant.terms': { en: '{role}, for {days} days. {access}', zh: '{role}，{days} 天。{access}' },
+  'standingGrant.title': { en: 'Standing grants', zh: '长期授权' },
+  'standingGrant.none': {
+    en: 'Without a standing grant, a caller who asks about a report waits for an approval.',
+    zh: '尚无长期授权。来电人询问报告时，须在线等待审批。',
+  },
+  'standingGrant.ask': { en: 'Request a standing grant', zh: '申请长期授权' },
+  'standingGrant.help': {
+    en: 'A second person must approve. It replaces the role’s earlier grant, never covers a call that the user has dialled, and every use is audited.',
+    zh: '须经另一人批准，并取代该角色原有的同类授权。不适用于本人拨出的通话；每次使用都记入审计日志。',
+  },
+  'standingGrant.access': { en: 'Allowed without approval', zh: '免审批事项' },
+  'standingGrant.role': { en: 'Role', zh: '角色' },
+  'standingGrant.days': { en: 'Valid for (days)', zh: '有效天数' },
+  'standingGrant.checkRisk': {
+    en: 'A person who holds the patient’s phone or forges its number, and knows the date of birth, also passes this check.',
+    zh: '持有患者手机或伪造其号码、且知道其出生日期的人，同样能通过核对。',
+  },
+  'standingGrant.givenBy': { en: 'Given by', zh: '授权人' },
+  'standingGrant.until': { en: 'Ends', zh: '到期时间' },
+  'standingGrant.renew': { en: 'Renew', zh: '续期' },
+  'standingGrant.revoke': { en: 'Revoke', zh: '撤销' },
+  'standingGrant.revokeSure': {
+    en: 'Revoke this grant? Giving it again takes two people.',
+    zh: '确定撤销？重新授权需要两人。',
+  },
+  'standingGrant.expiring': { en: 'Standing grants that end within 14 days', zh: '14 天内到期的长期授权' },
+  'standingAccess.recordByCode': {
+    en: 'Open a caller’s own reports and record, after an SMS code',
+    zh: '查看来电人本人的报告和病历：须通过短信验证码',
+  },
+  'standingAccess.recordByCheck': {
+    en: 'Open a caller’s own reports and record, after an SMS code or an identity check on the patient’s own number',
+    zh: '查看来电人本人的报告和病历：通过短信验证码，或用本人号码来电并核对身份',
+  },
+  'standingAccess.notes': {
+    en: 'Read the call notes of the supervisor’s own departments',
+    zh: '坐席主管查看本科室的通话小结',
+  },
+  'recordAccess.standing': {
+    en: 'A verified caller’s own reports open without approval.',
+    zh: '核实来电人是患者本人后，可直接查看。',
+  },
+  'recordAccess.askInstead': { en: 'Request access instead', zh: '改为申请查看' },
+  'recordCoverage.noGrant': { en: 'The standing grant has ended.', zh: '长期授权已结束。' },
+  'recordCoverage.unconfirmed': {
+    en: 'The standing grant applies once two people have confirmed your account.',
+    zh: '您的账号经两人确认后，才能使用长期授权。',
+  },
+  'recordCoverage.notIncoming': {
+    en: 'The standing grant applies only while you are talking to a patient who has called in.',
+    zh: '长期授权仅在患者来电的通话期间有效。',
+  },
+  'recordCoverage.needsCheck': { en: 'Check who is calling', zh: '请先核对来电人身份' },
+  'recordCoverage.needsCode': {
+    en: 'The standing grant does not apply, because the caller has not entered this patient’s SMS code.',
+    zh: '来电人未通过该患者的短信验证码，不适用长期授权。',
+  },
+  'recordCoverage.otherNumber': {
+    en: 'The standing grant does not apply, because the calling number is not this patient’s alone.',
+    zh: '来电号码不是该患者独有的登记号码，不适用长期授权。',
+  },
+  'recordCoverage.relative': {
+    en: 'The standing grant does not apply, because the caller is not the patient.',
+    zh: '来电人不是患者本人，不适用长期授权。',
+  },
+  'audit.standingGrantGiven': { en: 'Standing grant given', zh: '授予长期授权' },
+  'audit.standingGrantEnded': { en: 'Standing grant revoked or replaced', zh: '撤销或替换长期授权' },
   'approvalAction.patientRecord': {
     en: 'Open the reports and medical record of the patient of call {subject}',
     zh: '查看通话 {subject} 的患者的报告和病历',
@@ -190,8 +259,8 @@ export const messages = {
   'callNote.ofContact': { en: 'Notes', zh: '通话小结' },
   'callNote.noneOfContact': { en: 'No notes', zh: '没有小结' },
   'callNote.withheld': {
-    en: 'Hidden notes: {count}. Notes are patient data, and are shown while you are on a call with this caller.',
-    zh: '有 {count} 条小结未显示。小结属于患者数据，仅在您接听该来电人的电话时可见。',
+    en: 'Hidden notes: {count}. Notes are patient data, and are shown while you are on a call with this caller, or to the department’s supervisor under a standing grant.',
+    zh: '有 {count} 条小结未显示。小结属于患者数据，仅在您接听该来电人的电话时可见；本科室的坐席主管凭长期授权也可查看。',
   },
   'patient.withheld': { en: 'Another department', zh: '其他科室' },
 } satisfies TextTable;

@@ -4,6 +4,9 @@ import type { Actor } from '#appliance/business/base/model/actor.js';
 import { AGENT_ROLES } from '#appliance/business/base/model/roles.js';
 import { flag, strict } from '#appliance/business/base/schemas.js';
 import { admit, type CallPatients } from '#appliance/business/patients/access/index.js';
+import type { ServedPatient } from '#appliance/business/patients/access/model/purposes.js';
+import { COVERAGES } from '#appliance/business/patients/access/model/standing-grants.js';
+import { dateTimeText } from '#cluster/base/calendar.js';
 import type { AccountRecord, ApprovalRecord } from '#cluster/store/identity/identity-port.js';
 import { saveApproval } from '#web-admin/auth/approvals.js';
 import { routeWith } from '#web-admin/http/route.js';
@@ -22,6 +25,7 @@ import {
   type RecordAccess,
 } from './model/record-grants.js';
 import { AccessView, date, patientParams, reference, report } from './schemas.js';
+import { readCoverage } from './standing-grants.js';
 
 interface PatientParams {
   readonly callId: string;
@@ -34,9 +38,9 @@ export function accessOf({ identity, clock }: Parts, account: Actor, patientRef:
 
 /** A break-glass access is a request that its requester has approved. It raises an alarm until it has been reviewed. */
 function planRequest(
-  { identity, clock }: Parts,
+  { identity, clock, settings }: Parts,
   { accountId }: AccountRecord,
-  { callId, patientRef }: PatientParams,
+  { call: { callId, openedWallMs }, card }: ServedPatient,
   { purpose, breakGlass = false }: { readonly purpose: string; readonly breakGlass?: boolean },
 ): ApprovalRecord {
   const nowWallMs = Math.floor(clock.wallMs());
@@ -46,7 +50,8 @@ function planRequest(
     kind: breakGlass ? KINDS.recordBreakGlass : RECORD_REQUEST_KIND,
     summary: RECORD_APPROVALS[RECORD_REQUEST_KIND].summary(callId),
     reason: purpose,
-    details: { call: callId, patient: patientRef },
+    // Not every approver may see patients, so the call is named by its start.
+    details: { call: callId, patient: card.ref, name: dateTimeText(openedWallMs, settings.zone) },
     requestedBy: accountId,
     requestedWallMs: nowWallMs,
     expiresWallMs: nowWallMs + GRANT_MS,
@@ -77,8 +82,11 @@ async function openWithGrant<Purpose extends 'openReport' | 'openRecord'>(
 ) {
   const { context } = parts;
   const served = await getServedPatient(parts, patients, account, params);
-  const { state, grantId } = accessOf(parts, account, served.card.ref);
-  const proof = { ...served, isGranted: state === 'granted' };
+  const requested = accessOf(parts, account, served.card.ref);
+  const standing = requested.state === 'granted' ? undefined : await readCoverage(parts, account, served);
+  const isCovered = standing?.coverage === 'covered';
+  const { grantId } = isCovered ? standing : requested;
+  const proof = { ...served, isGranted: isCovered || requested.state === 'granted' };
   return {
     patientRef: served.card.ref,
     business: admit(context, purpose, proof, { detail: { grantId, ...more } }),
@@ -88,6 +96,18 @@ async function openWithGrant<Purpose extends 'openReport' | 'openRecord'>(
 const route = routeWith<Parts, { readonly patients: CallPatients }>();
 
 export const recordRoutes = {
+  'GET /api/calls/:callId/patients/:patientRef/coverage': route({
+    summary:
+      "Tell whether a standing grant opens the patient's reports and medical record now, or what is missing",
+    access: AGENT_ROLES,
+    priority: 'interactive',
+    params: patientParams,
+    response: Type.Object({ coverage: Type.Enum([...COVERAGES]) }),
+    async handle({ parts, patients, account, params }) {
+      const served = await getServedPatient(parts, patients, account, params);
+      return { coverage: (await readCoverage(parts, account, served)).coverage };
+    },
+  }),
   'POST /api/calls/:callId/patients/:patientRef/access': route({
     summary: "Request access to the patient's reports and medical record, or break glass",
     access: AGENT_ROLES,
@@ -110,7 +130,7 @@ export const recordRoutes = {
       const current = accessOf(parts, account, ref);
       if (current.state === 'granted' || (current.state === 'pending' && body.breakGlass !== true))
         return current;
-      const record = planRequest(parts, account, { ...params, patientRef: ref }, body);
+      const record = planRequest(parts, account, served, body);
       const action = body.breakGlass === true ? 'breakGlassUsed' : 'patientAccessRequested';
       await auditRefusal(identity, { actor: account.accountId, action, subject: params.callId }, () => {
         monitor?.assertBelowLimit(account.accountId);

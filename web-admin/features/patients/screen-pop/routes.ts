@@ -27,6 +27,7 @@ import { hints } from './messages.js';
 import { summaryOf } from './model/mask-patient.js';
 import { accessOf, recordRoutes } from './record-routes.js';
 import { patientParams, PopView, reference, type CardView, type PatientSummary } from './schemas.js';
+import { findNoteGrant, findRecordGrant, grantRoutes } from './standing-grants.js';
 
 function cardViewOf(card: PatientCard, patient: PatientSummary, access: CardView['access']): CardView {
   return {
@@ -71,6 +72,7 @@ async function viewPop(parts: Parts, call: AgentCall, refresh = false): Promise<
     isStale,
     hasInterface,
     canSearch: hasInterface && maySearch(call),
+    ...(findRecordGrant(parts, account.accountId) && { hasStandingGrant: true as const }),
     ...(riskWarning && { riskWarning }),
   };
 }
@@ -133,7 +135,7 @@ export const routes = {
   }),
   'GET /api/contacts/:contactId/notes': route({
     summary:
-      "List a call's notes for the agent who is serving its caller, or who wrote them in the last hour; audited",
+      "List a call's notes for the agent who is serving its caller or wrote them in the last hour, or under a standing grant; audited",
     access: AGENT_ROLES,
     params: contactParams,
     response: frozen(
@@ -143,13 +145,14 @@ export const routes = {
       }),
     ),
     async handle({ parts, context, patients, account, session, params: { contactId }, audit }) {
-      await getHistory(parts, session, contactId);
+      const grant = findNoteGrant(parts, account, (await getHistory(parts, session, contactId)).call);
       const call = await findCurrentCall(parts, account);
       const served = call && (await findContacts(context, call, await patients.find(call)));
       const inWorkspace =
         served === undefined ? [] : [served, ...served.earlier].flatMap(({ notes }) => notes);
-      const found = await listCallNotes(context, account, contactId, inWorkspace);
-      if (found.notes.length > 0) audit('callNotesViewed', contactId);
+      const found = await listCallNotes(context, account, contactId, inWorkspace, grant?.covers);
+      if (found.notes.length > 0)
+        audit('callNotesViewed', contactId, grant === undefined ? {} : { grantId: grant.grantId });
       return found;
     },
   }),
@@ -218,6 +221,7 @@ export const routes = {
     },
   }),
   ...recordRoutes,
+  ...grantRoutes,
 };
 
 declare module '#web-admin/http/contract.js' {

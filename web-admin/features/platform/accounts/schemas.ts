@@ -13,6 +13,7 @@ export const ApprovalView = Type.Object({
   kind: Type.String(),
   /** The ID of the action's target, or a free-text description of the action. */
   subject: Type.String(),
+  subjectName: Type.Optional(Type.String({ description: 'The name of a subject that is an ID.' })),
   reason: Type.String(),
   requestedBy: Type.String(),
   requestedByName: Type.String(),

@@ -8,6 +8,7 @@ import type { ApprovalView } from './schemas.js';
 export function viewApproval(identity: Identity, record: ApprovalRecord, nowWallMs: number): ApprovalView {
   const { approvalId, revision, kind, reason, requestedBy, requestedWallMs, expiresWallMs } = record;
   const { decidedBy, decidedWallMs, decisionNote } = record;
+  const { name: subjectName } = record.details;
   const { cache } = identity.options;
   return {
     approvalId,
@@ -23,6 +24,7 @@ export function viewApproval(identity: Identity, record: ApprovalRecord, nowWall
     state: approvalStateOf(record, nowWallMs),
     isUsable: isUsable(identity, record),
     subject: subjectOf(identity, record),
+    ...(subjectName !== undefined && { subjectName }),
     requestedByName: cache.nameOf(requestedBy),
     decidedByName: decidedBy === null ? null : cache.nameOf(decidedBy),
   };

@@ -4,7 +4,7 @@ import { sha256Of } from '#cluster/base/sha256.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { Store } from '#cluster/store/store.js';
 import type { Alert, AlertQuery } from './schemas.js';
-import { mergeAlerts } from './model/alerts.js';
+import { isNotice, mergeAlerts } from './model/alerts.js';
 
 export interface AlertHistoryOptions {
   readonly store: Store;
@@ -48,7 +48,7 @@ export class AlertHistory {
       const merged = mergeAlerts(before ?? alert, alert);
       if (JSON.stringify(merged) === JSON.stringify(before)) continue;
       this.#recent.set(alert.alertId, merged);
-      this.#unstored.add(alert.alertId);
+      if (!isNotice(alert)) this.#unstored.add(alert.alertId);
       this.#revision = undefined;
     }
     const cleared = [...this.#recent.values()]
@@ -99,7 +99,7 @@ export class AlertHistory {
       .map(({ body }) => JSON.parse(body) as Alert)
       .filter(({ alertId }) => !this.#recent.has(alertId));
     const recent = this.recent
-      .filter((alert) => alert.raisedWallMs >= from && alert.raisedWallMs <= to)
+      .filter((alert) => !isNotice(alert) && alert.raisedWallMs >= from && alert.raisedWallMs <= to)
       .filter((alert) => ['', alert.severity].includes(severity) && searchTextOf(alert).includes(text));
     return [...recent, ...older].sort(newestFirst).slice(0, limit);
   }

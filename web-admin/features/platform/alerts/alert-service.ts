@@ -14,11 +14,13 @@ import type { Store } from '#cluster/store/store.js';
 import type { SiteConfig } from '#firmware-config/schema/site.js';
 import type { PeerRequests } from '#web-admin/site-state/https-peers.js';
 import type { LiveMonitor } from '#web-admin/site-state/live-monitor.js';
+import { featureAlarms } from '#web-admin/site-state/service-alarms.js';
 import { AlertHistory } from './alert-history.js';
 import type { Alert, Delivery, DeliveryProblem, PeerAlerts } from './schemas.js';
 import { Channels, type Channel } from './channels.js';
 import { composeMessage, searchTextOf } from './compose-message.js';
 import {
+  APPROVAL_NOTICE,
   decideAlerts,
   isSent,
   listPending,
@@ -87,6 +89,7 @@ export class AlertService {
   #sightings: ReadonlyMap<string, Sighting> = new Map();
   #visibleSinceMs: ReadonlyMap<string, number> = new Map();
   #alarms: readonly FeatureAlarm[] = [];
+  #listWaiting: () => readonly Alert['params'][] = () => [];
   #startedMs = Infinity;
   #saved = '';
 
@@ -151,6 +154,11 @@ export class AlertService {
 
   stop(): void {
     this.#stopping.abort();
+  }
+
+  /** @param listWaiting Called every second. Requests with equal parameters share one message. */
+  notifyApprovers(listWaiting: () => readonly Alert['params'][]): void {
+    this.#listWaiting = listWaiting;
   }
 
   describeForPeer(knownRevision: string): PeerAlerts {
@@ -233,7 +241,10 @@ export class AlertService {
   #tick(): void {
     const { live, clock } = this.#options;
     const [snapshot, nowMs] = [live.siteSnapshot(), clock.monotonicMs()];
-    this.#sightings = observeAlarms(this.#sightings, snapshot.alarms, nowMs);
+    const notices = featureAlarms(
+      this.#listWaiting().map((params) => ({ code: APPROVAL_NOTICE, severity: 'warning', params })),
+    );
+    this.#sightings = observeAlarms(this.#sightings, [...snapshot.alarms, ...notices], nowMs);
     this.#visibleSinceMs = new Map(
       snapshot.nodes
         .filter(({ state }) => state !== 'silent' && state !== 'noPanel')

@@ -114,13 +114,14 @@ export class Channels {
   async save(input: ChannelInput, before?: Channel): Promise<string> {
     const settings = keepSecrets(input, before && this.findSettings(before));
     checkChannel(settings);
-    const { name, kind, language, severity, isEnabled } = settings;
+    const { name, kind, language, severity, sendsApprovals, isEnabled } = settings;
     const channel: Channel = {
       channelId: before?.channelId ?? randomUUID(),
       name,
       kind,
       language,
       severity,
+      ...(sendsApprovals !== undefined && { sendsApprovals }),
       isEnabled,
       updatedWallMs: Math.floor(this.#clock.wallMs()),
       sealed: this.#dataKey.encrypt(FIELD, JSON.stringify(settings)),

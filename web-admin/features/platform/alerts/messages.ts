@@ -133,6 +133,16 @@ export const messages = {
   'alertMessage.next': { en: 'Next action: ', zh: '处理建议：' },
   'alertMessage.node': { en: 'Sent by node: ', zh: '发送节点：' },
 
+  'channels.sendsApprovals': { en: 'Also announce requests for approval', zh: '同时提醒待审批的申请' },
+  'alertEvent.approval': { en: 'Approval', zh: '待审批' },
+  'alarm.approvalWaiting': {
+    en: '{requester} is waiting for a second person: {approvalCategory}',
+    zh: '{requester} 的申请等待审批：{approvalCategory}',
+  },
+  'alarm.approvalWaiting.next': {
+    en: 'Read the request and its reason under Compliance → Approvals. Who can decide: {approverRoles}.',
+    zh: '请到“合规 → 审批”查看申请内容和理由。可审批的角色：{approverRoles}。',
+  },
   'alarm.alertTest': { en: 'Test message from node {node}', zh: '来自节点 {node} 的测试通知' },
   'alarm.alertTest.next': { en: 'No action is needed.', zh: '无需处理。' },
   'alarm.alertDeliveryFailing': {

@@ -11,7 +11,7 @@ import type { Channel } from './channels.js';
 import { alertErrors } from './errors.js';
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
-import { isSent } from './model/alerts.js';
+import { isNotice, isSent, tellsApprovers } from './model/alerts.js';
 import { ALERT_ACKNOWLEDGERS, CHANNEL_VIEWERS } from './model/roles.js';
 import {
   AlertQuery,
@@ -48,7 +48,16 @@ function describeDelivery(
 
 function describeChannel(alerts: AlertService, channel: Channel): ChannelView {
   const { channelId, name, kind, language, severity, isEnabled } = channel;
-  const view = { channelId, name, kind, language, severity, isEnabled, ...describeDelivery(alerts, channel) };
+  const view = {
+    channelId,
+    name,
+    kind,
+    language,
+    severity,
+    sendsApprovals: tellsApprovers(channel),
+    isEnabled,
+    ...describeDelivery(alerts, channel),
+  };
   const settings = alerts.channels.findSettings(channel);
   if (settings === undefined) return { ...view, problem: { kind: 'secret', detail: '' } };
   return {
@@ -88,7 +97,7 @@ export const routes = {
     access: VIEWERS_AND_API_CLIENTS,
     priority: 'essential',
     response: Type.Array(AlertView),
-    handle: ({ alerts }) => [...alerts.history.open],
+    handle: ({ alerts }) => alerts.history.open.filter((alert) => !isNotice(alert)),
   }),
   'POST /api/alerts/:alertId/acknowledgement': route({
     summary: 'Acknowledge an alert; works without a quorum',

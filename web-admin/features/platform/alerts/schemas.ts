@@ -1,6 +1,6 @@
 /** Shared schemas for alerts: their history, acknowledgement and delivery channels. */
 import Type, { type Static } from 'typebox';
-import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { hints } from './messages.js';
 
@@ -49,6 +49,7 @@ const COMMON_FIELDS = {
   }),
   language: Type.Enum(['zh', 'en'], { description: hints.channelLanguage.en }),
   severity: Severity,
+  sendsApprovals: Type.Optional(flag),
   isEnabled: Type.Boolean({ description: hints.channelEnabled.en }),
 };
 

@@ -43,6 +43,7 @@ export const messages = {
   'sealedTable.sharing_agreements': { en: 'Sharing agreement', zh: '共享协议' },
   'sealedTable.sharing_consents': { en: 'Consent to sharing', zh: '共享同意' },
   'sealedTable.voicemail_grants': { en: 'Voicemail grant', zh: '留言授权' },
+  'sealedTable.standing_grants': { en: 'Standing grant', zh: '长期授权' },
   'sealedTable.phone_approvals': { en: 'Phone approval', zh: '话机批准' },
   'sealedTable.operations': { en: 'Operation', zh: '运维操作' },
   'sealedTable.drill_schedules': { en: 'Drill schedule', zh: '演练计划' },

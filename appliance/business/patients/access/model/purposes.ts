@@ -44,7 +44,7 @@ export interface Proofs {
    * An agent can open a chat, declare an emergency and search for any patient, all alone.
    */
   readonly urgentNeed: ServedPatient;
-  /** A second person has granted access, or the agent has broken the glass. */
+  /** A second person has granted access, a standing grant covers the caller, or the agent has broken the glass. */
   readonly grant: ServedPatient & { readonly isGranted: boolean };
   /** The clinics of the work are those of the actor's department. */
   readonly ownClinics: OutreachProof;

@@ -5,7 +5,6 @@ export const CAMPAIGN_VIEWERS = ['dutyManager', 'supervisor', 'complianceOfficer
 
 export const REMINDER_MANAGERS = ['dutyManager', 'supervisor'] as const;
 export const BROADCAST_MANAGERS = ['dutyManager'] as const;
-export const BROADCAST_APPROVERS = ['dutyManager', 'complianceOfficer'] as const;
 /** The limit applies to the whole hospital. */
 export const CONTACT_LIMIT_EDITORS = ['dutyManager'] as const;
 

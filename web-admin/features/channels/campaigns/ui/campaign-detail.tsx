@@ -16,7 +16,8 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import { BROADCAST_APPROVERS, managersOf } from '../model/roles.ts';
+import { CATEGORY_APPROVERS } from '#web-admin/auth/model/approval-actions.ts';
+import { managersOf } from '../model/roles.ts';
 import { BroadcastApproval } from './broadcast-approval.tsx';
 import { CampaignForm } from './campaign-form.tsx';
 import { countOf, isPending, ProgressBar, REFRESH_MS, StateTag } from './progress.tsx';
@@ -240,7 +241,7 @@ export function CampaignDetail({
           <Summary campaign={campaign} />
           {campaign.state === 'draft' &&
             campaign.settings.kind === 'broadcast' &&
-            hasRole(account, ...BROADCAST_APPROVERS) && (
+            hasRole(account, ...CATEGORY_APPROVERS.massMessage) && (
               <BroadcastApproval campaign={campaign} reload={reload} />
             )}
           {campaign.startedWallMs !== null && <Results campaign={campaign} />}

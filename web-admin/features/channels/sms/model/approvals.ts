@@ -1,6 +1,6 @@
-import { destinationRule, type ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
+import { settingRule, type ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
 
 export const SMS_APPROVALS = {
-  smsDestination: destinationRule((destination) => `send SMS through ${destination}`),
-  smsWording: destinationRule((wording) => `send many recipients SMS with ${wording}`),
+  smsDestination: settingRule('dataFlow', (destination) => `send SMS through ${destination}`),
+  smsWording: settingRule('dataFlow', (wording) => `send many recipients SMS with ${wording}`),
 } satisfies ApprovalRules;

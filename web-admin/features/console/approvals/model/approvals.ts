@@ -1,5 +1,6 @@
-import { DECIDERS, type ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
+import { DECIDERS, inCategory, type ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
 
 export const GENERAL_APPROVALS = {
-  general: { requesters: DECIDERS, approvers: DECIDERS, summary: (subject) => subject },
+  /** Authorises nothing. The pages no longer offer it; it remains for scripts and for requests from release 1.2. */
+  general: { requesters: DECIDERS, ...inCategory('other'), summary: (subject) => subject },
 } satisfies ApprovalRules;

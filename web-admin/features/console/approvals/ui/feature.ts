@@ -1,5 +1,5 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
-import { APPROVAL_READERS } from '#web-admin/auth/model/approval-actions.ts';
+import { APPROVAL_READERS, DECIDERS } from '#web-admin/auth/model/approval-actions.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { GENERAL_APPROVALS } from '../model/approvals.ts';
 import { ApprovalsBadge } from './menu-badge.tsx';
@@ -16,7 +16,7 @@ export const approvals: UiFeature = {
       component: lazyPage(() => import('./approvals-page.tsx')),
       roles: APPROVAL_READERS,
       badge: ApprovalsBadge,
-      actions: [{ title: 'approval.ask', roles: GENERAL_APPROVALS.general.requesters }],
+      actions: [{ title: 'standingGrant.ask', roles: DECIDERS }],
       todo: ApprovalTodos,
     },
   ],

@@ -20,6 +20,7 @@ import {
   ReportDialog,
 } from '../../../patients/screen-pop/ui/record-access.tsx';
 import { usePop, type Pop } from '../../../patients/screen-pop/ui/use-pop.ts';
+import { StandingAccess } from './standing-access.tsx';
 
 interface CallProps {
   readonly callId: string;
@@ -121,12 +122,19 @@ function SelectedPatient({
   };
   const renderDialog = (): ReactNode => {
     if (wanted === undefined) return null;
-    if (access.state !== 'granted') return <AccessDialog {...dialog} done={onRequested} />;
     const { reportRef } = wanted;
-    return reportRef === undefined ? (
-      <RecordDialog {...dialog} />
-    ) : (
-      <ReportDialog {...dialog} reportRef={reportRef} />
+    const content =
+      reportRef === undefined ? (
+        <RecordDialog {...dialog} />
+      ) : (
+        <ReportDialog {...dialog} reportRef={reportRef} />
+      );
+    if (access.state === 'granted') return content;
+    if (view.hasStandingGrant !== true) return <AccessDialog {...dialog} done={onRequested} />;
+    return (
+      <StandingAccess {...dialog} done={onRequested}>
+        {content}
+      </StandingAccess>
     );
   };
   return (
@@ -135,7 +143,11 @@ function SelectedPatient({
         <p className="patient-facts">
           <SmallButton onClick={() => setWanted({})}>{t('patient.record')}</SmallButton>
           <CallConsents params={dialog.params} />
-          <AccessState access={access} />
+          {access.state === 'none' && view.hasStandingGrant === true ? (
+            <span className="hint">{t('recordAccess.standing')}</span>
+          ) : (
+            <AccessState access={access} />
+          )}
         </p>
       ) : null}
       {renderDialog()}

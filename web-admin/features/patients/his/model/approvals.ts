@@ -1,5 +1,8 @@
-import { destinationRule, type ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
+import { settingRule, type ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
 
 export const HIS_APPROVALS = {
-  hisDestination: destinationRule((destination) => `send patient data to the HIS interface ${destination}`),
+  hisDestination: settingRule(
+    'dataFlow',
+    (destination) => `send patient data to the HIS interface ${destination}`,
+  ),
 } satisfies ApprovalRules;

@@ -1,5 +1,8 @@
-import { destinationRule, type ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
+import { settingRule, type ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
 
 export const MODEL_APPROVALS = {
-  modelDestination: destinationRule((destination) => `send patients' words to the models at ${destination}`),
+  modelDestination: settingRule(
+    'dataFlow',
+    (destination) => `send patients' words to the models at ${destination}`,
+  ),
 } satisfies ApprovalRules;

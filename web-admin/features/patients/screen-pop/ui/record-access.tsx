@@ -39,7 +39,11 @@ export function AccessDialog({
   params,
   close,
   done,
-}: DialogProps & { readonly done: (access: CardView['access']) => void }): ReactNode {
+  children,
+}: DialogProps & {
+  readonly children?: ReactNode;
+  readonly done: (access: CardView['access']) => void;
+}): ReactNode {
   const t = useTexts();
   const [form] = Form.useForm<AccessValues>();
   const isBreakGlass = Form.useWatch('breakGlass', form);
@@ -56,6 +60,7 @@ export function AccessDialog({
       onSaved={() => undefined}
       saveText={t(isBreakGlass ? 'recordAccess.breakGlassConfirm' : 'approval.send')}
     >
+      {children}
       <p>{t('recordAccess.help', { minutes: GRANT_MINUTES })}</p>
       <RadioField
         name="purpose"

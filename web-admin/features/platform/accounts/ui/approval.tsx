@@ -3,6 +3,7 @@ import { App, Card, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { mayDecide } from '#web-admin/auth/model/approval-actions.ts';
 import { callApi } from '#web-admin/ui/api.ts';
+import { ApprovalReason } from '#web-admin/ui/approval-reason.tsx';
 import { DialogButton, SmallButton } from '#web-admin/ui/buttons.tsx';
 import { errorText } from '#web-admin/ui/error-text.ts';
 import { TextAreaField } from '#web-admin/ui/fields.tsx';
@@ -11,6 +12,7 @@ import { useTexts, codeText } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { findApprovalRule } from '#web-admin/ui/installed-features.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { describeAction } from '../model/describe-action.ts';
 import type { ApprovalView } from '../schemas.ts';
 
 const COLOURS: Readonly<Record<string, string>> = { pending: 'gold', approved: 'green', refused: 'red' };
@@ -83,24 +85,37 @@ function Decisions({ one, done }: DecisionProps): ReactNode {
   );
 }
 
+function Reason({ one }: Pick<DecisionProps, 'one'>): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  if (one.reason !== '') return <p>{codeText(t, 'recordPurpose', one.reason)}</p>;
+  const mayExplain = one.state === 'pending' && one.requestedBy === account.accountId;
+  return mayExplain ? (
+    <ApprovalReason approvalId={one.approvalId} />
+  ) : (
+    <p className="hint">{t('approval.noReason')}</p>
+  );
+}
+
 export function Approval({ one, done }: DecisionProps): ReactNode {
-  const { t, dateTime } = useTranslator();
+  const { t, word, dateTime } = useTranslator();
   const action = findApprovalRule(one.kind);
   const isOfNode = action?.about === 'node';
   const isOverride = one.kind === 'consoleOverride';
   const roles = action?.approvers.map((role) => codeText(t, 'role', role)).join(', ') ?? '';
-  const subject = isOfNode ? one.subject.toUpperCase() : one.subject;
+  const subject = isOfNode ? one.subject.toUpperCase() : (one.subjectName ?? one.subject);
   return (
     <Card size="small" className="gap-below">
       <Tag color={COLOURS[one.state] ?? 'default'}>{codeText(t, 'approvalState', one.state)}</Tag>{' '}
-      <b>{codeText(t, 'approvalAction', one.kind, { subject })}</b>
+      <b>{describeAction({ t, word }, one.kind, subject) ?? one.kind}</b>
       {action?.review && (
         <div>
           <a href={`#/${action.review.route}/${one.subject}`}>{t(action.review.text)}</a>
         </div>
       )}
-      <p>{isOverride ? t('approval.overrideHelp') : codeText(t, 'recordPurpose', one.reason)}</p>
+      {isOverride ? <p>{t('approval.overrideHelp')}</p> : <Reason one={one} />}
       <p className="hint">
+        {action && `${t(`approvalCategory.${action.category}`)} · `}
         {t('approval.by', { name: one.requestedByName, time: dateTime(one.requestedWallMs) })}
         {(one.state === 'pending' || one.isUsable) && !isOverride
           ? ` · ${t('approval.until', { time: dateTime(one.expiresWallMs) })}`

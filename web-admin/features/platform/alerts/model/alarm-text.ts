@@ -16,7 +16,12 @@ export function describeAlarm(
     const value = params[name] ?? (name === 'code' ? code : '');
     if (NODE_PARAMS.has(name)) return value.toUpperCase();
     if (name === 'department') return departmentName(value);
-    if (name === 'drill') return texts[`drill.${value}`] ?? value;
+    if (name === 'drill' || name === 'approvalCategory') return texts[`${name}.${value}`] ?? value;
+    if (name === 'approverRoles')
+      return value
+        .split(',')
+        .map((role) => texts[`role.${role}`] ?? role)
+        .join(' / ');
     return name === 'of' ? (texts[`certificateOf.${value}`] ?? value) : value;
   };
   const key = Object.hasOwn(texts, `alarm.${code}`) ? `alarm.${code}` : 'alarm.unknown';

@@ -6,9 +6,19 @@ import type { Alarm, SiteSnapshot } from '#web-admin/site-state/site-snapshot.js
 import type { Alert, ChannelSummary, Delivery } from '../schemas.js';
 
 /** How long an alarm must be active before it is raised, and absent before it is cleared. */
-const DEBOUNCE_MS = { critical: 10_000, warning: 30_000, cleared: 30_000 } as const;
+const DEBOUNCE_MS = { critical: 10_000, warning: 30_000, notice: 10_000, cleared: 30_000 } as const;
 /** Messages about a cleared alert are retried for this long. */
 const RETRY_MS_MAX = 24 * 3_600_000;
+
+/** A notice to approvers is delivered like an alert. Nothing is wrong, so it is neither an alarm nor in the history. */
+export const APPROVAL_NOTICE = 'approvalWaiting';
+
+export const isNotice = ({ code }: Pick<Alarm, 'code'>): boolean => code === APPROVAL_NOTICE;
+
+/** A channel from release 1.2 has no such setting. */
+export function tellsApprovers({ sendsApprovals, severity }: ChannelSummary): boolean {
+  return sendsApprovals ?? severity === 'warning';
+}
 
 /** Parameters that change while the condition stays the same. */
 const VOLATILE = new Set([
@@ -86,7 +96,9 @@ export function decideAlerts(situation: AlertSituation): readonly Alert[] {
   const known = new Set(open.map(conditionOf));
   const raised = [...sightings]
     .filter(([condition, { lastMs }]) => !known.has(condition) && lastMs === nowMs)
-    .filter(([, { alarm, firstMs }]) => nowMs - firstMs >= DEBOUNCE_MS[alarm.severity])
+    .filter(
+      ([, { alarm, firstMs }]) => nowMs - firstMs >= DEBOUNCE_MS[isNotice(alarm) ? 'notice' : alarm.severity],
+    )
     .map(([, { alarm, firstMs }], index): Alert => {
       // The detail is free text from another process, so it never leaves the site.
       const params = Object.entries(alarm.params).filter(([name]) => name !== 'detail');
@@ -151,7 +163,10 @@ export interface PendingMessage {
 function findPending(alert: Alert, channel: ChannelSummary, nowWallMs: number): PendingMessage | undefined {
   const { severity, clearedWallMs } = alert;
   if (clearedWallMs !== null && nowWallMs - clearedWallMs > RETRY_MS_MAX) return undefined;
-  if (channel.severity === 'critical' && severity === 'warning') return undefined;
+  const isWanted = isNotice(alert)
+    ? clearedWallMs === null && tellsApprovers(channel)
+    : channel.severity === 'warning' || severity === 'critical';
+  if (!isWanted) return undefined;
   const own = alert.deliveries.filter(({ channelId }) => channelId === channel.channelId);
   // A new channel learns of the open alerts, but not of past ones.
   if (own.length === 0 && channel.updatedWallMs > (clearedWallMs ?? Infinity)) return undefined;

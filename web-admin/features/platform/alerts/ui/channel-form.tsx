@@ -3,6 +3,7 @@ import { Form, Row } from 'antd';
 import type { ReactNode } from 'react';
 import { callApi } from '#web-admin/ui/api.ts';
 import {
+  CheckboxField,
   IntegerField,
   PasswordField,
   RadioField,
@@ -106,6 +107,7 @@ export function ChannelForm(props: {
           kind: 'email',
           language,
           severity: 'warning',
+          sendsApprovals: true,
           isEnabled: true,
           port: 587,
           security: 'starttls',
@@ -149,6 +151,7 @@ export function ChannelForm(props: {
         <SelectField span={9} name="language" label={t('channels.language')} options={LANGUAGES} />
         <SwitchField span={5} name="isEnabled" label={t('channels.isEnabled')} />
       </Row>
+      <CheckboxField name="sendsApprovals" label={t('channels.sendsApprovals')} />
     </FormFrame>
   );
 }

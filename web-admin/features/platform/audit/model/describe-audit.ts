@@ -1,5 +1,6 @@
 /** Describes the details of an audit entry in plain language. Pure. */
 import type { TextKey, Translator } from '#web-admin/ui/messages.js';
+import { describeAction } from '../../accounts/model/describe-action.js';
 
 type Detail = Readonly<Record<string, string>>;
 type AuditTranslator = Pick<Translator, 't' | 'word' | 'department'>;
@@ -34,12 +35,13 @@ const DETAILS: Readonly<Record<string, Formatter>> = {
     t('detail.displayName', { value: `${displayNameBefore} → ${name}` }),
   password: (_, { t }) => t('detail.password'),
   secondFactor: (_, { t }) => t('detail.secondFactor'),
-  kind: (kind, { t, word }, { subject = '', summary = subject }) =>
+  kind: (kind, translator, { subject = '', summary = subject }) =>
     // An unknown kind may come from a later release, so fall back to the stored sentence.
-    word('approvalAction', kind) === kind ? summary : t(`approvalAction.${kind}` as TextKey, { subject }),
+    describeAction(translator, kind, subject) ?? summary,
   reason: (reason, { t, word }) => t('detail.reason', { value: word('recordPurpose', reason) }),
   requestedBy: (name, { t }) => t('detail.requestedBy', { value: name }),
   campaignResult: (result, { word }) => word('campaignResult', result),
+  standingAccess: (access, { word }) => word('standingAccess', access),
   monitorMode: (mode, { word }) => word('monitorMode', mode),
   sharedData: (action, { word }) => word('sharedData', action),
   purposeOfUse: (purpose, { word }) => word('purposeOfUse', purpose),

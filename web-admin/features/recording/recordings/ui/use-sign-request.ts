@@ -18,7 +18,7 @@ export function useSignRequest(done: () => void): (request: RequestView) => Prom
     try {
       const body = { decision: 'sign', approval: await signStatement(grant) } as const;
       await callApi('POST /api/recording-requests/:requestId/decision', { params: { requestId }, body });
-      void message.success(t('callAudio.sent'));
+      void message.info(t('callAudio.sent'));
     } catch {
       void message.warning(t('callAudio.unsigned'), WARNING_SECONDS);
     }

@@ -1,16 +1,15 @@
-import { DECIDERS, type ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
-import { RETENTION_APPROVER_ROLES } from '#web-admin/auth/model/key-roles.js';
+import { inCategory, type ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
 
 export const RETENTION_APPROVALS = {
   releaseHold: {
     requesters: ['complianceOfficer'],
-    approvers: RETENTION_APPROVER_ROLES,
+    ...inCategory('legalHolds'),
     about: 'hold',
     summary: (holdId) => `release legal hold ${holdId}`,
   },
   confirmDate: {
     requesters: ['complianceOfficer', 'dutyManager'],
-    approvers: DECIDERS,
+    ...inCategory('backups'),
     summary: (day) => `confirm that the date is ${day}, and resume expiry`,
   },
 } satisfies ApprovalRules;

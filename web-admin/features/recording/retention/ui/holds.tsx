@@ -108,7 +108,7 @@ function ReleaseForm({ holdId, close, done }: DialogProps & Pick<HoldView, 'hold
   const send = async ({ reason }: { readonly reason: string }): Promise<void> => {
     const body = { kind: 'releaseHold', subject: holdId, reason, hours: RELEASE_REQUEST_HOURS } as const;
     await callApi('POST /api/approvals', { body });
-    void message.success(t('hold.releaseSent'));
+    void message.info(t('hold.releaseSent'));
     done();
   };
   return (

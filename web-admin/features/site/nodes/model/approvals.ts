@@ -1,4 +1,4 @@
-import type { ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
+import { inCategory, type ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 
 export const NODE_APPROVALS = {
@@ -7,7 +7,7 @@ export const NODE_APPROVALS = {
    */
   endIsolation: {
     requesters: OPERATOR_ROLES,
-    approvers: OPERATOR_ROLES,
+    ...inCategory('continuity'),
     about: 'node',
     summary: (node) => `end the isolation of node ${node}: the DR site is not active`,
   },

@@ -29,7 +29,7 @@ export function IsolationNotice({
           title={summary}
           request={{ kind: 'endIsolation', subject: node, hours: VALID_HOURS }}
           reasonLabel={t('isolated.why')}
-          onSent={() => void message.success(t('isolated.requested'))}
+          onSent={() => void message.info(t('isolated.requested'))}
           close={close}
         />
       )}

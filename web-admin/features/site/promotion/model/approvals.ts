@@ -1,9 +1,8 @@
-import type { ApprovalRule, ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
+import { inCategory, type ApprovalRule, type ApprovalRules } from '#web-admin/auth/model/approval-actions.js';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
-import { RETENTION_APPROVER_ROLES } from '#web-admin/auth/model/key-roles.js';
 
 function drRule(summary: ApprovalRule['summary']): ApprovalRule {
-  return { requesters: OPERATOR_ROLES, approvers: OPERATOR_ROLES, about: 'node', summary };
+  return { requesters: OPERATOR_ROLES, ...inCategory('continuity'), about: 'node', summary };
 }
 
 export const PROMOTION_APPROVALS = {
@@ -14,7 +13,7 @@ export const PROMOTION_APPROVALS = {
   /** Recordings then expire again, without the legal holds that only this node knew. */
   declareLost: {
     requesters: OPERATOR_ROLES,
-    approvers: RETENTION_APPROVER_ROLES,
+    ...inCategory('legalHolds'),
     about: 'node',
     summary: (node) => `declare the unmerged records of node ${node} lost`,
   },

@@ -152,7 +152,8 @@ spec("an agent's access", (it) => {
   it('says whether the patient began a call, and hides a dialled number that never answered', async () => {
     const outbound = { direction: 'outbound' };
     for (const [situation, expected] of [
-      [{ calls: [{ ...TALKING, recording: 'recording' }] }, { isRecorded: true }],
+      [{ calls: [{ ...TALKING, recording: 'recording' }] }, { isRecorded: true, isCallerOnLine: true }],
+      [{ calls: [ELSEWHERE] }, {}],
       [{ calls: [DIALLED] }, { isFromPatient: false }],
       [{ calls: [{ ...DIALLED, departmentId: 'heart', recording: 'paused' }] }, { isRecorded: true }],
       [{ cdr: { recording: true } }, { isRecorded: true }],

@@ -17,7 +17,10 @@ import { dataKey } from '#test/support/store/test-data-key.js';
 import { createSeals } from '#test/support/store/test-seals.js';
 import { commandsOver } from '#web-admin/site-state/local-commands.js';
 import { assert, spec } from '#test/support/spec.js';
-import { MESSAGES } from '#web-admin/manifests.js';
+import { listWaiting } from '#web-admin/features/console/approvals/waiting.js';
+import { exampleAccount, exampleApproval } from '#test/support/business/example-access.js';
+import { createFakeIdentity } from '#test/support/fakes/fake-identity.js';
+import { APPROVAL_ACTIONS, MESSAGES } from '#web-admin/manifests.js';
 
 const SITE = parseSite(exampleSite());
 const TRUNKS_DOWN: FeatureAlarm = {
@@ -41,6 +44,7 @@ class Panels {
   readonly #files = new Map<string, string>();
   readonly #exchanges = new Map<string, AlertExchange>();
   alarms: readonly FeatureAlarm[] = [];
+  readonly accounts = createFakeIdentity(exampleAccount('li'));
   peerRequests = 0;
 
   static async start(severities: Readonly<Record<string, string>> = { all: 'warning' }): Promise<Panels> {
@@ -50,6 +54,7 @@ class Panels {
       name,
       severity,
       language: name === 'all' ? 'en' : 'zh',
+      ...{ approvers: { sendsApprovals: true }, quiet: { sendsApprovals: false } }[name],
       isEnabled: true,
       updatedWallMs: 0,
       sealed: dataKey.encrypt('alert_channels.sealed', JSON.stringify({ name })),
@@ -101,6 +106,7 @@ class Panels {
       clock: this.clock,
       log: openLog({ name: 'admin', destination: { write: () => undefined } }),
     });
+    service.notifyApprovers(() => listWaiting(this.accounts.identity));
     this.running.set(node, service);
     await service.start();
   }
@@ -218,5 +224,50 @@ spec('alert delivery', (it) => {
     history.merge([{ ...history.open[0]!, acknowledgement }]);
     await panels.pass(3);
     assert.equal(panels.running.get('a')!.history.open[0]!.acknowledgement, acknowledgement);
+  });
+});
+
+spec('notices to approvers', (it) => {
+  const REQUEST = exampleApproval('campaign', {
+    summary: '王秀英',
+    reason: '王秀英',
+    details: { subject: '王秀英', name: '王秀英' },
+  });
+
+  async function start(severities?: Readonly<Record<string, string>>) {
+    const panels = await Panels.start(severities);
+    for (const [kind, rule] of APPROVAL_ACTIONS) panels.accounts.approvalRules.set(kind, rule);
+    return { panels, cache: panels.accounts.cache };
+  }
+
+  it('name the requester, the category and the roles once, on the chosen channels, and nothing else', async () => {
+    const { panels, cache } = await start({
+      all: 'warning',
+      quiet: 'warning',
+      approvers: 'critical',
+      night: 'critical',
+    });
+    cache.approvals = [REQUEST, { ...REQUEST, approvalId: 'second' }];
+    assert.equal(await panels.pass(15), [
+      'all a raised approvalWaiting',
+      'approvers a raised approvalWaiting',
+    ]);
+    assert.match(panels.messages[1]!.text, /\[待审批\] LI 的申请等待审批：群发.*值班主任 \/ 合规专员/s);
+    assert.not.match(JSON.stringify(panels.messages), '王秀英');
+    panels.kill('a');
+    assert.not.match((await panels.pass(60)).join(), 'approvalWaiting');
+    cache.approvals = [{ ...REQUEST, state: 'approved' }];
+    assert.not.match((await panels.pass(90)).join(), 'approvalWaiting');
+    cache.approvals = [REQUEST];
+    assert.match((await panels.pass(15)).join(), 'all b raised approvalWaiting');
+  });
+
+  it('are sent only for a request that can be decided now', async () => {
+    const { panels, cache } = await start();
+    const unsigned = exampleApproval('recordingAccess', { details: { grant: '{}' } });
+    cache.approvals = [unsigned, { ...REQUEST, expiresWallMs: 1 }, exampleApproval('consoleOverride')];
+    assert.equal(await panels.pass(60), []);
+    cache.approvals = [{ ...unsigned, details: { grant: '{}', signature: '{}' } }];
+    assert.equal(await panels.pass(15), ['all a raised approvalWaiting']);
   });
 });

@@ -1,0 +1,21 @@
+/** Words what a request for approval asks for. Pure. */
+import { findGrantTerms } from '#appliance/business/patients/access/model/standing-grants.js';
+import type { TextKey, Translator } from '#web-admin/ui/messages.js';
+
+/** Returns undefined for a kind that only another release knows. */
+export function describeAction(
+  { t, word }: Pick<Translator, 't' | 'word'>,
+  kind: string,
+  subject: string,
+): string | undefined {
+  if (word('approvalAction', kind) === kind) return undefined;
+  const terms = kind === 'standingGrant' ? findGrantTerms(subject) : undefined;
+  if (terms === undefined) return t(`approvalAction.${kind}` as TextKey, { subject });
+  const { role, access, days } = terms;
+  const grant = t('standingGrant.terms', {
+    role: word('role', role),
+    access: word('standingAccess', access),
+    days,
+  });
+  return t('approvalAction.standingGrant', { subject: grant });
+}
