@@ -5,6 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { basename, resolve } from 'node:path';
 import { shareShapes } from './ops/tooling/setup/share-shapes.mjs';
+import { checkBundle, checkInlinePages, PATIENTS } from './ops/tooling/setup/browser-support.mjs';
 
 const here = import.meta.dirname;
 
@@ -124,8 +125,8 @@ const widget = {
   input: resolve(here, 'web-admin/features/channels/chat/ui/widget/widget-main.ts'),
   platform: 'browser',
   output: { file: resolve(here, 'artefacts/programs/chat-widget.js'), format: 'iife', minify: true },
-  transform: { target: 'es2017' },
-  plugins: [],
+  transform: { target: PATIENTS.target },
+  plugins: [checkInlinePages, checkBundle(PATIENTS)],
   logLevel: 'silent',
 };
 
@@ -161,7 +162,7 @@ const common = {
     minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
   },
   transform: { define: NEVER_SET },
-  plugins: [quieten, lazyFetch, shapes],
+  plugins: [checkInlinePages, quieten, lazyFetch, shapes],
   logLevel: 'silent',
 };
 

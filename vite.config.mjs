@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { defineConfig } from 'vite';
 import { readPageTexts } from './ops/tooling/setup/page-texts.mjs';
+import { checkBundle, STAFF } from './ops/tooling/setup/browser-support.mjs';
 
 const here = import.meta.dirname;
 const folder = resolve(here, 'web-admin/ui');
@@ -27,12 +28,17 @@ export default defineConfig({
   publicDir: false,
   cacheDir: resolve(here, 'node_modules/.vite-panel'),
   oxc: { jsx: { runtime: 'automatic' } },
-  plugins: [emitTexts],
+  plugins: [
+    // The check relies on minified names.
+    { ...checkBundle(STAFF), apply: ({ build }) => String(build?.minify) !== 'false' },
+    emitTexts,
+  ],
   define: {
     TEXT_FILES: Object.fromEntries(textFiles.map(({ language, fileName }) => [language, `/${fileName}`])),
   },
   html: { cspNonce: '__NONCE__' },
   build: {
+    target: STAFF.target,
     outDir: resolve(here, 'artefacts/panel'),
     emptyOutDir: true,
     assetsDir: 'assets',

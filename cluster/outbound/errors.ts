@@ -1,14 +1,13 @@
 /** Error catalogue of the outbound connector. */
 import { defineErrors } from '../base/errors.js';
 import { requestHints } from '../base/request-hints.js';
-import { withoutHintKeys } from '../base/text-table.js';
 
 export const outboundErrors = defineErrors({
   OUTBOUND_REFUSED: {
     // Alarms and connection tests show only the message, so it also says who can help.
     message:
       'the outbound address rule refuses {destination}, which is {reason}; only root can add an exception in site.json',
-    action: withoutHintKeys(requestHints.outboundAddress.en),
+    action: requestHints.outboundAddress.en,
     retryable: false,
     page: {
       en: 'The outbound address rule refuses this address. Enter the address of another machine: Wardline does not connect to its own hosts. The administrator with root access can allow a local service with "outboundExceptions" in site.json.',

@@ -1,5 +1,6 @@
 /** Renders docs/errors.md from the definitions of the errors. */
 import type { ErrorDefinition } from '#cluster/base/errors.js';
+import { withoutHintKeys } from '#cluster/base/text-table.js';
 
 export type DefinedError = readonly [code: string, definition: ErrorDefinition];
 
@@ -31,7 +32,7 @@ function cellOf(text: string): string {
 
 function rowOf([code, { message, action, retryable, status, note }]: DefinedError): string {
   const notes = [note, retryable && 'Retryable.', status !== undefined && `HTTP ${String(status)}.`];
-  return `| \`${code}\` | ${cellOf(message)} | ${cellOf(action)} | ${notes.filter(Boolean).join(' ')} |\n`;
+  return `| \`${code}\` | ${cellOf(message)} | ${cellOf(withoutHintKeys(action))} | ${notes.filter(Boolean).join(' ')} |\n`;
 }
 
 /** The codes are in alphabetical order, so the page does not change when a catalogue moves. */

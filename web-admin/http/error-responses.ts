@@ -1,11 +1,11 @@
 /** Maps errors to HTTP responses with a code, a message, the next action and the affected fields. */
 import type { FastifyReply, FastifyRequest, FastifySchemaValidationError } from 'fastify';
-import { isOperatingError, type OperatingError } from '#cluster/base/errors.js';
+import { isOperatingError, type ErrorDefinition, type OperatingError } from '#cluster/base/errors.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import type { ErrorBody } from './endpoint.js';
 import { panelErrors } from '../errors.js';
-import { splitHint } from '#cluster/base/text-table.js';
+import { splitHint, withoutHintKeys } from '#cluster/base/text-table.js';
 
 /** Limits how much request-supplied text can appear in the log or an error message. */
 const SHOWN_LENGTH_MAX = 200;
@@ -16,7 +16,7 @@ const SERVICE_UNAVAILABLE = 503;
 const RETRY_SECONDS = 3;
 
 /** The HTTP status and the form field of each error that has one, keyed by code. */
-type Definitions = ReadonlyMap<string, { readonly status?: number; readonly field?: string }>;
+type Definitions = ReadonlyMap<string, Partial<ErrorDefinition>>;
 type Fields = NonNullable<ErrorBody['fields']>;
 
 function bodyOf(error: OperatingError, fields?: Fields): { readonly error: ErrorBody } {
@@ -118,8 +118,10 @@ function fieldOf(
   if (code.endsWith('_BAD_CSV')) return details['problems'] as Fields;
   // Configuration problems are passed on as they were reported (cluster/schema/problems.ts).
   if (Array.isArray(details['problems'])) return (details['problems'] as Fields).slice(0, FIELDS_MAX);
-  const path = definitions.get(code)?.field;
-  return path === undefined ? undefined : [{ path, problem: message, fix: action }];
+  const { field: path, action: declared = '' } = definitions.get(code) ?? {};
+  // If the action is a hint, only its declaration has the key.
+  const fix = withoutHintKeys(declared) === action ? declared : action;
+  return path === undefined ? undefined : [{ path, problem: message, fix }];
 }
 
 /**

@@ -36,7 +36,7 @@ body { margin: 0; min-height: 100vh; display: grid; place-items: center; padding
 main { width: min(34rem, 100%); background: var(--card); border: 1px solid var(--line); border-radius: 18px; padding: 2.2rem; }
 header { display: flex; align-items: center; gap: 1.3rem; }
 #light { --glow: var(--unknown); flex: none; width: 3.4rem; height: 3.4rem; border-radius: 50%; background: var(--glow);
-  box-shadow: 0 0 0 .5rem color-mix(in srgb, var(--glow) 18%, transparent); transition: background .4s, box-shadow .4s; }
+  box-shadow: 0 0 0 .5rem var(--line); transition: background .4s, box-shadow .4s; }
 #light[data-light="home"] { --glow: var(--home); }
 #light[data-light="failedOver"] { --glow: var(--warn); }
 #light[data-light="direct"] { --glow: var(--direct); }

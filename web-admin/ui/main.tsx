@@ -1,4 +1,5 @@
 /** Entry point of the browser application, which is the same on every node. */
+import './polyfills.ts';
 import { App as AntApp, ConfigProvider, theme } from 'antd';
 import enUS from 'antd/locale/en_US';
 import zhCN from 'antd/locale/zh_CN';

@@ -6,7 +6,7 @@ body{margin:0;background:#fff;color:#1c2526;font:16px/1.55 system-ui,sans-serif}
 main{max-width:36rem;margin:auto;padding:12px 16px}
 h1{margin:0 0 10px;font-size:20px;line-height:1.3}
 h2{margin:18px 0 6px;font-size:16px}
-.text{white-space:pre-wrap;overflow-wrap:anywhere}
+.text{white-space:pre-wrap;overflow-wrap:break-word}
 .hint,footer{color:#566364;font-size:14px}
 .demo,[role=alert]{padding:6px 10px;border-radius:6px;background:#fdecea;color:#9c1f15}
 label{display:block;margin:12px 0}

@@ -70,7 +70,8 @@ main{max-width:32rem;margin:auto;padding:12px 16px}
 h1{margin:0 0 10px;font-size:18px}
 fieldset{min-width:0;margin:0 0 12px;padding:0;border:0}
 legend{padding:0 0 6px}
-fieldset div{display:flex;gap:4px}
+fieldset div{display:flex}
+label+label{margin-left:4px}
 label{flex:1;padding:6px 2px;border:1px solid #c5cfcf;border-radius:6px;font-size:12px;text-align:center;cursor:pointer}
 label:has(:checked){border-color:#0b7468;background:#e3f4f1}
 input{display:block;margin:0 auto 2px;accent-color:#0b7468}

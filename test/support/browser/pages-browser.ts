@@ -58,6 +58,13 @@ const STREAM = `
   };
 `;
 
+/** Removes the newer functions that code is most likely to use, so that every test also tests web-admin/ui/polyfills.ts. */
+const CHROME_109 = `
+  for (const name of ['toSorted', 'toReversed', 'toSpliced', 'with']) delete Array.prototype[name];
+  for (const name of ['union', 'intersection', 'difference', 'isSubsetOf']) delete Set.prototype[name];
+  delete URL.canParse;
+`;
+
 /** A busy button ignores clicks. Playwright waits for it only if it is marked as disabled. */
 const BUSY_BUTTONS = `
   new MutationObserver(() => {
@@ -141,7 +148,7 @@ export class PagesBrowser {
       ...(zone === undefined ? {} : { timezoneId: zone }),
     });
     const pages = new PagesBrowser(browser, page, panel, cookie);
-    await page.addInitScript(STREAM + BUSY_BUTTONS);
+    await page.addInitScript(CHROME_109 + STREAM + BUSY_BUTTONS);
     await page.route(`${PANEL}/**`, (route) => pages.#answer(route));
     // The manual opens in another tab. Ctrl-K asks for its index also in the tests for which it is not built.
     if (setup.manualFolder === undefined)
@@ -165,7 +172,7 @@ export class PagesBrowser {
     const page = await this.#browser.newPage({ reducedMotion: 'reduce' });
     const jar = new Map<string, string>();
     page.setDefaultTimeout(scaledMs(STEP_MS));
-    await page.addInitScript(STREAM + BUSY_BUTTONS);
+    await page.addInitScript(CHROME_109 + STREAM + BUSY_BUTTONS);
     await page.route(`${PANEL}/**`, (route) => this.#answer(route, jar));
     await page.goto(PANEL);
     return page;

@@ -1,4 +1,5 @@
 /** Checks the tables of validation hints, and that every field's hint comes from one of them. */
+import Fastify from 'fastify';
 import { defineHints, fillHint, splitHint, withoutHintKeys } from '#cluster/base/text-table.js';
 import { readHintTables } from '#ops/tooling/setup/page-texts.mjs';
 import { projectRoot, readProjectFiles } from '#test/support/project-files.js';
@@ -23,6 +24,9 @@ import { openPanel } from '#test/support/panel/open-panel.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { opsErrors } from '#ops/errors.js';
 import type { ErrorBody } from '#web-admin/http/endpoint.js';
+import { backupErrors } from '#ops/backup/errors.js';
+import { sendError } from '#web-admin/http/error-responses.js';
+import { ERRORS } from '#web-admin/manifests.js';
 
 function* descriptionsOf(schema: unknown): Generator<string> {
   if (typeof schema !== 'object' || schema === null) return;
@@ -138,6 +142,16 @@ spec('a hint', (it) => {
     const reference = await panel.server.inject({ url: '/api/openapi.json', headers });
     assert.ok(reference.body.includes(withoutHintKeys(requestHints.day.en)));
     assert.is((refused.body + reference.body).includes('[hint:'), false);
+  });
+
+  it('keeps its key as the action of an error', async (t) => {
+    const server = Fastify();
+    t.defer(() => server.close());
+    server.get('/', (request, reply) =>
+      sendError(ERRORS, backupErrors.KIT_WRONG_PASSPHRASE(), request, reply),
+    );
+    const { error } = (await server.inject('/')).json<{ error: ErrorBody }>();
+    assert.is(error.fields?.[0]?.hint?.key, 'backup.kitPassphrase');
   });
 
   it('is only a sentence on the command line', () => {

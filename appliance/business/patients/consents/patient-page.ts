@@ -39,7 +39,7 @@ export type PatientPage =
 
 type Language = keyof typeof PATIENT_TEXTS;
 
-/** Written for old phones and their built-in WeChat browser. It also asks for a name unless the patient has drawn. */
+/** Written for old phones and their built-in WeChat browser. It also asks for a name unless the patient has drawn, which iOS 12 cannot. */
 const SCRIPT = `
 var pad=document.querySelector('canvas'),pen=pad.getContext('2d'),fields=document.getElementById('sign').elements,last;
 function check(){fields.name.required=fields.relation.value!=='self'||fields.drawing.value.split(/[ML]/).length<9}
@@ -55,7 +55,7 @@ pen.lineWidth=4;pen.lineCap='round';
 pad.onpointerdown=function(event){pad.setPointerCapture(event.pointerId);add(event,'M')};
 pad.onpointermove=function(event){if(last)add(event,'L')};
 pad.onpointerup=pad.onpointercancel=function(){last=undefined};
-fields.clear.onclick=clear;fields.relation.onchange=check;clear();pad.parentNode.hidden=false`;
+fields.clear.onclick=clear;fields.relation.onchange=check;clear();pad.parentNode.hidden=!window.PointerEvent`;
 const SCRIPT_SOURCE = `'sha256-${createHash('sha256').update(SCRIPT).digest('base64')}'`;
 
 function renderIdentify({ phoneEnd, hasCode }: IdentifyPage, language: Language): string {
