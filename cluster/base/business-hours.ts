@@ -5,7 +5,7 @@ import { DAY_MS, MINUTE_MS } from './durations.js';
 /**
  * An interval such as `08:00` to `17:30`; midnight at the end is `24:00`. Hours that span midnight need two intervals.
  */
-interface OpenHours {
+export interface OpenHours {
   readonly from: string;
   readonly to: string;
 }
@@ -13,8 +13,10 @@ interface OpenHours {
 export interface BusinessHours {
   /** Weekdays follow ISO 8601: 1 is Monday. */
   readonly weekly: readonly (OpenHours & { readonly days: readonly number[] })[];
-  /** Holidays and make-up working days, by date. An empty `hours` means closed all day. */
+  /** The department's own special dates, from before the hospital calendar. An empty `hours` means closed all day. */
   readonly exceptions: readonly { readonly date: string; readonly hours: readonly OpenHours[] }[];
+  /** Set by `departmentHours`, through which all of a department's hours must be read. */
+  readonly findSpecial?: (date: string) => readonly OpenHours[] | undefined;
 }
 
 /** The maximum number of consecutive days for which a department is assumed to be closed. */
@@ -32,9 +34,13 @@ function isWithin({ from, to }: OpenHours, minutes: number): boolean {
   return minutes >= minutesOf(from) && minutes < minutesOf(to);
 }
 
-function hoursOf({ weekly, exceptions }: BusinessHours, { date, weekday }: LocalTime): readonly OpenHours[] {
-  const exception = exceptions.find((one) => one.date === date);
-  return exception?.hours ?? weekly.filter(({ days }) => days.includes(weekday));
+export function usualHoursOf({ weekly }: BusinessHours, weekday: number): readonly OpenHours[] {
+  return weekly.filter(({ days }) => days.includes(weekday));
+}
+
+function hoursOf(hours: BusinessHours, { date, weekday }: LocalTime): readonly OpenHours[] {
+  const exception = hours.exceptions.find((one) => one.date === date);
+  return exception?.hours ?? hours.findSpecial?.(date) ?? usualHoursOf(hours, weekday);
 }
 
 export function isOpen(hours: BusinessHours | undefined, at: LocalTime): boolean {

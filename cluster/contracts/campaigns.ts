@@ -37,6 +37,8 @@ const SETTINGS = {
   /** Local times as `HH:MM`. The period may cross midnight. */
   quietFrom: optional(text(5)),
   quietUntil: optional(text(5)),
+  /** The holidays of the hospital calendar count as quiet hours. Not for a reminder from the HIS or an urgent broadcast. */
+  pausesOnHolidays: optional(boolean),
   /** For calls. An SMS is sent once, because the carrier retries it. */
   attemptsMax: integer(1),
   retryMinutes: integer(1),

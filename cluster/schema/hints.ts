@@ -677,6 +677,14 @@ export const configHints = defineHints('config', {
     en: 'Enter a time such as 08:30, or 24:00 for the end of the day.',
     zh: '请填写时间，如 08:30；当天结束请填 24:00。',
   },
+  calendarEntries: {
+    en: 'Keep at most 2000 entries: delete those of past years.',
+    zh: '最多保留 2000 条，请删除往年的安排。',
+  },
+  calendarRange: {
+    en: 'Enter a last day within 400 days from the first day.',
+    zh: '结束日期不能早于开始日期，且须在 400 天以内。',
+  },
   exceptionDates: { en: 'List at most 400 dates.', zh: '最多 400 个日期。' },
   date: { en: 'Enter a date such as 2026-10-01.', zh: '请填写日期，如 2026-10-01。' },
   exceptionHours: {
@@ -728,7 +736,7 @@ export const configHints = defineHints('config', {
   },
   unknownInRouting: {
     en: 'Add it to the routing config or choose another.',
-    zh: '请先在路由中新增该科室，或改选其他科室。',
+    zh: '请先在“科室”页新增该科室，或改选其他科室。',
   },
   unknownTrunk: { en: 'Add it to "trunks" or choose another.', zh: '请先新增该中继，或改选其他中继。' },
   noEmergencyNumber: {

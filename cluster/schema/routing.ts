@@ -4,7 +4,7 @@
  */
 import Type, { type Static } from 'typebox';
 import { DEFAULT_RECORDING_POLICY, RECORDING_MODES, RETENTION_CLASSES } from '../base/recording-policy.js';
-import { id, names, strict, version } from './fields.js';
+import { id, name, names, strict, version } from './fields.js';
 import { configHints } from './hints.js';
 import { requestHints } from '../base/request-hints.js';
 
@@ -19,6 +19,11 @@ const time = Type.String({
 });
 
 const hours = { from: time, to: time };
+const weekday = Type.Integer({ minimum: 1, maximum: 7, description: configHints.weekday.en });
+const date = Type.String({
+  pattern: '^\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])$',
+  description: configHints.date.en,
+});
 
 const target = {
   departmentId: id(configHints.departmentId.en),
@@ -78,14 +83,7 @@ export const DepartmentSchema = Type.Object(
           weekly: Type.Array(
             Type.Object(
               {
-                days: Type.Array(
-                  Type.Integer({
-                    minimum: 1,
-                    maximum: 7,
-                    description: configHints.weekday.en,
-                  }),
-                  { minItems: 1, maxItems: 7, description: configHints.weekdays.en },
-                ),
+                days: Type.Array(weekday, { minItems: 1, maxItems: 7, description: configHints.weekdays.en }),
                 ...hours,
               },
               strict,
@@ -95,10 +93,7 @@ export const DepartmentSchema = Type.Object(
           exceptions: Type.Array(
             Type.Object(
               {
-                date: Type.String({
-                  pattern: '^\\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\\d|3[01])$',
-                  description: configHints.date.en,
-                }),
+                date,
                 hours: Type.Array(Type.Object(hours, strict), {
                   maxItems: 10,
                   description: configHints.exceptionHours.en,
@@ -108,6 +103,7 @@ export const DepartmentSchema = Type.Object(
             ),
             { default: [], maxItems: 400, description: configHints.exceptionDates.en },
           ),
+          ignoresCalendar: Type.Optional(Type.Boolean({ description: requestHints.boolean.en })),
         },
         strict,
       ),
@@ -125,6 +121,32 @@ export const DepartmentSchema = Type.Object(
       }),
     ),
     recording: recordingPolicy,
+  },
+  strict,
+);
+
+/** cluster/base/hospital-calendar.ts explains the fields. */
+export const CalendarEntrySchema = Type.Object(
+  {
+    name: Type.Optional(name),
+    kind: Type.Enum(['holiday', 'workday'], { description: requestHints.listedValue.en }),
+    first: date,
+    last: date,
+    departmentIds: Type.Optional(
+      Type.Array(target.departmentId, {
+        minItems: 1,
+        maxItems: 200,
+        description: configHints.departments.en,
+      }),
+    ),
+    hours: Type.Optional(
+      Type.Array(Type.Object(hours, strict), {
+        minItems: 1,
+        maxItems: 10,
+        description: configHints.exceptionHours.en,
+      }),
+    ),
+    weekday: Type.Optional(weekday),
   },
   strict,
 );
@@ -243,6 +265,10 @@ export const RoutingConfigSchema = Type.Object(
         strict,
       ),
       { default: [], maxItems: 200, description: configHints.rules.en },
+    ),
+    /** It has no default, because a node of release 1.2 rejects a config that has this key. */
+    calendar: Type.Optional(
+      Type.Array(CalendarEntrySchema, { maxItems: 2000, description: configHints.calendarEntries.en }),
     ),
     otherwise: Type.Optional(Type.Object(target, strict)),
     recording: Type.Optional(Type.Object({ outgoing: recordingPolicy, internal: recordingPolicy }, strict)),

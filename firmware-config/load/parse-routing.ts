@@ -2,6 +2,7 @@
  * Parses a routing config: applies defaults, validates the schema, then runs the checks that a schema cannot express.
  * Pure.
  */
+import { addDays, isDay } from '#cluster/base/calendar.js';
 import { deepFreeze } from '#cluster/base/json.js';
 import { normalisePattern, type NumberPlan } from '#cluster/base/telephone-number.js';
 import { RECORDING_DECLINE_KEY } from '#cluster/base/recording-policy.js';
@@ -33,6 +34,9 @@ function* references(routing: Routing): Generator<Reference> {
       yield { path: at(list, index, 'action.departmentId'), departmentId };
     }
   }
+  for (const [index, { departmentIds = [] }] of (routing.calendar ?? []).entries())
+    for (const departmentId of departmentIds)
+      yield { path: at('calendar', index, 'departmentIds'), departmentId };
   yield { path: 'otherwise.departmentId', departmentId: routing.otherwise?.departmentId };
 }
 
@@ -127,6 +131,33 @@ function checkHours(routing: Routing): Problem[] {
   });
 }
 
+const RANGE_DAYS_MAX = 400;
+
+function checkCalendar({ calendar = [] }: Routing): Problem[] {
+  return calendar.flatMap((entry, index): Problem[] => {
+    const { first, last, hours = [] } = entry;
+    const at = `calendar[${String(index)}]`;
+    const wrong = (['first', 'last'] as const).find((field) => !isDay(entry[field]));
+    if (wrong !== undefined)
+      return [{ path: `${at}.${wrong}`, problem: 'there is no such day', fix: configHints.date.en }];
+    if (last < first || last >= addDays(first, RANGE_DAYS_MAX))
+      return [
+        {
+          path: `${at}.last`,
+          problem: `is before ${first}, or too long after it`,
+          fix: configHints.calendarRange.en,
+        },
+      ];
+    return hours
+      .filter(({ from, to }) => !isInOrder(from, to))
+      .map(({ from, to }) => ({
+        path: `${at}.hours`,
+        problem: `${to} is not after ${from}`,
+        fix: configHints.periodOverMidnight.en,
+      }));
+  });
+}
+
 /** A message is a recording, so a department that is never recorded cannot take one. */
 function checkVoicemail({ departments }: Routing): Problem[] {
   return departments.flatMap(({ voicemail, recording }, index) => {
@@ -184,6 +215,7 @@ export function parseRouting(input: unknown): Routing {
     ...checkDeclineKey(routing),
     ...checkFlowKeys(routing),
     ...checkHours(routing),
+    ...checkCalendar(routing),
     ...checkCycles(routing),
     ...checkVoicemail(routing),
   ];

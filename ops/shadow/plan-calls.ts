@@ -24,7 +24,7 @@ const CARRIER_PORT = 5060;
 const EXTERNAL_NUMBER_LENGTH = 13;
 
 /** Every department is open, because a drill usually runs at night, and no IVR answers. Emergency calls are always recorded. */
-function adaptRouting(routing: Routing): Routing {
+function adaptRouting({ calendar, ...routing }: Routing): Routing {
   const isEmergency = (id: string): boolean =>
     routing.numbers.some((rule) => rule.isEmergency && rule.departmentId === id);
   const departments = routing.departments.map(({ id, names, recording }) => {

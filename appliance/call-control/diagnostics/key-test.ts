@@ -7,6 +7,7 @@ import type { KeyTestResult, SpeechTestResult } from '#cluster/contracts/call-co
 import { RESERVED_KEYS } from '#cluster/rules/flows/model/flow-steps.js';
 import { findNumberRule } from '#cluster/base/telephone-number.js';
 import { findAnnouncedKey } from '#cluster/rules/speech/model/emergency-key.js';
+import { departmentHours } from '#cluster/base/hospital-calendar.js';
 import type { CallState } from '../calls/model/call-types.js';
 import type { RoutingConfig } from '../routing/model/routing-types.js';
 
@@ -132,11 +133,11 @@ export class KeyTest {
     // The number's own department is closed even if it has no business hours yet.
     const callAt = (time: 'day' | 'night'): IsolatedCall => {
       const departments = routing.departments.map(({ hours, ...open }) =>
-        time === 'night' && (hours !== undefined || open.id === ownId)
+        time === 'night' && ((hours ?? departmentHours(routing, open.id)) !== undefined || open.id === ownId)
           ? { ...open, hours: NEVER_OPEN }
           : open,
       );
-      return dial({ ...routing, departments }, number);
+      return dial({ ...routing, departments, calendar: [] }, number);
     };
     if (rule?.isEmergency === true) {
       const call = callAt('night');

@@ -4,6 +4,7 @@ import { normaliseNumber } from '#cluster/base/telephone-number.js';
 import type { Telephony, TelephonySeat } from '#cluster/schema/telephony.js';
 import { localTimeOf } from './local-time.js';
 import { closedUntil } from '#cluster/base/business-hours.js';
+import { departmentHours } from '#cluster/base/hospital-calendar.js';
 import type { NumberTrial } from '#cluster/contracts/call-control-devices.js';
 import { findRewritten, readCalledNumber, type CalledNumber } from '#firmware-config/derive/digit-rules.js';
 import type { Peer } from './model/peer.js';
@@ -123,8 +124,11 @@ export class DialPlan {
 
   /** Returns the wall-clock time in milliseconds at which the department next opens; undefined if it is open. */
   closedUntil(departmentId: string): number | undefined {
-    const department = this.#routing.departments.find(({ id }) => id === departmentId);
-    return closedUntil(department?.hours, this.#options.clock.wallMs(), localTimeOf);
+    return closedUntil(
+      departmentHours(this.#routing, departmentId),
+      this.#options.clock.wallMs(),
+      localTimeOf,
+    );
   }
 
   /** Normalises a number; one that does not fit the number plan is returned unchanged. */

@@ -117,7 +117,7 @@ spec('phrases in the panel', { deadlineMs: 120_000 }, (it, before) => {
     await click('Apply');
     await see('examples get their intent');
     await click('Move up Complaints');
-    await click('Validate and save');
+    await click('Save for a dry run');
     await see('Draft saved as version 2');
     const [emergency, second] = proposed!.keywords;
     assert.equal(emergency?.keywords.slice(0, 4), ['昏迷', '胸痛', '酮症', '晕倒']);

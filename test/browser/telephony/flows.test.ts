@@ -202,7 +202,7 @@ spec('the flow editor', { deadlineMs: 120_000 }, (it, before) => {
     await click('Version history');
     await click('Roll back');
     await click('OK');
-    await see('Rolled back');
+    await see('Activated, but not confirmed by node A');
     assert.is(commands.find(({ method }) => method === 'rollBackFlows')?.params['insteadOf'], 1);
     await click('Load as draft');
     await see('There are no IVR flows');

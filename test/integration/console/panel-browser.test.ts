@@ -488,7 +488,7 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await text.fill(
       active.replace('"departmentId": "reception"', '"departmentId": "nowhere"').replaceAll('\n', ''),
     );
-    await page.getByRole('button', { name: '校验并保存' }).click();
+    await page.getByRole('button', { name: '仅保存，先试运行' }).click();
     await page.getByText('请先新增该科室，或改选其他科室。', { exact: false }).waitFor();
     await browser.screenshot('routing-refused');
     await page.getByRole('button', { name: '放弃草稿' }).click();
@@ -501,7 +501,7 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await page.getByText('正在编辑草稿', { exact: false }).waitFor();
     await browser.screenshot('routing-draft');
     assert.equal(await browser.findViolations(), []);
-    await page.getByRole('button', { name: '校验并保存' }).click();
+    await page.getByRole('button', { name: '仅保存，先试运行' }).click();
     await page.getByText('草稿已保存为版本 2', { exact: false }).waitFor();
     const proposed = page.locator('tr', { has: page.locator('b', { hasText: /^2$/ }) });
     await proposed.getByRole('button', { name: '试运行' }).click();

@@ -8,7 +8,7 @@ import type { SmsDraft } from '../sms/model/sms-draft.js';
 import { IS_CORRECTION_SMS, writeAnswer } from './appointment-reminders.js';
 import { findSpeech, planSmsFor, sampleSms, withTextsFor } from './campaign-messages.js';
 import type { CampaignParts } from './campaign-parts.js';
-import { decideOutcome, findCountedContact, untilQuietMs } from './campaign-rules.js';
+import { decideOutcome, findCountedContact, untilHolidayMs, untilQuietMs } from './campaign-rules.js';
 import type { StoredCampaign } from './campaign-store.js';
 import { escalate } from './clinic/clinic-rules.js';
 import { checkRecipients } from './contact-check.js';
@@ -62,7 +62,12 @@ export async function dispatch(parts: CampaignParts, campaign: StoredCampaign): 
   return wasDue;
 }
 
-const atAnyHour = ({ quietFrom, quietUntil, ...settings }: CampaignSettings): CampaignSettings => settings;
+const atAnyHour = ({
+  quietFrom,
+  quietUntil,
+  pausesOnHolidays,
+  ...settings
+}: CampaignSettings): CampaignSettings => settings;
 
 /** The SMS of a clinic cancellation goes out at any hour, because the patient may set off early. */
 function settingsFor(channel: 'sms' | 'call', settings: CampaignSettings): CampaignSettings {
@@ -75,18 +80,36 @@ async function dispatchUrgentCorrections(parts: CampaignParts, campaign: StoredC
   const { kind, quietFrom = '', quietUntil = '' } = settings;
   if ((kind !== 'appointment' && kind !== 'list') || !isQuiet(parts, settings)) return false;
   const now = parts.nowWallMs();
+  // A holiday holds back no correction, so only the night limits them.
+  const isNight = untilQuietMs(settings, now, parts.timestamps) === 0;
   const leftMs = untilQuietMs(
     { ...settings, quietFrom: quietUntil, quietUntil: quietFrom },
     now,
     parts.timestamps,
   );
-  const due = await parts.recipients.list(URGENT_CORRECTIONS, id, now, now + leftMs + JOURNEY_MS);
+  const due = await parts.recipients.list(
+    URGENT_CORRECTIONS,
+    id,
+    now,
+    isNight ? now + leftMs + JOURNEY_MS : Number.MAX_SAFE_INTEGER,
+  );
   const awake = { ...campaign, settings: atAnyHour(settings) };
   return due.length > 0 && handOver(parts, awake, 'sms', await screen(parts, awake, due));
 }
 
+function untilPauseMs(
+  { nowWallMs, timestamps, routingSource, timeZone }: CampaignParts,
+  settings: CampaignSettings,
+): number {
+  const now = nowWallMs();
+  return Math.min(
+    untilQuietMs(settings, now, timestamps),
+    untilHolidayMs(settings, routingSource.routing, now, timeZone),
+  );
+}
+
 export function isQuiet(parts: CampaignParts, settings: CampaignSettings): boolean {
-  return untilQuietMs(settings, parts.nowWallMs(), parts.timestamps) === 0;
+  return untilPauseMs(parts, settings) === 0;
 }
 
 /** Stores the current content of some recipients. Returns those that are still due as they were, and so can go ahead. */
@@ -159,7 +182,7 @@ async function handOver(
   channel: 'sms' | 'call',
   due: readonly Recipient[],
 ): Promise<boolean> {
-  const { sms, dialer, recipients, timestamps, nowWallMs } = parts;
+  const { sms, dialer, recipients, nowWallMs } = parts;
   const { endsWallMs } = campaign;
   const settings = settingsFor(channel, campaign.settings);
   const isNotice = settings.kind === 'clinic';
@@ -179,7 +202,7 @@ async function handOver(
   const purpose = settings.kind === 'broadcast' ? 'broadcast' : 'reminder';
   // An entry that expires in its outbox was never sent, and its recipient waits again. A notice moves on to its next channel.
   const validMs = Math.min(
-    untilQuietMs(settings, now, timestamps),
+    untilPauseMs(parts, settings),
     isNotice ? settings.retryMinutes * MINUTE_MS : Infinity,
     ...valid.map(({ expiresWallMs }) => (expiresWallMs ?? endsWallMs ?? Infinity) - now),
   );

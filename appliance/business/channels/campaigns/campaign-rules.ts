@@ -15,6 +15,10 @@ import {
   type RecipientState,
 } from '#cluster/schema/campaign-states.js';
 import { isMobileNumber, listVariables } from '#cluster/rules/sms/model/sms-text.js';
+import { addDays, dayOf, endOfDay } from '#cluster/base/calendar.js';
+import { findCalendarEntry } from '#cluster/base/hospital-calendar.js';
+import type { Routing } from '#cluster/schema/routing.js';
+import { mainDepartmentOf } from '#firmware-config/derive/dispatch-settings.js';
 import { WITHDRAWN } from '../../base/send-check.js';
 import { businessErrors } from '../../errors.js';
 import { decideNoticeOutcome } from './clinic/clinic-rules.js';
@@ -68,6 +72,8 @@ export function checkSettings(settings: CampaignSettings): void {
   if (ageMin > ageMax) throw invalid('ageMax', campaignHints.ageOrder.en);
   if (settings.isUrgent === true && kind !== 'broadcast')
     throw invalid('isUrgent', campaignHints.urgentOnlyBroadcast.en);
+  if (settings.pausesOnHolidays === true && (kind === 'appointment' || settings.isUrgent === true))
+    throw invalid('pausesOnHolidays', campaignHints.neverPaused.en);
   const known: readonly string[] = variablesOf(settings);
   for (const field of ['smsText', 'callText'] as const) {
     const unknown = listVariables(settings[field] ?? '').find((name) => !known.includes(name));
@@ -85,6 +91,21 @@ export function untilQuietMs(settings: CampaignSettings, nowWallMs: number, time
   const timeOfDayMs = msOf(timestamps.format(nowWallMs).slice(8, 12)) + (nowWallMs % MINUTE_MS);
   const untilMs = (time: string): number => (msOf(time) - timeOfDayMs + DAY_MS) % DAY_MS || DAY_MS;
   return untilMs(quietUntil) < untilMs(quietFrom) ? 0 : untilMs(quietFrom);
+}
+
+/** Returns the time until a holiday pauses a campaign: 0 during one, and a day unless one begins tonight. */
+export function untilHolidayMs(
+  { pausesOnHolidays, departmentId }: CampaignSettings,
+  routing: Routing | undefined,
+  nowWallMs: number,
+  zone: string,
+): number {
+  if (pausesOnHolidays !== true || routing === undefined) return DAY_MS;
+  const isHoliday = (day: string): boolean =>
+    findCalendarEntry(routing, departmentId ?? mainDepartmentOf(routing), day)?.kind === 'holiday';
+  const today = dayOf(nowWallMs, zone);
+  if (isHoliday(today)) return 0;
+  return isHoliday(addDays(today, 1)) ? endOfDay(today, zone) - nowWallMs : DAY_MS;
 }
 
 /** Prefers a mobile number. */

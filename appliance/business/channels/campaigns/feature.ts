@@ -81,6 +81,7 @@ export class CampaignsFeature implements Feature {
       campaigns: new CampaignStore(context),
       recipients: new RecipientStore(context),
       timestamps: new Timestamps(context.timeZone),
+      routingSource: numberPlan,
       getRouting,
       getNumberPlan: async () => (await getRouting()).numberPlan,
       nowWallMs: () => nowOf(context.clock),
@@ -183,6 +184,8 @@ export class CampaignsFeature implements Feature {
       this.#blocked = running.flatMap(({ settings }) =>
         isSmsBlocked(this.#parts, settings) ? settings.name : [],
       );
+      if (running.some(({ settings }) => settings.pausesOnHolidays === true))
+        await this.#parts.routingSource.load();
       for (const campaign of running) steps.push(await dispatch(this.#parts, campaign));
       if (!steps.includes(true)) return;
       await clock.sleep(ROUND_PAUSE_MS);

@@ -2,10 +2,11 @@
 import { nowOf } from '#cluster/base/clock.js';
 import type { DataContext } from '../../base/context.js';
 import { Timestamps } from '../../base/hl7/timestamp.js';
+import { NumberPlanSource } from '../../base/number-plan-source.js';
 import { canHisSupply } from '../../patients/access/his-features.js';
 import { previewSms, readSmsObstacles } from '../sms/staff-settings.js';
 import { callTemplateOf, sampleSms, sampleValues, writeText } from './campaign-messages.js';
-import { untilQuietMs } from './campaign-rules.js';
+import { untilHolidayMs, untilQuietMs } from './campaign-rules.js';
 import { CampaignStore } from './campaign-store.js';
 import type { Obstacle } from './model/obstacles.js';
 import { followsHis } from './model/settings.js';
@@ -28,14 +29,18 @@ export async function readObstacles(context: DataContext): Promise<(campaign: Ca
 
 /** @returns A function that adds its progress to one of the campaigns. */
 async function readProgress(context: DataContext, ids: readonly string[]) {
+  const source = new NumberPlanSource(context.store);
   const [countsOf, obstacleOf] = await Promise.all([
     new CampaignStore(context).readCounts(ids),
     readObstacles(context),
+    source.load(),
   ]);
   const timestamps = new Timestamps(context.timeZone);
   return (campaign: Campaign): CampaignProgress => ({
     ...campaign,
-    isQuiet: untilQuietMs(campaign.settings, nowOf(context.clock), timestamps) === 0,
+    isQuiet:
+      untilQuietMs(campaign.settings, nowOf(context.clock), timestamps) === 0 ||
+      untilHolidayMs(campaign.settings, source.routing, nowOf(context.clock), context.timeZone) === 0,
     obstacle: obstacleOf(campaign),
     counts: countsOf(campaign.id),
   });

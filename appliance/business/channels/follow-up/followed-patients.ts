@@ -21,6 +21,11 @@ export class FollowedPatients {
     this.#routing = new NumberPlanSource(store);
   }
 
+  /** As of the last `load`. */
+  get routing(): NumberPlanSource['routing'] {
+    return this.#routing.routing;
+  }
+
   /** Reads the number plan and the keys of the index. @returns Whether both exist. */
   async load(): Promise<boolean> {
     await this.#routing.load();

@@ -1,4 +1,5 @@
 /** Handles the contacts that are due: invites the patient by the next channel, closes the contact, or files its answers. */
+import { dayOf } from '#cluster/base/calendar.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS, HOUR_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
@@ -11,7 +12,7 @@ import type { FollowedPatient } from './followed-patients.js';
 import { hashLink, tokenOf } from './link-tokens.js';
 import { FOLLOW_UP_CHANNELS, type ContactProblem, type FollowUpChannel } from './model/codes.js';
 import { progressOf } from './model/questionnaire.js';
-import { contactHoursAt } from './model/schedule.js';
+import { contactHoursAt, waitsForHoliday } from './model/schedule.js';
 import { codeOf, draftInvitation, GREETING } from './patient-texts.js';
 import type { FollowUpParts } from './parts.js';
 import type { FollowUpSettings } from './schemas.js';
@@ -117,6 +118,9 @@ async function decideInvitation(
   if (channels.length === 0) return postpone(contact, Infinity);
   const { fromWallMs } = contactHoursAt(settings, Math.max(nowWallMs, contact.opensWallMs), timeZone);
   if (fromWallMs > nowWallMs) return postpone(contact, fromWallMs);
+  const openDays = [dayOf(nowWallMs, timeZone), dayOf(contact.expiresWallMs - 1, timeZone)] as const;
+  if (patients.routing !== undefined && waitsForHoliday(patients.routing, contact.plan.department, openDays))
+    return postpone(contact, nowWallMs + RETRY_MS);
   const retry = (problem: ContactProblem): Contact => postpone({ ...contact, problem }, nowWallMs + RETRY_MS);
   const patient = await patients.find(contact.patientRef);
   if (patient === undefined || patient.number === '') return retry('noNumber');

@@ -6,7 +6,7 @@ import {
   type SlaTarget,
   type TicketPriority,
 } from '#cluster/schema/tickets.js';
-import type { Routing } from '#cluster/schema/routing.js';
+import { departmentHours, type Hospital } from '#cluster/base/hospital-calendar.js';
 import { addBusinessMinutes } from '#cluster/base/business-hours.js';
 import type { DataContext } from '../../base/context.js';
 import { ticketHints } from './model/hints.js';
@@ -24,8 +24,9 @@ export interface DueTimes {
 
 export type FindDueTimes = (department: string, priority: TicketPriority, createdWallMs: number) => DueTimes;
 
-const DEPARTMENTS = `SELECT COALESCE(json_extract(json, '$.config.departments'), json_extract(json, '$.departments'))
-  AS departments /* string | null */ FROM config_versions WHERE kind = 'routing' AND is_active = 1`;
+/** Leaves out the longest lists, which have no bearing on the hours. */
+const HOSPITAL = `SELECT json_remove(COALESCE(json_extract(json, '$.config'), json), '$.callers', '$.keywords')
+  AS hospital /* string */ FROM config_versions WHERE kind = 'routing' AND is_active = 1`;
 
 const TARGETS = `SELECT priority, response_minutes AS responseMinutes, resolution_minutes AS resolutionMinutes
   FROM ticket_targets`;
@@ -59,12 +60,15 @@ export async function loadSla(
   { store, timeZone }: DataContext,
   read: 'readReplica' | 'readLatest' = 'readReplica',
 ): Promise<FindDueTimes> {
-  const [targets, [routing]] = await Promise.all([store[read]([TARGETS]), store[read]([DEPARTMENTS])]);
-  const json = routing?.departments;
-  const departments = typeof json === 'string' ? (JSON.parse(json) as Routing['departments']) : [];
+  const [targets, [routing]] = await Promise.all([store[read]([TARGETS]), store[read]([HOSPITAL])]);
+  const hospital = {
+    departments: [],
+    numbers: [],
+    ...(JSON.parse(routing?.hospital ?? '{}') as Partial<Hospital>),
+  };
   return (department, priority, createdWallMs) => {
     const target = targets.find((one) => one.priority === priority) ?? DEFAULT_SLA_TARGETS[priority];
-    const hours = priority === 'urgent' ? undefined : departments.find(({ id }) => id === department)?.hours;
+    const hours = priority === 'urgent' ? undefined : departmentHours(hospital, department);
     const after = (minutes: number): number => addBusinessMinutes(hours, createdWallMs, minutes, timeZone);
     return {
       responseDueWallMs: after(target.responseMinutes),

@@ -1,5 +1,5 @@
 /** Builds each department's demand for a week from the call history, the business hours and the service level targets. */
-import { isOpen } from '#cluster/base/business-hours.js';
+import { takesEmergencies } from '#cluster/base/hospital-calendar.js';
 import { addDays, dayOf } from '#cluster/base/calendar.js';
 import { sum } from '#cluster/base/lists.js';
 import { badField } from '#cluster/base/request-errors.js';
@@ -11,10 +11,11 @@ import { maySee } from '../../base/model/supervised.js';
 import { loadServiceTargets } from '../../telephony/queue-metrics/service-targets.js';
 import type { StaffingContext } from './context.js';
 import { hasDemoHistory, readCallHistory, type DepartmentHistory } from './history.js';
+import { forecastCalls } from './model/calendar-forecast.js';
 import { erlangsOf, type Demand } from './model/demand.js';
-import { countDays, forecastWeek, HISTORY_DAYS } from './model/forecast.js';
+import { countDays, HISTORY_DAYS } from './model/forecast.js';
 import type { InWorker, sizeDepartment } from './model/plan-week.js';
-import { datesOf, DAY_SLOTS, daysBetween, range, SLOT_MINUTES, WEEK_SLOTS } from './model/week.js';
+import { DAY_SLOTS, daysBetween, range, WEEK_SLOTS } from './model/week.js';
 import { readRules } from './roster-week.js';
 import { ForecastView, type Forecast, type ForecastQuery } from './schemas.js';
 
@@ -68,21 +69,11 @@ export class Forecasts {
       loadServiceTargets(store),
       this.#readHistory(origin),
     ]);
-    const departments = routing.departments.flatMap(({ id: departmentId, hours }): DepartmentForecast[] => {
+    const departments = routing.departments.flatMap(({ id: departmentId }): DepartmentForecast[] => {
       const history = histories.get(departmentId);
-      const days = history && forecastWeek(history.days);
-      if (history === undefined || days === undefined) return [];
-      const isEmergency = routing.numbers.some(
-        (rule) => rule.isEmergency && rule.departmentId === departmentId,
-      );
-      const calls = datesOf(week).flatMap((date, day) => {
-        const expected = days[((daysBetween(origin, date) % 7) + 7) % 7] ?? [];
-        const isOpenAt = (minutes: number): boolean =>
-          isEmergency || isOpen(hours, { date, weekday: day + 1, minutes });
-        return expected.map((count, slot) =>
-          isOpenAt(slot * SLOT_MINUTES) || isOpenAt((slot + 1) * SLOT_MINUTES - 1) ? count : 0,
-        );
-      });
+      const calls = history && forecastCalls(routing, departmentId, history.days, origin, week);
+      if (history === undefined || calls === undefined) return [];
+      const isEmergency = takesEmergencies(routing, departmentId);
       return [
         {
           departmentId,

@@ -1,7 +1,7 @@
 /** Routes a call by dialled number, caller number and time of day. Pure. */
 import type { LocalTime } from '#cluster/base/calendar.js';
 import { findNumberRule, isBarredBy, normaliseNumber } from '#cluster/base/telephone-number.js';
-import { isOpen } from '#cluster/base/business-hours.js';
+import { isDepartmentOpen } from '#cluster/base/hospital-calendar.js';
 import type { TrunkDigits } from '#cluster/schema/devices.js';
 import { rewriteDigits } from '#firmware-config/derive/digit-rules.js';
 import type { CallerRule, Department, Reason, RoutingConfig, Target } from './routing-types.js';
@@ -85,7 +85,7 @@ export function findOpen(config: RoutingConfig, departmentId: string, at: LocalT
     seen.add(id);
     const department: Department | undefined = byId.get(id);
     if (department === undefined) return undefined;
-    if (isOpen(department.hours, at)) return department;
+    if (isDepartmentOpen(config, id, at)) return department;
     id = department.closedTo;
   }
   return undefined;

@@ -3,6 +3,7 @@
  * back. Validation is in firmware-config, so every department named here exists.
  */
 import type { BusinessHours } from '#cluster/base/business-hours.js';
+import type { CalendarEntry } from '#cluster/base/hospital-calendar.js';
 import type { NumberPlan } from '#cluster/base/telephone-number.js';
 import type { RetentionClass } from '#cluster/contracts/recorder.js';
 import type { IntentRule } from '#cluster/rules/triage/model/classify.js';
@@ -86,6 +87,7 @@ export interface OutboundRule {
 export interface RoutingConfig {
   readonly numberPlan: NumberPlan;
   readonly departments: readonly Department[];
+  readonly calendar?: readonly CalendarEntry[];
   readonly numbers: readonly NumberRule[];
   readonly callers: readonly CallerRule[];
   readonly dtmf: readonly DtmfRule[];

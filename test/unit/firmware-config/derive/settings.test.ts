@@ -7,7 +7,7 @@ import type { Problem } from '#cluster/schema/problems.js';
 import { SettingsSchema, type Settings } from '#cluster/schema/settings.js';
 import { openChecksummed } from '#firmware-config/load/config-checksum.js';
 import { settingsOf, withSettings } from '#firmware-config/derive/settings.js';
-import { LIMITS, ORDINARY_QUEUE } from '#web-admin/features/console/settings/model/settings-limits.js';
+import { LIMITS } from '#web-admin/features/console/settings/model/settings-limits.js';
 import { TELEPHONY_DEFAULTS } from '#cluster/schema/telephony-defaults.js';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
@@ -95,8 +95,7 @@ spec('hospital settings', (it) => {
     );
   });
 
-  it('have the same limits and defaults as the panel page', () => {
-    assert.equal({ ...ORDINARY_QUEUE }, { ...TELEPHONY_DEFAULTS.queue });
+  it('have the same limits as the panel page', () => {
     for (const [path, [least, most]] of Object.entries(LIMITS)) {
       const { minimum, maximum } = schemaAt(path);
       assert.equal([path, minimum, maximum], [path, least, most]);

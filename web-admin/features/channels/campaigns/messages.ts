@@ -298,6 +298,11 @@ export const messages = {
   },
   'approvalAction.campaign': { en: 'Contact patients: {subject}', zh: '联系患者：{subject}' },
   'campaign.noDepartment': { en: 'Check its department and clinics', zh: '请核对负责科室及其门诊科室' },
+  'campaignField.pausesOnHolidays': { en: 'Not on holidays', zh: '节假日不联系' },
+  'campaign.holidayHelp': {
+    en: 'Recipients wait for the end of the holiday. Those that expire before then are not contacted.',
+    zh: '假期结束后再联系；在此之前过期的对象不再联系。',
+  },
 } satisfies TextTable;
 
 export const hints = defineHints('campaignsApi', {

@@ -90,6 +90,7 @@ const SETTINGS = {
   asksAnswer: Type.Optional(Type.Boolean({ description: hints.asksForAnswer.en })),
   quietFrom: Type.Optional(time),
   quietUntil: Type.Optional(time),
+  pausesOnHolidays: Type.Optional(flag),
   attemptsMax: count(1, 5),
   retryMinutes: count(5, 1440),
   offsetHours: Type.Optional(count(0, 2160)),

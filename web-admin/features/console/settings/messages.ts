@@ -88,7 +88,6 @@ export const messages = {
   'settings.ringAll': { en: 'Ring all available agents after', zh: '急救来电全员振铃前等待' },
   'settings.external': { en: 'Ring the external number after', zh: '转外线前等待' },
   'settings.queues': { en: 'Queues', zh: '队列' },
-  'settings.department': { en: 'Department', zh: '科室' },
   'settings.strategy': { en: 'Ring strategy', zh: '分配策略' },
   'settings.ring': { en: 'Ring timeout', zh: '振铃超时' },
   'settings.maxWait': { en: 'Max wait time', zh: '最长排队时间' },
@@ -113,10 +112,6 @@ export const messages = {
     en: 'Another user has just changed the settings; the latest values are shown. Your changes were saved as version {version} but not activated.',
     zh: '设置刚被其他用户修改，当前显示最新内容。您的修改已保存为版本 {version}，尚未启用。',
   },
-  'settings.saved': {
-    en: 'Settings activated. They reach all nodes in about a second.',
-    zh: '设置已启用，约 1 秒后在所有节点生效',
-  },
   'settings.refused': {
     en: 'This node rejected the active settings and is still using version {version}. {problem}',
     zh: '本节点无法加载已启用的设置，仍在使用版本 {version}。{problem}',
@@ -126,6 +121,10 @@ export const messages = {
   'strategy.longestIdle': { en: 'Longest idle', zh: '最长空闲优先' },
   'strategy.fewestCalls': { en: 'Fewest calls', zh: '最少接听优先' },
   'strategy.ringAll': { en: 'Ring all', zh: '全员振铃' },
+  'settings.queuesHelp': {
+    en: 'Each queue is set on its department’s page',
+    zh: '各队列在所属科室的页面中设置',
+  },
 } satisfies TextTable;
 
 export const hints = defineHints('settingsApi', {

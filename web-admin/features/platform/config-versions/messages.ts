@@ -8,14 +8,22 @@ export const messages = {
   'routing.activatedBy': { en: 'Activated', zh: '启用记录' },
   'routing.activate': { en: 'Activate', zh: '启用' },
   'routing.activateSure': { en: 'Activate version {version}?', zh: '确定启用版本 {version}？' },
-  'routing.activated': { en: 'Version activated', zh: '已启用' },
   'routing.rollBack': { en: 'Roll back', zh: '回滚到上一版本' },
   'routing.rollBackSure': {
     en: 'Roll back to the previously active version {version}?',
     zh: '确定回滚到上次启用的版本 {version}？',
   },
-  'routing.rolledBack': { en: 'Rolled back', zh: '已回滚' },
   'routing.versions': { en: 'Version history', zh: '版本历史' },
+  'rollout.save': { en: 'Save and activate', zh: '保存并生效' },
+  'rollout.live': { en: 'Live on all nodes', zh: '已在所有节点生效' },
+  'rollout.pending': {
+    en: 'Activated, but not confirmed by node {nodes}, whose calls may still follow the previous version. See Nodes.',
+    zh: '已启用，但节点 {nodes} 尚未确认，其来电可能仍按原配置处理。请查看“节点”页。',
+  },
+  'rollout.unknown': {
+    en: 'Activated, but the nodes could not be asked whether they use it. See Nodes.',
+    zh: '已启用，但无法确认各节点是否生效。请查看“节点”页。',
+  },
 } satisfies TextTable;
 
 export const hints = defineHints('configVersionsApi', {

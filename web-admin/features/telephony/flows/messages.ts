@@ -61,7 +61,6 @@ export const messages = {
   },
   'flows.activateNow': { en: 'Save and activate', zh: '保存并启用' },
   'flows.saveOnly': { en: 'Save without activating', zh: '仅保存为版本' },
-  'flows.published': { en: 'Version {version} is active', zh: '版本 {version} 已启用' },
   'flows.savedAs': { en: 'Saved as version {version}', zh: '已保存为版本 {version}' },
   'flows.discardSure': { en: 'Discard your changes to all flows?', zh: '放弃草稿中对所有流程的修改？' },
   'flows.outdated': {

@@ -11,7 +11,7 @@ import { configErrors } from '#cluster/schema/errors.js';
 import { LINE_FINDINGS, LINE_STEPS, LINE_TRIALS } from '#cluster/schema/line-test.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { servingNodesOf } from '#web-admin/site-state/model/serving-site.js';
-import { askNode } from '../phones/rollout.js';
+import { askNode } from '../../platform/config-versions/call-nodes.js';
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
 import { runLineTest } from './run-line-test.js';

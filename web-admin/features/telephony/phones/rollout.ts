@@ -3,9 +3,8 @@
  * panel passes the media networks on to its own firewall. The panel that saved a change also prompts every node, so that
  * the change works by the time the user sees the response.
  */
-import type { ArgsOf, MethodName, ResultOf } from '#cluster/base/contract.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
-import type { Contracts, Service } from '#web-admin/site-state/commands-port.js';
+import { askNode, callNodesOf } from '../../platform/config-versions/call-nodes.js';
 import type { Parts } from './feature.js';
 import type { Applied } from './schemas.js';
 import { describeBlocked } from './model/plan-admissions.js';
@@ -14,33 +13,6 @@ const CONFIRMATION_TIMEOUT_MS = 3000;
 /** The host service restarts well within this many attempts. */
 const FAILURES_BEFORE_ALARM = 4;
 const NAMED_PARTIES_MAX = 10;
-
-/** Calls a method of a process on any node. */
-export function askNode<S extends Service, Name extends MethodName<Contracts[S]>>(
-  { commands, peers, settings }: Pick<RouteParts, 'commands' | 'peers' | 'settings'>,
-  nodeId: string,
-  service: S,
-  method: Name,
-  ...args: ArgsOf<Contracts[S][Name]>
-): Promise<ResultOf<Contracts[S][Name]>> {
-  return nodeId === settings.node
-    ? commands.ask(service, method, ...args)
-    : peers.command(nodeId, service, method, ...args);
-}
-
-/** Returns the nodes that handle calls, starting with this one. */
-export function callNodesOf({
-  live,
-  settings,
-}: Pick<RouteParts, 'live' | 'settings'>): readonly { id: string; isUp: boolean }[] {
-  const others = live
-    .siteSnapshot()
-    .nodes.filter(({ nodeId, role }) => role === 'full' && nodeId !== settings.node);
-  return [
-    { id: settings.node, isUp: true },
-    ...others.map(({ nodeId: id, isControlReachable: isUp }) => ({ id, isUp })),
-  ];
-}
 
 /** Waits briefly until each node uses the version. Never rejects. */
 export async function rollOut(

@@ -26,7 +26,8 @@ import { hints } from './messages.js';
 import { planAdmissions } from './model/plan-admissions.js';
 import { DEVICE_READERS } from './model/roles.js';
 import { provisioningRoutes, setUpProvisioning } from './provisioning-routes.js';
-import { askNode, callNodesOf, followMediaNetworks, watchBlockedAudio } from './rollout.js';
+import { askNode, callNodesOf } from '../../platform/config-versions/call-nodes.js';
+import { followMediaNetworks, watchBlockedAudio } from './rollout.js';
 import {
   Answers,
   applied,

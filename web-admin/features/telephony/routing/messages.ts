@@ -47,7 +47,7 @@ export const messages = {
     en: 'This node rejected the active routing rules and is still using version {version}. {problem}',
     zh: '本节点无法加载已启用的路由规则，仍在使用版本 {version}。{problem}',
   },
-  'routing.proposeSend': { en: 'Validate and save', zh: '校验并保存' },
+  'routing.proposeSend': { en: 'Save for a dry run', zh: '仅保存，先试运行' },
   'routing.dryRunBegun': { en: 'Dry run started', zh: '试运行已开始' },
   'routing.dryRunLost': {
     en: 'The dry run stopped because its node or service went down. Run it again.',
@@ -82,16 +82,11 @@ export const messages = {
     zh: '路由配置格式无效，草稿未更改。',
   },
 
-  'rules.departments': { en: 'Departments', zh: '科室' },
   'rules.numbers': { en: 'Inbound routes', zh: '呼入路由' },
   'rules.callers': { en: 'Caller ID rules', zh: '主叫规则' },
   'rules.dtmf': { en: 'DTMF options', zh: '按键选项' },
   'starting.title': { en: 'Starting configuration', zh: '基础配置' },
   'starting.apply': { en: 'Apply', zh: '立即应用' },
-  'starting.applied': {
-    en: 'Applied from the next call. Run the go-live check to test it.',
-    zh: '已应用，从下一通来电起生效。可执行上线检查进行验证。',
-  },
   'starting.keysTodo': {
     en: 'Waiting callers lack the emergency or callback key: preview the fix',
     zh: '排队的患者缺少急症键或回拨键：预览并补全',
@@ -150,7 +145,6 @@ export const messages = {
   'rule.idTaken': { en: 'This ID is already in use', zh: '该标识已存在' },
   'rule.department': { en: 'Department', zh: '科室' },
   'rule.hours': { en: 'Opening hours', zh: '工作时间' },
-  'rule.closed': { en: 'After hours', zh: '非工作时间' },
   'rule.recording': { en: 'Call recording', zh: '通话录音' },
   'rule.recordingHelp': {
     en: 'Always: callers hear a notice first and can press 9 to decline. Emergency calls are recorded without a notice unless this is Never.',
@@ -171,7 +165,6 @@ export const messages = {
   },
   'rule.closedPrompt': { en: 'Play after-hours message', zh: '播放非工作时间提示音' },
   'rule.always': { en: 'Open 24/7', zh: '7×24 小时' },
-  'rule.exceptionDays': { en: 'special dates: {count}', zh: '{count} 个特殊日期' },
   'rule.dayJoin': { en: ' ', zh: '、' },
   'rule.keywordJoin': { en: ', ', zh: '、' },
   'rule.flow': { en: 'IVR flow', zh: 'IVR 流程' },
@@ -242,10 +235,6 @@ export const messages = {
   },
   'rule.days': { en: 'Days', zh: '星期' },
   'rule.addHours': { en: 'Add weekly hours', zh: '新增每周时段' },
-  'rule.addException': { en: 'Add special date', zh: '新增特殊日期' },
-  'rule.date': { en: 'Date', zh: '日期' },
-  'rule.dateHelp': { en: 'E.g. 2027-02-06', zh: '如 2027-02-06' },
-  'rule.closedAllDay': { en: 'Blank = closed all day', zh: '留空表示全天休息' },
   'rule.asDialled': { en: 'Use the inbound route', zh: '按呼入路由' },
   'rule.callerPriorityHelp': {
     en: '0 to 9; added to the priority of the inbound route',
@@ -322,6 +311,11 @@ export const messages = {
   'triageCategory.unconscious': { en: 'Unconscious', zh: '意识障碍' },
   'triageCategory.help': { en: 'Request for help', zh: '呼救' },
   'triageCategory.other': { en: 'Other signs', zh: '其他征象' },
+  'rule.timesExample': { en: 'E.g. 08:00-12:00', zh: '如 08:00-12:00' },
+  'rule.deleteSure': {
+    en: 'Delete this rule? This applies from the next call.',
+    zh: '确定删除该规则？从下一通来电起生效。',
+  },
 } satisfies TextTable;
 
 export const hints = defineHints('routingApi', {

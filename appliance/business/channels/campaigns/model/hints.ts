@@ -39,6 +39,10 @@ export const campaignHints = defineHints('campaign', {
     en: 'Remind the patient at least one hour before the appointment.',
     zh: '请至少提前 1 小时提醒。',
   },
+  neverPaused: {
+    en: 'Clear this: appointment reminders and urgent broadcasts also go out on holidays.',
+    zh: '请取消勾选：就诊提醒和紧急通知在节假日也须发出。',
+  },
   urgentOnlyBroadcast: { en: 'Mark only a broadcast as urgent.', zh: '只有区域通知可以设为紧急。' },
   noRegion: { en: 'Choose at least one region.', zh: '请至少选择一个区域。' },
   ageOrder: { en: 'Enter an age that is not below the minimum.', zh: '最大年龄不能小于最小年龄。' },

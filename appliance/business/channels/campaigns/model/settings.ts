@@ -11,6 +11,7 @@ const EDITABLE: readonly string[] = [
   'asksAnswer',
   'quietFrom',
   'quietUntil',
+  'pausesOnHolidays',
   'attemptsMax',
   'retryMinutes',
   'departmentId',

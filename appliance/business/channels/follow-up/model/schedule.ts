@@ -1,6 +1,7 @@
 /** When a plan contacts a patient. Pure. */
-import { addDays, dayOf, wallMsOf } from '#cluster/base/calendar.js';
+import { addDays, dayOf, listDays, wallMsOf, type Days } from '#cluster/base/calendar.js';
 import { HOUR_MS } from '#cluster/base/durations.js';
+import { findSpecialHours, type Hospital } from '#cluster/base/hospital-calendar.js';
 import type { FollowUpSettings, Plan } from '../schemas.js';
 
 export interface ContactWindow {
@@ -33,4 +34,13 @@ export function contactHoursAt(
   const at = (date: string, hour: number): number => wallMsOf(Date.parse(date) + hour * HOUR_MS, zone);
   const date = wallMs < at(today, toHour) ? today : addDays(today, 1);
   return { fromWallMs: at(date, fromHour), toWallMs: at(date, toHour) };
+}
+
+/**
+ * Whether an invitation waits because a holiday has closed the department that would read the answers. It does so only if the
+ * questionnaire is still open after the holiday, so that no patient is left out.
+ */
+export function waitsForHoliday(hospital: Hospital, departmentId: string, openDays: Days): boolean {
+  const isClosed = (day: string): boolean => findSpecialHours(hospital, departmentId, day)?.length === 0;
+  return isClosed(openDays[0]) && !listDays(openDays).every(isClosed);
 }

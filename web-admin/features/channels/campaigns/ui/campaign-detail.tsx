@@ -130,6 +130,7 @@ function Summary({ campaign }: Props): ReactNode {
     [t(kind === 'followUp' ? 'campaignField.hoursAfter' : 'campaignField.offsetHours'), settings.offsetHours],
     ...PLAIN_FIELDS.map((name) => [t(`campaignField.${name}`), settings[name]] as const),
     [t('campaign.quietHours'), quietFrom === undefined ? t('common.none') : `${quietFrom}–${quietUntil}`],
+    [t('nav.calendar'), settings.pausesOnHolidays === true ? t('campaignField.pausesOnHolidays') : null],
     [t('campaignField.attemptsMax'), hasCalls ? settings.attemptsMax : null],
     [t('campaignField.departmentId'), departmentId && department(departmentId)],
     [t('contactLimit.title'), settings.isUrgent === true ? t('campaignField.isUrgent') : null],

@@ -262,6 +262,13 @@ export function CampaignForm(props: {
           </>
         )}
       </Flex>
+      {kind !== 'appointment' && (
+        <CheckboxField
+          name="pausesOnHolidays"
+          label={t('campaignField.pausesOnHolidays')}
+          extra={t('campaign.holidayHelp')}
+        />
+      )}
       {listSettings && (
         <ImportDialog
           title={t('campaign.import')}

@@ -12,6 +12,3 @@ export const LIMITS = {
 } as const satisfies Readonly<Record<string, readonly [least: number, most: number]>>;
 
 export type Limited = keyof typeof LIMITS;
-
-/** Default queue settings for a department that has none. */
-export const ORDINARY_QUEUE = { strategy: 'longestIdle', ringMs: 15_000, maxWaitMs: 600_000 } as const;

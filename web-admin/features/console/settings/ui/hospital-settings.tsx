@@ -4,104 +4,26 @@ import { useEffect, useState, type ReactNode } from 'react';
 import type { Settings } from '#cluster/schema/settings.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { SubmitButton } from '#web-admin/ui/buttons.tsx';
-import { SelectField, TextField } from '#web-admin/ui/fields.tsx';
-import { codeOptions, namedOptions } from '#web-admin/ui/options.ts';
+import { TextField } from '#web-admin/ui/fields.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import type { SettingsResponse } from '../schemas.ts';
-import { ORDINARY_QUEUE } from '../model/settings-limits.ts';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
 import { findUnsavedInput, keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
-import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
+import { useLeaveWarning } from '#web-admin/ui/leave-warning.ts';
+import { useConfirmLive } from '../../../platform/config-versions/ui/use-live-change.ts';
 import { RollBackButton, VersionsTable } from '../../../platform/config-versions/ui/versions.tsx';
 import { CodeList, LanguageField, NumberField } from './settings-fields.tsx';
 
 type Active = NonNullable<SettingsResponse['status']>;
-type Queue = Settings['queues'][number];
 
 /** How long a conflict warning is shown: enough to read it and check the version table. */
 const CONFLICT_NOTICE_SECONDS = 15;
-const STRATEGIES = ['longestIdle', 'fewestCalls', 'ringAll'] as const;
 
-function QueueFields({ at, department }: { readonly at: number; readonly department: string }): ReactNode {
-  const { t, language } = useI18n();
-  const { directory } = useSite();
-  const numberOf = (field: keyof Queue, limits: Parameters<typeof NumberField>[0]['limits']) =>
-    ({ name: ['queues', at, field], limits, of: department }) as const;
-  return (
-    <tr>
-      <th scope="row">{department}</th>
-      <td>
-        <SelectField
-          name={['queues', at, 'strategy']}
-          aria-label={`${department} ${t('settings.strategy')}`}
-          options={codeOptions(t, 'strategy', STRATEGIES)}
-        />
-      </td>
-      <td>
-        <NumberField {...numberOf('ringMs', 'queues.ringMs')} label="settings.ring" />
-      </td>
-      <td>
-        <NumberField {...numberOf('maxWaitMs', 'queues.maxWaitMs')} label="settings.maxWait" />
-      </td>
-      <td>
-        <SelectField
-          name={['queues', at, 'overflowTo']}
-          allowClear
-          aria-label={`${department} ${t('settings.overflowTo')}`}
-          placeholder={t('settings.closingAnnouncement')}
-          options={namedOptions(directory.departments, language).filter(({ label }) => label !== department)}
-        />
-      </td>
-      <td>
-        <NumberField
-          {...numberOf('callbackAfterMs', 'queues.callbackAfterMs')}
-          label="settings.callback"
-          isOptional
-        />
-      </td>
-      <td>
-        <NumberField
-          {...numberOf('announceEveryMs', 'queues.announceEveryMs')}
-          label="settings.announce"
-          isOptional
-        />
-      </td>
-    </tr>
-  );
-}
-
-function Queues({ queues }: { readonly queues: readonly Queue[] }): ReactNode {
-  const { t, language } = useI18n();
-  const { directory } = useSite();
-  const nameOf = (id: string): string =>
-    directory.departments.find((one) => one.id === id)?.names[language] ?? id;
-  const heads = ['department', 'strategy', 'ring', 'maxWait', 'overflowTo', 'callback', 'announce'] as const;
-  return (
-    <div className="form-table">
-      <table>
-        <thead>
-          <tr>
-            {heads.map((head) => (
-              <th key={head} scope="col">
-                {t(`settings.${head}`)}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {queues.map(({ departmentId }, at) => (
-            <QueueFields key={departmentId} at={at} department={nameOf(departmentId)} />
-          ))}
-        </tbody>
-      </table>
-    </div>
-  );
-}
-
-function Fields({ queues }: { readonly queues: readonly Queue[] }): ReactNode {
+function Fields(): ReactNode {
   const t = useTexts();
   return (
     <>
@@ -146,7 +68,9 @@ function Fields({ queues }: { readonly queues: readonly Queue[] }): ReactNode {
         />
       </div>
       <h2 className="form-heading">{t('settings.queues')}</h2>
-      <Queues queues={queues} />
+      <p>
+        <a href="#/departments">{t('settings.queuesHelp')}</a>
+      </p>
       <div className="form-grid">
         <section>
           <h2 className="form-heading">{t('settings.reasons')}</h2>
@@ -164,8 +88,6 @@ function Fields({ queues }: { readonly queues: readonly Queue[] }): ReactNode {
 interface UnsavedSettings {
   /** Hash of the settings that were active when editing began. */
   readonly sha256: string;
-  /** The department of each queue row, in order. */
-  readonly departmentIds: readonly string[];
   readonly values: Settings;
 }
 
@@ -192,47 +114,39 @@ function SettingsForm(props: {
     const found = findUnsavedInput('settings', accountId) as UnsavedSettings | undefined;
     return found?.sha256 === active.sha256 ? found : undefined;
   });
-  // Fix the rows when the form opens, so that input is not lost if another user adds a department.
-  const [departmentIds] = useState(() => unsaved?.departmentIds ?? directory.departments.map(({ id }) => id));
+  const [isChanged, setChanged] = useState(unsaved !== undefined);
+  useLeaveWarning(isChanged);
+  const confirmLive = useConfirmLive('settings');
   useEffect(() => {
     if (unsaved !== undefined || findUnsavedInput('settings', accountId) === undefined) return;
     keepUnsavedInput('settings', accountId, undefined);
     void message.warning(t('settings.begunOver'), CONFLICT_NOTICE_SECONDS);
     // Run once, when the form opens.
   }, []);
-  // Every department gets a row. One without saved settings uses the defaults.
-  const queues = departmentIds.map(
-    (id): Queue =>
-      (config.queues.find(({ departmentId }) => departmentId === id) as Queue | undefined) ?? {
-        departmentId: id,
-        ...ORDINARY_QUEUE,
-      },
-  );
   const save = (values: Settings): void => {
     send(
       async () => {
-        const rows = queues
-          .map(({ departmentId }, at) => ({ ...values.queues[at], departmentId }) as Queue)
-          .concat(config.queues.filter(({ departmentId }) => !departmentIds.includes(departmentId)))
-          .filter(({ departmentId }) => directory.departments.some(({ id }) => id === departmentId));
+        const rows = config.queues.filter(({ departmentId }) =>
+          directory.departments.some(({ id }) => id === departmentId),
+        );
         const wanted = { ...config, ...values, dispatch: { ...config.dispatch, ...values.dispatch } };
         const body = { config: withoutEmptyName({ ...wanted, queues: rows }) };
         const { version } = await callApi('POST /api/settings/versions', { body });
         const query = { insteadOf: active.refused?.version ?? active.version };
-        await callApi('POST /api/settings/versions/:version/activate', { params: { version }, query }).catch(
-          (error: unknown) => {
-            if (toApiError(error).body.code !== 'PANEL_CONFLICT') throw error;
-            // Show the settings that are now active. The user's changes remain as a saved, inactive version.
-            keepUnsavedInput('settings', accountId, undefined);
-            void message.warning(t('settings.outrun', { version }), CONFLICT_NOTICE_SECONDS);
-            again();
-            throw error;
-          },
-        );
+        await confirmLive(
+          callApi('POST /api/settings/versions/:version/activate', { params: { version }, query }),
+        ).catch((error: unknown) => {
+          if (toApiError(error).body.code !== 'PANEL_CONFLICT') throw error;
+          // Show the settings that are now active. The user's changes remain as a saved, inactive version.
+          keepUnsavedInput('settings', accountId, undefined);
+          void message.warning(t('settings.outrun', { version }), CONFLICT_NOTICE_SECONDS);
+          again();
+          throw error;
+        });
       },
       () => {
         keepUnsavedInput('settings', accountId, undefined);
-        void message.success(t('settings.saved'));
+        setChanged(false);
         again();
         refresh();
       },
@@ -244,16 +158,17 @@ function SettingsForm(props: {
       layout="vertical"
       requiredMark={false}
       disabled={!mayChange}
-      initialValues={unsaved?.values ?? { ...config, queues }}
+      initialValues={unsaved?.values ?? config}
       onValuesChange={(_, values) => {
-        const kept: UnsavedSettings = { sha256: active.sha256, departmentIds, values };
+        const kept: UnsavedSettings = { sha256: active.sha256, values };
+        setChanged(true);
         keepUnsavedInput('settings', accountId, kept);
       }}
       onFinish={save}
       // By default, a field under the page header counts as visible.
       scrollToFirstError={{ block: 'center', scrollMode: 'always' }}
     >
-      <Fields queues={queues} />
+      <Fields />
       {notice}
       {mayChange ? <SubmitButton loading={isBusy}>{t('settings.save')}</SubmitButton> : null}
     </Form>
@@ -271,6 +186,7 @@ export function HospitalSettings(): ReactNode {
       refresh();
     },
   });
+  const confirmLive = useConfirmLive('settings');
   const mayChange = useHasRole(...OPERATOR_ROLES);
   return (
     <QueryResult query={query}>
@@ -303,9 +219,8 @@ export function HospitalSettings(): ReactNode {
                     versions={versions}
                     isBusy={isBusy}
                     rollBack={(insteadOf) => {
-                      send(
-                        () => callApi('POST /api/settings/roll-back', { query: { insteadOf } }),
-                        t('routing.rolledBack'),
+                      send(() =>
+                        confirmLive(callApi('POST /api/settings/roll-back', { query: { insteadOf } })),
                       );
                     }}
                   />
@@ -317,13 +232,13 @@ export function HospitalSettings(): ReactNode {
                 versions={versions}
                 mayChange={mayChange}
                 activate={(version, insteadOf) => {
-                  send(
-                    () =>
+                  send(() =>
+                    confirmLive(
                       callApi('POST /api/settings/versions/:version/activate', {
                         params: { version },
                         query: { insteadOf },
                       }),
-                    t('routing.activated'),
+                    ),
                   );
                 }}
               />

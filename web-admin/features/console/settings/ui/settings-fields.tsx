@@ -11,8 +11,6 @@ import { codeOptions } from '#web-admin/ui/options.ts';
 interface FieldProps {
   readonly name: readonly (string | number)[];
   readonly limits: Limited;
-  /** Prefix of the accessible name, for a field without a visible label. */
-  readonly of?: string;
   readonly label: TextKey;
   readonly help?: TextKey;
   readonly isOptional?: boolean;
@@ -22,7 +20,7 @@ interface FieldProps {
 const unitOf = (limits: Limited): number => (limits.endsWith('Ms') ? 1000 : 1);
 
 export function NumberField(props: FieldProps): ReactNode {
-  const { name, limits, of, label, help, isOptional = false } = props;
+  const { name, limits, label, help, isOptional = false } = props;
   const t = useTexts();
   const unit = unitOf(limits);
   const [least, most] = LIMITS[limits];
@@ -30,7 +28,7 @@ export function NumberField(props: FieldProps): ReactNode {
   return (
     <Field
       name={[...name]}
-      {...(of === undefined ? { label: t(label) } : {})}
+      label={t(label)}
       {...(help === undefined ? {} : { extra: t(help) })}
       required={!isOptional}
       rules={[{ type: 'number', min: least, max: most, message: range }]}
@@ -38,7 +36,6 @@ export function NumberField(props: FieldProps): ReactNode {
       normalize={(value: unknown) => (typeof value === 'number' ? Math.round(value * unit) : undefined)}
     >
       <InputNumber
-        {...(of === undefined ? {} : { 'aria-label': `${of} ${t(label)}` })}
         {...(unit === 1 ? {} : { suffix: t('settings.seconds') })}
         {...(isOptional ? { placeholder: t('settings.never') } : {})}
       />

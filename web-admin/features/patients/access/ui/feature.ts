@@ -10,8 +10,9 @@ export const patientAccess: UiFeature = {
   pages: [
     {
       route: 'clinics',
-      entry: 'outreach',
-      position: 90,
+      entry: 'callHandling',
+      partOf: 'departments',
+      position: 4,
       title: 'nav.clinics',
       component: lazyPage(() => import('./clinics-page.tsx')),
       roles: CLINIC_MAP_READERS,

@@ -60,13 +60,13 @@ function DraftDialog({ action, question, close }: Chosen & { readonly close: () 
     if (code === undefined) {
       const saved = await callApi('POST /api/insights/questions/:questionKey/article', { params, body });
       if (action === 'draftArticle') navigate(`/knowledge/${saved.articleId}/${String(saved.versionId)}`);
-      else void message.success(t('insights.articleExampleAdded'));
+      else void message.info(t('insights.articleExampleAdded'));
     } else {
       await callApi('POST /api/insights/questions/:questionKey/specialty', {
         params,
         body: { ...body, code },
       });
-      void message.success(t('insights.specialtyExampleAdded'));
+      void message.info(t('insights.specialtyExampleAdded'));
     }
     for (const queryKey of [['insights', 'questions'], ['articles'], ['specialties']])
       void client.invalidateQueries({ queryKey });

@@ -42,7 +42,7 @@ function Actions({
   const act = async (action: ArticleAction, reason: { readonly comment?: string } = {}): Promise<void> => {
     const input = { params: { articleId, versionId }, body: { action, ...reason } };
     await callApi('POST /api/articles/:articleId/versions/:versionId', input).finally(onChanged);
-    void message.success(t(`articleDone.${action}`));
+    void message[action === 'submit' ? 'info' : 'success'](t(`articleDone.${action}`));
   };
   const run = (action: ArticleAction): void => send(() => act(action));
   const allows = (action: ArticleAction): boolean => TRANSITIONS[action].from.includes(state);

@@ -3,7 +3,7 @@ import { AutoComplete, Button, Form } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { ARTICLE_LIMITS } from '#appliance/business/patients/knowledge/model/articles.ts';
 import type { ArticleContent, ArticleView } from '#appliance/business/patients/knowledge/schemas.ts';
-import { useSubmission } from '#web-admin/ui/actions.tsx';
+import { useGuardedSubmission } from '#web-admin/ui/form-frame.tsx';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { CheckboxField, Field, TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
@@ -60,7 +60,7 @@ export default function ArticleEditor({ edit, categories, close }: EditorProps):
   const t = useTexts();
   const { accountId } = useSite().account;
   const [form] = Form.useForm<Fields>();
-  const { isBusy, notice, send } = useSubmission({ form });
+  const { isBusy, notice, send, onValuesChange } = useGuardedSubmission(form);
   const isPublic = Form.useWatch('isPublic', form);
   const [other, setOther] = useState<ArticleView>();
   const { articleId } = edit;
@@ -124,7 +124,10 @@ export default function ArticleEditor({ edit, categories, close }: EditorProps):
           layout="vertical"
           requiredMark={false}
           initialValues={edit.fields}
-          onValuesChange={(_, fields) => keepUnsavedInput('article', accountId, { ...edit, fields })}
+          onValuesChange={(_, fields) => {
+            onValuesChange();
+            keepUnsavedInput('article', accountId, { ...edit, fields });
+          }}
         >
           <div className="article-fields">
             <TextField

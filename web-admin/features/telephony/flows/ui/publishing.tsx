@@ -7,6 +7,7 @@ import { callApi } from '#web-admin/ui/api.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
+import { useConfirmLive } from '../../../platform/config-versions/ui/use-live-change.ts';
 import type { VersionView } from '../../../platform/config-versions/schemas.ts';
 import { RollBackButton, VersionsTable } from '../../../platform/config-versions/ui/versions.tsx';
 import type { FlowsDraft } from '../schemas.ts';
@@ -33,18 +34,19 @@ export function PublishDialog(props: {
   const { t, language } = useI18n();
   const { message } = App.useApp();
   const { isBusy, notice, send } = useSubmission();
+  const confirmLive = useConfirmLive('flows');
   const publish = (activates: boolean): void => {
     const work = async (): Promise<number> => {
       const { version } = await callApi('POST /api/flows/versions', { body: { config: draft.config } });
       const input = { params: { version }, query: { insteadOf: active.version } };
-      if (activates) await callApi('POST /api/flows/versions/:version/activate', input);
+      if (activates) await confirmLive(callApi('POST /api/flows/versions/:version/activate', input));
       return version;
     };
     send(
       () => work().finally(reload),
       (version) => {
-        void message.success(t(activates ? 'flows.published' : 'flows.savedAs', { version }));
         if (activates) onActivated();
+        else void message.info(t('flows.savedAs', { version }));
         close();
       },
     );
@@ -122,12 +124,13 @@ export function VersionsDrawer(props: {
   const { versions, mayChange, reload, load, close } = props;
   const t = useTexts();
   const { isBusy, notice, send } = useSubmission({ reload });
+  const confirmLive = useConfirmLive('flows');
   const rollBack = (insteadOf: number): void => {
-    send(() => callApi('POST /api/flows/roll-back', { query: { insteadOf } }), t('routing.rolledBack'));
+    send(() => confirmLive(callApi('POST /api/flows/roll-back', { query: { insteadOf } })));
   };
   const activate = (version: number, insteadOf: number): void => {
     const input = { params: { version }, query: { insteadOf } };
-    send(() => callApi('POST /api/flows/versions/:version/activate', input), t('routing.activated'));
+    send(() => confirmLive(callApi('POST /api/flows/versions/:version/activate', input)));
   };
   const open = (version: number): void => {
     send(

@@ -4,6 +4,7 @@ import type { Flows } from '#cluster/rules/flows/model/flow-types.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { findUnsavedInput, keepUnsavedInput } from '#web-admin/ui/unsaved-input.ts';
+import { useLeaveWarning } from '#web-admin/ui/leave-warning.ts';
 import type { FlowsDraft } from '../schemas.ts';
 
 const SAVE_DELAY_MS = 800;
@@ -100,6 +101,7 @@ export function useFlowsDraft(stored: Draft, activeVersion: number): DraftContro
     const unsaved = findUnsavedInput('flows', accountId) as Draft | undefined;
     return { past: [], present: unsaved === undefined ? stored : unsaved, future: [] };
   });
+  useLeaveWarning(present !== null);
   const saving = useAutoSave(present, stored, accountId);
   const change = useCallback<DraftControl['change']>(
     (config, field) => {

@@ -7,8 +7,9 @@ import type { Fix } from '#cluster/base/text-table.js';
 
 export const SECTIONS = ['departments', 'numbers', 'callers', 'dtmf', 'keywords', 'outbound'] as const;
 export type Section = (typeof SECTIONS)[number];
+export type RuleSection = Exclude<Section, 'departments'>;
 export type Row<S extends Section = Section> = Routing[S][number];
-export type Times = readonly { readonly from: string; readonly to: string }[];
+type Times = readonly { readonly from: string; readonly to: string }[];
 
 /** A validation problem from the server, with a path such as `numbers[3].departmentId`. */
 export interface FieldProblem extends Fix {
@@ -106,6 +107,20 @@ export function withEmergencyKey(routing: Routing): Routing {
 
 export function removeRow(routing: Routing, section: Section, at: number): Routing {
   return { ...routing, [section]: (routing[section] as readonly object[]).toSpliced(at, 1) };
+}
+
+/**
+ * Applies a draft to a version that was activated after it began, so that it does not undo a holiday that was added meanwhile.
+ * @returns Undefined if both have changed the same list.
+ */
+export function rebaseDraft(base: Routing, draft: Routing, active: Routing): Routing | undefined {
+  const differs = (other: Routing, key: keyof Routing): boolean =>
+    JSON.stringify(other[key]) !== JSON.stringify(base[key]);
+  const edited = (Object.keys({ ...base, ...draft }) as (keyof Routing)[]).filter((key) =>
+    differs(draft, key),
+  );
+  if (edited.some((key) => differs(active, key))) return undefined;
+  return { ...active, ...Object.fromEntries(edited.map((key) => [key, draft[key]])) };
 }
 
 export function findRowProblems(problems: readonly FieldProblem[], section: Section): readonly RowProblem[] {

@@ -92,7 +92,7 @@ function PhraseTable(props: {
   );
 }
 
-function Phrases({ active, mayChange, again }: RulesProps): ReactNode {
+function Phrases({ active, mayChange, again, describeRun }: RulesProps): ReactNode {
   const { t, language } = useI18n();
   const rules = useRules(active, again);
   const { routing, problems, change } = rules;
@@ -112,7 +112,7 @@ function Phrases({ active, mayChange, again }: RulesProps): ReactNode {
   }));
   return (
     <>
-      <DraftBar rules={rules} active={active} />
+      <DraftBar rules={rules} active={active} describeRun={describeRun} />
       {routing.keywords.some(({ action }) => action.kind === 'emergency') ? null : (
         <Notice type="warning" title={t('phrases.noEmergency')} />
       )}

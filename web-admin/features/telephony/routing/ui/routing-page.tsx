@@ -13,6 +13,7 @@ import { callApi } from '#web-admin/ui/api.ts';
 import { useI18n } from '#web-admin/ui/i18n.tsx';
 import type { TextKey } from '#web-admin/ui/messages.ts';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
+import { useConfirmLive } from '../../../platform/config-versions/ui/use-live-change.ts';
 import { RollBackButton, VersionsTable } from '../../../platform/config-versions/ui/versions.tsx';
 import { DryRunCard, useDryRun } from './dry-run.tsx';
 import { PremiumNotice } from './premium.tsx';
@@ -40,12 +41,16 @@ export function RoutingFrame(props: {
   const query = useApi('GET /api/routing');
   const again = (): void => void query.refetch();
   const { isBusy, notice, send } = useSubmission({ reload: again });
+  const confirmLive = useConfirmLive('routing');
   const [run, showRun] = useDryRun();
   const mayChange = useHasRole(...OPERATOR_ROLES);
   const dryRun = (version: number): void => {
-    send(async () => {
-      showRun(await callApi('POST /api/routing/versions/:version/dry-run', { params: { version } }));
-    }, t('routing.dryRunBegun'));
+    send(
+      async () => {
+        showRun(await callApi('POST /api/routing/versions/:version/dry-run', { params: { version } }));
+      },
+      { pending: t('routing.dryRunBegun') },
+    );
   };
   return (
     <>
@@ -57,10 +62,7 @@ export function RoutingFrame(props: {
               versions={query.data?.versions ?? []}
               isBusy={isBusy}
               rollBack={(insteadOf) => {
-                send(
-                  () => callApi('POST /api/routing/roll-back', { query: { insteadOf } }),
-                  t('routing.rolledBack'),
-                );
+                send(() => confirmLive(callApi('POST /api/routing/roll-back', { query: { insteadOf } })));
               }}
             />
           ) : null}
@@ -75,19 +77,24 @@ export function RoutingFrame(props: {
             <>
               <Refusal status={answer.status} />
               <PremiumNotice version={readActive(answer).version} />
-              <Editor active={readActive(answer)} mayChange={mayChange} again={again} />
+              <Editor
+                active={readActive(answer)}
+                mayChange={mayChange}
+                again={again}
+                describeRun={(version) => describeDryRun(run, version, { t })}
+              />
               <Card size="small" title={t('routing.versions')} className="gap-above">
                 <VersionsTable
                   versions={answer.versions ?? []}
                   mayChange={mayChange}
                   activate={(version, insteadOf) => {
-                    send(
-                      () =>
+                    send(() =>
+                      confirmLive(
                         callApi('POST /api/routing/versions/:version/activate', {
                           params: { version },
                           query: { insteadOf },
                         }),
-                      t('routing.activated'),
+                      ),
                     );
                   }}
                   hint={(version) => describeDryRun(run, version, { t })}

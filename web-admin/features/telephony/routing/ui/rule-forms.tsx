@@ -1,4 +1,4 @@
-/** Dialog for editing one rule. Changes go into the draft, which the server validates when it is proposed. */
+/** Dialog for editing one rule. The routing page puts it into the draft, and a department's page activates it. */
 import { Button, Form, Input, InputNumber, Select } from 'antd';
 import { useEffect, type ReactNode } from 'react';
 import type { Routing } from '#cluster/schema/routing.ts';
@@ -13,13 +13,14 @@ import {
 } from '#web-admin/ui/fields.tsx';
 import { namedOptions } from '#web-admin/ui/options.ts';
 import { readPhraseValues, toPhraseValues } from '../model/edit-phrases.ts';
-import { completeRow, nextId, type Row, type RowProblem, type Section } from '../model/edit-routing.ts';
+import { completeRow, nextId, type Row, type RowProblem, type RuleSection } from '../model/edit-routing.ts';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { fixText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import type { TextKey } from '#web-admin/ui/messages.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import { DepartmentFields, formFieldOf, readDepartment, toFormValues } from './department-form.tsx';
+import { useAction } from '#web-admin/ui/actions.tsx';
+import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { useFlowNames } from './flow-name.tsx';
 
 /** Mirrors the schema (cluster/schema/routing.ts), so that most mistakes are shown while typing. */
@@ -190,7 +191,7 @@ function PhraseFields({ routing }: { readonly routing: Routing }): ReactNode {
 }
 
 function Fields(props: {
-  readonly section: Section;
+  readonly section: RuleSection;
   readonly routing: Routing;
   readonly taken: ReadonlySet<string>;
 }): ReactNode {
@@ -198,8 +199,6 @@ function Fields(props: {
   const t = useTexts();
   const { directory } = useSite();
   switch (section) {
-    case 'departments':
-      return <DepartmentFields routing={routing} />;
     case 'numbers':
       return (
         <>
@@ -258,8 +257,7 @@ function Fields(props: {
   }
 }
 
-const NEW_ROWS: Readonly<Record<Section, Values>> = {
-  departments: {},
+const NEW_ROWS: Readonly<Record<RuleSection, Values>> = {
   numbers: { priority: 0, skills: [], isEmergency: false },
   callers: { priority: 1 },
   dtmf: { action: { kind: 'department' } },
@@ -267,39 +265,39 @@ const NEW_ROWS: Readonly<Record<Section, Values>> = {
   outbound: {},
 };
 
-type Conversion = (values: Values) => Values;
+/** A list of phrases is one text in the form. */
+function formFieldOf(name: RowProblem['name']): RowProblem['name'] {
+  return typeof name[1] === 'number' ? name.slice(0, 1) : name;
+}
 
-/** The sections whose forms have other fields than their rows. */
-const CONVERSIONS: Readonly<Partial<Record<Section, readonly [toForm: Conversion, toRow: Conversion]>>> = {
-  departments: [toFormValues, readDepartment],
-  keywords: [toPhraseValues, readPhraseValues],
-};
-
-function numbersOf(routing: Routing, section: Section): readonly string[] {
+function numbersOf(routing: Routing, section: RuleSection): readonly string[] {
   return section === 'numbers' || section === 'callers' || section === 'outbound'
     ? routing[section].map(({ number }) => number)
     : [];
 }
 
 export function RuleForm(props: {
-  readonly section: Section;
+  readonly section: RuleSection;
   readonly routing: Routing;
   /** Index of the rule; undefined for a new one. */
   readonly at: number | undefined;
   readonly preset?: Values;
   readonly problems: readonly RowProblem[];
-  readonly put: (row: object) => void;
-  readonly remove: () => void;
+  readonly isLive?: boolean;
+  readonly put: (row: object) => unknown;
+  readonly remove: () => unknown;
   readonly close: () => void;
 }): ReactNode {
-  const { section, routing, at, preset, problems, put, remove, close } = props;
+  const { section, routing, at, preset, problems, isLive = false, put, remove, close } = props;
   const { t, language } = useI18n();
   const [form] = Form.useForm<Values>();
   const row: Row | undefined = at === undefined ? undefined : routing[section][at];
   const others = (values: readonly string[]): ReadonlySet<string> =>
     new Set(values.filter((_, index) => index !== at));
   const ids = others(routing[section].map(({ id }) => id));
-  const [toForm, toRow] = CONVERSIONS[section] ?? [];
+  const [toForm, toRow] = section === 'keywords' ? [toPhraseValues, readPhraseValues] : [];
+  const removal = useAction();
+  const removeRule = (): void => removal.send(() => Promise.resolve(remove()), close);
   const initial = preset ?? row ?? { id: nextId(routing, section), ...NEW_ROWS[section] };
   useEffect(() => {
     form.setFields(
@@ -316,15 +314,21 @@ export function RuleForm(props: {
       form={form}
       initial={toForm?.(initial) ?? initial}
       width={section === 'keywords' ? 880 : 520}
-      send={(values) => {
-        put(completeRow(section, toRow?.(values) ?? values));
-        return Promise.resolve();
-      }}
+      send={(values) => Promise.resolve(put(completeRow(section, toRow?.(values) ?? values)))}
       close={close}
-      saveText={t('rule.keep')}
+      saveText={t(isLive ? 'rollout.save' : 'rule.keep')}
       extra={
-        row === undefined ? null : (
-          <Button danger className="left-act" onClick={remove}>
+        row === undefined ? null : isLive ? (
+          <ConfirmButton
+            danger
+            className="left-act"
+            loading={removal.isBusy}
+            label={t('common.delete')}
+            question={t('rule.deleteSure')}
+            onConfirm={removeRule}
+          />
+        ) : (
+          <Button danger className="left-act" onClick={removeRule}>
             {t('common.delete')}
           </Button>
         )
@@ -343,8 +347,7 @@ export function RuleForm(props: {
           },
         ]}
       >
-        {/* A department's ID cannot change, because other rules refer to it. */}
-        <Input disabled={section === 'departments' && row !== undefined} maxLength={32} autoComplete="off" />
+        <Input maxLength={32} autoComplete="off" />
       </Field>
     </FormFrame>
   );

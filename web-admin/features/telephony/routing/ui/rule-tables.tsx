@@ -5,28 +5,20 @@ import type { ReactNode } from 'react';
 import type { Routing } from '#cluster/schema/routing.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
-import {
-  findRowProblems,
-  timesText,
-  type FieldProblem,
-  type Row,
-  type Section,
-} from '../model/edit-routing.ts';
-import { type Language, type Texts } from '#web-admin/ui/i18n.tsx';
+import { findRowProblems, type FieldProblem, type Row, type RuleSection } from '../model/edit-routing.ts';
+import type { Texts } from '#web-admin/ui/i18n.tsx';
 import type { TextKey } from '#web-admin/ui/messages.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import { DEFAULT_RECORDING } from './department-form.tsx';
 import { FlowName } from './flow-name.tsx';
 
 interface CellContext {
   readonly t: Texts;
-  readonly language: Language;
   readonly phone: (number: string) => string;
   readonly skill: (id: string) => string;
   readonly department: (id: string | undefined) => string;
 }
 
-export type TableSection = Exclude<Section, 'keywords'>;
+export type TableSection = Exclude<RuleSection, 'keywords'>;
 
 type Cells = { readonly [S in TableSection]: (row: Row<S>, context: CellContext) => readonly ReactNode[] };
 type Action = Row<'dtmf'>['action'];
@@ -39,32 +31,12 @@ function Named({ name, id }: { readonly name: ReactNode; readonly id: string }):
   );
 }
 
-function hoursText({ hours }: Row<'departments'>, t: Texts): string {
-  if (hours === undefined) return t('rule.always');
-  const weekly = hours.weekly.map(
-    ({ days, from, to }) =>
-      `${days.map((day) => t(`day.${String(day)}` as TextKey)).join(t('rule.dayJoin'))} ${timesText([{ from, to }])}`,
-  );
-  const { length } = hours.exceptions;
-  return [...weekly, ...(length === 0 ? [] : [t('rule.exceptionDays', { count: length })])].join(' · ');
-}
-
 function actionText(action: Action, { t, department }: CellContext): ReactNode {
   if (action.kind === 'department') return `→ ${department(action.departmentId)}`;
   return action.kind === 'emergency' ? <Tag color="red">{t('rule.emergency')}</Tag> : t('rule.callback');
 }
 
 const CELLS: Cells = {
-  departments: (row, { t, language, department }) => [
-    <Named key="name" name={<b>{row.names[language]}</b>} id={row.id} />,
-    hoursText(row, t),
-    row.hours === undefined
-      ? ''
-      : row.closedTo === undefined
-        ? t('rule.closedPrompt')
-        : `→ ${department(row.closedTo)}`,
-    t(`recordingMode.${(row.recording ?? DEFAULT_RECORDING).mode}`),
-  ],
   numbers: (row, { t, department, phone, skill }) => [
     <Named key="number" name={<b>{phone(row.number)}</b>} id={row.id} />,
     department(row.departmentId),
@@ -89,7 +61,6 @@ const CELLS: Cells = {
 };
 
 const HEADS: Readonly<Record<TableSection, readonly TextKey[]>> = {
-  departments: ['rule.department', 'rule.hours', 'rule.closed', 'rule.recording'],
   numbers: ['rule.dialled', 'rule.department', 'rule.flow', 'rule.priority', 'staff.skills'],
   callers: ['rule.caller', 'rule.priority', 'rule.department'],
   dtmf: ['rule.key', 'rule.waitsFor', 'rule.action'],
@@ -122,7 +93,7 @@ export function RuleTable(props: {
       rows={rows.map((row, at) => ({
         at,
         id: row.id,
-        cells: cellsOf(row, { t, language, phone, skill, department }),
+        cells: cellsOf(row, { t, phone, skill, department }),
       }))}
       rowClassName={({ at }) => (wrong.has(at) ? 'row-wrong' : '')}
       pageSize={50}

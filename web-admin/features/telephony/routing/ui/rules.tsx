@@ -13,13 +13,17 @@ import {
   problemsAfter,
   putRow,
   readRouting,
+  rebaseDraft,
   removeRow,
   SECTIONS,
   withEmergencyKey,
-  type Section,
+  type RuleSection,
 } from '../model/edit-routing.ts';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
+import { useLeaveWarning } from '#web-admin/ui/leave-warning.ts';
+import { useConfirmLive } from '../../../platform/config-versions/ui/use-live-change.ts';
 import { useFlowNames } from './flow-name.tsx';
 import { MissingDepartments } from './missing-departments.tsx';
 import { RuleForm } from './rule-forms.tsx';
@@ -77,23 +81,32 @@ function JsonEditor(props: {
   );
 }
 
-export function DraftBar(props: { readonly rules: DraftRules; readonly active: Active }): ReactNode {
-  const { rules, active } = props;
+export function DraftBar(
+  props: Pick<RulesProps, 'active' | 'describeRun'> & { readonly rules: DraftRules },
+): ReactNode {
+  const { rules, active, describeRun } = props;
   const { draft, sending, propose, drop } = rules;
   const t = useTexts();
   if (draft === undefined) return null;
   const isKept = draft.keptAs !== undefined;
-  const isOutdated = !isKept && draft.basedOn !== active.version;
-  const text = isKept ? 'routing.draftKept' : isOutdated ? 'routing.draftOutrun' : 'routing.draft';
+  const isOutdated = draft.basedOn !== active.version;
+  const text = isOutdated ? 'routing.draftOutrun' : isKept ? 'routing.draftKept' : 'routing.draft';
   return (
-    <>
+    <div className="draft-bar">
       <Notice
-        type={isKept ? 'success' : isOutdated ? 'warning' : 'info'}
-        title={t(text, { version: draft.keptAs ?? draft.basedOn })}
+        type="warning"
+        title={t(text, { version: isOutdated ? draft.basedOn : (draft.keptAs ?? draft.basedOn) })}
         action={
           <>
+            <ConfirmButton
+              type="primary"
+              disabled={sending.isBusy || isOutdated}
+              label={t('rollout.save')}
+              question={describeRun(draft.keptAs ?? 0)}
+              onConfirm={() => propose(true)}
+            />{' '}
             {isKept ? null : (
-              <Button type="primary" loading={sending.isBusy} onClick={propose}>
+              <Button loading={sending.isBusy} onClick={() => propose(false)}>
                 {t('routing.proposeSend')}
               </Button>
             )}{' '}
@@ -102,30 +115,46 @@ export function DraftBar(props: { readonly rules: DraftRules; readonly active: A
         }
       />
       {sending.notice}
-    </>
+    </div>
   );
 }
+
+const DRAFT_ROUTES = ['routing', 'phrases'];
 
 /** Returns the draft and the operations on it. */
 export function useRules(active: Active, again: () => void) {
   const [draft, setDraft] = useDraft();
-  const sending = useSubmission();
+  const sending = useSubmission({ reload: again });
+  const confirmLive = useConfirmLive('routing');
+  useLeaveWarning(draft !== undefined, DRAFT_ROUTES);
   const drop = useCallback(() => {
     setDraft(() => undefined);
   }, [setDraft]);
   useEffect(() => {
     // The draft's version has been activated, so the draft is no longer needed.
     if (draft?.keptAs === active.version) drop();
-  }, [active.version, draft?.keptAs, drop]);
+    else if (draft !== undefined && draft.basedOn !== active.version) {
+      const routing = rebaseDraft(draft.base, draft.routing, active.routing);
+      if (routing !== undefined)
+        setDraft(() => ({
+          ...draft,
+          routing,
+          base: active.routing,
+          basedOn: active.version,
+          keptAs: undefined,
+        }));
+    }
+  }, [active, draft, drop, setDraft]);
   const change = (routing: Routing, decide = (problems: Draft['problems']) => problems): void => {
     setDraft((before) => ({
       routing,
+      base: before?.base ?? active.routing,
       basedOn: before?.basedOn ?? active.version,
       problems: decide(before?.problems ?? []),
       keptAs: undefined,
     }));
   };
-  const propose = (): void => {
+  const propose = (activates: boolean): void => {
     if (draft === undefined) return;
     /** Applies the server's result only if the draft has not been edited since it was sent. */
     const note = (found: Partial<Draft>): void => {
@@ -135,11 +164,13 @@ export function useRules(active: Active, again: () => void) {
       try {
         const kept = await callApi('POST /api/routing/versions', { body: { config: draft.routing } });
         note({ problems: [], keptAs: kept.version });
+        const input = { params: { version: kept.version }, query: { insteadOf: draft.basedOn } };
+        if (activates) await confirmLive(callApi('POST /api/routing/versions/:version/activate', input));
       } catch (error) {
         note({ problems: toApiError(error).body.fields ?? [] });
         throw error;
       }
-    }, again);
+    });
   };
   const { routing, problems } = draft ?? { routing: active.routing, problems: [] };
   return { draft, routing, problems, sending, change, propose, drop };
@@ -148,7 +179,7 @@ export function useRules(active: Active, again: () => void) {
 type DraftRules = ReturnType<typeof useRules>;
 
 export interface Edited {
-  readonly section: Section;
+  readonly section: RuleSection;
   readonly at: number | undefined;
   /** The values with which the form opens, if they are not the row's. */
   readonly preset?: Readonly<Record<string, unknown>>;
@@ -216,7 +247,6 @@ export function EditedRule(props: {
           change(removeRow(routing, section, at), (before) =>
             problemsAfter(before, section, { at, isGone: true }),
           );
-        close();
       }}
     />
   );
@@ -232,26 +262,30 @@ export interface RulesProps {
   readonly active: Active;
   readonly mayChange: boolean;
   readonly again: () => void;
+  /** Says what the dry run of a version has found. */
+  readonly describeRun: (version: number) => string;
 }
 
-export function Rules({ active, mayChange, again }: RulesProps): ReactNode {
+export function Rules({ active, mayChange, again, describeRun }: RulesProps): ReactNode {
   const t = useTexts();
   const rules = useRules(active, again);
   const { routing, problems, change } = rules;
   const [edited, setEdited] = useState<Edited>();
-  // Keyword rules have their own page.
-  const tables = SECTIONS.filter((section) => section !== 'keywords').map((section) => ({
-    key: section,
-    label: `${t(`rules.${section}`)} ${String(routing[section].length)}`,
-    children: (
-      <SectionTable
-        section={section}
-        routing={routing}
-        problems={problems}
-        edit={mayChange ? setEdited : undefined}
-      />
-    ),
-  }));
+  // Keyword rules and departments have their own pages.
+  const tables = SECTIONS.filter((section) => section !== 'keywords' && section !== 'departments').map(
+    (section) => ({
+      key: section,
+      label: `${t(`rules.${section}`)} ${String(routing[section].length)}`,
+      children: (
+        <SectionTable
+          section={section}
+          routing={routing}
+          problems={problems}
+          edit={mayChange ? setEdited : undefined}
+        />
+      ),
+    }),
+  );
   const whole = {
     key: 'config',
     label: 'JSON',
@@ -259,7 +293,7 @@ export function Rules({ active, mayChange, again }: RulesProps): ReactNode {
   };
   return (
     <Card size="small">
-      <DraftBar rules={rules} active={active} />
+      <DraftBar rules={rules} active={active} describeRun={describeRun} />
       {routing.numbers.some(({ flowId }) => flowId !== undefined) ? <FlowWarnings routing={routing} /> : null}
       <Tabs items={[...tables, ...(mayChange ? [whole] : [])]} />
       <EditedRule rules={rules} edited={edited} setEdited={setEdited} />

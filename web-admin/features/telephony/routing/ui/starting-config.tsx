@@ -1,6 +1,6 @@
 /** Shows what the starting configuration would change, and applies it. */
 import { useQueryClient } from '@tanstack/react-query';
-import { App, Form } from 'antd';
+import { Form } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { RESERVED_KEYS } from '#cluster/rules/flows/model/flow-steps.ts';
 import { CONCERNS } from '#cluster/rules/flows/model/starting-menu.ts';
@@ -13,6 +13,8 @@ import { Notice } from '#web-admin/ui/notice.tsx';
 import { namedOptions } from '#web-admin/ui/options.ts';
 import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import { useSite } from '#web-admin/ui/site-context.ts';
+import { useConfirmLive } from '../../../platform/config-versions/ui/use-live-change.ts';
+import { readActive } from './read-routing.ts';
 import type { StartingPreview, StartingRequest } from '../schemas.ts';
 
 /** Call control validates up to three configs, one after the other. */
@@ -27,7 +29,7 @@ function StartingDialog({
 }): ReactNode {
   const { version, addedKeys, movedKeys, menuNumber, isMenuUsed } = preview;
   const { t, language } = useI18n();
-  const { message } = App.useApp();
+  const confirmLive = useConfirmLive('routing');
   const queryClient = useQueryClient();
   const options = namedOptions(useSite().directory.departments, language);
   const [form] = Form.useForm<Partial<StartingRequest>>();
@@ -39,7 +41,7 @@ function StartingDialog({
       TIMEOUT_MS,
     );
     void queryClient.invalidateQueries();
-    void message.success(t('starting.applied'));
+    await confirmLive(callApi('GET /api/routing').then(readActive));
   };
   return (
     <FormFrame

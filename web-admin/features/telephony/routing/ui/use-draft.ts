@@ -8,6 +8,7 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 export interface Draft {
   /** The version on which the draft is based. */
   readonly basedOn: number;
+  readonly base: Routing;
   readonly routing: Routing;
   /** The problems that the server found when the draft was last proposed. */
   readonly problems: readonly FieldProblem[];

@@ -2,7 +2,7 @@
 import { Checkbox, Form, InputNumber, Select } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { ApiResponse, Body } from '#web-admin/http/contract.ts';
-import { useSubmission } from '#web-admin/ui/actions.tsx';
+import { useGuardedSubmission } from '#web-admin/ui/form-frame.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { SubmitButton } from '#web-admin/ui/buttons.tsx';
 import { Field, IntegerField, TextField } from '#web-admin/ui/fields.tsx';
@@ -22,7 +22,7 @@ function Editor(props: {
   const { department, stored, reload } = props;
   const t = useTexts();
   const [form] = Form.useForm<Values>();
-  const { isBusy, notice, send } = useSubmission({ form });
+  const { isBusy, notice, send, onValuesChange } = useGuardedSubmission(form);
   const save = (values: Values): void =>
     send(
       () =>
@@ -38,6 +38,7 @@ function Editor(props: {
       form={form}
       requiredMark={false}
       initialValues={stored}
+      onValuesChange={onValuesChange}
       onFinish={save}
       className="quality-form"
     >

@@ -10,6 +10,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { hoursOf, isOnLeave } from '#appliance/business/workforce/staffing/model/shifts.ts';
 import { datesOf } from '#appliance/business/workforce/staffing/model/week.ts';
+import { DayMark } from '../../../telephony/calendar/ui/day-mark.tsx';
 import { dayText, hoursText, shareText, shiftClass, useToday, useWeek, WeekPicker } from './parts.tsx';
 
 function Days({ week, own }: { readonly week: string; readonly own: OwnShiftsView }): ReactNode {
@@ -26,6 +27,7 @@ function Days({ week, own }: { readonly week: string; readonly own: OwnShiftsVie
           return (
             <li key={date} aria-current={date === today ? 'date' : undefined}>
               <b>{dayText(t, date)}</b>
+              <DayMark date={date} />
               {ofDay.map((shift) => (
                 <span key={shift.from} className={shiftClass(shift.from)}>
                   {hoursText(shift)}

@@ -9,6 +9,7 @@ import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { hoursOf, isOnLeave } from '#appliance/business/workforce/staffing/model/shifts.ts';
 import { datesOf } from '#appliance/business/workforce/staffing/model/week.ts';
+import { DayMark } from '../../../telephony/calendar/ui/day-mark.tsx';
 import { dayText, hoursText, shiftClass } from './parts.tsx';
 import { AvailabilityDialog, DayDialog } from './roster-dialogs.tsx';
 
@@ -92,7 +93,10 @@ export function RosterGrid(props: {
           ),
           ...datesOf(week).map((date) =>
             column(
-              dayText(t, date),
+              <>
+                {dayText(t, date)}
+                <DayMark date={date} />
+              </>,
               (agent: RosterAgent) => cell(agent, date, <Day agent={agent} date={date} />),
               { align: 'center' },
             ),

@@ -19,6 +19,7 @@ import {
   EVIDENCE_CALLS_MIN,
   EVIDENCE_DAYS,
 } from '#appliance/business/workforce/staffing/model/suggestions.ts';
+import { useConfirmLive } from '../../../platform/config-versions/ui/use-live-change.ts';
 import { shareText } from './parts.tsx';
 
 type Shown = SuggestionsView['suggestions'][number];
@@ -54,6 +55,7 @@ function TrialDialog(props: {
   const { suggestion, version, basedOn } = props.trial;
   const t = useTexts();
   const values = useValues(suggestion);
+  const confirmLive = useConfirmLive('routing');
   const [latest] = useDryRun();
   const run = latest?.version === version ? latest : undefined;
   const { isBusy, notice, send } = useSubmission();
@@ -67,7 +69,10 @@ function TrialDialog(props: {
       onCancel={props.close}
       onOk={() => {
         const input = { params: { version }, query: { insteadOf: basedOn } };
-        send(() => callApi('POST /api/routing/versions/:version/activate', input), props.onApplied);
+        send(
+          () => confirmLive(callApi('POST /api/routing/versions/:version/activate', input)),
+          props.onApplied,
+        );
       }}
     >
       <p>{t(`suggestionChange.${suggestion.kind}`, values)}</p>
@@ -141,7 +146,7 @@ export default function SuggestionsPage(): ReactNode {
       </h1>
       {notice}
       {applied === undefined ? null : (
-        <Notice type="success" title={t('suggestions.applied', { version: applied })} />
+        <Notice type="info" title={t('suggestions.applied', { version: applied })} />
       )}
       <QueryResult query={query}>
         {({ calls, suggestions, routingVersion }) => (
