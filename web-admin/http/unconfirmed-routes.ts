@@ -9,6 +9,7 @@ const SITE_STATE: readonly ContractKey[] = [
   'GET /api/alerts',
   'GET /api/alerts/open',
   'GET /api/chat/status',
+  'GET /api/calendar',
   'GET /api/directory',
   'GET /api/dr-status',
   'GET /api/failback',

@@ -8,6 +8,8 @@ import { CampaignScene, HOUR_MS, REMINDER } from '#test/support/business/campaig
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { openTestStore } from '#test/support/store/test-store.js';
 import { waitFor } from '#test/support/wait.js';
+import { setCalendar } from '#test/support/business/set-calendar.js';
+import { dayOf } from '#cluster/base/calendar.js';
 
 const MINUTE_MS = 60_000;
 const NOTICE = { kind: 'list', smsText: '请按时复诊', callText: '请按时复诊' } as const;
@@ -133,6 +135,18 @@ spec('campaigns', { deadlineMs: 90_000 }, (it, before) => {
     await scene.until(id, { ...ended, queued: 1 });
     await scene.endCalls(await scene.claimCalls(), 'noAnswer');
     await scene.until(id, { ...ended, 'failed noAnswer': 1 });
+  });
+
+  it('wait for the end of a holiday if they are asked to', async (t) => {
+    const scene = await CampaignScene.open(t, store);
+    scene.skipTo(10);
+    const today = dayOf(scene.nowWallMs, 'Asia/Shanghai');
+    await setCalendar(store, { kind: 'holiday', first: today, last: today });
+    const paused = await scene.start({ ...NOTICE, pausesOnHolidays: true }, numbers(2));
+    await scene.until(await scene.start(NOTICE, numbers(3).slice(2)), { delivered: 1 }, 'finished');
+    assert.is(receivedBy(scene).length, 1);
+    scene.skipTo(8);
+    await scene.until(paused, { delivered: 2 }, 'finished');
   });
 
   it('hold back what is still queued when quiet hours begin, and send it afterwards', async (t) => {

@@ -19,6 +19,7 @@ import { stallIndexing } from '#test/support/business/stall-indexing.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { openTestStore } from '#test/support/store/test-store.js';
 import { openTicketPanel, type TicketPanel } from '#test/support/tickets/ticket-site.js';
+import { setCalendar } from '#test/support/business/set-calendar.js';
 
 const WANG: Person = { id: 'P1', name: '王珅', birth: '19500517', number: '13911110001' };
 const LI: Person = { id: 'P2', name: '李弢', birth: '19610203', number: '13911110002' };
@@ -508,5 +509,18 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
     assert.is(await read(), 'true noLinkAddress');
     await scene.approve({ channels: ['link', 'call'] });
     assert.is(await read(), 'true null');
+  });
+
+  it('invite a patient after the holiday that has closed the department', async (t) => {
+    const scene = await open(t, {});
+    const today = dayOf(scene.nodes.nowWallMs, 'Asia/Shanghai');
+    await setCalendar(store, { kind: 'holiday', first: today, last: today, departmentIds: ['reception'] });
+    await scene.sendAdt('A03', WANG);
+    const decided = `SELECT state FROM follow_up_contacts WHERE day = 0 AND due_wall_ms > ${String(scene.nodes.nowWallMs + HOUR_MS)}`;
+    assert.equal(await scene.until('the contact is handled', async () => (await query(decided))[0]), {
+      state: 'scheduled',
+    });
+    scene.nodes.skip(DAY_MS);
+    await scene.until('the link is sent', () => scene.tokensOf(WANG)[0]);
   });
 });

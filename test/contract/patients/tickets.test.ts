@@ -15,6 +15,7 @@ import { openTestStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import { seedTickets, TICKET_LIST_QUERIES } from '#test/support/tickets/seed-tickets.js';
 import { openTicketPanel, type TicketPanel, type User } from '#test/support/tickets/ticket-site.js';
+import { setCalendar } from '#test/support/business/set-calendar.js';
 
 const MINUTE_MS = 60_000;
 const DEADLINE_MS = 20_000;
@@ -260,6 +261,16 @@ spec('tickets', { deadlineMs: 120_000 }, (it, before) => {
     const path = await open(manager, { department: 'complaints', priority: 'high' });
     const due = async (): Promise<number> => (await manager<TicketView>('GET', path)).responseDueWallMs;
     assert.is(await due(), Date.parse('2027-01-18T08:45:00+08:00'));
+    await change(manager, path, { priority: 'urgent' });
+    assert.is(await due(), Date.parse('2027-01-15T16:45:00+08:00'));
+    t.defer(() => setCalendar(store));
+    await setCalendar(
+      store,
+      { kind: 'holiday', first: '2027-01-15', last: '2027-01-22' },
+      { kind: 'workday', first: '2027-01-24', last: '2027-01-24' },
+    );
+    await change(manager, path, { priority: 'high' });
+    assert.is(await due(), Date.parse('2027-01-24T09:15:00+08:00'));
     await change(manager, path, { priority: 'urgent' });
     assert.is(await due(), Date.parse('2027-01-15T16:45:00+08:00'));
   });

@@ -8,7 +8,6 @@ import { SettingsSchema, type Settings } from '#cluster/schema/settings.js';
 import { openChecksummed } from '#firmware-config/load/config-checksum.js';
 import { settingsOf, withSettings } from '#firmware-config/derive/settings.js';
 import { LIMITS } from '#web-admin/features/console/settings/model/settings-limits.js';
-import { TELEPHONY_DEFAULTS } from '#cluster/schema/telephony-defaults.js';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '#test/support/example-calls.js';

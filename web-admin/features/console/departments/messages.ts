@@ -69,6 +69,12 @@ export const messages = {
     en: 'After hours, callers only hear an announcement. Choose another department or voicemail under Hours and details.',
     zh: '下班后来电只能听到提示音。可在“工作时间与基本信息”中选择转至其他科室或语音留言。',
   },
+  'departmentPage.id': { en: 'ID (optional)', zh: '标识（可选）' },
+  'departmentPage.idHelp': {
+    en: 'Only if an IVR flow or another system expects a certain ID, such as fever-clinic.',
+    zh: '仅当 IVR 流程或其他系统要求特定标识时填写，如 fever-clinic。',
+  },
+  'departmentPage.inRouting': { en: 'Change it under Routing', zh: '到“路由”页修改' },
 } satisfies TextTable;
 
 declare module '#web-admin/ui/messages.js' {

@@ -31,8 +31,8 @@ export const messages = {
     zh: '每条留言都会生成一张工单和一个回拨任务，并点亮科室话机的留言灯。科室长期授权中指定的调阅人可直接播放；每次播放都记入审计日志。',
   },
   'voicemail.none': {
-    en: 'No messages. Turn on voicemail for a department under Routing, or add a voicemail step to an IVR flow.',
-    zh: '暂无留言。可在路由设置中为科室开启语音留言，或在 IVR 流程中加入留言节点。',
+    en: 'No messages. Turn on voicemail on a department’s page, or add a voicemail step to an IVR flow.',
+    zh: '暂无留言。可在科室页面开启语音留言，或在 IVR 流程中加入留言节点。',
   },
   'voicemail.listen': { en: 'Request access', zh: '申请调阅' },
   'voicemail.play': { en: 'Play message', zh: '播放留言' },

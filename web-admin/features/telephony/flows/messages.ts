@@ -68,8 +68,8 @@ export const messages = {
     zh: '您开始编辑后，版本 {version} 已被启用。发布此草稿会覆盖该版本的修改。',
   },
   'flows.lacksDepartment': {
-    en: 'The IVR flow “{flow}” names a missing department, and raises an alarm while a number uses it. Choose another department in the flow, or add one with this ID under Call handling → Routing.',
-    zh: 'IVR 流程“{flow}”引用了不存在的科室，号码使用该流程时会产生告警。请在流程中另选科室，或在路由页面新增该 ID 的科室。',
+    en: 'The IVR flow “{flow}” names a missing department, and raises an alarm while a number uses it. Choose another department in the flow, or add one with this ID under Call handling → Departments.',
+    zh: 'IVR 流程“{flow}”引用了不存在的科室，号码使用该流程时会产生告警。请在流程中另选科室，或在科室页面新增该 ID 的科室。',
   },
   'flows.stepLacksDepartment': {
     en: 'Step “{step}”: the department “{department}” does not exist.',
@@ -186,8 +186,8 @@ export const messages = {
     zh: '接收一串数字，以 # 结束。此时按 * 转急救。',
   },
   'flowHelp.hours': {
-    en: 'Branches on whether a department is open. Its hours are set under Call handling → Routing.',
-    zh: '按科室当前是否在工作时间分流。工作时间在路由页面设置。',
+    en: 'Branches on whether a department is open. Its hours are set under Call handling → Departments.',
+    zh: '按科室当前是否在工作时间分流。工作时间在科室页面设置。',
   },
   'flowHelp.condition': {
     en: 'Branches by comparing a variable with a value.',
@@ -394,8 +394,8 @@ export const messages = {
     zh: '服务不可用时，来电可能未转人工就被挂断。请把“{exit}”连接到队列或菜单。',
   },
   'flowProblem.unknownDepartment': {
-    en: 'The department “{value}” does not exist. Choose another, or add it under Call handling → Routing.',
-    zh: '科室“{value}”不存在。请另选一个，或先在路由页面新增。',
+    en: 'The department “{value}” does not exist. Choose another, or add it under Call handling → Departments.',
+    zh: '科室“{value}”不存在。请另选一个，或先在科室页面新增。',
   },
   'flowProblem.digitRange': {
     en: 'The minimum number of digits exceeds the maximum.',

@@ -65,18 +65,24 @@ export function NumbersSection({ setup, department: { id }, mayEdit, save }: Sec
       ([at, rule]) =>
         [
           phone(rule.number),
-          <span key={JSON.stringify(rule)}>
+          <div key={JSON.stringify(rule)}>
             {rule.flowId === undefined ? (
               t(rule.isEmergency ? 'rule.emergency' : 'departmentPage.direct')
             ) : (
               <FlowName flowId={rule.flowId} />
             )}{' '}
-            {mayEdit && (
+            {/* A change to an emergency number deserves a dry run. */}
+            {mayEdit && rule.isEmergency && (
+              <div>
+                <a href="#/routing">{t('departmentPage.inRouting')}</a>
+              </div>
+            )}
+            {mayEdit && !rule.isEmergency && (
               <DialogButton size="small" label={t('common.edit')}>
                 {(close) => form(close, at)}
               </DialogButton>
             )}
-          </span>,
+          </div>,
         ] as const,
     );
   const ways = listWays(setup, id).map((way) => t(`departmentWay.${way}`));
@@ -134,7 +140,7 @@ export function HoursSection({ setup: { routing }, department, mayEdit, save }: 
           department={department}
           close={close}
           save={(edited) =>
-            save(putRow(routing, 'departments', routing.departments.indexOf(department), { id, ...edited }))
+            save(putRow(routing, 'departments', routing.departments.indexOf(department), edited))
           }
         />
       )}

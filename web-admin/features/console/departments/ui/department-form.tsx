@@ -7,6 +7,7 @@ import { FormFrame, withoutBlanks } from '#web-admin/ui/form-frame.tsx';
 import { FormRows } from '#web-admin/ui/form-rows.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { codeOptions, namedOptions } from '#web-admin/ui/options.ts';
+import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { readTimes, timesText, type Row } from '../../../telephony/routing/model/edit-routing.ts';
 import { dayOptions, TimesField } from '../../../telephony/routing/ui/hours.tsx';
 
@@ -18,6 +19,7 @@ const OFFICE_HOURS = { days: [1, 2, 3, 4, 5], times: '08:00-17:00' };
 
 interface Values extends Omit<Department, 'id' | 'hours' | 'names'> {
   readonly names: { readonly zh: string; readonly en?: string };
+  readonly id?: string;
   readonly isAlways: boolean;
   readonly ignoresCalendar?: boolean;
   readonly weekly?: readonly (typeof OFFICE_HOURS)[];
@@ -33,7 +35,7 @@ function toValues({ hours, ...rest }: Partial<Department>): Partial<Values> {
   };
 }
 
-function toDepartment(values: Values, before: Department | undefined): Omit<Department, 'id'> {
+function toDepartment(values: Values, before: Department | undefined): Department {
   const { isAlways, ignoresCalendar = false, weekly = [], names, ...rest } = withoutBlanks(values);
   const hours = {
     weekly: weekly.flatMap(({ days, times }) =>
@@ -42,7 +44,9 @@ function toDepartment(values: Values, before: Department | undefined): Omit<Depa
     exceptions: before?.hours?.exceptions ?? [],
     ...(ignoresCalendar && { ignoresCalendar }),
   };
-  return { names: { zh: names.zh, en: names.en ?? names.zh }, ...rest, ...(!isAlways && { hours }) };
+  // A generated ID is never used again, because the records, accounts and clinics of a deleted department keep it.
+  const id = before?.id ?? `department-${Math.floor(nodeNowMs()).toString(36)}`;
+  return { id, names: { zh: names.zh, en: names.en ?? names.zh }, ...rest, ...(!isAlways && { hours }) };
 }
 
 function Hours(): ReactNode {
@@ -68,7 +72,7 @@ export function DepartmentForm(props: {
   readonly routing: Routing;
   /** Absent for a new department. */
   readonly department?: Department;
-  readonly save: (department: Omit<Department, 'id'>) => Promise<unknown>;
+  readonly save: (department: Department) => Promise<unknown>;
   readonly close: () => void;
 }): ReactNode {
   const { routing, department, save, close } = props;
@@ -138,6 +142,15 @@ export function DepartmentForm(props: {
           extra={t('rule.retentionClassHelp')}
           options={codeOptions(t, 'retentionClass', ['outpatient', 'inpatient', 'emergency'])}
         />
+        {department === undefined && (
+          <TextField
+            name="id"
+            label={t('departmentPage.id')}
+            extra={t('departmentPage.idHelp')}
+            maxLength={32}
+            autoComplete="off"
+          />
+        )}
       </div>
     </FormFrame>
   );

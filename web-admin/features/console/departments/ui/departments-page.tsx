@@ -11,7 +11,6 @@ import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { useTimeOfDay } from '#web-admin/ui/clock.ts';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
-import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
@@ -43,11 +42,9 @@ function DepartmentList({ setup, mayEdit, save }: Omit<SectionProps, 'department
   const [, navigate] = useLocation();
   const [isAdding, setAdding] = useState(false);
   const { routing, agents } = setup;
-  const add = async (department: Omit<Department, 'id'>): Promise<void> => {
-    // An ID is never used again, because the records, accounts and clinics of a deleted department keep it.
-    const id = `department-${Math.floor(nodeNowMs()).toString(36)}`;
-    await save(putRow(routing, 'departments', undefined, { id, ...department }));
-    navigate(`/departments/${id}`);
+  const add = async (department: Department): Promise<void> => {
+    await save(putRow(routing, 'departments', undefined, department));
+    navigate(`/departments/${department.id}`);
   };
   return (
     <>

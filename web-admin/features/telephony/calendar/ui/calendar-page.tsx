@@ -41,7 +41,8 @@ function Calendar({ answer }: { readonly answer: RoutingResponse }): ReactNode {
   const routing = withOneCalendar(readActive(answer).routing);
   const today = date(nodeNowMs());
   const missingYear = findMissingYear(routing.calendar, today);
-  const notices = HOLIDAY_NOTICES.filter(({ year }) => year >= Number(today.slice(0, 4)));
+  // The year that has just ended still matters to the forecast.
+  const notices = HOLIDAY_NOTICES.slice(-2);
   const shared = { routing, today, save, close: () => setDialog(undefined) };
   const hoursOf = ({ kind, hours = [], weekday = 1 }: Entry): string =>
     timesText(hours) ||
