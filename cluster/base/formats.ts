@@ -84,3 +84,12 @@ export function axisTimeText(wallMs: number, zone: string, withDay = false): str
 export function timeText(wallMs: number, zone: string, withDate = false): string {
   return dateTimeText(wallMs, zone).slice(withDate ? 0 : 'YYYY-MM-DD '.length);
 }
+
+/** A generated ID, such as that of a call, a key or a grant. An address or a name is shorter, or has no digit. */
+const GENERATED_ID = /(?<![\w.@-])(?=[\w-]*\d)[\w-]{22,}(?![\w.@-])/g;
+const ID_END_SHOWN = 8;
+
+/** Shortens each generated ID to its end, which is enough to see that two entries concern the same thing. */
+export function shortenIds(text: string): string {
+  return text.replaceAll(GENERATED_ID, (id) => `…${id.slice(-ID_END_SHOWN)}`);
+}

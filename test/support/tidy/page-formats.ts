@@ -17,6 +17,10 @@ const RULES = [
     /column\(t\('[\w.]+'\), '(?:agent|department|seat)Id'|\bskills\.join\(|skills\]\.join\(/g,
     'show the name, not the ID',
   ],
+  [
+    /column\(t\('[\w.]+'\), '(?:call|contact)Id'|(?<![=$])\{(?:call|contact)Id\}(?=\s*<)|children: (?:call|contact)Id\b/g,
+    'use ShortId or shortenIds()',
+  ],
 ] as const;
 
 /** Finds pages that format a value by themselves. The long test `demo-pages` checks the text that they show. */

@@ -54,7 +54,7 @@ export const messages = {
   },
   'triage.source': { en: 'Source', zh: '来源' },
   'triage.words': { en: "The patient's words", zh: '患者原话' },
-  'triage.noWords': { en: 'No words were kept (call {id})', zh: '未保留原话（通话 {id}）' },
+  'triage.noWords': { en: 'No words were kept. Call:', zh: '未保留原话。通话：' },
   'triage.closeSure': { en: 'Close this case and erase its words?', zh: '确定关闭此记录并清除原话吗？' },
   'triageCase.miss': { en: 'Miss', zh: '漏报' },
   'triageCase.falseAlarm': { en: 'False alarm', zh: '误报' },

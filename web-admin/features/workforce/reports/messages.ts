@@ -282,7 +282,7 @@ export const messages = {
   'reportColumn.channels': { en: 'Channel', zh: '渠道' },
   'reportColumn.trend': { en: 'Time', zh: '时间' },
   'reportColumn.time': { en: 'Time', zh: '时间' },
-  'reportColumn.id': { en: 'Contact ID', zh: '联络 ID' },
+  'reportColumn.id': { en: 'Contact ID', zh: '联络编号' },
   'reportColumn.kind': { en: 'Type', zh: '类型' },
   'reportColumn.number': { en: 'Number', zh: '号码' },
   'reportColumn.outcome': { en: 'Result', zh: '结果' },

@@ -14,6 +14,7 @@ import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { RevealNumber } from '../../../telephony/calls/ui/reveal-number.tsx';
 import { ContactTable, useContactFacts } from './contact-table.tsx';
+import { ShortId } from '#web-admin/ui/short-id.tsx';
 
 function Section({ title, children }: { readonly title: string; readonly children: ReactNode }): ReactNode {
   return (
@@ -30,7 +31,7 @@ function Facts({ contact }: ContactProps): ReactNode {
     { label: t('records.opened'), children: dateTime(openedWallMs) },
     ...useContactFacts().map(([label, render]) => ({ label, children: render(contact) })),
     { label: t('contacts.disposition'), children: disposition(contact.disposition ?? '') },
-    { label: t('contacts.id'), children: contactId },
+    { label: t('contacts.id'), children: <ShortId id={contactId} /> },
   ];
   return (
     <Card size="small" className="gap-below">

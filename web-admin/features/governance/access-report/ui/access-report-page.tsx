@@ -17,6 +17,7 @@ import { getTexts } from '#web-admin/ui/page-texts.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { describeAccess, readersOf, warningsOf, type Reader } from '../model/describe-accesses.ts';
+import { ShortId } from '#web-admin/ui/short-id.tsx';
 
 interface Values {
   readonly identifier: string;
@@ -76,7 +77,9 @@ function Report({ asked, report }: Result): ReactNode {
               column(t('auditPage.time'), ({ wallMs }) => dateTime(wallMs), { width: 170 }),
               column(t('accessReport.who'), 'actorName'),
               column(t('accessReport.what'), (entry) => describeAccess(entry, texts)),
-              column(t('auditPage.subject'), 'subject', { className: 'wrap-anywhere' }),
+              column(t('auditPage.subject'), ({ subject }) => <ShortId id={subject} />, {
+                className: 'wrap-anywhere',
+              }),
               column(t('auditPage.entry'), ({ place, isSigned }) => (
                 <>
                   <span className="code">{place}</span>{' '}

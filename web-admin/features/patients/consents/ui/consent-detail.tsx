@@ -16,6 +16,8 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { ConsentStatus } from '../schemas.ts';
 import { CONSENT_OFFICERS } from '#appliance/business/patients/consents/model/roles.ts';
 import { ReasonDialog, StateTag } from './common.tsx';
+import { ShortId } from '#web-admin/ui/short-id.tsx';
+import { shortenIds } from '#cluster/base/formats.ts';
 
 const REFRESH_MS = 5000;
 
@@ -128,10 +130,10 @@ function History({ status, mayRead }: StatusProps & { readonly mayRead: boolean 
             {t('consents.call')}{' '}
             {hasRole(account, ...REQUESTER_ROLES) ? (
               <a className="consent-link" href={`#/recordings/${callId}`}>
-                {callId}
+                {shortenIds(callId)}
               </a>
             ) : (
-              callId
+              <ShortId id={callId} />
             )}
           </div>
         )}

@@ -13,6 +13,7 @@ import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, QueryTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { Diagnosis, REFRESH_MS, type InterfaceNames } from './parts.tsx';
+import { ShortId } from '#web-admin/ui/short-id.tsx';
 
 const LISTED_MAX = 200;
 
@@ -80,9 +81,9 @@ export function Outbox({ names }: { readonly names: InterfaceNames }): ReactNode
           column(t('common.type'), ({ kind }) => t(`outboxKind.${kind}`)),
           column(t('outbox.ids'), ({ callId, id }) => (
             <div className="code">
-              {callId}
+              <ShortId id={callId} />
               <br />
-              {id}
+              <ShortId id={id} />
             </div>
           )),
           column(t('outbox.attempts'), 'attempts'),

@@ -20,6 +20,7 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, QueryTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { listChanges, type Change } from '../model/compare-versions.ts';
+import { ShortId } from '#web-admin/ui/short-id.tsx';
 
 const PAGE_ROWS = 10;
 const CHANGE_ELEMENTS = { added: 'mark', removed: 'del', kept: 'span' } as const;
@@ -101,7 +102,9 @@ export function Cases(): ReactNode {
           )),
           column(t('triage.words'), ({ text, contactId }) =>
             text === '' ? (
-              <span className="hint">{t('triage.noWords', { id: contactId })}</span>
+              <span className="hint">
+                {t('triage.noWords')} <ShortId id={contactId} />
+              </span>
             ) : (
               text.split('\n').map((line, at) => <div key={at}>{line}</div>)
             ),

@@ -59,15 +59,6 @@ const DETAILS: Readonly<Record<string, Formatter>> = {
   },
 };
 
-/** A generated ID, such as that of a call, a key or a grant. An address or a name is shorter, or has no digit. */
-const GENERATED_ID = /(?<![\w.@-])(?=[\w-]*\d)[\w-]{22,}(?![\w.@-])/g;
-const ID_END_SHOWN = 8;
-
-/** Shortens each generated ID to its end, which is enough to see that two entries concern the same thing. */
-export function shortenIds(text: string): string {
-  return text.replaceAll(GENERATED_ID, (id) => `…${id.slice(-ID_END_SHOWN)}`);
-}
-
 /** Details that another formatter has already shown. */
 const SHOWN_ELSEWHERE = /Before$|^(subject|summary|index)$/;
 

@@ -8,8 +8,9 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { AuditEntryView } from '../schemas.ts';
-import { describeAudit, shortenIds } from '../model/describe-audit.ts';
+import { describeAudit } from '../model/describe-audit.ts';
 import { usePerson } from '#web-admin/ui/use-person.ts';
+import { shortenIds } from '#cluster/base/formats.ts';
 
 export function placeOf({ logId, index }: AuditEntryView): string {
   return `${String(index)}:${logId}`;

@@ -24,6 +24,8 @@ import { Player } from './player.tsx';
 import { copiesText } from './recording-search.tsx';
 import { RequestCard } from './request-card.tsx';
 import { BreakGlassDialog, RequestDialog } from './request-forms.tsx';
+import { ShortId } from '#web-admin/ui/short-id.tsx';
+import { shortenIds } from '#cluster/base/formats.ts';
 
 type Part = RecordingView['parts'][number];
 
@@ -55,7 +57,12 @@ function Facts({ recording }: { readonly recording: RecordingView }): ReactNode 
     { label: t('callAudio.duration'), children: durationText(durationMs) },
     {
       label: t('callAudio.callId'),
-      children: call === null ? callId : <ContactLink contactId={callId}>{callId}</ContactLink>,
+      children:
+        call === null ? (
+          <ShortId id={callId} />
+        ) : (
+          <ContactLink contactId={callId}>{shortenIds(callId)}</ContactLink>
+        ),
     },
   ];
   return <FactList items={items} />;

@@ -15,6 +15,8 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ApprovalKeyGuard, useApprovalKey } from '../../keys/ui/approval-key.tsx';
 import type { RequestView } from '../schemas.ts';
 import type { RequestState } from '../model/access-request.ts';
+import { ShortId } from '#web-admin/ui/short-id.tsx';
+import { shortenIds } from '#cluster/base/formats.ts';
 
 const COLOURS: Readonly<Record<string, string>> = {
   unsigned: 'gold',
@@ -102,9 +104,9 @@ function Terms({ request }: Pick<RequestProps, 'request'>): ReactNode {
   const departments = grant.mailbox === undefined ? request.departments : [grant.mailbox];
   const callId = grant.callIds?.length === 1 ? grant.callIds[0] : undefined;
   const call = hasRole(account, ...REQUESTER_ROLES) ? (
-    <a href={`#/recordings/${callId ?? ''}`}>{callId}</a>
+    <a href={`#/recordings/${callId ?? ''}`}>{shortenIds(callId ?? '')}</a>
   ) : (
-    callId
+    <ShortId id={callId ?? ''} />
   );
   const permits = grant.actions.includes('export') ? 'grant.playExport' : 'grant.playOnly';
   const names = departments.map(department).join(', ');

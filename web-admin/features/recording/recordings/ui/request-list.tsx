@@ -14,6 +14,8 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ApprovalKeyGuard, useApprovalKey } from '../../keys/ui/approval-key.tsx';
 import type { BreakGlassView, RequestView } from '../schemas.ts';
 import { RequestCard } from './request-card.tsx';
+import { ShortId } from '#web-admin/ui/short-id.tsx';
+import { shortenIds } from '#cluster/base/formats.ts';
 
 export function RequestList({ whose }: { readonly whose: 'own' | 'all' }): ReactNode {
   const t = useTexts();
@@ -71,7 +73,7 @@ function BreakGlass({
   };
   const title = t(isRecording ? 'breakGlass.used' : 'breakGlass.usedForRecord', {
     name: requesterName,
-    callId,
+    callId: shortenIds(callId),
     time: dateTime(wallMs),
   });
   return (
@@ -82,6 +84,9 @@ function BreakGlass({
         description={
           <>
             {reason === null ? t('breakGlass.noRequest') : codeText(t, 'recordPurpose', reason)}
+            <div>
+              {t('common.callId')} <ShortId id={callId} />
+            </div>
             {mayReview ? null : <div>{t('breakGlass.needsOther')}</div>}
           </>
         }

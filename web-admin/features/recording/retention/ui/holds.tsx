@@ -13,6 +13,7 @@ import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { HoldView } from '../schemas.ts';
+import { ShortId } from '#web-admin/ui/short-id.tsx';
 
 export interface DialogProps {
   readonly close: () => void;
@@ -158,7 +159,7 @@ export function HoldTable({
       columns={[
         column(t('hold.caseNumber'), 'holdId'),
         column(t('hold.scope'), ({ callId, fromWallMs, toWallMs }) =>
-          callId === null ? `${at(fromWallMs)} – ${at(toWallMs)}` : <code>{callId}</code>,
+          callId === null ? `${at(fromWallMs)} – ${at(toWallMs)}` : <ShortId id={callId} />,
         ),
         column(t('common.reason'), 'reason'),
         column(t('hold.placedBy'), ({ placedByName, placedWallMs }) => (

@@ -18,6 +18,7 @@ import { ClockNotice } from './clock-notice.tsx';
 import { Codecs } from './codecs.tsx';
 import { DialogButton, HoldForm, HoldTable } from './holds.tsx';
 import { Periods } from './periods.tsx';
+import { ShortId } from '#web-admin/ui/short-id.tsx';
 
 type Expiry = ApiResponse<'GET /api/retention/expiry'>;
 
@@ -139,7 +140,7 @@ function LateErasures({ lateErasures }: Pick<Expiry, 'lateErasures'>): ReactNode
         rows={lateErasures}
         columns={[
           column(t('retention.destruction'), (one) => dateTime(one.erasedWallMs)),
-          column(t('common.callId'), 'callId'),
+          column(t('common.callId'), ({ callId }) => <ShortId id={callId} />),
         ]}
       />
     </Card>

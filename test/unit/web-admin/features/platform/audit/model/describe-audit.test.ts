@@ -1,8 +1,9 @@
 import type { TextKey } from '#web-admin/ui/messages.js';
-import { describeAudit, shortenIds } from '#web-admin/features/platform/audit/model/describe-audit.js';
+import { describeAudit } from '#web-admin/features/platform/audit/model/describe-audit.js';
 import { createTranslator } from '#test/support/panel/create-translator.js';
 import { assert, spec } from '#test/support/spec.js';
 import { en, zh } from '#test/support/panel/panel-texts.js';
+import { shortenIds } from '#cluster/base/formats.js';
 
 const [ZH, EN] = [createTranslator(zh, { reception: '总机' }), createTranslator(en, {})];
 
