@@ -47,8 +47,8 @@ export const networkHints = defineHints('network', {
     zh: '请填写与各站点业务子网均不重叠的网段。',
   },
   networkMemberAddress: {
-    en: 'Keep {address}. For another address, use System → IP addresses.',
-    zh: '请保留 {address}。如需更换地址，请前往“系统 → IP 地址”。',
+    en: 'Keep {address}. For another address, use System → Network → IP addresses.',
+    zh: '请保留 {address}。如需更换地址，请前往“系统 → 网络 → IP 地址”。',
   },
   addressStillInUse: {
     en: 'Enter an unused address. To reuse this one, free it in one change and take it in the next.',

@@ -77,7 +77,7 @@ async function useFunAsr(url: string, options: Options): Promise<void> {
 async function printStatus(options: Options): Promise<void> {
   const node = await readNode(options);
   if (!existsSync(speechFiles(node).setting)) {
-    print('Speech recognition is not enabled on this node. See Reports > Speech in the panel.');
+    print('Speech recognition is not enabled on this node. See Assistant > Speech and models in the panel.');
     return;
   }
   const { model, state, problem, load, backlog, streams, counts } = await readStatus(node).catch(
@@ -110,7 +110,7 @@ async function stopFunAsr(options: Options): Promise<void> {
 
 async function makePack(file: string, options: PackSources & { readonly hub?: string }): Promise<void> {
   const pack = await buildPack(file, options, { wardline: RELEASE_FOLDER, hub: options.hub, print, clock });
-  print(`Wrote ${file}: ${describePack(pack)}. Upload it in the panel under Reports > Speech.`);
+  print(`Wrote ${file}: ${describePack(pack)}. Upload it in the panel under Assistant > Speech and models.`);
 }
 
 export function addSpeechCommands(program: Command): void {

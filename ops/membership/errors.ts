@@ -55,7 +55,7 @@ export const membershipErrors = defineErrors({
     action: 'Open the Site keys page, and request the rotation again. Nothing was changed.',
     retryable: false,
     status: 409,
-    page: { zh: '该申请与当前的轮换进度不符。请在“系统 → 站点密钥”页重新申请。未做任何更改。' },
+    page: { zh: '该申请与当前的轮换进度不符。请在“合规 → 密钥 → 站点密钥”页重新申请。未做任何更改。' },
   },
   SETUP_WRONG_CODE: {
     message: 'the setup code is wrong',

@@ -120,6 +120,7 @@ function Header({ page, ...theme }: ThemeProps & { readonly page: Page }): React
         <UserControls {...theme} />
       </MenuButton>
       <SiteLight />
+      {page.route === 'seat' && <PageTabs current={page} />}
       <SearchButton />
       <HelpButton route={page.route} />
       <span className="head-rest">
@@ -175,7 +176,7 @@ export function Frame({ isDark, setDark }: ThemeProps): ReactNode {
         {strips.map((Strip, index) => (
           <Strip key={index} route={page.route} />
         ))}
-        <PageTabs current={page} />
+        {page.route !== 'seat' && <PageTabs current={page} />}
         <Layout.Content className="content" role="main">
           <PageParts key={page.route} current={page} />
         </Layout.Content>

@@ -5,7 +5,7 @@ import { createContext, useContext, type ReactNode } from 'react';
 /** True in the sections below the first one of a page. */
 export const IsLowerPart = createContext(false);
 
-function Title({ children }: { readonly children: ReactNode }): ReactNode {
+export function Title({ children }: { readonly children: ReactNode }): ReactNode {
   return useContext(IsLowerPart) ? <h2 className="part-title">{children}</h2> : <h1>{children}</h1>;
 }
 

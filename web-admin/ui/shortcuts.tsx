@@ -50,6 +50,22 @@ export function useShortcut(
   }, [keys, label]);
 }
 
+/** Marks the document while Alt is held, which shows each control's shortcut. */
+function useKeyTips(): void {
+  useEffect(() => {
+    const mark = (event?: Event): void => {
+      document.body.classList.toggle('key-tips', event instanceof KeyboardEvent && event.altKey);
+    };
+    // After Alt+Tab, another window gets the key's release.
+    const names = ['keydown', 'keyup', 'blur'];
+    for (const name of names) window.addEventListener(name, mark);
+    return () => {
+      mark();
+      for (const name of names) window.removeEventListener(name, mark);
+    };
+  }, []);
+}
+
 /** A button that lists the shortcuts. `?` opens the list too, and F1 does so while the user is typing. */
 export function ShortcutHelp(): ReactNode {
   const t = useTexts();
@@ -57,6 +73,7 @@ export function ShortcutHelp(): ReactNode {
   const open = (): void => {
     setListed([...labels].sort(([one], [other]) => one.localeCompare(other)));
   };
+  useKeyTips();
   useShortcut('F1', t('shortcuts.title'), open);
   useEffect(() => {
     const press = (event: KeyboardEvent): void => {
@@ -82,6 +99,7 @@ export function ShortcutHelp(): ReactNode {
           setListed(undefined);
         }}
       >
+        <p className="hint">{t('shortcuts.holdAlt')}</p>
         <dl className="shortcut-list">
           {listed?.map(([keys, label]) => (
             <div key={keys}>

@@ -73,6 +73,8 @@ export interface BoxOptions {
   readonly node?: object;
   /** Whether the panel offers one-click demo accounts. Defaults to false. */
   readonly hasDemoLogin?: boolean;
+  /** Replaces the demonstration hospital's wrap-up time. */
+  readonly wrapUpMs?: number;
   /** Runs the public listener, which web chat and survey links need. */
   readonly hasPublicListener?: boolean;
   /** Enables `stepClock`. */
@@ -115,11 +117,22 @@ const runStep: StepRunner = async (work) => {
   await work();
 };
 
-function demonstrationHospital({ site, hasDemoLogin = false, guestNetwork }: BoxOptions): CallConfigs {
+function demonstrationHospital({
+  site,
+  hasDemoLogin = false,
+  guestNetwork,
+  wrapUpMs,
+}: BoxOptions): CallConfigs {
   // The simulated carrier answers this number.
   const departments = exampleRouting.departments.map((one) => ({ ...one, onCallNumber: '13900001200' }));
   const routing = parseRouting({ ...exampleRouting, departments });
-  const example = parseTelephony(exampleTelephony(site.layout, lanOf(site)), { routing, site });
+  const example = parseTelephony(
+    {
+      ...(exampleTelephony(site.layout, lanOf(site)) as object),
+      ...(wrapUpMs !== undefined && { wrapUpMs }),
+    },
+    { routing, site },
+  );
   const telephony =
     guestNetwork === undefined
       ? example

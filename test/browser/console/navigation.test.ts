@@ -288,15 +288,16 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
     assert.equal(refused, []);
   });
 
-  it('has a visible tab for every URL of release 1.0, and offers an agent none for running the site', async () => {
+  it('has a visible tab or a section for every URL of release 1.0, and offers an agent none for running the site', async () => {
     await logIn(['agent']);
     assert.not.match((await walkMenu()).join(), /nodes|alerts|trunks|prompts|dr-status|roster|approvals/);
     await logIn(STAFF, '', {}, 'en');
     const found = await walkMenu();
-    assert.equal(
-      ROUTES_OF_1_0.filter((route) => !found.includes(`#/${route}`)),
-      [],
-    );
+    for (const route of ROUTES_OF_1_0.filter((one) => !found.includes(`#/${one}`))) {
+      await pages.goTo(route);
+      await onScreen(pages.page.locator(`#part-${route} h1`));
+      await onScreen(pages.page.locator('.page-tabs [aria-current]'));
+    }
   });
 
   it('leads from a to-do to its work, and says when it could not check', async () => {

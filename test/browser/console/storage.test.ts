@@ -72,6 +72,10 @@ spec('the storage page in a browser', { deadlineMs: 200_000 }, (it) => {
     await addHistory(store, 'a', 2000 * GB, clock.wallMs());
     await addHistory(store, 'd', 550 * GB, clock.wallMs());
 
+    // This panel has no recorder for the section below.
+    await pages.page.route('**/api/recording-storage/s3', (route) =>
+      route.fulfill({ json: { settings: null } }),
+    );
     await pages.goTo('storage');
     for (const text of [/节点 D 的磁盘即将被录音写满/, /约 47 天后写满/, /尚未统计/, /尚未配置备份目标/])
       await see(text);

@@ -217,6 +217,41 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
     assert.equal(await press('Alt+3'), { seat: 'seat-8001', command: 'disposition', numbers: ['3'] });
   });
 
+  it('gives the centre to the current task, and shows only what can be used', async () => {
+    const { page } = pages;
+    const centre = () => page.evaluate("document.elementFromPoint(711, 230).closest('section').ariaLabel");
+    const count = (selector: string) => page.locator(`${selector}:visible`).count();
+    const badges = () =>
+      page.evaluate<number>(
+        "[...document.querySelectorAll('kbd')].filter((one) => one.checkVisibility({ checkOpacity: true })).length",
+      );
+    await show({});
+    await see('.my-seat.seat-ready');
+    assert.equal(
+      [await centre(), await count('.workspace-panel'), await count('button:disabled')],
+      ['知识库', 2, 0],
+    );
+    await show({}, call({ name: 'waiting', ringingSeatIds: ['seat-8001'] }));
+    await see('.patient-card');
+    await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/workspace-ringing.png') });
+    assert.equal([await centre(), await count('.my-buttons button')], ['患者', 1]);
+    const answer = (await page.locator('.my-buttons button:visible').boundingBox())!;
+    await show(TALKING, call({ ...talkingAt('8001'), transcriptLines: LINES.length }));
+    await see('.transcript-line');
+    assert.match(String(await centre()), '转写');
+    assert.is(await count(':is(.my-buttons, .workspace-tools, .wrap-up) button:disabled'), 0);
+    const next = (await page.locator('.my-buttons button:visible').first().boundingBox())!;
+    assert.ok(next.x >= answer.x + answer.width, 'a second click on Answer hits nothing');
+    assert.is(await badges(), 5);
+    await page.keyboard.down('Alt');
+    assert.ok((await badges()) > 12);
+    await page.keyboard.up('Alt');
+    assert.is(await badges(), 5);
+    await show({ state: 'wrapUp', callId: 'c-1', hasCallToNote: true });
+    await see('.wrap-up-due');
+    assert.is(await centre(), await page.locator('.wrap-up h2').innerText());
+  });
+
   it('takes a break with a reason, and dials a typed number', async () => {
     const { page } = pages;
     await show({});

@@ -38,6 +38,8 @@ spec('the Cryptography page', { deadlineMs: 120_000 }, (it) => {
     });
     t.defer(() => pages.close());
     const { page, panel } = pages;
+    // The fake vault reports too little for the Keys section below.
+    await page.route(/api\/vaults(\/backlog)?$/, (route) => route.fulfill({ json: [] }));
     const open = async (language: string): Promise<void> => {
       await pages.goTo('cryptography');
       await pages.setLanguage(language);

@@ -115,7 +115,8 @@ spec('appointment desk in a browser', { deadlineMs: 120_000 }, (it, before) => {
 
     assert.is(await pages.page.evaluate(`${keys}.length`), ACTIONS_MAX);
     assert.equal(changes(), [BOOKED]);
-    await see('.desk-disposition', '已预约');
+    // It is offered once the call has ended.
+    await pages.page.locator('.desk-disposition', { hasText: '已预约' }).waitFor({ state: 'attached' });
     await see('.desk-appointments li', bookedTime);
     await screenshot('desk-booked');
     assert.equal(await findViolations(pages.page), []);
@@ -185,6 +186,27 @@ spec('appointment desk in a browser', { deadlineMs: 120_000 }, (it, before) => {
       assert.match(await pages.page.locator('.desk-patient').innerText(), /date of birth|出生日期/);
       if (language === 'en') await screenshot('desk-slots');
     }
+  });
+
+  it('opens in the centre, and gets what is typed while it loads', async () => {
+    const { page } = scene.pages;
+    await page.reload();
+    await scene.show('talking');
+    let release = (): void => undefined;
+    const typed = new Promise<void>((resolve) => {
+      release = resolve;
+    });
+    await page.route('**/c1/desk', (route) => typed.then(() => route.fallback()), { times: 1 });
+    await page.locator('.call-note textarea').focus();
+    await press('Alt+A');
+    await type('xn');
+    release();
+    await see('.desk-finder input:focus');
+    await type('k');
+    assert.is(await page.locator('.call-note textarea').inputValue(), '');
+    assert.is(await page.locator('.desk-finder input').inputValue(), 'xnk');
+    assert.ok(await page.evaluate("document.elementFromPoint(711, 400).closest('.desk-open') !== null"));
+    await see(CHOSEN, '心内科');
   });
 
   it('reports a booking that the HIS has answered too late once it is reconciled', async () => {

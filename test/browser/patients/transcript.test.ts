@@ -115,9 +115,10 @@ spec('the transcript in the workspace', { deadlineMs: 120_000 }, (it, before) =>
     await pages.goTo('seat');
   });
 
-  it('says that speech is off, and asks for nothing', async () => {
+  it('is hidden while speech is off, and asks for nothing', async () => {
     await show({});
-    await pages.page.getByText('未启用语音识别').waitFor();
+    await pages.page.locator('.call-note').waitFor();
+    assert.is(await pages.page.getByRole('region', { name: '转写' }).count(), 0);
     assert.not(pages.panel.commands.some(({ method }) => method === 'transcript'));
   });
 

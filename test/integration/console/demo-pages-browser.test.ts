@@ -79,7 +79,7 @@ spec('a new demo', { deadlineMs: 600_000 }, (it, before) => {
       // The iteration includes the tabs that are added on the way.
       for (const route of routes) {
         await tour.visit(role, route);
-        for (const tab of await tour.listRoutes('.page-tabs a')) routes.add(tab);
+        for (const tab of await tour.listRoutes('.page-tabs a, .page-jumps a')) routes.add(tab);
         if (route === 'contacts') {
           const oldest = (await tour.listRoutes('.contact-link')).at(-1);
           if (oldest === undefined) tour.report('the history is empty');

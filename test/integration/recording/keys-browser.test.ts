@@ -128,6 +128,9 @@ spec('keys and retention in the browser', { deadlineMs: 280_000 }, (it) => {
 
     await endorseLastKey(officer);
     await officer.goTo('nodes');
+    await officer.page.locator('.node-services', { hasText: 'Key vault' }).evaluate((one) => {
+      Object.assign(one, { open: true });
+    });
     await officer.page.getByRole('row', { name: /Key vault.*Running/ }).waitFor();
     const live = await officer.page.evaluate(() => fetch('/api/live').then((response) => response.text()));
     assert.not.match(live, /"code":"(recorder|vault|cluster|retention)/);

@@ -58,6 +58,7 @@ export async function openDemoScene(t: Pick<TestContext, 'defer'>, layout: Layou
   const off = new Set<unknown>();
   const roles: SiteRoles = { phase: 'waiting', nodes: {} };
   const his = { isUp: true, feeds: 0 };
+  let isSeatTaken = false;
   const session = new DemoSession({
     box: fakeBox(layout, phones, off, roles),
     methods: {
@@ -73,7 +74,11 @@ export async function openDemoScene(t: Pick<TestContext, 'defer'>, layout: Layou
       his.feeds += 1;
     },
     readSms: async () => [],
+    takeSeat: (isTaken) => {
+      isSeatTaken = isTaken;
+    },
     facts: () => ({
+      isSeatTaken,
       panelUrl: 'https://127.0.0.1:8443/',
       hospitalUrl: 'http://127.0.0.1:8080/',
       hasDemoLogin: true,

@@ -69,3 +69,17 @@ function listClipped(page: Page): Promise<readonly string[]> {
     return [...(isWide ? ['the page'] : []), ...cut.map(({ innerText = '' }) => innerText), ...below];
   });
 }
+
+/** Waits for each selector, and returns those with a match that cannot be seen whole without scrolling. */
+export async function findBelowFold(page: Page, ...selectors: readonly string[]): Promise<readonly string[]> {
+  const { height } = page.viewportSize()!;
+  const found: string[] = [];
+  for (const selector of selectors) await page.locator(selector).first().waitFor();
+  await page.evaluate('scrollTo(0, 0)');
+  for (const selector of selectors)
+    for (const match of await page.locator(selector).all()) {
+      const box = await match.boundingBox();
+      if (box === null || box.y + box.height > height) found.push(`${selector} ${JSON.stringify(box)}`);
+    }
+  return found;
+}

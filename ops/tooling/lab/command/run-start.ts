@@ -66,6 +66,8 @@ const STATUS_TIMEOUT_MS = 10_000;
 const POLL_INTERVAL_MS = 200;
 const PANEL_TIMEOUT_MS = 5000;
 const HISTORY_TIMEOUT_MS = 45_000;
+/** Time for a visitor's first note. The simulated agents end their own wrap-up after seconds. */
+const WRAP_UP_MS = 180_000;
 const IVR_SHARE = 0.25;
 const TALK_MS_MEAN = 14_000;
 /** The site looks up the other patients when they call. */
@@ -139,6 +141,7 @@ class BoxStart {
       wan: NO_IMPAIRMENT,
       hasPublicListener: true,
       hasDemoLogin: decideDemoLogin(args),
+      ...(decideDemoLogin(args) && { wrapUpMs: WRAP_UP_MS }),
       nodeProgram,
       projectRoot,
       logArchive: options.logArchive,
@@ -374,7 +377,11 @@ class BoxStart {
       sendDoubtfulReports: () => this.#his.ask('feedDoubtful'),
       readSms: async (number) =>
         (await this.#his.ask('smsReceived')).filter(({ to }) => to.endsWith(number)).map(({ text }) => text),
+      takeSeat: (isTaken) => {
+        traffic.isSeatTaken = isTaken;
+      },
       facts: () => ({
+        isSeatTaken: traffic.isSeatTaken,
         panelUrl: this.#panelUrls[0] ?? '',
         hospitalUrl: this.#sampleUrl,
         hasDemoLogin: decideDemoLogin(args),

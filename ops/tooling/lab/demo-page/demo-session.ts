@@ -19,6 +19,7 @@ export interface DemoSessionOptions extends SiteWatchOptions {
   readonly sendDoubtfulReports: () => Promise<unknown>;
   /** Returns the texts that a number has received, oldest first. */
   readonly readSms: (number: string) => Promise<readonly string[]>;
+  readonly takeSeat: (isTaken: boolean) => void;
   readonly facts: () => DemoFacts;
 }
 
@@ -160,6 +161,8 @@ export class DemoSession {
         return this.#setPower(command.nodes, command.isOn);
       case 'wan':
         return this.#site.setWan(command.isCut);
+      case 'takeSeat':
+        return this.#options.takeSeat(command.isTaken);
       case 'sendReports':
         return this.#sendReports();
       case 'hangUp':

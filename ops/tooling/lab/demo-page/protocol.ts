@@ -21,6 +21,7 @@ export const COMMANDS = {
     nodes: Type.Array(Type.String(), { minItems: 1, uniqueItems: true }),
     isOn: Type.Boolean(),
   }),
+  takeSeat: Type.Object({ do: Type.Literal('takeSeat'), isTaken: Type.Boolean() }),
   sendReports: Type.Object({ do: Type.Literal('sendReports') }),
   wan: Type.Object({ do: Type.Literal('wan'), isCut: Type.Boolean() }),
 };
@@ -73,6 +74,8 @@ export interface DemoFacts {
   readonly panelUrl: string;
   readonly hospitalUrl: string | undefined;
   readonly hasDemoLogin: boolean;
+  /** The visitor ends the demo agent's calls and wrap-ups, instead of the simulation. */
+  readonly isSeatTaken: boolean;
   readonly history: 'none' | 'adding' | 'complete' | 'incomplete';
   readonly seats: readonly { readonly extension: string; readonly state: string }[];
 }

@@ -26,6 +26,7 @@ interface Caller {
   readonly dialogue: Dialogue | undefined;
   /** The phone's call that has been given the agent's part of the dialogue. */
   agentLeg?: string;
+  hasMetVisitor?: true;
   isTransferAsked: boolean;
   /** How many entries the caller has made in the IVR, and when the next is due. */
   entriesMade: number;
@@ -57,6 +58,8 @@ export interface TrafficOptions {
   readonly hasImsLine?: boolean;
   /** If set, callers and agents hold a short conversation instead of sending test tones. */
   readonly speech?: DemoSpeech | undefined;
+  /** Default: starts softphones in that space of the lab. */
+  readonly startFarm?: (spaceId: string) => Promise<UaFarm>;
   readonly clock: Clock;
   readonly rng: Rng;
   readonly report: (message: string) => void;
@@ -87,6 +90,9 @@ const LAST_SIMULATED_EXTENSION = 8004;
  */
 const GUESTS = ['8005', '8006'];
 
+/** The phone of the agent who has the demo account. */
+const VISITOR_EXTENSION = '8001';
+
 const ORDINARY_TOPICS = TOPICS.filter((topic) => topic !== 'emergency');
 
 /** Returns the newest of the phones' calls that has received audio from a caller's number. */
@@ -99,6 +105,8 @@ export function findAgentLeg(calls: readonly CallReport[], number: string): Call
 }
 
 export class HospitalTraffic {
+  /** A visitor works at the demo agent's seat: its callers stay on the line, and its wrap-up is left to the visitor. */
+  isSeatTaken = false;
   readonly #options: TrafficOptions;
   #phones: UaFarm | undefined;
   #trunk: UaFarm | undefined;
@@ -124,7 +132,8 @@ export class HospitalTraffic {
   /** Starts the phones, the carrier and the call generator, and returns a one-line summary. */
   async start(): Promise<string> {
     const { box, clock, addresses } = this.#options;
-    const farm = (id: string): Promise<UaFarm> => UaFarm.start(getSpace(box.plan, id).namespace, clock);
+    const farm =
+      this.#options.startFarm ?? ((id: string) => UaFarm.start(getSpace(box.plan, id).namespace, clock));
     const ims = this.#options.hasImsLine === true ? await connectImsLine(box, clock) : undefined;
     [this.#phones, this.#trunk, this.#gateway] = await Promise.all([
       farm('phones'),
@@ -189,6 +198,10 @@ export class HospitalTraffic {
       throw new Error('the traffic has not started');
     const [node = ''] = this.#options.settings.nodes;
     return { phones: this.#phones, trunk: this.#trunk, carrier: `carrier-${node}` };
+  }
+
+  #isVisitor(extension: string | undefined): boolean {
+    return this.isSeatTaken && extension === VISITOR_EXTENSION;
   }
 
   #isStaffed(extension: string): boolean {
@@ -317,8 +330,15 @@ export class HospitalTraffic {
     for (const report of [...ended, ...((await this.#trunk?.allCalls()) ?? [])]) {
       const caller = this.#callers.get(report.id);
       if (caller === undefined) continue;
-      await this.#converse(caller, report, findAgentLeg(legs, caller.plan.number));
-      await this.#advanceCaller(caller, report);
+      const leg = findAgentLeg(legs, caller.plan.number);
+      await this.#converse(caller, report, leg);
+      if (this.#isVisitor(leg?.agent)) caller.hasMetVisitor = true;
+      // The visitor's phone may leave the call for a while, as it does in a consultation.
+      const isKept =
+        this.isSeatTaken &&
+        caller.hasMetVisitor === true &&
+        (leg === undefined || this.#isVisitor(leg.agent));
+      if (!isKept || report.progress === 'over') await this.#advanceCaller(caller, report);
     }
     await this.#endSilentCalls(legs);
     await this.#completeWrapUps();
@@ -371,8 +391,9 @@ export class HospitalTraffic {
     const nowMs = this.#options.clock.monotonicMs();
     if (progress === 'over') {
       this.#callers.delete(id);
-      // The IVR may end a call on purpose, for example after booking a callback.
-      if (endedBy === 'them') this.#counts[caller.entriesMade === 0 ? 'failed' : 'ended'] += 1;
+      // The IVR may end a call on purpose, for example after booking a callback. So may the visitor.
+      const isIntended = caller.entriesMade > 0 || caller.hasMetVisitor === true;
+      if (endedBy === 'them') this.#counts[isIntended ? 'ended' : 'failed'] += 1;
       return;
     }
     const { talkingSinceMs } = caller;
@@ -428,7 +449,7 @@ export class HospitalTraffic {
     }));
     for (const { extension, state, node } of this.#seats) {
       if (!this.#isStaffed(extension)) continue;
-      if (state !== 'wrapUp') this.#wrapUps.delete(extension);
+      if (state !== 'wrapUp' || this.#isVisitor(extension)) this.#wrapUps.delete(extension);
       else if (!this.#wrapUps.has(extension)) this.#wrapUps.set(extension, nowMs);
       else if (nowMs - (this.#wrapUps.get(extension) ?? nowMs) > WRAP_UP_MS) {
         this.#wrapUps.delete(extension);

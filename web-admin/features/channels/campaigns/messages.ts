@@ -2,6 +2,7 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'nav.remindersTab': { en: 'Reminders and cancellations', zh: '提醒与停诊' },
   'nav.reminders': { en: 'Reminders', zh: '就诊提醒' },
   'nav.broadcasts': { en: 'Broadcasts', zh: '区域通知' },
   'nav.callLists': { en: 'Call lists', zh: '外呼任务' },

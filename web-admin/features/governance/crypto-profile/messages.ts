@@ -109,8 +109,8 @@ export const messages = {
     zh: '《密码法》第二十七条；GB/T 39786-2021：须进行密评的系统，应使用合规的密码算法保护存储的数据和日志。',
   },
   'complianceCheck.smProfile.fix': {
-    en: 'A security administrator selects the profile and follows its progress under Compliance → Cryptography.',
-    zh: '由安全管理员在“合规 → 密码算法”页选择方案并查看进度。',
+    en: 'A security administrator selects the profile and follows its progress under Compliance → Keys → Cryptography.',
+    zh: '由安全管理员在“合规 → 密钥 → 密码算法”页选择方案并查看进度。',
   },
   'complianceFinding.smOff': { en: 'The site uses the international profile.', zh: '本站点使用国际算法。' },
   'complianceFinding.smIncomplete': {

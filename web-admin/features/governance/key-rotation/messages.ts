@@ -71,8 +71,8 @@ export const messages = {
   'auditDetail.rotationHosts': { en: 'Machines: {value}', zh: '主机：{value}' },
   'alarm.rotationStopped': { en: 'The rotation of the site keys is unfinished', zh: '站点密钥轮换未完成' },
   'alarm.rotationStopped.next': {
-    en: 'Calls are not affected, but the old keys may still be in use. Continue under System → Site keys.',
-    zh: '通话不受影响，但旧密钥可能仍在使用。请在“系统 → 站点密钥”页继续轮换。',
+    en: 'Calls are not affected, but the old keys may still be in use. Continue under Compliance → Keys → Site keys.',
+    zh: '通话不受影响，但旧密钥可能仍在使用。请在“合规 → 密钥 → 站点密钥”页继续轮换。',
   },
 } satisfies TextTable;
 

@@ -3,6 +3,7 @@ import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
   'desk.title': { en: 'Appointments', zh: '预约台' },
+  'desk.opening': { en: 'Loading; you can start typing', zh: '正在加载，可先输入' },
   'desk.open': { en: 'Book', zh: '预约' },
   'desk.unsupported': {
     en: 'The HIS interface does not support appointments. Use the HIS itself.',

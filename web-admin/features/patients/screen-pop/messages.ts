@@ -2,10 +2,6 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
-  'patient.idle': {
-    en: 'The patient appears here when your phone rings.',
-    zh: '来电振铃时在此显示患者信息。',
-  },
   'patient.age': { en: 'age {age}', zh: '{age} 岁' },
   'patient.noName': { en: 'Name unknown', zh: '姓名不详' },
   'patient.deceased': { en: 'Deceased', zh: '已故' },
@@ -28,10 +24,6 @@ export const messages = {
   'patient.reports': { en: 'Reports', zh: '检查检验报告' },
   'patient.contacts': { en: 'Earlier contacts', zh: '历史联系记录' },
   'patient.noContacts': { en: 'No earlier contacts.', zh: '没有历史联系记录。' },
-  'patient.contactsIdle': {
-    en: 'Earlier calls, chats, SMS and notes appear here when a call arrives.',
-    zh: '来电时显示以往的通话、在线咨询、短信和小结。',
-  },
   'patient.calledUs': { en: 'Inbound', zh: '呼入' },
   'patient.weCalled': { en: 'Outbound', zh: '呼出' },
   'patient.showAll': { en: 'Show all {count}', zh: '显示全部 {count} 条' },
@@ -209,7 +201,6 @@ export const messages = {
   'callNote.save': { en: 'Send to HIS', zh: '回写 HIS' },
   'callNote.unsent': { en: 'Note about {name} not sent to the HIS', zh: '关于{name}的小结尚未回写 HIS' },
   'callNote.earlier': { en: 'Note on an earlier call', zh: '上一通电话的小结' },
-  'callNote.idle': { en: 'You can take notes here once you answer a call.', zh: '接听后可在此记录小结。' },
   'callNote.keep': { en: 'Keep without sending', zh: '不回写，仅保留' },
   'callNote.stored': { en: 'Saved', zh: '已保存' },
   'callNote.storing': { en: 'Saving…', zh: '正在保存…' },

@@ -1,4 +1,4 @@
-/** Texts for transcripts, the keyword alert and Reports → Speech. */
+/** Texts for transcripts, the keyword alert and Assistant → Speech and models. */
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
@@ -25,14 +25,9 @@ export const messages = {
     en: 'Part of the transcript is damaged or cannot be read at the moment.',
     zh: '部分转写内容已损坏或暂时无法读取。',
   },
-  'transcript.off': { en: 'Speech recognition is off', zh: '未启用语音识别' },
   'transcript.hidden': {
     en: 'Needs a confirmed account with the Agent role',
     zh: '须使用已确认且具有坐席角色的账号',
-  },
-  'transcript.noCall': {
-    en: 'The conversation appears here once you answer.',
-    zh: '接听后，这里会显示双方的对话。',
   },
   'transcript.listening': {
     en: 'Each sentence appears here when it ends.',
@@ -73,6 +68,7 @@ export const messages = {
     zh: '现在无法转为急救。如果通话处于保持或转接状态，请先恢复通话再试。',
   },
   'keywordAlert.gone': { en: 'The alert has already been dealt with.', zh: '该提醒已被处理。' },
+  'nav.speechTab': { en: 'Speech and models', zh: '语音与模型' },
   'nav.speech': { en: 'Speech', zh: '语音识别' },
   'speech.offTitle': { en: 'Speech recognition is not enabled', zh: '尚未启用语音识别' },
   'speech.offHow': {
@@ -150,7 +146,7 @@ export const messages = {
   },
   'alarm.speechPackMissing.next': {
     en: 'It keeps the models that it has, if any. The Speech page shows the reason.',
-    zh: '该节点继续使用原有模型（如有）。请在“报表 → 语音识别”页面查看原因。',
+    zh: '该节点继续使用原有模型（如有）。请在“智能助手 → 语音与模型”页面查看原因。',
   },
   'speech.state.ready': { en: 'Running', zh: '运行中' },
   'speech.state.loading': { en: 'Loading the model', zh: '正在加载模型' },
@@ -227,7 +223,7 @@ export const messages = {
   },
   'alarm.speechUnavailable.next': {
     en: 'Calls and keys still work, but spoken emergency keywords are not heard. The Speech page shows the reason.',
-    zh: '通话和按键不受影响，但无法识别急症关键词。请在“报表 → 语音识别”页面查看原因。',
+    zh: '通话和按键不受影响，但无法识别急症关键词。请在“智能助手 → 语音与模型”页面查看原因。',
   },
   'alarm.speechMissing': {
     en: 'Speech recognition is not enabled on node {node}, but is on its partner',
@@ -235,7 +231,7 @@ export const messages = {
   },
   'alarm.speechMissing.next': {
     en: 'Spoken emergency keywords are not heard on this node. Install a speech pack on the Speech page.',
-    zh: '该节点上的通话无法识别急症关键词。请在“报表 → 语音识别”页面安装语音包。',
+    zh: '该节点上的通话无法识别急症关键词。请在“智能助手 → 语音与模型”页面安装语音包。',
   },
   'alarm.speechOverloaded': {
     en: 'Speech recognition on node {node} is overloaded, and has skipped utterances in the last 10 minutes',
@@ -243,7 +239,7 @@ export const messages = {
   },
   'alarm.speechOverloaded.next': {
     en: 'The Speech page shows what was skipped. If it recurs, add CPU cores or use a FunASR server.',
-    zh: '请在“报表 → 语音识别”页面查看跳过了哪些语句。如果反复出现，请增加 CPU 核数或改用 FunASR 服务器。',
+    zh: '请在“智能助手 → 语音与模型”页面查看跳过了哪些语句。如果反复出现，请增加 CPU 核数或改用 FunASR 服务器。',
   },
   'audit.transcriptViewed': { en: 'Live transcript viewed', zh: '查看实时转写' },
 } satisfies TextTable;

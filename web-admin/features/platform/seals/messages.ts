@@ -69,7 +69,7 @@ export const messages = {
   },
   'alarm.sealBroken.next': {
     en: 'The changes are ignored, and calls are not affected. A security administrator must review them under Store integrity.',
-    zh: '这些修改不会生效，通话不受影响。请安全管理员在“系统 → 数据完整性”页面核查。',
+    zh: '这些修改不会生效，通话不受影响。请安全管理员在“合规 → 合规自查 → 数据完整性”页面核查。',
   },
   'alarm.sealKeyMissing': { en: 'Node {node} has no seal key', zh: '节点 {node} 缺少加封密钥' },
   'alarm.sealKeyMissing.next': {

@@ -75,8 +75,8 @@ export const drillErrors = defineErrors({
     action: 'Check the Recording storage page.',
     retryable: false,
     page: {
-      en: 'Recordings of node {node} have been waiting {seconds} s to be copied to {target}. Check System → Recording storage.',
-      zh: '节点 {node} 的录音等待复制到 {target} 已达 {seconds} 秒。请查看“系统 → 录音存储”页。',
+      en: 'Recordings of node {node} have been waiting {seconds} s to be copied to {target}. Check System → Storage → Recording storage.',
+      zh: '节点 {node} 的录音等待复制到 {target} 已达 {seconds} 秒。请查看“系统 → 存储空间 → 录音存储”页。',
     },
     note: 'Recordings have been waiting more than 5 minutes to be copied to another node.',
   },

@@ -55,6 +55,10 @@ export const messages = {
     zh: '{department}的急救分机全部位于节点 {node}。节点间网络中断时，另一节点将只有普通分机。请为另一节点的分机开启“接听急救来电”。',
   },
 
+  'shortcuts.holdAlt': {
+    en: 'Hold Alt in the workspace to see each key beside its control.',
+    zh: '在工作台按住 Alt，各按钮和面板旁会显示快捷键。',
+  },
   'shortcuts.title': { en: 'Shortcuts', zh: '快捷键' },
 
   'seatPage.noAgent': {
@@ -166,7 +170,6 @@ export const messages = {
   'seatPage.disposition': { en: 'Disposition: {name}', zh: '小结：{name}' },
   'seatPage.wrapUpLeft': { en: '{time} left', zh: '剩余 {time}' },
   'seatPage.wrapUpDue': { en: 'Your last call has none yet', zh: '上一通电话尚未选择' },
-  'seatPage.wrapUpLater': { en: 'After the call', zh: '通话结束后选择' },
   'seatPage.notLeft': {
     en: 'Could not log out of the phone. Dial the logout code on it (default: *12).',
     zh: '话机未能签出，请在话机上拨打签出功能码（默认 *12）',

@@ -14,10 +14,6 @@ export const messages = {
   },
   'conference.ring': { en: 'Call', zh: '呼叫' },
   'conference.onCall': { en: 'On-call doctor', zh: '值班医生' },
-  'conference.noOnCall': {
-    en: 'No on-call number is set for this department',
-    zh: '本科室未设置值班医生号码',
-  },
   'conference.ringing': { en: '{name}: ringing', zh: '{name}：振铃中' },
   'conference.joined': { en: '{name}: joined', zh: '{name}：已加入' },
   'conference.failed': { en: '{name}: not reached ({reason})', zh: '{name}：未接通（{reason}）' },

@@ -2,6 +2,7 @@
 import { defineHints, type TextTable } from '#cluster/base/text-table.js';
 
 export const messages = {
+  'nav.forecastTab': { en: 'Forecast and suggestions', zh: '预测与建议' },
   'nav.forecast': { en: 'Forecast', zh: '话务预测' },
   'nav.roster': { en: 'Roster', zh: '排班' },
   'nav.ownShifts': { en: 'My shifts', zh: '我的班表' },

@@ -1,4 +1,4 @@
-/** The waveform of the last ten seconds, and the measured audio gap. */
+/** The IVR's words and the latest SMS, or else the waveform of the last ten seconds, and the measured audio gap. */
 import { useEffect, useState, type ReactNode } from 'react';
 import type { CallView } from '../protocol.ts';
 import type { Demo } from './lab.ts';
@@ -34,13 +34,24 @@ function Waveform({ call }: { readonly call: CallView | undefined }): ReactNode 
   );
 }
 
-export function Heard({ state: { call }, t }: Demo): ReactNode {
+export function Heard({ state: { call }, language, t }: Demo): ReactNode {
   const gap = call?.gap;
   return (
     <section className="card heard">
       <div>
         <h2>{t.heard}</h2>
-        <Waveform call={call} />
+        {call?.caption === undefined ? (
+          <Waveform call={call} />
+        ) : (
+          <div className="caption" aria-live="polite">
+            <p>{call.caption[language]}</p>
+            {call.sms !== undefined && (
+              <p className="sms">
+                <strong>{t.sms}</strong> {call.sms}
+              </p>
+            )}
+          </div>
+        )}
       </div>
       <div>
         <h2>{t.gap}</h2>

@@ -3,7 +3,6 @@ import { useEffect, useState, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import type { Language } from '../../traffic/demo-script.ts';
 import type { DemoState } from '../protocol.ts';
-import { Caption } from './caption.tsx';
 import { Heard } from './heard.tsx';
 import { Icon } from './icon.tsx';
 import { connect, panelLink } from './lab.ts';
@@ -67,9 +66,8 @@ function Page(): ReactNode {
           <div className="columns">
             <Phone {...demo} />
             <div className="column">
-              <Caption {...demo} />
+              <Heard {...demo} />
               <Site {...demo} />
-              {state?.call?.caption === undefined && <Heard {...demo} />}
             </div>
             <div className="column">
               <Tour {...demo} />

@@ -96,7 +96,7 @@ export const en = {
     cut: ['Cut the power', 'Listen as the other node takes over.'],
     book: ['Book by talking', 'Ask for cardiology, and cut the power halfway.'],
     overview: ['Watch the hospital', 'Queues, agents, nodes and alarms.'],
-    seat: ['Take a call', "The patient's card opens as it rings."],
+    seat: ['Take a call', 'The caller stays until you hang up.'],
     chat: ['Chat as a patient', "Book on the hospital's website too."],
     recording: ['Request your recording', 'Search for the number 13800138000.'],
     approval: ['Approve the request', 'Then find the recording again and play it.'],
@@ -115,6 +115,7 @@ export const en = {
     operations: 'Operations',
     complianceOfficer: 'Compliance officer',
   },
+  ownSeat: 'I hang up and wrap up at seat 8001',
   certificate: 'No password is needed. Accept the self-signed certificate once.',
   noAccounts:
     'Other machines can reach this panel, so it has no demo accounts. Create an account with the code in the terminal.',

@@ -12,6 +12,8 @@ interface Step {
 const STORAGE_KEY = 'wardline.tour';
 const [BOOKED = ''] = TEMPLATES.booked.zh.split('{');
 
+const takeSeat = (isTaken: boolean): void => send({ do: 'takeSeat', isTaken });
+
 function listSteps(demo: Demo): readonly Step[] {
   const { nodes, hospitalUrl } = demo.state;
   const hasPair = nodes.filter(({ isDr }) => !isDr).length > 1;
@@ -90,7 +92,14 @@ export function Tour(demo: Demo): ReactNode {
                 {href === undefined ? (
                   title
                 ) : (
-                  <a href={href} target="_blank" onClick={() => mark(id)}>
+                  <a
+                    href={href}
+                    target="_blank"
+                    onClick={() => {
+                      mark(id);
+                      if (id === 'seat') takeSeat(true);
+                    }}
+                  >
                     {title}
                     <Icon name="link" />
                   </a>
@@ -114,11 +123,27 @@ export function Accounts(demo: Demo): ReactNode {
       <h2>{t.accounts}</h2>
       <p className="roles">
         {(Object.keys(t.roles) as Role[]).map((role) => (
-          <a key={role} className="button" href={panelLink(demo, role)} target="_blank">
+          <a
+            key={role}
+            className="button"
+            href={panelLink(demo, role)}
+            target="_blank"
+            onClick={() => {
+              if (role === 'agent') takeSeat(true);
+            }}
+          >
             {t.roles[role]}
           </a>
         ))}
       </p>
+      <label className="own-seat">
+        <input
+          type="checkbox"
+          checked={state.isSeatTaken}
+          onChange={({ target }) => takeSeat(target.checked)}
+        />
+        {t.ownSeat}
+      </label>
       <p className="hint">{t.certificate}</p>
     </section>
   );

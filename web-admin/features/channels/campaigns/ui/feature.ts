@@ -23,6 +23,7 @@ export const campaigns: UiFeature = {
       entry: 'outreach',
       position: 10,
       title: 'nav.reminders',
+      tabTitle: 'nav.remindersTab',
       component: lazyPage(() => import('./campaigns-page.tsx')),
       roles: CAMPAIGN_VIEWERS,
       actions: [{ title: 'campaign.newReminder', roles: REMINDER_MANAGERS }],

@@ -8,6 +8,7 @@ export const clinicCancellations: UiFeature = {
     {
       route: 'clinic-cancellations',
       entry: 'outreach',
+      partOf: 'reminders',
       position: 12,
       title: 'nav.clinicCancellations',
       component: lazyPage(() => import('./cancellations-page.tsx')),

@@ -11,6 +11,7 @@ export const followUp: UiFeature = {
       route: 'follow-up-calls',
       listsPatients: true,
       entry: 'workspace',
+      partOf: 'call-lists',
       position: 45,
       title: 'nav.followUpCalls',
       component: lazyPage(() => import('./calls-page.tsx')),

@@ -39,6 +39,7 @@ export function OverviewPage(): ReactNode {
       <div className="overview-grid">
         <div className="overview-left">
           <EmergencyLight snapshot={snapshot} nowMs={nowMs} />
+          <Topology snapshot={snapshot} />
           <Figures snapshot={snapshot} today={today} />
           <section aria-label={t('common.queues')}>
             <ul className="queues">
@@ -55,7 +56,6 @@ export function OverviewPage(): ReactNode {
           <TodoList />
           <Alarms snapshot={snapshot} />
           <GoLiveChecklist />
-          <Topology snapshot={snapshot} />
           <Capacity snapshot={snapshot} />
         </div>
       </div>

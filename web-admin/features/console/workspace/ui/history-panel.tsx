@@ -106,8 +106,8 @@ export function HistoryPanel(): ReactNode {
   const t = useTexts();
   const contact = useContact();
   return (
-    <WorkspacePanel title={t('patient.contacts')} keys="Alt+Y">
-      {contact === undefined ? <p className="hint">{t('patient.contactsIdle')}</p> : <History {...contact} />}
+    <WorkspacePanel title={t('patient.contacts')} keys="Alt+Y" isHidden={contact === undefined}>
+      {contact && <History {...contact} />}
     </WorkspacePanel>
   );
 }

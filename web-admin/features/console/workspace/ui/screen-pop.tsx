@@ -193,10 +193,8 @@ export const ScreenPop = memo(function ScreenPop({ callId, isAnswered }: ScreenP
   const error = useQueryError(pop.query);
   const view = pop.query.data;
   return (
-    <WorkspacePanel title={t('common.patient')} keys="Alt+P" grow={3}>
-      {callId === undefined ? (
-        <p className="hint">{t('patient.idle')}</p>
-      ) : (
+    <WorkspacePanel title={t('common.patient')} keys="Alt+P" grow={3} isHidden={callId === undefined}>
+      {callId === undefined ? null : (
         <div key={callId} className="screen-pop">
           {view === undefined && error === undefined ? <Skeleton active /> : null}
           {view?.riskWarning === undefined ? null : <CallerWarning warning={view.riskWarning} />}

@@ -62,61 +62,61 @@ function Workspace(): ReactNode {
   const { shown } = selection;
   const isOnCall = call !== undefined && call.phase !== 'wrapUp';
   return (
-    <div className={shown === undefined ? 'workspace' : 'workspace workspace-conversation'}>
+    <div className="workspace">
       <PhoneBar />
-      <div className="workspace-tools">
-        <CallTools />
-        <ConferenceControls />
-
-        <HelpButton />
-
-        <ShortcutHelp />
+      <div className="workspace-bar">
+        {inbox && <ConversationTabs {...selection} inbox={inbox} isOnCall={isOnCall} />}
+        <div className="workspace-tools">
+          <CallTools />
+          <ConferenceControls />
+          <HelpButton />
+          <ShortcutHelp />
+        </div>
       </div>
       <div className="workspace-alerts">
         <OwnKeywordAlert />
-        {inbox === undefined ? null : (
-          <>
-            <WaitingEmergencies
-              inbox={inbox}
-              isOnCall={isOnCall}
-              shownId={shown?.conversationId}
-              open={selection.select}
-            />
-            <ConversationTabs {...selection} inbox={inbox} isOnCall={isOnCall} />
-          </>
+        {inbox && (
+          <WaitingEmergencies
+            inbox={inbox}
+            isOnCall={isOnCall}
+            shownId={shown?.conversationId}
+            open={selection.select}
+          />
         )}
       </div>
       <ShownConversationId value={shown?.conversationId}>
-        <div className="workspace-column">
-          <ScreenPop
-            callId={shown?.conversationId ?? call?.callId}
-            isAnswered={shown !== undefined || (call !== undefined && call.phase !== 'ringing')}
-          />
-          <GuidedDesk conversation={shown} />
-          <HistoryPanel />
-        </div>
-        {shown === undefined ? (
+        <div className="workspace-columns">
+          <div className="workspace-column workspace-patient">
+            <ScreenPop
+              callId={shown?.conversationId ?? call?.callId}
+              isAnswered={shown !== undefined || (call !== undefined && call.phase !== 'ringing')}
+            />
+            <GuidedDesk conversation={shown} />
+            <HistoryPanel />
+          </div>
+          {shown === undefined ? (
+            <div className="workspace-column workspace-task">
+              <TranscriptPanel />
+
+              <NotesPanel Suggestion={SuggestedNote} />
+
+              <WrapUpPanel>
+                <FilledDisposition />
+                <SuggestedDisposition />
+              </WrapUpPanel>
+            </div>
+          ) : (
+            <div key={shown.conversationId} className="workspace-column workspace-task">
+              <ConversationPanel conversation={shown} replies={replies} />
+            </div>
+          )}
           <div className="workspace-column">
-            <TranscriptPanel />
+            <KnownFactsPanel />
 
-            <NotesPanel Suggestion={SuggestedNote} />
+            <KnowledgePanel conversation={shown} />
 
-            <WrapUpPanel>
-              <FilledDisposition />
-              <SuggestedDisposition />
-            </WrapUpPanel>
+            <ContactTickets />
           </div>
-        ) : (
-          <div key={shown.conversationId} className="workspace-column">
-            <ConversationPanel conversation={shown} replies={replies} />
-          </div>
-        )}
-        <div className="workspace-column">
-          <KnownFactsPanel />
-
-          <KnowledgePanel conversation={shown} />
-
-          <ContactTickets />
         </div>
       </ShownConversationId>
     </div>

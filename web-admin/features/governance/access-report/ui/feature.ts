@@ -7,6 +7,7 @@ export const accessReport: UiFeature = {
     {
       route: 'access-report',
       entry: 'compliance',
+      partOf: 'audit',
       position: 40,
       title: 'accessReport.title',
       component: lazyPage(() => import('./access-report-page.tsx')),

@@ -7,6 +7,7 @@ export const cryptoProfile: UiFeature = {
     {
       route: 'cryptography',
       entry: 'compliance',
+      partOf: 'keys',
       position: 70,
       title: 'nav.cryptoProfile',
       component: lazyPage(() => import('./profile-page.tsx')),

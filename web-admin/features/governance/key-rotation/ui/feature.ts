@@ -8,8 +8,9 @@ export const keyRotation: UiFeature = {
   pages: [
     {
       route: 'site-keys',
-      entry: 'system',
-      position: 60,
+      entry: 'compliance',
+      partOf: 'keys',
+      position: 65,
       title: 'nav.siteKeys',
       component: lazyPage(() => import('./site-keys-page.tsx')),
       roles: ROTATION_ROLES,

@@ -1,4 +1,4 @@
-/** The appointment desk. While it is open it fills its column, so the chat and the phone's controls stay usable. */
+/** The appointment desk. While it is open it has the centre, with the chat or the note beside it. */
 import './desk.css';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactNode } from 'react';
@@ -17,6 +17,7 @@ import { SuggestedSpecialties } from '../../specialties/ui/suggestion.tsx';
 import { BookingStep } from './booking-step.tsx';
 import { IdentityStep } from './identity-step.tsx';
 import { Suggested } from './slot-finder.tsx';
+import { TypeAhead } from './type-ahead.tsx';
 
 const POLL_MS = 2000;
 
@@ -86,43 +87,45 @@ function Desk({ callId }: { readonly callId: string }): ReactNode {
     await query.refetch({ throwOnError: true });
   };
   return (
-    <div className="desk">
-      <QueryResult query={query}>
-        {(view) => {
-          const { patient, canBook, canCancel, canRegister } = view;
-          const isSupported = canBook || canCancel;
-          const unsupported = !isSupported && <p className="hint">{t('desk.unsupported')}</p>;
-          if (patient === null || isIdentifying) {
-            const done = (): Promise<void> => reload().then(() => setIdentifying(false));
+    <TypeAhead isLoading={!query.isFetched}>
+      <div className="desk">
+        <QueryResult query={query}>
+          {(view) => {
+            const { patient, canBook, canCancel, canRegister } = view;
+            const isSupported = canBook || canCancel;
+            const unsupported = !isSupported && <p className="hint">{t('desk.unsupported')}</p>;
+            if (patient === null || isIdentifying) {
+              const done = (): Promise<void> => reload().then(() => setIdentifying(false));
+              return (
+                <>
+                  {unsupported}
+                  <IdentityStep callId={callId} canRegister={canRegister} done={done} />
+                </>
+              );
+            }
             return (
               <>
+                <PatientLine patient={patient} leave={() => setIdentifying(true)} />
+                {patient.isNumberUnconfirmed && (
+                  <UnconfirmedNumber callId={callId} patientRef={patient.ref} done={reload} />
+                )}
                 {unsupported}
-                <IdentityStep callId={callId} canRegister={canRegister} done={done} />
+                {isSupported && (
+                  <BookingStep
+                    key={patient.ref}
+                    callId={callId}
+                    patient={patient}
+                    view={view}
+                    // The query shows its own error.
+                    reload={() => void reload().catch(() => undefined)}
+                  />
+                )}
               </>
             );
-          }
-          return (
-            <>
-              <PatientLine patient={patient} leave={() => setIdentifying(true)} />
-              {patient.isNumberUnconfirmed && (
-                <UnconfirmedNumber callId={callId} patientRef={patient.ref} done={reload} />
-              )}
-              {unsupported}
-              {isSupported && (
-                <BookingStep
-                  key={patient.ref}
-                  callId={callId}
-                  patient={patient}
-                  view={view}
-                  // The query shows its own error.
-                  reload={() => void reload().catch(() => undefined)}
-                />
-              )}
-            </>
-          );
-        }}
-      </QueryResult>
-    </div>
+          }}
+        </QueryResult>
+      </div>
+    </TypeAhead>
   );
 }
 
@@ -149,7 +152,12 @@ export function DeskPanel({
   return (
     <div className={isOpen ? 'desk-panel desk-open' : 'desk-panel'}>
       {suggestion && <SuggestedSpecialties {...suggestion} />}
-      <WorkspacePanel title={t('desk.title')} extra={toggle} isCompact={!isOpen}>
+      <WorkspacePanel
+        title={t('desk.title')}
+        extra={toggle}
+        isCompact={!isOpen}
+        isHidden={callId === undefined}
+      >
         <Suggested value={suggestion}>{isOpen && <Desk key={callId} callId={callId} />}</Suggested>
       </WorkspacePanel>
     </div>

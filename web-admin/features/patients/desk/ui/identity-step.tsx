@@ -10,6 +10,7 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import type { TextKey } from '#web-admin/ui/messages.ts';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
+import { useFirstField } from './type-ahead.tsx';
 
 /** No ID number starts like this, so such an answer is complete. */
 const BIRTH_DATE = /^(19|20)\d{6}$/;
@@ -28,7 +29,7 @@ function Problem({ text }: { readonly text: TextKey | undefined }): ReactNode {
 function Question({ callId, isRelative, done }: StepProps): ReactNode {
   const t = useTexts();
   const { isBusy, notice, send } = useSubmission();
-  const [answer, setAnswer] = useState('');
+  const [answer, setAnswer] = useFirstField();
   const [problem, setProblem] = useState<TextKey>();
   const check = (given: string): void => {
     if (given.trim() === '' || isBusy) return;
@@ -67,6 +68,7 @@ function Question({ callId, isRelative, done }: StepProps): ReactNode {
 function Search({ callId, done }: StepProps): ReactNode {
   const t = useTexts();
   const { isBusy, notice, send } = useSubmission();
+  const [typed, setTyped] = useFirstField();
   const [isMiss, setMiss] = useState(false);
   const search = (identifier: string): void => {
     if (identifier.trim() === '' || isBusy) return;
@@ -87,6 +89,8 @@ function Search({ callId, done }: StepProps): ReactNode {
         autoComplete="off"
         enterButton={t('common.search')}
         loading={isBusy}
+        value={typed}
+        onChange={({ target }) => setTyped(target.value)}
         onSearch={search}
       />
       <p className={isMiss ? 'bad-text' : 'hint'} role="status">

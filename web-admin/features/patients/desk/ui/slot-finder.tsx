@@ -25,6 +25,7 @@ import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { useSuggestion } from '../../specialties/ui/suggestion.tsx';
 import { parseSearch } from '../model/typed-search.ts';
 import { listClashes, useVisitTime, VisitText } from './visit-text.tsx';
+import { useFirstField } from './type-ahead.tsx';
 
 const CLINICS_SHOWN = 4;
 
@@ -123,7 +124,7 @@ export function SlotFinder({ callId, patient, moved, isHidden, choose }: SlotFin
   const timeOf = useVisitTime();
   const id = useId();
   const box = useRef<InputRef>(null);
-  const [typed, setTyped] = useState('');
+  const [typed, setTyped] = useFirstField();
   const [choice, setChoice] = useState<Choice>({});
   const startOf = (day: string): number => periodOf([day, day], zone).from;
   const { words, day, clinics } = useSearch(typed, moved);
@@ -174,6 +175,7 @@ export function SlotFinder({ callId, patient, moved, isHidden, choose }: SlotFin
     <div className="desk-finder" hidden={isHidden}>
       <Input
         ref={box}
+        autoFocus
         role="combobox"
         aria-label={hint}
         aria-expanded={slots.length > 0}

@@ -9,6 +9,7 @@ export const models: UiFeature = {
     {
       route: 'models',
       entry: 'assistant',
+      partOf: 'speech',
       position: 30,
       title: 'nav.models',
       component: lazyPage(() => import('./models-page.tsx')),

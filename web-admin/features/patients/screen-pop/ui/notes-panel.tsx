@@ -156,9 +156,8 @@ export function NotesPanel({ Suggestion }: { readonly Suggestion: NoteSuggestion
   );
   const forms = callId === undefined ? earlier : [current ?? { ...blank, callId }, ...earlier];
   return (
-    <WorkspacePanel title={t('callNote.title')} keys="Alt+N">
+    <WorkspacePanel title={t('callNote.title')} keys="Alt+N" isHidden={forms.length === 0}>
       <div className="call-notes">
-        {forms.length === 0 ? <p className="hint">{t('callNote.idle')}</p> : null}
         {forms.map((draft, index) => (
           <NoteForm
             // The box that is being typed in keeps its key, and so the focus, when wrap-up ends.

@@ -8,9 +8,10 @@ export const speech: UiFeature = {
   pages: [
     {
       route: 'speech',
-      entry: 'reports',
-      position: 20,
+      entry: 'assistant',
+      position: 28,
       title: 'nav.speech',
+      tabTitle: 'nav.speechTab',
       component: lazyPage(() => import('./speech-page.tsx')),
       roles: SPEECH_VIEWERS,
     },

@@ -58,24 +58,24 @@ export function TranscriptPanel(): ReactNode {
   const callNote = useNote(contact?.phase === 'talking' ? callId : undefined);
   const note = isError && errorUpdateCount >= FAILURES_SHOWN ? 'unavailable' : callNote;
   const { lines = [] } = data ?? {};
-  if (!mayRead || (!isOn && lines.length === 0))
+  const isHidden = lines.length === 0 && (!isOn || contact?.phase !== 'talking');
+  if (!mayRead)
     return (
       <WorkspacePanel
         title={t('transcript.title')}
-        extra={<span className="hint">{t(isOn ? 'transcript.hidden' : 'transcript.off')}</span>}
+        extra={<span className="hint">{t('transcript.hidden')}</span>}
         isCompact
+        isHidden={isHidden}
       >
         {null}
       </WorkspacePanel>
     );
   return (
-    <WorkspacePanel title={t('transcript.title')} keys="Alt+L" grow={1.5}>
+    <WorkspacePanel title={t('transcript.title')} keys="Alt+L" grow={1.5} isHidden={isHidden}>
       {lines.length > 0 ? (
         <Lines key={callId} lines={lines} />
       ) : (
-        <p className="hint transcript-empty">
-          {t(contact?.phase === 'talking' ? 'transcript.listening' : 'transcript.noCall')}
-        </p>
+        <p className="hint transcript-empty">{t('transcript.listening')}</p>
       )}
       {note === undefined ? null : (
         <p className={`hint transcript-note transcript-${note}`} role="status">

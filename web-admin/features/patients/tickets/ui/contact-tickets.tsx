@@ -56,13 +56,11 @@ export function ContactTickets(): ReactNode {
   useShortcut('Alt+J', t('tickets.reportUnreachable'), reportUnreachable);
   const buttons = (
     <span className="row-acts">
-      <SmallButton
-        disabled={callId === undefined}
-        title={t('tickets.reportUnreachable')}
-        onClick={reportUnreachable}
-      >
-        {t('tickets.unreachable')} <kbd>Alt+J</kbd>
-      </SmallButton>
+      {callId !== undefined && (
+        <SmallButton title={t('tickets.reportUnreachable')} onClick={reportUnreachable}>
+          {t('tickets.unreachable')} <kbd>Alt+J</kbd>
+        </SmallButton>
+      )}
       <SmallButton onClick={openForm}>
         {t('tickets.newShort')} <kbd>Alt+T</kbd>
       </SmallButton>

@@ -6,8 +6,9 @@ export const seals: UiFeature = {
   pages: [
     {
       route: 'integrity',
-      entry: 'system',
-      position: 70,
+      entry: 'compliance',
+      partOf: 'compliance',
+      position: 110,
       title: 'nav.seals',
       component: lazyPage(() => import('./seals-page.tsx')),
       roles: SEAL_READERS,

@@ -7,6 +7,7 @@ export const recordingStorage: UiFeature = {
     {
       route: 'recording-storage',
       entry: 'system',
+      partOf: 'storage',
       position: 40,
       title: 'nav.recordingStorage',
       component: lazyPage(() => import('./storage-page.tsx')),

@@ -7,6 +7,7 @@ export const addresses: UiFeature = {
     {
       route: 'addresses',
       entry: 'system',
+      partOf: 'network',
       position: 16,
       title: 'nav.addresses',
       component: lazyPage(() => import('./addresses-page.tsx')),

@@ -1,6 +1,6 @@
 /** Page for the nodes: their services, the addresses they hold, and the predicted impact of their failure. */
 import { App, Button, Card, Dropdown, Popconfirm, Skeleton, Space, Tag } from 'antd';
-import { memo, useState, type ReactNode } from 'react';
+import { memo, useRef, useState, type ReactNode } from 'react';
 import { useRoute } from 'wouter';
 import { NODE_OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
 import { RESTARTABLE, type RestartableService } from '#firmware-config/schema/restartable.ts';
@@ -256,6 +256,7 @@ function NodeCard({
   const { t, dateTime } = useTranslator();
   const mayOperate = useHasRole(...NODE_OPERATOR_ROLES);
   const severity = severityOf(node);
+  const up = node.daemons.filter(({ state }) => state === 'up').length;
   const title = (
     <>
       <span className={`dot dot-${severity}`} aria-hidden="true" /> {node.nodeId.toUpperCase()}{' '}
@@ -292,9 +293,17 @@ function NodeCard({
         </Space>
       ) : null}
       {node.state === 'silent' ? <ReplaceButton hostId={node.nodeId} onClick={onReplace} /> : null}
-      <ServiceTable daemons={node.daemons} />
+      {node.daemons.length > 0 && (
+        <details
+          className="node-services"
+          open={up < node.daemons.length || node.reconciled.some(({ wrong }) => wrong > 0)}
+        >
+          <summary>{t('node.daemons', { up, all: node.daemons.length })}</summary>
+          <ServiceTable daemons={node.daemons} />
+          <Reconciled node={node} />
+        </details>
+      )}
       <Machine node={node} />
-      <Reconciled node={node} />
       <FailureImpactSection node={node} snapshot={snapshot} />
     </Card>
   );
@@ -304,7 +313,7 @@ function NodeCards({ onReplace }: { readonly onReplace: (nodeId: string) => void
   const { snapshot } = useLive();
   if (snapshot === undefined) return <Skeleton active />;
   return (
-    <div className="nodes">
+    <div className="nodes site-nodes">
       {snapshot.nodes.map((node) => (
         <NodeCard
           key={node.nodeId}
@@ -320,12 +329,21 @@ function NodeCards({ onReplace }: { readonly onReplace: (nodeId: string) => void
 function AllNodes(): ReactNode {
   const t = useTexts();
   const [dialog, setDialog] = useState<InviteDialog>();
+  const membership = useRef<HTMLDivElement>(null);
   return (
     <Page title={t('nav.nodes')}>
+      <NodeCards
+        onReplace={(replacedId) => {
+          // The join token and the progress will appear there.
+          membership.current?.scrollIntoView();
+          setDialog({ replacedId });
+        }}
+      />
       <ServiceAddresses />
-      <MembershipCard dialog={dialog} setDialog={setDialog} />
       <FailbackSetting />
-      <NodeCards onReplace={(replacedId) => setDialog({ replacedId })} />
+      <div ref={membership}>
+        <MembershipCard dialog={dialog} setDialog={setDialog} />
+      </div>
     </Page>
   );
 }

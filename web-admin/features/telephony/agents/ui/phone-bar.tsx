@@ -139,7 +139,7 @@ function PhoneButtons({
   };
   const isIdle = active === undefined && seat.state !== 'talking';
   return (
-    <div className="my-buttons">
+    <div className={isIdle ? 'my-buttons my-buttons-idle' : 'my-buttons'}>
       <ShortcutButton
         keys="Alt+Enter"
         label={t('phone.answer')}
@@ -164,7 +164,13 @@ function PhoneButtons({
         disabled={waiting === undefined && !isConnected}
         onPress={waiting === undefined ? openDialog : press('completeTransfer', waiting.consultationCallId)}
       />
-      <ShortcutButton keys="Alt+O" label={t('phone.dial')} disabled={!isIdle} onPress={openDialog} />
+      <ShortcutButton
+        className="my-dial"
+        keys="Alt+O"
+        label={t('phone.dial')}
+        disabled={!isIdle}
+        onPress={openDialog}
+      />
       <ShortcutButton
         keys="Alt+Q"
         label={t(waiting === undefined ? 'phone.hangUp' : 'phone.retrieve')}

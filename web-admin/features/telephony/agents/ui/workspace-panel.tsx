@@ -12,6 +12,8 @@ interface WorkspacePanelProps {
   readonly isCompact?: boolean;
   /** The panel's share of the column; 1 by default. */
   readonly grow?: number;
+  /** The panel has nothing to offer now. It keeps its state, and its place in the list of shortcuts. */
+  readonly isHidden?: boolean;
   readonly children: ReactNode;
 }
 
@@ -21,6 +23,7 @@ export function WorkspacePanel({
   extra,
   isCompact,
   grow,
+  isHidden,
   children,
 }: WorkspacePanelProps): ReactNode {
   const body = useRef<HTMLDivElement>(null);
@@ -33,6 +36,7 @@ export function WorkspacePanel({
       className={isCompact === true ? 'workspace-panel workspace-panel-compact' : 'workspace-panel'}
       style={{ flexGrow: grow }}
       aria-label={title}
+      hidden={isHidden}
     >
       <div className="workspace-panel-head">
         <h2>{title}</h2>

@@ -46,11 +46,16 @@ export function WrapUpPanel({ children }: { readonly children?: ReactNode }): Re
     state === 'wrapUp' && wrapUpMs !== undefined && stateSinceWallMs !== undefined ? (
       <Countdown untilWallMs={stateSinceWallMs + wrapUpMs} />
     ) : (
-      t(isDue ? 'seatPage.wrapUpDue' : 'seatPage.wrapUpLater')
+      t('seatPage.wrapUpDue')
     );
   return (
     <div className={isDue ? 'wrap-up wrap-up-due' : 'wrap-up'}>
-      <WorkspacePanel title={t('seatPage.wrapUp')} extra={<span className="hint">{hint}</span>} isCompact>
+      <WorkspacePanel
+        title={t('seatPage.wrapUp')}
+        extra={<span className="hint">{hint}</span>}
+        isCompact
+        isHidden={!isDue}
+      >
         {children}
         <div className="wrap-up-codes">
           {dispositions.map(({ code, names }, index) => (

@@ -153,7 +153,6 @@ export function ConferenceControls(): ReactNode {
         danger={call?.isEmergency === true}
         loading={isBusy}
         disabled={call?.hasOnCall !== true}
-        title={call?.hasOnCall === false ? t('conference.noOnCall') : undefined}
         onPress={addOnCall}
       />
       <div role="status" className="conference-guests">
