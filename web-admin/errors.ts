@@ -508,6 +508,17 @@ export const panelErrors = defineErrors({
       zh: '核对码与账号当前的凭据和角色不符。请本人刷新页面后重新告知；如本人无法登录，请联系安全管理员。',
     },
   },
+  PANEL_WRONG_CONFIRMATION_CODE: {
+    message:
+      'the confirmation code is for another account, is used or older than 7 days, or the account has changed',
+    action: 'Check the username on the slip, or ask its issuer for a new one.',
+    retryable: false,
+    status: 409,
+    page: {
+      en: 'This code is wrong or no longer valid. Check that the slip has your username, or ask its issuer for a new one.',
+      zh: '确认码错误或已失效。请核对确认条上的用户名是否为您本人，或请发放人重新生成。',
+    },
+  },
   PANEL_WRONG_ENROLMENT_CODE: {
     message: 'the username or enrolment code is incorrect, or the code is used or older than 72 hours',
     action: 'Check both, or ask the security administrator to reset the account for a new code.',
@@ -533,12 +544,12 @@ export const panelErrors = defineErrors({
     message:
       "founders' codes are issued only after the first account is created and before a second is confirmed",
     action:
-      'On a new site, create the first account. Otherwise add the person on the Users page and have the account confirmed.',
+      'On a new site, create the first account. Otherwise add the person on the People page and have the account confirmed.',
     retryable: false,
     status: 409,
     page: {
-      en: 'Founders’ codes are issued only after the first account is created and before a second is confirmed. On a new site, create the first account. Otherwise add the person under System → Users and have the account confirmed.',
-      zh: '只有在首个账号创建之后、第二个账号确认之前，才能生成初始管理员代码。新站点请先创建首个账号；否则请在“系统 → 账号管理”页新建账号并完成确认。',
+      en: 'Founders’ codes are issued only after the first account is created and before a second is confirmed. On a new site, create the first account. Otherwise add the person under Team → People and have the account confirmed.',
+      zh: '只有在首个账号创建之后、第二个账号确认之前，才能生成初始管理员代码。新站点请先创建首个账号；否则请在“团队 → 人员”页新建账号并完成确认。',
     },
   },
   PANEL_NO_RECORDER: {

@@ -83,7 +83,7 @@ const insteadOf = optional(integer(0));
 
 /** The agent or seat in a change is validated later, with the whole configuration (CONFIG_INVALID). */
 const staffChange = object({
-  kind: oneOf('putAgent', 'removeAgent', 'putSeat'),
+  kind: oneOf('putAgent', 'removeAgent', 'putSeat', 'batch'),
   pin: optional(string),
   seen: optional(string),
 }) as Schema<StaffChangeRequest>;

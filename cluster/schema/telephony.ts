@@ -134,6 +134,8 @@ export const AgentSchema = Type.Object(
     departments: departmentIds,
     skills: skillIds,
     language: Type.Enum(['zh', 'en'], { default: 'zh', description: requestHints.language.en }),
+    /** The seat that the panel proposes at login. The agent may use any other, and a deleted one is ignored. */
+    seatId: Type.Optional(id(configHints.seatId.en)),
     /** The panel account that belongs to this agent. */
     account: Type.Optional(
       Type.String({
@@ -451,7 +453,12 @@ export type TelephonyTrunk = Telephony['trunks'][number];
 export type SeatDuties = Pick<TelephonySeat, 'id' | 'departments' | 'skills' | 'takesEmergencies'>;
 
 /** `seen` is the revision that the user edited. Without it, the change applies unconditionally. */
-export type StaffChange = StaffChangeKind & { readonly seen?: string };
+export type OneStaffChange = StaffChangeKind & { readonly seen?: string };
+
+/** A batch becomes one version, so either all of its changes apply or none. */
+export type StaffChange =
+  | OneStaffChange
+  | { readonly kind: 'batch'; readonly changes: readonly OneStaffChange[] };
 
 type StaffChangeKind =
   /** If `pinHash` is absent, the agent keeps the previous PIN. */

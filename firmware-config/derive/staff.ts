@@ -54,6 +54,10 @@ function replace<T extends { readonly id: string }>(all: readonly T[], one: T): 
 
 /** @throws CONFIG_CONFLICT if the item has been changed or removed since the user saw it. */
 export function checkNoConflict({ agents, seats }: Staff, change: StaffChange): void {
+  if (change.kind === 'batch') {
+    for (const one of change.changes) checkNoConflict({ agents, seats }, one);
+    return;
+  }
   if (change.seen === undefined) return;
   const id =
     change.kind === 'putSeat' ? change.seat.id : change.kind === 'putAgent' ? change.agent.id : change.id;
@@ -68,6 +72,8 @@ function withLowerCaseAccount<T extends Pick<TelephonyAgent, 'account'>>(agent: 
 }
 
 export function changeStaff(staff: Staff, change: StaffChange): Staff {
+  if (change.kind === 'batch')
+    return change.changes.reduce<Staff>((before, one) => changeStaff(before, one), staff);
   const { agents, seats } = staff;
   if (change.kind === 'putSeat') return { agents, seats: replace(seats, change.seat) };
   if (change.kind === 'removeAgent') return { agents: agents.filter(({ id }) => id !== change.id), seats };

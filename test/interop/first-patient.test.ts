@@ -166,11 +166,11 @@ spec('from the rack to the first patient', { deadlineMs: 400_000 }, (it, before)
     await first.page.getByLabel('Use no external number').check();
     await first.submit({});
 
-    await first.open('Team', 'Agents');
+    await first.open('Team', 'People');
     for (const { agentId, department } of SEATS) {
       await first.press('Add agent');
       await first.select('departments', department);
-      await first.submit({ id: agentId, name: `Agent ${agentId}`, pin: AGENT_PIN });
+      await first.submit({ id: agentId, displayName: `Agent ${agentId}`, pin: AGENT_PIN });
     }
     for (const [index, { agentId }] of SEATS.entries()) {
       const phone = phones[index]!;

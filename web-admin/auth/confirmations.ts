@@ -10,7 +10,7 @@ import {
   needsConfirmation,
   trustOf,
 } from '#cluster/store/identity/account-trust.js';
-import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
+import type { AccountRecord, AccountTrust } from '#cluster/store/identity/identity-port.js';
 import { panelErrors } from '../errors.js';
 import { hasSecondFactor } from './account-changes.js';
 import { assertSecondPerson } from './approvals.js';
@@ -19,6 +19,8 @@ import type { Identity } from './identity.js';
 import { CONFIRMER_ROLES, isApiClient } from '#appliance/business/base/model/roles.js';
 
 const VOTES_NEEDED = 2;
+/** Starts the digest of a vote that counts only once the owner has entered the code of its slip. */
+export const SLIP_PREFIX = 'slip ';
 
 export function listConfirmers({ options }: Identity): readonly AccountRecord[] {
   return options.cache.accounts.filter(
@@ -73,6 +75,13 @@ function digestOf(account: AccountRecord): string {
   return sha256Of(JSON.stringify([accountId, displayName, rights, credentials]));
 }
 
+/** Covers what a slip vouches for. The owner may not have chosen the credentials yet, so it leaves them out. */
+export function rightsDigestOf(account: AccountRecord): string {
+  const { accountId, displayName, departments, reset } = account;
+  const rights = [assignedRolesOf(account).toSorted(), departments.toSorted()];
+  return sha256Of(JSON.stringify(['rights', accountId, displayName, rights, reset?.wallMs]));
+}
+
 /** Only the account's own sessions see this code. A confirmer who hears it from the owner knows who has enrolled. */
 export function checkCodeOf(account: AccountRecord): string {
   return formatCode(Buffer.from(digestOf(account), 'hex')).slice(0, 'XXXX-XXXX'.length);
@@ -80,7 +89,15 @@ export function checkCodeOf(account: AccountRecord): string {
 
 /** Returns the confirmers whose vote for the account still counts. */
 export function listVoters(identity: Identity, account: AccountRecord): readonly AccountRecord[] {
-  const votes = trustOf(account).votes.filter(({ digest }) => digest === digestOf(account));
+  const digests = [digestOf(account), rightsDigestOf(account)];
+  return listAuthors(
+    identity,
+    trustOf(account).votes.filter(({ digest }) => digests.includes(digest)),
+  );
+}
+
+/** Returns the authors of these votes who are still confirmers, and whose own accounts have not been reset since. */
+export function listAuthors(identity: Identity, votes: AccountTrust['votes']): readonly AccountRecord[] {
   return listConfirmers(identity).filter(({ accountId, reset }) =>
     votes.some(({ by, wallMs }) => by === accountId && wallMs > (reset?.wallMs ?? 0)),
   );
@@ -143,7 +160,12 @@ export async function vouchFor(
   if (names.length >= countVotesNeeded(identity, account))
     return completeConfirmation(identity, account, by, names);
   const vote = { by, digest: digestOf(account), wallMs: Math.floor(identity.options.clock.wallMs()) };
-  const changed = await identity.change(account, { trust: { ...trustOf(account), votes: [vote] } }, by);
+  const slips = trustOf(account).votes.filter((one) => one.by !== by && one.digest.startsWith(SLIP_PREFIX));
+  const changed = await identity.change(
+    account,
+    { trust: { ...trustOf(account), votes: [...slips, vote] } },
+    by,
+  );
   identity.audit(by, 'accountVouchedFor', account.name, 'done', {
     roles: assignedRolesOf(account).join(' '),
   });

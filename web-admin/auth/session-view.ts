@@ -20,6 +20,8 @@ export const AccountView = Type.Object({
   passkeys: Type.Array(Type.Object({ id: Type.String(), name: Type.String(), addedWallMs: Type.Number() })),
   /** Whether the account has an API key. */
   hasKey: Type.Boolean(),
+  /** The account has an enrolment code that its owner has not used. */
+  isNotEnrolled: Type.Optional(Type.Boolean()),
   isDisabled: Type.Boolean(),
   /** The password was assigned by an administrator and must be changed before anything else is allowed. */
   isPasswordGiven: Type.Boolean(),

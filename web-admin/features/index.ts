@@ -69,6 +69,7 @@ export { followUp } from './channels/follow-up/feature.js';
 export { surge } from './channels/surge/feature.js';
 
 export { qualifications } from './workforce/qualifications/feature.js';
+export { people } from './workforce/people/feature.js';
 export { supervision } from './workforce/supervision/feature.js';
 export { quality } from './workforce/quality/feature.js';
 export { reports } from './workforce/reports/feature.js';

@@ -55,6 +55,7 @@ export { followUp } from '../features/channels/follow-up/ui/feature.ts';
 export { surge } from '../features/channels/surge/ui/feature.ts';
 
 export { qualifications } from '../features/workforce/qualifications/ui/feature.ts';
+export { people } from '../features/workforce/people/ui/feature.ts';
 export { supervision } from '../features/workforce/supervision/ui/feature.ts';
 export { quality } from '../features/workforce/quality/ui/feature.ts';
 export { reports } from '../features/workforce/reports/ui/feature.ts';

@@ -43,6 +43,9 @@ export const DirectoryView = frozen(
         language: Type.String(),
         revision,
         account: Type.Optional(Type.String({ description: "Username of the agent's panel account." })),
+        seatId: Type.Optional(
+          Type.String({ description: "The agent's usual seat, which may have been deleted." }),
+        ),
       }),
     ),
     trunks: Type.Array(

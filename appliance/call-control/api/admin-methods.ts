@@ -125,7 +125,7 @@ function directoryOf(
       revision: revisionOf({ id, departments, skills, takesEmergencies }),
     })),
     agents: agents.map((agent) => {
-      const { id, name, departments, skills, language, account } = agent;
+      const { id, name, departments, skills, language, account, seatId } = agent;
       return {
         id,
         name,
@@ -134,6 +134,7 @@ function directoryOf(
         language,
         revision: revisionOf(agent),
         ...(account === undefined ? {} : { account }),
+        ...(seatId === undefined ? {} : { seatId }),
       };
     }),
     trunks: trunks.map(({ id, kind, host, port, transport, callsMax, callerId, ...trunk }) => ({

@@ -39,7 +39,10 @@ export interface AccountTrust {
    * it, so that release's unconfirmed agents and API clients keep their access.
    */
   readonly isRestricted?: true;
-  /** Votes for the next confirmation, each with a digest of the credentials and roles that it is for. */
+  /**
+   * Votes for the next confirmation, each with a digest of the credentials and roles that it is for. Slips are kept here
+   * too (web-admin/auth/slips.ts), so that everything that voids a vote also voids them, even on a node of release 1.2.
+   */
   readonly votes: readonly { readonly by: string; readonly digest: string; readonly wallMs: number }[];
 }
 

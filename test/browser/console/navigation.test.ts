@@ -267,9 +267,9 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
       停车收费投诉: ['dutyManager', 'supervisor', 'complianceOfficer', 'agent'],
       发药错误投诉: ['dutyManager', 'complianceOfficer'],
       重症监护室: callManagers,
-      吴昊: callManagers,
+      吴昊: STAFF.filter((role) => !['agent', 'pharmacist', 'clinician'].includes(role)),
       新增话机: operators,
-      账号管理: ['auditor', 'securityAdministrator', 'auditAdministrator'],
+      账号规则: ['auditor', 'securityAdministrator', 'auditAdministrator'],
     };
     for (const role of STAFF) {
       await logIn([role], 'overview');
@@ -353,7 +353,7 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
     const active = await page.getByRole('combobox').getAttribute('aria-activedescendant');
     assert.is(await page.locator(`[id="${active!}"] .finder-title`).innerText(), second);
     for (const [text, opened] of [
-      ['wuhao', '.is-found:focus:has-text("吴昊")'],
+      ['wuhao', 'h1:has-text("吴昊")'],
       ['zzjh', 'tbody:has-text("8002"):not(:has-text("8001"))'],
       ['password', '[role=tab][aria-selected=true]:has-text("我的")'],
       ['#3', '.ant-drawer:has-text("旧事")'],

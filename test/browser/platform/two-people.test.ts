@@ -18,10 +18,10 @@ spec('confirming an account in the browser', { deadlineMs: 120_000 }, (it) => {
     const pathOf = (name: string) => ({
       path: `${projectRoot}/artefacts/screenshots/two-people-${name}.png`,
     });
-    await pages.goTo('accounts');
+    await pages.goTo('people');
     await page.getByRole('button', { name: '新建账号' }).click();
     await page.getByLabel('用户名').fill('wang.lei');
-    await page.getByLabel('姓名').fill('王磊');
+    await page.getByLabel('姓名', { exact: true }).fill('王磊');
     await page.getByLabel('角色').click();
     await page.getByTitle('运维', { exact: true }).click();
     await page.keyboard.press('Escape');

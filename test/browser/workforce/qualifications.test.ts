@@ -110,9 +110,9 @@ spec('licences and training in a browser', { deadlineMs: 200_000 }, (it, before)
     await pages.goTo('supervisor');
     await see('No Fever clinic calls: licence awaits verification');
     await pages.goTo('qualifications');
-    await button('Details 1010').waitFor();
+    await page.getByRole('link', { name: 'Details 1010' }).waitFor();
     await shoot('qualifications');
-    await button('Details 1010').click();
+    await page.getByRole('link', { name: 'Details 1010' }).click();
     await button('Grant override').click();
     await page.getByLabel('Reason').fill('Flu peak');
     await submit('Save');
@@ -122,7 +122,7 @@ spec('licences and training in a browser', { deadlineMs: 200_000 }, (it, before)
     await shoot('qualifications-review');
     await submit('Verify');
     await see('Replaced');
-    await page.locator('.ant-drawer-close').click();
+    await pages.goTo('qualifications');
 
     await page.getByRole('tab', { name: 'Courses' }).click();
     await button(/New course$/).click();

@@ -73,9 +73,10 @@ spec('panel during node failures', { deadlineMs: 240_000 }, (it, before) => {
 
   it('accepts operations that need no quorum and reports that other changes cannot be saved', async () => {
     const { page } = browser;
-    await browser.goTo('agents');
+    await browser.goTo('people');
+    await page.getByRole('link', { name: '吴昊' }).click();
     await page.getByRole('button', { name: '编辑 吴昊' }).click();
-    await page.getByLabel('后台账号').fill('li.na');
+    await page.getByLabel('用户名').fill('li.na');
     await page.getByRole('button', { name: '保存' }).click();
     await page.getByRole('dialog').getByText('多数节点离线，保存失败', { exact: false }).waitFor();
     await browser.screenshot('no-quorum-unsaved');

@@ -32,6 +32,8 @@ const ROUTES = [
   'calls',
   'qualifications',
   'quality',
+  'people',
+  'people/1001',
   'agents',
   'nodes',
   'nodes/b',
@@ -322,9 +324,10 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
 
   it('lets an agent with a linked account log in at a seat, see an incoming call and enter symptoms', async () => {
     const { page } = browser;
-    await browser.goTo('agents');
+    await browser.goTo('people');
+    await page.getByRole('link', { name: '吴昊' }).click();
     await page.getByRole('button', { name: '编辑 吴昊' }).click();
-    await page.getByLabel('后台账号').fill('li.na');
+    await page.getByLabel('用户名').fill('li.na');
     await page.getByLabel('新密码', { exact: false }).fill('471147');
     await page.getByRole('button', { name: '保存' }).click();
     await page.getByText('已保存', { exact: false }).waitFor();

@@ -66,8 +66,8 @@ export const messages = {
     zh: 'GB/T 22239-2019 8.1.5：系统管理、安全管理和审计管理由不同人员承担。',
   },
   'complianceCheck.separation.fix': {
-    en: 'Under System → Users, give the system, security and audit administrator roles to three different people.',
-    zh: '请在账号管理页把系统管理员、安全管理员和审计管理员分配给三个不同的人。',
+    en: 'Under Team → People, give the system, security and audit administrator roles to three different people.',
+    zh: '请在人员页把系统管理员、安全管理员和审计管理员分配给三个不同的人。',
   },
   'complianceCheck.fieldEncryption': { en: 'Encryption of stored patient data', zh: '患者数据加密存储' },
   'complianceCheck.fieldEncryption.rule': {

@@ -21,6 +21,7 @@ import { issueCode, planReset } from '#web-admin/auth/enrolment.js';
 import type { Identity } from '#web-admin/auth/identity.js';
 import { APPROVAL_READERS } from '#web-admin/auth/model/approval-actions.js';
 import { AccountView } from '#web-admin/auth/session-view.js';
+import { listSlipIssuers } from '#web-admin/auth/slips.js';
 import { panelErrors } from '#web-admin/errors.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { viewAccount } from '../login/routes.js';
@@ -39,6 +40,7 @@ function viewWaiting(identity: Identity, account: AccountRecord): WaitingAccount
     isEnrolled: isEnrolled(account),
     sponsors: trustOf(account).sponsorIds.map((id) => identity.options.cache.nameOf(id)),
     voters: listVoters(identity, account).map(personOf),
+    slipIssuers: listSlipIssuers(identity, account).map(personOf),
     votesNeeded: countVotesNeeded(identity, account),
   };
 }

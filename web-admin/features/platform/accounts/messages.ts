@@ -196,9 +196,6 @@ export const messages = {
     en: 'Two people then confirm the account under Approvals. You may be one of them.',
     zh: '之后须由两人在“合规 → 审批”页确认该账号，您可以是其中之一。',
   },
-  'account.awaits.confirmation': { en: 'Awaiting confirmation', zh: '待确认' },
-  'account.awaits.patientData': { en: 'Restricted until confirmed', zh: '受限，待确认' },
-  'account.awaits.review': { en: 'Awaiting review', zh: '待复核' },
   'confirmation.pendingRole': { en: '{role} (pending)', zh: '{role}（待确认）' },
   'confirmation.of': { en: 'Confirm the account of {name}', zh: '确认 {name} 的账号' },
   'confirmation.confirm': { en: 'Confirm', zh: '确认' },
@@ -231,8 +228,8 @@ export const messages = {
   'confirmation.votes': { en: 'Confirmed by', zh: '已确认' },
   'confirmation.next': { en: 'Next step', zh: '下一步' },
   'confirmation.alone': {
-    en: 'Fewer than two people can approve. Add a second person under System → Users, and have root confirm that account at the console. On a new site, use a founder’s code instead.',
-    zh: '可审批的人员不足两名。请在“系统 → 账号管理”页添加第二个人，再由 root 在控制台确认该账号；新站点请改用初始管理员代码。',
+    en: 'Fewer than two people can approve. Add a second person under Team → People, and have root confirm that account at the console. On a new site, use a founder’s code instead.',
+    zh: '可审批的人员不足两名。请在“团队 → 人员”页添加第二个人，再由 root 在控制台确认该账号；新站点请改用初始管理员代码。',
   },
   'confirmation.setUp': {
     en: 'Setup is unfinished: you can configure alone, but cannot export recordings or backups. Give the founders’ codes from the setup to two colleagues. For new codes, choose Accounts and join key at the console, or run “wardline account founders”.',
@@ -284,6 +281,56 @@ export const messages = {
     en: 'Live transcripts are hidden until two people, such as a duty manager and the security administrator, confirm your account. Keyword alerts still work.',
     zh: '账号须由两人（如值班主任和安全管理员）确认，才能看到实时转写。关键词提醒不受影响。',
   },
+  'slip.group': { en: 'Confirm as a group', zh: '批量确认' },
+  'slip.waiting': { en: 'Agents who await your confirmation: {count}', zh: '有 {count} 名坐席等待您确认' },
+  'slip.outstanding': {
+    en: 'Agents who have yet to enter their confirmation code: {count}',
+    zh: '有 {count} 名坐席尚未输入确认码',
+  },
+  'slip.groupHelp': {
+    en: 'Select only people whom you know to work in these departments, and who have no other account. You get one slip for each, which replaces your earlier one.',
+    zh: '请只勾选您确知在相应科室工作、且没有其他账号的人员。系统将为每人生成一张确认条，您此前发给此人的确认条随即失效。',
+  },
+  'slip.issue': { en: 'Issue confirmation slips', zh: '生成确认条' },
+  'slip.print': { en: 'Print', zh: '打印' },
+  'slip.enrolment': { en: 'Enrolment slips', zh: '激活条' },
+  'slip.enrolment.code': { en: 'Enrolment code', zh: '激活码' },
+  'slip.enrolment.next': {
+    en: 'Next, another administrator or a duty manager chooses Confirm as a group. Until then, the agents only take calls.',
+    zh: '下一步：请另一位管理员或值班主任点击“批量确认”。在此之前，这些坐席只能接听来电。',
+  },
+  'slip.enrolment.steps': {
+    en: 'Within 72 hours, open {url} and choose “New account or lost phone?”.',
+    zh: '请在 72 小时内打开 {url}，点击“新账号或手机丢失？”。',
+  },
+  'slip.confirmation': { en: 'Confirmation slips', zh: '确认条' },
+  'slip.confirmation.code': { en: 'Confirmation code', zh: '确认码' },
+  'slip.confirmation.next': {
+    en: 'Your confirmation counts once the owner has entered the code.',
+    zh: '本人输入确认码后，您的确认即生效。',
+  },
+  'slip.confirmation.steps': {
+    en: 'Within 7 days, log in at {url} and choose “Enter confirmation code”. Show it to no one, not even an administrator.',
+    zh: '请在 7 天内登录 {url}，点击“输入确认码”。请勿告知任何人，包括管理员。',
+  },
+  'slip.handOver': {
+    en: 'Print these now: they are shown once. Hand each slip to its owner yourself, never through another person, because you vouch for who receives it.',
+    zh: '仅显示一次，请立即打印。请亲手交给本人，切勿托人转交：发放即表示您证实领取人的身份。',
+  },
+  'slip.pin': { en: 'PIN', zh: '签入密码' },
+  'slip.enter': { en: 'Enter confirmation code', zh: '输入确认码' },
+  'slip.enterHelp': {
+    en: 'Enter the code from your confirmation slip, but only if you chose this account’s password and set up its authenticator yourself.',
+    zh: '请输入确认条上的确认码。仅当本账号的密码和验证器均由您本人设置时才可输入。',
+  },
+  'slip.confirmed': { en: 'Your account is confirmed', zh: '您的账号已确认' },
+  'slip.oneMore': {
+    en: 'Code accepted. One more person must confirm your account.',
+    zh: '确认码已接受，还需另一人确认您的账号。',
+  },
+  'audit.enrolmentSlipIssued': { en: 'Enrolment slip issued', zh: '发放激活条' },
+  'audit.confirmationSlipIssued': { en: 'Confirmation slip issued', zh: '发放确认条' },
+  'audit.confirmationSlipUsed': { en: 'Confirmation code entered', zh: '输入确认码' },
   'twoPeople.title': {
     en: 'The two-person rule: setup, a lost phone, small teams and disasters',
     zh: '双人规则：初始化、手机丢失、小型机构与灾难处置',
@@ -300,8 +347,8 @@ export const messages = {
   },
   'twoPeople.lostPhone': { en: 'A lost phone.', zh: '手机丢失：' },
   'twoPeople.lostPhone.text': {
-    en: 'A security administrator resets the account under System → Users. The owner enrols with the code, and two people confirm the account under Approvals. The administrator may be one of them.',
-    zh: '由安全管理员在“系统 → 账号管理”页重置账号，本人凭激活码重新绑定，再由两人在“合规 → 审批”页确认。该管理员可以是其中之一。',
+    en: 'A security administrator resets the account under Team → People. The owner enrols with the code, and two people confirm the account under Approvals. The administrator may be one of them.',
+    zh: '由安全管理员在“团队 → 人员”页重置账号，本人凭激活码重新绑定，再由两人在“合规 → 审批”页确认。该管理员可以是其中之一。',
   },
   'twoPeople.clinic': { en: 'A two-person clinic.', zh: '只有两人的诊所：' },
   'twoPeople.clinic.text': {
@@ -390,6 +437,11 @@ export const messages = {
 } satisfies TextTable;
 
 export const hints = defineHints('accountsApi', {
+  slipGroup: {
+    en: 'Select 1 to 200 waiting accounts that have only the role Agent.',
+    zh: '请选择 1 至 200 个仅有坐席角色且尚待处理的账号。',
+  },
+  confirmationCode: { en: 'Enter the code from your confirmation slip.', zh: '请填写确认条上的确认码。' },
   checkCode: {
     en: 'Enter the check code that the owner sees after logging in.',
     zh: '请填写账号本人登录后看到的核对码。',

@@ -28,8 +28,10 @@ import { viewAccount } from '../login/routes.js';
 import { accountName, newPassword } from '../login/schemas.js';
 import { confirmationRoutes } from './confirmation-routes.js';
 import type { Parts } from './feature.js';
-import { getAccount, saveChange } from './save-change.js';
+import { ACCOUNT_READERS } from './model/roles.js';
+import { addAccount, getAccount, saveChange } from './save-change.js';
 import { accountParams } from './schemas.js';
+import { slipRoutes } from './slip-routes.js';
 
 const accountFields = {
   displayName: text(64, requestHints.displayName.en),
@@ -144,7 +146,7 @@ const route = routeWith<Parts>();
 export const routes = {
   'GET /api/accounts': route({
     summary: 'List accounts',
-    access: ['securityAdministrator', 'auditAdministrator', 'auditor'],
+    access: ACCOUNT_READERS,
     response: Type.Array(AccountView),
     handle: ({ identity }) => identity.options.cache.accounts.map(viewAccount),
   }),
@@ -161,7 +163,7 @@ export const routes = {
       strict,
     ),
     response: SavedAccount,
-    async handle({ identity, session, body, audit }) {
+    async handle({ identity, session, body }) {
       const { password, ...fields } = body;
       refuseCombination(fields.roles);
       const by = session.account.accountId;
@@ -175,13 +177,7 @@ export const routes = {
         startUnconfirmed({ ...record, enrolment: code?.stored }, by),
         identity.options.cache.accounts,
       );
-      if (!(await identity.options.store.add(account)))
-        throw panelErrors.PANEL_NAME_TAKEN({ name: account.name });
-      identity.options.cache.merge({ accounts: [account] });
-      audit('accountAdded', account.name, {
-        roles: fields.roles.join(' '),
-        departments: account.departments.join(' '),
-      });
+      await addAccount(identity, account, by);
       return { ...viewAccount(account), ...(code && { enrolmentCode: code.text }) };
     },
   }),
@@ -255,6 +251,7 @@ export const routes = {
     },
   }),
   ...confirmationRoutes,
+  ...slipRoutes,
 };
 
 declare module '#web-admin/http/contract.js' {

@@ -5,12 +5,24 @@ import type { Identity } from '#web-admin/auth/identity.js';
 import { describeChange } from '#web-admin/auth/account-changes.js';
 import { isApiClient, isWallBoard } from '#appliance/business/base/model/roles.js';
 import { assignedRolesOf } from '#cluster/store/identity/account-trust.js';
+import { panelErrors } from '#web-admin/errors.js';
 import type { Parts } from './feature.js';
 
 export function getAccount(identity: Identity, accountId: string): AccountRecord {
   const account = identity.options.cache.findAccount(accountId);
   if (account === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'account', id: accountId });
   return account;
+}
+
+/** @throws PANEL_NAME_TAKEN, STORE_... */
+export async function addAccount(identity: Identity, account: AccountRecord, by: string): Promise<void> {
+  if (!(await identity.options.store.add(account)))
+    throw panelErrors.PANEL_NAME_TAKEN({ name: account.name });
+  identity.options.cache.merge({ accounts: [account] });
+  identity.audit(by, 'accountAdded', account.name, 'done', {
+    roles: assignedRolesOf(account).join(' '),
+    departments: account.departments.join(' '),
+  });
 }
 
 /**
@@ -26,7 +38,7 @@ function endsSessions(before: AccountRecord, after: AccountRecord): boolean {
 
 /** Stores and audits a change, and revokes the sessions and approval keys that it invalidates. */
 export async function saveChange(
-  parts: Parts,
+  parts: Pick<Parts, 'identity' | 'hooks'>,
   before: AccountRecord,
   after: AccountRecord,
   by: string,

@@ -30,6 +30,18 @@ export type ApprovalView = Static<typeof ApprovalView>;
 
 export const Person = Type.Object({ accountId: Type.String(), displayName: Type.String() });
 
+/** What is printed for one person. Its secrets are shown once. */
+export const Slip = Type.Object({
+  displayName: Type.String(),
+  departments: Type.Array(Type.String()),
+  name: Type.Optional(Type.String()),
+  code: Type.Optional(Type.String()),
+  agentId: Type.Optional(Type.String()),
+  pin: Type.Optional(Type.String()),
+  extension: Type.Optional(Type.String()),
+});
+export type Slip = Static<typeof Slip>;
+
 export const WaitingAccount = Type.Object({
   account: AccountView,
   isEnrolled: Type.Boolean({
@@ -37,6 +49,7 @@ export const WaitingAccount = Type.Object({
   }),
   sponsors: Type.Array(Type.String(), { description: 'Who created, reset or re-enabled the account.' }),
   voters: Type.Array(Person),
+  slipIssuers: Type.Array(Person, { description: 'Confirmers whose slip the owner has yet to enter.' }),
   votesNeeded: Type.Integer(),
 });
 export type WaitingAccount = Static<typeof WaitingAccount>;

@@ -53,6 +53,7 @@ export function viewAccount(account: AccountRecord): AccountView {
     roles: [...roles],
     pendingRoles: [...trustOf(account).pendingRoles],
     ...(awaits && { awaits }),
+    ...(account.enrolment && { isNotEnrolled: true }),
     departments: [...departments],
     isDisabled,
     revision,

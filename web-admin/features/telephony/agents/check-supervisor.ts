@@ -13,7 +13,11 @@ interface AgentChange {
 }
 
 /** A linked account sees the agent's callers and reviews, so it too must belong to the supervisor's departments. */
-function mayLink({ identity }: Parts, supervisor: AccountRecord, accountName: string): boolean {
+export function mayLink(
+  { identity }: Pick<Parts, 'identity'>,
+  supervisor: AccountRecord,
+  accountName: string,
+): boolean {
   const linked = identity.options.cache.findByName(accountName.toLowerCase());
   if (linked === undefined) return false;
   return (

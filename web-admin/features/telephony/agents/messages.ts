@@ -35,11 +35,6 @@ export const messages = {
   'staff.skills': { en: 'Skills', zh: '技能' },
   'staff.skillsHelp': { en: 'Type a skill and press Enter, e.g. english', zh: '输入后按回车，如 english' },
   'staff.language': { en: 'Language', zh: '语言' },
-  'staff.account': { en: 'Panel username', zh: '后台账号' },
-  'staff.accountHelp': {
-    en: 'Gives this user Workspace → My seat',
-    zh: '关联后，该账号可使用“工作台 → 我的坐席”页',
-  },
   'staff.takesEmergencies': { en: 'Receives emergency calls', zh: '接听急救来电' },
   'staff.removeSure': {
     en: 'Delete {name}? A call in progress is not affected.',
@@ -62,8 +57,8 @@ export const messages = {
   'shortcuts.title': { en: 'Shortcuts', zh: '快捷键' },
 
   'seatPage.noAgent': {
-    en: 'Your account is not linked to an agent. Ask operations or the duty manager to link it under Agents.',
-    zh: '此账号未关联坐席工号。请联系运维或值班主任在“团队 → 分机与坐席”页关联。',
+    en: 'Your account is not linked to an agent. Ask operations or the duty manager to link it under Team → People.',
+    zh: '此账号未关联坐席工号。请联系运维或值班主任在“团队 → 人员”页关联。',
   },
   'seatPage.where': { en: 'Log in to an extension', zh: '选择分机并签入' },
   'seatPage.stillIn': {

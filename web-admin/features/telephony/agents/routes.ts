@@ -123,16 +123,21 @@ export const routes = {
         isNew: Type.Optional(flag),
         /** The panel account whose seat page belongs to this agent. */
         account: AgentSchema.properties.account,
+        /** The agent's usual seat. Omit it to keep the current one, or send an empty string for none. */
+        seatId: Type.Optional(text(64, requestHints.seat.en, 0)),
       },
       strict,
     ),
     async handle({ parts, live, account, session, params, body }) {
-      const { pin, isNew = false, revision, ...agent } = body;
       const known = live.directory.agents.find(({ id }) => id === params.agentId);
+      const { pin, isNew = false, revision, seatId = known?.seatId ?? '', ...agent } = body;
       if (isNew && known !== undefined)
         throw panelErrors.PANEL_NUMBER_TAKEN({ number: known.id, name: known.name });
       const checked = await checkSupervisor(parts, account, params.agentId, agent);
-      const command: StaffChangeRequest = { kind: 'putAgent', agent: { id: params.agentId, ...agent } };
+      const command: StaffChangeRequest = {
+        kind: 'putAgent',
+        agent: { id: params.agentId, ...agent, ...(seatId !== '' && { seatId }) },
+      };
       const withPin = pin === undefined ? command : { ...command, pin };
       await changeStaff(parts, session, { ...withPin, ...seenOf(revision ?? checked) }, [
         'agentChanged',

@@ -10,6 +10,11 @@ import { provisioningPathOf } from './model/phone-files.js';
 import { rollOut } from './rollout.js';
 import type { Applied, Credentials } from './schemas.js';
 
+type DeviceParts = Pick<
+  Parts,
+  'clock' | 'commands' | 'connector' | 'identity' | 'live' | 'peers' | 'settings'
+>;
+
 export type Changed = Applied & { readonly phones: readonly Credentials[] };
 
 export function credentialsOf(phone: PhoneSecrets): Credentials {
@@ -38,7 +43,7 @@ function hostsOf(command: DeviceChange) {
 
 /** Saves a change, audits it, and waits briefly for the nodes to apply it. */
 export async function change(
-  parts: Parts,
+  parts: DeviceParts,
   { account }: Session,
   command: DeviceChange,
   [action, subject]: readonly [string, string],
@@ -65,7 +70,11 @@ export function problemsOf(error: unknown) {
 }
 
 /** Returns all that `change` would refuse in an addition. Nothing is saved. */
-export async function listConflicts(parts: Parts, { account }: Session, command: DeviceChange) {
+export async function listConflicts(
+  parts: DeviceParts,
+  { account }: Pick<Session, 'account'>,
+  command: DeviceChange,
+) {
   const checks = await Promise.allSettled([
     ...Object.entries(hostsOf(command)).map(([path, host]) =>
       checkDestinations(parts, account, { [path]: host }),

@@ -53,8 +53,8 @@ export const messages = {
   },
   'phone.allowExternalCalls': { en: 'May call external numbers', zh: '允许拨打外线' },
   'phone.dutiesHelp': {
-    en: 'Departments, skills and emergency calls are set under Team → Agents.',
-    zh: '科室、技能和急救来电请在“团队 → 分机与坐席”页设置。',
+    en: 'Departments, skills and emergency calls are set under Team → People.',
+    zh: '科室、技能和急救来电请在“团队 → 人员”页设置。',
   },
   'phone.registeredAt': { en: 'Registered at', zh: '注册节点' },
   'phone.notRegistered': { en: 'Not registered', zh: '未注册' },

@@ -88,7 +88,7 @@ export const messages = {
   'roster.dayOff': { en: 'Off', zh: '休息' },
   'roster.leave': { en: 'Leave', zh: '休假' },
   'roster.noAgents': {
-    en: 'Your departments have no agents. Add them under Team → Agents.',
+    en: 'Your departments have no agents. Add them under Team → People.',
     zh: '您的科室还没有坐席，请先在坐席页面添加。',
   },
   'roster.gridHelp': {

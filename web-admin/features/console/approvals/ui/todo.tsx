@@ -6,6 +6,7 @@ import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { QueryTodo, Todo, TODO_REFRESH_MS } from '#web-admin/ui/todo.tsx';
+import { awaitsConfirmer } from '../../../platform/accounts/model/group.ts';
 import { useApprovalCounts } from './menu-badge.tsx';
 
 const RENEWAL_MS = 14 * DAY_MS;
@@ -18,11 +19,7 @@ export function ApprovalTodos(): ReactNode {
   const accounts = useApi('GET /api/confirmations', {
     refetchInterval: TODO_REFRESH_MS,
     select: (view) =>
-      view.confirmers.some(isOwn)
-        ? view.waiting.filter(
-            ({ account, isEnrolled, voters }) => isEnrolled && ![account, ...voters].some(isOwn),
-          ).length
-        : 0,
+      view.confirmers.some(isOwn) ? view.waiting.filter((one) => awaitsConfirmer(one, accountId)).length : 0,
   });
   const mayRenew = useHasRole(...DECIDERS);
   const ending = useApi('GET /api/standing-grants', {

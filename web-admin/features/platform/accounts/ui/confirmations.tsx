@@ -12,6 +12,7 @@ import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import type { AccountView } from '#web-admin/auth/session-view.ts';
 import type { WaitingAccount } from '../schemas.ts';
+import { GroupConfirmation } from './slips.tsx';
 
 const TOPICS = ['rule', 'setUp', 'lostPhone', 'clinic', 'disaster'] as const;
 
@@ -133,6 +134,7 @@ export function Confirmations(props: {
   return (
     <>
       {confirmers.length < 2 ? <Notice type="warning" title={t('confirmation.alone')} /> : null}
+      <GroupConfirmation {...props} />
       {section('confirmation')}
       {section('patientData')}
       {section('review')}

@@ -1,6 +1,7 @@
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { ACCOUNT_APPROVALS } from '../model/approvals.ts';
+import { ACCOUNT_READERS } from '../model/roles.ts';
 import { AccountStrips } from './account-strips.tsx';
 
 export const accounts: UiFeature = {
@@ -8,12 +9,12 @@ export const accounts: UiFeature = {
   pages: [
     {
       route: 'accounts',
-      entry: 'system',
-      position: 50,
+      entry: 'team',
+      partOf: 'people',
+      position: 12,
       title: 'nav.accounts',
       component: lazyPage(() => import('./accounts-page.tsx')),
-      roles: ['securityAdministrator', 'auditAdministrator', 'auditor'],
-      actions: [{ title: 'account.add', roles: ['securityAdministrator'] }],
+      roles: ACCOUNT_READERS,
     },
   ],
   strips: [AccountStrips],

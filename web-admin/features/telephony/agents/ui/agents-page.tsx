@@ -1,10 +1,8 @@
-/** Page for seats and agents: who is logged in where, and whether the phone is reachable. */
+/** The seats, as a section of the People page: who is logged in where, and whether the phone is reachable. */
 import { EditOutlined } from '@ant-design/icons';
-import { Card, Empty, Skeleton, Tag } from 'antd';
+import { Empty, Skeleton, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
-import { useRoute } from 'wouter';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
-import { AGENT_MANAGERS, mayManageAgent } from '#appliance/business/base/model/supervised.ts';
 import type { SnapshotCall, SnapshotSeat } from '#web-admin/site-state/site-snapshot.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { durationText, useNow } from '#web-admin/ui/clock.ts';
@@ -14,8 +12,7 @@ import { useLive } from '#web-admin/ui/live.ts';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import { ActionButton } from '#web-admin/ui/page-action.tsx';
-import { AgentForm, SeatForm, type Agent } from './agent-forms.tsx';
+import { SeatForm } from './seat-form.tsx';
 
 interface SeatProps {
   readonly seat: SnapshotSeat;
@@ -73,24 +70,17 @@ function OneSided(): ReactNode {
   ));
 }
 
-function focus(row: HTMLElement | null): void {
-  row?.focus();
-}
-
 export default function AgentsPage(): ReactNode {
-  const { t, department, skill } = useTranslator();
-  const { directory, account } = useSite();
+  const { t } = useTranslator();
+  const { account } = useSite();
   const { snapshot } = useLive();
   const nowMs = useNow();
   const [seatId, setSeatId] = useState<string>();
-  const [shown, setShown] = useState<{ readonly agent: Agent | undefined }>();
-  const foundId = useRoute('/agents/:id')[1]?.id;
   const mayChange = hasRole(account, ...OPERATOR_ROLES);
   if (snapshot === undefined) return <Skeleton active />;
   const callOf = (seatId: string): SnapshotCall | undefined =>
     snapshot.calls.find(({ caller, other }) => caller.seatId === seatId || other?.seatId === seatId);
   const chosen = snapshot.seats.find((seat) => seat.seatId === seatId);
-  const isIn = new Set(snapshot.seats.map(({ agentId }) => agentId));
   return (
     <Page title={t('nav.staff')}>
       <OneSided />
@@ -121,48 +111,6 @@ export default function AgentsPage(): ReactNode {
           }}
         />
       )}
-      {shown === undefined ? null : (
-        <AgentForm
-          agent={shown.agent}
-          close={() => {
-            setShown(undefined);
-          }}
-        />
-      )}
-      <Card
-        size="small"
-        title={t('staff.agents')}
-        className="gap-above"
-        extra={
-          hasRole(account, ...AGENT_MANAGERS) ? (
-            <ActionButton action="staff.add" size="small" onClick={() => setShown({ agent: undefined })} />
-          ) : null
-        }
-      >
-        <ul className="staff">
-          {directory.agents.map((agent) => {
-            const { id, name, departments, skills } = agent;
-            return (
-              <li key={id} {...(id === foundId && { className: 'is-found', tabIndex: -1, ref: focus })}>
-                <span className={`dot ${isIn.has(id) ? 'dot-good' : 'dot-unknown'}`} aria-hidden="true" />
-                <b>{name}</b> <span className="hint">{id}</span>
-                <span className="hint">
-                  {[...departments.map(department), ...skills.map(skill)].join(' · ')}
-                </span>
-                <span className="staff-state">{t(isIn.has(id) ? 'staff.in' : 'staff.out')}</span>
-                {mayManageAgent(account, departments) ? (
-                  <SmallButton
-                    type="text"
-                    icon={<EditOutlined />}
-                    aria-label={`${t('common.edit')} ${name}`}
-                    onClick={() => setShown({ agent })}
-                  />
-                ) : null}
-              </li>
-            );
-          })}
-        </ul>
-      </Card>
     </Page>
   );
 }

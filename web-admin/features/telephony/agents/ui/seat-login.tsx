@@ -8,6 +8,7 @@ import { SelectField } from '#web-admin/ui/fields.tsx';
 import { codeText } from '#web-admin/ui/i18n.tsx';
 import { useLive } from '#web-admin/ui/live.ts';
 import { findDeskSeatId, rememberDeskSeat, takeNewLogin } from '#web-admin/ui/own-phone.ts';
+import { useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 
 interface LoginValues {
@@ -20,6 +21,9 @@ export function SeatLogin(): ReactNode {
   const [form] = Form.useForm<LoginValues>();
   const { isBusy, notice, send } = useSubmission({ form });
   const desk = seats.find(({ seatId }) => seatId === findDeskSeatId());
+  const { account, directory } = useSite();
+  const usualId = directory.agents.find((one) => one.account?.toLowerCase() === account.name)?.seatId;
+  const usual = directory.seats.find(({ id }) => id === usualId);
   const isDeskFree = desk?.isReachable === true && desk.agentId === null;
   useEffect(() => {
     if (takeNewLogin() && isDeskFree) form.submit();
@@ -54,7 +58,7 @@ export function SeatLogin(): ReactNode {
         form={form}
         layout="vertical"
         requiredMark={false}
-        initialValues={{ seatId: desk?.seatId }}
+        initialValues={{ seatId: desk?.seatId ?? usual?.id }}
         onFinish={logIn}
       >
         <SelectField

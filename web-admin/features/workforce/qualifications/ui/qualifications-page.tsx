@@ -1,6 +1,6 @@
 /** Page for licences and training. An agent sees the own records; a verifier sees the agents, queues and courses. */
 import { PlusOutlined } from '@ant-design/icons';
-import { Alert, Button, Drawer, Empty, Segmented, Tabs, Tag } from 'antd';
+import { Alert, Button, Empty, Segmented, Tabs, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { AgentView, Overview } from '#appliance/business/workforce/qualifications/schemas.ts';
 import { SmallButton } from '#web-admin/ui/buttons.tsx';
@@ -35,8 +35,6 @@ type Filter = keyof typeof FILTERS;
 function Agents({ overview }: TabProps): ReactNode {
   const { t, agent, department } = useTranslator();
   const [filter, setFilter] = useState<Filter>('all');
-  const [openedId, setOpenedId] = useState<string>();
-  const opened = overview.agents.find(({ agentId }) => agentId === openedId);
   const matching = (name: Filter): AgentView[] => overview.agents.filter(FILTERS[name]);
   const columns: Column<AgentView>[] = [
     column(t('common.agent'), ({ agentId }) => (
@@ -64,7 +62,7 @@ function Agents({ overview }: TabProps): ReactNode {
       </>
     )),
     column(t('common.actions'), ({ agentId }) => (
-      <SmallButton aria-label={`${t('common.details')} ${agentId}`} onClick={() => setOpenedId(agentId)}>
+      <SmallButton aria-label={`${t('common.details')} ${agentId}`} href={`#/people/${agentId}`}>
         {t('common.details')}
       </SmallButton>
     )),
@@ -89,16 +87,6 @@ function Agents({ overview }: TabProps): ReactNode {
         rows={matching(filter)}
         emptyText={t('qualifications.noAgents')}
       />
-      {opened === undefined ? null : (
-        <Drawer
-          open
-          size={820}
-          title={`${agent(opened.agentId)} · ${opened.agentId}`}
-          onClose={() => setOpenedId(undefined)}
-        >
-          <AgentDetail agent={opened} overview={overview} />
-        </Drawer>
-      )}
     </>
   );
 }

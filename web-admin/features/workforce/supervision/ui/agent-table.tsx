@@ -1,5 +1,5 @@
 /** The supervised agents: their state and call, and what a supervisor can do about them. */
-import { DownOutlined, EditOutlined } from '@ant-design/icons';
+import { DownOutlined } from '@ant-design/icons';
 import { App, Button, Dropdown, Tag } from 'antd';
 import type { ReactNode } from 'react';
 import type { Body } from '#web-admin/http/contract.ts';
@@ -7,18 +7,17 @@ import { findSeatCall, findSeatOf } from '#web-admin/site-state/model/own-seat.t
 import type { SnapshotCall, SnapshotSeat } from '#web-admin/site-state/site-snapshot.ts';
 import { useAction } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
-import { SmallButton } from '#web-admin/ui/buttons.tsx';
 import { codeText, useI18n } from '#web-admin/ui/i18n.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import type { Agent } from '../../../telephony/agents/ui/agent-forms.tsx';
+import type { Agent } from '../../people/model/people.ts';
 import { findExternalNumber } from '#web-admin/auth/model/mask-numbers.ts';
 import { MonitorButtons } from '../../../telephony/conference/ui/monitor-buttons.tsx';
 import { GapTags, useNotices } from '../../qualifications/ui/notices.tsx';
 import type { TodayView } from '../../../telephony/queue-metrics/schemas.ts';
-import { mayManageAgent, supervises } from '#appliance/business/base/model/supervised.ts';
+import { supervises } from '#appliance/business/base/model/supervised.ts';
 import { Elapsed } from '#web-admin/ui/elapsed.tsx';
 
 interface AgentRow {
@@ -96,10 +95,7 @@ function ForceState({ agent, seat }: { readonly agent: Agent; readonly seat: Sna
   );
 }
 
-export function AgentTable(props: {
-  readonly today: TodayView | undefined;
-  readonly edit: (agent: Agent) => void;
-}): ReactNode {
+export function AgentTable(props: { readonly today: TodayView | undefined }): ReactNode {
   const { t, department, word, phone, skill } = useTranslator();
   const { account, directory } = useSite();
   const seats = useLivePart(({ snapshot }) => snapshot?.seats) ?? [];
@@ -116,7 +112,8 @@ export function AgentTable(props: {
   const columns: Column<AgentRow>[] = [
     column(t('common.agent'), ({ agent, seat }) => (
       <span className="no-wrap">
-        {agent.name} <span className="hint">{[agent.id, seat?.extension].filter(Boolean).join(' · ')}</span>
+        <a href={`#/people/${agent.id}`}>{agent.name}</a>{' '}
+        <span className="hint">{[agent.id, seat?.extension].filter(Boolean).join(' · ')}</span>
       </span>
     )),
     column(t('console.duties'), ({ agent }) => (
@@ -153,13 +150,6 @@ export function AgentTable(props: {
             <MonitorButtons call={call} seatId={seat.seatId} />
           )}
           {seat === undefined ? null : <ForceState agent={agent} seat={seat} />}
-          <SmallButton
-            type="text"
-            icon={<EditOutlined />}
-            aria-label={`${t('common.edit')} ${agent.name}`}
-            disabled={!mayManageAgent(account, agent.departments)}
-            onClick={() => props.edit(agent)}
-          />
         </span>
       )),
       align: 'right',

@@ -1,7 +1,7 @@
 /** The supervisor console: the queues and agents of the account's departments, live and for today. */
 import { ExpandOutlined, PlusOutlined } from '@ant-design/icons';
 import { Alert, Button, Card, Empty, Skeleton } from 'antd';
-import { useState, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { unansweredEmergenciesOf } from '#web-admin/site-state/model/unanswered-emergencies.ts';
 import type { SnapshotQueue } from '#web-admin/site-state/site-snapshot.ts';
 import { durationText, useNow } from '#web-admin/ui/clock.ts';
@@ -9,7 +9,6 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
 import { useLivePart } from '#web-admin/ui/live.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { AgentForm, type Agent } from '../../../telephony/agents/ui/agent-forms.tsx';
 import { DefinitionsButton } from '../../../telephony/queue-metrics/ui/definitions.tsx';
 import { Figure, TodayFigures, TodayHistory } from '../../../telephony/queue-metrics/ui/today-parts.tsx';
 import { currentOf, useToday } from '../../../telephony/queue-metrics/ui/use-today.ts';
@@ -48,7 +47,6 @@ export default function ConsolePage(): ReactNode {
   const { account } = useSite();
   const query = useToday('own');
   const today = currentOf(query);
-  const [edited, setEdited] = useState<{ readonly agent?: Agent }>();
   const queues = useLivePart(({ snapshot }) => snapshot?.queues)?.filter(({ departmentId }) =>
     supervises(account, [departmentId]),
   );
@@ -58,7 +56,7 @@ export default function ConsolePage(): ReactNode {
       <PageHead title={t('console.title')}>
         <span className="row-acts">
           <DefinitionsButton />
-          <Button icon={<PlusOutlined />} disabled={queues.length === 0} onClick={() => setEdited({})}>
+          <Button icon={<PlusOutlined />} disabled={queues.length === 0} href="#/people/new-agent">
             {t('staff.add')}
           </Button>
           <Button icon={<ExpandOutlined />} href="#/wall">
@@ -79,13 +77,12 @@ export default function ConsolePage(): ReactNode {
             <TodayFigures today={today} />
           </div>
           <QueueTable queues={queues} query={query} />
-          <AgentTable today={today} edit={(agent) => setEdited({ agent })} />
+          <AgentTable today={today} />
           <Card size="small" title={t('today.chart')}>
             <TodayHistory query={query} />
           </Card>
         </div>
       )}
-      {edited === undefined ? null : <AgentForm agent={edited.agent} close={() => setEdited(undefined)} />}
     </>
   );
 }

@@ -1,0 +1,1 @@
+export const ACCOUNT_READERS = ['securityAdministrator', 'auditAdministrator', 'auditor'] as const;

@@ -1,0 +1,100 @@
+/**
+ * Saves an accepted sheet of agents. Phones, accounts and agents share no transaction, so after a failure the same sheet
+ * adds what is missing. The agents come last, because lost enrolment codes can be replaced for a group and PINs cannot.
+ */
+import type { Directory } from '#appliance/business/base/directory.js';
+import type { OneStaffChange } from '#cluster/schema/telephony.js';
+import { startUnconfirmed } from '#cluster/store/identity/account-trust.js';
+import { makePinHash } from '#firmware-config/secrets/telephony-secrets.js';
+import { issueCode } from '#web-admin/auth/enrolment.js';
+import type { Session } from '#web-admin/auth/identity.js';
+import { withEnrolmentSlip } from '#web-admin/auth/slips.js';
+import { addAccount, saveChange } from '../../platform/accounts/save-change.js';
+import type { Slip } from '../../platform/accounts/schemas.js';
+import { change } from '../../telephony/phones/change-devices.js';
+import type { Parts } from './feature.js';
+import type { PersonPlan } from './plan-import.js';
+
+const SALT_BYTES = 16;
+
+type Seats = readonly { readonly id: string; readonly extension: string }[];
+
+async function addPhones(parts: Parts, session: Session, plans: readonly PersonPlan[]): Promise<Seats> {
+  const phones = plans.flatMap(({ newPhone }) => newPhone ?? []);
+  if (phones.length === 0) return [];
+  return (
+    await change(parts, session, { kind: 'addPhones', phones }, ['phonesImported', String(phones.length)])
+  ).phones;
+}
+
+/** Returns the username and enrolment code of a new account. */
+async function saveAccount(parts: Parts, by: string, plan: PersonPlan): Promise<Partial<Slip> | undefined> {
+  const { identity } = parts;
+  const { username: name, knownAccount, savesAccount } = plan;
+  const { displayName, departments } = plan.value;
+  if (!savesAccount || name === undefined) return undefined;
+  if (knownAccount !== undefined) {
+    await saveChange(parts, knownAccount, { ...knownAccount, departments }, by);
+    return undefined;
+  }
+  const code = issueCode(identity);
+  const record = startUnconfirmed(
+    identity.newRecord({ name, displayName, roles: ['agent'], departments, by }),
+  );
+  await addAccount(identity, withEnrolmentSlip(identity, record, by, code), by);
+  identity.audit(by, 'enrolmentSlipIssued', name, 'done', {});
+  return { name, code: code.text };
+}
+
+/** Returns the PINs of the new agents by ID. They are hashed here, so that call control has no such work. */
+async function saveAgents(
+  { commands, identity, live }: Parts,
+  { account: user }: Session,
+  plans: readonly PersonPlan[],
+  seats: Seats,
+): Promise<ReadonlyMap<string, string>> {
+  const { rng } = identity.options;
+  const pins = new Map<string, string>();
+  const changes: Extract<OneStaffChange, { kind: 'putAgent' }>[] = [];
+  for (const { agent: planned, knownAgent, value } of plans) {
+    if (planned === undefined) continue;
+    const seat = seats.find(({ extension }) => extension === value.extension);
+    const agent = { ...planned, ...(seat && { seatId: seat.id }) };
+    if (knownAgent === undefined) {
+      const pin = String(rng.integer(100_000, 999_999));
+      pins.set(agent.id, pin);
+      const pinHash = await makePinHash(pin, Buffer.from(rng.bytes(SALT_BYTES)));
+      changes.push({ kind: 'putAgent', agent: { ...agent, pinHash } });
+    } else changes.push({ kind: 'putAgent', agent, seen: knownAgent.revision });
+  }
+  if (changes.length === 0) return pins;
+  await commands.ask('calls', 'changeStaff', { change: { kind: 'batch', changes }, by: user.name });
+  for (const { agent } of changes) identity.audit(user.accountId, 'agentChanged', agent.id, 'done', {});
+  await live.refreshDirectory();
+  return pins;
+}
+
+/** Returns a slip for each person who has a new enrolment code or PIN. */
+export async function applyPlans(
+  parts: Parts,
+  session: Session,
+  directory: Directory,
+  plans: readonly PersonPlan[],
+): Promise<Slip[]> {
+  const seats = [...directory.seats, ...(await addPhones(parts, session, plans))];
+  const logins: (Partial<Slip> | undefined)[] = [];
+  for (const plan of plans) logins.push(await saveAccount(parts, session.account.accountId, plan));
+  const pins = await saveAgents(parts, session, plans, seats);
+  return plans.flatMap(({ value: { agentId, displayName, departments, extension } }, index) => {
+    const [login, pin] = [logins[index], pins.get(agentId)];
+    if (login === undefined && pin === undefined) return [];
+    return {
+      ...login,
+      displayName,
+      departments,
+      agentId,
+      ...(pin !== undefined && { pin }),
+      ...(extension !== undefined && { extension }),
+    };
+  });
+}
