@@ -36,13 +36,14 @@ function readCsv(text: string, budget: FileBudget): Table {
   const keep = (record: string[]): null => {
     line += 1;
     budget.spend('rows', 1);
-    budget.spend('cells', record.length);
     // Exports write ="0123" to keep a spreadsheet from dropping the zero.
     const cells = record.slice(0, COLUMNS_MAX).map((cell) => cell.trim().replace(/^="(.*)"$/, '$1'));
     if (cells.some((cell) => cell !== '')) rows.push({ line, cells });
     return null;
   };
   const [directive = '', delimiter = delimiterOf(text)] = /^sep=([,;|\t])\r?\n/.exec(text) ?? [];
+  // The parser builds a whole row before it reports it.
+  for (const character of text) if (character === delimiter) budget.spend('cells', 1);
   try {
     parse(text.slice(directive.length), {
       delimiter,

@@ -60,6 +60,7 @@ function walk(xml: Buffer, budget: FileBudget, visit: (element: Element) => void
       if (open?.name !== 't' && open?.name !== 'v') return;
       // Each entity arrives as a piece of its own.
       if (open.text !== '') budget.spend('nodes', 1);
+      budget.spend('characters', text.length);
       open.text += text;
     },
     onclosetag() {

@@ -24,7 +24,7 @@ const LIMITS = {
   nodes: 3_000_000,
   rows: 200_000,
   cells: 1_500_000,
-  characters: 10_000_000,
+  characters: 20_000_000,
 };
 
 export function badFile(fix: string): Error {

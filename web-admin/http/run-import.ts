@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto';
 import { buffer } from 'node:stream/consumers';
 import Type, { type Static, type TObject, type TSchema } from 'typebox';
 import { frozen, strict, text } from '#appliance/business/base/schemas.js';
+import { groupBy } from '#cluster/base/group-by.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { splitHint } from '#cluster/base/text-table.js';
 import { importHints } from '#cluster/tabular/hints.js';
@@ -118,8 +119,27 @@ export async function readUpload({ workers, job, body: { fileBase64 } }: ImportC
   }
 }
 
+interface Problem {
+  readonly line: number;
+  readonly field: string;
+  readonly fix: string;
+}
+
+/** A column that the file lacks, and that every row needs, is one problem. Otherwise it would bury the others. */
+function mergeMissingColumns(problems: readonly Problem[], { columns }: Layout, rowCount: number): Problem[] {
+  return [
+    ...groupBy(problems, ({ field, fix }) =>
+      field === '' || columns.includes(field) ? '' : `${field} ${fix}`,
+    ),
+  ].flatMap(([key, same]) =>
+    key !== '' && rowCount > 1 && same.length === rowCount
+      ? same.slice(0, 1).map((one) => ({ ...one, line: 0 }))
+      : same,
+  );
+}
+
 async function check<S extends TObject>(layout: Layout, importer: Importer<S, unknown>) {
-  const problems: { line: number; field: string; fix: string }[] = [];
+  const problems: Problem[] = [];
   const rows = await mapRows(layout, importer, (line, field, fix) => problems.push({ line, field, fix }));
   // The plan does not see a bad cell, and would report it again as missing.
   const reported = new Set(problems.map(({ line, field }) => `${String(line)}:${field}`));
@@ -129,7 +149,7 @@ async function check<S extends TObject>(layout: Layout, importer: Importer<S, un
   const actions = rows.length === 0 ? [] : await importer.plan(rows, report);
   const badLines = new Set(problems.map(({ line }) => line));
   return {
-    problems: problems.sort((a, b) => a.line - b.line),
+    problems: mergeMissingColumns(problems, layout, rows.length).sort((a, b) => a.line - b.line),
     planned: rows.flatMap((row, at) =>
       badLines.has(row.line) ? [] : { ...row, action: actions[at] ?? 'add' },
     ),

@@ -16,6 +16,7 @@ import {
 import { importFile, placesOf } from '#test/support/panel/import-file.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
+import { dataKey } from '#test/support/store/test-data-key.js';
 import { openTestStore } from '#test/support/store/test-store.js';
 import type { PopView } from '#web-admin/features/patients/screen-pop/schemas.js';
 import { exampleConsent } from '#test/support/business/example-consent.js';
@@ -64,7 +65,7 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
     store = await openTestStore(t);
   });
 
-  it('imports a list as the hospital keeps it, once, and only for a department with clinics', async (t) => {
+  it('imports a list as the hospital keeps it, once, and not for another department', async (t) => {
     const scene = await AccessScene.open(t, store);
     await scene.mapClinics();
     const user = await scene.user('supervisor', 'cardiology');
@@ -79,10 +80,16 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
     };
     for (const [name, file] of Object.entries(files)) {
       const { id } = (await upload(name, file)).result!;
-      const recipients = await user<{ appointmentWallMs: number }[]>(`campaigns/${id}/recipients`, {});
+      const rows = await store.query(
+        ['SELECT sealed FROM campaign_recipients WHERE campaign_id = ?', id],
+        'weak',
+        5000,
+      );
       assert.equal(
-        recipients.map((one) => one.appointmentWallMs),
-        [Date.parse('2099-01-02T09:30+08:00')],
+        rows.map(({ sealed }): unknown =>
+          JSON.parse(dataKey.decrypt('campaign_recipients.sealed', String(sealed))),
+        ),
+        [{ number: '+8613911113001', values: { name: '测甲', date: '2099-01-02', time: '09:30' } }],
         name,
       );
       assert.is((await upload(name, file)).preview.counts.unchanged, 1);
@@ -97,7 +104,10 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
       { count: 5 },
     ]);
     const stranger = await scene.user('supervisor', 'complaints');
-    assert.is(await stranger('campaigns/import', settings), 'PATIENT_OTHER_DEPARTMENT');
+    assert.is(
+      await stranger('campaigns/import', { ...settings, departmentId: 'cardiology' }),
+      'PANEL_BAD_REQUEST',
+    );
   });
 
   it("keeps a supervisor of Complaints from making a call list of other clinics' patients", async (t) => {

@@ -177,11 +177,14 @@ spec('voicemail and missed calls', { deadlineMs: 120_000 }, (it, before) => {
     await addCall('unselected', 21, '+8613900000007');
     await agent.call('missed-calls/dismiss', { callIds: ['promised', 'urgent', 'elsewhere'] });
     assert.equal(await list(), ['urgent 1 0', 'unselected 1 0']);
-    assert.equal(
-      site.panel.store.entries.flatMap(({ action, subject }) =>
-        action === 'missedCallDismissed' ? subject : [],
-      ),
-      ['c', 'promised'],
+    const audited =
+      "SELECT 1 FROM audit_entries WHERE action = 'missedCallDismissed' AND subject = 'promised'";
+    await waitFor(
+      'the dismissal is audited',
+      async () => (await site.store.query([audited], 'weak', 5000)).length > 0,
+    );
+    assert.ok(
+      (await manager.call<MissedCall[]>('missed-calls')).some(({ callId }) => callId === 'elsewhere'),
     );
   });
 });

@@ -87,12 +87,7 @@ class ListReader {
       const cell = cells[column];
       if (cell !== undefined) {
         if (cell.length > CELL_LENGTH_MAX) report(column, 'is too long', campaignHints.valueTooLong.en);
-        else if (hasLink(cell))
-          report(
-            column,
-            'contains a link',
-            'Put the link into the text of the campaign, where the approver sees it.',
-          );
+        else if (hasLink(cell)) report(column, 'contains a link', campaignHints.linkInCell.en);
       } else if (this.#used.includes(column)) report(column, 'is missing', campaignHints.valueMissing.en);
       else if (isLinked && ['patientId', 'appointmentId', 'date', 'time'].includes(column))
         report(column, 'is missing', campaignHints.appointmentColumns.en);
@@ -183,7 +178,7 @@ export async function readList(
         line: rows[index]?.line ?? 0,
         column: 'appointmentId',
         problem: "is not an appointment in your department's clinics",
-        fix: 'Check both IDs, or leave them empty. A duty manager can upload a list for any clinic.',
+        fix: campaignHints.foreignAppointment.en,
       });
     else if (isAnotherPerson(contact, patients.get(contact.patientRef ?? '')))
       problems.push({

@@ -116,13 +116,14 @@ spec('a hostile or foreign file', { deadlineMs: 60_000 }, (it) => {
     bomb.writeUInt32LE(1, bomb.lastIndexOf('xl/worksheet.xml') - 22);
     const files = {
       bomb,
-      sharedString: workbook('<row><c t="s"><v>0</v></c></row>'.repeat(400), {
+      sharedString: workbook('<row><c t="s"><v>0</v></c></row>'.repeat(800), {
         strings: `<si><t>${'a'.repeat(30_000)}</t></si>`,
       }),
       gaps: workbook('<row><c r="IV1"><v>1</v></c></row>'.repeat(7000)),
       merge: workbook(`<row>${text('a')}</row><mergeCell ref="A1:A9999999"/>`),
       tag: workbook(`<row ${'a="" '.repeat(300_000)}/>`),
       sheets: workbook('', { book: '<sheet r:id="worksheet"/>'.repeat(200) }),
+      commas: ','.repeat(2_000_000),
       lines: '\n'.repeat(200_001),
     };
     for (const [name, file] of Object.entries(files)) assert.match(refusalOf(file), 'holds too much', name);

@@ -66,6 +66,14 @@ export const campaignHints = defineHints('campaign', {
     en: 'Copy the broadcast instead, and have the copy approved.',
     zh: '区域通知不能修改，请复制后重新提交审批。',
   },
+  linkInCell: {
+    en: 'Put the link into the text of the campaign, where the approver sees it.',
+    zh: '单元格中不能包含链接。请把链接写入通知内容，以便审批人看到。',
+  },
+  foreignAppointment: {
+    en: 'Check both IDs, or leave them empty. A duty manager can upload a list for any clinic.',
+    zh: '请核对两个 ID，或将其留空。其他门诊科室的名单须由值班主任导入。',
+  },
   valueTooLong: { en: 'Shorten it to 64 characters.', zh: '请缩短到 64 个字符以内。' },
   valueMissing: {
     en: 'Fill it in, or remove it from the text of the message.',

@@ -122,6 +122,7 @@ spec('an import of phones or trunks', { deadlineMs: 60_000 }, (it, before) => {
       const { preview } = await send(csv, { columns: ['departments', 'extension'] });
       assert.equal(preview.counts, { add: 1, change: 0, unchanged: 0, problems: 0 });
     }
+    assert.equal(placesOf(await send('分机,MAC\n8230,020000000003\n8231,020000000004')), ['0:vendor']);
     assert.equal(placesOf(await send('分机,分机\n8230,8231')), ['0:extension']);
     assert.equal(placesOf(await send('分机\n8230', { columns: ['__proto__'] })), ['0:extension']);
     assert.equal(placesOf(await send(`分机${'\n8230'.repeat(2001)}`)), ['0:']);
