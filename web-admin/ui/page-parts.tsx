@@ -5,6 +5,7 @@ import { useLocation } from 'wouter';
 import type { Page } from './feature.ts';
 import { useTexts } from './i18n.tsx';
 import { IsLowerPart } from './layout.tsx';
+import { HelpButton } from './manual/help-link.tsx';
 import { PageGuard } from './page-guard.tsx';
 import { StaleOverlay } from './stale-overlay.tsx';
 import { listParts, useListedPages } from './use-pages.ts';
@@ -62,6 +63,7 @@ export function PageParts({ current }: { readonly current: Page }): ReactNode {
       </p>
       {[current, ...below].map((page) => (
         <div key={page.route} id={`part-${page.route}`} className="page-part" tabIndex={-1}>
+          {page !== current && <HelpButton route={page.route} />}
           <IsLowerPart value={page !== current}>
             <Content page={page} />
           </IsLowerPart>

@@ -87,6 +87,8 @@ spec('the manual', { deadlineMs: 60_000 }, (it) => {
     const search = { en: createManualSearch(sectionsOf('en')), zh: createManualSearch(sectionsOf('zh')) };
     for (const [language, typed, guide] of [
       ['zh', '忘记密码怎么办？', 'two-people'],
+      ['zh', '节假日', 'calendar'],
+      ['zh', '节假日怎么设置', 'calendar'],
       ['zh', '如何转接', 'workspace'],
       ['zh', '录音导出', 'recordings'],
       ['zh', 'ＵＰＳ', 'hardware'],
