@@ -3,6 +3,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import Slugger from 'github-slugger';
 import { build } from 'rolldown';
+import { STAFF } from './ops/tooling/setup/browser-support.mjs';
 
 const THEME = 'web-admin/ui/manual';
 /** The files of the repository that the manual contains. A link to any other becomes text. */
@@ -170,7 +171,7 @@ export default function configure(eleventy) {
       writeFileSync(join(output, `search-${name}.json`), JSON.stringify(indexSections(results, language)));
     await build({
       input: `${THEME}/site-main.ts`,
-      transform: { target: 'chrome109' },
+      transform: { target: STAFF.target },
       output: { file: join(output, 'site.js'), format: 'iife', minify: true },
     });
   });

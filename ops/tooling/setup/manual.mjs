@@ -8,7 +8,7 @@ import { SetupProblem } from './problem.mjs';
 
 const OUTPUT = 'artefacts/manual';
 const FOLDERS = ['docs', 'ops/monitoring', 'web-admin/manual', 'web-admin/ui/manual'];
-const FILES = ['eleventy.config.mjs', 'package-lock.json'];
+const FILES = ['eleventy.config.mjs', 'ops/tooling/setup/browser-support.mjs', 'package-lock.json'];
 
 /**
  * @param {object} setup

@@ -1,6 +1,7 @@
 /** The built manual, which the package contains unchanged (test/package/site/package-production.test.ts). */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { ROLES } from '#cluster/schema/roles.js';
+import { findNewScriptFeatures, findNewStyleFeatures, STAFF } from '#ops/tooling/setup/browser-support.mjs';
 import { findBrokenLinks } from '#test/support/manual-links.js';
 import { openPanel } from '#test/support/panel/open-panel.js';
 import { projectRoot } from '#test/support/project-files.js';
@@ -81,6 +82,11 @@ spec('the manual', { deadlineMs: 60_000 }, (it) => {
       return found.map((text) => `${page}: ${text}`);
     });
     assert.equal(flaws, []);
+  });
+
+  it('uses nothing that Chrome 109 lacks', () => {
+    assert.equal(findNewScriptFeatures(read('site.js'), STAFF), []);
+    assert.equal(findNewStyleFeatures(read('site.css'), STAFF), []);
   });
 
   it('finds words, questions and codes among the first three results', () => {

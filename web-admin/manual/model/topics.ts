@@ -11,7 +11,7 @@ const PAGES: Readonly<Record<string, Guide>> = {
   'access-report': ['compliance/sharing', 'patient-access-report', '患者数据访问报告'],
   accounts: ['administrator/two-people'],
   addresses: ['administrator/addresses'],
-  agents: ['agent/supervisor'],
+  agents: ['administrator/telephony', 'seats', '席位'],
   alerts: ['administrator/alerts'],
   approvals: ['administrator/two-people'],
   audit: ['administrator/audit'],
