@@ -9,14 +9,14 @@ export interface ManualSection {
   readonly text: string;
 }
 
-/** Returns the sections that have every typed word, best first. Their `text` is cut to an excerpt. */
+/** Returns the sections that match the typed words, best first. Their `text` is cut to an excerpt. */
 export type ManualSearch = (typed: string, countMax: number) => readonly ManualSection[];
 
 const QUESTION_WORDS =
   /请问|怎么[办样]?|怎样|如何|[为是]?什么|在哪里?|[吗呢了?,。、]|\bhow (?:to|do i|can i)\b/g;
 const WORDS = /\p{Script=Han}+|[^\s\p{Script=Han}]+/gu;
-/** The share of a Chinese phrase that a section must contain. */
-const COVERAGE_MIN = 0.75;
+/** The share of the typed characters that a section must contain. A question also has words that its answer lacks. */
+const COVERAGE_MIN = 0.5;
 const EXCERPT = { before: 20, length: 120 };
 
 function normalise(text: string): string {
@@ -37,11 +37,9 @@ function coverageOf(text: string, word: string): number {
 }
 
 function scoreOf({ guide, heading, text }: ManualSection, word: string): number {
-  const coverage = coverageOf(text, word);
-  if (coverage < COVERAGE_MIN) return -Infinity;
   const mentions = Math.min(text.split(word).length - 1, 5);
   const inHeading = coverageOf(heading, word) * (8 + 4 * Math.min(1, word.length / heading.length));
-  return 8 * coverage + inHeading + 3 * coverageOf(guide, word) + 2 * Math.sqrt(mentions);
+  return 12 * coverageOf(text, word) + inHeading + 3 * coverageOf(guide, word) + 2 * Math.sqrt(mentions);
 }
 
 function excerptOf(text: string, words: readonly string[]): string {
@@ -61,12 +59,14 @@ export function createManualSearch(sections: readonly ManualSection[]): ManualSe
   });
   return (typed, countMax) => {
     const words: readonly string[] = normalise(typed).replace(QUESTION_WORDS, ' ').match(WORDS) ?? [];
+    const average = (valueOf: (word: string) => number): number =>
+      words.reduce((total, word) => total + (valueOf(word) * word.length) / words.join('').length, 0);
     return entries
+      .filter(({ normalised }) => average((word) => coverageOf(normalised.text, word)) >= COVERAGE_MIN)
       .map(({ section, normalised }) => ({
         section,
-        score: words.reduce((total, word) => total + scoreOf(normalised, word), 0),
+        score: average((word) => scoreOf(normalised, word)),
       }))
-      .filter(({ score }) => score > 0)
       .sort((a, b) => b.score - a.score)
       .slice(0, countMax)
       .map(({ section }) => ({ ...section, text: excerptOf(section.text, words) }));

@@ -88,7 +88,7 @@ const PAGES: Readonly<Record<string, Guide>> = {
 
 /** A key lists prefixes of alarm codes. The longest one that matches decides. */
 const ALARMS: Readonly<Record<string, Guide>> = {
-  'accounts consoleOverride setUpUnfinished': ['administrator/two-people'],
+  'accounts approval consoleOverride setUpUnfinished': ['administrator/two-people'],
   'address heartbeatLost nodeOffline noRedundancy notHeld notReplicated takenOver': [
     'administrator/failures',
     'a-node-fails',
