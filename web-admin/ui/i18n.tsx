@@ -48,8 +48,7 @@ export function useTexts(): Texts {
 }
 
 /** Words the fix of a problem, which may come from the server or from a check in the page. */
-export function fixText(language: Language, given: Fix | string): string {
-  const problem = typeof given === 'string' ? { fix: given } : given;
+export function fixText(language: Language, problem: Fix): string {
   return translateHint(getTexts(language).hints, problem) ?? withoutHintKeys(problem.fix);
 }
 

@@ -78,7 +78,8 @@ function loadData() {
  * @returns {[string, Feature][]}
  */
 function childrenOf(feature) {
-  return Object.entries(feature ?? {}).filter(([name]) => name !== '__compat');
+  const entries = Object.entries(feature ?? {}).filter(([name]) => name !== '__compat');
+  return /** @type {[string, Feature][]} */ (entries);
 }
 
 /**

@@ -245,7 +245,10 @@ spec('the flow editor', { deadlineMs: 120_000 }, (it, before) => {
     await page.getByRole('combobox', { name: 'IVR flow' }).click();
     await page.getByTitle('New flow 3').click();
     await click('Apply');
-    await page.locator('tr', { hasText: 'main-line' }).getByText('New flow 3').waitFor();
+    await page
+      .locator('tr', { has: page.getByTitle('main-line', { exact: true }) })
+      .getByText('New flow 3')
+      .waitFor();
     assert.equal(pages.errors, []);
   });
 });

@@ -28,6 +28,7 @@ import { removePlan } from './remove-plan.js';
 import { MembershipView, OnlyCopy } from './schemas.js';
 import { assertMayChangeHere } from './site-change.js';
 import { listVaultSteps, offerToEmptyVaults } from './vault-recovery.js';
+import { fillText } from '#cluster/base/formats.js';
 
 const KIND = 'admit';
 const REMOVAL_KIND = 'removeHost';
@@ -74,7 +75,7 @@ async function checkCopies(
   const texts: TextTable = messages;
   const list = copies
     .map(({ kind, count }) =>
-      fillHint(texts[`onlyCopy.${kind}`] ?? messages['onlyCopy.unknown'], { count: String(count) }),
+      fillText((texts[`onlyCopy.${kind}`] ?? messages['onlyCopy.unknown']).en, { count: String(count) }),
     )
     .join('; ');
   if (!acceptsLoss) throw membershipErrors.HOST_HAS_ONLY_COPY({ hostId, list });

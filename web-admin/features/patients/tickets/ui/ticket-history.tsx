@@ -42,7 +42,7 @@ export function Attachments({
   };
   const attach = (file: File): void => {
     if (file.size > ATTACHMENT_BYTES_MAX)
-      void message.error(fixText(language, ticketHints.attachmentSize.en));
+      void message.error(fixText(language, { fix: ticketHints.attachmentSize.en }));
     else
       change(async () =>
         callApi('POST /api/tickets/:ticketId/attachments', {

@@ -45,7 +45,7 @@ export function findProblems(
           flowId,
           stepId: step.id,
           field,
-          text: fixText(language, fix),
+          text: fixText(language, { fix }),
         })),
   );
   const ofRules = validateFlow(flow, references).map(({ code, stepId, exit, value }) => {
@@ -77,6 +77,6 @@ export function readFlowsFile(
   return {
     problems: problems
       .slice(0, FILE_PROBLEMS_MAX)
-      .map(({ path, fix }) => `${path} ${fixText(language, fix)}`),
+      .map(({ path, fix }) => `${path} ${fixText(language, { fix })}`),
   };
 }

@@ -23,14 +23,6 @@ export type TableSection = Exclude<RuleSection, 'keywords'>;
 type Cells = { readonly [S in TableSection]: (row: Row<S>, context: CellContext) => readonly ReactNode[] };
 type Action = Row<'dtmf'>['action'];
 
-function Named({ name, id }: { readonly name: ReactNode; readonly id: string }): ReactNode {
-  return (
-    <>
-      {name} <span className="hint">{id}</span>
-    </>
-  );
-}
-
 function actionText(action: Action, { t, department }: CellContext): ReactNode {
   if (action.kind === 'department') return `→ ${department(action.departmentId)}`;
   return action.kind === 'emergency' ? <Tag color="red">{t('rule.emergency')}</Tag> : t('rule.callback');
@@ -38,24 +30,32 @@ function actionText(action: Action, { t, department }: CellContext): ReactNode {
 
 const CELLS: Cells = {
   numbers: (row, { t, department, phone, skill }) => [
-    <Named key="number" name={<b>{phone(row.number)}</b>} id={row.id} />,
+    <b key="number" title={row.id}>
+      {phone(row.number)}
+    </b>,
     department(row.departmentId),
     row.flowId === undefined ? '' : <FlowName flowId={row.flowId} />,
     row.isEmergency ? <Tag color="red">{t('rule.emergency')}</Tag> : row.priority,
     row.skills.map(skill).join(' · '),
   ],
   callers: (row, { department, phone }) => [
-    <Named key="number" name={<b>{phone(row.number)}</b>} id={row.id} />,
+    <b key="number" title={row.id}>
+      {phone(row.number)}
+    </b>,
     `+${String(row.priority)}`,
     department(row.departmentId),
   ],
   dtmf: (row, context) => [
-    <Named key="key" name={<b>{row.key}</b>} id={row.id} />,
+    <b key="key" title={row.id}>
+      {row.key}
+    </b>,
     row.departmentId === undefined ? context.t('rule.everywhere') : context.department(row.departmentId),
     actionText(row.action, context),
   ],
   outbound: (row, { t, phone }) => [
-    <Named key="number" name={<b>{phone(row.number)}</b>} id={row.id} />,
+    <b key="number" title={row.id}>
+      {phone(row.number)}
+    </b>,
     row.trunkIds.length === 0 ? t('rule.forbidden') : row.trunkIds.join(' → '),
   ],
 };

@@ -64,7 +64,7 @@ export function UploadDialog({ agentId, close }: DialogProps): ReactNode {
   const checkFile = (_: unknown, file: File | undefined): Promise<void> =>
     file !== undefined && file.size <= ATTACHMENT_BYTES_MAX
       ? Promise.resolve()
-      : Promise.reject(new Error(fixText(language, qualificationHints.licenceFile.en)));
+      : Promise.reject(new Error(fixText(language, { fix: qualificationHints.licenceFile.en })));
   return (
     <FormFrame<UploadValues>
       title={t('licence.upload')}
