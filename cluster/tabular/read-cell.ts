@@ -4,10 +4,7 @@ import { fillHint } from '../base/text-table.js';
 import { foldText, plainText } from '../base/written-text.js';
 import { importHints } from './hints.js';
 
-interface Names {
-  readonly en: string;
-  readonly zh: string;
-}
+type Names = Readonly<Record<'en' | 'zh', string>>;
 
 export interface ImportField {
   /** The heading in the template. */
