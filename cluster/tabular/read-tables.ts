@@ -1,5 +1,4 @@
 /** Reads an uploaded XLSX or CSV file. The content decides which it is, because people rename files. */
-import { CsvError, parse } from 'csv-parse/sync';
 import { decodeText } from '../base/decode-text.js';
 import { fillHint } from '../base/text-table.js';
 import { importHints } from './hints.js';
@@ -8,6 +7,7 @@ import { badFile, COLUMNS_MAX, FileBudget, type Table, type TableRow } from './t
 
 /** Excel's "Unicode text" has tabs, and its CSV has semicolons where the comma is the decimal sign. */
 const DELIMITERS = [',', '\t', ';'];
+const QUOTED_LENGTH_MAX = 100_000;
 
 function decode(file: Buffer): string {
   try {
@@ -30,31 +30,43 @@ function delimiterOf(text: string): string {
   return DELIMITERS[counts.indexOf(Math.max(...counts))] ?? ',';
 }
 
+/** Returns the position of the quotation mark that closes a cell, or -1. A doubled one is part of the text. */
+function findClosingQuote(text: string, from: number): number {
+  let at = text.indexOf('"', from);
+  while (at >= 0 && text[at + 1] === '"') at = text.indexOf('"', at + 2);
+  return at;
+}
+
+/**
+ * Follows RFC 4180, and like Excel takes a quotation mark inside a cell as text. csv-parse is not used, because it builds an
+ * error for each row that is shorter than the first, which takes 10 seconds for a file of empty lines.
+ */
 function readCsv(text: string, budget: FileBudget): Table {
-  const rows: TableRow[] = [];
-  let line = 0;
-  const keep = (record: string[]): null => {
-    line += 1;
-    budget.spend('rows', 1);
-    // Exports write ="0123" to keep a spreadsheet from dropping the zero.
-    const cells = record.slice(0, COLUMNS_MAX).map((cell) => cell.trim().replace(/^="(.*)"$/, '$1'));
-    if (cells.some((cell) => cell !== '')) rows.push({ line, cells });
-    return null;
-  };
   const [directive = '', delimiter = delimiterOf(text)] = /^sep=([,;|\t])\r?\n/.exec(text) ?? [];
-  // The parser builds a whole row before it reports it.
-  for (const character of text) if (character === delimiter) budget.spend('cells', 1);
-  try {
-    parse(text.slice(directive.length), {
-      delimiter,
-      record_delimiter: ['\r\n', '\n', '\r'],
-      ltrim: delimiter !== '\t',
-      relax_quotes: true,
-      relax_column_count: true,
-      on_record: keep,
-    });
-  } catch (error) {
-    throw error instanceof CsvError ? badFile(fillHint(importHints.openQuote, { line: line + 1 })) : error;
+  const unquoted = new RegExp(`([^${delimiter}\\r\\n]*)(\\r\\n|.|$)`, 'sy');
+  const rows: TableRow[] = [];
+  let cells: string[] = [];
+  for (let [at, line] = [directive.length, 1]; at <= text.length;) {
+    let quoted = '';
+    while (text[at] === ' ') at += 1;
+    if (text[at] === '"') {
+      const end = findClosingQuote(text, at + 1);
+      if (end < 0) throw badFile(fillHint(importHints.openQuote, { line }));
+      if (end - at > QUOTED_LENGTH_MAX) throw badFile(importHints.oversizedFile.en);
+      [quoted, at] = [text.slice(at + 1, end).replaceAll('""', '"'), end + 1];
+    }
+    unquoted.lastIndex = at;
+    const [, rest = '', separator = ''] = unquoted.exec(text) ?? [];
+    // A stray quotation mark that pairs with one in a later row would swallow the rows between them.
+    if (rest.trim() !== '' && /[\r\n]/.test(quoted)) throw badFile(fillHint(importHints.openQuote, { line }));
+    at += rest.length + Math.max(1, separator.length);
+    budget.spend('cells', 1);
+    // Exports write ="0123" to keep a spreadsheet from dropping the zero.
+    if (cells.length < COLUMNS_MAX) cells.push((quoted + rest).trim().replace(/^="(.*)"$/, '$1'));
+    if (separator === delimiter) continue;
+    budget.spend('rows', 1);
+    if (cells.some((cell) => cell !== '')) rows.push({ line, cells });
+    [cells, line] = [[], line + 1];
   }
   return { name: '', rows, hiddenRows: 0 };
 }

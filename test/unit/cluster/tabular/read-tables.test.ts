@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { stringify } from 'csv-stringify/sync';
 import { zipSync } from 'fflate';
 import iconv from 'iconv-lite';
 import { isOperatingError } from '#cluster/base/errors.js';
@@ -61,6 +62,16 @@ spec('an uploaded CSV file', (it) => {
       { line: 4, cells: ['010', '139', '5" screen'] },
     ]);
     assert.match(refusalOf('a\nb\n"c\nd\n'), 'in row 3');
+    assert.match(refusalOf('a\n"b\nc\n"d\n'), 'in row 2');
+  });
+
+  it('gives back any cells that another writer has quoted', (t) => {
+    const cell = (): string =>
+      Array.from({ length: 4 }, () => t.rng.pick(['', '"', ',', '\n', ' ', '王']))
+        .join('')
+        .trim();
+    const rows = Array.from({ length: 500 }, () => [cell(), 'a', cell()]);
+    assert.equal(cellsOf(stringify(rows)), rows);
   });
 });
 
