@@ -301,9 +301,10 @@ export class SipEngine {
 
   /**
    * Stops as if the process had crashed, so that the next process or the partner resumes all established and ringing
-   * calls.
+   * calls. Without continuity none is resumed, so the callers who still wait for an answer are rejected.
    */
   close(): void {
+    if (this.#options.continuity === undefined) this.#servers.rejectWaiting();
     this.#context.publisher.close();
     this.#context.layer.close();
   }

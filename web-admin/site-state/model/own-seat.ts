@@ -4,7 +4,7 @@ import { findAgent } from '#appliance/business/base/model/directory-lookups.js';
 import { lookupBy } from '#cluster/base/group-by.js';
 import type { SiteSnapshot, SnapshotCall, SnapshotSeat } from '../site-snapshot.js';
 
-export const seatsOfAgent = lookupBy(({ agentId }: SnapshotSeat) => [agentId]);
+export const seatsOfAgent = lookupBy<SnapshotSeat, string | null | undefined>(({ agentId }) => [agentId]);
 
 /** Finds the calls that are connected to a seat or ringing there. */
 export const callsAtSeat = lookupBy(

@@ -149,6 +149,12 @@ export class ServerRequests {
       if (request.silentSinceMs === undefined) request.deadline?.cancel();
   }
 
+  /** After 100 Trying a carrier neither retransmits nor tries another node, until it gets a 503 (RFC 3263 4.3). */
+  rejectWaiting(): void {
+    for (const request of this.#context.identities.addressIds.flatMap((id) => this.#table.waitingAt(id)))
+      this.reject(request, { status: 503, reason: 'Service Unavailable' });
+  }
+
   /** Silently drops pending INVITEs that the partner has imported along with the address. */
   forgetWaiting(addressId: string, leftWallMs: number): void {
     for (const { tx, meta } of this.#table.waitingAt(addressId)) if (meta.atMs <= leftWallMs) tx.abandon();

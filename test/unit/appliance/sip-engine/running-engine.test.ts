@@ -22,6 +22,34 @@ async function open(t: TestContext): Promise<RunningEngine> {
 }
 
 spec('RunningEngine', (it) => {
+  it('rejects an INVITE on close if no engine will resume it, so that the carrier tries another node', async (t) => {
+    const running = await open(t);
+    const carrier = await RawSipPeer.open();
+    t.defer(() => {
+      carrier.close();
+    });
+    const application = await openClient(t, Number(running.controlHostPorts[0]?.split(':').at(-1)));
+    application.send('1|authenticate|cymru|', '2|route|invite');
+    await application.waitForAnswers(2);
+    const invite = writeSipText('INVITE sip:120@127.0.0.1 SIP/2.0', [
+      ['Via', carrier.via()],
+      ['From', `<${carrier.uri()}>;tag=1`],
+      ['To', '<sip:120@127.0.0.1>'],
+      ['Call-ID', 'waiting'],
+      ['CSeq', '1 INVITE'],
+      ['Max-Forwards', '70'],
+      ['Contact', `<${carrier.uri()}>`],
+    ]);
+    carrier.send(invite, {
+      protocol: 'udp',
+      address: '127.0.0.1',
+      port: Number(running.sipHostPorts[0]?.split(':').at(-1)),
+    });
+    await carrier.expectResponse(100);
+    await running.close();
+    await carrier.expectResponse(503);
+  });
+
   it('does not cancel a ringing phone on close, so that the next engine can resume the call', async (t) => {
     const running = await open(t);
     const phone = await RawSipPeer.open();
