@@ -119,7 +119,7 @@ function readContents({ suffix }) {
     .map((part) => ({
       title: part.split('\n')[0],
       items: [...part.matchAll(/^### (.*)|^- \[(.*?)\]\((\w.*?)\)/gm)].map(([, group, title, path]) => ({
-        title: group ?? title,
+        title: path ? title : group,
         source: path && join('docs', path),
       })),
     }));

@@ -60,6 +60,7 @@ spec('finding help', { deadlineMs: 120_000 }, (it, before) => {
     await pages.goTo('network');
     const help = pages.page.locator('#part-addresses').getByRole('link', { name: '帮助' });
     await (await openGuide('变更 IP 地址', () => help.click())).close();
+    assert.match(pages.page.url(), /#\/network$/);
     await shoot(pages.page, 'section');
   });
 
