@@ -68,6 +68,26 @@ spec('feature manifests', (it) => {
     );
   });
 
+  it('have at most 60 pages, and each section belongs to a page of its menu entry', () => {
+    const all = [...folders]
+      .flatMap((folder) =>
+        read(`${folder}/ui/feature.ts`)
+          .split(/(?=route: ')/)
+          .slice(1),
+      )
+      .map((text) =>
+        ['route', 'entry', 'partOf'].map((key) => new RegExp(`${key}: '(.*?)'`).exec(text)?.[1]),
+      );
+    const pages = new Map(
+      all.flatMap(([route, entry, host]) => (host === undefined ? [[route, entry] as const] : [])),
+    );
+    assert.ok(pages.size > 0 && pages.size <= 60, `${String(pages.size)} pages: merge some with partOf`);
+    assert.equal(
+      all.filter(([route, entry, host = route]) => pages.get(host) !== entry),
+      [],
+    );
+  });
+
   it('provide each hook of the screen pop once', () => {
     for (const hook of ['findCallerWarning', 'findHandledConversation'])
       assert.is(FEATURES.filter((feature) => hook in hooksOf(feature)).length, 1, hook);

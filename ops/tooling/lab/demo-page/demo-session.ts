@@ -162,7 +162,8 @@ export class DemoSession {
       case 'wan':
         return this.#site.setWan(command.isCut);
       case 'takeSeat':
-        return this.#options.takeSeat(command.isTaken);
+        this.#options.takeSeat(command.isTaken);
+        break;
       case 'sendReports':
         return this.#sendReports();
       case 'hangUp':
