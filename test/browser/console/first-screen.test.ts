@@ -86,7 +86,8 @@ spec('the first screen of the demo', { deadlineMs: 120_000 }, (it) => {
           socket.send(JSON.stringify({ ...(JSON.parse(String(state)) as DemoState), call })),
         );
     });
-    await page.setViewportSize(LAPTOP);
+    // This leaves room for a wider font, with which the headline wraps.
+    await page.setViewportSize({ ...LAPTOP, height: 720 });
     await page.goto(scene.url);
     for (const language of ['zh', 'en']) {
       await page.click('.language');

@@ -223,7 +223,7 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
     const count = (selector: string) => page.locator(`${selector}:visible`).count();
     const badges = () =>
       page.evaluate<number>(
-        "[...document.querySelectorAll('kbd')].filter((one) => one.checkVisibility({ checkOpacity: true })).length",
+        "[...document.querySelectorAll('kbd')].filter((one) => one.checkVisibility({ checkOpacity: true, checkVisibilityCSS: true })).length",
       );
     await show({});
     await see('.my-seat.seat-ready');
