@@ -14,7 +14,7 @@ let shownUrl = '';
 
 function mayLeaveFor(route: string): boolean {
   const warning = [...warnings].find(({ keptOn }) => !keptOn.includes(route));
-  // oxlint-disable-next-line no-alert -- The answer is needed before the router handles the same event.
+  // The browser's own dialog is used because the answer is needed before the router handles the same event.
   return warning === undefined || window.confirm(warning.question);
 }
 

@@ -143,6 +143,9 @@ spec('departments and the calendar', { deadlineMs: 120_000 }, (it, before) => {
     await open('calendar');
     await click('添加 2027 年法定节假日');
     await see('2027-02-05 – 2027-02-13');
+    await see('没有科室的工作时间会改变');
+    await dialog().getByLabel('指定科室').check();
+    await see('8 个科室休息');
     await inspect('calendar-national');
     await Promise.all([see('节点 B 尚未确认'), save()]);
     assert.is(await tick().count(), 0);

@@ -65,6 +65,11 @@ export const messages = {
     zh: '全院（急救和 7×24 小时科室除外）',
   },
   'calendarScope.chosen': { en: 'Chosen departments', zh: '指定科室' },
+  'calendar.name': { en: 'Name', zh: '名称' },
+  'calendar.noEmergencyKey': {
+    en: 'Emergency numbers keep working, but not every department has an emergency key. Apply the starting configuration under Routing first.',
+    zh: '急救号码照常接通，但并非所有科室都有急症键。请先在“路由”页应用基础配置。',
+  },
 } satisfies TextTable;
 
 declare module '#web-admin/ui/messages.js' {

@@ -81,7 +81,11 @@ function ScopeFields({ routing }: Pick<DialogProps, 'routing'>): ReactNode {
         aria-label={t('calendar.scope')}
         options={codeOptions(t, 'calendarScope', ['hospital', 'chosen'])}
       />
-      <Field name="departmentIds" hidden={!isChosen} required={isChosen}>
+      <Field
+        name="departmentIds"
+        hidden={!isChosen}
+        rules={isChosen ? [{ type: 'array', min: 1, message: t('login.needed') }] : []}
+      >
         <Checkbox.Group options={namedOptions(routing.departments, language)} />
       </Field>
     </>
@@ -98,6 +102,9 @@ function Effect(
   const affected = [...new Set(entries.flatMap((entry) => listAffected(routing, entry)))];
   const others = routing.departments.flatMap(({ id }) => (affected.includes(id) ? [] : id));
   const closes = entries.some(({ kind, hours }) => kind === 'holiday' && hours === undefined);
+  const hasKey = routing.dtmf.some(
+    ({ action, departmentId }) => action.kind === 'emergency' && departmentId === undefined,
+  );
   const isToday = entries.some(({ first, last }) => first <= today && today <= last);
   const names = (ids: readonly string[]) => ({
     count: ids.length,
@@ -106,13 +113,13 @@ function Effect(
   if (affected.length === 0) return <Notice type="warning" title={t('calendar.noEffect')} />;
   return (
     <Notice
-      type={isToday ? 'warning' : 'info'}
+      type={isToday || !hasKey ? 'warning' : 'info'}
       title={t(closes ? 'calendar.closes' : 'calendar.changes', names(affected))}
       description={
         <>
           {isToday && <b>{t('calendar.today')}</b>}
           {others.length > 0 && <div>{t('calendar.unchanged', names(others))}</div>}
-          <div>{t('calendar.emergencies')}</div>
+          <div>{t(hasKey ? 'calendar.emergencies' : 'calendar.noEmergencyKey')}</div>
         </>
       }
     />
@@ -155,7 +162,7 @@ export function EntryForm({
       close={close}
     >
       <Flex wrap gap="0 24px">
-        <TextField name="name" label={t('common.name')} maxLength={64} autoComplete="off" />
+        <TextField name="name" label={t('calendar.name')} maxLength={64} autoComplete="off" />
         <DateField name="first" label={t('calendar.first')} required />
         <DateField name="last" label={t('calendar.last')} rules={[{ validator: checkRange }]} />
       </Flex>
@@ -187,7 +194,8 @@ export function NoticeForm({
 }: DialogProps & { readonly notice: HolidayNotice }): ReactNode {
   const { t, language } = useI18n();
   const [form] = Form.useForm<Scope>();
-  const initial = initialScope(routing);
+  // Following the reminder must not close a switchboard that is open around the clock.
+  const initial: Scope = { ...initialScope(routing), scope: 'hospital' };
   const entriesFor = (scope: Scope): Entry[] =>
     entriesOfNotice(notice, language).map((entry) => ({ ...entry, ...scopeOf(scope) }));
   const entries = entriesFor({ ...initial, ...Form.useWatch<Partial<Scope> | undefined>([], form) });

@@ -96,7 +96,7 @@ function Calendar({ answer }: { readonly answer: RoutingResponse }): ReactNode {
           .toSorted((a, b) => a.first.localeCompare(b.first))}
         emptyText={t('calendar.none')}
         columns={[
-          column(t('common.name'), ({ name, kind }) => (
+          column(t('calendar.name'), ({ name, kind }) => (
             <>
               <Tag>{t(`calendarKind.${kind}`)}</Tag> <b>{name}</b>
             </>
