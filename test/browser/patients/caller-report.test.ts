@@ -83,7 +83,7 @@ spec('telling a verified caller their report', { deadlineMs: 120_000 }, (it, bef
     await pages.changeUser(['agent'], ['reception']);
     site.his.verifiedRef = 'mother';
     await openReport('c1');
-    await see('[role=dialog]', FINDINGS);
+    assert.is(await pages.page.locator('[role=dialog] .patient-text').innerText(), FINDINGS);
   });
 
   it("takes the date of birth on the patient's own number, and asks no approver", async () => {
@@ -110,5 +110,6 @@ spec('telling a verified caller their report', { deadlineMs: 120_000 }, (it, bef
       ...parties,
     });
     await see('[role=dialog]', /长期授权仅在患者来电的通话期间有效.*紧急调阅/);
+    assert.not.match(await pages.page.content(), FINDINGS);
   });
 });
