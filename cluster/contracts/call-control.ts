@@ -3,7 +3,7 @@ import type { SpeechSegment } from '../rules/speech/model/speech-segment.js';
 import type { Flows } from '../rules/flows/model/flow-types.js';
 import type { Routing } from '../schema/routing.js';
 import type { Settings } from '../schema/settings.js';
-import type { StaffChange } from '../schema/telephony.js';
+import type { OneStaffChange } from '../schema/telephony.js';
 import type {
   ConfigVersion,
   ControlConfig,
@@ -44,7 +44,10 @@ import { phoneCommand } from './phone-control.js';
 import type { LiveTranscript } from './transcript.js';
 
 /** A staff change as a user enters it, with the PIN instead of its hash. */
-export type StaffChangeRequest = StaffChange & { readonly pin?: string };
+export type OneStaffRequest = OneStaffChange & { readonly pin?: string };
+export type StaffChangeRequest =
+  | OneStaffRequest
+  | { readonly kind: 'batch'; readonly changes: readonly OneStaffRequest[] };
 
 export interface TriggerResult {
   readonly action: { readonly kind: string; readonly departmentId?: string };

@@ -10,6 +10,8 @@ const COMMAND_TIMEOUT_MS = 10_000;
 const TIMEOUTS_MS: ReadonlyMap<string, number> = new Map([
   ['snapshot', QUERY_TIMEOUT_MS],
   ['directory', QUERY_TIMEOUT_MS],
+  // An import hashes up to 200 PINs.
+  ['changeStaff', 60_000],
   ['testLine', 20_000],
   // It waits for a person to answer.
   ['testDutyMobile', 120_000],

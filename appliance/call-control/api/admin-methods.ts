@@ -4,6 +4,7 @@ import type { RpcMethods } from '#cluster/base/local-rpc.js';
 import {
   CALL_CONTROL_CONTRACT,
   type CallControlContract,
+  type OneStaffRequest,
   type StaffChangeRequest,
 } from '#cluster/contracts/call-control.js';
 import { describeSeats } from '#cluster/contracts/known-seats.js';
@@ -22,7 +23,7 @@ import { requestHints } from '#cluster/base/request-hints.js';
 import type { LiveRecordsPort } from '#cluster/live-state/live-records-port.js';
 import { findOneSided } from '#firmware-config/validate/find-one-sided.js';
 import { revisionOf } from '#firmware-config/derive/staff.js';
-import type { StaffChange, Telephony } from '#cluster/schema/telephony.js';
+import type { OneStaffChange, StaffChange, Telephony } from '#cluster/schema/telephony.js';
 import { makePinHash } from '#firmware-config/secrets/telephony-secrets.js';
 import { applianceErrors } from '../errors.js';
 import type { AdminControl } from './admin-control.js';
@@ -164,10 +165,18 @@ function directoryOf(
   };
 }
 
-async function withPinHash({ pin, ...change }: StaffChangeRequest): Promise<StaffChange> {
+async function withPinHash({ pin, ...change }: OneStaffRequest): Promise<OneStaffChange> {
   if (pin === undefined || change.kind !== 'putAgent') return change;
   const pinHash = await makePinHash(pin, randomBytes(SALT_BYTES));
   return { ...change, agent: { ...change.agent, pinHash } };
+}
+
+/** Hashes one PIN at a time, which leaves the other threads of the pool to logins and files. */
+async function withPinHashes(request: StaffChangeRequest): Promise<StaffChange> {
+  if (request.kind !== 'batch') return withPinHash(request);
+  const changes = [];
+  for (const one of request.changes) changes.push(await withPinHash(one));
+  return { kind: 'batch', changes };
 }
 
 function drStatusOf({ control, siteRecovery }: AdminParts): ControlDrStatus {
@@ -416,7 +425,7 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     activateSettings: ({ version, by, insteadOf }) => settings.activate(version, by, insteadOf),
     rollBackSettings: ({ by, insteadOf }) => settings.rollBack(by, insteadOf),
     changeStaff: async ({ change, by }) => {
-      await staff.change(await withPinHash(change), by);
+      await staff.change(await withPinHashes(change), by);
       return { done: true };
     },
     drain: ({ isDraining }) => {

@@ -3,9 +3,8 @@
  * adds what is missing. The agents come last, because lost enrolment codes can be replaced for a group and PINs cannot.
  */
 import type { Directory } from '#appliance/business/base/directory.js';
-import type { OneStaffChange } from '#cluster/schema/telephony.js';
+import type { StaffChangeRequest } from '#cluster/contracts/call-control.js';
 import { startUnconfirmed } from '#cluster/store/identity/account-trust.js';
-import { makePinHash } from '#firmware-config/secrets/telephony-secrets.js';
 import { issueCode } from '#web-admin/auth/enrolment.js';
 import type { Session } from '#web-admin/auth/identity.js';
 import { withEnrolmentSlip } from '#web-admin/auth/slips.js';
@@ -14,8 +13,6 @@ import type { Slip } from '../../platform/accounts/schemas.js';
 import { change } from '../../telephony/phones/change-devices.js';
 import type { Parts } from './feature.js';
 import type { PersonPlan } from './plan-import.js';
-
-const SALT_BYTES = 16;
 
 type Seats = readonly { readonly id: string; readonly extension: string }[];
 
@@ -46,7 +43,7 @@ async function saveAccount(parts: Parts, by: string, plan: PersonPlan): Promise<
   return { name, code: code.text };
 }
 
-/** Returns the PINs of the new agents by ID. They are hashed here, so that call control has no such work. */
+/** Returns the PINs of the new agents by ID. */
 async function saveAgents(
   { commands, identity, live }: Parts,
   { account: user }: Session,
@@ -55,7 +52,7 @@ async function saveAgents(
 ): Promise<ReadonlyMap<string, string>> {
   const { rng } = identity.options;
   const pins = new Map<string, string>();
-  const changes: Extract<OneStaffChange, { kind: 'putAgent' }>[] = [];
+  const changes: Extract<StaffChangeRequest, { kind: 'putAgent' }>[] = [];
   for (const { agent: planned, knownAgent, value } of plans) {
     if (planned === undefined) continue;
     const seat = seats.find(({ extension }) => extension === value.extension);
@@ -63,8 +60,7 @@ async function saveAgents(
     if (knownAgent === undefined) {
       const pin = String(rng.integer(100_000, 999_999));
       pins.set(agent.id, pin);
-      const pinHash = await makePinHash(pin, Buffer.from(rng.bytes(SALT_BYTES)));
-      changes.push({ kind: 'putAgent', agent: { ...agent, pinHash } });
+      changes.push({ kind: 'putAgent', agent, pin });
     } else changes.push({ kind: 'putAgent', agent, seen: knownAgent.revision });
   }
   if (changes.length === 0) return pins;

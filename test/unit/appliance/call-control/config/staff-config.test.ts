@@ -6,7 +6,7 @@ import { checkTelephony } from '#firmware-config/validate/check-telephony.js';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { staffOf, revisionOf } from '#firmware-config/derive/staff.js';
-import type { StaffChange } from '#cluster/schema/telephony.js';
+import type { OneStaffChange } from '#cluster/schema/telephony.js';
 import { invalidConfig } from '#cluster/schema/problems.js';
 import { withChecksum } from '#firmware-config/load/config-checksum.js';
 import type { Telephony } from '#cluster/schema/telephony.js';
@@ -42,7 +42,7 @@ class Node {
 }
 
 const wang = given.agents[0];
-const putWang = (changes: object): StaffChange => {
+const putWang = (changes: object): OneStaffChange => {
   const { id = '', name = '', departments = [], skills = [], language = 'zh' } = wang ?? {};
   const agent = { id, name, departments, skills, language };
   return { kind: 'putAgent', agent: { ...agent, ...changes } };
@@ -70,7 +70,7 @@ spec('staff configuration', (it) => {
     const configVersions = new FakeConfigVersions();
     const { versioned, reported } = new Node(configVersions);
     await versioned.open();
-    const wrong: readonly (readonly [StaffChange, RegExp])[] = [
+    const wrong: readonly (readonly [OneStaffChange, RegExp])[] = [
       [putWang({ departments: ['nowhere'] }), /agents\[0\]\.departments\[0\]: there is no department/],
       [putWang({ id: '2001' }), /agents\[12\]\.pinHash/],
       [putWang({ name: '' }), /agents\[0\]\.name/],

@@ -31,7 +31,7 @@ interface Values {
   readonly roles: Role[];
   /** Absent if the account takes the agent's departments. */
   readonly visibleDepartments?: string[];
-  readonly isDisabled: boolean;
+  readonly isDisabled?: boolean;
 }
 
 function initialOf(edited: Edited, seatIds: readonly string[]): Partial<Values> {
