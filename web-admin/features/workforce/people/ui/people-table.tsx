@@ -108,7 +108,6 @@ export function PeopleTable({
         actions={actions}
         reload={reload}
         pageSize={50}
-        scroll={{ x: true }}
         columns={[
           column(
             t('first.displayName'),
@@ -116,13 +115,13 @@ export function PeopleTable({
             { className: 'no-wrap' },
           ),
           column(t('staff.id'), ({ agent }) => agent?.id),
-          column(t('login.name'), 'username'),
+          column(t('login.name'), 'username', { responsive: ['md'] }),
           column(t('account.roles'), ({ account }) => account && <RoleTags account={account} />, {
             hidden: people.every(({ account }) => account === undefined),
           }),
           column(t('staff.departments'), departmentsOf),
-          column(t('staff.skills'), skillsOf),
-          column(t('people.usualSeat'), extensionOf),
+          column(t('staff.skills'), skillsOf, { responsive: ['lg'] }),
+          column(t('people.usualSeat'), extensionOf, { responsive: ['lg'] }),
           column(t('account.state'), ({ state }) => <StateTag state={state} />),
         ]}
       />
