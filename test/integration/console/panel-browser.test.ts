@@ -33,7 +33,6 @@ const ROUTES = [
   'qualifications',
   'quality',
   'people',
-  'people/1001',
   'agents',
   'nodes',
   'nodes/b',

@@ -66,8 +66,8 @@ export const messages = {
   'people.createsAccount': { en: 'Create account', zh: '创建账号' },
   'personState.notEnrolled': { en: 'Not enrolled', zh: '待激活' },
   'personState.notEnrolled.next': {
-    en: 'The owner has not used the enrolment code. If it is lost or older than 72 hours, a security administrator issues a new one.',
-    zh: '本人尚未使用激活码。如已遗失或超过 72 小时，请由安全管理员重发。',
+    en: 'The owner has not used the enrolment code. If it is lost or older than 72 hours, a security administrator chooses Reset.',
+    zh: '本人尚未使用激活码。如已遗失或超过 72 小时，请由安全管理员点击“重置”。',
   },
   'personState.unconfirmed': { en: 'Awaiting confirmation', zh: '待确认' },
   'personState.unconfirmed.next': {

@@ -24,6 +24,7 @@ import { CompletionDialog, QuizDialog, WithCourse } from './course-dialogs.tsx';
 import { OverrideDialog, ReviewDialog, UploadDialog } from './licence-dialogs.tsx';
 import { useReasons } from './notices.tsx';
 import { LicenceTag, useChange } from './parts.tsx';
+import './qualifications.css';
 
 interface DetailProps {
   readonly agent: AgentView;

@@ -112,7 +112,9 @@ export function AgentTable(props: { readonly today: TodayView | undefined }): Re
   const columns: Column<AgentRow>[] = [
     column(t('common.agent'), ({ agent, seat }) => (
       <span className="no-wrap">
-        <a href={`#/people/${agent.id}`}>{agent.name}</a>{' '}
+        <a className="person-link" href={`#/people/${agent.id}`}>
+          {agent.name}
+        </a>{' '}
         <span className="hint">{[agent.id, seat?.extension].filter(Boolean).join(' · ')}</span>
       </span>
     )),
