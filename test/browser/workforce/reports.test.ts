@@ -75,6 +75,7 @@ spec('reports in a browser', { deadlineMs: 180_000 }, (it, before) => {
   it('tells a supervisor in Chinese, without scrolling, how many patients called and what became of them', async () => {
     const { page, panel } = pages;
     await database.execute(await playTenCalls(WALL_MS - 3_600_000), STORE_MS);
+    await panel.server.ready();
     await panel.tasks.find(({ name }) => name === 'report-roll-up')!.run();
     await pages.goTo('reports');
     await pages.setLanguage('zh');
