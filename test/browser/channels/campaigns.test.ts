@@ -208,7 +208,7 @@ spec('campaigns in the panel', { deadlineMs: 200_000 }, (it, before) => {
     await click('Request approval');
     await page.locator('.ant-modal-footer button').click();
     await see('Send broadcast 高温红色预警');
-    await inspect('broadcast', id);
+    await inspect('broadcast', '高温红色预警');
 
     const url = `/api/approvals/${pages.panel.identity.options.cache.approvals[0]?.approvalId}/decision`;
     const own = await page.evaluate<string>(
