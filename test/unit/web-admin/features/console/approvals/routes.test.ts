@@ -31,7 +31,11 @@ async function open() {
   const { cache } = panel.identity.options;
   const account = cache.findByName(li.name)!;
   const requestedWallMs = panel.clock.wallMs();
-  const fields = { requestedBy: account.accountId, requestedWallMs, expiresWallMs: requestedWallMs + 3_600_000 };
+  const fields = {
+    requestedBy: account.accountId,
+    requestedWallMs,
+    expiresWallMs: requestedWallMs + 3_600_000,
+  };
   cache.merge({ approvals: [exampleApproval('stopBackups', { ...fields, details: { subject: '7/3' } })] });
   const use = () =>
     withApproval(panel.identity, account, { kind: 'stopBackups', subject: '7/3' }, () => 'done');
