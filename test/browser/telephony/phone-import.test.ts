@@ -93,7 +93,7 @@ spec('the list of phones', { deadlineMs: 120_000 }, (it, before) => {
     await page.getByLabel('分机号、位置、科室或 MAC').fill('总机 门诊楼3');
     await button('设置科室').click();
     await page.getByRole('dialog').getByRole('combobox').click();
-    await option('药房');
+    await option('用药咨询');
     await page.locator('.ant-modal-title').click();
     await confirm(2);
     const sent = panel.commands.filter(({ method }) => method === 'changeStaff');

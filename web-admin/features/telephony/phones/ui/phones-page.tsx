@@ -165,7 +165,7 @@ function PhoneTable({ phones, requests, edit }: PhoneTableProps): ReactNode {
         )),
         column(t('phone.encryption'), ({ media }) => t(`phoneMedia.${media}`)),
         column(t('phone.device'), (phone) => <Device phone={phone} requests={requests} />),
-        column('', (phone) =>
+        column(t('common.actions'), (phone) =>
           edit === undefined ? null : (
             <Actions
               phone={phone}
