@@ -217,7 +217,7 @@ spec('tickets in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await page.getByText('Not done: 1').waitFor();
     assert.equal(
       (await read()).map(({ status }) => status),
-      ['open', 'open', 'resolved'],
+      ['inProgress', 'open', 'resolved'],
     );
   });
 
@@ -231,5 +231,7 @@ spec('tickets in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await page.getByText('Nothing matches the search').waitFor();
     await page.getByLabel('Number, department or reason').fill('139-0013-9217');
     await page.getByRole('checkbox', { name: /9217$/ }).waitFor();
+    const sql = "SELECT call_id FROM call_steps WHERE kind = 'missedCallDismissed' ORDER BY call_id";
+    assert.equal(await store.query([sql], 'weak', DEADLINE_MS), [{ call_id: 'm1' }, { call_id: 'm4' }]);
   });
 });

@@ -24,6 +24,8 @@ spec('the list of phones', { deadlineMs: 120_000 }, (it, before) => {
   const imported = () => config.telephony.seats.filter(({ label }) => label?.startsWith('门诊楼'));
 
   async function inspect(name: string): Promise<void> {
+    // A toast that fades during the check would have too little contrast.
+    await pages.page.locator('.ant-message-notice').first().waitFor({ state: 'detached' });
     assert.equal(await findViolations(pages.page), []);
     await pages.page.screenshot({
       path: `${projectRoot}/artefacts/panel-shots/${name}.zh-CN.png`,
