@@ -67,7 +67,7 @@ spec('what one person may not do alone', { deadlineMs: 120_000 }, (it, before) =
     await pages.show({});
     await page.getByText('You can take calls and handle emergencies').waitFor();
     await page.waitForLoadState('networkidle');
-    assert.is(await page.getByText('Voicemail', { exact: true }).count(), 0);
+    assert.is(await page.getByText(/^(Voicemail|Callbacks)$/).count(), 0);
     assert.equal(
       panel.store.entries.filter(({ action }) => action === 'notAllowed'),
       [],
