@@ -41,9 +41,9 @@ const NAMES_SHOWN = 40;
 /** Numbers and MAC addresses are found however they are grouped. */
 const fold = (text: string): string => text.normalize('NFKC').toLowerCase().replaceAll(/[:.-]/g, '');
 
-/** A whole phone number also finds its masked form. */
+/** A whole phone number also finds its masked form. Sheets pad a name of two characters with spaces. */
 const hasWord = (text: string, word: string): boolean =>
-  text.includes(word) || text.includes(maskNumber(word));
+  text.replaceAll(/\s+(?=\p{sc=Han})/gu, '').includes(word) || text.includes(maskNumber(word));
 
 export function BulkTable<Row extends object>(props: BulkTableProps<Row>): ReactNode {
   const { idOf, nameOf, search, actions, reload, rows, ...table } = props;

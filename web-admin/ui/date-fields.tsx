@@ -7,6 +7,9 @@ import dayjs from 'dayjs';
 import type { ReactNode } from 'react';
 import { fieldOf } from './fields.tsx';
 
+/** The first is shown, and all can be typed. The picker takes a date as soon as it fits, so `YYYY/M/D` would cut 2027/2/12 short. */
+export const DAY_FORMATS = ['YYYY-MM-DD', 'YYYY/MM/DD', 'YYYY.MM.DD', 'YYYY年M月D日', 'YYYYMMDD'];
+
 interface PickerProps extends Pick<DatePickerProps, 'id' | 'aria-label' | 'allowClear'> {
   /** In the picker's format. An empty picker has the empty string. */
   readonly value?: string | null | undefined;
@@ -21,7 +24,7 @@ function Picker(
   return (
     <DatePicker
       {...rest}
-      format={format}
+      format={format === DAY_FORMATS[0] ? DAY_FORMATS : format}
       placeholder={format.toUpperCase()}
       needConfirm={false}
       // These buttons would use the browser's time zone, not the hospital's.

@@ -4,6 +4,7 @@ import dayjs from 'dayjs';
 import 'dayjs/locale/zh-cn';
 import type { ReactNode } from 'react';
 import { lastDays, type Days } from '#cluster/base/calendar.ts';
+import { DAY_FORMATS } from './date-fields.tsx';
 import { useTexts } from './i18n.tsx';
 import { nodeNowMs } from './live.ts';
 import { useSite } from './site-context.ts';
@@ -27,7 +28,7 @@ export function DaysPicker({ value, onChange, ...rest }: PickerProps<Days>): Rea
       aria-label={rest.id === undefined ? t('records.days') : undefined}
       {...rest}
       className="input-days"
-      format="YYYY-MM-DD"
+      format={DAY_FORMATS}
       value={value === undefined ? null : shown(value)}
       onChange={(_, days) => onChange?.(days)}
       presets={[1, 7, 30, 90].map((days) => ({
@@ -44,7 +45,7 @@ export function OptionalDaysPicker({ value, onChange, ...rest }: PickerProps<Day
     <DatePicker.RangePicker
       {...rest}
       className="input-days"
-      format="YYYY-MM-DD"
+      format={DAY_FORMATS}
       value={value === undefined ? null : shown(value)}
       onChange={(range, days) => onChange?.(range === null ? undefined : days)}
     />

@@ -97,9 +97,15 @@ export function ImportDialog<Result>(props: ImportProps<Result> & { readonly clo
     mask: { closable: false },
     onCancel: close,
   };
+  // A result may have passwords that are shown only once, so a stray key must not close it.
   if (shown?.result !== undefined)
     return (
-      <Modal {...frame} footer={<Button onClick={close}>{t('import.finish')}</Button>}>
+      <Modal
+        {...frame}
+        keyboard={false}
+        closable={false}
+        footer={<Button onClick={close}>{t('import.finish')}</Button>}
+      >
         <Notice
           type="success"
           title={t('import.complete')}

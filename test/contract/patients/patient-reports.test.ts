@@ -39,7 +39,9 @@ async function openSite(t: TestContext, source: 'feed' | 'query' = 'query') {
   await saveSmsSettings(a.admin, { settings, version: 0, by: 'test' });
   const reports = [BLOOD_COUNT, PENDING_CT, SECRET];
   if (source === 'query') his.reports = reports;
-  await a.panel('putInterface', { config: { ...CONFIG, uses: ['patients', 'reports'] }, by: 'test' });
+  // The panel offers the use only for an interface that can be asked for reports.
+  const uses = source === 'query' ? ['patients', 'reports'] : ['patients'];
+  await a.panel('putInterface', { config: { ...CONFIG, uses }, by: 'test' });
   await b.tick();
   await scene.verifyFully('call');
   if (source === 'feed')

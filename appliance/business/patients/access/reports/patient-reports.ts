@@ -3,6 +3,7 @@ import { dayOf } from '#cluster/base/calendar.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { Patient, Report, ReportKind } from '#cluster/contracts/patient.js';
+import { capabilitiesOf } from '#cluster/schema/his-capabilities.js';
 import type { Deadline } from '../../../base/deadline.js';
 import type { FeatureContext } from '../../../base/feature.js';
 import { HisError } from '../../connectors/his-adapter.js';
@@ -120,7 +121,7 @@ export class PatientReports {
     const { links } = this.#parts;
     // A poll notices neither a deleted row nor every change to an old one, so it cannot rule out a withdrawal.
     const isFed =
-      links.findFor('reports') !== undefined &&
+      links.all.some(({ config }) => capabilitiesOf(config).includes('receiveReports')) &&
       links.all.every(({ adapter }) => adapter.pollReports === undefined);
     if (patient.patient.isDeceased === true || (answer === undefined && !isFed)) return [];
     // The listed items have no text yet.

@@ -55,6 +55,7 @@ function ReleaseForm(props: {
               name={['kinds', kind, 'examinations']}
               label={t('reportRelease.examinations')}
               mode="tags"
+              tokenSeparators={['、', '\n']}
               options={titles.map((value) => ({ value }))}
             />
           </Col>

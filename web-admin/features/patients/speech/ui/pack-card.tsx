@@ -15,6 +15,9 @@ import { uploadInChunks } from '#web-admin/ui/upload.ts';
 import { TEST_SENTENCE } from '../model/test-sentence.ts';
 import type { PackProgress, SpeechPackView, SpeechTestView } from '../schemas.ts';
 
+/** Each node places a call, plays the sentence and waits for the recogniser. */
+const TEST_TIMEOUT_MS = 60_000;
+
 const REFRESH_MS = 2000;
 
 function Models({ id, bytes, models }: NonNullable<SpeechPackView['pack']>): ReactNode {
@@ -116,7 +119,7 @@ function TryCard(): ReactNode {
   const { isBusy, notice, send } = useSubmission();
   const test = (): void => {
     setResults([]);
-    send(() => callApi('POST /api/speech/test', { body: { text } }), setResults);
+    send(() => callApi('POST /api/speech/test', { body: { text } }, TEST_TIMEOUT_MS), setResults);
   };
   return (
     <Card size="small" title={t('speechTest.title')}>

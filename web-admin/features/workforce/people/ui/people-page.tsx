@@ -7,7 +7,7 @@ import { callApi } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { IMPORT_TIMEOUT_MS, ImportDialog } from '#web-admin/ui/import-dialog.tsx';
 import { PageHead } from '#web-admin/ui/layout.tsx';
-import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { Notice, QueryResult } from '#web-admin/ui/notice.tsx';
 import { ActionButton } from '#web-admin/ui/page-action.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
@@ -69,7 +69,12 @@ function ListHead({
           help={t(`people.import.${hasAgents && hasAccounts ? 'all' : part}`)}
           send={(body) => callApi('POST /api/people/import', { body }, IMPORT_TIMEOUT_MS)}
           onImported={reload}
-          renderResult={({ slips }) => <Slips kind="enrolment" slips={slips} />}
+          renderResult={({ slips }) => (
+            <>
+              {!hasAgents && <Notice type="warning" title={t('people.import.accounts')} />}
+              <Slips kind="enrolment" slips={slips} />
+            </>
+          )}
           close={() => setImporting(false)}
         />
       )}
