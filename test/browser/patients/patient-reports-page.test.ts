@@ -8,6 +8,7 @@ import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { openChatScene } from '#test/support/business/chat-scene.js';
 import { INTERFACE } from '#test/support/business/his-scene.js';
 import { BLOOD_COUNT, PENDING_CT } from '#test/support/business/released-reports.js';
+import { approvePending } from '#test/support/panel/approve-pending.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -50,6 +51,9 @@ spec("a patient's report in a browser", { deadlineMs: 120_000 }, (it) => {
     await click(page, 'Save');
     await page.getByText('Enter an HTTPS address').first().waitFor();
     await page.getByLabel('Public address').fill(scene.a.url);
+    await click(page, 'Save');
+    await page.getByText('PANEL_APPROVAL_REQUIRED').waitFor();
+    await approvePending(pages.panel);
     await click(page, 'Save');
     await page.getByText('Saved. It applies at once.').waitFor();
     assert.is(pages.panel.store.entries.filter(({ action }) => action === 'reportKindReleased').length, 1);

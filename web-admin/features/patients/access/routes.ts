@@ -20,6 +20,7 @@ import {
   ReportRelease,
   type ClinicMap,
 } from '#appliance/business/patients/access/schemas.js';
+import { withApproval } from '#web-admin/auth/approvals.js';
 import { routeWith } from '#web-admin/http/route.js';
 import type { Parts } from './feature.js';
 
@@ -62,11 +63,18 @@ export const routes = {
     handle: ({ context }) => previewReportRelease(context),
   }),
   'POST /api/report-release': route({
-    summary: 'Replace the rules; they apply at once, also to links that have been sent; audited',
+    summary:
+      'Replace the rules at once, also for links that have been sent; a new address needs the approval `reportAddress`; audited',
     access: REPORT_RELEASERS,
     body: ReportRelease,
-    async handle({ context, account, body, audit }) {
-      await saveReportRelease(context, body, account.name);
+    async handle({ context, identity, account, body, audit }) {
+      const { publicUrl, version } = await readReportRelease(context);
+      const save = () => saveReportRelease(context, body, account.name);
+      // With a later version, the address would have been compared with rules that the save does not replace.
+      const isKept = body.publicUrl === publicUrl && body.version <= version;
+      await (isKept || body.publicUrl === ''
+        ? save()
+        : withApproval(identity, account, { kind: 'reportAddress', subject: body.publicUrl }, save));
       audit('reportReleaseChanged', body.publicUrl);
       for (const kind of REPORT_KINDS)
         if (body.kinds[kind].isReleased) audit('reportKindReleased', '', { releasedKind: kind });

@@ -4,9 +4,11 @@ import {
 } from '#appliance/business/patients/access/model/roles.ts';
 import type { UiFeature } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { ACCESS_APPROVALS } from '../model/approvals.ts';
 import { ClinicsTodo } from './todo.tsx';
 
 export const patientAccess: UiFeature = {
+  approvals: ACCESS_APPROVALS,
   pages: [
     {
       route: 'clinics',
