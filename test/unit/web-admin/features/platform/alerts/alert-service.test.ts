@@ -54,7 +54,7 @@ class Panels {
       name,
       severity,
       language: name === 'all' ? 'en' : 'zh',
-      ...{ approvers: { sendsApprovals: true }, quiet: { sendsApprovals: false } }[name],
+      ...(['approvers', 'quiet'].includes(name) && { sendsApprovals: name === 'approvers' }),
       isEnabled: true,
       updatedWallMs: 0,
       sealed: dataKey.encrypt('alert_channels.sealed', JSON.stringify({ name })),
