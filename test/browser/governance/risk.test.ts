@@ -122,7 +122,7 @@ spec('fraud and risk rules in a browser', { deadlineMs: 200_000 }, (it, before) 
     await choose('b.csv', '手机号\n13512340001');
     await click('Confirm import');
     await sees('1 added');
-    await closeDialog();
+    await click('Done');
     // The totals and the rows come from separate requests.
     await sees('Block list (4)');
     await sees('13512340001');

@@ -65,7 +65,7 @@ spec('staffing in a browser', { deadlineMs: 240_000 }, (it, before) => {
   it('shows the forecast in a flu peak, with a lost node, and for one day', async () => {
     const { page } = pages;
     await inspect('forecast', 'forecast', async () => {
-      await page.locator('.ant-card-extra button').first().click();
+      await button('(Flu peak|流感高峰)').click();
       await see('.ant-alert-warning');
     });
     await page.getByText('Erlang A').click();
