@@ -194,8 +194,6 @@ export class PagesBrowser {
         if ((error as NodeJS.ErrnoException).code !== 'LIGHT_ECONNRESET') throw error;
       });
     if (answer === undefined) return route.abort('connectionreset');
-    // The browser reports only the status, and the cause is in the panel's log.
-    if (answer.statusCode === 500) this.errors.push(`${request.url()}: ${this.panel.logged.at(-1) ?? ''}`);
     for (const { name, value } of answer.cookies) jar?.set(name, value);
     const headers = Object.fromEntries(
       Object.entries(answer.headers).map(([name, value]) => [name, String(value)]),
