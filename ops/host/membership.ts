@@ -11,6 +11,7 @@ import { HARDWARE_PEER_CONTRACT, type HardwareContract } from '#cluster/contract
 import type { HostInspection } from '#cluster/contracts/host.js';
 import type { MembershipContract } from '#cluster/contracts/membership.js';
 import { NETWORK_CONTRACT, type NetworkContract } from '#cluster/contracts/network.js';
+import { SETTINGS_PEER_CONTRACT, type SiteSettingsContract } from '#cluster/contracts/site-settings.js';
 import type { UpgradeContract } from '#cluster/contracts/upgrade.js';
 import { followCredentials } from '#cluster/pki/credentials.js';
 import { getHost } from '#firmware-config/derive/site-nodes.js';
@@ -26,6 +27,7 @@ import { keepOwnAddress } from '../membership/own-address.js';
 import { isApplied, stateFile } from '../membership/state-files.js';
 import { isVaultHost } from '../membership/vault-host.js';
 import type { MachineNetwork } from '../network/machine-network.js';
+import { SettingsService } from '../settings/settings-service.js';
 import { UpgradeService } from '../upgrade/upgrade-service.js';
 import { openHardware } from './hardware.js';
 import type { HostContext, HostHandlers } from './host-context.js';
@@ -49,6 +51,7 @@ export async function openMembership(
   network: MachineNetwork,
 ): Promise<
   Handlers<AddressContract & HardwareContract & MembershipContract & NetworkContract & UpgradeContract> &
+    Handlers<SiteSettingsContract> &
     HostHandlers<'inspectHost'>
 > {
   const { site, node, manager, clock, log } = context;
@@ -96,6 +99,14 @@ export async function openMembership(
       (await manager.status(required)).filter(({ state }) => state !== 'running').map(({ name }) => name),
     refreshIssuedFiles: () => service.refreshIssuedFiles(),
   });
+  const settings = new SettingsService({
+    node,
+    loadKinds: async () => (await import('../settings/kinds.js')).SETTING_KINDS,
+    connect: (hostId) => service.connect(hostId),
+    isMember: (hostId) => service.isMember(hostId),
+    startApply: () => manager.startApply(applyCommand(node)),
+    clock,
+  });
   const ownNetwork = {
     ...implement(NETWORK_CONTRACT, networkMethods(network), invalidParam),
     ...implement(
@@ -125,6 +136,7 @@ export async function openMembership(
     ...hardware.forPanel,
     ...service.handlers,
     ...upgrade.handlers,
+    ...settings.handlers,
     inspectHost: async ({ hostId }: { readonly hostId: string }) =>
       hostId === node.nodeId ? inspect() : (await service.connect(hostId))('inspect'),
   };
@@ -134,6 +146,7 @@ export async function openMembership(
     const isFullNode = site.nodes.some(({ id, role }) => id === hostId && role === 'full');
     return {
       ...implement(UPGRADE_PEER_CONTRACT, upgrade.peerHandlers(isFullNode), invalidParam),
+      ...implement(SETTINGS_PEER_CONTRACT, settings.peerHandlers(hostId), invalidParam),
       ...(isFullNode ? ownNetwork : {}),
       ...(isFullNode ? implement(HARDWARE_PEER_CONTRACT, hardware.forPeers, invalidParam) : {}),
       ...(isFullNode ? implement(INSPECTION_PEER_CONTRACT, { inspect }, invalidParam) : {}),
@@ -151,5 +164,10 @@ export async function openMembership(
       log.warn({ err: error }, "cannot update this host's membership; retrying");
     });
   });
+  every(MAINTENANCE_INTERVAL_MS, { clock }, () =>
+    settings.maintain().catch((error: unknown) => {
+      log.warn({ err: error }, "cannot update the site's settings; retrying");
+    }),
+  );
   return handlers;
 }

@@ -28,6 +28,10 @@ import { signallingFirst, unitName } from '#firmware-config/render/systemd-unit.
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { planServices } from '#firmware-config/services/plan-services.js';
 import { CALLS_USER } from '#firmware-config/services/plan-telephony.js';
+import { applySettings } from '../settings/apply-settings.js';
+import { SETTING_KINDS } from '../settings/kinds.js';
+import type { Run } from '../settings/setting-kind.js';
+import { readSettings } from '../settings/settings-files.js';
 import { repairSnapshot } from './repair-snapshot.js';
 import { findStoredLeftovers } from './stored-leftovers.js';
 import { repeatDuplicateCheck, takeOwnAddress } from './own-address.js';
@@ -43,8 +47,6 @@ import {
   stateFile,
   type SiteState,
 } from './state-files.js';
-
-type Run = (...command: [string, ...string[]]) => Promise<string>;
 
 const UNITS = '/etc/systemd/system';
 const PACKET_FILTER = 'wardline-packet-filter.service';
@@ -220,12 +222,16 @@ export async function applySite(node: NodeConfig, clock: Clock): Promise<void> {
   const state = await stateFile(node).get();
   if ((await revokedFile(node).find()) === true) return retire(state, node, run);
   const { revision } = state;
+  const settings = await readSettings(node);
   try {
     // A newer release may add defaults.
     await applyState({ ...state, site: parseSite(state.site) }, node, run, clock);
+    await outcomeFile(node).write({ revision });
   } catch (error) {
     await outcomeFile(node).write({ revision, problem: describeErrorChain(error) });
     throw error;
+  } finally {
+    // Also after a failure, whose cause may be a setting that a power cut has left half written.
+    await applySettings(settings, SETTING_KINDS, node, run);
   }
-  await outcomeFile(node).write({ revision });
 }

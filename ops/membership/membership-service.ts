@@ -149,6 +149,12 @@ export class MembershipService {
     return this.#clientOf(await stateFile(this.#options.node).get(), hostId);
   }
 
+  /** False for a host that has been removed or replaced since this process loaded its key. */
+  async isMember(hostId: string): Promise<boolean> {
+    const state = await stateFile(this.#options.node).get();
+    return state.publicKeys[hostId] !== undefined && this.#isPinned(state, hostId);
+  }
+
   /**
    * Writes the next revision, and has the other hosts fetch it before they or this node leave their addresses.
    * @param change Returns undefined if the revision has been written already.

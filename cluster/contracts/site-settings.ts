@@ -1,0 +1,42 @@
+/** The host service's methods for the settings that root applies on every machine (ops/settings). */
+import { method } from '../base/contract.js';
+import { anyValue, array, text } from '../base/params.js';
+
+export interface SettingsStatus {
+  /** False if the site's configs were written by hand. No setting can be changed then. */
+  readonly isManaged: boolean;
+  /** By name, without secrets. A setting is absent if it was never made, and null if it was removed. */
+  readonly shown: Readonly<Record<string, unknown>>;
+  /** The machines that do not answer, or have not applied these settings yet. */
+  readonly waiting: readonly { readonly hostId: string; readonly problem?: string }[];
+}
+
+/** The value null removes the setting. */
+const change = { name: text(32), value: anyValue };
+
+export const SITE_SETTINGS_CONTRACT = {
+  readSettings: method({ names: array(text(32)) }).returns<SettingsStatus>(),
+  /** Tests a value, and changes nothing. */
+  checkSetting: method(change).returns<{ readonly shown: unknown }>(),
+  /** Tests and saves a value. `readSettings` shows when the machines have applied it. */
+  changeSetting: method(change).returns<{ readonly shown: unknown }>(),
+};
+
+export type SiteSettingsContract = typeof SITE_SETTINGS_CONTRACT;
+
+/** By name. The higher version wins, and the higher `hostId` among equal ones. */
+export type SavedSettings = Readonly<
+  Record<string, { readonly version: number; readonly hostId: string; readonly value: unknown }>
+>;
+
+/** By name: what a machine has last tried to apply. */
+export type AppliedSettings = Readonly<Record<string, { readonly stamp: string; readonly problem?: string }>>;
+
+/** For the host services of the site. */
+export const SETTINGS_PEER_CONTRACT = {
+  /** Returns the settings that the caller may have, except those whose stamps it knows. */
+  fetchSettings: method({ stamps: array(text(100)) }).returns<SavedSettings>(),
+  appliedSettings: method({}).returns<AppliedSettings>(),
+};
+
+export type SettingsPeerContract = typeof SETTINGS_PEER_CONTRACT;

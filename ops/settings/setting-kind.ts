@@ -1,0 +1,36 @@
+/** What root must know about a setting that the panel makes for the whole site. kinds.ts lists them. */
+import type { Clock } from '#cluster/base/clock.js';
+import type { SavedSettings } from '#cluster/contracts/site-settings.js';
+import type { Site } from '#firmware-config/derive/site-nodes.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
+
+export type Run = (...command: [string, ...string[]]) => Promise<string>;
+
+export interface SettingContext {
+  readonly site: Site;
+  readonly node: NodeConfig;
+  readonly settings: SavedSettings;
+  readonly clock: Clock;
+}
+
+export interface SettingFile {
+  readonly path: string;
+  readonly content: string;
+  /** The group that may read it. Default: only root. */
+  readonly group?: string;
+}
+
+export interface SettingKind<Value = unknown> {
+  /** Default: only full nodes get it. A separate vault host takes no setting from a node. */
+  readonly isForWitness?: true;
+  /** Validates and tests what the panel has sent, which root does not trust. Returns the value to save. */
+  accept(input: unknown, context: SettingContext): Value | Promise<Value>;
+  /** Returns what the panel may read. */
+  show(value: Value): unknown;
+  /** @param value Null if the setting was removed. */
+  render?(value: Value | null, node: NodeConfig): readonly SettingFile[];
+  /** Runs outside the sandbox after the value or a file has changed, and again each minute until it succeeds. */
+  activate?(run: Run, value: Value | null): Promise<unknown>;
+}
+
+export type SettingKinds = ReadonlyMap<string, SettingKind>;

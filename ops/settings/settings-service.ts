@@ -1,0 +1,152 @@
+/**
+ * Takes settings from the panel, and keeps this machine's copy of them current. They have versions of their own, so that
+ * a change on a node that is cut off can never outrank a revision of the membership.
+ */
+import type { Clock } from '#cluster/base/clock.js';
+import type { Client, Handlers } from '#cluster/base/contract.js';
+import { MINUTE_MS } from '#cluster/base/durations.js';
+import { createSerialQueue } from '#cluster/base/serial-queue.js';
+import type {
+  AppliedSettings,
+  SavedSettings,
+  SettingsPeerContract,
+  SettingsStatus,
+  SiteSettingsContract,
+} from '#cluster/contracts/site-settings.js';
+import type { NodeConfig } from '#firmware-config/schema/node.js';
+import { opsErrors } from '../errors.js';
+import { getFullState, stateFile } from '../membership/state-files.js';
+import type { SettingKinds } from './setting-kind.js';
+import { readApplied, readSettings, settingsFile, stampOf } from './settings-files.js';
+
+interface SettingsOptions {
+  readonly node: NodeConfig;
+  readonly loadKinds: () => Promise<SettingKinds>;
+  readonly connect: (hostId: string) => Promise<Client<SettingsPeerContract>>;
+  /** False for a machine that has been replaced, but whose key this process still accepts. */
+  readonly isMember: (hostId: string) => Promise<boolean>;
+  /** Starts `wardline apply` unless it is running, and does not wait for it. */
+  readonly startApply: () => Promise<void>;
+  readonly clock: Clock;
+}
+
+export class SettingsService {
+  readonly #options: SettingsOptions;
+  readonly #inTurn = createSerialQueue();
+  #startedMs = -Infinity;
+
+  constructor(options: SettingsOptions) {
+    this.#options = options;
+  }
+
+  /** The methods for the panel. */
+  get handlers(): Handlers<SiteSettingsContract> {
+    const { node, clock } = this.#options;
+    return {
+      readSettings: ({ names }) => this.#status(names),
+      checkSetting: async ({ name, value }) => ({ shown: (await this.#accept(name, value)).shown }),
+      // `maintain` applies it, which leaves the panel time to answer before it may be restarted.
+      changeSetting: ({ name, value: input }) =>
+        this.#inTurn(async () => {
+          const { value, shown } = await this.#accept(name, input);
+          const settings = await readSettings(node);
+          const version = Math.max(Math.floor(clock.wallMs()), (settings[name]?.version ?? 0) + 1);
+          await settingsFile(node).write({ ...settings, [name]: { version, hostId: node.nodeId, value } });
+          return { shown };
+        }),
+    };
+  }
+
+  peerHandlers(hostId: string): Handlers<SettingsPeerContract> {
+    const { node, isMember } = this.#options;
+    return {
+      fetchSettings: async ({ stamps }) => {
+        const settings = (await isMember(hostId)) ? await this.#settingsFor(hostId) : {};
+        return Object.fromEntries(
+          Object.entries(settings).filter(([name]) => !stamps.includes(stampOf(settings, name))),
+        );
+      },
+      appliedSettings: () => readApplied(node),
+    };
+  }
+
+  /** Call it every few seconds. */
+  async maintain(): Promise<void> {
+    const { node, startApply, clock } = this.#options;
+    const { nodes } = (await stateFile(node).get()).site;
+    // A separate vault host is not among the nodes.
+    if (!nodes.some(({ id }) => id === node.nodeId)) return;
+    const sources = nodes.filter(({ id, role }) => role === 'full' && id !== node.nodeId);
+    await Promise.allSettled(sources.map(({ id }) => this.#fetch(id)));
+    const [settings, applied] = [await readSettings(node), await readApplied(node)];
+    const isNew = Object.keys(settings).some((name) => applied[name]?.stamp !== stampOf(settings, name));
+    const hasFailed = Object.values(applied).some(({ problem }) => problem !== undefined);
+    if (!isNew && !(hasFailed && clock.monotonicMs() - this.#startedMs >= MINUTE_MS)) return;
+    this.#startedMs = clock.monotonicMs();
+    await startApply();
+  }
+
+  async #fetch(hostId: string): Promise<void> {
+    const { node, connect, isMember } = this.#options;
+    if (!(await isMember(hostId))) return;
+    const known = await readSettings(node);
+    const stamps = Object.keys(known).map((name) => stampOf(known, name));
+    const offered = await (await connect(hostId))('fetchSettings', { stamps });
+    await this.#inTurn(async () => {
+      const own = await readSettings(node);
+      const newer = Object.entries(offered).filter(([name]) => stampOf(offered, name) > stampOf(own, name));
+      if (newer.length > 0) await settingsFile(node).write({ ...own, ...Object.fromEntries(newer) });
+    });
+  }
+
+  async #settingsFor(hostId: string): Promise<SavedSettings> {
+    const { node, loadKinds } = this.#options;
+    const role = (await stateFile(node).get()).site.nodes.find(({ id }) => id === hostId)?.role;
+    const settings = await readSettings(node);
+    if (role === 'full') return settings;
+    if (role === undefined || Object.keys(settings).length === 0) return {};
+    const kinds = await loadKinds();
+    return Object.fromEntries(
+      Object.entries(settings).filter(([name]) => kinds.get(name)?.isForWitness === true),
+    );
+  }
+
+  async #accept(name: string, input: unknown): Promise<Readonly<Record<'value' | 'shown', unknown>>> {
+    const { node, loadKinds, clock } = this.#options;
+    const { site } = await getFullState(node);
+    const kind = (await loadKinds()).get(name);
+    if (kind === undefined)
+      throw opsErrors.HOST_BAD_COMMAND({ field: 'name', problem: 'expected the name of a setting' });
+    if (input === null) return { value: null, shown: null };
+    const value = await kind.accept(input, { site, node, settings: await readSettings(node), clock });
+    return { value, shown: kind.show(value) };
+  }
+
+  async #status(names: readonly string[]): Promise<SettingsStatus> {
+    const { node, loadKinds } = this.#options;
+    const state = await stateFile(node).find();
+    if (state === undefined) return { isManaged: false, shown: {}, waiting: [] };
+    const shown: Record<string, unknown> = {};
+    for (const [name, { value }] of Object.entries(await readSettings(node)))
+      if (names.includes(name))
+        shown[name] = value === null ? null : (await loadKinds()).get(name)?.show(value);
+    const waiting = await Promise.all(state.site.nodes.map(({ id }) => this.#findWaiting(id, names)));
+    return { isManaged: true, shown, waiting: waiting.flat() };
+  }
+
+  async #findWaiting(hostId: string, names: readonly string[]): Promise<SettingsStatus['waiting']> {
+    const { node, connect } = this.#options;
+    const settings = await this.#settingsFor(hostId);
+    const due = names.filter((name) => Object.hasOwn(settings, name));
+    if (due.length === 0) return [];
+    const applied =
+      hostId === node.nodeId
+        ? await readApplied(node)
+        : await connect(hostId)
+            .then((ask) => ask('appliedSettings'))
+            .catch((): AppliedSettings => ({}));
+    if (due.some((name) => applied[name]?.stamp !== stampOf(settings, name))) return [{ hostId }];
+    const [problem] = due.flatMap((name) => applied[name]?.problem ?? []);
+    return problem === undefined ? [] : [{ hostId, problem }];
+  }
+}

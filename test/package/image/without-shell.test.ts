@@ -1,0 +1,17 @@
+/**
+ * The procedures of the administrator's guides, on one pair of appliances. Each acts through the panel or the console,
+ * and uses a shell only to play the hospital's other systems or to look at the result.
+ */
+import { spec } from '#test/support/spec.js';
+import { startAppliancePair, type AppliancePair } from '#test/support/without-shell/appliance-pair.js';
+
+spec('an appliance without a shell', { deadlineMs: 280_000 }, (it, before) => {
+  let pair: AppliancePair;
+  const get = (): AppliancePair => pair;
+
+  before({ deadlineMs: 1_800_000 }, async (t) => {
+    pair = await startAppliancePair(t);
+  });
+
+  // The cases that damage the site come last.
+});
