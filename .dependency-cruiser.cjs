@@ -122,6 +122,7 @@ const LAYER_FOLDERS = {
     'installer',
     'shadow',
     'hardware',
+    'start-check',
     'host',
     'reset',
     'console',
@@ -145,7 +146,8 @@ const LAYER_FOLDERS = {
 };
 const PURE = '^(appliance|cluster|web-admin)/.*/model/';
 /** Pure modules that models share with the configuration and the store, which may import no model. */
-const PURE_RULES = '^(cluster/schema/(diagnosis|his-catalogue)|firmware-config/derive/digit-rules)[.]ts$';
+const PURE_RULES =
+  '^(cluster/schema/(diagnosis|his-catalogue|start-check)|firmware-config/derive/digit-rules)[.]ts$';
 const BROWSER = '^web-admin/(ui|features/[^/]+/[^/]+/ui)/';
 /** The modules of cluster/base that need nothing from Node.js. */
 const BROWSER_BASE =

@@ -1,6 +1,7 @@
 /** The host service's methods for a machine's UPS, disks and watchdog (ADR 119). */
 import { method } from '../base/contract.js';
 import { number, object, oneOf, optional, text } from '../base/params.js';
+import type { StartReport } from '../schema/start-check.js';
 import { UPS_DELAY_MINUTES_MAX, UPS_KINDS, type UpsSettings } from '../schema/ups.js';
 
 export interface UpsReading {
@@ -66,6 +67,8 @@ export interface HardwareStatus {
   readonly watchdog: { readonly name: string; readonly isArmed: boolean } | null;
   /** Debian packages were updated since the machine started. */
   readonly needsReboot: boolean;
+  /** Absent without a recent start check, as in release 1.2. */
+  readonly start?: StartReport;
 }
 
 /** What a node on battery needs to know of its partner. */

@@ -24,6 +24,12 @@ function file(path: string, lines: readonly string[]): NetworkFile {
   return { path, content: `${[header, ...lines].join('\n')}\n`, mode: 0o644 };
 }
 
+/**
+ * A Windows server that runs on its own clock reports 10 s of dispersion, and chrony's default limit is 3 s. 16 s is the
+ * most that NTP allows (RFC 5905, MAXDISP).
+ */
+export const TIME_LIMITS = file('/etc/chrony/conf.d/wardline.conf', ['maxdistance 16']);
+
 function bondFile(name: string, { bondMode = 'active-backup' }: NetworkLink): NetworkFile {
   const lacp = ['LACPTransmitRate=fast', 'TransmitHashPolicy=layer3+4'];
   return file(`${NETWORKD_PREFIX}${name}.netdev`, [

@@ -15,7 +15,7 @@ import { sandboxLines } from './systemd-sandbox.js';
  * that is killed early starts over and delays the others further (observed: no process on three nodes became ready for
  * minutes).
  */
-const READY_DEADLINE_SECONDS = 60;
+export const READY_DEADLINE_SECONDS = 60;
 
 /** Equal to the window of the restart limit. */
 const REVIVAL_SECONDS = 30;

@@ -4,6 +4,7 @@ import type { Clock } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { changePassword, type LoginParts } from './login.js';
 import { changeNetwork } from './network-dialog.js';
+import { repairLoader } from './repair-loader.js';
 import { SYSTEM_ARRAY } from './root-account.js';
 import { saveBundle, saveKit } from './save-files.js';
 import type { MenuEntry } from './session.js';
@@ -76,7 +77,14 @@ export function listMenu(parts: LoginParts & { readonly clock: Clock }): readonl
   ];
   const disks: readonly MenuEntry[] = [
     { title: 'Add a disk to the mirror', run: () => terminal.run(['wardline-mirror-disk']) },
-    { title: 'Unlock with a new TPM', run: () => terminal.run(['wardline-enrol-tpm']) },
+    {
+      title: 'Unlock with a new TPM',
+      run: () => terminal.run(['wardline-enrol-tpm']) && wardline('start-check'),
+    },
+    {
+      title: 'Repair a boot loader',
+      run: () => repairLoader(terminal, clock).then(() => wardline('start-check')),
+    },
   ];
   return [
     { title: 'Network settings', run: () => changeNetwork(terminal, clock) },

@@ -10,6 +10,7 @@ import { getHost } from '#firmware-config/derive/site-nodes.js';
 import { vaultFiles } from '#firmware-config/paths/recording-files.js';
 import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import { planServices } from '#firmware-config/services/plan-services.js';
+import { findStartReport } from '../hardware/start-report.js';
 import { findSetupNotice } from '../init/setup-client.js';
 import { readRelease } from '../membership/installed.js';
 import { revokedFile, stateFile } from '../membership/state-files.js';
@@ -53,12 +54,13 @@ async function readMembership(clock: Clock): Promise<ScreenFacts['membership']> 
 
 /** Never rejects. */
 export async function readScreenFacts(clock: Clock): Promise<ScreenFacts> {
-  const [release, membership, notice, disk, arrays] = await Promise.all([
+  const [release, membership, notice, disk, arrays, start] = await Promise.all([
     readRelease().catch(unknown),
     readMembership(clock).catch(() => 'unreadable' as const),
     findSetupNotice(clock),
     statfs(DEFAULTS.paths.data).catch(unknown),
     readFile('/proc/mdstat', 'utf8').catch(() => ''),
+    findStartReport(clock.wallMs()),
   ]);
   return {
     hostName: hostname(),
@@ -76,5 +78,6 @@ export async function readScreenFacts(clock: Clock): Promise<ScreenFacts> {
     isDiskFull: disk !== undefined && disk.bavail < FREE_SHARE_MIN * disk.blocks,
     // Such as [U_], for an array with a missing member.
     isMirrorDegraded: /\[U*_[U_]*\]/.test(arrays),
+    startFindings: start?.checks.map(({ finding }) => finding) ?? [],
   };
 }

@@ -4,8 +4,10 @@
  */
 import type { VaultStatus } from '#cluster/contracts/key-vault.js';
 import type { NodeServiceStatus } from '#cluster/contracts/node-service.js';
+import { isStartFault, type StartFinding } from '#cluster/schema/start-check.js';
 import type { ReleaseProgress } from '../init/contract.js';
 import { formatReleaseProgress } from '../init/release-text.js';
+import { FINDING_TEXTS } from '../start-check/report.js';
 
 export interface MemberFacts {
   readonly siteId: string;
@@ -38,6 +40,7 @@ export interface ScreenFacts {
   readonly setup: SetupFacts | undefined;
   readonly isDiskFull: boolean;
   readonly isMirrorDegraded: boolean;
+  readonly startFindings: readonly StartFinding[];
 }
 
 const LABEL_WIDTH = 13;
@@ -99,6 +102,7 @@ function listProblems(facts: ScreenFacts): readonly string[] {
     ...(facts.addresses.length === 0 ? ['No network. Check the cable, or log in for the settings.'] : []),
     ...(facts.isDiskFull ? ['The data disk is almost full.'] : []),
     ...(facts.isMirrorDegraded ? ['The disk mirror is incomplete.'] : []),
+    ...facts.startFindings.filter(isStartFault).map((finding) => FINDING_TEXTS[finding]),
   ];
 }
 

@@ -4,8 +4,8 @@ import type { NutConfig } from './nut-config.js';
 
 export interface Hardware extends PowerHardware {
   readonly readDisks: () => Promise<HardwareStatus['disks']>;
-  /** Reads only what the kernel has in memory. */
-  readonly readKernel: () => Promise<Pick<HardwareStatus, 'arrays' | 'watchdog' | 'needsReboot'>>;
+  /** Reads only what is in memory: /proc, /sys and /run. */
+  readonly readKernel: () => Promise<Pick<HardwareStatus, 'arrays' | 'watchdog' | 'needsReboot' | 'start'>>;
 }
 
 export interface PowerHardware {

@@ -1,4 +1,5 @@
 /** The simulated hardware of a lab machine: two mirrored disks, and a UPS whose status is the content of a file. */
+import type { Clock } from '#cluster/base/clock.js';
 import { findFileText } from '#cluster/base/durable-file.js';
 import type { Hardware } from './hardware-port.js';
 import { parseUpsVariables } from './nut-client.js';
@@ -9,7 +10,7 @@ const DISKS = ['sda', 'sdb'];
  * @param statusFile Holds NUT's status flags, such as `OB LB`. Without it, the UPS is on mains.
  * @param reboot Stands in for a shutdown and the wake alarm.
  */
-export function labHardware(statusFile: string, reboot: () => Promise<void>): Hardware {
+export function labHardware(statusFile: string, reboot: () => Promise<void>, clock: Clock): Hardware {
   return {
     readDisks: () =>
       Promise.resolve(
@@ -37,6 +38,13 @@ export function labHardware(statusFile: string, reboot: () => Promise<void>): Ha
         ],
         watchdog: null,
         needsReboot: false,
+        start: {
+          checkedWallMs: Math.floor(clock.wallMs()),
+          checks: [
+            { topic: 'unlocking', finding: 'notEncrypted', detail: '' },
+            { topic: 'bootDisks', finding: 'disksBoot', detail: DISKS.join(', ') },
+          ],
+        },
       }),
     runNut: () => Promise.resolve(),
     async readOwnUps(isAuthenticated) {

@@ -14,6 +14,7 @@ import { readUps } from './nut-client.js';
 import { OWN_NUT, type NutConfig } from './nut-config.js';
 import { parseMdstat } from './parse-mdstat.js';
 import { parseSmart } from './parse-smart.js';
+import { findStartReport } from './start-report.js';
 
 const WATCHDOG = '/sys/class/watchdog/watchdog0';
 const DRIVER_UNIT = 'wardline-ups-driver';
@@ -77,10 +78,12 @@ export function linuxHardware(nutFolder: string, clock: Clock, log: Log): Hardwa
     async readKernel() {
       const name = await findFileText(`${WATCHDOG}/identity`);
       const state = await findFileText(`${WATCHDOG}/state`);
+      const start = await findStartReport(clock.wallMs());
       return {
         arrays: parseMdstat((await findFileText('/proc/mdstat')) ?? ''),
         watchdog: name === undefined ? null : { name: name.trim(), isArmed: state?.trim() === 'active' },
         needsReboot: existsSync(REBOOT_REQUIRED_FILE),
+        ...(start && { start }),
       };
     },
     async runNut(config) {

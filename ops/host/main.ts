@@ -50,7 +50,7 @@ async function main(): Promise<void> {
     hardware:
       WARDLINE_LAB_MACHINE === undefined
         ? linuxHardware(`${folder}/nut`, clock, log)
-        : labHardware(`${WARDLINE_LAB_MACHINE}/ups-status`, () => manager.reboot()),
+        : labHardware(`${WARDLINE_LAB_MACHINE}/ups-status`, () => manager.reboot(), clock),
     clock,
     log,
   };

@@ -7,6 +7,8 @@ import { LocationSchema, SiteConfigSchema, SiteNodeSchema } from '#firmware-conf
 import { TelephonyConfigSchema, TrunkSchema } from '#cluster/schema/telephony.js';
 import { checkAgainstSchema } from '#cluster/schema/check-schema.js';
 import { configHints } from '#cluster/schema/hints.js';
+import { networkHints } from '#cluster/schema/network-hints.js';
+import { ipv4 } from '#cluster/schema/network.js';
 import { setupHints } from './hints.js';
 import { invalidConfig } from '#cluster/schema/problems.js';
 
@@ -61,6 +63,10 @@ const FirstNodeSchema = Type.Object(
         pattern: '^[A-Za-z0-9]([A-Za-z0-9.-]{0,252}[A-Za-z0-9])?$',
         description: setupHints.timeServer.en,
       }),
+    ),
+    /** Only on an appliance. Default: those of its network settings. */
+    dnsServers: Type.Optional(
+      Type.Array(ipv4(networkHints.dnsServers.en), { maxItems: 3, description: networkHints.dnsServers.en }),
     ),
     /** These three default to the machine's default route. */
     address: Type.Optional(SiteNodeSchema.properties.address),

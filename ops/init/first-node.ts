@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import type { Clock } from '#cluster/base/clock.js';
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
-import { findJsonFile, replaceFile } from '#cluster/base/durable-file.js';
+import { findFileText, findJsonFile, replaceFile } from '#cluster/base/durable-file.js';
 import { formatCode } from '#cluster/base/base32.js';
 import { PasswordStrength } from '#cluster/base/password-strength.js';
 import { runCommand } from '#cluster/base/run-command.js';
@@ -12,14 +12,18 @@ import { setupHints } from './hints.js';
 import { invalidConfig } from '#cluster/schema/problems.js';
 import { addressToNumber } from '#firmware-config/derive/ipv4.js';
 import { getNode } from '#firmware-config/derive/site-nodes.js';
+import { readNetwork } from '#firmware-config/load/read-network.js';
+import { RESOLVER_FILE } from '#firmware-config/render/machine-network.js';
 import { createClusterCa } from '#firmware-config/secrets/cluster-ca.js';
 import { makeFirstCodeKey } from '#firmware-config/secrets/telephony-secrets.js';
 import { opsErrors } from '../errors.js';
+import { parseDnsServers } from '../membership/dns-servers.js';
 import { readRelease } from '../membership/installed.js';
 import { createJoinKey } from '../membership/join-key.js';
 import { createPrivatePem, type SiteSecrets } from '../membership/state-files.js';
 import { assertUnused, checkMachine, ensureKeys, listAddresses } from '../membership/this-machine.js';
 import type { FirstNodeAnswers } from './answers.js';
+import { checkDnsAnswers } from './check-dns.js';
 import type { SetupDefaults } from './contract.js';
 import type { SetupMachine } from './machine-port.js';
 import { planConfigs } from './plan-configs.js';
@@ -98,6 +102,10 @@ export async function checkAnswers(
 ): Promise<ReturnType<typeof planConfigs>> {
   const configs = planConfigs(answers, await readSetupDefaults(clock), randomBytes(32).toString('hex'));
   await assertStrongPassword(answers, configs.site.siteId);
+  await checkDnsAnswers(answers, {
+    isAppliance: existsSync('/etc/wardline-appliance'),
+    dnsServers: parseDnsServers(await findFileText(RESOLVER_FILE)),
+  });
   return configs;
 }
 
@@ -118,9 +126,10 @@ export async function planFirstNode(
     joinVerifier,
   };
   const { timeServer, trunk } = answers;
+  const dnsServers = answers.dnsServers ?? (await readNetwork(node.paths)).dnsServers;
   const publicKeys = { [nodeId]: await ensureKeys(node) };
   const admission = {
-    state: { revision: 1, site, timeServer, publicKeys, revoked: [], secrets },
+    state: { revision: 1, site, timeServer, dnsServers, publicKeys, revoked: [], secrets },
     seeds: {
       'telephony.json': JSON.stringify(telephony),
       'routing.json': JSON.stringify(routing),

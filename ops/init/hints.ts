@@ -6,6 +6,14 @@ export const setupHints = defineHints('setup', {
     en: "Enter the time server's IP address or host name.",
     zh: '请填写时间服务器的 IP 地址或域名。',
   },
+  dnsNeeded: {
+    en: "Enter the hospital's DNS server, or give the time server and the carrier by IP address.",
+    zh: '请填写医院的 DNS 服务器，或将时间服务器和运营商改填为 IP 地址。',
+  },
+  unknownName: {
+    en: 'Check the full name and the DNS servers, or enter the IP address.',
+    zh: '请核对完整域名和 DNS 服务器，或改填 IP 地址。',
+  },
   custodians: { en: 'Enter the names of two different key custodians.', zh: '请填写两名不同的密钥保管人。' },
   guessablePassword: {
     en: 'Choose a password that is harder to guess, such as four unrelated words.',

@@ -16,6 +16,7 @@ import { hostFiles } from '#firmware-config/paths/host-files.js';
 import { panelFiles } from '#firmware-config/paths/panel-files.js';
 import { vaultFiles } from '#firmware-config/paths/recording-files.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
+import { planServices } from '#firmware-config/services/plan-services.js';
 import { membershipErrors } from '../membership/errors.js';
 import { readVersions } from '../membership/installed.js';
 import { requestAdmission } from '../membership/join-client.js';
@@ -37,6 +38,7 @@ import { firstCodeOf, planFirstNode } from './first-node.js';
 import { storePin } from './stored-pin.js';
 import type { Application, SetupMachine } from './machine-port.js';
 import { SETUP_FILES } from './setup-files.js';
+import { extendStartDeadlines, scaleDeadline, startPatiently } from './slow-start.js';
 import { formatCeremony } from './vault-text.js';
 
 const DEADLINE_MS = 60_000;
@@ -46,7 +48,7 @@ const RETRY_MS = 1000;
 
 /** Repeats a probe that returns a problem, while the services find each other. */
 async function untilFine(clock: Clock, probe: () => Promise<string | undefined>): Promise<void> {
-  const endMs = clock.monotonicMs() + DEADLINE_MS;
+  const endMs = clock.monotonicMs() + scaleDeadline(DEADLINE_MS);
   for (;;) {
     const problem = await probe().catch(describeErrorChain);
     if (problem === undefined) return;
@@ -71,7 +73,7 @@ async function postFirstAccount(node: NodeConfig, account: object, clock: Clock)
   const last: { refusal?: SetupProblem | undefined } = {};
   await untilFine(clock, async () => {
     const { error } = (await new Promise<unknown>((resolve, reject) => {
-      request({ ...options, signal: AbortSignal.timeout(DEADLINE_MS) }, (response) => {
+      request({ ...options, signal: AbortSignal.timeout(scaleDeadline(DEADLINE_MS)) }, (response) => {
         readBody(response).then(resolve, reject);
       })
         .on('error', reject)
@@ -108,7 +110,11 @@ async function holdCeremony(node: NodeConfig, keys: Credentials['keys'], clock: 
   if (keys === undefined) throw membershipErrors.SETUP_SECRET_NEEDED({ secret: 'PIN' });
   const { custodians, pin, isPinStored } = keys;
   const { folder, socket } = vaultFiles(node);
-  const vault = socketClient<VaultConsoleContract>({ path: socket, deadlineMs: DEADLINE_MS, clock });
+  const vault = socketClient<VaultConsoleContract>({
+    path: socket,
+    deadlineMs: scaleDeadline(DEADLINE_MS),
+    clock,
+  });
   if ((await vault('status')).state === 'uninitialised')
     await vault('init', { custodians, pin, isReplacingLostToken: false });
   else {
@@ -189,7 +195,13 @@ export function packagedMachine(clock: Clock): SetupMachine {
       // The state is written last, and may have been followed by a newer revision.
       if ((await stateFile(node).find()) === undefined) await saveAdmission(node, admission);
     },
-    startServices: (node) => runApply(node, clock),
+    async startServices(node) {
+      const extend = async (): Promise<void> => {
+        const { site } = await stateFile(node).get();
+        await extendStartDeadlines(planServices(parseSite(site), node).map(({ name }) => name));
+      };
+      await startPatiently(() => runApply(node, clock), extend, clock);
+    },
     holdCeremony: (node, keys) => holdCeremony(node, keys, clock),
     createAdministrator: (node, account) => createAdministrator(node, account, clock),
     async placeTestCall(node) {

@@ -20,7 +20,11 @@ import {
   hasStoreUsersOf10,
   originErrors,
 } from '#firmware-config/preflight/upgrade-origin.js';
-import { renderTimeSources, TIME_SOURCES_FILE } from '#firmware-config/render/machine-network.js';
+import {
+  renderTimeSources,
+  TIME_LIMITS,
+  TIME_SOURCES_FILE,
+} from '#firmware-config/render/machine-network.js';
 import { nftablesPath, renderAddressFence } from '#firmware-config/render/nftables.js';
 import { renderNode, type RenderedFile } from '#firmware-config/render/render-node.js';
 import { renderSystem } from '#firmware-config/render/render-system.js';
@@ -97,6 +101,7 @@ async function renderAll(state: SiteState, node: NodeConfig, nowWallMs: number):
     ),
     ...renderSystem(site, node, calls?.telephony, network),
     ...renderTimeSources(network, timeServer),
+    TIME_LIMITS,
   ];
 }
 
@@ -149,7 +154,8 @@ async function applyState(state: SiteState, node: NodeConfig, run: Run, clock: C
   await run('systemctl', 'enable', ...enabled);
   if (paths.some((path) => path.startsWith('/etc/sysctl.d/')))
     await run('systemctl', 'restart', 'systemd-sysctl');
-  if (paths.includes(TIME_SOURCES_FILE)) await run('systemctl', 'try-restart', 'chrony');
+  if (paths.includes(TIME_SOURCES_FILE) || paths.includes(TIME_LIMITS.path))
+    await run('systemctl', 'try-restart', 'chrony');
   await takeOwnAddress(state, node, run);
   await run('systemctl', 'reload-or-restart', PACKET_FILTER);
 

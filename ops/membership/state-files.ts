@@ -69,6 +69,8 @@ export interface SiteState {
   readonly revision: number;
   readonly site: Site;
   readonly timeServer?: string | undefined;
+  /** Those of the setup. An appliance that joins without DNS servers starts with these. */
+  readonly dnsServers?: readonly string[] | undefined;
   /** Keyed by host ID. */
   readonly publicKeys: Readonly<Record<string, HostKeys>>;
   readonly revoked: Members['revoked'];
@@ -203,6 +205,7 @@ export function stateFor(state: FullState, hostId: string, nowWallMs: number): S
     revision,
     site,
     timeServer,
+    dnsServers: state.dnsServers,
     publicKeys,
     revoked,
     rotation,

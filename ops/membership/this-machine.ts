@@ -17,6 +17,7 @@ import { parseRqlitedMajor } from '../release/find-rqlited.js';
 import { ACTIVE_RELEASE } from '../release/release.js';
 import { replaceRendered } from './apply.js';
 import type { Admission } from './contract.js';
+import { adoptDnsServers } from './dns-servers.js';
 import { membershipErrors } from './errors.js';
 import { applyCommand, readRelease } from './installed.js';
 import { SEED_FILES } from './invitations.js';
@@ -103,6 +104,8 @@ export async function saveAdmission(node: NodeConfig, { state, seeds }: Admissio
     if (content !== undefined)
       await replaceRendered({ path: `${config}/${name}`, content, isSecret: name !== 'routing.json' });
   }
+  if (existsSync('/etc/wardline-appliance'))
+    await adoptDnsServers(node, state.dnsServers ?? [], hostsOf(state.site).length === 1);
   // Only the first machine may found a store. The user of rqlited must be able to see that this is another one.
   if (hostsOf(state.site).length > 1) {
     const files = epochFiles(node);

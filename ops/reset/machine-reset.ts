@@ -29,6 +29,7 @@ const PACKET_FILTER = 'wardline-packet-filter.service';
 const SETUP = 'wardline-setup.service';
 /** What `wardline apply` writes outside Wardline's own folders, apart from the units. */
 const SYSTEM_FILES = [
+  '/etc/chrony/conf.d/wardline.conf',
   '/etc/chrony/sources.d/wardline.sources',
   '/etc/sysctl.d/90-wardline.conf',
   '/etc/sysusers.d/wardline.conf',

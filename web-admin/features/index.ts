@@ -13,9 +13,9 @@ export { audit } from './platform/audit/feature.js';
 export { seals } from './platform/seals/feature.js';
 
 export { drills } from './site/drills/feature.js';
+export { hardware } from './site/hardware/feature.js';
 export { machines } from './site/machines/feature.js';
 export { network } from './site/network/feature.js';
-export { hardware } from './site/hardware/feature.js';
 export { membership } from './site/membership/feature.js';
 export { addresses } from './site/addresses/feature.js';
 export { drStatus } from './site/dr-status/feature.js';

@@ -17,6 +17,7 @@ fi
 mkdir -p "$downloads"
 echo "$sources" | unshare --mount mmdebstrap --mode=root --variant=apt --include="$packages" \
   --dpkgopt=force-unsafe-io --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
+  --dpkgopt='path-exclude=/lib/firmware/i915/*' --dpkgopt='path-exclude=/lib/firmware/nvidia/*' \
   --skip=download/empty --skip=essential/unlink \
   --setup-hook='mkdir -p "$1/var/cache/apt/archives" && echo "link_in_boot = yes" >"$1/etc/kernel-img.conf"' \
   --setup-hook="sync-in '$downloads' /var/cache/apt/archives" \

@@ -17,6 +17,8 @@ export const IMAGE_PACKAGES: readonly string[] = [
   'amd64-microcode',
   'firmware-bnx2',
   'firmware-bnx2x',
+  // Intel E810, Broadcom Tigon3 and Chelsio. build/base.sh leaves out its files for graphics cards.
+  'firmware-misc-nonfree',
   'firmware-qlogic',
   'firmware-realtek',
   'intel-microcode',
@@ -32,6 +34,7 @@ export const IMAGE_PACKAGES: readonly string[] = [
   // Virtual machines.
   'cloud-guest-utils',
   'cloud-init',
+  'open-vm-tools',
   'qemu-guest-agent',
   // UPS.
   'nut-client',
@@ -47,6 +50,7 @@ export const IMAGE_PACKAGES: readonly string[] = [
   // Troubleshooting on a machine that cannot install anything.
   'curl',
   'ethtool',
+  'ipmitool',
   'iputils-ping',
   'less',
   'nano',

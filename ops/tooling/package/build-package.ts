@@ -41,8 +41,10 @@ const UNITS = 'usr/lib/systemd/system';
 /** dpkg owns these units, so that they exist before the machine is a node, and whichever release is active. */
 const PACKAGED_UNITS = [
   'wardline-network.service',
+  'wardline-ports.service',
   'wardline-reset.service',
   'wardline-setup.service',
+  'wardline-start-check.timer',
   'wardline-upgrade.service',
 ];
 const BUILD_DEADLINE_MS = 600_000;
@@ -125,6 +127,7 @@ async function addRelease(folder: string, scratch: string, options: PackageOptio
   const packages = await listPackages(project);
   await writeFile(`${folder}/licences/npm.txt`, await renderNotices(packages));
   await writeFile(`${folder}/bin/wardline`, COMMAND, { mode: 0o755 });
+  await cp(`${project}/ops/tooling/package/bind-ports`, `${folder}/bin/bind-ports`);
   if (options.signingKey !== undefined) {
     const pem = createPublicKey(options.signingKey).export({ format: 'pem', type: 'spki' });
     await writeFile(`${folder}/${RELEASE_KEYS_FILE}`, pem);
@@ -164,10 +167,10 @@ export async function buildPackage(options: PackageOptions): Promise<Release & {
       await mkdir(join(root, folder), { recursive: true });
     await symlink(`${ACTIVE_RELEASE}/bin/wardline`, `${root}/usr/bin/wardline`);
     await writeFile(`${root}/usr/share/doc/wardline/copyright`, COPYRIGHT);
-    for (const unit of PACKAGED_UNITS) {
+    for (const unit of [...PACKAGED_UNITS, 'wardline-start-check.service'])
       await cp(`${project}/ops/tooling/package/${unit}`, `${root}/${UNITS}/${unit}`);
+    for (const unit of PACKAGED_UNITS)
       await symlink(`../${unit}`, `${root}/${UNITS}/multi-user.target.wants/${unit}`);
-    }
     const sizeKiB = Number.parseInt(await run('du', '-sk', root));
     await cp(`${project}/ops/tooling/package/debian`, `${root}/DEBIAN`, { recursive: true });
     for (const script of ['preinst', 'postinst', 'prerm', 'postrm'])

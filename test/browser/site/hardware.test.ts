@@ -15,6 +15,13 @@ spec('the Hardware page', { deadlineMs: 120_000 }, (it) => {
       power: { ...HEALTHY.power, reading: { ...ON_MAINS, supply: 'battery', chargePercent: 81 } },
       disks: [HEALTHY.disks[0], { ...HEALTHY.disks[1], health: 'failing' }],
       arrays: [{ ...HEALTHY.arrays[0], state: 'degraded', members: ['sda3'], failedMembers: ['sdb3'] }],
+      start: {
+        checkedWallMs: Date.now(),
+        checks: [
+          { topic: 'unlocking', finding: 'tpmRefuses', detail: '' },
+          { topic: 'time', finding: 'synchronised', detail: '10.0.0.123' },
+        ],
+      },
     });
     for (const id of ['b', 'd']) panel.answers.set(`${id} hardwareStatus`, HEALTHY);
     for (const [language, suffix, text] of [
@@ -25,6 +32,7 @@ spec('the Hardware page', { deadlineMs: 120_000 }, (it) => {
       await pages.setLanguage(language);
       await pages.show({});
       await page.getByText(text, { exact: true }).waitFor();
+      await page.getByRole('cell', { name: /Unlock with a new TPM/ }).waitFor();
       await page.screenshot({ path: `${projectRoot}/artefacts/panel-shots/hardware${suffix}.png` });
       assert.equal(await findViolations(page), []);
     }

@@ -93,6 +93,24 @@ spec('a machine that is installed from the ISO', (it, before) => {
     await machine.run('mount -r -L WL-ANSWERS /mnt && gzip --test /mnt/wardline-support-* && umount /mnt');
   });
 
+  it(
+    'will come back by itself, until a boot loader is damaged, which the console repairs',
+    LONG,
+    async () => {
+      assert.match(await machine.run('wardline start-check'), /itself\? Yes[^]*TPM unlocks[^]*\(vda, vdb\)/);
+      await machine.run('mount /dev/vdb1 /mnt && echo damage >/mnt/EFI/BOOT/grubx64.efi && umount /mnt');
+      assert.match(await machine.run('wardline start-check'), /loader is damaged.*\(vdb\)/);
+      await machine.answer(/loader is damaged[^]*Press Enter to log in/, '');
+      await machine.answer(/recovery key: /, 'a console password');
+      for (const entry of [/(\d+) +Disks[^]*Number/, /(\d+) +Repair a boot loader[^]*Number/])
+        await machine.answer(entry, entry.exec(await machine.waitForConsole(entry))![1]!);
+      await machine.answer(/of vdb with that of vda/, 'yes');
+      await machine.answer(/itself\? Yes[^]*Press Enter/, '');
+      await machine.answer(/Back[^]*Number/, '0');
+      await machine.answer(/Log out[^]*Number/, '0');
+    },
+  );
+
   it('shows a failed member of the mirror', LONG, async () => {
     await machine.run('mdadm /dev/md/boot --fail /dev/vda2');
     assert.equal(await readArrayStates(), ['degraded', 'good']);
@@ -112,10 +130,14 @@ spec('a machine that is installed from the ISO', (it, before) => {
     assert.not.match(await machine.run('ip address'), /10\.9\.9\.9/);
   });
 
-  it('starts with its first disk removed', LONG, async () => {
+  it('starts with its first disk removed, and its network cards in other slots', LONG, async () => {
     await machine.run('sync');
-    await machine.powerOn({ ...SERVER, disks: ['second'] });
+    await machine.powerOn({ ...SERVER, disks: ['second'], cardSlots: [20, 2] });
     await machine.waitForLogin();
+    assert.match(
+      await machine.run('realpath /sys/class/net/enp0s[23]'),
+      /:14\.0\/.*enp0s2\n.*:02\.0\/.*enp0s3\n/,
+    );
     assert.equal(await readArrayStates(), ['degraded', 'degraded']);
     assert.match(await machine.run('findmnt /boot'), /ext4/);
   });
@@ -124,12 +146,14 @@ spec('a machine that is installed from the ISO', (it, before) => {
     await machine.powerOn({ disks: ['second', 'small', 'new'], tpm: 'another-tpm' });
     await machine.answer(/Please enter passphrase/, RECOVERY_KEY);
     await machine.waitForLogin();
+    await machine.waitForConsole(/The TPM does not unlock/);
   });
 
   it('is repaired with a new disk and the new TPM, and then starts with no input', LONG, async () => {
     await assertRejects(machine.run('PASSWORD=wrong wardline-enrol-tpm'), /not the recovery key/);
     assert.match(await machine.run('systemd-cryptenroll /dev/md/system'), /tpm2/);
     await machine.run(`PASSWORD='${RECOVERY_KEY}' wardline-enrol-tpm`);
+    assert.match(await machine.run('wardline start-check'), /The TPM unlocks/);
     await assertRejects(machine.run('wardline-mirror-disk vda', 'ERASE\n'), /only working copy/);
     await assertRejects(machine.run('wardline-mirror-disk vdb', 'ERASE\n'), /is smaller than 68 GB/);
     await machine.run('wardline-mirror-disk vdc', 'ERASE\n');

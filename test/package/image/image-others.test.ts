@@ -32,6 +32,16 @@ spec('the root file system', (it) => {
     assert.is(await shell(search, root, 'unsafe-io', 'etc/dpkg'), '');
     assert.not.ok(existsSync(`${root}/var/lib/systemd/random-seed`));
   });
+
+  it(
+    'has the firmware of the Intel E810, and the tools for VMware and for a management controller',
+    LONG,
+    async () => {
+      const root = await ensureImageRoot();
+      for (const path of ['lib/firmware/intel/ice/ddp/ice.pkg', 'usr/bin/vmtoolsd', 'usr/bin/ipmitool'])
+        assert.ok(existsSync(`${root}/${path}`), path);
+    },
+  );
 });
 
 spec('the qcow2 disk', (it) => {

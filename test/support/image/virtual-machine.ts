@@ -28,6 +28,8 @@ export interface Devices {
   readonly usbStick?: string;
   /** Another name stands for another chip, as after a mainboard was replaced. */
   readonly tpm?: string;
+  /** The PCI slots of the two network cards. */
+  readonly cardSlots?: readonly [number, number];
 }
 
 export class VirtualMachine {
@@ -78,7 +80,7 @@ export class VirtualMachine {
   }
 
   /** The machine switches off when the guest restarts. */
-  async powerOn({ disks, iso, usbStick, tpm }: Devices): Promise<void> {
+  async powerOn({ disks, iso, usbStick, tpm, cardSlots = [2, 3] }: Devices): Promise<void> {
     await this.powerOff();
     const { folder } = this;
     const forwards = [...this.#forwards].map(
@@ -95,9 +97,9 @@ export class VirtualMachine {
       `-drive if=pflash,format=raw,readonly=on,file=${FIRMWARE}/OVMF_CODE_4M.ms.fd`,
       `-drive if=pflash,format=raw,file=${folder}/firmware-settings`,
       `-netdev user,id=net,restrict=on,${forwards.join(',')} -netdev hubport,id=uplink,hubid=0,netdev=net`,
-      ...[2, 3].map(
+      ...cardSlots.map(
         (slot) =>
-          `-netdev hubport,id=port${slot},hubid=0 -device virtio-net-pci,netdev=port${slot},addr=${slot},romfile=`,
+          `-netdev hubport,id=port${slot},hubid=0 -device virtio-net-pci,netdev=port${slot},addr=${slot.toString(16)},romfile=`,
       ),
       '-device virtio-rng-pci -device virtio-scsi-pci -device qemu-xhci -device i6300esb -action watchdog=none',
       ...disks.map(

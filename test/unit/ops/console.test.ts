@@ -23,6 +23,7 @@ const FACTS: ScreenFacts = {
   setup: undefined,
   isDiskFull: false,
   isMirrorDegraded: false,
+  startFindings: ['tpmUnlocks', 'vaultNeedsPin'],
 };
 const PASSWORD = 'correct horse battery';
 
@@ -51,6 +52,7 @@ spec('the console screen', (it) => {
       [{ membership: 'erasing' }, /reset has not finished/],
       [{ addresses: [] }, /No network/],
       [{ isMirrorDegraded: true }, /mirror/],
+      [{ startFindings: ['tpmRefuses'] }, /TPM does not unlock/],
     ];
     for (const [change, text] of cases) {
       assert.match(show(change), text);

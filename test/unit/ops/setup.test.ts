@@ -269,6 +269,7 @@ spec("the wizard's fields", (it) => {
       [{ phoneNetworks: '10.20.0.0/22，phones' }, 'phoneNetworks'],
       [{ gateway: '10.9.9.1' }, 'gateway'],
       [{ timeServer: 'ntp server' }, 'timeServer'],
+      [{ dnsServers: '10.0.0.53，dns' }, 'dnsServers'],
       [{ mainNumber: '4001234567' }, 'areaCode'],
       [{ emergencyNumber: 'ambulance' }, 'emergencyNumber'],
       [{ emergencyNumber: '075583923333' }, 'mainNumber'],

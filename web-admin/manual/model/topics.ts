@@ -187,6 +187,7 @@ const ALARMS: Readonly<Record<string, Guide>> = {
   test: ['administrator/call-handling', 'test-calls', '拨测'],
   'trunk allTrunksDown callersCannotGetThrough': ['administrator/line-test'],
   trunkFull: ['administrator/sizing', 'agents-and-trunk-channels', '坐席和中继通道'],
+  'start.': ['administrator/hardware', 'will-it-come-back-by-itself', '重启后能否自行恢复'],
   ups: ['administrator/hardware', 'the-ups', 'ups'],
   'vault. recorder.recordingKey recorder.recordingNoKey recorder.recordingSm2 recorder.recordingVault': [
     'administrator/key-vault',

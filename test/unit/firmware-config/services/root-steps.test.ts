@@ -63,6 +63,7 @@ const REVIEWED: Readonly<Record<string, string>> = {
   'ops/cli/recovery-kit.ts (2)': "the membership folder, which is root's",
   'ops/cli/speech.ts (4)': "a socket, and the models' folder, which is root's",
   'ops/hardware/linux-hardware.ts (2)': 'only the units of NUT use that folder, and they do not run as root',
+  'ops/hardware/start-report.ts (1)': "root's own file in /run",
   'ops/console/read-facts.ts (3)': 'sockets, and the free space of the top folder',
   'ops/console/root-account.ts (3)': 'only tests that top folders exist',
   'ops/console/save-files.ts (2)': "root's own mount point and folder",

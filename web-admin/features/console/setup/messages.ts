@@ -89,6 +89,11 @@ export const messages = {
     en: "The hospital's NTP server, for every machine of the site.",
     zh: '医院的 NTP 服务器，站点内所有机器共用。',
   },
+  'setup.field.dnsServers': { en: 'DNS servers', zh: 'DNS 服务器' },
+  'setup.help.dnsServers': {
+    en: 'Up to three IP addresses, needed if you enter any server by name. On your own Debian, leave this empty.',
+    zh: '最多三个 IP 地址；用域名填写任何服务器时必填。医院自备的 Debian 请留空。',
+  },
   'setup.field.phoneNetworks': { en: "The phones' networks", zh: '话机网段' },
   'setup.help.phoneNetworks': {
     en: "A phone elsewhere rings but cannot be heard. Include the DR site's phones, and for phones behind NAT the router's outside address. If empty: the subnets of the nodes.",

@@ -179,6 +179,153 @@ export const messages = {
     en: 'After the upgrade has ended, reboot one node at a time under System → Nodes. Reboot a witness or vault host at its console.',
     zh: '升级结束后，请在“系统 → 节点”中逐个重启节点；仲裁节点和密钥库主机请在其控制台重启。',
   },
+
+  'startCheck.title': { en: 'Will it come back by itself?', zh: '重启后能否自行恢复？' },
+  'startCheck.yes': { en: 'Yes', zh: '能' },
+  'startCheck.no': { en: 'Needs attention', zh: '需要处理' },
+  'startCheck.none': {
+    en: 'No recent result. The first check runs two minutes after a start.',
+    zh: '暂无最新结果。开机两分钟后进行首次检查。',
+  },
+  'startCheck.checkedAt': { en: 'Checked at {time}', zh: '检查时间：{time}' },
+  'startCheck.check': { en: 'Check', zh: '检查项' },
+  'startCheck.result': { en: 'Result', zh: '检查结果' },
+  'startCheck.level.good': { en: 'Passed', zh: '通过' },
+  'startCheck.level.note': { en: 'For information', zh: '提示' },
+  'startCheck.level.manual': { en: 'Needs a person', zh: '需人工操作' },
+  'startCheck.level.fault': { en: 'Fault', zh: '故障' },
+  'startCheck.topic.unlocking': { en: 'Disk unlocking', zh: '磁盘解锁' },
+  'startCheck.topic.bootDisks': { en: 'Boot disks', zh: '启动盘' },
+  'startCheck.topic.ports': { en: 'Network ports', zh: '网口' },
+  'startCheck.topic.time': { en: 'Time', zh: '时间同步' },
+  'startCheck.topic.dns': { en: 'DNS', zh: 'DNS' },
+  'startCheck.topic.certificates': { en: 'Certificates', zh: '证书' },
+  'startCheck.topic.vault': { en: 'Key vault', zh: '密钥库' },
+  'startCheck.finding.passphrase': {
+    en: 'A person must type the passphrase of the disks at every start',
+    zh: '每次启动都须有人输入磁盘口令',
+  },
+  'startCheck.finding.mirrorIncomplete': {
+    en: 'The mirror is incomplete, so the start depends on one disk',
+    zh: '磁盘镜像不完整，启动只能依靠一块磁盘',
+  },
+  'startCheck.finding.vaultNeedsPin': {
+    en: 'A custodian must enter the PIN after a start. Calls do not wait for that.',
+    zh: '启动后须由密钥保管人输入 PIN，通话不受影响',
+  },
+  'startCheck.finding.vaultNotReady': {
+    en: 'The vault is not unlocked now. Check it under Compliance → Keys.',
+    zh: '密钥库当前未解锁，请在“合规 → 密钥”中查看',
+  },
+  'startCheck.finding.tpmUnlocks': { en: 'The TPM unlocks the disks', zh: 'TPM 可以解锁磁盘' },
+  'startCheck.finding.notEncrypted': { en: 'The disks are not encrypted', zh: '磁盘未加密，无需解锁' },
+  'startCheck.finding.disksBoot': {
+    en: 'Each disk has the boot loader and the system',
+    zh: '每块磁盘都有引导程序和系统',
+  },
+  'startCheck.finding.portsPresent': { en: 'Every configured port is present', zh: '已配置的网口均存在' },
+  'startCheck.finding.synchronised': { en: 'The clock follows a time server', zh: '时钟已与时间服务器同步' },
+  'startCheck.finding.dnsAnswers': { en: 'Every DNS server answers', zh: 'DNS 服务器均有应答' },
+  'startCheck.finding.certificatesValid': {
+    en: 'The certificates are valid and match their keys',
+    zh: '证书有效，且与私钥匹配',
+  },
+  'startCheck.finding.vaultUnlocks': {
+    en: 'The vault is unlocked, and its PIN is stored',
+    zh: '密钥库已解锁，且已保存 PIN',
+  },
+  'startCheck.finding.notManaged': {
+    en: 'Not checked, because Wardline does not manage it on this machine',
+    zh: '该主机的此项不由 Wardline 管理，未检查',
+  },
+  'startCheck.finding.oneDisk': {
+    en: 'There is only one disk, without a mirror',
+    zh: '只有一块磁盘，没有镜像',
+  },
+  'startCheck.finding.noDns': {
+    en: 'No DNS server is set, so only IP addresses work',
+    zh: '未设置 DNS 服务器，只能使用 IP 地址',
+  },
+  'alarm.start.tpmRefuses': {
+    en: 'Machine {node} will wait for its recovery key at the next start',
+    zh: '主机 {node} 下次启动时将停下等待恢复密钥',
+  },
+  'alarm.start.tpmRefuses.next': {
+    en: 'Its TPM does not unlock the disks. At its console, choose Disks > Unlock with a new TPM, and enter the recovery key.',
+    zh: '其 TPM 无法解锁磁盘。请在该主机的控制台选择 Disks > Unlock with a new TPM，并输入恢复密钥。',
+  },
+  'alarm.start.loaderDamaged': {
+    en: 'A disk of machine {node} has a damaged boot loader',
+    zh: '主机 {node} 有磁盘的引导程序已损坏',
+  },
+  'alarm.start.loaderDamaged.next': {
+    en: 'At its console, choose Disks > Repair a boot loader.',
+    zh: '请在该主机的控制台选择 Disks > Repair a boot loader。',
+  },
+  'alarm.start.kernelMissing': {
+    en: 'Machine {node} lacks a file that it needs to start',
+    zh: '主机 {node} 缺少启动所需的文件',
+  },
+  'alarm.start.kernelMissing.next': {
+    en: 'Do not reboot it. If no upgrade is running, check its disks, and replace the machine under System → Nodes.',
+    zh: '请勿重启。若当前没有进行升级，请检查其磁盘，并在“系统 → 节点”中更换该主机。',
+  },
+  'alarm.start.portMissing': {
+    en: 'A network port of machine {node} is missing',
+    zh: '主机 {node} 缺少已配置的网口',
+  },
+  'alarm.start.portMissing.next': {
+    en: 'Check the network card, or choose another port under System → Network.',
+    zh: '请检查网卡，或在“系统 → 网络”中改选其他网口。',
+  },
+  'alarm.start.noTime': {
+    en: 'No time server answers machine {node}',
+    zh: '主机 {node} 没有可用的时间服务器',
+  },
+  'alarm.start.noTime.next': {
+    en: 'It may start with a wrong clock. Enter a time server under System → Network, or at the console of a vault host.',
+    zh: '重启后时钟可能不准。请在“系统 → 网络”中填写时间服务器；密钥库主机请在其控制台填写。',
+  },
+  'alarm.start.timeRefused': {
+    en: 'Machine {node} does not accept the time of its time servers',
+    zh: '主机 {node} 未采用时间服务器提供的时间',
+  },
+  'alarm.start.timeRefused.next': {
+    en: 'They are not synchronised themselves, or they disagree. Have them checked, or enter others under System → Network.',
+    zh: '这些服务器自身未同步，或彼此不一致。请检查它们，或在“系统 → 网络”中改用其他服务器。',
+  },
+  'alarm.start.dnsSilent': {
+    en: 'A DNS server does not answer machine {node}',
+    zh: '主机 {node} 的 DNS 服务器无应答',
+  },
+  'alarm.start.dnsSilent.next': {
+    en: 'Check the server, or replace it under System → Network.',
+    zh: '请检查该服务器，或在“系统 → 网络”中更换。',
+  },
+  'alarm.start.nameUnknown': {
+    en: 'Machine {node} cannot look up its time server',
+    zh: '主机 {node} 无法解析时间服务器的域名',
+  },
+  'alarm.start.nameUnknown.next': {
+    en: "Under System → Network, enter a DNS server that knows the name, or the time server's IP address.",
+    zh: '请在“系统 → 网络”中填写能解析该域名的 DNS 服务器，或改填时间服务器的 IP 地址。',
+  },
+  'alarm.start.certificateInvalid': {
+    en: 'A certificate of machine {node} has expired, is damaged or lacks its key',
+    zh: '主机 {node} 有证书已过期、损坏或与私钥不匹配',
+  },
+  'alarm.start.certificateInvalid.next': {
+    en: "Check the machine's clock. Before a restart, install the hospital's certificate again, or rotate the site keys if it is another one.",
+    zh: '请先核对该主机的时钟。重启之前，如为医院证书请重新安装，其他证书请轮换站点密钥。',
+  },
+  'alarm.start.unchecked': {
+    en: 'A part of the start check has failed on machine {node}',
+    zh: '主机 {node} 的启动检查有项目未能完成',
+  },
+  'alarm.start.unchecked.next': {
+    en: 'Run the check at its console, which shows the error.',
+    zh: '请在该主机的控制台运行此检查，查看具体错误。',
+  },
 } satisfies TextTable;
 
 export const hints = defineHints('hardwareApi', {

@@ -1,6 +1,7 @@
 /** Shared schemas for the machines' hardware. */
 import Type, { type Static } from 'typebox';
 import { frozen, nullable, strict } from '#appliance/business/base/schemas.js';
+import { START_FINDINGS, START_TOPICS } from '#cluster/schema/start-check.js';
 import { UPS_DELAY_MINUTES_MAX, UPS_KINDS, UPS_PATTERNS, type UpsField } from '#cluster/schema/ups.js';
 import { hints } from './messages.js';
 
@@ -66,6 +67,22 @@ const RaidArray = Type.Object({
   rebuiltPercent: figure,
 });
 
+const Start = Type.Object(
+  {
+    checkedWallMs: Type.Number(),
+    checks: Type.Array(
+      Type.Object({
+        topic: Type.Enum([...START_TOPICS]),
+        finding: Type.Enum([...START_FINDINGS]),
+        detail: Type.String(),
+      }),
+    ),
+  },
+  {
+    description: 'Whether the machine would start unattended. Absent without a check in the last 30 minutes.',
+  },
+);
+
 export const MachineHardware = frozen(
   Type.Object({
     id: Type.String(),
@@ -79,6 +96,7 @@ export const MachineHardware = frozen(
           arrays: Type.Array(RaidArray),
           watchdog: nullable(Type.Object({ name: Type.String(), isArmed: Type.Boolean() })),
           needsReboot: Type.Boolean(),
+          start: Type.Optional(Start),
         },
         { description: 'Null if the machine does not respond.' },
       ),

@@ -71,8 +71,8 @@ export const messages = {
     zh: '当前没有可用的时间服务器。请填写医院的 NTP 服务器；使用主机名时还需配置 DNS 服务器。',
   },
   'network.noChrony': {
-    en: 'The time service, chrony, does not answer on this machine. Restart the machine, or start chrony in a shell. Do not install another time service: that would remove Wardline.',
-    zh: '该机器上的时间服务 chrony 无应答。请重启该机器，或在命令行中启动 chrony；不要安装其他时间服务，否则会卸载 Wardline。',
+    en: 'The time service, chrony, does not answer on this machine. Restart the machine. Do not install another time service: that would remove Wardline.',
+    zh: '该机器上的时间服务 chrony 无应答。请重启该机器；不要安装其他时间服务，否则会卸载 Wardline。',
   },
   'network.openings': { en: 'Firewall openings', zh: '防火墙放行规则' },
   'network.noOpenings': {

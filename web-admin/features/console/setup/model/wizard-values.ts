@@ -15,6 +15,7 @@ interface CredentialValues {
 export interface WizardValues extends CredentialValues {
   readonly serviceAddress?: string;
   readonly timeServer?: string;
+  readonly dnsServers?: string;
   readonly phoneNetworks?: string;
   readonly address?: string | undefined;
   readonly subnet?: string | undefined;
@@ -48,7 +49,7 @@ export type FieldName = keyof WizardValues;
 export const PAGES = [
   {
     id: 'network',
-    fields: ['serviceAddress', 'timeServer', 'phoneNetworks'],
+    fields: ['serviceAddress', 'timeServer', 'dnsServers', 'phoneNetworks'],
     more: ['address', 'subnet', 'gateway', 'publicAddress', 'hostName', 'timeZone', 'siteId', 'nodeId'],
   },
   {
@@ -182,6 +183,7 @@ export function toAnswers(values: WizardValues, lastPage: number): object {
   return {
     serviceAddress: given(values.serviceAddress),
     timeServer: given(values.timeServer),
+    dnsServers: listOf(values.dnsServers),
     phoneNetworks: listOf(values.phoneNetworks),
     address: given(values.address),
     subnet: given(values.subnet),

@@ -14,6 +14,7 @@ const EXAMPLES: Partial<Record<FieldName, string>> = {
 /** A typing mistake in these secrets could not be corrected later. */
 const REPEATS: Partial<Record<FieldName, FieldName>> = { passwordAgain: 'password', pinAgain: 'pin' };
 const WIDE: readonly FieldName[] = [
+  'dnsServers',
   'phoneNetworks',
   'trunkHost',
   'name',

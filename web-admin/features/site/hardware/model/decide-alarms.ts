@@ -1,6 +1,7 @@
 /** Turns the state of a machine's hardware into alarms. Pure. */
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import type { HardwareStatus } from '#cluster/contracts/hardware.js';
+import { isStartFault } from '#cluster/schema/start-check.js';
 
 export function decideHardwareAlarms(node: string, status: HardwareStatus): readonly FeatureAlarm[] {
   const { power, disks, disksProblem, arrays, needsReboot } = status;
@@ -27,6 +28,11 @@ export function decideHardwareAlarms(node: string, status: HardwareStatus): read
   const [degraded, rebuilding] = [namesIn('degraded', 'inactive'), namesIn('rebuilding')];
   if (degraded !== '') raise('raidDegraded', 'critical', { detail: degraded });
   else if (rebuilding !== '') raise('raidRebuilding', 'warning', { detail: rebuilding });
+
+  // Several topics may be unchecked for one reason.
+  const findings = new Map(status.start?.checks.map(({ finding, detail }) => [finding, detail] as const));
+  for (const [finding, detail] of findings)
+    if (isStartFault(finding)) raise(`start.${finding}`, 'warning', detail === '' ? {} : { detail });
 
   if (needsReboot) raise('rebootRequired', 'warning');
   return alarms;

@@ -11,6 +11,7 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { MachineHardware } from '../schemas.ts';
+import { StartChecks } from './start-check.tsx';
 import { UpsDialog } from './ups-dialog.tsx';
 
 const REFRESH_MS = 5000;
@@ -145,6 +146,7 @@ function MachineCard(props: { readonly machine: MachineHardware; readonly refres
         <Notice type="warning" title={t('hardware.silent')} />
       ) : (
         <Flex vertical gap="middle">
+          <StartChecks node={id} report={status.start} />
           <Facts power={status.power} watchdog={status.watchdog} />
           <Disks disks={status.disks} />
           <Arrays arrays={status.arrays} />

@@ -7,6 +7,7 @@ import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import { OperationPreview } from '../../../platform/operations/ui/operation-progress.tsx';
+import { RebootWarnings } from '../../hardware/ui/start-check.tsx';
 import type { MachineView } from '../schemas.ts';
 
 interface RestartDialogProps {
@@ -35,6 +36,7 @@ export function RestartDialog({ node, scope, machine, onStarted, close }: Restar
       close={close}
     >
       <OperationPreview kind={kind} params={{ node }} />
+      {scope === 'reboot' && <RebootWarnings node={node} />}
       {scope === 'reboot' && machine.services.includes('vault') ? (
         <Notice type="info" title={t('machine.vaultLocked')} />
       ) : null}
