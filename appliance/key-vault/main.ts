@@ -4,9 +4,10 @@
  *     node dist/appliance/key-vault/main.js --site <site config> --node <node config> [--auto-init] [--demo-login]
  *
  * `--auto-init` and `--demo-login` are for the lab: they replace the key ceremony and the pinning of approvers.
+ * `--test-token` only tests the token with the PIN on standard input, for the console (ops/console/vault-token.ts).
  */
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { RealClock } from '#cluster/base/clock.js';
 import { exitOnError } from '#cluster/base/exit-on-error.js';
 import { serveRpc } from '#cluster/base/local-rpc.js';
@@ -25,9 +26,11 @@ import { pkiFiles, vaultFiles } from '#firmware-config/paths/recording-files.js'
 import { vaultErrors } from './errors.js';
 import type { PeerVault } from './keys/rewrap.js';
 import { SOFT_HSM_MODULE, softHsmConfigFile } from './token/soft-hsm.js';
+import { testToken } from './token/test-token.js';
+import { Token } from './token/token.js';
 import { createVault } from './vault.js';
 
-const LAB_FLAGS = ['--auto-init', '--demo-login'];
+const FLAGS = ['--auto-init', '--demo-login', '--test-token'];
 const DEFAULT_TOKEN_LABEL = 'wardline';
 const MAINTENANCE_INTERVAL_MS = 10_000;
 const PEER_DEADLINE_MS = 5000;
@@ -60,14 +63,35 @@ function choosePinFile(folder: string): string {
 
 async function main(): Promise<void> {
   const args = process.argv.slice(2);
-  const { site, node } = await readHostConfigs(args.filter((arg) => !LAB_FLAGS.includes(arg)));
+  const { site, node } = await readHostConfigs(args.filter((arg) => !FLAGS.includes(arg)));
   const config = findVault(site, node.nodeId);
   if (config === undefined) throw vaultErrors.VAULT_NOT_CONFIGURED({ hostId: node.nodeId });
+  const { folder, socket } = vaultFiles(node);
+  process.umask(0o077);
+  // What root has chosen on this machine overrides the site config (firmware-config/render/vault-token.ts).
+  const {
+    WARDLINE_TOKEN_MODULE: modulePath = config.module,
+    WARDLINE_TOKEN_LABEL: label = config.tokenLabel,
+  } = process.env;
+  const token = {
+    module: modulePath ?? SOFT_HSM_MODULE,
+    label: label ?? DEFAULT_TOKEN_LABEL,
+    configure: () => {
+      if (modulePath === undefined) process.env['SOFTHSM2_CONF'] = softHsmConfigFile(folder);
+    },
+  };
+  if (args.includes('--test-token')) {
+    const tested = new Token(token);
+    try {
+      process.stdout.write(`\nToken keys: ${JSON.stringify(testToken(tested, readFileSync(0, 'utf8')))}\n`);
+    } finally {
+      tested.disconnect();
+    }
+    return;
+  }
   const clock = new RealClock();
   const log = openLog({ name: 'vault', node: config.hostId });
   const credentials = await followCredentials(pkiFiles(node, 'vault'), clock);
-  const { folder, socket } = vaultFiles(node);
-  process.umask(0o077);
 
   const vault = createVault({
     siteId: site.siteId,
@@ -75,14 +99,8 @@ async function main(): Promise<void> {
     nodeIds: site.nodes.map(({ id }) => id),
     peerVault: findPeerVault(site, config.id, credentials),
     folder,
-    token: {
-      module: config.module ?? SOFT_HSM_MODULE,
-      label: config.tokenLabel ?? DEFAULT_TOKEN_LABEL,
-      configure: () => {
-        if (config.module === undefined) process.env['SOFTHSM2_CONF'] = softHsmConfigFile(folder);
-      },
-    },
-    isOwnSoftHsm: config.module === undefined,
+    token,
+    isOwnSoftHsm: modulePath === undefined,
     isSeparateHost: config.isSeparateHost,
     pinFile: choosePinFile(folder),
     isAutoInit: args.includes('--auto-init'),

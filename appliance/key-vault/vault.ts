@@ -329,6 +329,7 @@ function consoleHandlers(parts: Parts, restart: () => Promise<void>): Handlers<V
         vaultLock.state === 'uninitialised' ? null : await readVaultFingerprint(certificates()),
       peerFingerprint: rewrapper.peerFingerprint,
       journal: journal.head,
+      primaryKeyLabels: keyring.primaryLabels,
       needsNewPin: parts.isOwnSoftHsm && !hasSoftHsmToken(parts.folder),
     }),
     certificates,

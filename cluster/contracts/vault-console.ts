@@ -41,6 +41,8 @@ export interface ConsoleStatus extends VaultStatus {
   readonly journal: JournalHead;
   /** A ceremony would create a software token, and so set its PIN. */
   readonly needsNewPin: boolean;
+  /** A token is this vault's if it holds all of these keys. */
+  readonly primaryKeyLabels: readonly string[];
 }
 
 export interface RestoredKeys {

@@ -46,7 +46,7 @@ function quoteWord(word: string): string {
   return `"${literal.replaceAll('\\', '\\\\').replaceAll('"', '\\"')}"`;
 }
 
-function commandLine(command: readonly string[]): string {
+export function commandLine(command: readonly string[]): string {
   return command.map(quoteWord).join(' ');
 }
 

@@ -22,7 +22,7 @@ const TARGET_HELP =
   'a folder, or a .json file with endpoint, region, bucket, accessKeyId and secretAccessKey';
 const NEXT_STEPS = `
 Next:
-  1. On each vault host, two custodians run "wardline vault restore" and "wardline vault unlock".
+  1. On each vault host, two custodians choose Key vault > Restore the keys at the console.
      Calls are not recorded until then.
   2. Follow the return of the files and recordings under Recovery > Backups.
   3. Save a new recovery kit.

@@ -199,8 +199,8 @@ function addRecoveryCommands(group: Command): void {
     ({ changedWallMs, replacedFolder }) =>
       [
         `The vault is as it was after its change of ${new Date(changedWallMs).toISOString()}.`,
-        'Check "wardline vault approvers list", then run "wardline vault unlock" with the PIN of that time.',
-        `The replaced files are in ${replacedFolder}. Delete that folder once recordings play.`,
+        'Check the list of approvers, then unlock the vault with the PIN of that time.',
+        `The replaced files are in ${replacedFolder}. Once recordings play, choose Key vault > Token > Delete replaced tokens.`,
       ].join('\n'),
   )
     .addOption(custodianOption())

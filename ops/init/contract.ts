@@ -39,6 +39,8 @@ export interface SetupDefaults {
   readonly isDynamic: boolean;
   /** The new site will have the CA and the data key of an earlier one. */
   readonly isRebuild: boolean;
+  /** The names that the earlier site's recordings and key backups depend on, if the console has read its kit. */
+  readonly earlier?: Readonly<Record<'siteId' | 'nodeId' | 'vaultId', string>> | undefined;
   readonly labOnlyReasons: readonly string[];
   readonly wallMs: number;
 }
@@ -121,7 +123,7 @@ export const WIZARD_CONTRACT = {
 export const SETUP_CONTRACT = {
   ...WIZARD_CONTRACT,
   notice: method({}).returns<SetupNotice>(),
-  /** Has the new site reuse the CA and the data key in a folder from a recovery kit. */
+  /** Has the new site reuse the CA and the data key in a folder from a recovery kit, and the names in its `earlier-site.json`. */
   reuseCa: method({ folder: text(4096) }).returns<null>(),
 };
 

@@ -1,6 +1,5 @@
 /** Checks the answers for a first node, and creates the secrets of its site. Nothing is installed here. */
 import { createPrivateKey, randomBytes, X509Certificate } from 'node:crypto';
-import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import type { Clock } from '#cluster/base/clock.js';
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
@@ -11,7 +10,7 @@ import { runCommand } from '#cluster/base/run-command.js';
 import { setupHints } from './hints.js';
 import { invalidConfig } from '#cluster/schema/problems.js';
 import { addressToNumber } from '#firmware-config/derive/ipv4.js';
-import { getNode } from '#firmware-config/derive/site-nodes.js';
+import { getNode, type Site } from '#firmware-config/derive/site-nodes.js';
 import { readNetwork } from '#firmware-config/load/read-network.js';
 import { RESOLVER_FILE } from '#firmware-config/render/machine-network.js';
 import { createClusterCa } from '#firmware-config/secrets/cluster-ca.js';
@@ -26,11 +25,12 @@ import type { FirstNodeAnswers } from './answers.js';
 import { checkDnsAnswers } from './check-dns.js';
 import type { SetupDefaults } from './contract.js';
 import type { SetupMachine } from './machine-port.js';
-import { planConfigs } from './plan-configs.js';
+import { namesToKeep, planConfigs } from './plan-configs.js';
 import { SETUP_FILES } from './setup-files.js';
 
 /** The CA and data key of an earlier site, whose records must stay readable. */
 type RecoveredSecrets = Pick<SiteSecrets, 'ca' | 'dataKey'>;
+type Recovered = RecoveredSecrets & Pick<SetupDefaults, 'earlier'>;
 
 const strength = new PasswordStrength();
 
@@ -56,7 +56,16 @@ function networkOf(cidr: string): string {
 
 /** @throws CA_UNREADABLE */
 export async function reuseCa(folder: string): Promise<void> {
-  await replaceFile(SETUP_FILES.recovered, JSON.stringify(await readRecoveredSecrets(folder)));
+  const site = (await findJsonFile(`${folder}/earlier-site.json`)) as Site | undefined;
+  const recovered: Recovered = {
+    ...(await readRecoveredSecrets(folder)),
+    earlier: site && namesToKeep(site),
+  };
+  await replaceFile(SETUP_FILES.recovered, JSON.stringify(recovered));
+}
+
+async function findRecovered(): Promise<Recovered | undefined> {
+  return (await findJsonFile(SETUP_FILES.recovered)) as Recovered | undefined;
 }
 
 export async function readSetupDefaults(clock: Clock): Promise<SetupDefaults> {
@@ -65,12 +74,14 @@ export async function readSetupDefaults(clock: Clock): Promise<SetupDefaults> {
   const addresses = listAddresses();
   const own = addresses.find(({ name }) => name === route?.dev) ?? addresses[0];
   const { labOnlyReasons } = await readRelease();
+  const recovered = await findRecovered();
   return {
     address: own?.address,
     subnet: own && networkOf(own.cidr),
     gateway: route?.gateway,
     isDynamic: route?.protocol === 'dhcp',
-    isRebuild: existsSync(SETUP_FILES.recovered),
+    isRebuild: recovered !== undefined,
+    earlier: recovered?.earlier,
     labOnlyReasons,
     wallMs: Math.floor(clock.wallMs()),
   };
@@ -117,9 +128,10 @@ export async function planFirstNode(
   const { site, nodeId, telephony, routing } = await checkAnswers(answers, clock);
   const node = await checkMachine(site, nodeId, clock);
   const { joinKey, joinVerifier } = createJoinKey();
-  const recovered = (await findJsonFile(SETUP_FILES.recovered)) as RecoveredSecrets | undefined;
+  const recovered = await findRecovered();
   const secrets = {
-    ...(recovered ?? { ca: createClusterCa(site.siteId), dataKey: createDataKeyFile() }),
+    ca: recovered?.ca ?? createClusterCa(site.siteId),
+    dataKey: recovered?.dataKey ?? createDataKeyFile(),
     storeKey: createPrivatePem(),
     sharedSecret: telephony.sharedSecret,
     panelSecret: randomBytes(32).toString('hex'),

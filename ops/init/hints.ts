@@ -15,6 +15,14 @@ export const setupHints = defineHints('setup', {
     zh: '请核对完整域名和 DNS 服务器，或改填 IP 地址。',
   },
   custodians: { en: 'Enter the names of two different key custodians.', zh: '请填写两名不同的密钥保管人。' },
+  earlierName: {
+    en: 'Enter "{name}", as in the recovery kit. Otherwise the old recordings cannot be played.',
+    zh: '请填写恢复包中的“{name}”，否则原有录音将无法播放。',
+  },
+  noCeremony: {
+    en: 'Leave the custodians and the PIN empty. A rebuilt site restores its keys from the backup target.',
+    zh: '请将保管人和 PIN 留空。重建的站点从备份目标恢复密钥。',
+  },
   guessablePassword: {
     en: 'Choose a password that is harder to guess, such as four unrelated words.',
     zh: '该密码容易被猜中，请换一个，例如四个互不相关的词。',

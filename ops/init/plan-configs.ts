@@ -1,6 +1,9 @@
 /** Turns the answers into the configs of a `single` site. Pure. */
 import { isIPv4 } from 'node:net';
 import { DEFAULT_RECORDING_POLICY } from '#cluster/base/recording-policy.js';
+import { fillHint } from '#cluster/base/text-table.js';
+import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
+import { vaultsOf } from '#firmware-config/derive/vaults.js';
 import { planDefaultOutbound } from '#firmware-config/defaults/default-outbound.js';
 import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';
@@ -13,6 +16,7 @@ import { refuseLeadingZeros } from '#firmware-config/schema/leading-zeros.js';
 import type { CallConfigs } from '#firmware-config/render/render-node.js';
 import type { FirstNodeAnswers } from './answers.js';
 import type { SetupDefaults } from './contract.js';
+import { setupHints } from './hints.js';
 
 const TRUNK_ID = 'main';
 
@@ -62,15 +66,44 @@ function planTrunks({ trunk }: FirstNodeAnswers): object {
   return { trunks: [first] };
 }
 
+type EarlierNames = NonNullable<SetupDefaults['earlier']>;
+
+/** The first node runs the vault, so it takes the place of the node that ran it. A separate vault host joins later. */
+export function namesToKeep(site: Site): EarlierNames {
+  const vault = vaultsOf(site).find(({ location, isSeparateHost }) => location === 'site' && !isSeparateHost);
+  const nodeId = vault?.hostId ?? site.nodes.find(({ location }) => location === 'site')?.id ?? 'a';
+  return { siteId: site.siteId, nodeId, vaultId: vault?.id ?? nodeId };
+}
+
+/** Refuses the answers with which the earlier site's recordings would not play. */
+function checkRebuild(answers: FirstNodeAnswers, earlier: EarlierNames): void {
+  const problems = (['siteId', 'nodeId'] as const)
+    .filter((path) => (answers[path] ?? earlier[path]) !== earlier[path])
+    .map((path): Problem => ({
+      path,
+      problem: 'differs from the recovery kit',
+      fix: fillHint(setupHints.earlierName, { name: earlier[path] }),
+    }));
+  if (answers.keys !== undefined)
+    problems.push({
+      path: 'keys.custodians[0]',
+      problem: 'would create new keys',
+      fix: setupHints.noCeremony.en,
+    });
+  if (problems.length > 0) throw invalidConfig('setup', problems);
+}
+
 /** @throws CONFIG_INVALID */
 export function planConfigs(
   answers: FirstNodeAnswers,
-  defaults: Pick<SetupDefaults, 'address' | 'subnet' | 'gateway'>,
+  defaults: Pick<SetupDefaults, 'address' | 'subnet' | 'gateway' | 'earlier'>,
   sharedSecret: string,
 ): CallConfigs & { readonly site: Site; readonly nodeId: string } {
+  const { earlier } = defaults;
+  if (earlier !== undefined) checkRebuild(answers, earlier);
   const {
-    siteId = 'hospital',
-    nodeId = 'a',
+    siteId = earlier?.siteId ?? 'hospital',
+    nodeId = earlier?.nodeId ?? 'a',
     hostName,
     timeZone,
     hospital,
@@ -88,6 +121,10 @@ export function planConfigs(
       timeZone,
       locations: [{ id: 'site', subnet, gateway }],
       nodes: [{ id: nodeId, location: 'site', role: 'full', address, serviceAddress, publicAddress }],
+      vaults:
+        earlier === undefined || earlier.vaultId === nodeId
+          ? undefined
+          : [{ id: nodeId, location: 'site', vaultId: earlier.vaultId }],
     }),
   );
   const answered = parseRouting(asJson(planRouting(answers)));

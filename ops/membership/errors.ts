@@ -24,10 +24,10 @@ export const membershipErrors = defineErrors({
   },
   SITE_APPLY_FAILED: {
     message: '{hostId} could not apply the site config: {problem}',
-    action: 'On that machine, see "systemctl --failed" and the journal, then run "wardline apply".',
+    action: 'Under Maintenance at its console, read the logs and apply the configuration again.',
     retryable: false,
     page: {
-      zh: '有主机无法应用站点配置。请在该主机上查看“systemctl --failed”和日志，然后运行“wardline apply”。（{message}）',
+      zh: '有主机无法应用站点配置。请在该主机控制台的“Maintenance”菜单中查看日志，并重新应用配置。（{message}）',
     },
   },
   SITE_CHANGE_FENCED: {

@@ -11,6 +11,7 @@ import { dirname } from 'node:path';
 import { findJsonFile, ifMissing, syncPath } from '#cluster/base/durable-file.js';
 import { dataPath } from '#firmware-config/paths/data-folders.js';
 import { DELETE_ADDRESS_FENCE } from '#firmware-config/render/nftables.js';
+import { TOKEN_DROP_IN } from '#firmware-config/render/vault-token.js';
 import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import type { SiteState } from '../membership/state-files.js';
 import { resetErrors } from './errors.js';
@@ -27,12 +28,13 @@ export const RESET_MARKER = `${DEFAULTS.paths.config}.erasing`;
 const UNITS = '/etc/systemd/system';
 const PACKET_FILTER = 'wardline-packet-filter.service';
 const SETUP = 'wardline-setup.service';
-/** What `wardline apply` writes outside Wardline's own folders, apart from the units. */
+/** What `wardline apply` and the console write outside Wardline's own folders, apart from the units. */
 const SYSTEM_FILES = [
   '/etc/chrony/conf.d/wardline.conf',
   '/etc/chrony/sources.d/wardline.sources',
   '/etc/sysctl.d/90-wardline.conf',
   '/etc/sysusers.d/wardline.conf',
+  TOKEN_DROP_IN,
 ];
 /** Each path exists while its work is in progress. */
 const OTHER_WORK = {

@@ -48,7 +48,7 @@ export const speechSetupErrors = defineErrors({
   },
   SPEECH_NOT_WORKING: {
     message: 'speech recognition is enabled but not working: {problem}',
-    action: 'Read "journalctl -u wardline-speech". Calls are not affected.',
+    action: 'Read Maintenance → Logs at the console. Calls are not affected.',
     retryable: true,
   },
 });

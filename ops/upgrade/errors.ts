@@ -4,10 +4,10 @@ import { defineErrors } from '#cluster/base/errors.js';
 export const upgradeErrors = defineErrors({
   UPGRADE_NO_KEY: {
     message: 'this machine has no release key',
-    action: "As root, copy the vendor's public key to /etc/wardline/release-keys.pem on every machine.",
+    action: "Install the vendor's public key under Maintenance → Release keys at every machine's console.",
     retryable: false,
     page: {
-      zh: '主机上没有发布公钥。请以 root 身份将厂商公钥复制到每台主机的 /etc/wardline/release-keys.pem。',
+      zh: '主机上没有发布公钥。请在每台主机的控制台选择“Maintenance → Release keys”，安装厂商公钥。',
     },
   },
   UPGRADE_BAD_SIGNATURE: {
@@ -94,9 +94,9 @@ export const upgradeErrors = defineErrors({
   },
   UPGRADE_NOT_READY: {
     message: '{hostId} is not ready: {problem}',
-    action: 'Check the alarms, and "journalctl -u wardline-upgrade" on that machine.',
+    action: 'Check the alarms, and Maintenance → Logs at the console of that machine.',
     retryable: true,
-    page: { zh: '主机未就绪。请查看告警，并在该主机上运行“journalctl -u wardline-upgrade”。（{message}）' },
+    page: { zh: '主机未就绪。请查看告警，并在该主机的控制台查看“Maintenance → Logs”。（{message}）' },
   },
   UPGRADE_INSTALL_FAILED: {
     message: 'the release could not be installed on {hostId}: {problem}',

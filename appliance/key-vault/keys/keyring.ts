@@ -90,7 +90,11 @@ export class Keyring {
   /** Asks the token whether it holds this vault's primary keys. True before there are any. */
   isOwnToken(): boolean {
     const { token } = this.#options;
-    return this.#keys.every((key) => key.role !== 'primary' || token.isPresent(formatLabel(key)));
+    return this.primaryLabels.every((label) => token.isPresent(label));
+  }
+
+  get primaryLabels(): readonly string[] {
+    return this.#keys.filter((key) => key.role === 'primary').map((key) => formatLabel(key));
   }
 
   /**

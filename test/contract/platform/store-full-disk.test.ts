@@ -1,7 +1,9 @@
 /** The launcher's care for the store's disk (docs/adr/0088). The store qualification fills the disk of a real rqlited. */
 import { execFileSync } from 'node:child_process';
 import { copyFile, mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises';
+import { RealClock } from '#cluster/base/clock.js';
 import { launchRqlited } from '#firmware-config/services/rqlited-launcher.js';
+import { planSnapshotRepair } from '#ops/console/snapshot-metadata.js';
 import { assert, spec } from '#test/support/spec.js';
 import { EpochNode, STEADY_LEADER } from '#test/support/store/epoch-node.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
@@ -22,58 +24,62 @@ spec('a full disk under the store', { deadlineMs: 120_000 }, (it) => {
     assert.is(execFileSync(program, args, { encoding: 'utf8' }), 'raft\nraft.db\nsole-member\n');
   });
 
-  it('starts with every write applied once after the metadata of a snapshot was left empty', async (t) => {
-    const { a, b } = await EpochNode.startSite(t, 'pair+dr', STEADY_LEADER);
-    const write = (sql: string) => b.store.execute([[sql]], 10_000).then(() => true);
-    const untilCount = (count: number) =>
-      waitFor(
-        `node a has ${String(count)} rows`,
-        async () => (await a.store.query(['SELECT n FROM marks'], 'none', 3000)).length === count,
+  for (const layout of ['pair+dr', 'alone'] as const)
+    it(`starts with every write applied once after the metadata of a snapshot was left empty: ${layout}`, async (t) => {
+      const { a, b } = await EpochNode.startSite(t, layout, STEADY_LEADER);
+      const write = (sql: string) =>
+        (layout === 'alone' ? a : b).store.execute([[sql]], 10_000).then(() => true);
+      const untilCount = (count: number) =>
+        waitFor(
+          `node a has ${String(count)} rows`,
+          async () => (await a.store.query(['SELECT n FROM marks'], 'none', 3000)).length === count,
+          WAIT,
+        );
+      await a.powerOff();
+      a.flags = [...STEADY_LEADER, '-raft-snap=1', '-raft-snap-int=200ms'];
+      await a.powerOn();
+      await waitFor(
+        'the store accepts writes',
+        () => write('CREATE TABLE IF NOT EXISTS marks (n INTEGER)'),
         WAIT,
       );
-    await a.powerOff();
-    a.flags = [...STEADY_LEADER, '-raft-snap=1', '-raft-snap-int=200ms'];
-    await a.powerOn();
-    await waitFor(
-      'the store accepts writes',
-      () => write('CREATE TABLE IF NOT EXISTS marks (n INTEGER)'),
-      WAIT,
-    );
-    const snapshotAfterWrite = async (count: number, before?: string) => {
-      await write('INSERT INTO marks VALUES (1)');
-      await untilCount(count);
-      return waitFor(
-        'one finished snapshot is left',
-        async () => {
-          const [id = '', ...others] = (await readdir(a.snapshotFolder)).filter((name) =>
-            /^[\d-]+$/.test(name),
-          );
-          const meta = await readFile(`${a.snapshotFolder}/${id}/meta.json`, 'utf8');
-          // A snapshot without the last write would be followed by another, which the power cut could interrupt.
-          const { Index: index } = JSON.parse(meta) as { Index: number };
-          const isLast = id !== before && index >= (await a.store.readDatabaseIndex(3000));
-          return others.length === 0 && isLast && { id, meta };
-        },
+      const snapshotAfterWrite = async (count: number, before?: string) => {
+        await write('INSERT INTO marks VALUES (1)');
+        await untilCount(count);
+        return waitFor(
+          'one finished snapshot is left',
+          async () => {
+            const [id = '', ...others] = (await readdir(a.snapshotFolder)).filter((name) =>
+              /^[\d-]+$/.test(name),
+            );
+            const meta = await readFile(`${a.snapshotFolder}/${id}/meta.json`, 'utf8');
+            // A snapshot without the last write would be followed by another, which the power cut could interrupt.
+            const { Index: index } = JSON.parse(meta) as { Index: number };
+            const isLast = id !== before && index >= (await a.store.readDatabaseIndex(3000));
+            return others.length === 0 && isLast && { id, meta };
+          },
+          WAIT,
+        );
+      };
+      const older = await snapshotAfterWrite(1);
+      await snapshotAfterWrite(2, older.id);
+      await a.powerOff();
+      // This is what rqlited leaves if the disk fills up as it finishes the newest snapshot.
+      const ids = (await readdir(a.snapshotFolder)).filter((name) => /^[\d-]+\.db$/.test(name));
+      await writeFile(`${a.snapshotFolder}/${String(ids[0]).replace('.db', '')}/meta.json`, '');
+      await mkdir(`${a.snapshotFolder}/${older.id}`);
+      await writeFile(`${a.snapshotFolder}/${older.id}/meta.json`, older.meta);
+      // The launcher leaves a sole voter to the console.
+      if (layout === 'alone') await (await planSnapshotRepair(a.dataFolder, '', new RealClock())).apply();
+      await a.powerOn();
+      await untilCount(2);
+      await waitFor(
+        'the store accepts writes',
+        () => write('INSERT OR IGNORE INTO marks (rowid) VALUES (3)'),
         WAIT,
       );
-    };
-    const older = await snapshotAfterWrite(1);
-    await snapshotAfterWrite(2, older.id);
-    await a.powerOff();
-    // This is what rqlited leaves if the disk fills up as it finishes the newest snapshot.
-    const ids = (await readdir(a.snapshotFolder)).filter((name) => /^[\d-]+\.db$/.test(name));
-    await writeFile(`${a.snapshotFolder}/${String(ids[0]).replace('.db', '')}/meta.json`, '');
-    await mkdir(`${a.snapshotFolder}/${older.id}`);
-    await writeFile(`${a.snapshotFolder}/${older.id}/meta.json`, older.meta);
-    await a.powerOn();
-    await untilCount(2);
-    await waitFor(
-      'the store accepts writes',
-      () => write('INSERT OR IGNORE INTO marks (rowid) VALUES (3)'),
-      WAIT,
-    );
-    await untilCount(3);
-  });
+      await untilCount(3);
+    });
 
   for (const isApplied of [false, true])
     it(`enters the size of a snapshot that was cut off ${isApplied ? 'after' : 'before'} its log was applied`, async (t) => {

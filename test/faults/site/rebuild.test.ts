@@ -175,7 +175,7 @@ spec('a site whose nodes have all been erased', { deadlineMs: 900_000 }, (it) =>
       ...passphrase,
       ...PEOPLE,
     );
-    assert.match(output, /wardline vault restore" on: D, V[^]*Rebuild: passed/);
+    assert.match(output, /Restore the keys at the console of: D, V[^]*Rebuild: passed/);
     await placeCall('8002', '13800138002');
     for (const [id, secrets] of custody) {
       // The lab holds a key ceremony on every new disk.

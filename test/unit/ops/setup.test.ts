@@ -4,10 +4,13 @@ import { request } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { openLog } from '#cluster/base/log.js';
 import { pkiErrors } from '#cluster/pki/errors.js';
+import { findVault } from '#firmware-config/derive/vaults.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseAnswers, parseFirstNodeAnswers, type Answers } from '#ops/init/answers.js';
 import { assertStrongPassword } from '#ops/init/first-node.js';
 import type { Membership, SetupMachine } from '#ops/init/machine-port.js';
-import { planConfigs } from '#ops/init/plan-configs.js';
+import { namesToKeep, planConfigs } from '#ops/init/plan-configs.js';
 import { Setup, type Progress } from '#ops/init/setup.js';
 import { createAccess, createWizardServer } from '#ops/init/wizard-server.js';
 import { membershipErrors } from '#ops/membership/errors.js';
@@ -253,6 +256,19 @@ spec("the wizard's fields", (it) => {
     planConfigs(answers, network, '0'.repeat(64));
     await assertStrongPassword(answers, 'hospital');
   };
+
+  it('keep the names of a rebuilt site and of a vault that had moved, and create no keys', () => {
+    const vaults = [{ id: 'b', location: 'site', vaultId: 'old' }];
+    const earlier = namesToKeep(parseSite({ ...(exampleSite() as object), siteId: 'renji', vaults }));
+    const { siteId, nodeId, keys, ...answers } = answersOf({});
+    const plan = (change: object) =>
+      planConfigs({ ...answers, ...change }, { ...network, earlier }, '0'.repeat(64));
+    const { site } = plan({});
+    assert.equal([site.siteId, findVault(site, 'b')?.id], ['renji', 'old']);
+    assert.throws(() => plan({ siteId: 'hospital' }), /siteId/);
+    assert.throws(() => plan({ nodeId: 'a' }), /nodeId/);
+    assert.throws(() => plan({ keys: {} }), /would create new keys/);
+  });
 
   it('take numbers as they are printed, and the area code from the main number', () => {
     const { areaCode, departments, trunk } = answersOf({ emergencyNumber: '（0755）83920120' });

@@ -1,6 +1,7 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import pkcs11 from 'pkcs11js';
 import { prepareSoftHsm, softHsmConfigFile } from '#appliance/key-vault/token/soft-hsm.js';
+import { testToken } from '#appliance/key-vault/token/test-token.js';
 import { Token } from '#appliance/key-vault/token/token.js';
 import { utcDayOf } from '#cluster/base/calendar.js';
 import { generateVaultPin } from '#cluster/base/vault-pin.js';
@@ -27,6 +28,34 @@ async function openWeakVault(t: TestContext) {
   await vault.restart();
   return { scene, vault };
 }
+
+spec('the test of a token', { deadlineMs: 60_000 }, (it) => {
+  it("refuses a wrong module, label or PIN, finds the vault's keys, and leaves none of its own", async (t) => {
+    const { vault } = await openWeakVault(t);
+    const { primaryKeyLabels } = await vault.console('status');
+    await vault.console('seal');
+    const test = (change: object, pin = WEAK): readonly string[] => {
+      const token = new Token({
+        module: vault.module,
+        label: 'wardline',
+        configure: () => undefined,
+        ...change,
+      });
+      process.env['SOFTHSM2_CONF'] = softHsmConfigFile(vault.folder);
+      try {
+        return testToken(token, pin);
+      } finally {
+        token.disconnect();
+      }
+    };
+    assert.throws(() => test({ module: '/missing.so' }), /cannot load/);
+    assert.throws(() => test({ label: 'other' }), /no token has the label/);
+    assert.throws(() => test({}, 'a wrong PIN'), /CKR_PIN_INCORRECT/);
+    const labels = test({});
+    assert.is(labels.filter((label) => primaryKeyLabels.includes(label)).length, 5);
+    assert.not(labels.some((label) => label.includes('trial')));
+  });
+});
 
 spec("a software token's PIN", { deadlineMs: 60_000 }, (it) => {
   it('must be a generated one', async (t) => {

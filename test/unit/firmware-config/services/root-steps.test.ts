@@ -66,7 +66,10 @@ const REVIEWED: Readonly<Record<string, string>> = {
   'ops/hardware/start-report.ts (1)': "root's own file in /run",
   'ops/console/read-facts.ts (3)': 'sockets, and the free space of the top folder',
   'ops/console/root-account.ts (3)': 'only tests that top folders exist',
-  'ops/console/save-files.ts (2)': "root's own mount point and folder",
+  'ops/console/files.ts (2)': "root's own mount point and folder",
+  'ops/console/store-menu.ts (2)':
+    'renames a top folder, deletes one that no service can write to, and otherwise acts as the owner',
+  'ops/console/vault-token.ts (1)': 'a socket; otherwise acts as the owner',
   'ops/host/speech-pack.ts (1)': "makes links in root's own folders, and follows none",
   'ops/host/support-bundle.ts (1)': 'sockets',
   'ops/host/usage-monitor.ts (3)': 'a socket, and the free space of the top folders',

@@ -119,8 +119,8 @@ export const messages = {
     zh: '节点 {node} 的管理服务无响应，通话不受影响',
   },
   'alarm.panelUnreachable.next': {
-    en: 'If it is restarting, no action is needed. Otherwise run systemctl status wardline-admin on the node and check its clock.',
-    zh: '如正在重启，稍后会自动恢复。否则请在该节点执行 systemctl status wardline-admin，并检查系统时间。',
+    en: 'If it is restarting, no action is needed. Otherwise read Maintenance → Logs at the node’s console, and check its clock.',
+    zh: '如正在重启，稍后会自动恢复。否则请在该节点的控制台查看“Maintenance → Logs”，并检查系统时间。',
   },
   'alarm.primarySiteDown': {
     en: 'All on-premises nodes are unreachable: power failure or WAN outage',

@@ -24,6 +24,10 @@ export const messages = {
     en: 'The new site will reuse the CA and the data key from the recovery kit.',
     zh: '新站点将沿用恢复包中的 CA 和数据密钥。',
   },
+  'setup.rebuildKeys': {
+    en: 'Leave this page empty. After the rebuild, the custodians restore the earlier keys at the console.',
+    zh: '本页请留空。重建完成后，由保管人在控制台恢复原有密钥。',
+  },
   'setup.clockWrong': {
     en: "The machine's clock differs from this computer's by about {minutes} min. Certificates and joining need the right time.",
     zh: '机器时钟与本电脑相差约 {minutes} 分钟。签发证书和加入站点都需要准确的时间。',

@@ -210,8 +210,8 @@ export const messages = {
   'confirmation.checkCode': { en: 'Check code', zh: '核对码' },
   'confirmation.notEnrolled': { en: 'The owner must enrol first', zh: '须由本人先激活账号' },
   'confirmation.atConsole': {
-    en: 'Too few people can confirm it. Run as root on a node:',
-    zh: '可确认的人数不足。请在任一节点以 root 身份运行：',
+    en: 'Too few people can confirm it. At a node’s console, choose',
+    zh: '可确认的人数不足。请在任一节点的控制台选择',
   },
   'confirmation.waitingFor': { en: 'Can be confirmed by {names}', zh: '可由以下人员确认：{names}' },
   'confirmation.list.confirmation': { en: 'Accounts to confirm', zh: '待确认账号' },
@@ -342,8 +342,8 @@ export const messages = {
   },
   'twoPeople.setUp': { en: 'First setup.', zh: '初始化：' },
   'twoPeople.setUp.text': {
-    en: '“wardline account founders” prints codes for the second and third founder. The first founder configures alone only until the second has enrolled.',
-    zh: 'wardline account founders 会生成第二、第三位初始管理员的代码。第二位加入之前，第一位可独自配置；此后不再允许。',
+    en: 'Accounts and join key at the console issues codes for the second and third founder. The first founder configures alone only until the second has enrolled.',
+    zh: '控制台的“Accounts and join key”可生成第二、第三位初始管理员的代码。第二位加入之前，第一位可独自配置；此后不再允许。',
   },
   'twoPeople.lostPhone': { en: 'A lost phone.', zh: '手机丢失：' },
   'twoPeople.lostPhone.text': {
@@ -352,13 +352,13 @@ export const messages = {
   },
   'twoPeople.clinic': { en: 'A two-person clinic.', zh: '只有两人的诊所：' },
   'twoPeople.clinic.text': {
-    en: 'Each approves the other’s requests. After a reset, one runs “wardline account confirm” as root, and the other closes the alarm. If no administrator can log in, start with “wardline account reset”.',
-    zh: '两人互相审批。重置账号后，由一人以 root 身份运行 wardline account confirm，另一人关闭告警。如果管理员都无法登录，请先运行 wardline account reset。',
+    en: 'Each approves the other’s requests. After a reset, one chooses Accounts and join key → Confirm an account at the console, and the other closes the alarm. If no administrator can log in, start with Reset an account.',
+    zh: '两人互相审批。重置账号后，由一人在控制台选择“Accounts and join key → Confirm an account”，另一人关闭告警。如果管理员都无法登录，请先选择“Reset an account”。',
   },
   'twoPeople.disaster': { en: 'A disaster at night.', zh: '夜间灾难：' },
   'twoPeople.disaster.text': {
-    en: 'Two people with local accounts can promote the DR site without the quorum, the key vault or the directory. If you are alone, run “wardline promote --by USERNAME” as root on the DR node; “wardline restore” works likewise. Another person closes the alarm later.',
-    zh: '即使数据库仲裁、密钥库和目录服务均不可用，两名持本地账号的人员仍可切换到灾备站点。只有一人时，请在灾备节点以 root 身份运行 wardline promote --by 用户名（恢复备份用 wardline restore），事后由另一人关闭告警。',
+    en: 'Two people with local accounts can promote the DR site without the quorum, the key vault or the directory. If you are alone, choose Recovery → Promote the DR site at the DR node’s console; a restore works likewise. Another person closes the alarm later.',
+    zh: '即使数据库仲裁、密钥库和目录服务均不可用，两名持本地账号的人员仍可切换到灾备站点。只有一人时，请在灾备节点的控制台选择“Recovery → Promote the DR site”（恢复备份用“Restore a backup”），事后由另一人关闭告警。',
   },
   'approval.awaited': { en: 'Awaiting approval', zh: '等待批准' },
   'approval.once': {

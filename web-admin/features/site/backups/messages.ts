@@ -282,8 +282,8 @@ export const messages = {
   },
   'rebuild.install': { en: 'Install the machines', zh: '安装主机' },
   'rebuild.install.help': {
-    en: "Use the recovery kit's CA, site ID and node IDs. Hold no key ceremony.",
-    zh: '沿用恢复包中的 CA、站点 ID 和节点 ID。不要举行密钥仪式。',
+    en: "Before the wizard, choose Recovery → Prepare a rebuild at the first machine's console, or old recordings will not play. Hold no key ceremony.",
+    zh: '打开向导之前，先在第一台主机的控制台选择“Recovery → Prepare a rebuild”，否则原有录音无法播放。不要举行密钥仪式。',
   },
   'rebuild.target': { en: 'Set the backup target', zh: '设置备份目标' },
   'rebuild.target.help': {
@@ -349,8 +349,8 @@ export const messages = {
   'finding.checkedFiles': { en: 'Intact: {value}', zh: '完好：{value}' },
   'finding.drillRecordedWallMs': { en: 'On the target since {value}', zh: '存入备份目标的时间：{value}' },
   'finding.waitingVaults': {
-    en: 'The custodians must now run "wardline vault restore" on: {value}',
-    zh: '请密钥保管人在以下密钥库上运行“wardline vault restore”：{value}',
+    en: 'The custodians must now choose Key vault → Restore the keys at the console of: {value}',
+    zh: '请密钥保管人在以下密钥库的控制台选择“Key vault → Restore the keys”：{value}',
   },
   'audit.backupTargetChanged': { en: 'Backup target changed', zh: '更改备份目标' },
   'audit.backupTargetRemoved': { en: 'Backup target removed', zh: '停用备份目标' },

@@ -139,8 +139,8 @@ export const messages = {
     zh: '节点 {node} 的防火墙无法加载',
   },
   'alarm.firewallFailed.next': {
-    en: 'The node keeps its last working rules if it has any, and is unprotected otherwise. Render its configuration again, and run "journalctl -u wardline-host" on it.',
-    zh: '节点沿用最近一次可用的规则；若没有，则处于无防护状态。请重新生成该节点的配置，并在节点上执行 journalctl -u wardline-host。',
+    en: 'The node keeps its last working rules if it has any, and is unprotected otherwise. Under Maintenance at its console, apply the configuration again and read the log of "host".',
+    zh: '节点沿用最近一次可用的规则；若没有，则处于无防护状态。请在该节点控制台的“Maintenance”菜单中重新应用配置，并查看 host 的日志。',
   },
   'alarm.firewallReloaded': {
     en: 'The firewall of node {node} was missing or changed, and has been loaded again',
@@ -163,8 +163,8 @@ export const messages = {
     zh: '节点 {node} 的主机服务无响应',
   },
   'alarm.hostServiceDown.next': {
-    en: 'Calls are not affected, but nothing watches the firewall. Run "systemctl restart wardline-host" on the node.',
-    zh: '通话不受影响，但防火墙无人监控。请在该节点上执行 systemctl restart wardline-host。',
+    en: 'Calls are not affected, but nothing watches the firewall. Restart the service "host" under Maintenance at the node’s console.',
+    zh: '通话不受影响，但防火墙无人监控。请在该节点控制台的“Maintenance”菜单中重启 host 服务。',
   },
   'alarm.runningOut.systemDisk': {
     en: 'The system disk of node {node} will be full within 30 days',

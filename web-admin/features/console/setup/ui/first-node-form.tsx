@@ -29,7 +29,13 @@ function readFirstPage(): number {
   return needsSecret === -1 ? page : Math.min(page, needsSecret);
 }
 
-function Summary({ values }: { readonly values: WizardValues }): ReactNode {
+function Summary({
+  values,
+  isRebuild,
+}: {
+  readonly values: WizardValues;
+  readonly isRebuild: boolean;
+}): ReactNode {
   const t = useTexts();
   const isShown = (name: FieldName): boolean => !SECRETS.includes(name) && (values[name] ?? '') !== '';
   const isChanged = (name: FieldName): boolean =>
@@ -44,7 +50,7 @@ function Summary({ values }: { readonly values: WizardValues }): ReactNode {
   return (
     <>
       <Descriptions className="gap-below" bordered size="small" column={1} items={items} />
-      {SKIPPABLE.filter((name) => !isShown(name)).map((name) => (
+      {SKIPPABLE.filter((name) => !isShown(name) && !(isRebuild && name === 'custodian1')).map((name) => (
         <Notice key={name} type="warning" title={t(`setup.skipped.${name}`)} />
       ))}
     </>
@@ -56,7 +62,8 @@ export function FirstNodeForm(props: {
   readonly back: () => void;
   readonly started: () => unknown;
 }): ReactNode {
-  const { address, subnet, gateway } = props.defaults;
+  const { address, subnet, gateway, earlier, isRebuild } = props.defaults;
+  const names = earlier && { siteId: earlier.siteId, nodeId: earlier.nodeId };
   const t = useTexts();
   const [form] = Form.useForm<WizardValues>();
   const [page, setPage] = useState(readFirstPage);
@@ -96,7 +103,7 @@ export function FirstNodeForm(props: {
       layout="vertical"
       requiredMark={false}
       disabled={isBusy}
-      initialValues={{ ...INITIAL_VALUES, address, subnet, gateway, ...readDraft().values }}
+      initialValues={{ ...INITIAL_VALUES, address, subnet, gateway, ...readDraft().values, ...names }}
       onValuesChange={(changed: WizardValues) => saveDraft({ values: { ...readDraft().values, ...changed } })}
     >
       <Steps
@@ -109,7 +116,11 @@ export function FirstNodeForm(props: {
       />
       {PAGES.map(({ id, fields, more }, index) => (
         <div key={id} hidden={index !== page}>
-          <p>{t(`setup.hint.${id}`, { address: address ?? '' })}</p>
+          <p>
+            {id === 'keys' && isRebuild
+              ? t('setup.rebuildKeys')
+              : t(`setup.hint.${id}`, { address: address ?? '' })}
+          </p>
           <SetupFields names={fields} />
           {more.length > 0 && (
             <details
@@ -124,7 +135,10 @@ export function FirstNodeForm(props: {
         </div>
       ))}
       {page === SUMMARY && (
-        <Summary values={{ ...INITIAL_VALUES, address, subnet, gateway, ...readDraft().values }} />
+        <Summary
+          isRebuild={isRebuild}
+          values={{ ...INITIAL_VALUES, address, subnet, gateway, ...readDraft().values, ...names }}
+        />
       )}
       <Flex vertical gap="small">
         {notice}

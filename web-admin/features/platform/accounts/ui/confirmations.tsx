@@ -94,7 +94,7 @@ export function Confirmations(props: {
       return (
         <>
           {t('confirmation.atConsole')}{' '}
-          <code>wardline account confirm {account.name} --by … --check-code …</code>
+          <code>Accounts and join key → Confirm an account: {account.name}</code>
         </>
       );
     if (remaining.every(({ accountId }) => accountId !== own.accountId))
