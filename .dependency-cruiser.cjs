@@ -122,6 +122,7 @@ const LAYER_FOLDERS = {
     'installer',
     'shadow',
     'hardware',
+    'disks',
     'start-check',
     'host',
     'reset',
@@ -202,7 +203,7 @@ const PACKAGE_ROOMS = [
     names: 'iconv-lite',
     room: '^appliance/business/base/hl7/charset[.]ts$',
   },
-  { package: 'koffi', names: 'koffi', room: '^cluster/recording/opus[.]ts$' },
+  { package: 'koffi', names: 'koffi', room: '^(cluster/recording/opus|ops/backup/share/share-main)[.]ts$' },
   {
     package: 'onnxruntime',
     names: 'onnxruntime-node',

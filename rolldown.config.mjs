@@ -29,6 +29,8 @@ const PROGRAMS = {
   node: 'appliance/node-service/main',
   'raft-guard': 'cluster/store/raft-guard-main',
   host: 'ops/host/main',
+  share: 'ops/backup/share/share-main',
+  'move-recordings': 'ops/disks/move-main',
   setup: 'ops/init/main',
   shadow: 'ops/shadow/main',
   'store-qualify': 'ops/qualify/main',

@@ -10,6 +10,7 @@ import { ADDRESS_CONTRACT } from './addresses.js';
 import { NETWORK_CONTRACT } from './network.js';
 import { array, boolean, number, oneOf, optional, text } from '../base/params.js';
 import { SITE_SETTINGS_CONTRACT } from './site-settings.js';
+import { shareLocation } from './share.js';
 import { UPGRADE_CONTRACT } from './upgrade.js';
 
 export interface HostServiceStatus {
@@ -107,6 +108,8 @@ export const HOST_CONTRACT = {
   useSpeech: method({ isDeclined: boolean, packId: optional(text(64)) }).returns<{
     readonly packId: string | null;
   }>(),
+  /** Returns the socket of a process that serves the files of a backup share, and starts it if necessary. */
+  openShare: method({ location: shareLocation, address: text(45) }).returns<{ readonly socket: string }>(),
   hostStatus: method({}).returns<HostStatus>(),
   hostFacts: method({}).returns<MachineFacts>(),
   /** Inspects this machine or, in a site made by `wardline init`, any other. */

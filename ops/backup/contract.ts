@@ -1,6 +1,7 @@
 /** The methods that backups add to the panel's local socket, for the `wardline` command and for the other nodes. */
 import { method } from '#cluster/base/contract.js';
-import { array, integer, object, optional, string, text } from '#cluster/base/params.js';
+import { array, integer, object, oneOf, optional, string, text } from '#cluster/base/params.js';
+import { shareLocation } from '#cluster/contracts/share.js';
 
 /** Files are transferred in chunks of this size, which in base64 fit one request. */
 export const CHUNK_BYTES = 512 * 1024;
@@ -84,12 +85,17 @@ export interface OfferedBackup extends Pick<
   readonly hasKey: boolean;
 }
 
+export interface ShareFailure {
+  readonly cause: 'unreachable' | 'unsupported' | 'denied' | 'missing' | 'unwritable';
+  readonly detail: string;
+}
+
 const participants = array(text(200));
 
 export const TARGET_CONTRACT = {
   setTarget: method({
     location: object({
-      kind: text(16),
+      kind: oneOf<string>('folder', 's3'),
       folder: optional(string),
       endpoint: optional(string),
       region: optional(string),
@@ -100,6 +106,8 @@ export const TARGET_CONTRACT = {
     }),
     participants,
   }).returns<Done>(),
+  /** Between nodes. */
+  testShare: method({ location: shareLocation }).returns<{ readonly failure?: ShareFailure }>(),
   /** Lists the backups on the target, newest first. */
   targetBackups: method({}).returns<readonly OfferedBackup[]>(),
   startRebuild: method({ backupId: text(64), participants }).returns<Started>(),

@@ -94,10 +94,10 @@ export const backupErrors = defineErrors({
   BACKUP_TARGET_FAILED: {
     message: 'cannot use the backup target: {problem}',
     action:
-      'Check that the share is mounted on every node, or that the S3 server runs, has space and accepts the key.',
+      'Check that the file server or S3 server runs, has space and accepts every node and its credentials.',
     retryable: true,
     page: {
-      zh: '无法使用备份目标（{problem}）。请确认每个节点均已挂载共享，或 S3 服务器运行正常、空间充足且访问密钥有效。',
+      zh: '无法使用备份目标（{problem}）。请确认文件服务器或 S3 服务器运行正常、空间充足、允许各节点访问且凭据有效。',
     },
   },
   BACKUP_TARGET_FULL: {

@@ -4,6 +4,8 @@ import type { Clock } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { Dialog } from './dialog.js';
 import { saveBundle } from './files.js';
+import { openDiskMachine } from '../disks/machine.js';
+import { listDiskEntries } from './disk-menu.js';
 import { changePassword, type LoginParts } from './login.js';
 import { listMaintenanceMenu } from './maintenance-menu.js';
 import { changeNetwork } from './network-dialog.js';
@@ -44,7 +46,7 @@ export function listMenu(parts: LoginParts & { readonly clock: Clock }): readonl
     { title: 'New join key', run: ifConfirmed('The present key stops working.', () => wardline('join-key')) },
   ];
   const disks: readonly MenuEntry[] = [
-    { title: 'Add a disk to the mirror', run: () => terminal.run(['wardline-mirror-disk']) },
+    ...listDiskEntries({ ...parts, machine: openDiskMachine(clock) }),
     {
       title: 'Unlock with a new TPM',
       run: () => terminal.run(['wardline-enrol-tpm']) && wardline('start-check'),

@@ -30,6 +30,7 @@ import { mediaNetworks } from './media-networks.js';
 import { machineMethods } from './machine-methods.js';
 import { openNetwork } from './network.js';
 import { serviceControl } from './service-control.js';
+import { shares } from './shares.js';
 import { speechPack } from './speech-pack.js';
 import { systemdManager } from './systemd-manager.js';
 import { usageMonitor } from './usage-monitor.js';
@@ -63,6 +64,7 @@ async function main(): Promise<void> {
     ...(await openMembership(context, () => inspectHost(context, guards), network)),
     ...mediaNetworks(context),
     ...machineMethods(context, guards),
+    ...shares(context, WARDLINE_LAB_MACHINE !== undefined),
     ...speechPack(context),
     ...usageMonitor(context),
   };

@@ -6,6 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { addBootEntry, createArray, partitionOf } from './arrays.js';
 import { describeDisk, GB, type Disk } from './disks.js';
 import { installerErrors } from './errors.js';
 import type { Encryption, Installation, InstalledFile } from './plan-installation.js';
@@ -31,10 +32,6 @@ const MISSING_DISK_OPTIONS = ['rd.retry=60', 'rd.shell=0', 'rd.emergency=reboot'
 interface Volume {
   readonly device: string;
   readonly kernelOptions: readonly string[];
-}
-
-function partitionOf({ name }: Disk, partition: number): string {
-  return `/dev/${name}${/\d$/.test(name) ? 'p' : ''}${String(partition)}`;
 }
 
 /** Returns the input of sfdisk. The last gigabyte stays free, so that a slightly smaller replacement disk fits. */
@@ -73,28 +70,8 @@ async function partitionDisks(run: Run, disks: readonly Disk[]): Promise<void> {
   await run(['udevadm', 'settle']);
 }
 
-/** A single disk also gets an array, so that a second disk can be added later. */
-async function createArray(run: Run, device: string, members: readonly string[]): Promise<Volume> {
-  const uuid = randomUUID()
-    .replaceAll('-', '')
-    .replaceAll(/(.{8})(?!$)/g, '$1:');
-  await run([
-    'mdadm',
-    '--create',
-    device,
-    '--run',
-    '--force',
-    '--level=1',
-    '--metadata=1.2',
-    '--homehost=any',
-    '--bitmap=internal',
-    // The members differ only in blocks that are never read before they are written. A resync would take hours.
-    '--assume-clean',
-    `--uuid=${uuid}`,
-    `--raid-devices=${String(members.length)}`,
-    ...members,
-  ]);
-  return { device, kernelOptions: [`rd.md.uuid=${uuid}`] };
+async function createVolume(run: Run, device: string, members: readonly string[]): Promise<Volume> {
+  return { device, kernelOptions: [`rd.md.uuid=${await createArray(run, device, members)}`] };
 }
 
 async function encrypt(run: Run, array: Volume, encryption: Encryption): Promise<Volume> {
@@ -155,14 +132,7 @@ async function installBootLoader(run: Run, disk: Disk, machineConfig: string): P
   await run(['cp', '-r', `${ESP_FILES}/EFI`, ESP_MOUNT]);
   await writeFile(`${ESP_MOUNT}/EFI/debian/machine.cfg`, machineConfig);
   await run(['umount', ESP_MOUNT]);
-  const entry = [
-    `--disk=/dev/${disk.name}`,
-    '--part=1',
-    '--label=Wardline',
-    '--loader=\\EFI\\BOOT\\BOOTX64.EFI',
-  ];
-  // Firmware that refuses a boot entry still finds the loader, because it has the default path.
-  await run(['efibootmgr', '--create', ...entry]).catch(() => undefined);
+  await addBootEntry(run, disk);
 }
 
 async function writeDisks(
@@ -173,8 +143,8 @@ async function writeDisks(
   for (const disk of disks) report(`Erasing: ${describeDisk(disk)}.`);
   await partitionDisks(run, disks);
   const members = (partition: number): string[] => disks.map((disk) => partitionOf(disk, partition));
-  const boot = await createArray(run, BOOT_ARRAY, members(2));
-  const array = await createArray(run, SYSTEM_ARRAY, members(3));
+  const boot = await createVolume(run, BOOT_ARRAY, members(2));
+  const array = await createVolume(run, SYSTEM_ARRAY, members(3));
   report(encryption.kind === 'none' ? 'The disks are NOT encrypted.' : 'Encrypting...');
   const system = await encrypt(run, array, encryption);
 

@@ -13,6 +13,7 @@ import { dataPath } from '#firmware-config/paths/data-folders.js';
 import { DELETE_ADDRESS_FENCE } from '#firmware-config/render/nftables.js';
 import { TOKEN_DROP_IN } from '#firmware-config/render/vault-token.js';
 import { DEFAULTS } from '#firmware-config/schema/defaults.js';
+import { MOVE_FILES } from '../disks/recordings-pair.js';
 import type { SiteState } from '../membership/state-files.js';
 import { resetErrors } from './errors.js';
 
@@ -40,6 +41,7 @@ const SYSTEM_FILES = [
 const OTHER_WORK = {
   'an upgrade': `${DEFAULTS.paths.wardline}.previous`,
   'a network change': `${dataPath(DEFAULTS.paths, 'host')}/network-change`,
+  'a move of the recordings': MOVE_FILES.state,
 };
 
 /** Keeps the folder itself, and any mount point in it. */

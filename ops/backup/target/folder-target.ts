@@ -1,23 +1,27 @@
-/** A backup target in a folder, usually a network share that every node has mounted. */
-import { constants, createReadStream, createWriteStream } from 'node:fs';
-import { access, mkdir, readdir, readFile, rename, rm, rmdir, stat, statfs } from 'node:fs/promises';
-import { dirname } from 'node:path';
+/** A backup target in a folder: an SMB or NFS share, or one that the administrator has mounted on every node. */
+import { createReadStream, createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
-import { waitAtMost, type Clock } from '#cluster/base/clock.js';
-import { ifMissing, syncPath } from '#cluster/base/durable-file.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
+import { toBuffer } from '#cluster/base/params.js';
+import { CHUNK_BYTES } from '../contract.js';
 import { backupErrors } from '../errors.js';
-import { isOwnName, type Listing, type Target, type TargetObject } from './target-port.js';
+import { PAGE_ENTRIES, type FolderFiles } from './folder-files.js';
+import type { Listing, Target, TargetObject } from './target-port.js';
 
-const PROBE_TIMEOUT_MS = 5000;
-/** A call to a hung share blocks one of the process's four I/O threads, so each folder has at most one probe. */
-const probes = new Map<string, Promise<true>>();
+/** Only an error's message crosses a socket. Node.js has no name for 122, which is EDQUOT. */
+const NO_SPACE = /^(ENOSPC|EDQUOT|Unknown system error -122)\b/;
 
 export interface FolderTargetOptions {
-  readonly folder: string;
+  readonly files: FolderFiles;
   readonly siteId: string;
   readonly nodeId: string;
-  readonly clock: Clock;
+}
+
+function chunksOf(source: Buffer | { readonly path: string }): Iterable<Buffer> | AsyncIterable<Buffer> {
+  if ('path' in source) return createReadStream(source.path, { highWaterMark: CHUNK_BYTES });
+  return Array.from({ length: Math.ceil(source.length / CHUNK_BYTES) }, (_, index) =>
+    source.subarray(index * CHUNK_BYTES, (index + 1) * CHUNK_BYTES),
+  );
 }
 
 export class FolderTarget implements Target {
@@ -27,79 +31,78 @@ export class FolderTarget implements Target {
     this.#options = options;
   }
 
-  probe(): Promise<null> {
-    const { folder, clock } = this.#options;
-    return this.#attempt(async () => {
-      const probe =
-        probes.get(folder) ??
-        access(`${folder}/.`, constants.R_OK)
-          .then(() => true as const)
-          .finally(() => probes.delete(folder));
-      probes.set(folder, probe);
-      if ((await waitAtMost(clock, PROBE_TIMEOUT_MS, probe)) === undefined)
-        throw new Error(`${folder} does not respond`);
-      return null;
-    });
+  async probe(): Promise<null> {
+    await this.readFreePercent();
+    return null;
   }
 
   readFreePercent(): Promise<number | null> {
-    return this.#attempt(async () => {
-      const { bavail, blocks } = await statfs(this.#options.folder);
-      return blocks === 0 ? null : Math.floor((100 * bavail) / blocks);
-    });
+    return this.#attempt(async () => (await this.#options.files('probe')).freePercent);
   }
 
   list(folder: string): Promise<Listing> {
     return this.#attempt(async () => {
-      const all = await readdir(this.#pathOf(folder), { withFileTypes: true }).catch(ifMissing);
-      const entries = (all ?? []).filter(({ name }) => isOwnName(name));
       const objects: TargetObject[] = [];
-      for (const { name } of entries.filter((entry) => entry.isFile()))
-        objects.push({ folder, name, bytes: (await stat(this.#pathOf(folder, name))).size });
-      return { objects, folders: entries.filter((entry) => entry.isDirectory()).map(({ name }) => name) };
+      const folders: string[] = [];
+      const request = { path: this.#pathOf(folder), after: '' };
+      for (;;) {
+        const page = await this.#options.files('list', request);
+        for (const { name, size } of page) {
+          if (size === null) folders.push(name);
+          else objects.push({ folder, name, bytes: size });
+          request.after = name;
+        }
+        if (page.length < PAGE_ENTRIES) return { objects, folders };
+      }
     });
   }
 
-  read({ folder, name }: TargetObject): Promise<Buffer> {
-    return this.#attempt(() => readFile(this.#pathOf(folder, name)));
+  read(object: TargetObject): Promise<Buffer> {
+    return this.#attempt(async () => {
+      const chunks: Buffer[] = [];
+      for await (const chunk of this.#readChunks(object)) chunks.push(chunk);
+      return Buffer.concat(chunks);
+    });
   }
 
-  download({ folder, name }: TargetObject, path: string): Promise<void> {
+  download(object: TargetObject, path: string): Promise<void> {
     const copy = (): Promise<void> =>
-      pipeline(createReadStream(this.#pathOf(folder, name)), createWriteStream(path, { mode: 0o600 }));
+      pipeline(this.#readChunks(object), createWriteStream(path, { mode: 0o600 }));
     return this.#attempt(copy, false);
   }
 
   write(folder: string, name: string, source: Buffer | { readonly path: string }): Promise<void> {
-    const path = this.#pathOf(folder);
-    const temporary = `${path}/.${name}.${this.#options.nodeId}`;
+    const { files, nodeId } = this.#options;
+    const path = this.#pathOf(folder, `.${name}.${nodeId}`);
     return this.#attempt(async () => {
-      const first = (await mkdir(path, { recursive: true })) ?? `${path}/`;
-      try {
-        // Anyone who can write to the share could have put a link to one of this node's files in its place.
-        await rm(temporary, { force: true });
-        const file = createWriteStream(temporary, { flags: 'wx', flush: true });
-        await pipeline('path' in source ? createReadStream(source.path) : [source], file);
-        await rename(temporary, `${path}/${name}`);
-      } finally {
-        await rm(temporary, { force: true });
+      let offset = 0;
+      let data: Buffer = Buffer.alloc(0);
+      // The last chunk is held back, so that a small file takes one request.
+      for await (const next of chunksOf(source)) {
+        if (data.length > 0) await files('append', { path, offset, data });
+        offset += data.length;
+        data = next;
       }
-      await syncPath(path);
-      for (let made = path; made.length >= first.length; made = dirname(made)) await syncPath(dirname(made));
+      await files('append', { path, offset, data, finalPath: this.#pathOf(folder, name) });
     });
   }
 
-  remove({ folder, name }: TargetObject): Promise<undefined> {
-    return this.#attempt(async () => {
-      await rm(this.#pathOf(folder, name), { force: true });
-      // This fails unless the folder is empty.
-      await rmdir(this.#pathOf(folder)).catch(() => undefined);
-      return undefined;
-    });
+  async remove({ folder, name }: TargetObject): Promise<undefined> {
+    await this.#attempt(() => this.#options.files('remove', { path: this.#pathOf(folder, name) }));
+    return undefined;
+  }
+
+  async *#readChunks({ folder, name }: TargetObject): AsyncGenerator<Buffer> {
+    const path = this.#pathOf(folder, name);
+    for (let offset = 0; ; offset += CHUNK_BYTES) {
+      const chunk = toBuffer((await this.#options.files('read', { path, offset })).data);
+      yield chunk;
+      if (chunk.length < CHUNK_BYTES) return;
+    }
   }
 
   #pathOf(...names: readonly string[]): string {
-    return [this.#options.folder, this.#options.siteId, ...names].join('/');
+    return [this.#options.siteId, ...names].join('/');
   }
 
   /** @param isWriting If false, a full disk is this node's. */
@@ -107,8 +110,8 @@ export class FolderTarget implements Target {
     try {
       return await work();
     } catch (error) {
-      const { code = '' } = error as NodeJS.ErrnoException;
-      if (isWriting && ['ENOSPC', 'EDQUOT'].includes(code)) throw backupErrors.BACKUP_TARGET_FULL({}, error);
+      if (isWriting && error instanceof Error && NO_SPACE.test(error.message))
+        throw backupErrors.BACKUP_TARGET_FULL({}, error);
       throw backupErrors.BACKUP_TARGET_FAILED({ problem: describeErrorChain(error) }, error);
     }
   }

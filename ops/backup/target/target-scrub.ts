@@ -81,7 +81,7 @@ async function scrubRecordings(
 export async function continueScrub(services: TargetServices): Promise<number> {
   const { tables, clock } = services;
   const setting = await findSetting(services);
-  if (setting?.location.kind !== 'folder') return IDLE;
+  if (setting === undefined || setting.location.kind === 's3') return IDLE;
   // The copy job reports a target that cannot be used, and its backlog is not damage.
   const status = await findProgress(tables, 'status');
   const isBehind = status?.kinds.some(

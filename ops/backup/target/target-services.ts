@@ -2,6 +2,7 @@
 import type { Client, Contract } from '#cluster/base/contract.js';
 import type { KeyVaultContract, VaultStatus } from '#cluster/contracts/key-vault.js';
 import type { ArchiveContract } from '#cluster/contracts/recorder.js';
+import type { ShareMount } from '#cluster/contracts/share.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import type { Store } from '#cluster/store/store.js';
 import type { BackupServices } from '../backup-plans.js';
@@ -23,6 +24,8 @@ export interface Vault extends Remote<KeyVaultContract> {
 export interface TargetServices extends BackupServices {
   readonly tables: Store;
   readonly connector: Connector;
+  /** Asks the host service. Only an SMB or NFS target needs it. */
+  readonly openShare?: (mount: ShareMount) => Promise<{ readonly socket: string }>;
   /** The responding ones first, and among them the nearest. */
   readonly recorders: () => readonly Recorder[];
   readonly vaults: () => readonly Vault[];

@@ -6,9 +6,13 @@ import { isCertificate } from '#cluster/base/ca-file.js';
 import { nowOf } from '#cluster/base/clock.js';
 import { badField } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
+import type { ShareLocation } from '#cluster/contracts/share.js';
 import type { S3Access } from '#cluster/outbound/s3.js';
 import { configHints } from '#cluster/schema/hints.js';
 import { backupErrors } from '../errors.js';
+import { parseShare } from '../share/share-location.js';
+import { shareTarget } from '../share/share-target.js';
+import { localFiles } from './folder-files.js';
 import { FolderTarget } from './folder-target.js';
 import { S3Target } from './s3-target.js';
 import type { Target } from './target-port.js';
@@ -17,9 +21,12 @@ import { backupHints } from '../hints.js';
 
 export type TargetLocation =
   | { readonly kind: 'folder'; readonly folder: string }
+  | ShareLocation
   | ({ readonly kind: 's3' } & S3Access);
 
-export type LocationInput = Readonly<Partial<Record<'kind' | 'folder' | keyof S3Access, string | undefined>>>;
+export type LocationInput = Readonly<
+  Partial<Record<'folder' | keyof ShareLocation | keyof S3Access, string | undefined>>
+>;
 
 export interface TargetSetting {
   readonly location: TargetLocation;
@@ -29,13 +36,17 @@ export interface TargetSetting {
   readonly savedWallMs: number;
 }
 
-type SettingServices = Pick<TargetServices, 'host' | 'connector' | 'seals' | 'tables' | 'dataKey' | 'clock'>;
+type SettingServices = Pick<
+  TargetServices,
+  'host' | 'connector' | 'openShare' | 'seals' | 'tables' | 'dataKey' | 'clock'
+>;
 
 const ROW = { target_id: 'main' };
 const MARKERS = 'id';
 
 /** Names the destination for people, without its secret. */
 export function describeLocation(location: TargetLocation): string {
+  if ('share' in location) return location.share;
   return location.kind === 'folder' ? location.folder : `${location.endpoint}/${location.bucket}`;
 }
 
@@ -49,6 +60,8 @@ export function parseLocation(input: LocationInput, current?: TargetLocation): T
     if (!pattern.test(value)) throw badField(field, `"${field}" is missing or invalid`, fix);
     return field === 'folder' || field === 'endpoint' ? value.replace(/\/$/, '') : value;
   };
+  if (input.kind === 'smb' || input.kind === 'nfs')
+    return parseShare(input.kind, input, current !== undefined && 'share' in current ? current : undefined);
   if (read('kind', /^(folder|s3)$/, backupHints.targetKind.en) === 'folder') {
     const folder = read('folder', /^(\/\w[\w.-]*)+\/?$/, backupHints.folder.en);
     return { kind: 'folder', folder };
@@ -73,10 +86,12 @@ export function parseLocation(input: LocationInput, current?: TargetLocation): T
   return { kind: 's3', endpoint, bucket, region, accessKeyId, secretAccessKey, caCertificate };
 }
 
-function connect({ host, connector, clock }: SettingServices, location: TargetLocation): Target {
+function connect(services: SettingServices, location: TargetLocation): Target {
+  if ('share' in location) return shareTarget(services, location);
+  const { host, connector, clock } = services;
   const { siteId, nodeId } = host;
   return location.kind === 'folder'
-    ? new FolderTarget({ folder: location.folder, siteId, nodeId, clock })
+    ? new FolderTarget({ files: localFiles(location.folder, clock), siteId, nodeId })
     : new S3Target({ access: location, siteId, connector, clock });
 }
 

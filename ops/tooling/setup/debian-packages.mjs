@@ -61,8 +61,8 @@ const FOR_TESTS = [
   'tshark',
 ];
 const FOR_IMAGES = ['dosfstools', 'gdisk', 'mmdebstrap', 'mtools', 'qemu-utils', 'squashfs-tools', 'xorriso'];
-/** An emulated server with UEFI and a TPM, and a way to log in to it. */
-const FOR_IMAGE_TESTS = ['openssh-client', 'ovmf', 'qemu-system-x86', 'swtpm', 'swtpm-tools'];
+/** An emulated server with UEFI and a TPM, a way to log in to it, and its file server. */
+const FOR_IMAGE_TESTS = ['openssh-client', 'ovmf', 'qemu-system-x86', 'samba', 'swtpm', 'swtpm-tools'];
 
 /** @typedef {import('./runner.mjs').Run} Run */
 

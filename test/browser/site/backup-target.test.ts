@@ -42,6 +42,12 @@ spec('the backup target in the browser', { deadlineMs: 120_000 }, (it) => {
     await pages.show({});
     await see('No backup leaves the nodes');
     await click('Set a target');
+    await page.fill('#share', '//nas.example/backup');
+    await page.fill('#username', 'wardline');
+    await page.fill('#password', 'secret');
+    await click('Save');
+    await see('gets no usable answer');
+    await page.getByRole('dialog').getByText('Folder', { exact: true }).click();
     await page.fill('#folder', share);
     await click('Save');
     await page.locator('.ant-modal .ant-alert').waitFor();

@@ -65,6 +65,7 @@ spec('the backup target in the panel', { deadlineMs: 60_000 }, (it) => {
       [{ kind: 'folder', folder: '/mnt/../etc' }, 'folder'],
       [{ ...bucket, endpoint: 'https://s3.example/path' }, 'endpoint'],
       [bucket, 'secretAccessKey'],
+      [{ kind: 'smb', share: '//nas/backup', username: 'li' }, 'password'],
     ] as const)
       assert.match((await send('PUT', body)).body, `"path":"${field}"`);
     assert.match((await send('PUT', location)).body, 'PANEL_APPROVAL_REQUIRED');
@@ -77,6 +78,8 @@ spec('the backup target in the panel', { deadlineMs: 60_000 }, (it) => {
     );
     await approve();
     assert.is((await send('PUT', location)).statusCode, 200);
+    assert.match((await send('PUT', { kind: 'nfs', share: '127.0.0.9:/a' })).body, 'OUTBOUND_REFUSED');
+    assert.match((await send('PUT', { kind: 'nfs', share: 'nas.example:/a' })).body, 'no usable answer');
     assert.match((await send('DELETE')).body, 'PANEL_APPROVAL_REQUIRED');
     assert.equal((await send('GET')).json<TargetView>().location, location);
     await approve();

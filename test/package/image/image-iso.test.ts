@@ -2,6 +2,13 @@
 import { open, stat } from 'node:fs/promises';
 import { parseMdstat } from '#ops/hardware/parse-mdstat.js';
 import { buildImage } from '#test/support/image/images.js';
+import {
+  addPair,
+  CHECK_RECORDINGS,
+  growSystem,
+  useDiskMenu,
+  useSamba,
+} from '#test/support/image/storage-steps.js';
 import { EMULATED, GUEST, VirtualMachine } from '#test/support/image/virtual-machine.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { waitFor } from '#test/support/wait.js';
@@ -26,7 +33,7 @@ spec('a machine that is installed from the ISO', (it, before) => {
     iso = await buildImage('iso', machine.folder);
     await machine.createDisk('first', '64G');
     await machine.createDisk('second', '70G');
-    await machine.createDisk('new', '64G');
+    for (const name of ['new', 'pair-1', 'pair-2']) await machine.createDisk(name, '80G');
     await machine.createDisk('small', '8G');
     const answers = {
       hostName: 'wardline-a',
@@ -47,7 +54,13 @@ spec('a machine that is installed from the ISO', (it, before) => {
   });
 
   it('starts from its encrypted mirror with no input, even if the ISO was left in', LONG, async () => {
-    await machine.powerOn({ ...SERVER, iso, usbStick: 'WL-ANSWERS' });
+    await machine.enlargeDisk('first', '72G');
+    await machine.powerOn({
+      ...SERVER,
+      disks: [...SERVER.disks, 'pair-1', 'pair-2'],
+      iso,
+      usbStick: 'WL-ANSWERS',
+    });
     await machine.waitForLogin();
     const layers = await machine.run('lsblk --inverse --list --noheadings -o TYPE $(findmnt -no SOURCE /)');
     assert.equal(layers.trim().split('\n').toSorted(), ['crypt', 'disk', 'disk', 'part', 'part', 'raid1']);
@@ -130,15 +143,26 @@ spec('a machine that is installed from the ISO', (it, before) => {
     assert.not.match(await machine.run('ip address'), /10\.9\.9\.9/);
   });
 
+  it('uses a Samba share, and starts services while that hangs', LONG, () => useSamba(machine));
+
+  it('grows onto larger disks, with its data intact', LONG, () => growSystem(machine, RECOVERY_KEY));
+
+  it('moves its recordings to a further pair, once both disks are named', LONG, () => addPair(machine));
+
   it('starts with its first disk removed, and its network cards in other slots', LONG, async () => {
     await machine.run('sync');
-    await machine.powerOn({ ...SERVER, disks: ['second'], cardSlots: [20, 2] });
+    await machine.powerOn({ ...SERVER, disks: ['second', 'pair-2'], cardSlots: [20, 2] });
     await machine.waitForLogin();
     assert.match(
       await machine.run('realpath /sys/class/net/enp0s[23]'),
       /:14\.0\/.*enp0s2\n.*:02\.0\/.*enp0s3\n/,
     );
-    assert.equal(await readArrayStates(), ['degraded', 'degraded']);
+    await waitFor(
+      'one disk of the pair has the recordings',
+      () => machine.run(`${CHECK_RECORDINGS} && echo intact`),
+      { ...EMULATED, intervalMs: 10_000 },
+    );
+    assert.equal(await readArrayStates(), ['degraded', 'degraded', 'degraded']);
     assert.match(await machine.run('findmnt /boot'), /ext4/);
   });
 
@@ -154,9 +178,11 @@ spec('a machine that is installed from the ISO', (it, before) => {
     assert.match(await machine.run('systemd-cryptenroll /dev/md/system'), /tpm2/);
     await machine.run(`PASSWORD='${RECOVERY_KEY}' wardline-enrol-tpm`);
     assert.match(await machine.run('wardline start-check'), /The TPM unlocks/);
-    await assertRejects(machine.run('wardline-mirror-disk vda', 'ERASE\n'), /only working copy/);
-    await assertRejects(machine.run('wardline-mirror-disk vdb', 'ERASE\n'), /is smaller than 68 GB/);
-    await machine.run('wardline-mirror-disk vdc', 'ERASE\n');
+    assert.match(await useDiskMenu(machine, 'Add a disk', [/new disk/, 'vda']), /is in the system mirror/);
+    assert.match(
+      await useDiskMenu(machine, 'Add a disk', [/new disk/, 'vdc'], [/serial number/, 'new']),
+      /being synchronised/,
+    );
     // Copying the whole system array would take too long, so only /boot and the boot loader are tried.
     await machine.run('echo frozen >/sys/block/$(basename $(realpath /dev/md/system))/md/sync_action');
     await machine.run('mdadm --wait /dev/md/boot; sync');

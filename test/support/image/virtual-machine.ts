@@ -15,6 +15,8 @@ import { notYet, waitFor } from '../wait.js';
 
 /** The guest must configure this address. */
 export const GUEST = { ports: ['enp0s2', 'enp0s3'], address: '10.0.2.50', gateway: '10.0.2.2' };
+/** Each SMB connection to this address runs the script `smbd` in the machine's folder. */
+export const FILE_SERVER = '10.0.2.45';
 export const EMULATED = { deadlineMs: 900_000, intervalMs: 1000 };
 
 const FIRMWARE = '/usr/share/OVMF';
@@ -68,6 +70,11 @@ export class VirtualMachine {
     await execute('qemu-img', 'create', '-f', 'qcow2', ...backing, `${this.folder}/${name}`, size);
   }
 
+  /** Stands for a larger disk that has been synchronised. The machine must be off. */
+  async enlargeDisk(name: string, size: string): Promise<void> {
+    await execute('qemu-img', 'resize', `${this.folder}/${name}`, size);
+  }
+
   /** Creates a FAT volume whose name is also its label. */
   async createVolume(label: string, files: Readonly<Record<string, string>>): Promise<void> {
     const volume = `${this.folder}/${label}`;
@@ -86,6 +93,7 @@ export class VirtualMachine {
     const forwards = [...this.#forwards].map(
       ([guest, host]) => `hostfwd=tcp:127.0.0.1:${host}-${GUEST.address}:${guest}`,
     );
+    forwards.push(`guestfwd=tcp:${FILE_SERVER}:445-cmd:${folder}/smbd`);
     const options = [
       '-nodefaults -no-reboot -display none -serial stdio -machine q35,smm=on -m 4096 -accel tcg',
       // On an Intel model, Linux switches page tables at each system call (Meltdown), which is very slow to emulate.

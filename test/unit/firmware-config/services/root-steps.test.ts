@@ -91,6 +91,8 @@ function listRootModules(): Map<string, string> {
   const sources = new Map<string, string>();
   const paths = new Set([
     'ops/cli/main.ts',
+    'ops/backup/share/share-main.ts',
+    'ops/disks/move-main.ts',
     'ops/host/main.ts',
     'ops/init/main.ts',
     'firmware-config/preflight/check-main.ts',

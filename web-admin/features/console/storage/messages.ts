@@ -19,8 +19,8 @@ const FIXES = {
 export const messages = {
   'nav.storage': { en: 'Storage', zh: '存储空间' },
   'diskUse.help': {
-    en: 'Each node is measured every hour. A disk counts as full when backups or recordings would stop, and an alarm warns 60 days ahead.',
-    zh: '各节点每小时统计一次。备份或录音无法继续即视为写满，提前 60 天告警。',
+    en: 'Each node is measured every hour. A disk counts as full when backups or recordings would stop, and an alarm warns 60 days ahead. To add space, fit larger disks or a further pair, and choose Disks at the console of that node.',
+    zh: '各节点每小时统计一次。备份或录音无法继续即视为写满，提前 60 天告警。如需扩容，请换装更大的磁盘或加装一对磁盘，再在该节点的控制台选择 Disks。',
   },
   'diskUse.unmeasured': {
     en: 'Not measured yet. A node reports within two minutes of its start; if it does not, check it on the Nodes page.',

@@ -213,12 +213,29 @@ export const messages = {
   },
   'backupTarget.rebuild': { en: 'Rebuild the site', zh: '重建站点' },
   'backupTarget.kind': { en: 'Type', zh: '类型' },
+  'backupTarget.kind.smb': { en: 'SMB share', zh: 'SMB 共享' },
+  'backupTarget.kind.nfs': { en: 'NFS share', zh: 'NFS 共享' },
+  'backupTarget.share': { en: 'Share', zh: '共享路径' },
+  'backupTarget.smbHelp': {
+    en: 'Saving first tests the share from every running node.',
+    zh: '保存前会先从每个运行中的节点测试该共享。',
+  },
+  'backupTarget.nfsHelp': {
+    en: 'Export it to every full node, writable for user 65534 (nobody). Saving first tests it from every running node.',
+    zh: '请向每个完整节点导出该目录，并允许用户 65534 写入。保存前会先从每个运行中的节点测试。',
+  },
+  'backupTarget.username': { en: 'Username', zh: '用户名' },
+  'backupTarget.password': { en: 'Password', zh: '密码' },
+  'backupTarget.passwordKept': {
+    en: 'Leave it empty to keep the stored password.',
+    zh: '留空则沿用已保存的密码。',
+  },
   'backupTarget.kind.folder': { en: 'Folder', zh: '文件夹' },
   'backupTarget.kind.s3': { en: 'S3 with Object Lock', zh: 'S3（对象锁定）' },
   'backupTarget.folder': { en: 'Folder', zh: '文件夹' },
   'backupTarget.folderHelp': {
-    en: 'A network share that is mounted at this path on every node.',
-    zh: '须为已在每个节点上挂载到该路径的网络共享。',
+    en: 'For your own Debian: a share that you have mounted at this path on every node.',
+    zh: '适用于自备的 Debian：须为已在每个节点上挂载到该路径的网络共享。',
   },
   'backupTarget.endpoint': { en: 'Endpoint', zh: '接口地址' },
   'backupTarget.bucket': { en: 'Bucket', zh: '存储桶' },
@@ -360,8 +377,8 @@ export const messages = {
     zh: '无法向备份目标复制',
   },
   'alarm.backupTargetFailing.next': {
-    en: 'Mount the share on every node, or check the S3 server, its space and its key. Calls continue, nothing is deleted, and copying resumes by itself.',
-    zh: '请在每个节点上挂载共享，或检查 S3 服务器及其空间和访问密钥。通话不受影响，不会删除任何数据，复制将自动恢复。',
+    en: 'Check the file server or S3 server, its space and its credentials. Calls continue, nothing is deleted, and copying resumes by itself.',
+    zh: '请检查文件服务器或 S3 服务器及其空间和凭据。通话不受影响，不会删除任何数据，复制将自动恢复。',
   },
   'alarm.backupTargetFull': { en: 'The backup target is full', zh: '备份目标已满' },
   'alarm.backupTargetFull.next': {

@@ -113,6 +113,7 @@ function openServices(parts: BackupParts): [TargetServices, BackupJob] {
     verifyAudit: () => void auditLog.verify().catch(() => undefined),
     tables: store,
     connector: parts.connector,
+    openShare: (mount) => commands.ask('host', 'openShare', mount),
     recorders: () => parts.archives.preferred,
     vaults: () => parts.vaults.all,
     collections: parts.hooks.flatMap(({ backedUpFiles }) => backedUpFiles?.() ?? []),

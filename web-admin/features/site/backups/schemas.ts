@@ -44,15 +44,20 @@ export type BackupsView = Static<typeof BackupsView>;
 
 const optionalText = (lengthMax: number) => Type.Optional(text(lengthMax, hints.targetValue.en));
 const locationFields = {
-  kind: Type.Enum(['folder', 's3'], { description: backupHints.targetKind.en }),
+  kind: Type.Enum(['folder', 's3', 'smb', 'nfs'], { description: backupHints.targetKind.en }),
   folder: optionalText(300),
+  share: optionalText(300),
+  username: optionalText(128),
   endpoint: optionalText(300),
   region: optionalText(64),
   bucket: optionalText(63),
   accessKeyId: optionalText(128),
   caCertificate: optionalText(16_384),
 };
-export const TargetInput = Type.Object({ ...locationFields, secretAccessKey: optionalText(256) }, strict);
+export const TargetInput = Type.Object(
+  { ...locationFields, secretAccessKey: optionalText(256), password: optionalText(256) },
+  strict,
+);
 export type TargetInput = Static<typeof TargetInput>;
 
 const Coverage = Type.Object({

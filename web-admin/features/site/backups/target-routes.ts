@@ -3,6 +3,8 @@ import Type from 'typebox';
 import { CONSOLE_ACTOR, OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { frozen } from '#appliance/business/base/schemas.js';
 import { TARGET_CONTRACT, type OfferedBackup } from '#ops/backup/contract.js';
+import { parseShare, serverOf } from '#ops/backup/share/share-location.js';
+import { testShare } from '#ops/backup/share/share-target.js';
 import { startHistory } from '#ops/backup/target/history.js';
 import { listTargetBackups } from '#ops/backup/target/store-objects.js';
 import { rebuildPlan, targetCheckPlan } from '#ops/backup/target/target-plans.js';
@@ -23,12 +25,17 @@ import { routeWith } from '#web-admin/http/route.js';
 import { overrideAtConsole } from '../../platform/accounts/console-overrides.js';
 import { OPERATION_READERS } from '../../platform/operations/model/roles.js';
 import { findProgress } from '#ops/backup/target/target-status.js';
+import { checkShare } from './check-share.js';
 import type { Parts } from './feature.js';
 import { Started, TargetInput, TargetView } from './schemas.js';
 import { addTargetJobs, readTargetState, TRIAL } from './target-jobs.js';
 
 function withoutSecret(location: TargetLocation) {
   if (location.kind === 'folder') return location;
+  if ('share' in location) {
+    const { password: _password, ...shown } = location;
+    return shown;
+  }
   const { secretAccessKey: _secret, caCertificate, ...rest } = location;
   return caCertificate === undefined ? rest : { ...rest, caCertificate };
 }
@@ -56,6 +63,7 @@ function addCommands({ operations, identity }: Parts, services: TargetServices):
       identity.audit(CONSOLE_ACTOR, 'backupTargetChanged', destination, 'done', {});
       return { done: true };
     },
+    testShare: ({ location }) => testShare(services, parseShare(location.kind, location)),
     targetBackups: () => listOffered(services),
     startRebuild: ({ backupId, participants }) =>
       overrideAtConsole(identity, { command: `rebuild ${backupId}`, names: participants }, (by) =>
@@ -106,7 +114,10 @@ export const targetRoutes = {
     async handle({ parts, identity, services, account, body, audit }) {
       const location = parseLocation(body, (await findSetting(services, 'latest'))?.location);
       if (location.kind === 's3') await checkDestinations(parts, account, { endpoint: location.endpoint });
-      await checkLocation(services, location);
+      if ('share' in location) {
+        await checkDestinations(parts, account, { share: serverOf(location) });
+        await checkShare(parts, services, location);
+      } else await checkLocation(services, location);
       const subject = describeLocation(location);
       await withApproval(identity, account, { kind: 'backupTarget', subject }, () =>
         saveLocation(services, location),

@@ -74,6 +74,7 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
     'nodeBackups',
     'copyBackups',
     'readNodeBackup',
+    'testShare',
     'startDrOperation',
     'panelInstance',
     'clusterCertificate',

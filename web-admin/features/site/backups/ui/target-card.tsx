@@ -60,7 +60,7 @@ function Details({
   if (location === null) return <Alert type="warning" showIcon title={t('backupTarget.none')} />;
   const { failure = null, storeWallMs = null, destroyedKeysWallMs = null, freePercent = null } = status ?? {};
   const facts = {
-    where: location.folder ?? `${location.endpoint ?? ''}/${location.bucket ?? ''}`,
+    where: location.share ?? location.folder ?? `${location.endpoint ?? ''}/${location.bucket ?? ''}`,
     lock: lockDays === null ? t('backupTarget.noLock') : t('backupTarget.lockDays', { days: lockDays }),
     newest: storeWallMs === null ? t('backupTarget.notYet') : dateTime(storeWallMs),
     trial:
@@ -78,7 +78,7 @@ function Details({
         ? t('backupTarget.notYet')
         : `${scrub.endedWallMs === null ? t('backupTarget.scrubbing') : dateTime(scrub.endedWallMs)} · ${t('backupTarget.intact', { count: scrub.intact })}`,
   };
-  const folderFacts = location.folder === undefined ? [] : (['free', 'scrub'] as const);
+  const folderFacts = location.kind === 's3' ? [] : (['free', 'scrub'] as const);
   const stateOf = ({ pending, pendingBytes }: Coverage): ReactNode =>
     pending === 0 ? (
       <Tag color="success">{t('backupTarget.copied')}</Tag>

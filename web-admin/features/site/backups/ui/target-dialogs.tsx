@@ -12,9 +12,11 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { TargetInput } from '../schemas.ts';
 
-const NEW_TARGET = { kind: 'folder', folder: '/mnt/wardline-backup', region: 'us-east-1' } as const;
+const NEW_TARGET = { kind: 'smb', folder: '/mnt/wardline-backup', region: 'us-east-1' } as const;
 const STAGES = ['install', 'target', 'kit', 'restore', 'keys', 'history'] as const;
 const VALID_HOURS = 4;
+/** Each node tests a share in turn. */
+const SAVE_TIMEOUT_MS = 60_000;
 const WIDTH = 680;
 
 export function TargetDialog(props: {
@@ -30,16 +32,34 @@ export function TargetDialog(props: {
       title={t('backupTarget.title')}
       form={form}
       initial={{ ...NEW_TARGET, ...saved }}
-      send={(values) => callApi('PUT /api/backup-target', { body: withoutBlanks(values) })}
+      send={(values) => callApi('PUT /api/backup-target', { body: withoutBlanks(values) }, SAVE_TIMEOUT_MS)}
       close={close}
     >
       <p className="hint">{t('backupTarget.help')}</p>
       <RadioField
         name="kind"
         label={t('backupTarget.kind')}
-        options={codeOptions(t, 'backupTarget.kind', ['folder', 's3'] as const)}
+        options={codeOptions(t, 'backupTarget.kind', ['smb', 'nfs', 's3', 'folder'] as const)}
       />
-      {kind === 's3' ? (
+      {(kind === 'smb' || kind === 'nfs') && (
+        <TextField
+          name="share"
+          label={t('backupTarget.share')}
+          placeholder={kind === 'smb' ? '//10.20.0.40/backup' : '10.20.0.40:/volume1/backup'}
+          extra={t(kind === 'smb' ? 'backupTarget.smbHelp' : 'backupTarget.nfsHelp')}
+        />
+      )}
+      {kind === 'smb' && (
+        <>
+          <TextField name="username" label={t('backupTarget.username')} autoComplete="off" />
+          <PasswordField
+            name="password"
+            label={t('backupTarget.password')}
+            extra={saved?.kind === 'smb' ? t('backupTarget.passwordKept') : undefined}
+          />
+        </>
+      )}
+      {kind === 's3' && (
         <>
           <TextField
             name="endpoint"
@@ -56,7 +76,8 @@ export function TargetDialog(props: {
           />
           <TextAreaField name="caCertificate" label={t('backupTarget.caCertificate')} rows={2} />
         </>
-      ) : (
+      )}
+      {kind === 'folder' && (
         <TextField name="folder" label={t('backupTarget.folder')} extra={t('backupTarget.folderHelp')} />
       )}
     </FormFrame>
