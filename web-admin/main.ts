@@ -84,6 +84,7 @@ import { PanelNodes } from './auth/panel-nodes.js';
 import { webAuthnPasskeys } from './auth/passkeys.js';
 import { argon2Passwords } from './auth/passwords.js';
 import { SessionTokens } from './auth/session-tokens.js';
+import { readSignIn } from './auth/sign-in-settings.js';
 import { panelErrors } from './errors.js';
 import { AlertService } from './features/platform/alerts/alert-service.js';
 import { sendMessage } from './features/platform/alerts/send-message.js';
@@ -157,16 +158,18 @@ async function openJournal({ node, clock, rng, log }: Parts, seals: Seals): Prom
   return outbox;
 }
 
-function openIdentityProviders(
-  { site, own, dataKey, connector, clock, log }: Parts,
+async function openIdentityProviders(
+  { site, node, own, dataKey, connector, clock, log }: Parts,
   store: FailoverStore,
-): IdentityProviders {
-  const { signIn: settings = {} } = site;
+): Promise<IdentityProviders> {
+  const settings = await readSignIn(panelFiles(node).signIn, site.signIn ?? {}, log);
   const { ldap, oidc } = settings;
   const refreshTokens = new RefreshTokens({ node: own.id, store: new Store(store, clock), dataKey, clock });
   return {
     settings,
-    ...(ldap === undefined ? {} : { directory: new LdapDirectory({ settings: ldap, clock, log }) }),
+    ...(ldap === undefined
+      ? {}
+      : { directory: new LdapDirectory({ settings: ldap, connector, clock, log }) }),
     ...(oidc === undefined
       ? {}
       : { signIn: new OidcSignIn({ settings: oidc, refreshTokens, connector, clock, log }) }),
@@ -245,7 +248,7 @@ async function openIdentity(
     auditLog,
     passwords: argon2Passwords,
     passkeys: webAuthnPasskeys,
-    providers: openIdentityProviders(parts, store),
+    providers: await openIdentityProviders(parts, store),
     hasDemoLogin: parts.hasDemoLogin,
     nextId: createIdSource({ node: own.id, clock, rng }),
   });

@@ -2,8 +2,9 @@
  * Assembles a complete engine: SIP sockets, control port, metrics and admin socket. SIP is opened before the control
  * port, so that the first application receives the complete list of addresses.
  */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
+import { rootCertificates } from 'node:tls';
 import type { Clock } from '#cluster/base/clock.js';
 import { serveRpc, type RpcServer } from '#cluster/base/local-rpc.js';
 import type { Log } from '#cluster/base/log.js';
@@ -60,17 +61,28 @@ function readTlsFile(file: string): Buffer {
   }
 }
 
+function findTlsFile(file: string | undefined): Buffer | undefined {
+  const content = file !== undefined && existsSync(file) ? readTlsFile(file) : undefined;
+  return content?.length === 0 ? undefined : content;
+}
+
 /**
  * Reads the SIP TLS files.
  * @throws SIP_BAD_CERTIFICATE if a file cannot be read.
  */
 export function readTlsMaterial({ tls }: Pick<EngineConfig, 'tls'>): TlsMaterial | undefined {
   if (tls === undefined) return undefined;
+  const [preferred, extraCas] = [findTlsFile(tls.preferredFile), findTlsFile(tls.extraCaFile)];
+  const ownCas = tls.caFile === undefined ? undefined : readTlsFile(tls.caFile);
+  const ca =
+    extraCas === undefined
+      ? ownCas
+      : Buffer.from([ownCas?.toString() ?? rootCertificates.join('\n'), extraCas.toString()].join('\n'));
   return {
-    key: readTlsFile(tls.keyFile),
-    cert: readTlsFile(tls.certFile),
+    key: preferred ?? readTlsFile(tls.keyFile),
+    cert: preferred ?? readTlsFile(tls.certFile),
     rejectUnauthorized: tls.rejectUnauthorized,
-    ...(tls.caFile === undefined ? {} : { ca: readTlsFile(tls.caFile) }),
+    ...(ca === undefined ? {} : { ca }),
     ...(tls.ticketKeysFile === undefined ? {} : { ticketKeys: readTlsFile(tls.ticketKeysFile) }),
     ...(tls.cluster && { cluster: { pem: readTlsFile(tls.cluster.file), addresses: tls.cluster.addresses } }),
   };

@@ -11,6 +11,14 @@ export interface SettingsStatus {
   readonly waiting: readonly { readonly hostId: string; readonly problem?: string }[];
 }
 
+export interface CertificateSummary {
+  readonly names: string;
+  readonly issuer: string;
+  readonly expiresWallMs: number;
+  /** SHA-256. */
+  readonly fingerprint: string;
+}
+
 /** The value null removes the setting. */
 const change = { name: text(32), value: anyValue };
 

@@ -19,6 +19,15 @@ export const ROLES = [
 export type Role = (typeof ROLES)[number];
 
 /**
+ * Roles that a directory group can grant. A duty manager needs a local account that works when the directory is down
+ * (continuity rule 20). API accounts have no groups. A wall board stays logged in for months without being checked
+ * against the directory.
+ */
+export const GROUP_ROLES = ROLES.filter(
+  (role) => role !== 'dutyManager' && role !== 'integration' && role !== 'wallBoard',
+);
+
+/**
  * Separation of duties. GB/T 22239-2019 8.1.5 requires different people to run the system, grant permissions and audit
  * both; 8.1.7.2 forbids the security administrator any other post. Otherwise one person could grant themselves
  * permissions or audit their own actions.

@@ -21,6 +21,8 @@ export interface PanelFiles {
   readonly hospitalCertificate: string;
   readonly siteTlsKey: string;
   readonly siteTlsCertificate: string;
+  /** The login providers that were set in the panel. Root writes them. */
+  readonly signIn: Readonly<Record<'ldap' | 'oidc', string>>;
   /** This node's own audit log. */
   readonly auditLog: string;
   /** The heads of the other nodes' audit logs, and the replication position. */
@@ -70,6 +72,10 @@ export function panelFiles(node: NodeConfig): PanelFiles {
     hospitalCertificate: `${node.paths.config}/hospital-panel-certificate.pem`,
     siteTlsKey: `${node.paths.config}/panel-key.pem`,
     siteTlsCertificate: `${node.paths.config}/panel-certificate.pem`,
+    signIn: {
+      ldap: `${node.paths.config}/sign-in-ldap.json`,
+      oidc: `${node.paths.config}/sign-in-oidc.json`,
+    },
     auditLog: `${folder}/audit/log`,
     auditState: dataPath(node.paths, 'admin/audit'),
     alerts: `${folder}/alerts.json`,

@@ -21,6 +21,9 @@ export interface SipEngineFiles {
   /** The generated key and certificate, used unless the node config names others. */
   readonly tlsKey: string;
   readonly tlsCertificate: string;
+  /** What was installed in the panel. Each may be missing or empty. */
+  readonly hospitalKeyPair: string;
+  readonly carrierCas: string;
   /** On tmpfs, and readable by call control. */
   readonly folder: string;
   /**
@@ -44,6 +47,8 @@ export function sipEngineFiles({ paths }: NodeConfig): SipEngineFiles {
     peers: `${dataFolder}/peers.json`,
     tlsKey: `${dataFolder}/tls-key.pem`,
     tlsCertificate: `${dataFolder}/tls-certificate.pem`,
+    hospitalKeyPair: `${paths.config}/hospital-sip.pem`,
+    carrierCas: `${paths.config}/sip-carrier-cas.pem`,
     controlSecret: `${paths.run}/sip-control/secret`,
     adminSocket: `${folder}/admin.sock`,
   };

@@ -43,6 +43,8 @@ export interface CallConfigs {
   readonly panelSecret?: string | undefined;
   /** A secret of root. Without `panelSecret`, the set-up code comes from it, because no browser has pinned that. */
   readonly storeKey?: string;
+  /** Replaces the site config's in the panel's certificate. A reverse proxy may have pinned the public listener's. */
+  readonly hostName?: string | undefined;
 }
 
 /** Returns the kernel settings for the node's network namespace, keyed by sysctl(8) name. */
@@ -51,7 +53,7 @@ export function renderNetworkSysctl(site: Site, node: NodeConfig): Readonly<Reco
 }
 
 function callFiles(site: Site, node: NodeConfig, calls: CallConfigs): RenderedFile[] {
-  const { telephony, routing, panelSecret = telephony.sharedSecret } = calls;
+  const { telephony, routing, hostName, panelSecret = telephony.sharedSecret } = calls;
   const ofPanel = { sharedSecret: panelSecret };
   const rootSecret =
     calls.storeKey && createHmac('sha256', calls.storeKey).update('set-up code').digest('hex');
@@ -59,7 +61,10 @@ function callFiles(site: Site, node: NodeConfig, calls: CallConfigs): RenderedFi
   const { config } = node.paths;
   const files = sipEngineFiles(node);
   const panel = panelFiles(node);
-  const panelCertificate = makePanelCertificate(makePanelSeed(ofPanel), site);
+  const panelCertificate = makePanelCertificate(
+    makePanelSeed(ofPanel),
+    hostName === undefined ? site : { ...site, hostName },
+  );
   const listener = publicFiles(node);
   const listenerCertificate = makePanelCertificate(makePublicListenerSeed(ofPanel), site);
   return [

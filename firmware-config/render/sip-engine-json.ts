@@ -117,6 +117,8 @@ export function renderSipEngineJson(
       keyFile: files.tlsKey,
       certFile: files.tlsCertificate,
       ticketKeysFile: files.ticketKeys,
+      preferredFile: files.hospitalKeyPair,
+      extraCaFile: files.carrierCas,
       cluster: { file: files.tieKeyPair, addresses: addressesOfOtherNodes(site, node) },
       ...node.sipTls,
     },

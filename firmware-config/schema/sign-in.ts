@@ -6,31 +6,18 @@ import Type, { type Static } from 'typebox';
 import { fillHint } from '#cluster/base/text-table.js';
 import { id, names, path, strict } from '#cluster/schema/fields.js';
 import { configHints } from '#cluster/schema/hints.js';
-import { ROLES } from '#cluster/schema/roles.js';
-
-/**
- * Roles that a directory group can grant. A duty manager needs a local account that works when the directory is down
- * (continuity rule 20). API accounts have no groups. A wall board stays logged in for months without being checked
- * against the directory.
- */
-export const GROUP_ROLES = ROLES.filter(
-  (role) => role !== 'dutyManager' && role !== 'integration' && role !== 'wallBoard',
-);
+import { GROUP_ROLES } from '#cluster/schema/roles.js';
+import { signInHints } from './sign-in-hints.js';
 
 const longText = (description: string) => Type.String({ minLength: 1, maxLength: 256, description });
 
-const dn = (what: string) =>
-  Type.String({
-    pattern: '^[^=,\\s]+=.+$',
-    maxLength: 256,
-    description: `Enter the DN of ${what}, such as ou=people,dc=hospital,dc=example.`,
-  });
+const dn = (description: string) => Type.String({ pattern: '^[^=,\\s]+=.+$', maxLength: 256, description });
 
 const attribute = (defaultName: string) =>
   Type.String({
     pattern: '^[A-Za-z][A-Za-z0-9-]{0,63}$',
     default: defaultName,
-    description: `Enter an attribute name, such as ${defaultName}.`,
+    description: fillHint(signInHints.attribute, { name: defaultName }),
   });
 
 const claim = (defaultName: string) =>
@@ -38,7 +25,7 @@ const claim = (defaultName: string) =>
     minLength: 1,
     maxLength: 128,
     default: defaultName,
-    description: `Enter a claim name, such as ${defaultName}.`,
+    description: fillHint(signInHints.claim, { name: defaultName }),
   });
 
 const groupsOf = (group: ReturnType<typeof longText>) =>
@@ -53,18 +40,15 @@ const groupsOf = (group: ReturnType<typeof longText>) =>
           { minItems: 1, maxItems: GROUP_ROLES.length, description: configHints.roles.en },
         ),
         /** The departments whose callers and CDRs the group's agents and supervisors can see. */
-        departments: Type.Array(
-          id('Enter an ID for a department using a-z, 0-9 and "-", starting with a letter.'),
-          {
-            maxItems: 200,
-            default: [],
-            description: configHints.departmentIdList.en,
-          },
-        ),
+        departments: Type.Array(id(signInHints.department.en), {
+          maxItems: 200,
+          default: [],
+          description: configHints.departmentIdList.en,
+        }),
       },
       strict,
     ),
-    { minItems: 1, maxItems: 64, description: 'List the groups whose members may sign in.' },
+    { minItems: 1, maxItems: 64, description: signInHints.groups.en },
   );
 
 const LdapSchema = Type.Object(
@@ -73,21 +57,21 @@ const LdapSchema = Type.Object(
     servers: Type.Array(
       Type.String({
         pattern: '^ldaps://[A-Za-z0-9.-]+(:\\d{1,5})?$',
-        description: 'Enter a URL such as ldaps://dc1.hospital.example.',
+        description: signInHints.server.en,
       }),
-      { minItems: 1, maxItems: 4, description: 'List one to four directory servers.' },
+      { minItems: 1, maxItems: 4, description: signInHints.servers.en },
     ),
     caFile: Type.Optional(path()),
     /** The account that searches for users and groups. It needs no other read access. */
-    readerDn: dn('the bind account used to search for users'),
+    readerDn: dn(signInHints.readerDn.en),
     readerPasswordFile: path(),
-    userBaseDn: dn('the search base for users'),
+    userBaseDn: dn(signInHints.userBaseDn.en),
     /** The attribute that holds the login name: uid, or sAMAccountName in Active Directory. */
     nameAttribute: attribute('uid'),
     displayNameAttribute: attribute('cn'),
     /** The group attribute that lists the DNs of the members. */
     memberAttribute: attribute('member'),
-    groups: groupsOf(dn('a group')),
+    groups: groupsOf(dn(signInHints.groupDn.en)),
   },
   strict,
 );
@@ -97,22 +81,22 @@ const OidcSchema = Type.Object(
     issuer: Type.String({
       pattern: '^https://[^\\s?#]+$',
       maxLength: 256,
-      description: 'Enter the issuer exactly as in its discovery document, starting with https://.',
+      description: signInHints.issuer.en,
     }),
     caFile: Type.Optional(path()),
-    clientId: longText('Enter the client ID registered for the panel at the provider.'),
+    clientId: longText(signInHints.clientId.en),
     clientSecretFile: path(),
     scope: Type.String({
       pattern: '^openid( [!-~]+)*$',
       default: 'openid profile',
-      description: 'Enter space-separated scopes, starting with "openid".',
+      description: signInHints.scope.en,
     }),
     /** The claim used as the account name. Users are identified by `sub`, regardless of their name. */
     nameClaim: claim('preferred_username'),
     groupsClaim: claim('groups'),
     /** The label of the button on the login page. */
     names,
-    groups: groupsOf(longText('Enter the group exactly as it appears in the claim.')),
+    groups: groupsOf(longText(signInHints.claimedGroup.en)),
   },
   strict,
 );
@@ -126,3 +110,29 @@ export type SignIn = Static<typeof SignInSchema>;
 export type LdapSettings = NonNullable<SignIn['ldap']>;
 export type OidcSettings = NonNullable<SignIn['oidc']>;
 export type SignInGroup = LdapSettings['groups'][number];
+
+const { caFile: _ldapCa, readerPasswordFile: _password, ...ldapFields } = LdapSchema.properties;
+const { caFile: _oidcCa, clientSecretFile: _secret, ...oidcFields } = OidcSchema.properties;
+const ca = Type.Optional(Type.String({ minLength: 1, maxLength: 32_768, description: signInHints.ca.en }));
+const secret = longText(signInHints.secret.en);
+
+export const ShownLdap = Type.Object({ ...ldapFields, ca }, strict);
+export const ShownOidc = Type.Object(
+  {
+    ...oidcFields,
+    names: Type.Object(names.properties, { ...strict, description: signInHints.names.en }),
+    ca,
+  },
+  strict,
+);
+export type ShownLdap = Static<typeof ShownLdap>;
+export type ShownOidc = Static<typeof ShownOidc>;
+
+/** The panel may name no file, so its forms have the contents. */
+export const EnteredLdap = Type.Object({ ...ShownLdap.properties, secret }, strict);
+export const EnteredOidc = Type.Object({ ...ShownOidc.properties, secret }, strict);
+export type EnteredLdap = Static<typeof EnteredLdap>;
+export type EnteredOidc = Static<typeof EnteredOidc>;
+
+export type AnyLdap = LdapSettings | EnteredLdap;
+export type AnyOidc = OidcSettings | EnteredOidc;

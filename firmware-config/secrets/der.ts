@@ -23,7 +23,17 @@ export function commonName(name: string): Buffer {
   return der(SEQUENCE, der(0x31, attribute));
 }
 
-export function certificatePem(bytes: Buffer): string {
+const SUBJECT_ALT_NAME = Buffer.from('0603551d11', 'hex');
+
+export function subjectAltName(names: readonly string[], addresses: readonly string[]): Buffer {
+  const all = [
+    ...names.map((name) => der(0x82, Buffer.from(name))),
+    ...addresses.map((address) => der(0x87, Buffer.from(address.split('.').map(Number)))),
+  ];
+  return der(SEQUENCE, SUBJECT_ALT_NAME, der(0x04, der(SEQUENCE, ...all)));
+}
+
+export function certificatePem(bytes: Buffer, label = 'CERTIFICATE'): string {
   const lines = bytes.toString('base64').match(/.{1,64}/g) ?? [];
-  return ['-----BEGIN CERTIFICATE-----', ...lines, '-----END CERTIFICATE-----', ''].join('\n');
+  return [`-----BEGIN ${label}-----`, ...lines, `-----END ${label}-----`, ''].join('\n');
 }

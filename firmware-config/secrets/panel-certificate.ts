@@ -6,7 +6,7 @@
  */
 import { createECDH, createHash, createPrivateKey, createPublicKey } from 'node:crypto';
 import { p256 } from '@noble/curves/nist.js';
-import { certificatePem, commonName, der, NO_EXPIRY, SEQUENCE } from './der.js';
+import { certificatePem, commonName, der, NO_EXPIRY, SEQUENCE, subjectAltName } from './der.js';
 import type { DerivedCertificate } from './deterministic-certificate.js';
 import { addressesOfNode, type Site } from '../derive/site-nodes.js';
 
@@ -19,15 +19,6 @@ const VERSION_3 = Buffer.from('a003020102', 'hex');
 const BASIC_CONSTRAINTS = Buffer.from('300c0603551d130101ff04023000', 'hex');
 /** Server authentication only. */
 const EXTENDED_KEY_USAGE = Buffer.from('30130603551d25040c300a06082b06010505070301', 'hex');
-const SUBJECT_ALT_NAME = Buffer.from('0603551d11', 'hex');
-
-function subjectAltName(names: readonly string[], addresses: readonly string[]): Buffer {
-  const all = [
-    ...names.map((name) => der(0x82, Buffer.from(name))),
-    ...addresses.map((address) => der(0x87, Buffer.from(address.split('.').map(Number)))),
-  ];
-  return der(SEQUENCE, SUBJECT_ALT_NAME, der(0x04, der(SEQUENCE, ...all)));
-}
 
 function keyOf(seed: Buffer): ReturnType<typeof createPrivateKey> {
   const ecdh = createECDH('prime256v1');

@@ -19,7 +19,7 @@ import {
 import { makeCertificate } from './own-certificate.js';
 import type { Command, ServiceSpec } from './service-spec.js';
 
-const ENGINE_USER = 'wardline-sip';
+export const ENGINE_USER = 'wardline-sip';
 export const CALLS_USER = 'wardline-calls';
 
 /** Generates the secret once per boot. It survives an engine restart, so that call control can reconnect. */

@@ -1,9 +1,10 @@
 /** Checks on the sign-in groups that a schema cannot express. Pure. */
 import type { Problem } from '#cluster/schema/problems.js';
 import { findForbiddenCombination } from '#cluster/schema/roles.js';
+import { signInHints } from '../schema/sign-in-hints.js';
 import type { SignIn, SignInGroup } from '../schema/sign-in.js';
 
-function checkGroups(groups: readonly SignInGroup[], path: string): Problem[] {
+export function checkGroups(groups: readonly SignInGroup[], path: string): Problem[] {
   const known = new Set<string>();
   return groups.flatMap(({ group, roles }, index) => {
     const here = `${path}[${String(index)}]`;
@@ -13,13 +14,13 @@ function checkGroups(groups: readonly SignInGroup[], path: string): Problem[] {
       problems.push({
         path: `${here}.roles`,
         problem: `no account may have both ${separated.join(' and ')}`,
-        fix: 'Assign the roles to different groups that have no members in common.',
+        fix: signInHints.separateRoles.en,
       });
     if (known.has(group.toLowerCase()))
       problems.push({
         path: `${here}.group`,
         problem: `"${group}" is listed twice`,
-        fix: 'List all roles of a group in one entry.',
+        fix: signInHints.oneEntry.en,
       });
     known.add(group.toLowerCase());
     return problems;

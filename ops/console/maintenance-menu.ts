@@ -1,7 +1,9 @@
 /** The console's entries for this machine's services, and for the settings that only root may change. */
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
+import { callRpc } from '#cluster/base/local-rpc.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
+import { hostFiles } from '#firmware-config/paths/host-files.js';
 import { pkiFolder } from '#firmware-config/paths/recording-files.js';
 import { unitName } from '#firmware-config/render/systemd-unit.js';
 import { DEFAULTS } from '#firmware-config/schema/defaults.js';
@@ -130,6 +132,19 @@ async function freeSpace(dialog: Dialog): Promise<void> {
   ]);
 }
 
+/** A browser offers no way past a revoked certificate, so the panel itself cannot remove it. */
+async function removePanelCertificate(dialog: Dialog): Promise<void> {
+  await dialog.confirm('The panel of every node restarts with the self-signed certificate.');
+  await callRpc({
+    path: hostFiles((await readMember()).node).socket,
+    method: 'changeSetting',
+    params: { name: 'panelCertificate', value: null },
+    deadlineMs: 10_000,
+    clock: dialog.clock,
+  });
+  dialog.terminal.print('In a minute, open the panel by its IP address.');
+}
+
 export function listMaintenanceMenu(dialog: Dialog): readonly MenuEntry[] {
   return [
     { title: 'Logs', run: () => showLog(dialog) },
@@ -149,5 +164,6 @@ export function listMaintenanceMenu(dialog: Dialog): readonly MenuEntry[] {
       run: () =>
         saveFile(dialog, 'ca', 'pem', async () => readFile(`${pkiFolder((await readMember()).node)}/ca.pem`)),
     },
+    { title: "Remove the panel's certificate", run: () => removePanelCertificate(dialog) },
   ];
 }

@@ -33,6 +33,7 @@ import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { planServices } from '#firmware-config/services/plan-services.js';
 import { CALLS_USER } from '#firmware-config/services/plan-telephony.js';
 import { applySettings } from '../settings/apply-settings.js';
+import { hostNameOf } from '../settings/certificates.js';
 import { SETTING_KINDS } from '../settings/kinds.js';
 import type { Run } from '../settings/setting-kind.js';
 import { readSettings } from '../settings/settings-files.js';
@@ -91,13 +92,14 @@ async function renderAll(state: SiteState, node: NodeConfig, nowWallMs: number):
   const paths = { telephony: `${config}/telephony.json`, routing: `${config}/routing.json` };
   const read = secrets && (await readCallConfigs(paths, site));
   const calls = read && { ...read, telephony: { ...read.telephony, sharedSecret: secrets.sharedSecret } };
+  const hostName = hostNameOf({ site, settings: await readSettings(node) });
   const network = await readNetwork(node.paths);
   return [
     ...(await renderPkiFolder(state, node, nowWallMs)),
     ...renderNode(
       site,
       node,
-      calls && { ...calls, panelSecret: secrets.panelSecret, storeKey: secrets.storeKey },
+      calls && { ...calls, panelSecret: secrets.panelSecret, storeKey: secrets.storeKey, hostName },
     ),
     ...renderSystem(site, node, calls?.telephony, network),
     ...renderTimeSources(network, timeServer),

@@ -27,6 +27,8 @@ export interface SettingKind<Value = unknown> {
   accept(input: unknown, context: SettingContext): Value | Promise<Value>;
   /** Returns what the panel may read. */
   show(value: Value): unknown;
+  /** Like `show`, for what is in effect until the setting is first made. */
+  showDefault?(context: SettingContext): unknown;
   /** @param value Null if the setting was removed. */
   render?(value: Value | null, node: NodeConfig): readonly SettingFile[];
   /** Runs outside the sandbox after the value or a file has changed, and again each minute until it succeeds. */

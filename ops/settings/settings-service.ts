@@ -123,13 +123,17 @@ export class SettingsService {
   }
 
   async #status(names: readonly string[]): Promise<SettingsStatus> {
-    const { node, loadKinds } = this.#options;
+    const { node, loadKinds, clock } = this.#options;
     const state = await stateFile(node).find();
     if (state === undefined) return { isManaged: false, shown: {}, waiting: [] };
     const shown: Record<string, unknown> = {};
-    for (const [name, { value }] of Object.entries(await readSettings(node)))
-      if (names.includes(name))
-        shown[name] = value === null ? null : (await loadKinds()).get(name)?.show(value);
+    const [settings, kinds] = [await readSettings(node), await loadKinds()];
+    for (const name of names) {
+      const [kind, value] = [kinds.get(name), settings[name]?.value];
+      if (value === undefined)
+        shown[name] = await kind?.showDefault?.({ site: state.site, node, settings, clock });
+      else shown[name] = value === null ? null : kind?.show(value);
+    }
     const waiting = await Promise.all(state.site.nodes.map(({ id }) => this.#findWaiting(id, names)));
     return { isManaged: true, shown, waiting: waiting.flat() };
   }

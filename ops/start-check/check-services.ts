@@ -5,6 +5,7 @@ import type { VaultStatus } from '#cluster/contracts/key-vault.js';
 import type { StartOutcome } from '#cluster/schema/start-check.js';
 import { panelFiles } from '#firmware-config/paths/panel-files.js';
 import { PKI_SERVICES, pkiFiles, vaultFiles } from '#firmware-config/paths/recording-files.js';
+import { sipEngineFiles } from '#firmware-config/paths/sip-engine-files.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { found, listFailing, type Probes } from './probes.js';
 
@@ -15,16 +16,22 @@ interface KeyPair {
   readonly key?: string | undefined;
 }
 
-function listKeyPairs({ exists }: Probes, node: NodeConfig): readonly KeyPair[] {
+async function listKeyPairs({ exists, findText }: Probes, node: NodeConfig): Promise<readonly KeyPair[]> {
   const panel = panelFiles(node);
   const host = pkiFiles(node, 'host');
-  const { certFile, keyFile } = node.sipTls ?? {};
   // Which of these a machine has depends on its role.
-  const optional = [
+  const optional: KeyPair[] = [
     ...PKI_SERVICES.filter((service) => service !== 'host').map((service) => pkiFiles(node, service)),
     { cert: panel.siteTlsCertificate, key: panel.siteTlsKey },
-    { cert: panel.hospitalCertificate, key: panel.hospitalKey },
   ];
+  // A certificate that was removed in the panel leaves an empty file.
+  const isInstalled = async (path: string): Promise<boolean> => exists(path) && (await findText(path)) !== '';
+  if (await isInstalled(panel.hospitalCertificate))
+    optional.push({ cert: panel.hospitalCertificate, key: panel.hospitalKey });
+  const sip = sipEngineFiles(node).hospitalKeyPair;
+  const { certFile, keyFile } = (await isInstalled(sip))
+    ? { certFile: sip, keyFile: sip }
+    : (node.sipTls ?? {});
   return [
     { cert: host.ca },
     host,
@@ -40,7 +47,7 @@ export async function checkCertificates(
   nowWallMs: number,
 ): Promise<StartOutcome> {
   const read = async (path: string): Promise<string> => (await probes.findText(path)) ?? '';
-  const invalid = await listFailing(listKeyPairs(probes, node), async ({ cert, key }) => {
+  const invalid = await listFailing(await listKeyPairs(probes, node), async ({ cert, key }) => {
     const certificate = new X509Certificate(await read(cert));
     if (nowWallMs < Date.parse(certificate.validFrom) || nowWallMs > Date.parse(certificate.validTo))
       throw new Error('the certificate is not valid now');

@@ -3,7 +3,7 @@
  * accounts, can log in while the directory is down (continuity rule 20).
  */
 import type { AccountOrigin } from '#cluster/store/identity/identity-port.js';
-import type { SignIn } from '#firmware-config/schema/sign-in.js';
+import type { AnyLdap, AnyOidc } from '#firmware-config/schema/sign-in.js';
 
 export interface ExternalUser extends AccountOrigin {
   /** Becomes the account's user name. */
@@ -61,7 +61,7 @@ export interface SsoPort {
 
 /** The hospital's identity providers. If neither is configured, only local accounts exist. */
 export interface IdentityProviders {
-  readonly settings: SignIn;
+  readonly settings: { readonly ldap?: AnyLdap | undefined; readonly oidc?: AnyOidc | undefined };
   readonly directory?: EnterpriseDirectoryPort;
   readonly signIn?: SsoPort;
 }

@@ -6,16 +6,23 @@
  *
  * The user name is passed as a filter value and is never concatenated into filter text (RFC 4515).
  */
-import { readFile } from 'node:fs/promises';
-import { Client, EqualityFilter, InvalidCredentialsError, NoSuchObjectError } from 'ldapts';
+import type { TLSSocket } from 'node:tls';
+import { Client, EqualityFilter, InvalidCredentialsError, NoSuchObjectError, ResultCodeError } from 'ldapts';
 import type { Clock } from '#cluster/base/clock.js';
+import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
-import type { LdapSettings } from '#firmware-config/schema/sign-in.js';
+import { badField } from '#cluster/base/request-errors.js';
+import { fillHint } from '#cluster/base/text-table.js';
+import type { Connector, Destination } from '#cluster/outbound/connector.js';
+import { signInHints } from '#firmware-config/schema/sign-in-hints.js';
+import type { AnyLdap } from '#firmware-config/schema/sign-in.js';
 import { panelErrors } from '../errors.js';
 import type { EnterpriseDirectoryPort, ExternalUser } from './enterprise-port.js';
+import { readSecrets } from './sign-in-settings.js';
 
 /** Timeout for the whole exchange with one server. It is short because the login may be urgent. */
 const SERVER_TIMEOUT_MS = 3000;
+const LDAPS_PORT = 636;
 
 interface Found {
   readonly dn: string;
@@ -55,8 +62,14 @@ export function isDisabledEntry(entry: Entry, nowWallMs: number): boolean {
   return Object.entries(DISABLED_BY).some(([name, disables]) => disables(valueOf(entry, name), nowWallMs));
 }
 
+export function ldapDestinationOf(server: string): Destination {
+  const [host = '', port = LDAPS_PORT] = server.replace('ldaps://', '').split(':');
+  return { host, port: Number(port) };
+}
+
 export interface LdapDirectoryOptions {
-  readonly settings: LdapSettings;
+  readonly settings: AnyLdap;
+  readonly connector: Connector;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -84,6 +97,37 @@ export class LdapDirectory implements EnterpriseDirectoryPort {
     });
   }
 
+  /**
+   * Tests the settings on every server, since a wrong spare would otherwise show only when it is needed.
+   * @throws PANEL_BAD_REQUEST with the field to correct.
+   */
+  async check(testUser: string): Promise<void> {
+    const { servers, userBaseDn, groups } = this.#options.settings;
+    const entries = [
+      { path: 'userBaseDn', dn: userBaseDn },
+      ...groups.map(({ group }, index) => ({ path: `groups.${String(index)}.group`, dn: group })),
+    ];
+    const ask = async (client: Client): Promise<void> => {
+      for (const { path, dn } of entries)
+        await client.search(dn, { scope: 'base', attributes: ['1.1'] }).catch((error: unknown) => {
+          if (!(error instanceof ResultCodeError)) throw error;
+          throw badField(path, 'the directory has no such entry', signInHints.missingEntry.en);
+        });
+      const found = await this.#find(client, testUser);
+      if (found === undefined || found.isDisabled || (await this.#findGroups(client, found.dn)).length === 0)
+        throw badField('testUser', 'this user could not log in', signInHints.testUser.en);
+    };
+    const checkServer = (server: string): Promise<void> =>
+      this.#queryServer(server, ask).catch((error: unknown) => {
+        if (isOperatingError(error)) throw error;
+        if (error instanceof InvalidCredentialsError)
+          throw badField('secret', 'the directory refused the reader', signInHints.refused.en);
+        const problem = describeErrorChain(error);
+        throw badField('servers', problem, fillHint(signInHints.unreachable, { server, problem }));
+      });
+    await Promise.all(servers.map(checkServer));
+  }
+
   async #query<T>(ask: (client: Client) => Promise<T>): Promise<T> {
     const { log } = this.#options;
     for (const server of this.#servers) {
@@ -99,17 +143,22 @@ export class LdapDirectory implements EnterpriseDirectoryPort {
   }
 
   async #queryServer<T>(server: string, ask: (client: Client) => Promise<T>): Promise<T> {
-    const { caFile, readerDn, readerPasswordFile } = this.#options.settings;
-    // Read the files on every login, so that a changed password needs no restart.
-    const [ca, readerPassword] = await Promise.all([
-      caFile === undefined ? undefined : readFile(caFile, 'utf8'),
-      readFile(readerPasswordFile, 'utf8'),
-    ]);
+    const { settings, connector } = this.#options;
+    const { ca, secret } = await readSecrets(settings);
+    // A server that was entered in the panel is subject to the outbound address rule.
+    const socket =
+      'secret' in settings
+        ? await connector.connect(
+            { ...ldapDestinationOf(server), tls: { ca } },
+            AbortSignal.timeout(SERVER_TIMEOUT_MS),
+          )
+        : undefined;
     const client = new Client({
       url: server,
       timeout: SERVER_TIMEOUT_MS,
       connectTimeout: SERVER_TIMEOUT_MS,
       tlsOptions: { minVersion: 'TLSv1.2', ...(ca === undefined ? {} : { ca }) },
+      ...(socket && { createSecureConnection: () => socket as TLSSocket }),
     });
     const over = new AbortController();
     const tooLate = async (): Promise<never> => {
@@ -117,7 +166,7 @@ export class LdapDirectory implements EnterpriseDirectoryPort {
       throw new Error(`no answer within ${String(SERVER_TIMEOUT_MS)} ms`);
     };
     const work = async (): Promise<T> => {
-      await client.bind(readerDn, readerPassword.trim());
+      await client.bind(settings.readerDn, secret);
       return ask(client);
     };
     try {

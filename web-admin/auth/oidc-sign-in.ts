@@ -2,7 +2,6 @@
  * Single sign-on with OpenID Connect: authorization code flow with PKCE, state and nonce. This is the only file that
  * imports openid-client.
  */
-import { readFile } from 'node:fs/promises';
 import {
   authorizationCodeGrant,
   buildAuthorizationUrl,
@@ -10,23 +9,29 @@ import {
   customFetch,
   discovery,
   fetchUserInfo,
+  genericGrantRequest,
   randomNonce,
   randomPKCECodeVerifier,
   randomState,
   refreshTokenGrant,
   ResponseBodyError,
+  WWWAuthenticateChallengeError,
   type Configuration,
   type CustomFetch,
 } from 'openid-client';
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { Log } from '#cluster/base/log.js';
+import { badField } from '#cluster/base/request-errors.js';
+import { fillHint } from '#cluster/base/text-table.js';
 import type { Connector } from '#cluster/outbound/connector.js';
 import { sendHttp } from '#cluster/outbound/http.js';
-import type { OidcSettings } from '#firmware-config/schema/sign-in.js';
+import { signInHints } from '#firmware-config/schema/sign-in-hints.js';
+import type { AnyOidc } from '#firmware-config/schema/sign-in.js';
 import { panelErrors } from '../errors.js';
 import type { ExternalUser, SsoPort, SignInPending } from './enterprise-port.js';
 import type { RefreshTokens } from './refresh-tokens.js';
+import { readSecrets } from './sign-in-settings.js';
 
 const RESPONSE_TIMEOUT_SECONDS = 4;
 const RESPONSE_BYTES_MAX = 1024 * 1024;
@@ -34,6 +39,7 @@ const RESPONSE_BYTES_MAX = 1024 * 1024;
 const DISCOVERY_TTL_MS = 3_600_000;
 /** The `amr` value for multi-factor authentication (RFC 8176). */
 const TWO_FACTORS = 'mfa';
+const BAD_REQUEST = 400;
 
 type Claims = Readonly<Record<string, unknown>>;
 
@@ -78,8 +84,65 @@ function isRefusal(error: unknown): boolean {
   return REFUSALS.has(code) || REFUSALS.has(reason);
 }
 
+async function discover(settings: AnyOidc, connector: Connector): Promise<Configuration> {
+  const { ca, secret } = await readSecrets(settings);
+  return discovery(new URL(settings.issuer), settings.clientId, secret, undefined, {
+    [customFetch]: fetchThrough(connector, ca),
+    timeout: RESPONSE_TIMEOUT_SECONDS,
+  });
+}
+
+async function planLogin(provider: Configuration, scope: string, backUrl: string) {
+  const pending = { state: randomState(), nonce: randomNonce(), verifier: randomPKCECodeVerifier() };
+  const url = buildAuthorizationUrl(provider, {
+    redirect_uri: backUrl,
+    scope,
+    state: pending.state,
+    nonce: pending.nonce,
+    code_challenge: await calculatePKCECodeChallenge(pending.verifier),
+    code_challenge_method: 'S256',
+  });
+  return { url: url.href, pending };
+}
+
+/**
+ * Tests as much of a login as needs no user.
+ * @throws PANEL_BAD_REQUEST with the field to correct.
+ */
+export async function checkOidc(settings: AnyOidc, connector: Connector, backUrl: string): Promise<void> {
+  const fail = (error: unknown): never => {
+    const problem = describeErrorChain(error);
+    throw badField(
+      'issuer',
+      problem,
+      fillHint(signInHints.unreachable, { server: settings.issuer, problem }),
+    );
+  };
+  const provider = await discover(settings, connector).catch(fail);
+  const { url, pending } = await planLogin(provider, settings.scope, backUrl).catch(fail);
+  // A provider authenticates the client before it refuses this invented code (RFC 6749 section 4.1.3).
+  const grant = { code: pending.state, code_verifier: pending.verifier, redirect_uri: backUrl };
+  await genericGrantRequest(provider, 'authorization_code', grant).catch((error: unknown) => {
+    const reason = error instanceof ResponseBodyError ? error.error : undefined;
+    if (error instanceof WWWAuthenticateChallengeError || reason?.endsWith('_client') === true)
+      throw badField('secret', 'the provider refused the client', signInHints.refused.en);
+    if (reason === undefined) fail(error);
+  });
+  const { ca } = await readSecrets(settings);
+  const signal = AbortSignal.timeout(RESPONSE_TIMEOUT_SECONDS * 1000);
+  const request = { method: 'GET', url: new URL(url), headers: {}, tls: { ca }, signal } as const;
+  // Only browsers have to reach the login page.
+  const page = await sendHttp(connector, request, RESPONSE_BYTES_MAX).catch(() => undefined);
+  if (page?.status === BAD_REQUEST)
+    throw badField(
+      'clientId',
+      'the provider refused the login',
+      fillHint(signInHints.redirect, { url: backUrl }),
+    );
+}
+
 export interface OidcSignInOptions {
-  readonly settings: OidcSettings;
+  readonly settings: AnyOidc;
   readonly connector: Connector;
   readonly refreshTokens: Pick<RefreshTokens, 'claim' | 'save'>;
   readonly clock: Clock;
@@ -95,17 +158,7 @@ export class OidcSignIn implements SsoPort {
   }
 
   async begin(backUrl: string): Promise<{ readonly url: string; readonly pending: SignInPending }> {
-    const provider = await this.#getProvider();
-    const pending = { state: randomState(), nonce: randomNonce(), verifier: randomPKCECodeVerifier() };
-    const url = buildAuthorizationUrl(provider, {
-      redirect_uri: backUrl,
-      scope: this.#options.settings.scope,
-      state: pending.state,
-      nonce: pending.nonce,
-      code_challenge: await calculatePKCECodeChallenge(pending.verifier),
-      code_challenge_method: 'S256',
-    });
-    return { url: url.href, pending };
+    return planLogin(await this.#getProvider(), this.#options.settings.scope, backUrl);
   }
 
   async finish(url: string, pending: SignInPending): Promise<ExternalUser> {
@@ -176,16 +229,8 @@ export class OidcSignIn implements SsoPort {
   async #getProvider(): Promise<Configuration> {
     const nowMs = this.#options.clock.monotonicMs();
     if (this.#known !== undefined && nowMs - this.#known.atMs < DISCOVERY_TTL_MS) return this.#known.provider;
-    const { issuer, caFile, clientId, clientSecretFile } = this.#options.settings;
     try {
-      const [ca, secret] = await Promise.all([
-        caFile === undefined ? undefined : readFile(caFile, 'utf8'),
-        readFile(clientSecretFile, 'utf8'),
-      ]);
-      const provider = await discovery(new URL(issuer), clientId, secret.trim(), undefined, {
-        [customFetch]: fetchThrough(this.#options.connector, ca),
-        timeout: RESPONSE_TIMEOUT_SECONDS,
-      });
+      const provider = await discover(this.#options.settings, this.#options.connector);
       this.#known = { provider, atMs: nowMs };
       return provider;
     } catch (error) {

@@ -16,6 +16,7 @@ export { drills } from './site/drills/feature.js';
 export { hardware } from './site/hardware/feature.js';
 export { machines } from './site/machines/feature.js';
 export { network } from './site/network/feature.js';
+export { siteSettings } from './site/site-settings/feature.js';
 export { membership } from './site/membership/feature.js';
 export { addresses } from './site/addresses/feature.js';
 export { drStatus } from './site/dr-status/feature.js';

@@ -13,6 +13,7 @@ export { addresses } from '../features/site/addresses/ui/feature.ts';
 export { promotion } from '../features/site/promotion/ui/feature.ts';
 export { backups } from '../features/site/backups/ui/feature.ts';
 export { network } from '../features/site/network/ui/feature.ts';
+export { siteSettings } from '../features/site/site-settings/ui/feature.ts';
 export { upgrade } from '../features/site/upgrade/ui/feature.ts';
 export { nodes } from '../features/site/nodes/ui/feature.ts';
 

@@ -160,6 +160,8 @@ const FIELDS: Record<keyof EngineConfig, Schema> = {
   tls: keyPair({
     caFile: PATH,
     ticketKeysFile: PATH,
+    preferredFile: PATH,
+    extraCaFile: PATH,
     rejectUnauthorized: ON_BY_DEFAULT,
     cluster: object({ file: PATH, addresses: list(string(FORMATS.host)) }, ['file']),
   }),

@@ -61,6 +61,10 @@ export interface SipTls extends KeyPairFiles {
   readonly caFile?: string;
   /** TLS session ticket keys (48 bytes). Both nodes share them, so either can resume a phone's session. */
   readonly ticketKeysFile?: string;
+  /** A key and its chain, which replace `keyFile` and `certFile` for SIP unless the file is missing or empty. */
+  readonly preferredFile?: string;
+  /** Further trusted CAs. The file may be missing or empty. */
+  readonly extraCaFile?: string;
   /** Whether outgoing connections require a trusted certificate. */
   readonly rejectUnauthorized: boolean;
   /** A PEM file with an Ed25519 key and certificate, and the addresses of the other engines that have the same file. */

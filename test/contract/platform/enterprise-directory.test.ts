@@ -4,6 +4,7 @@ import { RealClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import type { LdapSettings } from '#firmware-config/schema/sign-in.js';
 import { isDisabledEntry, LdapDirectory } from '#web-admin/auth/ldap-directory.js';
+import { connector } from '#test/support/loopback-connector.js';
 import { FakeEnterpriseDirectory } from '#test/support/panel/fake-enterprise-directory.js';
 import {
   assertAuthenticatesUsers,
@@ -14,7 +15,7 @@ import { assert, assertRejects, spec, type TestContext } from '#test/support/spe
 
 const log = openLog({ name: 'admin', destination: { write: () => undefined } });
 const open = (settings: LdapSettings): LdapDirectory =>
-  new LdapDirectory({ settings, clock: new RealClock(), log });
+  new LdapDirectory({ settings, connector, clock: new RealClock(), log });
 
 /** Starts a server that accepts connections but never responds. */
 async function startSilent(t: TestContext): Promise<string> {

@@ -4,6 +4,7 @@
  */
 import { spec } from '#test/support/spec.js';
 import { startAppliancePair, type AppliancePair } from '#test/support/without-shell/appliance-pair.js';
+import { identityCases } from '#test/support/without-shell/identity-cases.js';
 import { shareCases } from '#test/support/without-shell/share-cases.js';
 
 spec('an appliance without a shell', { deadlineMs: 280_000 }, (it, before) => {
@@ -14,6 +15,7 @@ spec('an appliance without a shell', { deadlineMs: 280_000 }, (it, before) => {
     pair = await startAppliancePair(t);
   });
 
+  identityCases(it, get);
   shareCases(it, get);
   // The cases that damage the site come last.
 });

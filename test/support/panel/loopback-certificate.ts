@@ -2,7 +2,10 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 
-export function makeLoopbackCertificate(folder: string): {
+export function makeLoopbackCertificate(
+  folder: string,
+  address = '127.0.0.1',
+): {
   readonly key: string;
   readonly certificate: string;
 } {
@@ -18,7 +21,7 @@ export function makeLoopbackCertificate(folder: string): {
     '-days',
     '2',
   ];
-  const names = ['-subj', '/CN=a server of a test', '-addext', 'subjectAltName=IP:127.0.0.1'];
+  const names = ['-subj', '/CN=a server of a test', '-addext', `subjectAltName=IP:${address}`];
   execFileSync('openssl', [...request, ...names, '-keyout', key, '-out', certificate], { stdio: 'ignore' });
   return { key, certificate };
 }

@@ -96,9 +96,10 @@ export interface Slapd {
   readonly kill: () => Promise<void>;
 }
 
-export async function startSlapd(t: TestContext, lockedName?: string): Promise<Slapd> {
+/** @param address The one in its certificate, if clients reach it through a relay. */
+export async function startSlapd(t: TestContext, lockedName?: string, address?: string): Promise<Slapd> {
   const folder = makeFolder(t);
-  const { key, certificate } = makeLoopbackCertificate(folder);
+  const { key, certificate } = makeLoopbackCertificate(folder, address);
   await mkdir(`${folder}/data`);
   await writeFile(`${folder}/slapd.conf`, configuration(folder, key, certificate));
   await writeFile(`${folder}/hospital.ldif`, hospital(lockedName));

@@ -34,13 +34,13 @@ function listen(server: Server): Promise<number> {
   });
 }
 
-function configuration(disabled: ReadonlySet<string>): Readonly<Record<string, unknown>> {
+function configuration(disabled: ReadonlySet<string>, panelUrl: string): Readonly<Record<string, unknown>> {
   return {
     clients: [
       {
         ...CLIENT,
         grant_types: ['authorization_code', 'refresh_token'],
-        redirect_uris: [PANEL_URL],
+        redirect_uris: [panelUrl],
         token_endpoint_auth_method: 'client_secret_post',
       },
     ],
@@ -66,9 +66,14 @@ function configuration(disabled: ReadonlySet<string>): Readonly<Record<string, u
   };
 }
 
-export async function startOidcProvider(t: TestContext): Promise<TestOidcProvider> {
+/** @param address The issuer's, if clients reach it through a relay. */
+export async function startOidcProvider(
+  t: TestContext,
+  address = '127.0.0.1',
+  panelUrl = PANEL_URL,
+): Promise<TestOidcProvider> {
   const folder = makeFolder(t);
-  const { key, certificate } = makeLoopbackCertificate(folder);
+  const { key, certificate } = makeLoopbackCertificate(folder, address);
   const ca = readFileSync(certificate, 'utf8');
   const server = createServer({ key: readFileSync(key), cert: ca });
   const port = await listen(server);
@@ -76,9 +81,9 @@ export async function startOidcProvider(t: TestContext): Promise<TestOidcProvide
     server.closeAllConnections();
     server.close();
   });
-  const issuer = `https://127.0.0.1:${String(port)}`;
+  const issuer = `https://${address}:${String(port)}`;
   const disabled = new Set<string>();
-  const provider = new Provider(issuer, configuration(disabled));
+  const provider = new Provider(issuer, configuration(disabled, panelUrl));
   const answer = provider.callback();
   let factors: readonly string[] = [];
   server.on('request', (incoming, response) => {

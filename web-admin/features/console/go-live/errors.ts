@@ -107,10 +107,10 @@ export const goLiveErrors = defineErrors({
   },
   GO_LIVE_TRUNK_UNTRUSTED: {
     message: 'node {node} does not trust the certificate of trunk {trunk}',
-    action: 'Ask the carrier to renew it. For a private CA, set sipTls.caFile in the node config.',
+    action: 'Ask the carrier to renew it. For a private CA, upload its certificate under System → Network.',
     retryable: false,
     page: {
-      zh: '节点 {node} 不信任中继 {trunk} 的证书。请运营商更新证书；若使用私有 CA，请在节点配置中设置 sipTls.caFile。',
+      zh: '节点 {node} 不信任中继 {trunk} 的证书。请运营商更新证书；若使用私有 CA，请在“系统 → 网络”页上传其证书。',
     },
   },
   GO_LIVE_TRUNK_UNREGISTERED: {

@@ -495,8 +495,8 @@ export const messages = {
     zh: '中继 {trunk} 的证书不受信任，无法呼出（节点 {nodes}）',
   },
   'alarm.trunkUntrusted.next': {
-    en: 'The certificate may have expired; contact the carrier. If the carrier uses a private CA, set sipTls.caFile in the node config.',
-    zh: '证书可能已过期，请联系运营商。如运营商使用私有 CA，请在节点配置文件中设置 sipTls.caFile。',
+    en: 'The certificate may have expired; contact the carrier. If the carrier uses a private CA, upload its certificate under System → Network.',
+    zh: '证书可能已过期，请联系运营商。如运营商使用私有 CA，请在“系统 → 网络”页上传其证书。',
   },
   'alarm.allTrunksDown': {
     en: 'All trunks are down ({trunks}): no external calls in or out',
@@ -575,8 +575,8 @@ export const messages = {
     zh: '节点 {node} 的证书（{of}）将在 {days} 天后到期',
   },
   'alarm.certificateExpiring.next': {
-    en: 'Install a new certificate, then restart admin (panel) or sip-engine (SIP TLS) under Nodes. After expiry, browsers show warnings and TLS phones cannot register.',
-    zh: '请更换证书，然后在“系统 → 节点”页重启 admin（管理面板）或 sip-engine（SIP TLS）。到期后浏览器将提示不安全，加密话机将无法注册。',
+    en: 'Create a request and upload the new certificate under System → Network. After expiry, browsers show warnings and TLS phones cannot register.',
+    zh: '请在“系统 → 网络”页生成证书申请并上传新证书。到期后浏览器将提示不安全，加密话机将无法注册。',
   },
   'alarm.unknown': {
     en: 'Unknown alarm from a newer version: {code}',

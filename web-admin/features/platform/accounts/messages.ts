@@ -83,7 +83,7 @@ export const messages = {
   'approvalCategory.massMessage': { en: 'Mass messages', zh: '群发' },
   'approvalCategory.backups': { en: 'Backups and expiry', zh: '备份与到期清理' },
   'approvalCategory.legalHolds': { en: 'End of a legal hold', zh: '终止法律保全' },
-  'approvalCategory.keys': { en: 'Site keys', zh: '站点密钥' },
+  'approvalCategory.keys': { en: 'Keys and login', zh: '密钥与登录' },
   'approvalCategory.machines': { en: 'Network and power', zh: '网络与供电' },
   'approvalCategory.continuity': { en: 'Service continuity', zh: '业务连续性' },
   'approvalCategory.console': { en: 'One person’s act', zh: '单人操作复核' },

@@ -1,13 +1,14 @@
 /** The dialog that changes a machine's network settings. */
-import { Alert, Button, Col, Divider, Form, Row, Select, type SelectProps } from 'antd';
+import { Alert, Button, Col, Divider, Form, Row } from 'antd';
 import type { ReactNode } from 'react';
 import type { NetworkStatus } from '#cluster/contracts/network.ts';
 import type { NetworkLink, NetworkSettings } from '#cluster/schema/network.ts';
 import { callApi, toApiError } from '#web-admin/ui/api.ts';
-import { CheckboxField, fieldOf, IntegerField, SelectField, TextField } from '#web-admin/ui/fields.tsx';
+import { CheckboxField, IntegerField, SelectField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame, withoutBlanks } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { findDraft, removeDraft, saveDraft } from './draft.ts';
+import { ListField } from './list-field.tsx';
 
 type Values = Partial<NetworkSettings> & { readonly hasService?: boolean; readonly hasManagement?: boolean };
 
@@ -16,10 +17,6 @@ const PROTOCOLS = [
   { value: 'udp', label: 'UDP' },
 ];
 const BOND_MODES = ['active-backup', '802.3ad'] as const;
-
-const ListField = fieldOf<SelectProps>((props) => (
-  <Select mode="tags" open={false} suffix={null} tokenSeparators={[',', '，', ' ']} {...props} />
-));
 
 function LinkFields({
   part,

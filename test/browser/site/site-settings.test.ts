@@ -1,0 +1,75 @@
+/** The sections for certificates and the hospital login, against the real settings service. */
+import { X509Certificate } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { HospitalCa } from '#test/support/hospital-ca.js';
+import { approvePending } from '#test/support/panel/approve-pending.js';
+import { enterLdap } from '#test/support/panel/entered-sign-in.js';
+import { EXAMPLE_NETWORK } from '#test/support/panel/example-network.js';
+import { startSlapd } from '#test/support/panel/slapd.js';
+import { openSettingsHosts } from '#test/support/settings-hosts.js';
+import { assert, spec } from '#test/support/spec.js';
+import { makeFolder } from '#test/support/store/make-folder.js';
+import { waitFor } from '#test/support/wait.js';
+
+spec('site-wide settings', (it) => {
+  it('install a requested certificate, and connect a directory', { deadlineMs: 200_000 }, async (t) => {
+    const pages = await PagesBrowser.open({ roles: ['operations', 'securityAdministrator'], height: 1200 });
+    t.defer(() => pages.close());
+    const { page, panel } = pages;
+    const hosts = await openSettingsHosts(t);
+    hosts.serve(panel.answers);
+    const dialog = page.getByRole('dialog');
+    const press = (name: RegExp) => page.getByRole('button', { name }).first().click();
+    const apply = () => page.click('.ant-modal-footer .ant-btn-primary');
+    const askForApproval = async (): Promise<void> => {
+      await apply();
+      await dialog.getByText('PANEL_APPROVAL_REQUIRED').waitFor();
+      await approvePending(panel);
+    };
+    const addFile = async (buffer: Buffer): Promise<void> => {
+      const before = await page.inputValue('#pem');
+      await dialog
+        .locator('input[type=file]')
+        .setInputFiles({ name: 'a.cer', mimeType: 'application/pkix-cert', buffer });
+      await waitFor('the file is read', async () => (await page.inputValue('#pem')) !== before);
+    };
+
+    panel.answers.set('networkStatus', EXAMPLE_NETWORK);
+    panel.answers.set('listAddresses', { locations: [] });
+    await pages.goTo('certificates');
+    await press(/生成证书申请/);
+    const [download] = await Promise.all([page.waitForEvent('download'), apply()]);
+    const ca = new HospitalCa(makeFolder(t));
+    const issued = ca.sign(await readFile(await download.path(), 'utf8'));
+    await press(/上传证书/);
+    await addFile(new X509Certificate(issued).raw);
+    await apply();
+    await dialog.getByText('请同时添加颁发机构 issuing 的证书').waitFor();
+    await addFile(Buffer.from(ca.root + ca.issuing));
+    await askForApproval();
+    await apply();
+    await page.getByText('由 issuing 签发').waitFor();
+    await page.getByText('尚未在机器 B 上生效').waitFor();
+    await hosts.settle();
+    await page.getByText('尚未在机器 B 上生效').waitFor({ state: 'detached' });
+
+    const ldap = enterLdap((await startSlapd(t)).settings);
+    await pages.goTo('hospital-login');
+    await press(/^配\s?置$/);
+    await page.locator('#servers').pressSequentially(`${ldap.servers[0]},`);
+    for (const name of ['readerDn', 'secret', 'userBaseDn', 'nameAttribute', 'ca', 'testUser'] as const)
+      await page.fill(`#${name}`, ldap[name]);
+    await page.fill('#groups_0_group', ldap.groups[1]!.group);
+    await page.click('#groups_0_roles');
+    await page.locator('.ant-select-item-option:visible').first().click();
+    await page.locator('#groups_0_roles').blur();
+    await askForApproval();
+    await page.reload();
+    await press(/^配\s?置$/);
+    assert.equal([await page.inputValue('#readerDn'), await page.inputValue('#secret')], [ldap.readerDn, '']);
+    await page.fill('#secret', ldap.secret);
+    await apply();
+    await page.locator('#part-hospital-login').getByText(ldap.groups[1]!.group).waitFor();
+  });
+});

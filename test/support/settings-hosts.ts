@@ -1,0 +1,82 @@
+/** The real settings services of a pair and a witness, in folders. Their commands are only recorded. */
+import { mkdir } from 'node:fs/promises';
+import { RealClock } from '#cluster/base/clock.js';
+import { createClient, implement } from '#cluster/base/contract.js';
+import { SETTINGS_PEER_CONTRACT, type SettingsPeerContract } from '#cluster/contracts/site-settings.js';
+import { parseNode } from '#firmware-config/load/parse-node.js';
+import { parseSite } from '#firmware-config/load/parse-site.js';
+import { membershipFolder } from '#firmware-config/paths/host-files.js';
+import { invalidParam } from '#ops/membership/membership-service.js';
+import { stateFile, type SiteSecrets } from '#ops/membership/state-files.js';
+import { applySettings } from '#ops/settings/apply-settings.js';
+import { SETTING_KINDS } from '#ops/settings/kinds.js';
+import { readSettings } from '#ops/settings/settings-files.js';
+import { SettingsService } from '#ops/settings/settings-service.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
+import type { TestContext } from './spec.js';
+import { makeFolder } from './store/make-folder.js';
+
+/** The example site's host name. */
+export const HOST_NAME = 'wardline.hospital.example';
+
+export async function openSettingsHosts(t: TestContext) {
+  const whole = parseSite(exampleSite('two-two-one'));
+  const site = { ...whole, nodes: whole.nodes.filter(({ location }) => location !== 'dr') };
+  const services = new Map<string, SettingsService>();
+  /** By host ID. */
+  const faults = new Map<string, 'off' | 'replaced' | 'failing'>();
+  const open = async (nodeId: string) => {
+    const folder = makeFolder(t);
+    const paths = { config: `${folder}/etc`, data: `${folder}/data` };
+    const node = parseNode({ version: 1, nodeId, paths });
+    await mkdir(membershipFolder(node), { recursive: true });
+    await stateFile(node).write({
+      revision: 1,
+      site,
+      publicKeys: {},
+      revoked: [],
+      secrets: {} as SiteSecrets,
+    });
+    const commands: string[] = [];
+    const run = async (...command: string[]): Promise<string> => {
+      if (faults.get(nodeId) === 'failing') throw new Error('the command failed');
+      commands.push(command.join(' '));
+      return '';
+    };
+    const apply = async () => applySettings(await readSettings(node), SETTING_KINDS, node, run);
+    const service = new SettingsService({
+      node,
+      loadKinds: async () => SETTING_KINDS,
+      connect: async (hostId) => {
+        if (faults.get(hostId) === 'off') throw new Error('no answer');
+        const methods = implement(
+          SETTINGS_PEER_CONTRACT,
+          services.get(hostId)!.peerHandlers(nodeId),
+          invalidParam,
+        );
+        return createClient<SettingsPeerContract>(async (name, params) => methods[name]?.(params));
+      },
+      isMember: async (hostId) => faults.get(hostId) !== 'replaced',
+      startApply: apply,
+      clock: new RealClock(),
+    });
+    services.set(nodeId, service);
+    const change = async (name: string, value: unknown) =>
+      (await service.handlers.changeSetting({ name, value })).shown;
+    return { node, service, commands, apply, change };
+  };
+  const [a, b, w] = [await open('a'), await open('b'), await open('w')];
+  return {
+    a,
+    b,
+    w,
+    faults,
+    settle: async () => {
+      for (const [hostId, service] of services) if (faults.get(hostId) !== 'off') await service.maintain();
+    },
+    /** Makes node a the host service of an in-memory panel. */
+    serve: (answers: Map<string, unknown>) => {
+      for (const [name, handle] of Object.entries(a.service.handlers)) answers.set(name, handle);
+    },
+  };
+}

@@ -1,0 +1,12 @@
+/** The names of the settings in ops/settings/kinds.ts. */
+export const CERTIFICATE_USES = [
+  'panelCertificate',
+  'sipCertificate',
+  'chatCertificate',
+  'carrierCas',
+] as const;
+export type CertificateUse = (typeof CERTIFICATE_USES)[number];
+
+export const PROVIDERS = ['ldap', 'oidc'] as const;
+export type Provider = (typeof PROVIDERS)[number];
+export const PROVIDER_NAMES = { ldap: 'LDAP', oidc: 'OpenID Connect' } as const;

@@ -1,0 +1,28 @@
+import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
+import type { UiFeature } from '#web-admin/ui/feature.ts';
+import { lazyPage } from '#web-admin/ui/page-guard.tsx';
+import { SIGN_IN_ROLES, SITE_SETTINGS_APPROVALS } from '../model/approvals.ts';
+
+export const siteSettings: UiFeature = {
+  approvals: SITE_SETTINGS_APPROVALS,
+  pages: [
+    {
+      route: 'certificates',
+      entry: 'system',
+      partOf: 'network',
+      position: 18,
+      title: 'nav.certificates',
+      component: lazyPage(() => import('./certificates-page.tsx')),
+      roles: OPERATOR_ROLES,
+    },
+    {
+      route: 'hospital-login',
+      entry: 'team',
+      partOf: 'people',
+      position: 13,
+      title: 'nav.signIn',
+      component: lazyPage(() => import('./sign-in-page.tsx')),
+      roles: SIGN_IN_ROLES,
+    },
+  ],
+};
