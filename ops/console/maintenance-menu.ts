@@ -165,5 +165,7 @@ export function listMaintenanceMenu(dialog: Dialog): readonly MenuEntry[] {
         saveFile(dialog, 'ca', 'pem', async () => readFile(`${pkiFolder((await readMember()).node)}/ca.pem`)),
     },
     { title: "Remove the panel's certificate", run: () => removePanelCertificate(dialog) },
+    { title: 'Will it come back by itself?', run: () => dialog.wardline('start-check') },
+    { title: 'Hardware events', run: () => dialog.terminal.run(['ipmitool', 'sel', 'elist', 'last', '20']) },
   ];
 }

@@ -113,7 +113,7 @@ spec('the start check', (it) => {
     const intact = { [ca]: own.certificate, [cert]: own.certificate, [key]: own.key };
     const check = async (files: Record<string, string>, year = 2030) =>
       (await checkCertificates(machine({ ...intact, ...files }), node, Date.UTC(year, 0))).detail;
-    assert.is(await check({}), '');
+    assert.is(await check({ [panel.hospitalCertificate]: '' }), '');
     assert.is(await check({ [panel.hospitalCertificate]: '', [panel.hospitalKey]: '' }), '');
     assert.is(await check({ [cert]: '' }), 'host.pem');
     for (const year of [1960, 10_001]) assert.is(await check({}, year), 'ca.pem, host.pem');
