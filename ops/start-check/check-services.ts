@@ -4,9 +4,7 @@ import { basename } from 'node:path';
 import type { VaultStatus } from '#cluster/contracts/key-vault.js';
 import type { StartOutcome } from '#cluster/schema/start-check.js';
 import { panelFiles } from '#firmware-config/paths/panel-files.js';
-import { publicFiles } from '#firmware-config/paths/public-files.js';
 import { PKI_SERVICES, pkiFiles, vaultFiles } from '#firmware-config/paths/recording-files.js';
-import { sipEngineFiles } from '#firmware-config/paths/sip-engine-files.js';
 import { sipEngineFiles } from '#firmware-config/paths/sip-engine-files.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { found, listFailing, type Probes } from './probes.js';
@@ -20,8 +18,6 @@ interface KeyPair {
 
 async function listKeyPairs({ exists, findText }: Probes, node: NodeConfig): Promise<readonly KeyPair[]> {
   const panel = panelFiles(node);
-  const patientPages = publicFiles(node);
-  const { hospitalKeyPair } = sipEngineFiles(node);
   const host = pkiFiles(node, 'host');
   // Which of these a machine has depends on its role.
   const optional: KeyPair[] = [
