@@ -167,6 +167,13 @@ export class AuditLog implements AuditPort {
     return this.#options.local.getFile().logId;
   }
 
+  readOwn(start: number, count: number): ReturnType<AuditPort['readOwn']> {
+    const file = this.#options.local.getFile();
+    const end = Math.min(file.size, start + count);
+    const texts = start < end ? file.read(start, end) : [];
+    return { size: file.size, entries: texts.map((text) => JSON.parse(text) as AuditEntry) };
+  }
+
   append(entry: AuditEntry): void {
     this.#options.local.append(entry);
   }

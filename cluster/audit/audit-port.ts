@@ -103,6 +103,11 @@ export interface AuditPort {
    * @throws AUDIT_UNWRITABLE
    */
   getLogId(): string;
+  /**
+   * Reads up to `count` entries of this node's log from its disk. `size` counts the whole log.
+   * @throws AUDIT_UNWRITABLE
+   */
+  readOwn(start: number, count: number): { readonly size: number; readonly entries: readonly AuditEntry[] };
   /** Appends in the background. Never throws: while the disk fails, entries wait in memory and an alarm is raised. */
   append(entry: AuditEntry): void;
   /**

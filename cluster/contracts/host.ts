@@ -6,6 +6,7 @@
 import { method } from '../base/contract.js';
 import { HARDWARE_CONTRACT } from './hardware.js';
 import { MEMBERSHIP_CONTRACT } from './membership.js';
+import { MONITORING_CONTRACT } from './monitoring.js';
 import { ADDRESS_CONTRACT } from './addresses.js';
 import { NETWORK_CONTRACT } from './network.js';
 import { array, boolean, number, oneOf, optional, text } from '../base/params.js';
@@ -71,6 +72,8 @@ export interface HostInspection {
   readonly certificates: readonly { readonly name: string; readonly expiresWallMs: number | null }[];
   /** The version that the running rqlited reports, or why it does not. Null on a vault host, which has no store. */
   readonly store: InspectedStore | { readonly problem: string } | null;
+  /** Null for a version that cannot be read, or a system other than Debian. Release 1.2 reports none. */
+  readonly versions?: Readonly<Record<'debian' | 'node' | 'wardline', string | null>>;
 }
 
 interface InspectedStore {
@@ -98,6 +101,7 @@ export interface UsageSample {
 export const HOST_CONTRACT = {
   ...HARDWARE_CONTRACT,
   ...MEMBERSHIP_CONTRACT,
+  ...MONITORING_CONTRACT,
   ...NETWORK_CONTRACT,
   ...ADDRESS_CONTRACT,
   ...UPGRADE_CONTRACT,

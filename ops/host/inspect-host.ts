@@ -1,6 +1,7 @@
 /** Tests this machine for the go-live check. It changes nothing, except that the guard reloads a damaged firewall. */
 import { readdir, readFile } from 'node:fs/promises';
 import { describeErrorChain } from '#cluster/base/errors.js';
+import { fieldsOf, findJson } from '#cluster/base/json.js';
 import type { HostInspection } from '#cluster/contracts/host.js';
 import { expiresWallMsOf } from '#cluster/pki/credentials.js';
 import { getHost } from '#firmware-config/derive/site-nodes.js';
@@ -39,14 +40,33 @@ async function readStoreVersion({ site, node, clock }: HostContext): Promise<Hos
   }
 }
 
+async function readVersions({ node }: HostContext): Promise<NonNullable<HostInspection['versions']>> {
+  const read = (path: string): Promise<string> => readFile(path, 'utf8').catch(() => '');
+  const { version } = fieldsOf(findJson(await read(`${node.paths.wardline}/package.json`)));
+  return {
+    debian: /^\d[\d.]*/.exec(await read('/etc/debian_version'))?.[0] ?? null,
+    node: process.version,
+    wardline: typeof version === 'string' ? version : null,
+  };
+}
+
 export async function inspectHost(context: HostContext, guards: Guards): Promise<HostInspection> {
   const { manager, clock } = context;
   const startedWallMs = clock.wallMs();
-  const [isClockSynchronised, firewall, certificates, store] = await Promise.all([
+  const [isClockSynchronised, firewall, certificates, store, versions] = await Promise.all([
     manager.isClockSynchronised(),
     guards.checkFirewall(),
     readCertificates(context).catch(() => [{ name: pkiFolder(context.node), expiresWallMs: null }]),
     readStoreVersion(context),
+    readVersions(context),
   ]);
-  return { startedWallMs, endedWallMs: clock.wallMs(), isClockSynchronised, firewall, certificates, store };
+  return {
+    startedWallMs,
+    endedWallMs: clock.wallMs(),
+    isClockSynchronised,
+    firewall,
+    certificates,
+    store,
+    versions,
+  };
 }

@@ -28,6 +28,7 @@ import { labManager } from './lab-manager.js';
 import { openMembership } from './membership.js';
 import { mediaNetworks } from './media-networks.js';
 import { machineMethods } from './machine-methods.js';
+import { openMonitoring } from './monitoring.js';
 import { openNetwork } from './network.js';
 import { serviceControl } from './service-control.js';
 import { shares } from './shares.js';
@@ -63,6 +64,7 @@ async function main(): Promise<void> {
     ...serviceControl(context),
     ...(await openMembership(context, () => inspectHost(context, guards), network)),
     ...mediaNetworks(context),
+    ...(await openMonitoring(context)),
     ...machineMethods(context, guards),
     ...shares(context, WARDLINE_LAB_MACHINE !== undefined),
     ...speechPack(context),

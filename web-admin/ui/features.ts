@@ -15,6 +15,8 @@ export { backups } from '../features/site/backups/ui/feature.ts';
 export { network } from '../features/site/network/ui/feature.ts';
 export { siteSettings } from '../features/site/site-settings/ui/feature.ts';
 export { upgrade } from '../features/site/upgrade/ui/feature.ts';
+export { endOfSupport } from '../features/site/end-of-support/ui/feature.ts';
+export { monitoring } from '../features/site/monitoring/ui/feature.ts';
 export { nodes } from '../features/site/nodes/ui/feature.ts';
 
 export { prompts } from '../features/telephony/prompts/ui/feature.ts';

@@ -17,6 +17,9 @@ tar -C "$definition/root" --owner=0 --group=0 --mode=go=u,go-w -c . | tar -C "$t
 systemctl --root="$target" enable systemd-networkd.service
 systemctl --root="$target" disable nut.target nut-driver.target nut-monitor.service nut-server.service \
   nut-driver-enumerator.service nut-driver-enumerator.path apt-daily.timer apt-daily-upgrade.timer
+# Debian's unit answers to the community "public". Wardline starts its own once SNMP has been set up.
+systemctl --root="$target" disable snmpd.service
+systemctl --root="$target" mask snmpd.service
 
 cd "$target"
 esp=usr/share/wardline-appliance/esp/EFI/BOOT

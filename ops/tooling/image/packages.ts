@@ -40,6 +40,8 @@ export const IMAGE_PACKAGES: readonly string[] = [
   'nut-client',
   'nut-server',
   'nut-snmp',
+  // Monitoring.
+  'snmpd',
   // The console and remote login.
   'kbd',
   'libpam-systemd',

@@ -5,6 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import type { Clock } from '#cluster/base/clock.js';
 import { runCommand } from '#cluster/base/run-command.js';
 import { hashFile } from '#cluster/base/sha256.js';
+import { findEndOfSupport } from '../../release/end-of-support.js';
 import { findRqlited } from '../../release/find-rqlited.js';
 import { listVersionProblems } from '../../release/qualification.js';
 import { packageErrors } from './errors.js';
@@ -23,21 +24,13 @@ export interface Runtime {
   readonly isPinned: boolean;
 }
 
-/** The end of life of each LTS line, from Node's release schedule. */
-const NODE_END_OF_LIFE: Readonly<Record<string, string>> = {
-  '20': '2026-04-30',
-  '22': '2027-04-30',
-  '24': '2028-04-30',
-  '26': '2029-04-30',
-};
-
 /** The third-party build of rqlited 8.26.8 that package-lock.json installs. */
 const NPM_RQLITED_SHA256 = 'd24ef00b9641b3d6f3d2d1e5eabb21571f6c1115852dff60c83ed8f562311c00';
 const EXTRACT_DEADLINE_MS = 300_000;
 
 /** Returns why a release must not be used in a hospital; empty if it may. Pure. */
 export function decideLabOnlyReasons(node: Runtime, rqlited: Runtime, nowWallMs: number): readonly string[] {
-  const endOfLife = NODE_END_OF_LIFE[/^v(\d+)/.exec(node.version)?.[1] ?? ''];
+  const endOfLife = findEndOfSupport('node', node.version);
   const isSupported = endOfLife !== undefined && nowWallMs < Date.parse(endOfLife);
   return [
     ...(isSupported ? [] : [`Node ${node.version} is not a supported LTS release`]),

@@ -5,6 +5,7 @@
 import { spec } from '#test/support/spec.js';
 import { startAppliancePair, type AppliancePair } from '#test/support/without-shell/appliance-pair.js';
 import { identityCases } from '#test/support/without-shell/identity-cases.js';
+import { monitoringCases } from '#test/support/without-shell/monitoring-cases.js';
 import { shareCases } from '#test/support/without-shell/share-cases.js';
 
 spec('an appliance without a shell', { deadlineMs: 280_000 }, (it, before) => {
@@ -17,5 +18,6 @@ spec('an appliance without a shell', { deadlineMs: 280_000 }, (it, before) => {
 
   identityCases(it, get);
   shareCases(it, get);
+  monitoringCases(it, get);
   // The cases that damage the site come last.
 });

@@ -24,6 +24,7 @@ export function createFakeAudit({ entries }: FakeIdentityStore): AuditPort {
       .slice(0, filter.limit);
   return {
     getLogId: () => LOG_ID,
+    readOwn: (start, count) => ({ size: entries.length, entries: entries.slice(start, start + count) }),
     append: (entry) => void entries.push(entry),
     appendProven: async (entry, fromSize) => ({
       entry,

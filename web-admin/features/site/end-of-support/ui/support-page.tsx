@@ -1,0 +1,46 @@
+/** The section that shows when each part's security fixes end. */
+import { Tag } from 'antd';
+import type { ReactNode } from 'react';
+import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { Page } from '#web-admin/ui/layout.tsx';
+import { QueryResult } from '#web-admin/ui/notice.tsx';
+import { useApi } from '#web-admin/ui/queries.tsx';
+import { column, DataTable } from '#web-admin/ui/table.tsx';
+import type { SupportedPart } from '../schemas.ts';
+
+const COLOURS = { supported: 'success', ending: 'warning', ended: 'error', undated: 'default' } as const;
+
+const namesOf = (hostIds: readonly string[]): string => hostIds.join(', ').toUpperCase();
+
+export default function SupportPage(): ReactNode {
+  const t = useTexts();
+  const query = useApi('GET /api/end-of-support');
+  return (
+    <Page title={t('nav.endOfSupport')} help={t('endOfSupport.help')}>
+      <QueryResult query={query}>
+        {({ parts, silent }) => (
+          <>
+            <DataTable<SupportedPart>
+              rowKey={({ part, version }) => `${part} ${version}`}
+              rows={parts}
+              columns={[
+                column(t('endOfSupport.part'), ({ part }) => t(`endOfSupport.part.${part}`)),
+                column(t('endOfSupport.version'), 'version'),
+                column(t('endOfSupport.machines'), ({ hostIds }) => namesOf(hostIds)),
+                column(t('endOfSupport.lastDay'), ({ lastDay, state }) => (
+                  <>
+                    {lastDay} <Tag color={COLOURS[state]}>{t(`endOfSupport.state.${state}`)}</Tag>
+                  </>
+                )),
+                column(t('endOfSupport.next'), ({ part }) => t(`endOfSupport.next.${part}`)),
+              ]}
+            />
+            {silent.length > 0 && (
+              <p className="hint">{t('endOfSupport.silent', { hosts: namesOf(silent) })}</p>
+            )}
+          </>
+        )}
+      </QueryResult>
+    </Page>
+  );
+}
