@@ -1,5 +1,6 @@
 /** Checks the answers for a first node, and creates the secrets of its site. Nothing is installed here. */
 import { createPrivateKey, randomBytes, X509Certificate } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import type { Clock } from '#cluster/base/clock.js';
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
