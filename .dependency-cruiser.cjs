@@ -123,6 +123,7 @@ const LAYER_FOLDERS = {
     'shadow',
     'hardware',
     'disks',
+    'tang',
     'start-check',
     'host',
     'reset',

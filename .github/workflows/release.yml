@@ -46,6 +46,15 @@ jobs:
           rm artefacts/package/*.deb
           npm run package -- --production --sign "$key"
       - run: npm run image -- --package artefacts/package/*.deb
+      # A step of its own, because the build of the images runs the scripts of several hundred packages.
+      - name: Sign the images, if there is a signing key
+        env:
+          SIGNING_KEY: ${{ secrets.RELEASE_SIGNING_KEY }}
+        run: |
+          [ -n "$SIGNING_KEY" ] || exit 0
+          for sums in artefacts/image/*/SHA256SUMS; do
+            printenv SIGNING_KEY | openssl pkeyutl -sign -rawin -inkey /dev/stdin -in "$sums" -out "$sums.sig"
+          done
       - uses: actions/upload-artifact@v6
         with:
           name: release

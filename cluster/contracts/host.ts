@@ -13,6 +13,7 @@ import { array, boolean, number, oneOf, optional, text } from '../base/params.js
 import { SITE_SETTINGS_CONTRACT } from './site-settings.js';
 import { shareLocation } from './share.js';
 import { UPGRADE_CONTRACT } from './upgrade.js';
+import type { StartFinding } from '../schema/start-check.js';
 
 export interface HostServiceStatus {
   /** For example `rqlited`, whose unit is wardline-rqlited.service. */
@@ -72,6 +73,8 @@ export interface HostInspection {
   readonly certificates: readonly { readonly name: string; readonly expiresWallMs: number | null }[];
   /** The version that the running rqlited reports, or why it does not. Null on a vault host, which has no store. */
   readonly store: InspectedStore | { readonly problem: string } | null;
+  /** What unlocks the disks, from the latest start check. Release 1.2 does not report it. */
+  readonly unlocking?: StartFinding;
   /** Null for a version that cannot be read, or a system other than Debian. Release 1.2 reports none. */
   readonly versions?: Readonly<Record<'debian' | 'node' | 'wardline', string | null>>;
 }

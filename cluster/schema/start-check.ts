@@ -14,6 +14,9 @@ export type StartTopic = (typeof START_TOPICS)[number];
 /** Each raises the alarm `start.<finding>`. */
 const FAULTS = [
   'tpmRefuses',
+  'tangSilent',
+  'tangRefuses',
+  'tangNoRoute',
   'loaderDamaged',
   'kernelMissing',
   'portMissing',
@@ -28,6 +31,7 @@ const FAULTS = [
 const MANUAL = ['passphrase', 'mirrorIncomplete', 'vaultNeedsPin', 'vaultNotReady'] as const;
 const GOOD = [
   'tpmUnlocks',
+  'tangUnlocks',
   'notEncrypted',
   'disksBoot',
   'portsPresent',

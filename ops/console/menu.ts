@@ -13,6 +13,7 @@ import { repairLoader } from './repair-loader.js';
 import { listRecoveryMenu } from './recovery-menu.js';
 import { SYSTEM_ARRAY } from './root-account.js';
 import type { MenuEntry } from './session.js';
+import { listTangEntries } from './tang-menu.js';
 import { listVaultMenu } from './vault-menu.js';
 
 /** The check of the recordings may take hours. The command does not wait long for its confirmation. */
@@ -55,6 +56,7 @@ export function listMenu(parts: LoginParts & { readonly clock: Clock }): readonl
       title: 'Repair a boot loader',
       run: () => repairLoader(terminal, clock).then(() => wardline('start-check')),
     },
+    ...listTangEntries(dialog),
   ];
   return [
     { title: 'Network settings', run: () => changeNetwork(terminal, clock) },

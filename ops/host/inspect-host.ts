@@ -1,12 +1,15 @@
 /** Tests this machine for the go-live check. It changes nothing, except that the guard reloads a damaged firewall. */
+import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import { fieldsOf, findJson } from '#cluster/base/json.js';
 import type { HostInspection } from '#cluster/contracts/host.js';
 import { expiresWallMsOf } from '#cluster/pki/credentials.js';
+import type { StartFinding } from '#cluster/schema/start-check.js';
 import { getHost } from '#firmware-config/derive/site-nodes.js';
 import { pkiFolder } from '#firmware-config/paths/recording-files.js';
 import { storeLogin } from '#firmware-config/paths/store-files.js';
+import { findStartReport } from '../hardware/start-report.js';
 import { isInstalledStoreQualified } from '../release/qualification.js';
 import type { Guards } from './guards.js';
 import type { HostContext } from './host-context.js';
@@ -50,15 +53,22 @@ async function readVersions({ node }: HostContext): Promise<NonNullable<HostInsp
   };
 }
 
+async function readUnlocking({ clock }: HostContext): Promise<StartFinding> {
+  if (!existsSync('/etc/wardline-appliance')) return 'notManaged';
+  const report = await findStartReport(clock.wallMs());
+  return report?.checks.find(({ topic }) => topic === 'unlocking')?.finding ?? 'unchecked';
+}
+
 export async function inspectHost(context: HostContext, guards: Guards): Promise<HostInspection> {
   const { manager, clock } = context;
   const startedWallMs = clock.wallMs();
-  const [isClockSynchronised, firewall, certificates, store, versions] = await Promise.all([
+  const [isClockSynchronised, firewall, certificates, store, versions, unlocking] = await Promise.all([
     manager.isClockSynchronised(),
     guards.checkFirewall(),
     readCertificates(context).catch(() => [{ name: pkiFolder(context.node), expiresWallMs: null }]),
     readStoreVersion(context),
     readVersions(context),
+    readUnlocking(context),
   ]);
   return {
     startedWallMs,
@@ -68,5 +78,6 @@ export async function inspectHost(context: HostContext, guards: Guards): Promise
     certificates,
     store,
     versions,
+    unlocking,
   };
 }

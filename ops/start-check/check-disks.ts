@@ -3,9 +3,10 @@ import { basename } from 'node:path';
 import type { ArrayStatus } from '#cluster/contracts/hardware.js';
 import type { StartOutcome } from '#cluster/schema/start-check.js';
 import { parseMdstat } from '../hardware/parse-mdstat.js';
+import { checkTang } from '../tang/check-tang.js';
+import { SYSTEM_ARRAY } from '../tang/header.js';
 import { found, listFailing, succeeds, type Probes } from './probes.js';
 
-const SYSTEM_ARRAY = '/dev/md/system';
 const BOOT_ARRAY = '/dev/md/boot';
 
 /**
@@ -30,6 +31,7 @@ export async function checkUnlocking(probes: Probes): Promise<StartOutcome> {
   if (await succeeds(run('cryptsetup', 'open', '--test-passphrase', '--token-only', SYSTEM_ARRAY)))
     return found('tpmUnlocks');
   const header = await run('cryptsetup', 'luksDump', SYSTEM_ARRAY);
+  if (header.includes('wardline-tang')) return checkTang(probes.pipe);
   const expectsTpm = header.includes('systemd-tpm2') || kernelOptions.includes('tpm2-device=');
   return found(expectsTpm ? 'tpmRefuses' : 'passphrase');
 }

@@ -5,9 +5,11 @@ import { findFileText } from '#cluster/base/durable-file.js';
 import { runCommand } from '#cluster/base/run-command.js';
 import type { StartFinding, StartOutcome } from '#cluster/schema/start-check.js';
 import type { Run } from '../membership/read-links.js';
+import type { Pipe } from '../tang/header.js';
 
 export interface Probes {
   readonly run: Run;
+  readonly pipe: Pipe;
   /** Returns undefined for a missing file. */
   readonly findText: (path: string) => Promise<string | undefined>;
   readonly exists: (path: string) => boolean;
@@ -18,6 +20,7 @@ const DEADLINE_MS = 120_000;
 export function machineProbes(clock: Clock): Probes {
   return {
     run: (...command) => runCommand(command, { clock, deadlineMs: DEADLINE_MS }),
+    pipe: (input, ...command) => runCommand(command, { clock, input, deadlineMs: DEADLINE_MS }),
     findText: findFileText,
     exists: existsSync,
   };

@@ -18,6 +18,9 @@ const TOPICS: Readonly<Record<StartTopic, string>> = {
 
 export const FINDING_TEXTS: Readonly<Record<StartFinding, string>> = {
   tpmRefuses: 'The TPM does not unlock the disks. Choose Disks > Unlock with a new TPM.',
+  tangSilent: 'A Tang server does not release the key. Do not restart.',
+  tangRefuses: 'The TPM has lost its key. Choose Disks > Unlock with TPM and Tang.',
+  tangNoRoute: 'These network settings cannot reach Tang at the start.',
   loaderDamaged: 'A boot loader is damaged. Choose Disks > Repair a boot loader.',
   kernelMissing: 'The kernel or its initrd is missing. Do not restart.',
   portMissing: 'A network port is missing. Choose Network settings.',
@@ -32,6 +35,7 @@ export const FINDING_TEXTS: Readonly<Record<StartFinding, string>> = {
   vaultNeedsPin: 'A custodian must enter the PIN. Calls do not wait for that.',
   vaultNotReady: 'The vault is not unlocked now.',
   tpmUnlocks: 'The TPM unlocks the disks.',
+  tangUnlocks: 'The TPM and Tang unlock the disks.',
   notEncrypted: 'The disks are not encrypted.',
   disksBoot: 'Each disk has the boot loader and the system.',
   portsPresent: 'Every port is present.',

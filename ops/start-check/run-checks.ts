@@ -1,6 +1,7 @@
 /**
- * "Will it come back by itself?" Tries what this machine's next start depends on, and changes nothing. It needs the disks
- * and the TPM, which the host service's sandbox hides, so wardline-start-check.timer runs it.
+ * "Will it come back by itself?" Tries what this machine's next start depends on, and changes nothing but the
+ * recorded route to Tang. It needs the disks and the TPM, which the host service's sandbox hides, so
+ * wardline-start-check.timer runs it.
  */
 import type { Clock } from '#cluster/base/clock.js';
 import { socketClient } from '#cluster/base/contract.js';

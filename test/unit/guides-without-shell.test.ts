@@ -9,7 +9,7 @@ const OTHER_GUIDES = /^(?:command-line|maintenance|manual-installation|survey-se
 /** The sections, in both languages, whose commands are not run on an appliance. */
 const ELSEWHERE: Readonly<Record<string, readonly string[]>> = {
   // On a hospital's own Debian, or from an installation script.
-  images: ['Your own Debian', '自有 Debian'],
+  images: ['Your own Debian', '自有 Debian', 'Verify the download', '校验下载的文件'],
   installation: ['The first node', '第一个节点', 'More machines', '添加主机'],
   site: ['The answers file', '应答文件'],
   // On an auditor's or a publisher's computer.

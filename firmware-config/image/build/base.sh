@@ -25,6 +25,7 @@ echo "$sources" | unshare --mount mmdebstrap --mode=root --variant=apt --include
   --customize-hook='rm "$1/usr/sbin/dracut"' \
   --customize-hook="upload '$definition/dracut.conf' /etc/dracut.conf.d/wardline.conf" \
   --customize-hook="upload '$definition/live-tmpfiles.conf' /usr/lib/tmpfiles.d/wardline-live.conf" \
+  --customize-hook="cp -r '$definition/tang' \"\$1/usr/lib/dracut/modules.d/70wardline-tang\"" \
   --customize-hook='chroot "$1" dracut --force --regenerate-all' \
   --customize-hook="sync-out /var/cache/apt/archives '$downloads'" \
   "$release" "$target" -

@@ -1,11 +1,12 @@
 /** Runs the scripts of firmware-config/image/build, which turn Wardline's package into the images. */
+import type { KeyObject } from 'node:crypto';
 import { copyFile, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
-import { basename } from 'node:path';
 import type { Clock } from '#cluster/base/clock.js';
 import { runCommand } from '#cluster/base/run-command.js';
 import { hashFile } from '#cluster/base/sha256.js';
 import { openPackFile } from '../../speech/pack-file.js';
 import { DEBIAN_DEPENDENCIES } from '../package/dependencies.js';
+import { writeChecksums } from './checksums.js';
 import { PACKAGE_FORMAT, parseDebianPackages, renderImageSbom, type DebianPackage } from './image-sbom.js';
 import { IMAGE_PACKAGES, IMAGE_RELEASE } from './packages.js';
 import { CACHE, ensureStage } from './stage-cache.js';
@@ -20,6 +21,8 @@ export interface ImageOptions {
   readonly packageFile: string;
   /** The path of the speech pack, if the images get one. */
   readonly speechPack?: string | undefined;
+  /** The release key, which signs SHA256SUMS. */
+  readonly signingKey?: KeyObject | undefined;
   readonly clock: Clock;
   /** Shows a line of progress. */
   readonly report: (line: string) => void;
@@ -53,7 +56,7 @@ export class ImageBuilder {
       IMAGE_RELEASE,
       packages,
       today,
-      await this.#hashDefinition('build/base.sh', 'dracut.conf', 'live-tmpfiles.conf'),
+      await this.#hashDefinition('build/base.sh', 'dracut.conf', 'live-tmpfiles.conf', 'tang'),
     ];
     const base = await ensureStage('base', baseInputs, clock, (target) =>
       this.#runScript('base', target, IMAGE_RELEASE, packages, DOWNLOADS),
@@ -94,9 +97,7 @@ export class ImageBuilder {
       await rename(partial, image);
       images.push(image);
     }
-    let sums = '';
-    for (const path of [...images, sbom, status]) sums += `${await hashFile(path)}  ${basename(path)}\n`;
-    await writeFile(`${folder}/SHA256SUMS`, sums);
+    await writeChecksums(folder, [...images, sbom, status], this.#options.signingKey);
     return images;
   }
 

@@ -1,7 +1,7 @@
 /**
  * Entry point of `npm run image` (docs/developer/images.md).
  *
- *     npm run image -- [--package DEB] [--speech-pack FILE|none] [iso] [qcow2] [bundle]
+ *     npm run image -- [--package DEB] [--sign KEY] [--speech-pack FILE|none] [iso] [qcow2] [bundle]
  */
 import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
@@ -10,6 +10,7 @@ import { parseArgs } from 'node:util';
 import { RealClock } from '#cluster/base/clock.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import { buildPackage } from '../package/build-package.js';
+import { readSigningKey } from '../package/signing-key.js';
 import { IMAGE_KINDS, ImageBuilder, type ImageKind } from './build-image.js';
 import { imageErrors } from './errors.js';
 import { obtainImagePack } from './image-pack.js';
@@ -38,10 +39,11 @@ async function getPackage(option: string | undefined): Promise<string> {
 
 try {
   const { values, positionals } = parseArgs({
-    options: { package: { type: 'string' }, 'speech-pack': { type: 'string' } },
+    options: { package: { type: 'string' }, sign: { type: 'string' }, 'speech-pack': { type: 'string' } },
     allowPositionals: true,
   });
   const kinds = positionals.length === 0 ? IMAGE_KINDS : positionals.map(parseKind);
+  const signingKey = values.sign === undefined ? undefined : await readSigningKey(values.sign);
   const packageFile = await getPackage(values.package);
   const folder = `${project}/artefacts/image/${basename(packageFile, '.deb')}`;
   const given = values['speech-pack'];
@@ -49,13 +51,18 @@ try {
     given === undefined || given === 'none' ? given : resolve(process.env['INIT_CWD'] ?? '.', given),
     { wardline: project, hub: process.env['HF_ENDPOINT'], print: report, clock },
   );
-  const images = await new ImageBuilder({ project, packageFile, speechPack, clock, report }).build(
-    kinds,
-    folder,
-  );
+  const images = await new ImageBuilder({
+    project,
+    packageFile,
+    speechPack,
+    signingKey,
+    clock,
+    report,
+  }).build(kinds, folder);
   for (const path of images) report(`${path} (${((await stat(path)).size / 1e6).toFixed(0)} MB)`);
   if (images.some((path) => basename(path).includes('.lab')))
     report('lab only: give a production package with --package (docs/developer/packaging.md)');
+  if (signingKey === undefined) report('not signed: give the release key with --sign');
   report(summary);
 } catch (error) {
   process.stderr.write(`${describeErrorChain(error)}${isOperatingError(error) ? `\n${error.action}` : ''}\n`);

@@ -23,6 +23,7 @@ export const IMAGE_PACKAGES: readonly string[] = [
   'firmware-realtek',
   'intel-microcode',
   // Disks.
+  'clevis-tpm2',
   'cryptsetup',
   'dosfstools',
   'e2fsprogs',

@@ -5,9 +5,8 @@
  *     npm run package -- [--node ARCHIVE --node-sha256 HEX] [--rqlited ARCHIVE --rqlited-sha256 HEX] [--sign KEY]
  *                        [--debian-updates STATUS]
  */
-import { createPrivateKey, type KeyObject } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { readFile, stat } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { RealClock } from '#cluster/base/clock.js';
@@ -17,6 +16,7 @@ import { buildPackage } from './build-package.js';
 import { packageErrors } from './errors.js';
 import { downloadNode, downloadRqlite } from './makers.js';
 import type { PinnedArchive } from './runtimes.js';
+import { readSigningKey } from './signing-key.js';
 
 function findArchive(
   option: string,
@@ -38,16 +38,6 @@ function findStatusFile(option: string | undefined): string | undefined {
   const path = resolve(process.env['INIT_CWD'] ?? '.', option);
   if (existsSync(path)) return path;
   throw packageErrors.PACKAGE_NO_STATUS({ path });
-}
-
-async function readSigningKey(path: string): Promise<KeyObject> {
-  const key = await readFile(resolve(process.env['INIT_CWD'] ?? '.', path))
-    .then((pem) => createPrivateKey(pem))
-    .catch((error: unknown) => {
-      throw packageErrors.PACKAGE_BAD_KEY({ path }, error);
-    });
-  if (key.asymmetricKeyType !== 'ed25519') throw packageErrors.PACKAGE_BAD_KEY({ path });
-  return key;
 }
 
 try {

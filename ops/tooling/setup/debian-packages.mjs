@@ -62,7 +62,15 @@ const FOR_TESTS = [
 ];
 const FOR_IMAGES = ['dosfstools', 'gdisk', 'mmdebstrap', 'mtools', 'qemu-utils', 'squashfs-tools', 'xorriso'];
 /** An emulated server with UEFI and a TPM, a way to log in to it, and its file server. */
-const FOR_IMAGE_TESTS = ['openssh-client', 'ovmf', 'qemu-system-x86', 'samba', 'swtpm', 'swtpm-tools'];
+const FOR_IMAGE_TESTS = [
+  'openssh-client',
+  'ovmf',
+  'qemu-system-x86',
+  'samba',
+  'swtpm',
+  'swtpm-tools',
+  'tang-common',
+];
 
 /** @typedef {import('./runner.mjs').Run} Run */
 

@@ -39,8 +39,8 @@ spec('the go-live check in the panel', { deadlineMs: 120_000 }, (it) => {
       page.getByRole('button', { name: '开始检查' }).click(),
     ]);
     for (const [language, verdict, suffix] of [
-      ['zh', '尚不能上线：2 项未通过，1 项未能检查，13 项通过。', '.zh-CN'],
-      ['en', 'Not ready: 2 failed, 1 not tested, 13 passed.', ''],
+      ['zh', '尚不能上线：2 项未通过，1 项未能检查，14 项通过。', '.zh-CN'],
+      ['en', 'Not ready: 2 failed, 1 not tested, 14 passed.', ''],
     ] as const) {
       await pages.setLanguage(language);
       await pages.show({});
@@ -72,6 +72,13 @@ spec('the go-live check in the panel', { deadlineMs: 120_000 }, (it) => {
     site.machines.clear();
     await page.getByRole('button', { name: 'Run the check' }).click();
     await page.getByText('Ready to go live').waitFor();
+
+    await page.getByRole('button', { name: 'Stolen server' }).click();
+    await page.getByRole('button', { name: 'Accept the risk without Tang' }).click();
+    await page.getByText('The risk is accepted').waitFor();
+    await page.getByRole('button', { name: 'Withdraw the acceptance' }).click();
+    await page.getByText('The risk is accepted').waitFor({ state: 'hidden' });
+    await page.locator('.ant-modal-close').click();
 
     await pages.changeUser(['auditor']);
     await pages.goTo('go-live');

@@ -75,6 +75,35 @@ function rejectMedia(site: Site, isTrunk: boolean): void {
 
 const FAULTS: readonly Fault[] = [
   {
+    line: 'theft',
+    code: 'THEFT_UNDECIDED',
+    page: 'go-live',
+    advice: /these machines: b/,
+    cause: (site) => site.machines.set('b', { unlocking: 'tpmUnlocks' }),
+  },
+  {
+    line: 'theft',
+    code: 'THEFT_UNDECIDED',
+    page: 'go-live',
+    advice: /these machines: v/,
+    cause: (site) => site.machines.set('v', { unlocking: 'notEncrypted' }),
+  },
+  {
+    line: 'theft',
+    code: 'UNLOCKING_FAILS',
+    page: 'hardware',
+    advice: /Machine d may not unlock/,
+    cause: (site) => site.machines.set('d', { unlocking: 'tangSilent' }),
+  },
+  {
+    line: 'theft',
+    code: 'UNLOCKING_UNKNOWN',
+    page: 'hardware',
+    advice: /Machine a has not reported/,
+    isUntested: true,
+    cause: (site) => site.machines.set('a', { unlocking: 'unchecked' }),
+  },
+  {
     line: 'speech',
     code: 'NO_SPEECH',
     page: 'speech',
@@ -270,7 +299,18 @@ const FAULTS: readonly Fault[] = [
     page: 'nodes',
     advice: /Node d does not respond.*WAN/,
     isUntested: true,
-    also: ['speech', 'nodes', 'trunks', 'phones', 'emergency', 'clock', 'firewall', 'store', 'alarms'],
+    also: [
+      'speech',
+      'nodes',
+      'trunks',
+      'phones',
+      'emergency',
+      'clock',
+      'firewall',
+      'theft',
+      'store',
+      'alarms',
+    ],
     cause: (site) => site.changeNode('d', { state: 'silent', certificates: [] }),
   },
   {
@@ -553,7 +593,7 @@ const FAULTS: readonly Fault[] = [
     page: 'nodes',
     advice: /Check it by hand/,
     isUntested: true,
-    also: ['clock', 'certificates'],
+    also: ['clock', 'certificates', 'theft'],
     cause: (site) => site.errors.set('v', membershipErrors.SITE_NOT_MANAGED()),
   },
   ...['8', 'v8.26.8', 'v8.30.4'].map((version): Fault => ({
@@ -820,6 +860,15 @@ spec('the go-live check', { deadlineMs: 60_000 }, (it, before) => {
     const lines = linesOf(await site.run(), en);
     assert.equal(notPassed(lines), []);
     assert.match(lines.find(({ id }) => id === 'speech')!.findings.join(), 'has been declined');
+  });
+
+  it('passes without Tang once the hospital has accepted the risk, and names the machines', async () => {
+    const site = new Site(vault);
+    site.machines.set('b', { unlocking: 'tpmUnlocks' }).set('v', { unlocking: 'notManaged' });
+    site.isTheftRiskAccepted = true;
+    const lines = linesOf(await site.run(), en);
+    assert.equal(notPassed(lines), []);
+    assert.match(lines.find(({ id }) => id === 'theft')!.findings.join(), /accepted: b,.*the hospital: v$/);
   });
 
   it('blames only the node that is off, and does not advise a failback to it', async () => {

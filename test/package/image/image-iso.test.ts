@@ -9,7 +9,8 @@ import {
   useDiskMenu,
   useSamba,
 } from '#test/support/image/storage-steps.js';
-import { EMULATED, GUEST, VirtualMachine } from '#test/support/image/virtual-machine.js';
+import { TangServer } from '#test/support/image/tang-server.js';
+import { EMULATED, GUEST, TANG_SERVER, VirtualMachine } from '#test/support/image/virtual-machine.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { waitFor } from '#test/support/wait.js';
 
@@ -21,6 +22,7 @@ const SERVER = { disks: ['first', 'second'], tpm: 'tpm' };
 spec('a machine that is installed from the ISO', (it, before) => {
   let machine: VirtualMachine;
   let iso: string;
+  let tang: TangServer;
 
   const readArrayStates = async () =>
     parseMdstat(await machine.run('cat /proc/mdstat'))
@@ -30,6 +32,7 @@ spec('a machine that is installed from the ISO', (it, before) => {
   before(LONG, async (t) => {
     machine = await VirtualMachine.create([WIZARD_PORT]);
     t.defer(() => machine.remove());
+    tang = new TangServer(machine.folder);
     iso = await buildImage('iso', machine.folder);
     await machine.createDisk('first', '64G');
     await machine.createDisk('second', '70G');
@@ -45,7 +48,7 @@ spec('a machine that is installed from the ISO', (it, before) => {
   });
 
   it('is installed unattended, on the two disks that are large enough', LONG, async () => {
-    assert.ok((await stat(iso)).size <= 1.2e9);
+    assert.ok((await stat(iso)).size <= 800e6);
     await machine.powerOn({ ...SERVER, disks: ['small', ...SERVER.disks], iso, usbStick: 'WL-ANSWERS' });
     const output = await machine.waitForConsole(/Wardline is installed|installation has stopped/);
     assert.match(output, /Erasing: .*serial first[^]*Erasing: .*serial second[^]*Wardline is installed/);
@@ -190,6 +193,64 @@ spec('a machine that is installed from the ISO', (it, before) => {
     await machine.powerOn({ disks: ['new', 'second'], tpm: 'another-tpm' });
     await machine.waitForLogin();
     assert.match(await machine.run('mdadm --detail /dev/md/boot'), /active sync.*vda2/);
+  });
+
+  it('takes a Tang server at the console, after which the TPM alone opens nothing', LONG, async () => {
+    await machine.run('echo frozen >/sys/block/$(basename $(realpath /dev/md/system))/md/sync_action');
+    const enrol = (...answers: (readonly [RegExp, string])[]) =>
+      useDiskMenu(
+        machine,
+        'Unlock with TPM and Tang',
+        [/IP:PORT/, TANG_SERVER],
+        [/Second server/, ''],
+        ...answers,
+      );
+    const compare = [new RegExp(`${tang.thumbprint}[^]*Continue`), 'yes'] as const;
+    const tryTpm = () => machine.run('cryptsetup open --test-passphrase --token-only /dev/md/system');
+    tang.stop();
+    assert.match(await enrol(), /No Tang server answers/);
+    tang.resume();
+    assert.match(await enrol(compare, [/Recovery key of/, 'wrong']), /not the recovery key/);
+    await tryTpm();
+    assert.match(await enrol(compare, [/Recovery key of/, RECOVERY_KEY]), /The TPM and Tang unlock/);
+    await assertRejects(machine.run(`PASSWORD='${RECOVERY_KEY}' wardline-enrol-tpm`), /uses Tang/);
+    await assertRejects(tryTpm(), /token-only/);
+    await machine.run('sync');
+  });
+
+  it('stays closed without Tang, and opens unattended when Tang returns', LONG, async () => {
+    await machine.powerOff();
+    tang.stop();
+    await machine.powerOn({ disks: ['second'], tpm: 'another-tpm', cardSlots: [20, 21] });
+    await machine.waitForConsole(/Waiting for a Tang server/);
+    // These take longer than dracut and systemd wait for a missing disk.
+    await waitFor('the machine has tried 32 times', () => tang.countRefusals() >= 32, EMULATED);
+    assert.not.match(await machine.waitForConsole(/Please enter passphrase/), /Press Enter to log in/);
+    tang.resume();
+    await machine.waitForLogin();
+    assert.not.match(await machine.run('sync; ip link'), /tangbond/);
+  });
+
+  it('stays closed with Tang but without its TPM', LONG, async () => {
+    await machine.powerOn({ disks: ['second'], tpm: 'tpm' });
+    assert.match(
+      await machine.waitForConsole(/Type the recovery key|Enter to log in/),
+      /Type the recovery key/,
+    );
+  });
+
+  it('starts with the recovery key while Tang is dead, and can stop using it', LONG, async () => {
+    tang.stop();
+    await machine.powerOn({ disks: ['second'], tpm: 'another-tpm' });
+    await machine.waitForConsole(/Waiting for a Tang server/);
+    await machine.answer(/Please enter passphrase/, RECOVERY_KEY);
+    await machine.waitForLogin();
+    assert.match(await machine.run('wardline start-check'), /Tang server does not release/);
+    assert.match(
+      await useDiskMenu(machine, 'Stop using Tang', [/Continue/, 'yes'], [/Recovery key of/, RECOVERY_KEY]),
+      /The TPM unlocks/,
+    );
+    assert.not.match(await machine.run('cryptsetup luksDump /dev/md/system'), /wardline-/);
   });
 
   it('refuses a damaged ISO before it writes to a disk', LONG, async () => {

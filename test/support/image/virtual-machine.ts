@@ -17,6 +17,8 @@ import { notYet, waitFor } from '../wait.js';
 export const GUEST = { ports: ['enp0s2', 'enp0s3'], address: '10.0.2.50', gateway: '10.0.2.2' };
 /** Each SMB connection to this address runs the script `smbd` in the machine's folder. */
 export const FILE_SERVER = '10.0.2.45';
+/** Each HTTP connection to this address runs the script `tangd` there. */
+export const TANG_SERVER = '10.0.2.46';
 export const EMULATED = { deadlineMs: 900_000, intervalMs: 1000 };
 
 const FIRMWARE = '/usr/share/OVMF';
@@ -93,7 +95,10 @@ export class VirtualMachine {
     const forwards = [...this.#forwards].map(
       ([guest, host]) => `hostfwd=tcp:127.0.0.1:${host}-${GUEST.address}:${guest}`,
     );
-    forwards.push(`guestfwd=tcp:${FILE_SERVER}:445-cmd:${folder}/smbd`);
+    forwards.push(
+      `guestfwd=tcp:${FILE_SERVER}:445-cmd:${folder}/smbd`,
+      `guestfwd=tcp:${TANG_SERVER}:80-cmd:${folder}/tangd`,
+    );
     const options = [
       '-nodefaults -no-reboot -display none -serial stdio -machine q35,smm=on -m 4096 -accel tcg',
       // On an Intel model, Linux switches page tables at each system call (Meltdown), which is very slow to emulate.

@@ -86,6 +86,7 @@ export class SimulatedGoLiveSite {
   /** The result of the emergency key in every queue. */
   keyOutcome = 'ok';
   isSpeechDeclined = false;
+  isTheftRiskAccepted = false;
   /** The node that mishears the test call. */
   deafNode = '';
   mayLackEmergencyKey = false;
@@ -185,6 +186,7 @@ export class SimulatedGoLiveSite {
       firewall: { problem: null, repairedWallMs: null },
       certificates: [{ name: 'ca.pem', expiresWallMs: NEXT_YEAR }],
       store: hostId === 'v' ? null : { version: 'v8.43.4', isQualified: true },
+      unlocking: 'tangUnlocks',
       ...this.machines.get(hostId),
     };
   }
@@ -281,6 +283,7 @@ export class SimulatedGoLiveSite {
           return {};
         },
       },
+      isTheftRiskAccepted: async () => this.isTheftRiskAccepted,
       isSpeechDeclined: async () => this.isSpeechDeclined,
       prompts: {
         speak: async () => ({ wav: Buffer.alloc(800), readings: [] }),

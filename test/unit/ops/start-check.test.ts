@@ -24,6 +24,7 @@ const FROM_ISO = { '/etc/wardline-appliance': '', '/dev/md/system': '' };
 /** @param outputs Keyed by a word of the command. Any other command fails. */
 function machine(files: Record<string, string>, outputs: Record<string, string> = {}): Probes {
   return {
+    pipe: () => Promise.reject(new Error('the command has failed')),
     exists: (path) => path in files,
     findText: async (path) => files[path],
     async run(...command) {

@@ -193,6 +193,7 @@ const ALARMS: Readonly<Record<string, Guide>> = {
   'trunk allTrunksDown callersCannotGetThrough': ['administrator/line-test'],
   trunkFull: ['administrator/sizing', 'agents-and-trunk-channels', '坐席和中继通道'],
   'start.': ['administrator/hardware', 'will-it-come-back-by-itself', '重启后能否自行恢复'],
+  'start.tang': ['administrator/tang'],
   ups: ['administrator/hardware', 'the-ups', 'ups'],
   'vault. recorder.recordingKey recorder.recordingNoKey recorder.recordingSm2 recorder.recordingVault': [
     'administrator/key-vault',

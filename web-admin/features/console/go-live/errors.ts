@@ -296,6 +296,27 @@ export const goLiveErrors = defineErrors({
       zh: '节点 {node} 的{reason}无法完成 TLS 握手。请检查证书文件，以及 admin（管理面板）或 sip-engine（话机）的日志。重启后请等待一分钟。',
     },
   },
+  GO_LIVE_THEFT_UNDECIDED: {
+    message: 'a thief could read the disks of these machines: {hosts}',
+    action:
+      'Set up Tang at their consoles, or accept the risk under Stolen server on the Go-live check page.',
+    retryable: false,
+    page: {
+      zh: '以下机器整机失窃时，磁盘可被读取：{hosts}。请在其控制台启用 Tang，或在上线检查页的“整机失窃”中接受该风险。',
+    },
+  },
+  GO_LIVE_UNLOCKING_FAILS: {
+    message: 'machine {host} may not unlock its disks at the next start',
+    action: 'Follow the advice of the start check, on the Hardware page or at its console.',
+    retryable: false,
+    page: { zh: '机器 {host} 下次启动时可能无法解锁磁盘。请按硬件页或其控制台上的提示处理。' },
+  },
+  GO_LIVE_UNLOCKING_UNKNOWN: {
+    message: 'machine {host} has not reported what unlocks its disks',
+    action: 'Run the check again in five minutes. If the machine runs an older release, upgrade it.',
+    retryable: false,
+    page: { zh: '机器 {host} 尚未报告磁盘的解锁方式。请五分钟后重新检查；若其版本较旧，请先升级。' },
+  },
   GO_LIVE_FIREWALL_UNUSED: {
     message: 'machine {host} runs without a firewall, as only a demo does',
     action: 'Install it with "wardline init".',

@@ -144,6 +144,39 @@ export const messages = {
     en: 'Speech recognition has been declined, so spoken emergencies are not heard',
     zh: '已确认不使用语音识别，来电人口述的急症不会被识别',
   },
+  'operationStep.goLive.theft': { en: 'Stolen server', zh: '整机失窃' },
+  'goLive.help.theft': {
+    en: 'The disks of a stolen server stay closed, or the hospital has accepted that they do not.',
+    zh: '服务器整机失窃后磁盘无法解锁；或医院已接受磁盘可被读取的风险。',
+  },
+  'finding.closedIfStolen': { en: 'Closed if stolen: {value}', zh: '失窃后无法解锁：{value}' },
+  'finding.openIfStolen': {
+    en: 'Readable if stolen, which the hospital has accepted: {value}',
+    zh: '失窃后可被读取，医院已接受该风险：{value}',
+  },
+  'finding.disksNotManaged': {
+    en: 'Not installed from the ISO, so encryption is up to the hospital: {value}',
+    zh: '非 ISO 安装，磁盘加密由医院自行负责：{value}',
+  },
+  'goLive.theft.tang': {
+    en: "With Tang, the disks open only in the hospital's network. While no Tang server answers, a machine starts only with its recovery key. To use it, choose Disks > Unlock with TPM and Tang at each machine's console.",
+    zh: '启用 Tang 后，磁盘只能在医院网络内解锁。没有 Tang 服务器响应时，主机须输入恢复密钥才能启动。如需启用，请在每台主机的控制台选择 Disks > Unlock with TPM and Tang。',
+  },
+  'goLive.theft.tpm': {
+    en: 'Without Tang or a passphrase, a machine needs no other server to start. A thief who takes the whole machine can read its patient data.',
+    zh: '不使用 Tang 或口令时，主机启动不依赖其他服务器，但窃取整机的人可以读取其中的患者数据。',
+  },
+  'goLive.theft.accept': { en: 'Accept the risk without Tang', zh: '不启用 Tang，接受该风险' },
+  'goLive.theft.withdraw': { en: 'Withdraw the acceptance', zh: '不再接受该风险' },
+  'goLive.theft.accepted': {
+    en: 'The risk is accepted. The next go-live check records that.',
+    zh: '已接受该风险，下次上线检查将予以记录。',
+  },
+  'audit.theftRiskAccepted': { en: 'Risk of a stolen server accepted', zh: '接受整机失窃风险' },
+  'audit.theftRiskWithdrawn': {
+    en: 'Risk of a stolen server no longer accepted',
+    zh: '不再接受整机失窃风险',
+  },
   'goLive.place.menu': { en: 'in the menu', zh: '在菜单中' },
   'goLive.place.queue': { en: 'in the queue', zh: '排队时' },
   'goLive.place.afterHours': { en: 'after hours', zh: '在非服务时间' },

@@ -14,6 +14,7 @@ import {
 } from './checks/machines.js';
 import { checkAlarms, checkAlerts, checkBackup, checkCustodians, checkLastDrill } from './checks/recovery.js';
 import { checkSpeech } from './checks/speech.js';
+import { checkTheft } from './checks/theft.js';
 import { LINES, stepIdOf, type LineId } from './model/lines.js';
 
 const CHECKS: Readonly<Record<LineId, Check>> = {
@@ -26,6 +27,7 @@ const CHECKS: Readonly<Record<LineId, Check>> = {
   clock: checkClocks,
   certificates: checkCertificates,
   firewall: checkFirewalls,
+  theft: checkTheft,
   store: checkStore,
   recordings: checkRecordings,
   backup: checkBackup,

@@ -2,8 +2,9 @@
  * The route and the local commands of the go-live check. Its progress, history and report are those of the operation
  * `goLive`.
  */
-import Type from 'typebox';
+import Type, { type Static } from 'typebox';
 import { CONSOLE_ACTOR, OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
+import { flag, strict } from '#appliance/business/base/schemas.js';
 import { GO_LIVE_CONTRACT } from '#ops/drill/go-live-contract.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { readSpeechChoice } from '../../patients/speech/pack-keeper.js';
@@ -15,6 +16,16 @@ import type { Parts } from './feature.js';
 import { describeLines, GO_LIVE_KIND } from './model/lines.js';
 import { goLivePlan } from './plan.js';
 
+const THEFT_KIND = 'theft-risk';
+const TheftRisk = Type.Object({ isAccepted: flag }, strict);
+
+async function isTheftRiskAccepted({ context: { settingsVersions } }: Parts): Promise<boolean> {
+  const stored = await settingsVersions
+    .findActiveAtLeader(THEFT_KIND)
+    .catch(() => settingsVersions.findActive(THEFT_KIND));
+  return stored !== undefined && (JSON.parse(stored.json) as Static<typeof TheftRisk>).isAccepted;
+}
+
 function openSite(parts: Parts): GoLiveSite {
   const { settings, vaults, alerts, operations, identity } = parts;
   return {
@@ -25,6 +36,7 @@ function openSite(parts: Parts): GoLiveSite {
     operations,
     prompts: parts.prompts,
     isSpeechDeclined: async () => (await readSpeechChoice(parts)).isDeclined,
+    isTheftRiskAccepted: () => isTheftRiskAccepted(parts),
     backups: backupsOf(parts),
     rolesOf: (accountId) => {
       const account = identity.options.cache.findAccount(accountId);
@@ -64,6 +76,21 @@ export const routes = {
     response: Type.Object({ operationId: Type.String() }),
     handle: ({ parts, account }) =>
       start(parts, `${account.displayName} (${account.name})`, account.accountId),
+  }),
+  'GET /api/go-live/theft-risk': route({
+    summary: 'Get whether the hospital accepts that a stolen server unlocks its disks',
+    access: OPERATOR_ROLES,
+    response: TheftRisk,
+    handle: async ({ parts }) => ({ isAccepted: await isTheftRiskAccepted(parts) }),
+  }),
+  'PUT /api/go-live/theft-risk': route({
+    summary: 'Accept that a stolen server unlocks its disks, or take that back; changes no disk; audited',
+    access: OPERATOR_ROLES,
+    body: TheftRisk,
+    async handle({ context, account, body, audit }) {
+      await context.settingsVersions.change(THEFT_KIND, () => JSON.stringify(body), account.accountId);
+      audit(body.isAccepted ? 'theftRiskAccepted' : 'theftRiskWithdrawn');
+    },
   }),
 };
 

@@ -218,6 +218,10 @@ export const messages = {
     zh: '密钥库当前未解锁，请在“合规 → 密钥”中查看',
   },
   'startCheck.finding.tpmUnlocks': { en: 'The TPM unlocks the disks', zh: 'TPM 可以解锁磁盘' },
+  'startCheck.finding.tangUnlocks': {
+    en: 'The TPM and Tang unlock the disks',
+    zh: 'TPM 与 Tang 可以解锁磁盘',
+  },
   'startCheck.finding.notEncrypted': { en: 'The disks are not encrypted', zh: '磁盘未加密，无需解锁' },
   'startCheck.finding.disksBoot': {
     en: 'Each disk has the boot loader and the system',
@@ -253,6 +257,30 @@ export const messages = {
   'alarm.start.tpmRefuses.next': {
     en: 'Its TPM does not unlock the disks. At its console, choose Disks > Unlock with a new TPM, and enter the recovery key.',
     zh: '其 TPM 无法解锁磁盘。请在该主机的控制台选择 Disks > Unlock with a new TPM，并输入恢复密钥。',
+  },
+  'alarm.start.tangSilent': {
+    en: 'A Tang server does not release the disk key of machine {node}',
+    zh: '有 Tang 服务器未能为主机 {node} 解锁磁盘',
+  },
+  'alarm.start.tangSilent.next': {
+    en: 'Check that server and the network before any restart. Without a Tang server, the machine starts only with its recovery key.',
+    zh: '重启前请先检查该服务器和网络。没有可用的 Tang 服务器时，主机须输入恢复密钥才能启动。',
+  },
+  'alarm.start.tangRefuses': {
+    en: 'The TPM and Tang no longer unlock the disks of machine {node}',
+    zh: 'TPM 与 Tang 已无法解锁主机 {node} 的磁盘',
+  },
+  'alarm.start.tangRefuses.next': {
+    en: 'Its TPM may be new. At its console, choose Disks > Unlock with TPM and Tang, and enter the recovery key.',
+    zh: '其 TPM 可能已更换。请在该主机的控制台选择 Disks > Unlock with TPM and Tang，并输入恢复密钥。',
+  },
+  'alarm.start.tangNoRoute': {
+    en: 'Machine {node} may not reach Tang at its next start',
+    zh: '主机 {node} 下次启动时可能无法连接 Tang',
+  },
+  'alarm.start.tangNoRoute.next': {
+    en: 'It needs a fixed address, a supported network card, and one interface that leads to all its Tang servers.',
+    zh: '该主机须使用固定地址和受支持的网卡，且经同一接口连接所有 Tang 服务器。',
   },
   'alarm.start.loaderDamaged': {
     en: 'A disk of machine {node} has a damaged boot loader',

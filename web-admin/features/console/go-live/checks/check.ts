@@ -20,6 +20,7 @@ export interface GoLiveSite extends DrillSite {
   readonly operations: Pick<Operations, 'listCompleted'>;
   readonly prompts: Pick<PromptsPort, 'list' | 'speak'>;
   readonly isSpeechDeclined: () => Promise<boolean>;
+  readonly isTheftRiskAccepted: () => Promise<boolean>;
   readonly backups: Backups;
   /** Returns no roles for a disabled or unknown account. */
   readonly rolesOf: (accountId: string) => readonly string[];

@@ -31,13 +31,13 @@ const COPY_ALARMS = new Set([
   'recorder.recordingVaultMissing',
 ]);
 
-function listHosts(site: GoLiveSite): readonly string[] {
+export function listHosts(site: GoLiveSite): readonly string[] {
   const nodes = site.snapshot().nodes.map(({ nodeId }) => nodeId);
   return [...new Set([...nodes, ...site.vaults.all.map(({ hostId }) => hostId)])];
 }
 
 /** A witness or vault host has no panel, so this node's host service asks it. */
-async function inspect(site: GoLiveSite, hostId: string): Promise<HostInspection> {
+export async function inspect(site: GoLiveSite, hostId: string): Promise<HostInspection> {
   const node = listFullNodes(site).includes(hostId) ? hostId : site.node;
   return site.command(node, 'host', 'inspectHost', { hostId }).catch((error: unknown) => {
     throw isOperatingError(error, 'SITE_NOT_MANAGED')

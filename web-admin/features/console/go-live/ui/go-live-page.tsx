@@ -19,6 +19,7 @@ import { OperationSummary } from '../../../platform/operations/ui/operation-prog
 import { useOperationTexts } from '../../../platform/operations/ui/use-operation-texts.ts';
 import { describeLines, GO_LIVE_KIND } from '../model/lines.ts';
 import { DutyMobileDialog } from '../../../telephony/line-test/ui/duty-mobile.tsx';
+import { TheftDialog } from './theft-choice.tsx';
 
 const RUNNING_REFRESH_MS = 1000;
 const IDLE_REFRESH_MS = 10_000;
@@ -49,7 +50,7 @@ function Details({ line }: { readonly line: GoLiveLine }): ReactNode {
         return (
           <div key={text}>
             {text}{' '}
-            {title !== undefined && (
+            {title !== undefined && page !== 'go-live' && (
               <a href={`#/${page}`} style={{ whiteSpace: 'nowrap', textDecoration: 'underline' }}>
                 {t('goLive.open', { page: t(title) })}
               </a>
@@ -138,7 +139,12 @@ export default function GoLivePage(): ReactNode {
   return (
     <>
       <PageHead title={t('nav.goLive')}>
-        <Flex gap={8}>
+        <Flex gap={8} wrap>
+          {mayStart && (
+            <DialogButton label={t('operationStep.goLive.theft')}>
+              {(close) => <TheftDialog close={close} />}
+            </DialogButton>
+          )}
           {mayStart && (
             <DialogButton label={t('dutyMobile.title')}>
               {(close) => <DutyMobileDialog close={close} />}
