@@ -5,12 +5,13 @@ import { SNMP_AUTH_PROTOCOLS, type SnmpUser, type SyslogServer } from '#cluster/
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton, SmallButton } from '#web-admin/ui/buttons.tsx';
-import { IntegerField, PasswordField, SelectField, TextAreaField, TextField } from '#web-admin/ui/fields.tsx';
+import { IntegerField, PasswordField, SelectField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
+import { PemField } from '../../site-settings/ui/pem-field.tsx';
 import { Rollout, ROLLOUT_REFRESH_MS } from '../../site-settings/ui/rollout.tsx';
 import type { MonitoringView } from '../schemas.ts';
 
@@ -33,12 +34,8 @@ function SyslogDialog({ saved, close }: DialogProps<'syslog'>): ReactNode {
     >
       <TextField name="host" label={t('syslogSnmp.host')} required />
       <IntegerField name="port" label={t('syslogSnmp.port')} required />
-      <TextAreaField
-        name="caCertificate"
-        label={t('syslogSnmp.ca')}
-        extra={t('syslogSnmp.caHelp')}
-        rows={6}
-      />
+      <PemField name="caCertificate" label={t('syslogSnmp.ca')} />
+      <p className="hint">{t('syslogSnmp.caHelp')}</p>
     </FormFrame>
   );
 }
