@@ -82,6 +82,8 @@ const REVIEWED: Readonly<Record<string, string>> = {
     "root's own top folder, and the node's folder before any service has run",
   'ops/membership/repair-snapshot.ts (2)': 'reads and writes as the owner',
   'ops/network/change-files.ts (2)': "the top folder and the host service's folder, which are root's",
+  'ops/settings/certificates.ts (4)': "files in root's config folder, and one that the node config names",
+  'ops/settings/sign-in.ts (1)': "a file in root's config folder",
   'ops/reset/copy-check.ts (7)': 'a socket; otherwise only lists and reads, and prints no content',
   'ops/reset/machine-reset.ts (2)': 'deletes without following links, once the services have stopped',
   'ops/upgrade/run-job.ts (1)': 'a socket',
