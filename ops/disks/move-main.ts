@@ -64,10 +64,13 @@ async function copyAndSwitch(): Promise<void> {
   chmodSync(COPY, 0o700);
   await run(['rm', '-rf', `${COPY}/lost+found`]);
   copy();
-  for (let dueMs = 0; !existsSync(MOVE_FILES.consent); await clock.sleep(POLL_INTERVAL_MS)) {
-    if (clock.monotonicMs() < dueMs) continue;
-    await report({ passMs: copy() });
-    dueMs = clock.monotonicMs() + HOUR_MS;
+  let dueMs = 0;
+  while (!existsSync(MOVE_FILES.consent)) {
+    if (clock.monotonicMs() >= dueMs) {
+      await report({ passMs: copy() });
+      dueMs = clock.monotonicMs() + HOUR_MS;
+    }
+    await clock.sleep(POLL_INTERVAL_MS);
   }
   await switchToPair(machine, async () => {
     copy(Infinity);

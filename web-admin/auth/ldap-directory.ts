@@ -6,7 +6,7 @@
  *
  * The user name is passed as a filter value and is never concatenated into filter text (RFC 4515).
  */
-import type { TLSSocket } from 'node:tls';
+import { TLSSocket } from 'node:tls';
 import { Client, EqualityFilter, InvalidCredentialsError, NoSuchObjectError, ResultCodeError } from 'ldapts';
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
@@ -158,7 +158,7 @@ export class LdapDirectory implements EnterpriseDirectoryPort {
       timeout: SERVER_TIMEOUT_MS,
       connectTimeout: SERVER_TIMEOUT_MS,
       tlsOptions: { minVersion: 'TLSv1.2', ...(ca === undefined ? {} : { ca }) },
-      ...(socket && { createSecureConnection: () => socket as TLSSocket }),
+      ...(socket instanceof TLSSocket && { createSecureConnection: () => socket }),
     });
     const over = new AbortController();
     const tooLate = async (): Promise<never> => {

@@ -43,7 +43,10 @@ try {
     allowPositionals: true,
   });
   const kinds = positionals.length === 0 ? IMAGE_KINDS : positionals.map(parseKind);
-  const signingKey = values.sign === undefined ? undefined : await readSigningKey(values.sign);
+  const signingKey =
+    values.sign === undefined
+      ? undefined
+      : await readSigningKey(resolve(process.env['INIT_CWD'] ?? '.', values.sign));
   const packageFile = await getPackage(values.package);
   const folder = `${project}/artefacts/image/${basename(packageFile, '.deb')}`;
   const given = values['speech-pack'];

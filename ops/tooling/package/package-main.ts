@@ -56,7 +56,10 @@ try {
   const project = resolve(import.meta.dirname, '../../../..');
   const isProduction = values.production === true;
   if (isProduction && values.sign === undefined) throw packageErrors.PACKAGE_NEEDS_KEY();
-  const signingKey = values.sign === undefined ? undefined : await readSigningKey(values.sign);
+  const signingKey =
+    values.sign === undefined
+      ? undefined
+      : await readSigningKey(resolve(process.env['INIT_CWD'] ?? '.', values.sign));
   const node = findArchive('--node', values.node, values['node-sha256']);
   const rqlited = findArchive('--rqlited', values.rqlited, values['rqlited-sha256']);
   const downloads = `${project}/artefacts/downloads`;

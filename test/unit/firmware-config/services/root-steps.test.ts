@@ -69,6 +69,7 @@ const REVIEWED: Readonly<Record<string, string>> = {
   'ops/console/files.ts (2)': "root's own mount point and folder",
   'ops/console/store-menu.ts (2)':
     'renames a top folder, deletes one that no service can write to, and otherwise acts as the owner',
+  'ops/console/tang-menu.ts (1)': "root's own file in /run",
   'ops/console/vault-token.ts (1)': 'a socket; otherwise acts as the owner',
   'ops/host/speech-pack.ts (1)': "makes links in root's own folders, and follows none",
   'ops/host/support-bundle.ts (1)': 'sockets',
@@ -84,6 +85,8 @@ const REVIEWED: Readonly<Record<string, string>> = {
   'ops/network/change-files.ts (2)': "the top folder and the host service's folder, which are root's",
   'ops/settings/certificates.ts (4)': "files in root's config folder, and one that the node config names",
   'ops/settings/sign-in.ts (1)': "a file in root's config folder",
+  'ops/settings/snmp.ts (2)':
+    "only names them in a unit, whose commands all run as the agent's user, and which mounts a folder of root's",
   'ops/reset/copy-check.ts (7)': 'a socket; otherwise only lists and reads, and prints no content',
   'ops/reset/machine-reset.ts (2)': 'deletes without following links, once the services have stopped',
   'ops/upgrade/run-job.ts (1)': 'a socket',
