@@ -65,6 +65,10 @@ spec('site-wide settings', (it) => {
     await page.locator('.ant-select-item-option:visible').first().click();
     await page.locator('#groups_0_roles').blur();
     await askForApproval();
+    await pages.goTo('approvals');
+    await page.getByText(`组 "${ldap.groups[1]!.group}" → 坐席`).waitFor();
+    await page.getByText(`查询账号 DN "${ldap.readerDn}"`).waitFor();
+    await pages.goTo('hospital-login');
     await page.reload();
     await press(/^配\s?置$/);
     assert.equal([await page.inputValue('#readerDn'), await page.inputValue('#secret')], [ldap.readerDn, '']);

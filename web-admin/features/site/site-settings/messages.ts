@@ -97,6 +97,8 @@ export const messages = {
   'signIn.groupsClaim': { en: 'Groups claim', zh: '组声明' },
   'signIn.nameZh': { en: 'Login button in Chinese', zh: '登录按钮中文名称' },
   'signIn.nameEn': { en: 'Login button in English', zh: '登录按钮英文名称' },
+  'signIn.names': { en: 'Login button', zh: '登录按钮名称' },
+  'signIn.caFingerprints': { en: 'SHA-256 of the CA certificates', zh: 'CA 证书的 SHA-256 指纹' },
   'signIn.group': { en: 'Group', zh: '组' },
   'signIn.groupDn': { en: 'DN of the group', zh: '组 DN' },
   'signIn.roles': { en: 'Roles', zh: '角色' },

@@ -30,17 +30,18 @@ function assertLocalAdministrator({ identity }: Parts): void {
 }
 
 /** Covers every field but the secret, because an approval is bound to nothing else. */
-function describe({ secret: _, ca = '', groups, ...fields }: Entered): string {
-  return [
-    ...Object.entries(fields)
-      .map(([name, value]) => `${name} ${JSON.stringify(value)}`)
-      .toSorted(),
-    ...readCertificates(ca).map(({ fingerprint256 }) => `CA SHA-256 ${fingerprint256}`),
-    ...groups.map(
-      ({ group, roles, departments }) =>
-        `${JSON.stringify(group)} → ${roles.join(', ')} [${departments.join(', ')}]`,
-    ),
-  ].join('; ');
+function termsOf(name: Provider, { secret: _, ca, groups, ...rest }: Entered): string {
+  const fields = {
+    ...rest,
+    ...('names' in rest && { names: [rest.names.zh, rest.names.en] }),
+    ...(ca !== undefined && { caFingerprints: readCertificates(ca).map((one) => one.fingerprint256) }),
+  };
+  // The order of the keys in a repeated request must not matter.
+  return JSON.stringify({
+    provider: PROVIDER_NAMES[name],
+    groups: groups.map(({ group, roles, departments }) => ({ group, roles, departments })),
+    ...Object.fromEntries(Object.entries(fields).toSorted(([a], [b]) => a.localeCompare(b, 'en'))),
+  });
 }
 
 /** Returns the settings as root would save them. */
@@ -56,12 +57,11 @@ async function save(
   name: Provider,
   value: Entered,
 ): Promise<void> {
-  const siteSetting = describe(value);
-  const subject = `${PROVIDER_NAMES[name]}: ${siteSetting}`;
+  const subject = termsOf(name, value);
   await withApproval(identity, account, { kind: 'changeSignIn', subject }, () =>
     commands.ask('host', 'changeSetting', { name, value }),
   );
-  audit('signInChanged', PROVIDER_NAMES[name], { siteSetting });
+  audit('signInChanged', PROVIDER_NAMES[name], { signIn: subject });
 }
 
 const route = routeWith<Parts>();

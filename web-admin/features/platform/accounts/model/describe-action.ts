@@ -1,14 +1,17 @@
 /** Words what a request for approval asks for. Pure. */
 import { findGrantTerms } from '#appliance/business/patients/access/model/standing-grants.js';
 import type { TextKey, Translator } from '#web-admin/ui/messages.js';
+import { describeSignIn } from '../../../site/site-settings/model/describe-sign-in.js';
 
 /** Returns undefined for a kind that only another release knows. */
 export function describeAction(
-  { t, word }: Pick<Translator, 't' | 'word'>,
+  { t, word, department }: Pick<Translator, 't' | 'word' | 'department'>,
   kind: string,
   subject: string,
 ): string | undefined {
   if (word('approvalAction', kind) === kind) return undefined;
+  if (kind === 'changeSignIn')
+    return t('approvalAction.changeSignIn', { subject: describeSignIn(subject, { word, department }) });
   const terms = kind === 'standingGrant' ? findGrantTerms(subject) : undefined;
   if (terms === undefined) return t(`approvalAction.${kind}` as TextKey, { subject });
   const { role, access, days } = terms;

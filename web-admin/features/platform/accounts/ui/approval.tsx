@@ -98,7 +98,7 @@ function Reason({ one }: Pick<DecisionProps, 'one'>): ReactNode {
 }
 
 export function Approval({ one, done }: DecisionProps): ReactNode {
-  const { t, word, dateTime } = useTranslator();
+  const { t, word, department, dateTime } = useTranslator();
   const action = findApprovalRule(one.kind);
   const isOfNode = action?.about === 'node';
   const isOverride = one.kind === 'consoleOverride';
@@ -107,7 +107,9 @@ export function Approval({ one, done }: DecisionProps): ReactNode {
   return (
     <Card size="small" className="gap-below">
       <Tag color={COLOURS[one.state] ?? 'default'}>{codeText(t, 'approvalState', one.state)}</Tag>{' '}
-      <b>{describeAction({ t, word }, one.kind, subject) ?? one.kind}</b>
+      <b style={{ whiteSpace: 'pre-line', overflowWrap: 'anywhere' }}>
+        {describeAction({ t, word, department }, one.kind, subject) ?? one.kind}
+      </b>
       {action?.review && (
         <div>
           <a href={`#/${action.review.route}/${one.subject}`}>{t(action.review.text)}</a>

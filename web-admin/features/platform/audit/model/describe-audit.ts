@@ -1,5 +1,6 @@
 /** Describes the details of an audit entry in plain language. Pure. */
 import type { TextKey, Translator } from '#web-admin/ui/messages.js';
+import { describeSignIn } from '../../../site/site-settings/model/describe-sign-in.js';
 import { describeAction } from '../../accounts/model/describe-action.js';
 
 type Detail = Readonly<Record<string, string>>;
@@ -38,6 +39,7 @@ const DETAILS: Readonly<Record<string, Formatter>> = {
   kind: (kind, translator, { subject = '', summary = subject }) =>
     // An unknown kind may come from a later release, so fall back to the stored sentence.
     describeAction(translator, kind, subject) ?? summary,
+  signIn: describeSignIn,
   reason: (reason, { t, word }) => t('detail.reason', { value: word('recordPurpose', reason) }),
   requestedBy: (name, { t }) => t('detail.requestedBy', { value: name }),
   campaignResult: (result, { word }) => word('campaignResult', result),
