@@ -92,10 +92,12 @@ export class FolderTarget implements Target {
     return undefined;
   }
 
-  async *#readChunks({ folder, name }: TargetObject): AsyncGenerator<Buffer> {
+  async *#readChunks({ folder, name, bytes }: TargetObject): AsyncGenerator<Buffer> {
     const path = this.#pathOf(folder, name);
     for (let offset = 0; ; offset += CHUNK_BYTES) {
       const chunk = toBuffer((await this.#options.files('read', { path, offset })).data);
+      // Callers limit the listed size, but a server could send data until the memory or the disk is full.
+      if (offset + chunk.length > bytes) throw new Error(`${path} is larger than it was listed`);
       yield chunk;
       if (chunk.length < CHUNK_BYTES) return;
     }

@@ -112,4 +112,12 @@ spec('a backup share', (it) => {
     await Promise.all(reads);
     closeSync(openSync(`${folder}/site/pipe`, 'w'));
   });
+
+  it('cannot send more of a file than it has listed', async (t) => {
+    const { folder, target } = await open(t);
+    await target.write('x', 'one', Buffer.alloc(CHUNK_BYTES + 1));
+    const object = { folder: 'x', name: 'one', bytes: 10 };
+    await assertRejects(target.read(object), /larger than it was listed/);
+    await assertRejects(target.download(object, `${folder}/copy`), /larger than it was listed/);
+  });
 });
