@@ -1,6 +1,7 @@
 /** Takes files to and from a machine whose network or panel may be down: on a USB stick, or else in root's folder. */
-import { mkdtemp, readdir, readFile, rm, rmdir, writeFile } from 'node:fs/promises';
+import { copyFile, mkdtemp, readdir, readFile, rm, rmdir, writeFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
+import { basename } from 'node:path';
 import { makeLocalBundle } from '../host/support-bundle.js';
 import { printable, refusal, type Dialog } from './dialog.js';
 
@@ -90,6 +91,19 @@ export async function withChosenFile<T>(
     (file) => `${file.name} in ${file.medium?.path ?? HOME}`,
   );
   return inFolder(medium, (folder) => Promise.resolve(use(`${folder}/${name}`)));
+}
+
+/** A stick could show one content for the checksum and another for the installation, so both must use a copy. */
+export async function withCopy<T>(file: string, use: (copy: string) => Promise<T>): Promise<T> {
+  // A driver may be too large for /run.
+  const folder = await mkdtemp('/var/tmp/wardline-console-');
+  const copy = `${folder}/${basename(file)}`;
+  try {
+    await copyFile(file, copy);
+    return await use(copy);
+  } finally {
+    await rm(folder, { recursive: true });
+  }
 }
 
 /** @param make Is given the name of the file. Nothing is saved if it returns undefined. */

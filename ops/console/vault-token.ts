@@ -21,7 +21,7 @@ import { digestFile } from '../backup/backup-folder.js';
 import { formatCeremony } from '../init/vault-text.js';
 import { replaceRendered } from '../membership/apply.js';
 import { printable, readMember, refusal, type Dialog } from './dialog.js';
-import { withChosenFile, withPrivateFolder } from './files.js';
+import { withChosenFile, withCopy, withPrivateFolder } from './files.js';
 
 /** A hardware token may take minutes for the keys of a ceremony. */
 const DEADLINE_MS = 300_000;
@@ -71,7 +71,7 @@ async function unpackDriver(dialog: Dialog, file: string, folder: string): Promi
 
 export async function installDriver(dialog: Dialog): Promise<void> {
   await openVault(dialog);
-  await withChosenFile(dialog, "the token's driver", ['.deb', '.tar.gz', '.tgz', '.so'], async (file) => {
+  const install = async (file: string): Promise<void> => {
     const { sha256 } = await digestFile(file);
     dialog.terminal.print(`SHA-256: ${sha256}`, "Compare it with the vendor's checksum.");
     await dialog.confirm('The driver will see the PIN, and a .deb runs as root.');
@@ -86,7 +86,10 @@ export async function installDriver(dialog: Dialog): Promise<void> {
       'The driver is installed, with these libraries and settings:',
       ...paths.filter((path) => /\.(?:so[.\d]*|conf|cfg|ini)$/.test(path)).map(printable),
     );
-  });
+  };
+  await withChosenFile(dialog, "the token's driver", ['.deb', '.tar.gz', '.tgz', '.so'], (file) =>
+    withCopy(file, install),
+  );
 }
 
 /** Returns the labels of the token's keys. */

@@ -7,6 +7,7 @@ import { RealClock } from '#cluster/base/clock.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { TOKEN_FORMS } from '#firmware-config/render/vault-token.js';
 import { Dialog } from '#ops/console/dialog.js';
+import { withCopy } from '#ops/console/files.js';
 import { listRecoveryMenu } from '#ops/console/recovery-menu.js';
 import { changeSettings, listSettings } from '#ops/console/site-settings.js';
 import { planSnapshotRepair } from '#ops/console/snapshot-metadata.js';
@@ -133,5 +134,18 @@ spec("the repair of a snapshot's metadata", (it) => {
     await assertRejects(plan(t, older), /No snapshot is damaged/);
     await assertRejects(plan(t, { ...older, '2-10-5/meta.json': '' }), /restore a backup/);
     await assertRejects(plan(t, { '2-10-5/meta.json': '', '2-10-5.db': 'data' }), /restore a backup/);
+  });
+});
+
+spec('a driver from a stick', (it) => {
+  it('is used from a copy that the stick cannot change', async (t) => {
+    const file = `${makeFolder(t)}/driver.so`;
+    await writeFile(file, 'checked');
+    const used = await withCopy(file, async (copy) => {
+      await writeFile(file, 'swapped');
+      assert.is(await readFile(copy, 'utf8'), 'checked');
+      return copy;
+    });
+    assert.not.ok(existsSync(used));
   });
 });
