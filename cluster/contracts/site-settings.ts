@@ -19,11 +19,19 @@ export interface CertificateSummary {
   readonly fingerprint: string;
 }
 
+/** By name, without secrets and defaults. `shown` is null for a setting that was removed. */
+export type MadeSettings = Readonly<Record<string, { readonly version: number; readonly shown: unknown }>>;
+
 /** The value null removes the setting. */
 const change = { name: text(32), value: anyValue };
 
 export const SITE_SETTINGS_CONTRACT = {
   readSettings: method({ names: array(text(32)) }).returns<SettingsStatus>(),
+  /** Returns the settings that this node has, and the machines that answer but have not applied them. */
+  reviewSettings: method({ names: array(text(32)) }).returns<{
+    readonly made: MadeSettings;
+    readonly failingHostIds: readonly string[];
+  }>(),
   /** Tests a value, and changes nothing. */
   checkSetting: method(change).returns<{ readonly shown: unknown }>(),
   /** Tests and saves a value. `readSettings` shows when the machines have applied it. */

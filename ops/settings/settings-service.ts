@@ -8,6 +8,7 @@ import { MINUTE_MS } from '#cluster/base/durations.js';
 import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import type {
   AppliedSettings,
+  MadeSettings,
   SavedSettings,
   SettingsPeerContract,
   SettingsStatus,
@@ -44,6 +45,7 @@ export class SettingsService {
     const { node, clock } = this.#options;
     return {
       readSettings: ({ names }) => this.#status(names),
+      reviewSettings: ({ names }) => this.#review(names),
       checkSetting: async ({ name, value }) => ({ shown: (await this.#accept(name, value)).shown }),
       // `maintain` applies it, which leaves the panel time to answer before it may be restarted.
       changeSetting: ({ name, value: input }) =>
@@ -136,6 +138,20 @@ export class SettingsService {
     }
     const waiting = await Promise.all(state.site.nodes.map(({ id }) => this.#findWaiting(id, names)));
     return { isManaged: true, shown, waiting: waiting.flat() };
+  }
+
+  async #review(names: readonly string[]): Promise<{ made: MadeSettings; failingHostIds: string[] }> {
+    const { node } = this.#options;
+    const saved = Object.entries(await readSettings(node)).filter(([name]) => names.includes(name));
+    if (saved.length === 0) return { made: {}, failingHostIds: [] };
+    const { shown, waiting } = await this.#status(saved.map(([name]) => name));
+    return {
+      made: Object.fromEntries(saved.map(([name, { version }]) => [name, { version, shown: shown[name] }])),
+      // Another machine that reports no problem may only be off.
+      failingHostIds: waiting
+        .filter(({ hostId, problem }) => problem !== undefined || hostId === node.nodeId)
+        .map(({ hostId }) => hostId),
+    };
   }
 
   async #findWaiting(hostId: string, names: readonly string[]): Promise<SettingsStatus['waiting']> {

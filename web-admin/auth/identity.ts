@@ -205,9 +205,12 @@ export class Identity {
    * Returns true if the session was revoked or its account is disabled, unknown or re-enrolled, regardless of the token's expiry.
    */
   isEnded({ accountId, sessionId, startedWallMs, validSinceWallMs, enrolmentId }: SessionClaims): boolean {
-    const { cache } = this.options;
+    const { cache, providers } = this.options;
     const account = cache.findAccount(accountId);
     if (account === undefined || account.isDisabled) return true;
+    // A provider that is turned off could no longer report that it has disabled the user.
+    const provider = account.origin?.from === 'oidc' ? providers.signIn : providers.directory;
+    if (account.origin !== undefined && provider === undefined) return true;
     if (enrolmentId !== undefined && enrolmentId !== enrolmentIdOf(account)) return true;
     if (cache.isRevoked([sessionId, accountId], validSinceWallMs)) return true;
     // An event stream makes no requests, so the review also has to start here.

@@ -2,6 +2,7 @@
 import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
+import { resetStore } from '#test/support/business/business-node.js';
 import { HospitalCa } from '#test/support/hospital-ca.js';
 import { approvePending } from '#test/support/panel/approve-pending.js';
 import { enterLdap } from '#test/support/panel/entered-sign-in.js';
@@ -10,11 +11,18 @@ import { startSlapd } from '#test/support/panel/slapd.js';
 import { openSettingsHosts } from '#test/support/settings-hosts.js';
 import { assert, spec } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
+import { startRqlited } from '#test/support/store/rqlited-group.js';
 import { waitFor } from '#test/support/wait.js';
 
 spec('site-wide settings', (it) => {
   it('install a requested certificate, and connect a directory', { deadlineMs: 200_000 }, async (t) => {
-    const pages = await PagesBrowser.open({ roles: ['operations', 'securityAdministrator'], height: 1200 });
+    const { client: database } = await startRqlited(t);
+    await resetStore(database);
+    const pages = await PagesBrowser.open({
+      roles: ['operations', 'securityAdministrator'],
+      height: 1200,
+      database,
+    });
     t.defer(() => pages.close());
     const { page, panel } = pages;
     const hosts = await openSettingsHosts(t);
@@ -75,5 +83,17 @@ spec('site-wide settings', (it) => {
     await page.fill('#secret', ldap.secret);
     await apply();
     await page.locator('#part-hospital-login').getByText(ldap.groups[1]!.group).waitFor();
+
+    // A rebuilt site has the store, but new machines.
+    await panel.tasks.find(({ name }) => name === 'site-settings')!.run();
+    (await openSettingsHosts(t)).serve(panel.answers);
+    await page.reload();
+    await page.getByText('请重新设置：LDAP 登录').waitFor();
+    await press(/^配\s?置$/);
+    assert.is(await page.inputValue('#readerDn'), ldap.readerDn);
+    await page.reload();
+    await press(/不再需要/);
+    await apply();
+    await page.getByText('请重新设置：LDAP 登录').waitFor({ state: 'detached' });
   });
 });

@@ -148,7 +148,7 @@ const ALARMS: Readonly<Record<string, Guide>> = {
     'a-service-fails',
     '服务故障',
   ],
-  certificate: ['administrator/panel', 'host-name-and-certificate', '主机名和证书'],
+  'certificate siteSettings': ['administrator/panel', 'host-name-and-certificate', '主机名和证书'],
   clock: ['administrator/failures', 'clocks-differ', '时钟不一致'],
   'clusterCertificate calls.tieUnencrypted recorder.recordingCertificate': [
     'administrator/manual-installation',

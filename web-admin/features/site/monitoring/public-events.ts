@@ -16,7 +16,7 @@ const ACTIONS_ON_ACCOUNTS = new Set([
 
 const ALARM_PARAMS = new Set(
   `all approvalCategory approverRoles channel count daemon date days department drill from holder homeNodeId index kept
-  logId lost node nodes of percent phones port ports seconds serial service status tables to trunk trunks version`.split(
+  logId lost node nodes of percent phones port ports seconds serial service siteSettings status tables to trunk trunks version`.split(
     /\s+/,
   ),
 );

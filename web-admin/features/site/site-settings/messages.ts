@@ -16,6 +16,46 @@ export const messages = {
     en: 'Machine {host} could not apply the change, and tries again every minute.',
     zh: '机器 {host} 未能应用此变更，将每分钟重试一次。',
   },
+  'siteSettings.lost': {
+    en: 'Enter again: {name}. Backups hold none of its keys or passwords. It was:',
+    zh: '请重新设置：{name}。备份不含其私钥或密码。原设置如下：',
+  },
+  'siteSettings.lostSignIn': {
+    en: '{server}. Configure opens the form with the earlier values.',
+    zh: '{server}。点击“配置”后，表单会自动填入原设置。',
+  },
+  'siteSettings.dismiss': { en: 'No longer needed', zh: '不再需要' },
+  'siteSettings.dismissHelp': {
+    en: 'The setting stays off, and its earlier values are no longer shown.',
+    zh: '该设置保持未启用，且不再显示原设置。',
+  },
+  'siteSetting.hostName': { en: 'Host name', zh: '主机名' },
+  'siteSetting.panelCertificate': { en: 'Panel certificate', zh: '管理面板证书' },
+  'siteSetting.sipCertificate': { en: 'SIP certificate', zh: 'SIP 证书' },
+  'siteSetting.chatCertificate': { en: 'Web chat certificate', zh: '在线咨询证书' },
+  'siteSetting.carrierCas': { en: "Carriers' private CAs", zh: '运营商私有 CA' },
+  'siteSetting.ldap': { en: 'LDAP login', zh: 'LDAP 登录' },
+  'siteSetting.oidc': { en: 'OpenID Connect login', zh: 'OpenID Connect 登录' },
+  'siteSetting.syslog': { en: 'Syslog server', zh: '日志服务器' },
+  'siteSetting.snmp': { en: 'SNMP user', zh: 'SNMP 用户' },
+  'certificateOf.chatCertificate': { en: 'web chat', zh: '在线咨询' },
+  'certificateOf.carrierCas': { en: 'carrier CA', zh: '运营商 CA' },
+  'alarm.siteSettingsLost': {
+    en: 'These settings must be entered again: {siteSettings}',
+    zh: '以下设置需要重新填写：{siteSettings}',
+  },
+  'alarm.siteSettingsLost.next': {
+    en: 'The earlier values are on the pages Network (host name, certificates), People (login) and Alerts (syslog, SNMP). Log in with a local account.',
+    zh: '原设置见“网络”页（主机名、证书）、“人员”页（登录）和告警通知页（Syslog、SNMP）。请使用本地账号登录。',
+  },
+  'alarm.siteSettingsFailing': {
+    en: 'Machine {node} cannot apply a certificate, login or monitoring setting',
+    zh: '机器 {node} 无法应用证书、登录或监控设置',
+  },
+  'alarm.siteSettingsFailing.next': {
+    en: 'It keeps trying. The page of the setting (Network, People or Alerts) shows the cause. Otherwise choose Maintenance → Apply the configuration again at its console.',
+    zh: '该机器会持续重试。原因见该设置所在的页面（网络、人员或告警通知）；如未显示，请在其控制台选择“Maintenance → Apply the configuration again”。',
+  },
   'siteSettings.save': { en: 'Test and apply', zh: '测试并应用' },
   'siteSettings.notSet': { en: 'Not set', zh: '未设置' },
   'siteSettings.addFile': { en: 'Add a file', zh: '添加文件' },
@@ -70,8 +110,8 @@ export const messages = {
   'signIn.configure': { en: 'Configure', zh: '配置' },
   'signIn.turnOff': { en: 'Turn off', zh: '关闭此方式' },
   'signIn.turnOffHelp': {
-    en: 'Its users can no longer log in. Their open sessions last up to 12 hours.',
-    zh: '其用户将无法再登录，已登录的会话最长保留 12 小时。',
+    en: 'Its users are logged out of the panel at once, and can no longer log in. Their calls continue.',
+    zh: '其用户将立即退出管理面板且无法再登录，通话不受影响。',
   },
   'signIn.servers': { en: 'Servers', zh: '服务器' },
   'signIn.ca': {
@@ -107,7 +147,10 @@ export const messages = {
   'approvalAction.changeHostName': { en: 'Change the host name to {subject}', zh: '将主机名改为 {subject}' },
   'approvalAction.installCertificate': { en: 'Install a certificate: {subject}', zh: '安装证书：{subject}' },
   'approvalAction.removeCertificate': { en: 'Remove a certificate: {subject}', zh: '移除证书：{subject}' },
-  'approvalAction.changeSignIn': { en: 'Let staff log in with {subject}', zh: '设置医院账号登录：{subject}' },
+  'approvalAction.changeSignIn': {
+    en: 'Let staff log in with {subject}',
+    zh: '设置医院账号登录：{subject}',
+  },
   'approvalAction.removeSignIn': { en: 'Turn off the login with {subject}', zh: '关闭 {subject} 登录' },
   'audit.hostNameChanged': { en: 'Changed the host name', zh: '更改主机名' },
   'audit.tlsCertificateRequested': { en: 'Created a certificate request', zh: '生成证书申请' },
@@ -115,6 +158,7 @@ export const messages = {
   'audit.tlsCertificateRemoved': { en: 'Removed a certificate', zh: '移除证书' },
   'audit.signInChanged': { en: 'Changed the hospital login', zh: '更改医院账号登录设置' },
   'audit.signInRemoved': { en: 'Turned off a hospital login', zh: '关闭医院账号登录' },
+  'audit.lostSettingDismissed': { en: 'Gave up a lost setting', zh: '放弃已丢失的设置' },
   'auditDetail.siteSetting': { en: 'Setting: {value}', zh: '设置内容：{value}' },
 } satisfies TextTable;
 

@@ -118,6 +118,9 @@ export const signInRoutes = {
       await withApproval(identity, account, { kind: 'removeSignIn', subject: PROVIDER_NAMES[provider] }, () =>
         commands.ask('host', 'changeSetting', { name: provider, value: null }),
       );
+      // Otherwise the sessions would return if the provider is turned on again.
+      for (const user of identity.options.cache.accounts)
+        if (user.origin?.from === provider) identity.revokeAll(user, account.accountId);
       audit('signInRemoved', PROVIDER_NAMES[provider]);
     },
   }),

@@ -2,6 +2,11 @@
 import type { Alarm } from '#web-admin/site-state/site-snapshot.js';
 
 const NODE_PARAMS = new Set(['node', 'homeNodeId', 'holder', 'from', 'to']);
+/** The parameters that list codes, with the prefix of their texts. */
+const LIST_PARAMS = new Map([
+  ['approverRoles', 'role'],
+  ['siteSettings', 'siteSetting'],
+]);
 
 /**
  * Returns the alarm's title and the operator's next action.
@@ -17,10 +22,11 @@ export function describeAlarm(
     if (NODE_PARAMS.has(name)) return value.toUpperCase();
     if (name === 'department') return departmentName(value);
     if (name === 'drill' || name === 'approvalCategory') return texts[`${name}.${value}`] ?? value;
-    if (name === 'approverRoles')
+    const family = LIST_PARAMS.get(name);
+    if (family !== undefined)
       return value
         .split(',')
-        .map((role) => texts[`role.${role}`] ?? role)
+        .map((one) => texts[`${family}.${one}`] ?? one)
         .join(' / ');
     return name === 'of' ? (texts[`certificateOf.${value}`] ?? value) : value;
   };

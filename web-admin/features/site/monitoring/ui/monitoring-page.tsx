@@ -11,6 +11,7 @@ import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Page } from '#web-admin/ui/layout.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
+import { LostSettings } from '../../site-settings/ui/lost-settings.tsx';
 import { PemField } from '../../site-settings/ui/pem-field.tsx';
 import { Rollout, ROLLOUT_REFRESH_MS } from '../../site-settings/ui/rollout.tsx';
 import type { MonitoringView } from '../schemas.ts';
@@ -106,6 +107,7 @@ export default function MonitoringPage(): ReactNode {
   };
   return (
     <Page title={t('nav.syslogSnmp')}>
+      <LostSettings names={['syslog', 'snmp']} />
       <QueryResult query={query}>
         {({ rollout, syslog, snmp }) =>
           rollout.isManaged ? (

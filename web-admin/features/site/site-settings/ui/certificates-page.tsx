@@ -13,6 +13,8 @@ import { useApi } from '#web-admin/ui/queries.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ListField } from '../../network/ui/list-field.tsx';
+import { CERTIFICATE_USES } from '../model/names.ts';
+import { LostSettings } from './lost-settings.tsx';
 import { PemField } from './pem-field.tsx';
 import { Rollout, ROLLOUT_REFRESH_MS } from './rollout.tsx';
 
@@ -124,6 +126,7 @@ export default function CertificatesPage(): ReactNode {
         ));
   return (
     <Page title={t('nav.certificates')} help={t('certificates.help')}>
+      <LostSettings names={['hostName', ...CERTIFICATE_USES]} />
       <QueryResult query={query}>
         {({ hostName, uses, rollout }) => (
           <Rollout {...rollout}>

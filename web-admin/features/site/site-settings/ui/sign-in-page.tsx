@@ -11,6 +11,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { PROVIDER_NAMES, PROVIDERS, type Provider } from '../model/names.ts';
+import { LostSettings } from './lost-settings.tsx';
 import { Rollout, ROLLOUT_REFRESH_MS } from './rollout.tsx';
 import { SignInForm } from './sign-in-form.tsx';
 
@@ -21,10 +22,12 @@ function ProviderCard(props: {
 }): ReactNode {
   const { provider, present, reload } = props;
   const { t, department } = useTranslator();
+  const lost = useApi('GET /api/lost-settings').data?.find(({ name }) => name === provider);
+  const initial = present ?? (lost?.earlier as object | undefined);
   const actions = (
     <Flex gap={8}>
       <DialogButton size="small" label={t('signIn.configure')} onClosed={reload}>
-        {(close) => <SignInForm provider={provider} present={present} close={close} />}
+        {(close) => <SignInForm provider={provider} present={initial} close={close} />}
       </DialogButton>
       {present !== undefined && (
         <DialogButton size="small" danger label={t('signIn.turnOff')} onClosed={reload}>
@@ -66,6 +69,7 @@ export default function SignInPage(): ReactNode {
   const query = useApi('GET /api/sign-in', { refetchInterval: ROLLOUT_REFRESH_MS });
   return (
     <Page title={t('nav.signIn')} help={t('signIn.help')}>
+      <LostSettings names={PROVIDERS} />
       <QueryResult query={query}>
         {(view) => (
           <Rollout {...view.rollout}>
