@@ -32,11 +32,10 @@ export const clusterErrors = defineErrors({
   },
   NODE_RESTART_FAILED: {
     message: '{service} was not restarted: the restart request was not picked up',
-    action:
-      'On the node, run "systemctl status wardline-restart.path", then "systemctl restart wardline-{service}".',
+    action: 'Choose Maintenance → Restart a service at the console of the node.',
     retryable: true,
     page: {
-      zh: '服务重启失败：节点未执行重启指令。请登录该节点，执行 systemctl status wardline-restart.path。',
+      zh: '服务重启失败：节点未执行重启指令。请在该节点的控制台选择“Maintenance → Restart a service”。',
     },
   },
   LIVE_STATE_UNAVAILABLE: {
@@ -90,7 +89,7 @@ export const clusterErrors = defineErrors({
   DATA_KEY_MISSING: {
     message: 'cannot load the site data key: {problem}',
     action:
-      'Issue this node\'s files with "wardline ca issue", copy them into its pki folder, and restart its services.',
+      'Choose Maintenance → Apply the configuration again at its console. If the site was installed by hand, use "wardline ca issue".',
     retryable: false,
     status: 500,
     page: {
@@ -123,7 +122,7 @@ export const clusterErrors = defineErrors({
   SEAL_KEY_MISSING: {
     message: 'cannot load the seal key: {problem}',
     action:
-      'Run "wardline apply" on this node, or issue its files with "wardline ca issue". Then restart its panel.',
+      'Choose Maintenance → Apply the configuration again at its console. If the site was installed by hand, use "wardline ca issue". Then restart its panel.',
     retryable: false,
     page: {
       en: 'This node has no seal key. Use another node, and tell an administrator.',

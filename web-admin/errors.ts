@@ -148,7 +148,7 @@ export const panelErrors = defineErrors({
   },
   PANEL_NO_ROLE: {
     message: '"{name}" was authenticated but is not in a group that has access to the panel',
-    action: 'Ask the directory administrator to add the account to a group listed in the site config.',
+    action: 'Ask the directory administrator to add the account to a group listed under Hospital login.',
     retryable: false,
     status: 403,
     page: {
@@ -224,7 +224,8 @@ export const panelErrors = defineErrors({
   },
   PANEL_LAST_ADMINISTRATOR: {
     message: 'the last security administrator cannot be removed, disabled or reset',
-    action: 'Have another security administrator confirmed first. Root can run "wardline account reset".',
+    action:
+      'Have another security administrator confirmed first. Otherwise choose Accounts and join key → Reset an account at the console.',
     retryable: false,
     field: 'roles',
     page: {
@@ -479,12 +480,12 @@ export const panelErrors = defineErrors({
   PANEL_TWO_CONFIRMERS: {
     message: 'two-person rule: an account is confirmed by two different people other than its owner',
     action:
-      'Ask another person listed under Approvals. If there is none, root runs "wardline account confirm".',
+      'Ask another person listed under Approvals. If there is none, choose Accounts and join key → Confirm an account at the console.',
     retryable: false,
     status: 403,
     page: {
-      en: 'Two-person rule: an account is confirmed by two different people other than its owner. Ask another person listed under Approvals. If there is none, root runs "wardline account confirm".',
-      zh: '双人规则：账号须由本人以外的两人分别确认。请联系“合规 → 审批”页列出的其他人员；如无人可确认，请由 root 运行 wardline account confirm。',
+      en: 'Two-person rule: an account is confirmed by two different people other than its owner. Ask another person listed under Approvals. If there is none, choose Accounts and join key → Confirm an account at the console.',
+      zh: '双人规则：账号须由本人以外的两人分别确认。请联系“合规 → 审批”页列出的其他人员；如无人可确认，请在控制台选择“Accounts and join key → Confirm an account”。',
     },
   },
   PANEL_NOT_ENROLLED: {

@@ -37,7 +37,9 @@ export class ClockGuard {
   /** @throws VAULT_REFUSED */
   refuseIf(deviation: 'ahead' | 'behind'): void {
     if (this.deviation === deviation)
-      throw refusal(`its clock is ${deviation}; correct it, or run "wardline vault confirm-clock"`);
+      throw refusal(
+        `its clock is ${deviation}; correct it, or choose Key vault > Confirm the clock at the console`,
+      );
   }
 
   saveIfDue(): void {

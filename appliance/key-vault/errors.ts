@@ -4,7 +4,8 @@ import { defineErrors, type OperatingError } from '#cluster/base/errors.js';
 export const vaultErrors = defineErrors({
   VAULT_REFUSED: {
     message: 'the key vault refused the request: {reason}',
-    action: 'Correct the request, or obtain a new approval. "wardline vault journal" lists every refusal.',
+    action:
+      'Correct the request, or obtain a new approval. Key vault → More → Verify the journal at the console lists the latest refusals.',
     retryable: false,
   },
   VAULT_BAD_REQUEST: {
@@ -14,7 +15,7 @@ export const vaultErrors = defineErrors({
   },
   VAULT_SEALED: {
     message: 'the key vault cannot use its keys: {reason}',
-    action: 'Run "wardline vault status" on the vault host, and do what its alarms say.',
+    action: 'Choose Key vault → Status at the console of the vault host, and do what its alarms say.',
     retryable: true,
   },
   VAULT_ACCESS_UNKNOWN: {
@@ -30,18 +31,19 @@ export const vaultErrors = defineErrors({
   },
   VAULT_RATE_LIMITED: {
     message: 'the key vault has refused too many requests from {peer}',
-    action: 'Wait a minute. Check "wardline vault journal" for the refusals, which may be an attack.',
+    action:
+      'Wait a minute. Check Key vault → More → Verify the journal at the console for the refusals, which may be an attack.',
     retryable: true,
   },
   VAULT_WRONG_PIN: {
     message: 'the token rejected the PIN: {problem}',
     action:
-      'Check the PIN before you run "wardline vault unlock": a hardware token blocks its PIN after a few attempts.',
+      'Check the PIN before you unlock the vault again: a hardware token blocks its PIN after a few attempts.',
     retryable: false,
   },
   VAULT_TOKEN_FAILED: {
     message: 'cannot use the token: {problem}',
-    action: 'Connect or restore the token, and check "module" and "tokenLabel" in the site config.',
+    action: 'Connect or restore the token, or choose another under Key vault → Token at the console.',
     retryable: true,
   },
   VAULT_JOURNAL_FAILED: {
@@ -51,7 +53,7 @@ export const vaultErrors = defineErrors({
   },
   VAULT_NO_RECOVERY_CODE: {
     message: 'vault {vaultId} exports no keys, because its custodians have no recovery code yet',
-    action: 'Have two custodians run "wardline vault recovery-code" on the vault host.',
+    action: 'Have two custodians choose Key vault → Show the recovery code at the console of the vault host.',
     retryable: false,
     note: "The vault's keys are not copied to the backup target, because no custodian could open them.",
   },

@@ -195,7 +195,9 @@ function rotate(
   vaultLock.requireUnlocked();
   const current = retention.listKeys().filter(({ period }) => period === duePeriod(clock.wallMs()));
   if (peer !== CONSOLE && current.length > ROTATIONS_PER_PERIOD_MAX * RETENTION_CLASSES.length)
-    throw refusal('the keys have been rotated too often this quarter; use "wardline vault rotate"');
+    throw refusal(
+      'the keys have been rotated too often this quarter; choose Key vault > More > Rotate the keys at the console',
+    );
   journal.append({ type: 'rotationRequested', peer });
   keyring.rotate();
   return { keys: retention.listKeys() };

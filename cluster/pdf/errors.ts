@@ -4,7 +4,8 @@ import { defineErrors } from '../base/errors.js';
 export const pdfErrors = defineErrors({
   REPORT_FONT_MISSING: {
     message: 'the font {path} is not installed',
-    action: 'Run "apt-get install fonts-wqy-microhei" on this node. The JSON report needs no font.',
+    action:
+      'Use the panel of another node. On your own Debian, install the package fonts-wqy-microhei. The JSON report needs no font.',
     retryable: false,
     page: {
       en: 'The report font is missing. Install the package fonts-wqy-microhei on this node, or download the JSON report.',

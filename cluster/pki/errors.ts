@@ -4,7 +4,8 @@ import { defineErrors } from '../base/errors.js';
 export const pkiErrors = defineErrors({
   PKI_UNREADABLE: {
     message: 'cannot load the cluster certificate or key {path}: {problem}',
-    action: 'Issue this host\'s certificates with "wardline ca issue" and copy them into its pki folder.',
+    action:
+      'Choose Maintenance → Apply the configuration again at its console. If the site was installed by hand, use "wardline ca issue".',
     retryable: false,
   },
   PKI_FORBIDDEN: {

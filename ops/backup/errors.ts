@@ -87,7 +87,7 @@ export const backupErrors = defineErrors({
   },
   BACKUP_TARGET_NONE: {
     message: 'the site has no backup target',
-    action: 'Set one under Recovery → Backups, or with "wardline backup set-target".',
+    action: 'Set one under Recovery → Backups.',
     retryable: false,
     page: { zh: '尚未设置备份目标。请先在“备份”页面设置。' },
   },

@@ -72,7 +72,7 @@ export function formatStatus(status: ConsoleStatus): string {
     ['Approvers', `${count('pinned')}, ${count('pending')}`],
     ['Journal', `${String(status.journal.seq)} entries, head ${status.journal.hash}`],
     ...(status.hasWeakPin === true
-      ? [['TO DO', 'the PIN could be guessed; run "wardline vault change-pin"']]
+      ? [['TO DO', 'the PIN could be guessed; choose Key vault > Change the PIN at the console']]
       : []),
     ...status.alarms.map(({ code, detail }) => ['ALARM', `${code}: ${detail}`]),
   ]);

@@ -5,6 +5,7 @@
 import { existsSync } from 'node:fs';
 import { chmod, chown, mkdir, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
+import { isCertificate } from '#cluster/base/ca-file.js';
 import { findFileText } from '#cluster/base/durable-file.js';
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
@@ -70,6 +71,9 @@ export async function renderPkiFolder(
   const isStale =
     (await findFileText(`${folder}/stamp`)) !== stamp || (await isRenewalDue(site, node, nowWallMs));
   const issued = files.map((file) => ({ ...file, path: `${folder}/${basename(file.path)}` }));
+  const damaged = new Set<string>();
+  for (const { path, content } of issued)
+    if (isCertificate(content) && !isCertificate((await findFileText(path)) ?? '')) damaged.add(path);
   const renewedLast = ({ path }: RenderedFile): number => Number(path === pkiFiles(node, 'host').cert);
   return [
     ...PKI_SERVICES.map((service) => ({
@@ -80,7 +84,7 @@ export async function renderPkiFolder(
     { path: `${folder}/${MEMBERS_FILE}`, content: `${JSON.stringify(membersOf(state))}\n` },
     // The two files that mark the folder as current are written last.
     ...issued
-      .filter(({ path }) => isStale || !existsSync(path))
+      .filter(({ path }) => isStale || damaged.has(path) || !existsSync(path))
       .toSorted((one, other) => renewedLast(one) - renewedLast(other)),
     { path: `${folder}/stamp`, content: stamp, isSecret: true },
   ];

@@ -10,7 +10,8 @@ export const membershipErrors = defineErrors({
   },
   SITE_ALREADY_MEMBER: {
     message: 'this machine is already part of a site',
-    action: 'Manage it in the panel of that site. To start over, erase it with "wardline reset".',
+    action:
+      'Manage it in the panel of that site. To start over, choose Reset this machine at its console, or run "wardline reset".',
     retryable: false,
   },
   SITE_HOST_UNFIT: {
@@ -65,7 +66,7 @@ export const membershipErrors = defineErrors({
   },
   SETUP_IN_PROGRESS: {
     message: 'the setup of this machine is under way',
-    action: 'Follow it in the wizard. "wardline init" prints the address.',
+    action: 'Follow it in the wizard. The console shows the address, as does "wardline init".',
     retryable: false,
     page: {
       en: 'The setup is under way. Reload the page to follow it.',
@@ -164,10 +165,10 @@ export const membershipErrors = defineErrors({
   JOIN_RELEASE_REFUSED: {
     message: "this machine does not trust the site's release {version}: {problem}",
     action:
-      'Install it from an image of that release. If the vendor has changed its key, you can instead copy the new public key to /etc/wardline/release-keys.pem. Nothing was installed.',
+      'Install it from an image of that release. If the vendor has changed its key, you can instead install the new one under Maintenance → Release keys at the console. Nothing was installed.',
     retryable: false,
     page: {
-      zh: '站点提供的安装包未通过本机校验，未安装任何内容。请用该版本的镜像重装本机；若厂商更换了密钥，也可将新公钥复制到 /etc/wardline/release-keys.pem。（{message}）',
+      zh: '站点提供的安装包未通过本机校验，未安装任何内容。请用该版本的镜像重装本机；若厂商更换了密钥，也可在控制台的“Maintenance → Release keys”中安装新公钥。（{message}）',
     },
   },
   JOIN_RELEASE_FAILED: {

@@ -1,6 +1,7 @@
 /** The membership of a site made by `wardline init`, as each of its hosts keeps it on disk. Only root can read it. */
 import { createPublicKey, X509Certificate } from 'node:crypto';
 import { rm, stat } from 'node:fs/promises';
+import { isCertificate } from '#cluster/base/ca-file.js';
 import { findFileText, replaceFile } from '#cluster/base/durable-file.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import { sha256Of } from '#cluster/base/sha256.js';
@@ -217,7 +218,7 @@ export function stateFor(state: FullState, hostId: string, nowWallMs: number): S
 /** Whether this host's certificates are missing or in their last months. Each host's turn comes on another day. */
 export async function isRenewalDue(site: Site, node: NodeConfig, nowWallMs: number): Promise<boolean> {
   const pem = await findFileText(pkiFiles(node, 'host').cert);
-  if (pem === undefined) return true;
+  if (pem === undefined || !isCertificate(pem)) return true;
   const days = RENEWAL_DAYS - hostsOf(site).findIndex(({ id }) => id === node.nodeId);
   return Date.parse(new X509Certificate(pem).validTo) - nowWallMs < days * DAY_MS;
 }

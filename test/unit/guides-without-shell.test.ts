@@ -1,5 +1,6 @@
 /** An appliance has no shell login by default, so the administrator's guides must use the panel or the console. */
 import { readdirSync, readFileSync } from 'node:fs';
+import { en, zh } from '#test/support/panel/panel-texts.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
 
@@ -72,5 +73,20 @@ spec("the administrator's guides", (it) => {
         name,
       );
     }
+  });
+});
+
+spec("the panel's alarms, errors and help texts", (it) => {
+  it('name a command only beside the console, or for a machine that is no appliance', () => {
+    // "wardline init" names a kind of site, and the others run on an office computer or at a partner.
+    const command =
+      /\bwardline (?!init|speech pack|risk|report verify|witness)[a-z]|\b(?:[a-z]+ctl|chronyc|apt|apt-get|mdadm|sudo)\b/;
+    const otherWay = /console|own Debian|manual installation|控制台|自备的 Debian|手动安装/;
+    assert.equal(
+      [...Object.entries(en), ...Object.entries(zh)].filter(
+        ([, text]) => command.test(text) && !otherWay.test(text),
+      ),
+      [],
+    );
   });
 });

@@ -124,8 +124,7 @@ export class Approvers {
 
   getByFingerprint(fingerprint: string): ApproverState {
     const found = this.list().find((approver) => isSameFingerprint(approver.fingerprint, fingerprint));
-    if (found === undefined)
-      throw refusal('no credential has that fingerprint; see "wardline vault approvers list"');
+    if (found === undefined) throw refusal('no credential has that fingerprint; see the list of approvers');
     return found;
   }
 

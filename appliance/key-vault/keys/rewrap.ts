@@ -99,7 +99,7 @@ export class Rewrapper {
     const certificates = await peerVault.fetchCertificates();
     if (!isPeerTrusted && (await readVaultFingerprint(certificates)) !== this.#peerFingerprint)
       throw refusal(
-        `the keys of vault ${vaultId} are not pinned; run "wardline vault pin-peer" on vault ${this.#options.vaultId}`,
+        `the keys of vault ${vaultId} are not pinned; choose Key vault > Pin the other vault at the console of vault ${this.#options.vaultId}`,
       );
     return certificates;
   }

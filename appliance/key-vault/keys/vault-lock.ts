@@ -27,9 +27,10 @@ type State = VaultStatus['state'];
 const WRONG_TOKEN = "it does not hold this vault's keys";
 const EXPLANATIONS: Readonly<Record<State, string>> = {
   unsealed: 'the vault is unlocked',
-  uninitialised: 'the key ceremony has not been held; run "wardline vault init"',
-  sealed: 'the vault is locked; run "wardline vault unlock"',
-  wrongPin: 'the token rejected the PIN, and the vault will not try again; run "wardline vault unlock"',
+  uninitialised: 'the key ceremony has not been held; choose Key vault > Key ceremony at the console',
+  sealed: 'the vault is locked; choose Key vault > Unlock at the console',
+  wrongPin:
+    'the token rejected the PIN, and the vault will not try again; choose Key vault > Unlock at the console',
   tokenMissing: 'the token is not available',
 };
 
@@ -189,7 +190,8 @@ export class VaultLock {
   #abandonToken(custodians: readonly string[]): void {
     const { keyring, journal } = this.#options;
     if (!keyring.isOwnToken()) journal.append({ type: 'tokenAbandoned', custodians });
-    else if (this.#isInitialised) throw refusal('the token is not lost; run "wardline vault unlock"');
+    else if (this.#isInitialised)
+      throw refusal('the token is not lost; choose Key vault > Unlock at the console');
   }
 
   #readPin(): string {

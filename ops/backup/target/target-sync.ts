@@ -145,7 +145,8 @@ class Comparison {
     if (status.token?.isSoftware === false) note(HARDWARE_TOKEN_REMARK);
     try {
       const isOffered = await offerExports(vault, stored);
-      if (isOffered && status.state !== 'unsealed') return 'its custodians must run "wardline vault restore"';
+      if (isOffered && status.state !== 'unsealed')
+        return 'its custodians must choose Key vault > Restore the keys at the console';
       if (isOffered) note('the target has older keys that the vault lacks');
       for (const one of await uploadExport(this.#target, vault, stored))
         this.#replacedExports.push({ object: one.object, holdsDestroyedKey: holdsDestroyedKey(one, status) });

@@ -82,10 +82,7 @@ spec('a backup target in a folder', { deadlineMs: 120_000 }, (it) => {
 
     const bare = await TargetSite.open(t, share, site);
     const all = list();
-    assert.match(
-      (await bare.sync()).kinds.find(({ kind }) => kind === 'keys')!.problem!,
-      'wardline vault restore',
-    );
+    assert.match((await bare.sync()).kinds.find(({ kind }) => kind === 'keys')!.problem!, 'Restore the keys');
     assert.equal(list(), all, 'an empty site deletes nothing');
     const history = await bare.rebuild(site, backupId);
     assert.equal(

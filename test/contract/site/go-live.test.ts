@@ -756,7 +756,7 @@ const FAULTS: readonly Fault[] = [
     line: 'custodians',
     code: 'DRILL_VAULT_NOT_READY',
     page: 'keys',
-    advice: /token missing.*wardline vault status/,
+    advice: /token missing.*Key vault → Status/,
     cause: (site) => (site.vault = { state: 'tokenMissing' }),
   },
   {

@@ -250,9 +250,12 @@ export const goLiveErrors = defineErrors({
   },
   GO_LIVE_CLOCK_UNKNOWN: {
     message: 'machine {host} cannot tell whether its clock is synchronised',
-    action: 'Make sure that "timedatectl" works on it.',
+    action:
+      'Run the check again, and reboot the machine if this remains. On your own Debian, "timedatectl" must work.',
     retryable: false,
-    page: { zh: '机器 {host} 无法判断其时钟是否已同步。请确认该机器上的“timedatectl”可以正常运行。' },
+    page: {
+      zh: '机器 {host} 无法判断其时钟是否已同步。请重新检查，仍未解决时重启该机器；自备的 Debian 上“timedatectl”须能正常运行。',
+    },
   },
   GO_LIVE_CLOCK_OFFSET: {
     message: 'the clocks of machines {host} and {node} differ by {seconds} s',
@@ -270,10 +273,10 @@ export const goLiveErrors = defineErrors({
   GO_LIVE_CLUSTER_CERTIFICATE: {
     message: 'these certificates of machine {host} are unreadable or expire within 30 days: {files}',
     action:
-      'Delete them there and run "wardline apply". If the site was installed by hand, issue new ones with "wardline ca issue".',
+      'Choose Maintenance → Apply the configuration again at its console. If the site was installed by hand, issue new ones with "wardline ca issue".',
     retryable: false,
     page: {
-      zh: '机器 {host} 的以下证书无法读取或将在 30 天内到期：{files}。请在该机器上删除这些文件并运行“wardline apply”；手工安装的站点请用“wardline ca issue”重新签发。',
+      zh: '机器 {host} 的以下证书无法读取或将在 30 天内到期：{files}。请在其控制台选择“Maintenance → Apply the configuration again”；手工安装的站点请用“wardline ca issue”重新签发。',
     },
   },
   GO_LIVE_SERVED_CERTIFICATE: {
@@ -325,10 +328,11 @@ export const goLiveErrors = defineErrors({
   },
   GO_LIVE_FIREWALL_FAILED: {
     message: 'the firewall rules of machine {host} cannot be loaded: {problem}',
-    action: 'Run "wardline apply" on it, or render its configuration again if it was installed by hand.',
+    action:
+      'Choose Maintenance → Apply the configuration again at its console, or render its configuration again if it was installed by hand.',
     retryable: false,
     page: {
-      zh: '机器 {host} 的防火墙规则无法加载（{problem}）。请在该机器上运行“wardline apply”；手工安装的站点请重新生成其配置。',
+      zh: '机器 {host} 的防火墙规则无法加载（{problem}）。请在其控制台选择“Maintenance → Apply the configuration again”；手工安装的站点请重新生成其配置。',
     },
   },
   GO_LIVE_FIREWALL_CHANGED: {

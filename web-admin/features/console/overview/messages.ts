@@ -386,24 +386,24 @@ export const messages = {
     zh: '节点 {node} 的管理面板缺少集群证书，无法连接数据库、录音服务和密钥库',
   },
   'alarm.clusterCertificateMissing.next': {
-    en: 'Issue the node’s certificates with “wardline ca issue” and copy them into its pki folder.',
-    zh: '请用“wardline ca issue”签发该节点的证书，并复制到其 pki 目录。',
+    en: 'Choose Maintenance → Apply the configuration again at the machine’s console. If the site was installed by hand, use “wardline ca issue”.',
+    zh: '请在该主机的控制台选择“Maintenance → Apply the configuration again”；手工安装的站点请使用“wardline ca issue”。',
   },
   'alarm.clusterCertificateExpiring': {
     en: 'The cluster certificate of the panel on node {node} expires in {days} days',
     zh: '节点 {node} 管理面板的集群证书将在 {days} 天后过期',
   },
   'alarm.clusterCertificateExpiring.next': {
-    en: 'Issue new certificates with “wardline ca issue”, copy them into the node’s pki folder, and restart its services.',
-    zh: '请用“wardline ca issue”签发新证书，复制到该节点的 pki 目录后重启其服务。',
+    en: 'Automatic renewal has not happened. Check the machine’s clock and its link to the nodes, then choose Maintenance → Apply the configuration again at its console. If the site was installed by hand, use “wardline ca issue”.',
+    zh: '证书未能自动续期，请检查该主机的时钟及其与各节点的连接。然后在该主机的控制台选择“Maintenance → Apply the configuration again”；手工安装的站点请使用“wardline ca issue”。',
   },
   'alarm.dataKeyMissing': {
     en: 'Node {node} has no site data key: it cannot show callers’ numbers',
     zh: '节点 {node} 缺少站点数据密钥，无法显示来电号码',
   },
   'alarm.dataKeyMissing.next': {
-    en: 'Calls are not affected. Issue the node’s files with “wardline ca issue”, copy them into its pki folder, and restart its services.',
-    zh: '通话不受影响。请用“wardline ca issue”签发该节点的文件，复制到其 pki 目录后重启服务。',
+    en: 'Calls are not affected. Choose Maintenance → Apply the configuration again at the machine’s console. If the site was installed by hand, use “wardline ca issue”.',
+    zh: '通话不受影响。请在该主机的控制台选择“Maintenance → Apply the configuration again”；手工安装的站点请使用“wardline ca issue”。',
   },
   'alarm.dataKeyWrong': {
     en: 'The store has data encrypted with key {keys}, which node {node} does not have',
@@ -575,8 +575,8 @@ export const messages = {
     zh: '节点 {node} 的证书（{of}）将在 {days} 天后到期',
   },
   'alarm.certificateExpiring.next': {
-    en: 'Create a request and upload the new certificate under System → Network. After expiry, browsers show warnings and TLS phones cannot register.',
-    zh: '请在“系统 → 网络”页生成证书申请并上传新证书。到期后浏览器将提示不安全，加密话机将无法注册。',
+    en: 'Upload a new certificate under System → Network. After expiry, browsers show warnings, or TLS phones and trunks cannot connect.',
+    zh: '请在“系统 → 网络”页上传新证书。到期后浏览器将提示不安全，或加密话机和中继无法连接。',
   },
   'alarm.unknown': {
     en: 'Unknown alarm from a newer version: {code}',

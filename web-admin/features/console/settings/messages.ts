@@ -60,8 +60,8 @@ export const messages = {
   'settings.callers': { en: 'Call handling', zh: '话务设置' },
   'settings.own': { en: 'My account', zh: '我的账号' },
   'settings.setUpHelp': {
-    en: 'These values come from the site config file. To change them, edit that file, then regenerate the configuration and restart the services on one node at a time (see the installation guide).',
-    zh: '以下信息来自站点配置文件。如需修改，请编辑该文件，再逐个节点重新生成配置并重启服务（详见安装指南）。',
+    en: 'These values come from the site config file. Change addresses under System → Network, and the other values under Maintenance → Site settings at the console of a node.',
+    zh: '以下信息来自站点配置文件。地址请在“系统 → 网络”页修改，其他内容请在节点控制台的“Maintenance → Site settings”中修改。',
   },
   'settings.hospital': { en: 'Hospital', zh: '医院' },
   'settings.nameZh': { en: 'Hospital name (Chinese)', zh: '医院名称（中文）' },

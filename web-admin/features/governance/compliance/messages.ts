@@ -123,8 +123,8 @@ export const messages = {
     zh: '《电子病历应用管理规范（试行）》：采用权威可靠的时间源。',
   },
   'complianceCheck.clock.fix': {
-    en: "An operator runs chronyc tracking on each node, and makes sure that it uses the hospital's time server.",
-    zh: '请运维人员在每个节点运行 chronyc tracking，确认其使用医院的时间服务器。',
+    en: "An operator checks under System → Network that each node uses the hospital's time server.",
+    zh: '请运维人员在“系统 → 网络”页确认每个节点均使用医院的时间服务器。',
   },
   'complianceFinding.storeUnavailable': { en: 'The store could not be read.', zh: '无法读取数据库。' },
   'complianceFinding.noVault': { en: 'No key vault is responding.', zh: '没有密钥库响应。' },

@@ -73,8 +73,8 @@ export const messages = {
   },
   'alarm.sealKeyMissing': { en: 'Node {node} has no seal key', zh: '节点 {node} 缺少加封密钥' },
   'alarm.sealKeyMissing.next': {
-    en: 'Run "wardline apply" there, or issue its files again with "wardline ca issue". Then restart its panel.',
-    zh: '请在该节点运行“wardline apply”，或用“wardline ca issue”重新签发其文件，然后重启其管理面板。',
+    en: 'Choose Maintenance → Apply the configuration again at the machine’s console. If the site was installed by hand, use “wardline ca issue”. Then restart its panel.',
+    zh: '请在该主机的控制台选择“Maintenance → Apply the configuration again”；手工安装的站点请使用“wardline ca issue”。然后重启其管理面板。',
   },
   'alarm.sealsOpen': {
     en: 'Settings and backup keys are not fully protected yet',

@@ -58,8 +58,8 @@ export const messages = {
     zh: '如刚更换或移除了主机，请按“系统 → 节点”页的提示恢复密钥。否则请由两名密钥保管人在密钥库主机的控制台选择“Key vault → Key ceremony”，或运行“wardline vault init”，完成密钥生成仪式。',
   },
   'vaultNext.tokenMissing': {
-    en: 'Connect or restore the token, and check the module and token label in the site config.',
-    zh: '请连接或恢复令牌，并检查站点配置中的模块和令牌标签。',
+    en: 'Connect or restore the token, or choose another under Key vault → Token at the console.',
+    zh: '请连接或恢复令牌，或在控制台的“Key vault → Token”中另选令牌。',
   },
   'vaultNext.wrongPin': {
     en: 'Enter the correct PIN under Key vault → Unlock at the console, or with “wardline vault unlock”. A hardware token blocks its PIN after a few attempts.',
@@ -178,8 +178,8 @@ export const messages = {
     zh: '密钥库 {node} 找不到令牌',
   },
   'alarm.vault.vaultTokenMissing.next': {
-    en: 'Recording continues. Connect or restore the token, and check the module and token label in the site config.',
-    zh: '录音不受影响。请连接或恢复令牌，并检查站点配置中的模块和令牌标签。',
+    en: 'Recording continues. Connect or restore the token, or choose another under Key vault → Token at the console.',
+    zh: '录音不受影响。请连接或恢复令牌，或在控制台的“Key vault → Token”中另选令牌。',
   },
   'alarm.vault.vaultKeyMissing': {
     en: 'The token of key vault {node} has lost a key',
@@ -218,8 +218,8 @@ export const messages = {
     zh: '密钥库 {node} 的集群证书即将过期',
   },
   'alarm.vault.vaultCertificateExpiring.next': {
-    en: 'Issue a new one with “wardline ca issue”, copy it to the vault host, and restart the vault.',
-    zh: '请用“wardline ca issue”签发新证书，复制到密钥库主机后重启密钥库。',
+    en: 'Automatic renewal has not happened. Check the machine’s clock and its link to the nodes, then choose Maintenance → Apply the configuration again at its console. If the site was installed by hand, use “wardline ca issue”.',
+    zh: '证书未能自动续期，请检查该主机的时钟及其与各节点的连接。然后在该主机的控制台选择“Maintenance → Apply the configuration again”；手工安装的站点请使用“wardline ca issue”。',
   },
   'alarm.vault.vaultAuditMismatch': {
     en: 'Key vault {node} was shown an audit log that contradicts an earlier one',
@@ -330,16 +330,16 @@ export const messages = {
     zh: '节点 {node} 录音服务的集群证书将在 30 天内过期',
   },
   'alarm.recorder.recordingCertificateExpiring.next': {
-    en: 'Issue a new one with “wardline ca issue”, copy it to the node, and restart the recorder.',
-    zh: '请用“wardline ca issue”签发新证书，复制到该节点后重启录音服务。',
+    en: 'Automatic renewal has not happened. Check the machine’s clock and its link to the nodes, then choose Maintenance → Apply the configuration again at its console. If the site was installed by hand, use “wardline ca issue”.',
+    zh: '证书未能自动续期，请检查该主机的时钟及其与各节点的连接。然后在该主机的控制台选择“Maintenance → Apply the configuration again”；手工安装的站点请使用“wardline ca issue”。',
   },
   'alarm.recorder.recordingCertificateInvalid': {
     en: 'The recorder on node {node} has no valid cluster certificate: its recordings are not copied',
     zh: '节点 {node} 的录音服务没有有效的集群证书，其录音无法复制',
   },
   'alarm.recorder.recordingCertificateInvalid.next': {
-    en: 'Issue a new one with “wardline ca issue”, copy it to the node, and restart the recorder.',
-    zh: '请用“wardline ca issue”签发新证书，复制到该节点后重启录音服务。',
+    en: 'Automatic renewal has not happened. Check the machine’s clock and its link to the nodes, then choose Maintenance → Apply the configuration again at its console. If the site was installed by hand, use “wardline ca issue”.',
+    zh: '证书未能自动续期，请检查该主机的时钟及其与各节点的连接。然后在该主机的控制台选择“Maintenance → Apply the configuration again”；手工安装的站点请使用“wardline ca issue”。',
   },
   'alarm.recorder.recordingMirrorDown': {
     en: 'Node {node} cannot mirror live audio to its partner',

@@ -160,8 +160,8 @@ export const messages = {
     zh: '节点 {node} 无法进行 Opus 编码，已改用 G.711 录音',
   },
   'alarm.recorder.recordingOpusFailed.next': {
-    en: 'No audio is lost, but recordings take six times the space. Run “apt install --reinstall libopus0” on the node. The alarm ends with the next Opus recording.',
-    zh: '音频不会丢失，但录音占用的空间为原来的六倍。请在该节点运行“apt install --reinstall libopus0”。下一次以 Opus 录音后告警自动消除。',
+    en: 'No audio is lost, but recordings take six times the space. Restart the recorder. If that does not help, replace the machine or, on your own Debian, reinstall the package libopus0. The alarm ends with the next Opus recording.',
+    zh: '音频不会丢失，但录音占用的空间为原来的六倍。请重启录音服务；仍未解决时请更换该主机，自备的 Debian 可重装 libopus0 软件包。下一次以 Opus 录音后告警自动消除。',
   },
   'alarm.clockJumped': {
     en: 'Nothing expires: the clock shows {today}, but the site last ran on {lastDay}',

@@ -11,7 +11,7 @@ export const drillErrors = defineErrors({
   },
   DRILL_NEEDS_APPROVAL: {
     message: 'this drill needs two people',
-    action: 'Request it on the Drills page, or run "wardline full-site-drill" on the DR node.',
+    action: 'Request it on the Drills page.',
     retryable: false,
     page: {
       en: 'This drill needs two people. Request it under Recovery → Drills.',
@@ -82,11 +82,11 @@ export const drillErrors = defineErrors({
   },
   DRILL_VAULT_NOT_READY: {
     message: 'the key vault {vault} cannot release keys: {state}',
-    action: 'Run "wardline vault status" on its host, and do what its alarms say.',
+    action: 'Choose Key vault → Status at the console of its host, and do what its alarms say.',
     retryable: false,
     page: {
-      en: 'The key vault {vault} cannot release keys ({state}). Run "wardline vault status" on its host.',
-      zh: '密钥库 {vault} 无法提供密钥（{state}）。请在其主机上运行“wardline vault status”。',
+      en: 'The key vault {vault} cannot release keys ({state}). Choose Key vault → Status at the console of its host.',
+      zh: '密钥库 {vault} 无法提供密钥（{state}）。请在其主机的控制台选择“Key vault → Status”。',
     },
   },
   DRILL_DR_SERVING: {
