@@ -3,11 +3,12 @@
  * damage and checks the result. A container has no USB port, so files pass through /root. A second SoftHSM2 stands in for an HSM.
  */
 import { generateKeyPairSync } from 'node:crypto';
-import { chmod, mkdir } from 'node:fs/promises';
-import { ContainerSite } from '#test/support/containers/container-site.js';
+import { chmod } from 'node:fs/promises';
+import { ContainerSite, ROUTER_ADDRESS } from '#test/support/containers/container-site.js';
 import type { Container } from '#test/support/containers/container.js';
 import { MachineConsole } from '#test/support/containers/machine-console.js';
 import { ANSWERS, DR_NODE, Operator, SLOW } from '#test/support/containers/operator.js';
+import { connectToNas, createNas } from '#test/support/containers/stand-in-nas.js';
 import { addAgents, callReception, startCarrier } from '#test/support/containers/telephones.js';
 import { Wizard } from '#test/support/containers/wizard.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
@@ -16,17 +17,18 @@ import { waitFor } from '#test/support/wait.js';
 
 type Answer = readonly [prompt: RegExp, line: string];
 
-const SHARE = '/mnt/wardline-backup';
-/** The folder that the machines share stands in for a NAS, which would map their users to one. */
-const MOUNT_SHARE = `useradd --system --uid 700 --user-group wardline-admin &&
-  mount --bind ${SHARE} ${SHARE} && mount -o remount,rw,bind ${SHARE}`;
+const SHARE = { kind: 'nfs', share: `${ROUTER_ADDRESS}:/backup` };
 const HSM_PIN = '648213';
 const MAKE_HSM = `set -e; mkdir /srv/hsm /tmp/driver; cd /tmp/driver
   cp -L /usr/lib/softhsm/libsofthsm2.so libvendor.so; echo 'directories.tokendir = /srv/hsm' >vendor.conf
   SOFTHSM2_CONF=vendor.conf softhsm2-util --init-token --free --label 'ward hsm' --pin ${HSM_PIN} --so-pin 97531864
   chown -R wardline-vault: /srv/hsm; tar -czf /root/vendor.tar.gz libvendor.so vendor.conf`;
-/** What rqlited leaves if the disk fills up as it finishes a snapshot. A clean stop takes one. */
-const DAMAGE_SNAPSHOT = `set -e; systemctl stop wardline-rqlited; cd /var/lib/wardline/rqlite/rsnapshots
+const MAKE_DEB = `set -e; rm /root/vendor.tar.gz; cd /tmp/driver; install -D libvendor.so deb/usr/lib/libvendor.so; mkdir deb/DEBIAN
+  printf '%s\\n' 'Package: vendor' 'Version: 2' 'Architecture: amd64' 'Maintainer: Vendor' 'Description: driver' >deb/DEBIAN/control
+  dpkg-deb --build deb /root/vendor.deb`;
+/** What rqlited leaves if the disk fills up as it finishes a snapshot. The first command has the lab's rqlited take one. */
+const DAMAGE_SNAPSHOT = `set -e; wardline store repair-snapshot; systemctl stop wardline-rqlited
+  cd /var/lib/wardline/rqlite/rsnapshots
   id=$(basename *.db .db); cp -a $id 1-1-1; true >$id/meta.json
   sed -i -E 's/"ID":"[^"]*","Index":[0-9]+,"Term":[0-9]+/"ID":"1-1-1","Index":1,"Term":1/' 1-1-1/meta.json
   systemctl start wardline-rqlited`;
@@ -68,7 +70,7 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
 
   async function rack(name: string, address = '10.77.0.1'): Promise<Container> {
     const machine = await site.addAppliance(name, address);
-    await machine.run(MOUNT_SHARE);
+    await connectToNas(machine);
     return machine;
   }
 
@@ -92,14 +94,15 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
   before({ deadlineMs: 1_200_000 }, async (t) => {
     site = await ContainerSite.start();
     t.defer(() => site.stop());
-    await mkdir(`${site.folder}/shared/wardline-backup`);
-    await chmod(`${site.folder}/shared/wardline-backup`, 0o777);
+    await chmod(await createNas(site), 0o777);
+    site.publish(t, 2049);
     const farm = await startCarrier(site);
     t.defer(() => farm.stop());
     a = await rack('a');
     operator = await Operator.initialise(site, a, { ...ANSWERS, siteId: 'renji' });
     [recoveryCode = ''] =
       /[\dA-F-]{49}/.exec(await use(t, a, 'Key vault > Show the recovery code', ...CUSTODIANS)) ?? [];
+    await operator.call('PUT /api/backup-target', SHARE);
     await addAgents(farm, operator, 1);
     await callReception(farm);
     callId = await waitFor('the call has a recording', findRecording, SLOW);
@@ -113,7 +116,7 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
     const fingerprint = await waitFor('the vault has the key', findKey, SLOW);
     await use(t, a, "Key vault > Pin an approver's key", ...CUSTODIANS, [/in the panel: /, fingerprint]);
     audio = await play();
-    await a.run(`wardline backup set-target ${SHARE} --by ${administrator.name} && wardline backup create`);
+    await a.run('wardline backup create');
     [backupId = ''] = /\d{8}-\d{6}-a/.exec(await a.run('wardline backup list')) ?? [];
     await use(t, a, 'Key vault > Save the recovery kit', INSERT, PASSPHRASE, PASSPHRASE);
   });
@@ -134,7 +137,7 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
   it('rebuilds the site on a new machine, and the old recording plays', async (t) => {
     const isCopied = async () =>
       (await operator.call('GET /api/backup-target')).status?.kinds.every(({ pending }) => pending === 0);
-    await waitFor('the target has the backup', () => a.run(`find ${SHARE} | grep ${backupId}`), SLOW);
+    await waitFor('the target has the backup', () => a.run(`find /mnt/nas | grep ${backupId}`), SLOW);
     await waitFor('the target lacks nothing', isCopied, SLOW);
     const kit = await a.run('cat /root/wardline-kit-*.asc');
     await a.powerOff();
@@ -158,10 +161,10 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
     await wizard.press('Next');
     await wizard.press('Install');
     await wizard.shows('Write these down');
-    [joinKey = ''] = await wizard.readSecrets('joinKey');
     await wizard.finish();
 
-    await a.run(`wardline backup set-target ${SHARE} --by installer`);
+    const installer = await Operator.logIn(site, '', { ...administrator, name: 'installer' });
+    await installer.call('PUT /api/backup-target', SHARE);
     assert.match(
       await use(t, a, 'Recovery > Rebuild the site', ...FILE, [/the latest: /, ''], ...ALONE, PASSPHRASE),
       'Rebuild: passed',
@@ -218,6 +221,20 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
     assert.match(await more('Verify the journal'), /rotationRequested[^]*breakGlassLimitSet[^]*sealed/);
   });
 
+  it('resets an account and replaces the join key', async (t) => {
+    const menu = 'Accounts and join key';
+    const reset = await use(t, a, `${menu} > Reset an account`, [/Username: /, 'zhao.lei']);
+    const enrolment = {
+      name: 'zhao.lei',
+      code: /code (\S+)/.exec(reset)?.[1],
+      password: 'another password 5',
+    };
+    await new Operator(site, '', 'reset').call('POST /api/session/enrolment', enrolment);
+    // The DR node joins with it below.
+    [, joinKey = ''] = /Join key: (\S+)/.exec(await use(t, a, `${menu} > New join key`, YES)) ?? [];
+    assert.ok(joinKey);
+  });
+
   it('maintains the machine', async (t) => {
     const maintain = (title: string, ...answers: Answer[]) => use(t, a, `Maintenance > ${title}`, ...answers);
     const keep = (years: string): Answer[] => [
@@ -234,6 +251,8 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
     await maintain('Logs', [/Service: /, 'console'], [/console menu: Logs[^]*0 to stop: /, '0']);
     assert.match(await maintain('Free disk space', YES), 'Avail');
     assert.match(await maintain('Speech server', [/"none": /, 'none']), 'uses no FunASR');
+
+    assert.match(await maintain('Will it come back by itself[?]'), 'The certificates are valid');
 
     await maintain('Save the CA certificate', INSERT);
     assert.match(await maintain('Release keys', ...FILE), 'no Ed25519 public key');
@@ -273,8 +292,11 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
     assert.is(await readPid('vault'), vault);
 
     assert.match(await connect(right, NAME, ...CUSTODIANS), 'uses the token "ward hsm"');
-    // As after an update of the driver, this keeps the keys.
-    assert.match(await connect(right, YES), 'uses the token');
+    // An update of the driver keeps the keys.
+    await a.run(MAKE_DEB);
+    const updated = { ...right, module: '/usr/lib/libvendor.so' };
+    assert.match(await token('Install a driver', ...FILE, YES), updated.module);
+    assert.match(await connect(updated, YES), 'uses the token');
     await use(t, a, 'Key vault > Store the PIN', YES, [/the PIN: /, HSM_PIN]);
     assert.match(
       await a.run('systemctl restart wardline-vault; wardline vault status --json'),

@@ -19,5 +19,4 @@ spec('an appliance without a shell', { deadlineMs: 280_000 }, (it, before) => {
   identityCases(it, get);
   shareCases(it, get);
   monitoringCases(it, get);
-  // The cases that damage the site come last.
 });

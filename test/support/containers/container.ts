@@ -70,6 +70,8 @@ ln -s pts/ptmx $root/dev/ptmx
 cd $root
 pivot_root . old
 umount -l /old
+# LoadCredential= needs this, and systemd does it by itself only outside a container.
+mount --make-rshared /run
 exec setpriv --bounding-set -sys_module,-sys_time,-sys_rawio,-sys_boot \\
   env -i container=wardline-test /lib/systemd/systemd
 `;

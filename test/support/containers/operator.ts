@@ -89,10 +89,14 @@ export class Operator {
   }
 
   /** Logs in for the first time. @param printed The output of `wardline init`. */
-  static async logIn(site: ContainerSite, printed: string): Promise<Operator> {
-    const operator = new Operator(site, /Join key: (\S+)/.exec(printed)?.[1] ?? '');
+  static async logIn(
+    site: ContainerSite,
+    printed: string,
+    account = ANSWERS.administrator,
+  ): Promise<Operator> {
+    const operator = new Operator(site, /Join key: (\S+)/.exec(printed)?.[1] ?? '', account.name);
     operator.#founderCode = /Second founder.* code (\S+)/.exec(printed)?.[1];
-    await operator.#logIn(ANSWERS.administrator);
+    await operator.#logIn(account);
     return operator;
   }
 

@@ -1,5 +1,7 @@
 /** The host name, the hospital's certificates, LDAP and OpenID Connect. */
 import { X509Certificate } from 'node:crypto';
+import type { EngineConfig } from '#appliance/sip-engine/config/engine-config.js';
+import { ENGINE_USER } from '#firmware-config/services/plan-telephony.js';
 import { ROUTER_ADDRESS } from '../containers/container-site.js';
 import { MachineConsole } from '../containers/machine-console.js';
 import { ANSWERS, Operator, PANEL_URL, SLOW } from '../containers/operator.js';
@@ -99,6 +101,17 @@ export function identityCases(it: Define, get: () => AppliancePair): void {
         (await fetchCertificate(address, PORTS.panelCertificate)).issuer === 'CN=Wardline';
       await waitFor('the certificate is self-signed', isSelfSigned, SLOW);
     }
+  });
+
+  it("gives a carrier's CA to the SIP engine, which keeps running", async (t) => {
+    const { b, operator } = get();
+    const [{ root: pem }, pids] = [new HospitalCa(makeFolder(t)), await readCallPids()];
+    await change('GET /api/certificates', () =>
+      operator.call('PUT /api/certificates', { use: 'carrierCas', pem }),
+    );
+    const { tls } = JSON.parse(await b.run('cat /etc/wardline/sip-engine.json')) as EngineConfig;
+    assert.is(await b.run(`runuser -u ${ENGINE_USER} cat ${tls?.extraCaFile ?? ''}`), pem);
+    assert.is(await readCallPids(), pids);
   });
 
   it("installs and removes web chat's certificate", async (t) => {

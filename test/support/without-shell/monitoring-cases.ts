@@ -85,7 +85,7 @@ export function monitoringCases(it: Define, get: () => AppliancePair): void {
   it(
     'answers snmpwalk for the encrypted SNMPv3 user only, and never reports a dead panel as healthy',
     LONG,
-    async (t) => {
+    async () => {
       const { site, b, operator, approved } = get();
       const snmpwalk = await ensureTool('bin/snmpwalk', site.folder);
       const walk = (options: string, oid = CRITICAL) =>
@@ -121,9 +121,11 @@ export function monitoringCases(it: Define, get: () => AppliancePair): void {
       );
       await untilApplied(get());
       await assertRejects(walk(as()), /Authentication failure/);
-      t.defer(() => b.run('systemctl start wardline-admin'));
       await b.run('systemctl stop wardline-admin && touch -d "-2 minutes" /run/wardline/host/snmp/status');
       await untilMatch(() => walk(as('the-next-one')), /STRING: "-1"/);
+      await b.powerOff();
+      await b.powerOn();
+      await untilMatch(() => walk(as('the-next-one')), /STRING: "\d+"/);
 
       await approved(() => operator.call('DELETE /api/monitoring/snmp'));
       await untilApplied(get());
