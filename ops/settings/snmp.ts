@@ -54,6 +54,8 @@ function renderConfig(
     `createUser ${user} ${authProtocol} "${authPassword}" AES "${privacyPassword}"`,
     `rouser ${user} priv -V wardline`,
     ...Object.values(VIEW).map((oid) => `view wardline included ${oid}`),
+    // The appliance has no swap space, which the agent reports as an error.
+    ...['100', '101'].map((error) => `view wardline excluded ${VIEW.memory}.${error}`),
     `sysName wardline-${node.nodeId}`,
     'skipNFSInHostResources true',
     'dontLogTCPWrappersConnects true',

@@ -6,7 +6,7 @@ import { assert, assertRejects, spec } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
 const SERVER = '127.0.0.77';
-/** Gives its own address for every name, and the time as W32Time does on its own clock: with 10 s of root dispersion. */
+/** Gives its own address for the hospital's names, and the time as W32Time does on its own clock: with 10 s of root dispersion. */
 const WINDOWS_SERVER = `
 const serve = (port, reply) => {
   const socket = require('dgram').createSocket('udp4', (query, from) => socket.send(reply(query), from.port, from.address));
@@ -15,7 +15,7 @@ const serve = (port, reply) => {
 const hex = (text) => Buffer.from(text, 'hex');
 serve(53, (query) => {
   const question = query.subarray(12, query.indexOf(0, 12) + 5);
-  const isA = question.at(-3) === 1;
+  const isA = question.at(-3) === 1 && question.includes('hospital');
   return [query.subarray(0, 2), hex('81800001000' + Number(isA) + '00000000'), question, hex(isA ? 'c00c000100010000003c00047f00004d' : '')];
 });
 serve(123, (query) => {

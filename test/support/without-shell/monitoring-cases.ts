@@ -111,6 +111,7 @@ export function monitoringCases(it: Define, get: () => AppliancePair): void {
       const all = await walk(as(), '.1');
       for (const shown of [/"wardline-b"/, /"eth0"/, /"Physical memory"/, /"(warning|critical) \w/])
         assert.match(all, shown);
+      assert.not.match(all, 'out of swap');
       // Connections and processes.
       assert.not.match(all, /^\.1\.3\.6\.1\.2\.1\.(6|25\.4)\./m);
       await assertRejects(walk('-v2c -c public'), /Timeout/);
