@@ -74,7 +74,7 @@ spec('site-wide settings', (it) => {
     await page.locator('#groups_0_roles').blur();
     await askForApproval();
     await pages.goTo('approvals');
-    await page.getByText(`组 "${ldap.groups[1]!.group}" → 坐席`).waitFor();
+    await page.getByText(`组 "${ldap.groups[1]!.group}" → 运维`).waitFor();
     await page.getByText(`查询账号 DN "${ldap.readerDn}"`).waitFor();
     await pages.goTo('hospital-login');
     await page.reload();

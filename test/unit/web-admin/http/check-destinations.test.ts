@@ -71,6 +71,7 @@ spec('a form with a forbidden address', (it, before) => {
   let cookie: string;
   before(async () => {
     panel = await openPanel();
+    panel.answers.set('checkSetting', { shown: {} });
     cookie = await panel.logIn(ROLES);
   });
 

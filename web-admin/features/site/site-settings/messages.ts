@@ -46,7 +46,7 @@ export const messages = {
   },
   'alarm.siteSettingsLost.next': {
     en: 'The earlier values are on the pages Network (host name, certificates), People (login) and Alerts (syslog, SNMP). Log in with a local account.',
-    zh: '原设置见“网络”页（主机名、证书）、“人员”页（登录）和告警通知页（Syslog、SNMP）。请使用本地账号登录。',
+    zh: '原设置见“网络”页（主机名、证书）、“人员”页（登录）和“告警通知”页（Syslog、SNMP）。请使用本地账号登录。',
   },
   'alarm.siteSettingsFailing': {
     en: 'Machine {node} cannot apply a certificate, login or monitoring setting',

@@ -86,6 +86,8 @@ spec('syslog and SNMP in the panel', (it) => {
       (await panel.live.snapshot()).alarms.some(({ code }) => code === 'syslogFailing');
     await panel.logIn(['operations']);
     const { accountId, name } = panel.identity.options.cache.accounts[0]!;
+    // An outage counts from the first event that cannot be sent.
+    panel.identity.audit(accountId, 'login', name, 'done', {});
     await forward(1);
     assert.is(await hasAlarm(), false);
     for (let count = 0; count < 1500; count += 1)
