@@ -22,10 +22,10 @@ const HSM_PIN = '648213';
 const MAKE_HSM = `set -e; mkdir /srv/hsm /tmp/driver; cd /tmp/driver
   cp -L /usr/lib/softhsm/libsofthsm2.so libvendor.so; echo 'directories.tokendir = /srv/hsm' >vendor.conf
   SOFTHSM2_CONF=vendor.conf softhsm2-util --init-token --free --label 'ward hsm' --pin ${HSM_PIN} --so-pin 97531864
-  chown -R wardline-vault: /srv/hsm; tar -czf /root/vendor.tar.gz libvendor.so vendor.conf`;
-const MAKE_DEB = `set -e; rm /root/vendor.tar.gz; cd /tmp/driver; install -D libvendor.so deb/usr/lib/libvendor.so; mkdir deb/DEBIAN
+  chown -R wardline-vault: /srv/hsm; tar -czf ~root/vendor.tar.gz libvendor.so vendor.conf`;
+const MAKE_DEB = `set -e; rm ~root/vendor.tar.gz; cd /tmp/driver; install -D libvendor.so deb/usr/lib/libvendor.so; mkdir deb/DEBIAN
   printf '%s\\n' 'Package: vendor' 'Version: 2' 'Architecture: amd64' 'Maintainer: Vendor' 'Description: driver' >deb/DEBIAN/control
-  dpkg-deb --build deb /root/vendor.deb`;
+  dpkg-deb --build deb ~root/vendor.deb`;
 /** What rqlited leaves if the disk fills up as it finishes a snapshot. The first command has the lab's rqlited take one. */
 const DAMAGE_SNAPSHOT = `set -e; wardline store repair-snapshot; systemctl stop wardline-rqlited
   cd /var/lib/wardline/rqlite/rsnapshots
@@ -139,10 +139,10 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
       (await operator.call('GET /api/backup-target')).status?.kinds.every(({ pending }) => pending === 0);
     await waitFor('the target has the backup', () => a.run(`find /mnt/nas | grep ${backupId}`), SLOW);
     await waitFor('the target lacks nothing', isCopied, SLOW);
-    const kit = await a.run('cat /root/wardline-kit-*.asc');
+    const kit = await a.run('cat ~root/wardline-kit-*.asc');
     await a.powerOff();
     a = await rack('a2');
-    await a.run('cat >/root/kit.asc', kit);
+    await a.run('cat >~root/kit.asc', kit);
     const prepare = 'Recovery > Prepare a rebuild';
     assert.not.match(await use(t, a, prepare, ...FILE, [/the passphrase: /, 'a wrong one']), 'Prepared');
     assert.match(await use(t, a, prepare, ...FILE, PASSPHRASE, YES), 'Prepared');
@@ -216,7 +216,7 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
     await more('Break-glass limit', ...CUSTODIANS, [/one person: /, '5']);
     assert.match(await more("Revoke an approver's key", [/for good: /, fingerprint]), 'revoked');
     await more('Save the certificates', INSERT);
-    assert.match(await a.run('cat /root/wardline-vault-certificates-*'), /PGP PUBLIC KEY/);
+    assert.match(await a.run('cat ~root/wardline-vault-certificates-*'), /PGP PUBLIC KEY/);
     await more('Lock', YES);
     assert.match(await more('Verify the journal'), /rotationRequested[^]*breakGlassLimitSet[^]*sealed/);
   });
@@ -257,7 +257,7 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
     await maintain('Save the CA certificate', INSERT);
     assert.match(await maintain('Release keys', ...FILE), 'no Ed25519 public key');
     const key = generateKeyPairSync('ed25519').publicKey.export({ format: 'pem', type: 'spki' }).toString();
-    await a.run('rm /root/wardline-ca-*.pem && cat >/root/vendor.pem', key);
+    await a.run('rm ~root/wardline-ca-*.pem && cat >~root/vendor.pem', key);
     await maintain('Release keys', ...FILE, NAME);
     assert.is(await a.run('cat /etc/wardline/release-keys.pem'), key);
   });
