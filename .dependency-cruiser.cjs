@@ -113,6 +113,7 @@ const LAYER_FOLDERS = {
     'qualify',
     'dr',
     'drill',
+    'settings',
     'membership',
     'network',
     'addresses',

@@ -27,7 +27,7 @@ import { keepOwnAddress } from '../membership/own-address.js';
 import { isApplied, stateFile } from '../membership/state-files.js';
 import { isVaultHost } from '../membership/vault-host.js';
 import type { MachineNetwork } from '../network/machine-network.js';
-import { SettingsService } from '../settings/settings-service.js';
+import { SettingsService } from '../membership/settings-service.js';
 import { UpgradeService } from '../upgrade/upgrade-service.js';
 import { openHardware } from './hardware.js';
 import type { HostContext, HostHandlers } from './host-context.js';

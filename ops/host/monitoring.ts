@@ -10,7 +10,7 @@ import { policyOf } from '#cluster/outbound/policy.js';
 import { syslogSender } from '#cluster/outbound/syslog.js';
 import type { SyslogServer } from '#cluster/schema/monitoring.js';
 import { hostFiles } from '#firmware-config/paths/host-files.js';
-import { readSettings } from '../settings/settings-files.js';
+import { readSettings } from '../membership/settings-files.js';
 import { isSnmpInstalled, renderSnmpStatus, snmpStatusFolder } from '../settings/snmp.js';
 import { forwardJournal } from './forward-journal.js';
 import type { HostContext, HostHandlers } from './host-context.js';

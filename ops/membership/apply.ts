@@ -33,11 +33,11 @@ import { signallingFirst, unitName } from '#firmware-config/render/systemd-unit.
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { planServices } from '#firmware-config/services/plan-services.js';
 import { CALLS_USER } from '#firmware-config/services/plan-telephony.js';
-import { applySettings } from '../settings/apply-settings.js';
+import { applySettings } from './apply-settings.js';
 import { hostNameOf } from '../settings/certificates.js';
 import { SETTING_KINDS } from '../settings/kinds.js';
 import type { Run } from '../settings/setting-kind.js';
-import { readSettings } from '../settings/settings-files.js';
+import { readSettings } from './settings-files.js';
 import { repairSnapshot } from './repair-snapshot.js';
 import { findStoredLeftovers } from './stored-leftovers.js';
 import { repeatDuplicateCheck, takeOwnAddress } from './own-address.js';

@@ -17,7 +17,6 @@ import {
   type CertificateRequest,
 } from '#firmware-config/secrets/certificate-request.js';
 import { ENGINE_USER } from '#firmware-config/services/plan-telephony.js';
-import { restartService } from './apply-settings.js';
 import {
   buildKeyPair,
   checkDates,
@@ -29,7 +28,7 @@ import {
   type KeyPair,
 } from './certificate-chain.js';
 import { certificateHints } from './hints.js';
-import type { Run, SettingContext, SettingKind } from './setting-kind.js';
+import { restartService, type Run, type SettingContext, type SettingKind } from './setting-kind.js';
 
 /** The last label starts with a letter, which tells a name from an address. */
 const DNS_NAME = /^(?=.{1,253}$)([a-z\d]([a-z\d-]*[a-z\d])?\.)*[a-z]([a-z\d-]*[a-z\d])?$/;

@@ -2,6 +2,7 @@
 import type { Clock } from '#cluster/base/clock.js';
 import type { SavedSettings } from '#cluster/contracts/site-settings.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';
+import { unitName } from '#firmware-config/render/systemd-unit.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 
 export type Run = (...command: [string, ...string[]]) => Promise<string>;
@@ -36,3 +37,9 @@ export interface SettingKind<Value = unknown> {
 }
 
 export type SettingKinds = ReadonlyMap<string, SettingKind>;
+
+/** Resolves once the service is ready. */
+export async function restartService(run: Run, service: string): Promise<void> {
+  await run('systemctl', 'reset-failed', unitName(service));
+  await run('systemctl', 'restart', unitName(service));
+}

@@ -5,9 +5,8 @@ import { panelFiles } from '#firmware-config/paths/panel-files.js';
 import type { EnteredLdap, EnteredOidc } from '#firmware-config/schema/sign-in.js';
 import { ADMIN_USER } from '#firmware-config/services/service-defaults.js';
 import { checkGroups } from '#firmware-config/validate/check-sign-in.js';
-import { restartService } from './apply-settings.js';
 import { getCertificates, readCertificates, toPem } from './certificate-chain.js';
-import type { SettingKind } from './setting-kind.js';
+import { restartService, type SettingKind } from './setting-kind.js';
 
 export function signInBy(provider: 'ldap' | 'oidc'): SettingKind<EnteredLdap | EnteredOidc> {
   return {

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { FakeClock, RealClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { panelFiles } from '#firmware-config/paths/panel-files.js';
-import { readSettings } from '#ops/settings/settings-files.js';
+import { readSettings } from '#ops/membership/settings-files.js';
 import { LdapDirectory } from '#web-admin/auth/ldap-directory.js';
 import { readSignIn } from '#web-admin/auth/sign-in-settings.js';
 import { describeAlarm } from '#web-admin/features/platform/alerts/model/alarm-text.js';

@@ -7,7 +7,7 @@ import { DAY_MS } from '#cluster/base/durations.js';
 import { panelFiles } from '#firmware-config/paths/panel-files.js';
 import { sipEngineFiles } from '#firmware-config/paths/sip-engine-files.js';
 import { buildKeyPair, readCertificates } from '#ops/settings/certificate-chain.js';
-import { readSettings } from '#ops/settings/settings-files.js';
+import { readSettings } from '#ops/membership/settings-files.js';
 import { HospitalCa } from '#test/support/hospital-ca.js';
 import { makeLoopbackCertificate } from '#test/support/panel/loopback-certificate.js';
 import { HOST_NAME, openSettingsHosts } from '#test/support/settings-hosts.js';

@@ -1,7 +1,7 @@
 /** Words what a request for approval asks for. Pure. */
 import { findGrantTerms } from '#appliance/business/patients/access/model/standing-grants.js';
 import type { TextKey, Translator } from '#web-admin/ui/messages.js';
-import { describeSignIn } from '../../../site/site-settings/model/describe-sign-in.js';
+import { describeSignIn } from './describe-sign-in.js';
 
 /** Returns undefined for a kind that only another release knows. */
 export function describeAction(

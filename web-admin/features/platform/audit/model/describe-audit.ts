@@ -1,6 +1,6 @@
 /** Describes the details of an audit entry in plain language. Pure. */
 import type { TextKey, Translator } from '#web-admin/ui/messages.js';
-import { describeSignIn } from '../../../site/site-settings/model/describe-sign-in.js';
+import { describeSignIn } from '../../accounts/model/describe-sign-in.js';
 import { describeAction } from '../../accounts/model/describe-action.js';
 
 type Detail = Readonly<Record<string, string>>;

@@ -10,7 +10,7 @@ const quote = (value: unknown): string =>
     .map((one) => JSON.stringify(one))
     .join(', ');
 
-/** @param terms The JSON that sign-in-routes.ts writes. Any other text is returned as it is. */
+/** @param terms The JSON that site-settings/sign-in-routes.ts writes. Any other text is returned as it is. */
 export function describeSignIn(
   terms: string,
   { word, department }: Pick<Translator, 'word' | 'department'>,

@@ -4,9 +4,8 @@ import { basename, dirname } from 'node:path';
 import { findFileText } from '#cluster/base/durable-file.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import type { SavedSettings } from '#cluster/contracts/site-settings.js';
-import { unitName } from '#firmware-config/render/systemd-unit.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
-import type { Run, SettingFile, SettingKinds } from './setting-kind.js';
+import type { Run, SettingFile, SettingKinds } from '../settings/setting-kind.js';
 import { appliedFile, readApplied, stampOf } from './settings-files.js';
 
 async function install({ path, content, group }: SettingFile, run: Run): Promise<void> {
@@ -18,12 +17,6 @@ async function install({ path, content, group }: SettingFile, run: Run): Promise
     await chmod(temporary, 0o640);
   }
   await rename(temporary, path);
-}
-
-/** Resolves once the service is ready. */
-export async function restartService(run: Run, service: string): Promise<void> {
-  await run('systemctl', 'reset-failed', unitName(service));
-  await run('systemctl', 'restart', unitName(service));
 }
 
 /** A setting that fails is noted for the panel, and does not hold up the others. */

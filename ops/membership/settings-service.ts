@@ -16,8 +16,8 @@ import type {
 } from '#cluster/contracts/site-settings.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
 import { opsErrors } from '../errors.js';
-import { getFullState, stateFile } from '../membership/state-files.js';
-import type { SettingKinds } from './setting-kind.js';
+import { getFullState, stateFile } from './state-files.js';
+import type { SettingKinds } from '../settings/setting-kind.js';
 import { readApplied, readSettings, settingsFile, stampOf } from './settings-files.js';
 
 interface SettingsOptions {

@@ -1,7 +1,7 @@
 /** The site's settings, as each machine keeps them. Only root can read them. */
 import type { AppliedSettings, SavedSettings } from '#cluster/contracts/site-settings.js';
 import type { NodeConfig } from '#firmware-config/schema/node.js';
-import { StateFile } from '../membership/state-files.js';
+import { StateFile } from './state-files.js';
 
 export const settingsFile = (node: NodeConfig): StateFile<SavedSettings> => new StateFile(node, 'settings');
 export const appliedFile = (node: NodeConfig): StateFile<AppliedSettings> =>
