@@ -1,9 +1,25 @@
 /** The Hardware page against an in-memory panel. Screenshots are left in artefacts/panel-shots. */
+import type { MachineView } from '#web-admin/features/site/machines/schemas.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { HEALTHY, ON_MAINS } from '#test/support/hardware/example-hardware.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
+
+const MACHINE: MachineView = {
+  version: '1.2.0',
+  system: 'Debian 12',
+  cores: 4,
+  memoryBytes: 8e9,
+  bootWallMs: 0,
+  wallMs: 0,
+  isClockSynchronised: true,
+  capacity: null,
+  services: ['admin'],
+  certificates: [],
+  forecasts: [],
+  restartRisks: [],
+};
 
 spec('the Hardware page', { deadlineMs: 120_000 }, (it) => {
   it('shows a power failure and a failing disk, and asks a second person for a new UPS', async (t) => {
@@ -49,5 +65,10 @@ spec('the Hardware page', { deadlineMs: 120_000 }, (it) => {
     const refused = page.waitForResponse('**/api/hardware/a/ups');
     await page.click('.ant-modal .ant-btn-primary');
     assert.match(await (await refused).text(), /PANEL_APPROVAL_REQUIRED/);
+
+    await page.route('**/api/nodes/a', (route) => route.fulfill({ json: MACHINE }));
+    await pages.goTo('nodes/a');
+    await page.getByRole('button', { name: 'Reboot' }).click();
+    await page.getByRole('dialog').getByText('Machine A will wait for its recovery key').waitFor();
   });
 });
