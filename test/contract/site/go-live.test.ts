@@ -363,7 +363,7 @@ const FAULTS: readonly Fault[] = [
     line: 'trunks',
     code: 'TRUNK_UNTRUSTED',
     page: 'trunks',
-    advice: /certificate of trunk main.*sipTls\.caFile/,
+    advice: /certificate of trunk main.*System → Network/,
     cause: (site) => {
       site.statuses.set('b main', 503);
       reportTrunk(site, { isUntrusted: true });
