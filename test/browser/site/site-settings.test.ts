@@ -52,6 +52,7 @@ spec('site-wide settings', (it) => {
     const issued = ca.sign(await readFile(await download.path(), 'utf8'));
     await press(/上传证书/);
     await addFile(new X509Certificate(issued).raw);
+    await dialog.getByText('已添加：a.cer').waitFor();
     await apply();
     await dialog.getByText('请同时添加颁发机构 issuing 的证书').waitFor();
     await addFile(Buffer.from(ca.root + ca.issuing));

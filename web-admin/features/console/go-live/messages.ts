@@ -159,8 +159,8 @@ export const messages = {
     zh: '非 ISO 安装，磁盘加密由医院自行负责：{value}',
   },
   'goLive.theft.tang': {
-    en: "With Tang, the disks open only in the hospital's network. While no Tang server answers, a machine starts only with its recovery key. To use it, choose Disks > Unlock with TPM and Tang at each machine's console.",
-    zh: '启用 Tang 后，磁盘只能在医院网络内解锁。没有 Tang 服务器响应时，主机须输入恢复密钥才能启动。如需启用，请在每台主机的控制台选择 Disks > Unlock with TPM and Tang。',
+    en: "Tang is an unlocking service that the hospital runs on another server. With it, the disks open only in the hospital's network. While no Tang server answers, a machine starts only with its recovery key. To use it, choose Disks → Unlock with TPM and Tang at each machine's console.",
+    zh: 'Tang 是医院在另一台服务器上运行的磁盘解锁服务。启用后，磁盘只能在医院网络内解锁。没有 Tang 服务器响应时，主机须输入恢复密钥才能启动。如需启用，请在每台主机的控制台选择“Disks → Unlock with TPM and Tang”。',
   },
   'goLive.theft.tpm': {
     en: 'Without Tang or a passphrase, a machine needs no other server to start. A thief who takes the whole machine can read its patient data.',

@@ -222,7 +222,7 @@ export const messages = {
   },
   'backupTarget.nfsHelp': {
     en: 'Export it to every full node, writable for user 65534 (nobody). Saving first tests it from every running node.',
-    zh: '请向每个完整节点导出该目录，并允许用户 65534 写入。保存前会先从每个运行中的节点测试。',
+    zh: '请向每个业务节点和灾备节点导出该目录，并允许用户 65534 写入。保存前会先从每个运行中的节点测试。',
   },
   'backupTarget.username': { en: 'Username', zh: '用户名' },
   'backupTarget.password': { en: 'Password', zh: '密码' },

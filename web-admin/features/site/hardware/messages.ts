@@ -255,8 +255,8 @@ export const messages = {
     zh: '主机 {node} 下次启动时将停下等待恢复密钥',
   },
   'alarm.start.tpmRefuses.next': {
-    en: 'Its TPM does not unlock the disks. At its console, choose Disks > Unlock with a new TPM, and enter the recovery key.',
-    zh: '其 TPM 无法解锁磁盘。请在该主机的控制台选择 Disks > Unlock with a new TPM，并输入恢复密钥。',
+    en: 'Its TPM does not unlock the disks. At its console, choose Disks → Unlock with a new TPM, and enter the recovery key.',
+    zh: '其 TPM 无法解锁磁盘。请在该主机的控制台选择“Disks → Unlock with a new TPM”，并输入恢复密钥。',
   },
   'alarm.start.tangSilent': {
     en: 'A Tang server does not release the disk key of machine {node}',
@@ -271,8 +271,8 @@ export const messages = {
     zh: 'TPM 与 Tang 已无法解锁主机 {node} 的磁盘',
   },
   'alarm.start.tangRefuses.next': {
-    en: 'Its TPM may be new. At its console, choose Disks > Unlock with TPM and Tang, and enter the recovery key.',
-    zh: '其 TPM 可能已更换。请在该主机的控制台选择 Disks > Unlock with TPM and Tang，并输入恢复密钥。',
+    en: 'Its TPM may be new. At its console, choose Disks → Unlock with TPM and Tang, and enter the recovery key.',
+    zh: '其 TPM 可能已更换。请在该主机的控制台选择“Disks → Unlock with TPM and Tang”，并输入恢复密钥。',
   },
   'alarm.start.tangNoRoute': {
     en: 'Machine {node} may not reach Tang at its next start',
@@ -287,8 +287,8 @@ export const messages = {
     zh: '主机 {node} 有磁盘的引导程序已损坏',
   },
   'alarm.start.loaderDamaged.next': {
-    en: 'At its console, choose Disks > Repair a boot loader.',
-    zh: '请在该主机的控制台选择 Disks > Repair a boot loader。',
+    en: 'At its console, choose Disks → Repair a boot loader.',
+    zh: '请在该主机的控制台选择“Disks → Repair a boot loader”。',
   },
   'alarm.start.kernelMissing': {
     en: 'Machine {node} lacks a file that it needs to start',

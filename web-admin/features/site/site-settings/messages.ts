@@ -9,8 +9,8 @@ export const messages = {
     zh: '本站点不是通过安装向导创建的，这些设置须在配置文件中修改。',
   },
   'siteSettings.waiting': {
-    en: 'Saved, but not yet in effect on machine {host}. A machine that is off follows when it starts.',
-    zh: '已保存，但尚未在机器 {host} 上生效。已关机的机器会在启动后自动同步。',
+    en: 'Saved, but not yet in effect on machine {host}. That usually takes less than a minute. A machine that is off follows when it starts.',
+    zh: '已保存，但尚未在机器 {host} 上生效，通常一分钟内完成。已关机的机器会在启动后自动同步。',
   },
   'siteSettings.failed': {
     en: 'Machine {host} could not apply the change, and tries again every minute.',
@@ -59,6 +59,7 @@ export const messages = {
   'siteSettings.save': { en: 'Test and apply', zh: '测试并应用' },
   'siteSettings.notSet': { en: 'Not set', zh: '未设置' },
   'siteSettings.addFile': { en: 'Add a file', zh: '添加文件' },
+  'siteSettings.added': { en: 'Added: {file}', zh: '已添加：{file}' },
   'certificates.help': {
     en: 'Each change is tested first, and needs a second person. The panel or web chat then restarts; calls continue.',
     zh: '每项变更都会先经过测试，并须另一人批准。随后管理面板或在线咨询会重启，通话不受影响。',
@@ -104,8 +105,8 @@ export const messages = {
     zh: '依赖该证书的浏览器、话机和中继将出现警告或无法连接。',
   },
   'signIn.help': {
-    en: 'Each change is tested first, and needs a second person. The panel then restarts. Local accounts always keep working.',
-    zh: '每项变更都会先经过测试，并须另一人批准，随后管理面板会重启。本地账号始终可以登录。',
+    en: 'Use LDAP for Active Directory, and OpenID Connect for single sign-on. Each change is tested first, and needs a second person. The panel then restarts. Local accounts always keep working.',
+    zh: 'AD 域请使用 LDAP，统一身份认证（单点登录）请使用 OpenID Connect。每项变更都会先经过测试，并须另一人批准，随后管理面板会重启。本地账号始终可以登录。',
   },
   'signIn.configure': { en: 'Configure', zh: '配置' },
   'signIn.turnOff': { en: 'Turn off', zh: '关闭此方式' },
@@ -139,6 +140,10 @@ export const messages = {
   'signIn.nameEn': { en: 'Login button in English', zh: '登录按钮英文名称' },
   'signIn.names': { en: 'Login button', zh: '登录按钮名称' },
   'signIn.caFingerprints': { en: 'SHA-256 of the CA certificates', zh: 'CA 证书的 SHA-256 指纹' },
+  'signIn.groupsHelp': {
+    en: 'The members of each group get these roles and departments.',
+    zh: '各组的成员登录后获得以下角色和科室。',
+  },
   'signIn.group': { en: 'Group', zh: '组' },
   'signIn.groupDn': { en: 'DN of the group', zh: '组 DN' },
   'signIn.roles': { en: 'Roles', zh: '角色' },

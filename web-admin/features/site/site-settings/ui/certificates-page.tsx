@@ -75,7 +75,7 @@ function NameActions({
 
 function RowActions({ use, certificates, reload }: Row & { readonly reload: () => void }): ReactNode {
   const t = useTexts();
-  const title = t(`certificates.use.${use}`);
+  const title = t(`siteSetting.${use}`);
   return (
     <Flex gap={8}>
       <DialogButton size="small" label={t('certificates.upload')} onClosed={reload}>

@@ -1,5 +1,5 @@
 import { Form } from 'antd';
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { TextAreaField } from '#web-admin/ui/fields.tsx';
 import { FileButton } from '#web-admin/ui/file-button.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
@@ -23,14 +23,23 @@ export function PemField(props: {
 }): ReactNode {
   const t = useTexts();
   const form = Form.useFormInstance<Record<string, string>>();
+  // A further file lands below the visible lines, so the field itself shows no change.
+  const [added, setAdded] = useState<string>();
   const add = async (file: File): Promise<void> => {
     const pem = await readAsPem(file);
     const present = form.getFieldValue(props.name) as string | undefined;
     form.setFieldsValue({ [props.name]: `${present ?? ''}\n${pem}`.trim() });
+    setAdded(file.name);
   };
   return (
     <>
-      <TextAreaField {...props} rows={4} spellCheck={false} autoComplete="off" />
+      <TextAreaField
+        {...props}
+        rows={4}
+        spellCheck={false}
+        autoComplete="off"
+        extra={added === undefined ? undefined : t('siteSettings.added', { file: added })}
+      />
       <FileButton className="gap-below" label={t('siteSettings.addFile')} onFile={add} />
     </>
   );

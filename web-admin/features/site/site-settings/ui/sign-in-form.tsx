@@ -36,9 +36,21 @@ function LdapFields(): ReactNode {
         required
         span={24}
       />
-      <TextField name="readerDn" label={t('signIn.readerDn')} required span={16} />
+      <TextField
+        name="readerDn"
+        label={t('signIn.readerDn')}
+        placeholder="CN=wardline,CN=Users,DC=hospital,DC=example"
+        required
+        span={16}
+      />
       <PasswordField name="secret" label={t('signIn.readerPassword')} required span={8} />
-      <TextField name="userBaseDn" label={t('signIn.userBaseDn')} required span={24} />
+      <TextField
+        name="userBaseDn"
+        label={t('signIn.userBaseDn')}
+        placeholder="DC=hospital,DC=example"
+        required
+        span={24}
+      />
       {(['nameAttribute', 'displayNameAttribute', 'memberAttribute'] as const).map((name) => (
         <TextField key={name} name={name} label={t(`signIn.${name}`)} required span={8} />
       ))}
@@ -95,6 +107,7 @@ export function SignInForm(props: {
     >
       {isLdap ? <LdapFields /> : <OidcFields />}
       <PemField name="ca" label={t('signIn.ca')} />
+      <p className="hint">{t('signIn.groupsHelp')}</p>
       <FormRows name="groups" add="signIn.addGroup" fresh={NEW_GROUP}>
         {(row) => (
           <>
