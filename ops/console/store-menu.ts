@@ -110,7 +110,7 @@ async function empty(dialog: Dialog): Promise<void> {
   await dialog.confirmByName(
     ...((await hasLeader()) ? ['THE STORE IS WORKING.'] : []),
     'This sets aside all accounts, settings and records, so that a backup can be restored.',
-    'Until then, calls follow the routing of the first setup.',
+    'Until then, calls may follow the routing of the first setup.',
     'WITHOUT THE RECOVERY KIT AND ITS PASSPHRASE, NO BACKUP CAN BE READ AFTERWARDS.',
   );
   await dialog.run('systemctl', 'stop', ...units);

@@ -4,18 +4,27 @@
  */
 import { generateKeyPairSync } from 'node:crypto';
 import { chmod } from 'node:fs/promises';
+import {
+  ALONE,
+  CUSTODIANS,
+  FILE,
+  INSERT,
+  NAME,
+  PASSPHRASE,
+  use,
+  YES,
+  type Answer,
+} from '#test/support/containers/console-steps.js';
 import { ContainerSite, ROUTER_ADDRESS } from '#test/support/containers/container-site.js';
 import type { Container } from '#test/support/containers/container.js';
-import { MachineConsole } from '#test/support/containers/machine-console.js';
 import { ANSWERS, DR_NODE, Operator, SLOW } from '#test/support/containers/operator.js';
 import { connectToNas, createNas } from '#test/support/containers/stand-in-nas.js';
 import { addAgents, callReception, startCarrier } from '#test/support/containers/telephones.js';
 import { Wizard } from '#test/support/containers/wizard.js';
-import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { assert, spec } from '#test/support/spec.js';
+import { FakeFunAsr } from '#test/support/speech/fake-funasr.js';
 import { createApprover } from '#test/support/vault/test-approver.js';
 import { waitFor } from '#test/support/wait.js';
-
-type Answer = readonly [prompt: RegExp, line: string];
 
 const SHARE = { kind: 'nfs', share: `${ROUTER_ADDRESS}:/backup` };
 const HSM_PIN = '648213';
@@ -25,40 +34,16 @@ const MAKE_HSM = `set -e; mkdir /srv/hsm /tmp/driver; cd /tmp/driver
   chown -R wardline-vault: /srv/hsm; tar -czf ~root/vendor.tar.gz libvendor.so vendor.conf`;
 const MAKE_DEB = `set -e; rm ~root/vendor.tar.gz; cd /tmp/driver; install -D libvendor.so deb/usr/lib/libvendor.so; mkdir deb/DEBIAN
   printf '%s\\n' 'Package: vendor' 'Version: 2' 'Architecture: amd64' 'Maintainer: Vendor' 'Description: driver' >deb/DEBIAN/control
-  dpkg-deb --build deb ~root/vendor.deb`;
+  dpkg-deb --build deb ~root/vendor_2_amd64.deb`;
 /** What rqlited leaves if the disk fills up as it finishes a snapshot. The first command has the lab's rqlited take one. */
 const DAMAGE_SNAPSHOT = `set -e; wardline store repair-snapshot; systemctl stop wardline-rqlited
   cd /var/lib/wardline/rqlite/rsnapshots
   id=$(basename *.db .db); cp -a $id 1-1-1; true >$id/meta.json
   sed -i -E 's/"ID":"[^"]*","Index":[0-9]+,"Term":[0-9]+/"ID":"1-1-1","Index":1,"Term":1/' 1-1-1/meta.json
   systemctl start wardline-rqlited`;
+const NEW_PIN: Answer = [/New PIN: (\S+)[^]*your notes: /, ''];
 const FINGERPRINT = /(?:[\dA-F]{4}-){5}[\dA-F]{4}/;
 const { serviceAddress, timeServer, administrator, keys } = ANSWERS;
-const YES: Answer = [/\(yes\/no\): /, 'yes'];
-const INSERT: Answer = [/and press Enter\./, ''];
-const FILE: readonly Answer[] = [INSERT, [/Number: /, '1']];
-const PASSPHRASE: Answer = [/the passphrase: /, 'a passphrase for the kit 42'];
-/** `use` answers with the name that the prompt shows. */
-const NAME: Answer = [/name of this machine \((\S+)\): /, ''];
-const ALONE: readonly Answer[] = [[/or your name: /, administrator.name], NAME];
-const CUSTODIANS = keys.custodians.map((name): Answer => [/key custodian: /, name]);
-
-/** Logs in, chooses an entry, answers its questions and returns what follows. A prompt's group overrides its answer. */
-async function use(
-  t: TestContext,
-  machine: Container,
-  path: string,
-  ...answers: readonly Answer[]
-): Promise<string> {
-  const terminal = await MachineConsole.openOnDebian(t, machine);
-  const titles = path.split(' > ');
-  for (const title of titles) await terminal.choose(title);
-  for (const [prompt, line] of answers) await terminal.answer(/^/, (await terminal.read(prompt)) || line);
-  const output = await terminal.read(/^([^]*)Press Enter to continue/);
-  // Ctrl-C logs out.
-  await terminal.answer(/^/, '\u0003');
-  return output;
-}
 
 spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
   const approver = createApprover('');
@@ -144,7 +129,10 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
     a = await rack('a2');
     await a.run('cat >~root/kit.asc', kit);
     const prepare = 'Recovery > Prepare a rebuild';
-    assert.not.match(await use(t, a, prepare, ...FILE, [/the passphrase: /, 'a wrong one']), 'Prepared');
+    assert.match(
+      await use(t, a, prepare, ...FILE, [/the passphrase: /, 'a wrong one']),
+      'passphrase is wrong',
+    );
     assert.match(await use(t, a, prepare, ...FILE, PASSPHRASE, YES), 'Prepared');
 
     const wizard = await Wizard.open(t, site, a);
@@ -217,6 +205,8 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
     assert.match(await more("Revoke an approver's key", [/for good: /, fingerprint]), 'revoked');
     await more('Save the certificates', INSERT);
     assert.match(await a.run('cat ~root/wardline-vault-certificates-*'), /PGP PUBLIC KEY/);
+    const pins: Answer[] = [[/present PIN: /, keys.pin], NEW_PIN];
+    assert.match(await use(t, a, 'Key vault > Change the PIN', ...CUSTODIANS, ...pins), 'PIN is changed');
     await more('Lock', YES);
     assert.match(await more('Verify the journal'), /rotationRequested[^]*breakGlassLimitSet[^]*sealed/);
   });
@@ -250,6 +240,9 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
     assert.match(await maintain('Apply the configuration again', YES), 'Applied');
     await maintain('Logs', [/Service: /, 'console'], [/console menu: Logs[^]*0 to stop: /, '0']);
     assert.match(await maintain('Free disk space', YES), 'Avail');
+    const { port } = new URL(await new FakeFunAsr().start(t, 0));
+    const url = site.publish(t, Number(port)).replace('http', 'ws');
+    assert.match(await maintain('Speech server', [/"none": /, url]), 'Speech recognition is working');
     assert.match(await maintain('Speech server', [/"none": /, 'none']), 'uses no FunASR');
 
     assert.match(await maintain('Will it come back by itself[?]'), 'The certificates are valid');
@@ -304,7 +297,7 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
     );
     assert.match(await token('Delete replaced tokens', NAME), 'Deleted');
 
-    await token('New software token', NAME, ...CUSTODIANS, [/New PIN: (\S+)[^]*your notes: /, '']);
+    await token('New software token', NAME, ...CUSTODIANS, NEW_PIN);
     assert.match(await a.run('wardline vault status --json'), /"unsealed"[^]*"label": "wardline"/);
     assert.is(await readPid('calls'), calls);
   });
@@ -322,7 +315,7 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
     );
     operator = await logInAt('10.78.0.1');
     const read = () => operator.call('GET /api/promotion');
-    await use(t, d, 'Recovery > Promote the DR site', ...ALONE);
+    assert.match(await use(t, d, 'Recovery > Promote the DR site', ...ALONE), 'still responds');
     assert.is.not((await read()).phase, 'serving');
 
     await a.powerOff();
@@ -339,5 +332,10 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
       deadlineMs: 300_000,
       intervalMs: 20_000,
     });
+  });
+
+  it('promotes the DR site over a running primary site', async (t) => {
+    await use(t, d, 'Recovery > Promote over a running site', ...ALONE);
+    assert.is((await operator.call('GET /api/promotion')).phase, 'serving');
   });
 });

@@ -7,6 +7,7 @@ import { startAppliancePair, type AppliancePair } from '#test/support/without-sh
 import { identityCases } from '#test/support/without-shell/identity-cases.js';
 import { monitoringCases } from '#test/support/without-shell/monitoring-cases.js';
 import { shareCases } from '#test/support/without-shell/share-cases.js';
+import { storeCases } from '#test/support/without-shell/store-cases.js';
 
 spec('an appliance without a shell', { deadlineMs: 280_000 }, (it, before) => {
   let pair: AppliancePair;
@@ -19,4 +20,5 @@ spec('an appliance without a shell', { deadlineMs: 280_000 }, (it, before) => {
   identityCases(it, get);
   shareCases(it, get);
   monitoringCases(it, get);
+  storeCases(it, get);
 });
