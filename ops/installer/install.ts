@@ -3,7 +3,7 @@
  * for /boot, and a member of the array for the root file system, which LUKS encrypts.
  */
 import { randomUUID } from 'node:crypto';
-import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { addBootEntry, createArray, partitionOf } from './arrays.js';
@@ -15,7 +15,9 @@ import { readDisks, type Run } from './read-machine.js';
 const TARGET = '/run/wardline-target';
 const ESP_MOUNT = '/run/wardline-esp';
 const KEY_FILE = '/run/wardline-disk-key';
-const SQUASHFS = '/run/initramfs/live/LiveOS/squashfs.img';
+const MEDIUM = '/run/initramfs/live';
+const SQUASHFS = `${MEDIUM}/LiveOS/squashfs.img`;
+const INITRD = '/boot/initrd.img';
 const ESP_FILES = '/usr/share/wardline-appliance/esp';
 const BOOT_ARRAY = '/dev/md/boot';
 const SYSTEM_ARRAY = '/dev/md/system';
@@ -152,6 +154,8 @@ async function writeDisks(
   const rootUuid = await formatAndMount(run, system.device, TARGET);
   const bootUuid = await formatAndMount(run, boot.device, `${TARGET}/boot`);
   await run(['unsquashfs', '-force', '-no-progress', '-dest', TARGET, SQUASHFS]);
+  // The packed system has only the link to its initrd. Writing through the link creates the file.
+  await writeFile(TARGET + INITRD, await readFile(MEDIUM + INITRD), { mode: 0o600 });
   const fstab = `UUID=${rootUuid} / ext4 errors=remount-ro 0 1\nUUID=${bootUuid} /boot ext4 nofail 0 2\n`;
   await writeFiles([...files, { path: '/etc/fstab', content: fstab, mode: 0o644 }]);
   await run(['sync', '--file-system', TARGET, `${TARGET}/boot`]);
