@@ -17,8 +17,17 @@ const PACKAGES_LINE = '# It installs: ';
 /** Suppresses prompts and keeps needrestart from restarting host services. */
 export const DPKG_ENVIRONMENT = { DEBIAN_FRONTEND: 'noninteractive', NEEDRESTART_SUSPEND: '1' };
 
-/** Packages that include a daemon, whose unit and init script have the package's name. */
-const DAEMON_PACKAGES = ['rtpengine-daemon', 'redis-server', 'keepalived', 'slapd', 'postgresql'];
+/** The units and init scripts of the packages that include daemons. */
+const DAEMONS = {
+  'rtpengine-daemon': ['rtpengine-daemon'],
+  'redis-server': ['redis-server'],
+  keepalived: ['keepalived'],
+  slapd: ['slapd'],
+  postgresql: ['postgresql'],
+  samba: ['smbd', 'nmbd', 'samba-ad-dc'],
+  'nfs-ganesha': ['nfs-ganesha'],
+  rpcbind: ['rpcbind'],
+};
 
 /** @typedef {import('./runner.mjs').Run} Run */
 
@@ -48,7 +57,8 @@ export function classifyPolicy(existing) {
  * @returns {string[][]} commands that stop the new daemons and disable them for the next boot
  */
 export function planQuietCommands({ packages, hasSystemd, isPolicyForeign }) {
-  return DAEMON_PACKAGES.filter((name) => packages.includes(name)).flatMap((name) => {
+  const daemons = Object.entries(DAEMONS).flatMap(([name, units]) => (packages.includes(name) ? units : []));
+  return daemons.flatMap((name) => {
     if (hasSystemd) return [['systemctl', 'disable', '--now', `${name}.service`]];
     const disable = ['update-rc.d', name, 'disable'];
     return isPolicyForeign ? [['service', name, 'stop'], disable] : [disable];

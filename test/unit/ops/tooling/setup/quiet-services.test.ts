@@ -80,6 +80,14 @@ spec('daemons of newly installed packages', (it) => {
     );
   });
 
+  it('include those that are not named after their package', () => {
+    const commands = planQuietCommands({ packages: ['samba'], hasSystemd: true, isPolicyForeign: false });
+    assert.equal(
+      commands.map((command) => command.at(-1)),
+      ['smbd.service', 'nmbd.service', 'samba-ad-dc.service'],
+    );
+  });
+
   it('do not include previously installed daemons, which may be in use', () => {
     assert.equal(planQuietCommands({ packages: ['sox'], hasSystemd: true, isPolicyForeign: true }), []);
   });
