@@ -61,11 +61,14 @@ const FOR_TESTS = [
   'tshark',
 ];
 const FOR_IMAGES = ['dosfstools', 'gdisk', 'mmdebstrap', 'mtools', 'qemu-utils', 'squashfs-tools', 'xorriso'];
-/** An emulated server with UEFI and a TPM, a way to log in to it, and its file server. */
+/** An emulated server with UEFI and a TPM, a way to log in to it, and its file and Tang servers. */
 const FOR_IMAGE_TESTS = [
+  'nfs-ganesha',
+  'nfs-ganesha-vfs',
   'openssh-client',
   'ovmf',
   'qemu-system-x86',
+  'rpcbind',
   'samba',
   'swtpm',
   'swtpm-tools',

@@ -2,13 +2,8 @@
 import { open, stat } from 'node:fs/promises';
 import { parseMdstat } from '#ops/hardware/parse-mdstat.js';
 import { buildImage } from '#test/support/image/images.js';
-import {
-  addPair,
-  CHECK_RECORDINGS,
-  growSystem,
-  useDiskMenu,
-  useSamba,
-} from '#test/support/image/storage-steps.js';
+import { useNfs, useSamba } from '#test/support/image/share-steps.js';
+import { addPair, CHECK_RECORDINGS, growSystem, useDiskMenu } from '#test/support/image/storage-steps.js';
 import { TangServer } from '#test/support/image/tang-server.js';
 import { EMULATED, GUEST, TANG_SERVER, VirtualMachine } from '#test/support/image/virtual-machine.js';
 import { assert, assertRejects, spec } from '#test/support/spec.js';
@@ -147,6 +142,8 @@ spec('a machine that is installed from the ISO', (it, before) => {
   });
 
   it('uses a Samba share, and starts services while that hangs', LONG, () => useSamba(machine));
+
+  it('uses NFS exports of versions 3 and 4', LONG, (t) => useNfs(t, machine));
 
   it('grows onto larger disks, with its data intact', LONG, () => growSystem(machine, RECOVERY_KEY));
 

@@ -1,21 +1,11 @@
-/** The steps of the ISO's test that enlarge its storage, and that mount a real Samba server with its kernel. */
-import { execFileSync } from 'node:child_process';
-import { randomBytes } from 'node:crypto';
-import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
-import { remoteFiles } from '#ops/backup/target/folder-files.js';
-import { FolderTarget } from '#ops/backup/target/folder-target.js';
+/** The steps of the ISO's test that enlarge its storage. */
 import { RECORDINGS } from '#ops/disks/recordings-pair.js';
-import { planShareUnit } from '#ops/host/shares.js';
-import { assert, assertRejects } from '../spec.js';
+import { assert } from '../spec.js';
 import { waitFor } from '../wait.js';
-import { EMULATED, FILE_SERVER, type VirtualMachine } from './virtual-machine.js';
+import { EMULATED, type VirtualMachine } from './virtual-machine.js';
 
 export const CHECK_RECORDINGS = 'sha256sum --check --quiet /srv/recordings.sha256';
-const PASSWORD = 'a,b "c" 密码';
 const SELDOM = { ...EMULATED, intervalMs: 10_000 };
-const RELAY = `import socket, sys
-s = socket.socket(socket.AF_UNIX); s.connect(sys.argv[1]); s.sendall(sys.stdin.buffer.read())
-sys.stdout.buffer.write(s.makefile("rb").readline())`;
 
 /** Logs in at the console, answers an entry under Disks, and logs out. Returns what it showed after the last answer. */
 export async function useDiskMenu(
@@ -84,79 +74,4 @@ export async function addPair(machine: VirtualMachine): Promise<void> {
     'growing.rec 700\nkept.rec 700\n',
   );
   assert.is(await machine.run(`unshare --mount sh -c 'umount ${RECORDINGS} && ls -A ${RECORDINGS}'`), '');
-}
-
-async function prepareSamba({ folder }: VirtualMachine): Promise<void> {
-  const [state, config] = [`${folder}/samba`, `${folder}/smb.conf`];
-  for (const path of [state, `${folder}/share`]) await mkdir(path, { mode: 0o755 });
-  const places = [
-    'private dir',
-    'ncalrpc dir',
-    ...['pid', 'lock', 'state', 'cache'].map((one) => `${one} directory`),
-  ];
-  const lines = [
-    '[global]',
-    ...places.map((place) => `${place} = ${state}`),
-    `log file = ${state}/log`,
-    'interfaces = 127.0.0.1',
-    'load printers = no',
-    '[备份]',
-    `path = ${folder}/share`,
-    'read only = no',
-  ];
-  await writeFile(config, `${lines.join('\n')}\n`);
-  execFileSync('smbpasswd', ['-c', config, '-s', '-a', 'root'], { input: `${PASSWORD}\n${PASSWORD}\n` });
-  await writeFile(
-    `${folder}/smbd`,
-    `#!/bin/sh\necho $$ >${folder}/smbd.pid\nexec smbd -l ${state} -s ${config} 2>/dev/null\n`,
-  );
-  await chmod(`${folder}/smbd`, 0o755);
-}
-
-/** The machine has no site, so this starts the unit as the host service would, and reaches its socket through SSH. */
-async function openShare(machine: VirtualMachine, name: string, password: string): Promise<FolderTarget> {
-  const paths = { node: '/opt/wardline/bin/node', wardline: '/opt/wardline' };
-  const { socket, command } = planShareUnit(randomBytes(4).toString('hex'), paths, '/run/share.json');
-  const location = { kind: 'smb', share: `//nas/${name}`, username: 'root', password };
-  await machine.run(
-    `set -e; groupadd --force --system wardline-admin; cat >/run/share.json; '${command.join("' '")}'
-      timeout 300 sh -c 'until [ -S ${socket} ]; do sleep 1; done'`,
-    JSON.stringify({ location, address: FILE_SERVER }),
-  );
-  const files = remoteFiles(async (method, params) => {
-    const line = await machine.run(
-      `python3 -c '${RELAY}' ${socket}`,
-      `${JSON.stringify({ method, params })}\n`,
-    );
-    const { result, error } = JSON.parse(line) as { result: unknown; error?: { message: string } };
-    if (error !== undefined) throw new Error(error.message);
-    return result;
-  });
-  return new FolderTarget({ files, siteId: 'site', nodeId: 'a' });
-}
-
-export async function useSamba(machine: VirtualMachine): Promise<void> {
-  await prepareSamba(machine);
-  await assertRejects((await openShare(machine, '备份', 'wrong')).probe(), /EACCES/);
-  await assertRejects((await openShare(machine, 'other', PASSWORD)).probe(), /ENOENT/);
-  const target = await openShare(machine, '备份', PASSWORD);
-  const content = randomBytes(700_000);
-  const object = { folder: 'files/0', name: 'one', bytes: content.length };
-  for (const version of [Buffer.from('old'), content])
-    await target.write(object.folder, object.name, version);
-  assert.ok(content.equals(await readFile(`${machine.folder}/share/site/files/0/one`)));
-  assert.equal((await target.list(object.folder)).objects, [object]);
-  assert.ok(content.equals(await target.read(object)));
-
-  const server = Number(await readFile(`${machine.folder}/smbd.pid`, 'utf8'));
-  process.kill(server, 'SIGSTOP');
-  const removal = target.remove(object);
-  try {
-    assert.not.match(await machine.run('systemd-run --wait --pipe -p ProtectSystem=strict df -T'), /cifs/);
-  } finally {
-    process.kill(server, 'SIGCONT');
-  }
-  await removal;
-  assert.equal((await target.list('files')).folders, []);
-  await machine.run("systemctl stop 'wardline-share-*'");
 }

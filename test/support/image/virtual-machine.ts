@@ -15,10 +15,11 @@ import { notYet, waitFor } from '../wait.js';
 
 /** The guest must configure this address. */
 export const GUEST = { ports: ['enp0s2', 'enp0s3'], address: '10.0.2.50', gateway: '10.0.2.2' };
-/** Each SMB connection to this address runs the script `smbd` in the machine's folder. */
+/** Each connection to this address runs a script such as `port-445` in the machine's folder. */
 export const FILE_SERVER = '10.0.2.45';
-/** Each HTTP connection to this address runs the script `tangd` there. */
-export const TANG_SERVER = '10.0.2.46';
+export const FILE_PORTS = { smb: 445, portmap: 111, mount: 20_048, nfs: 2049 };
+/** Each HTTP connection to this address, which is behind the gateway, runs the script `tangd` there. */
+export const TANG_SERVER = '10.0.3.46';
 export const EMULATED = { deadlineMs: 900_000, intervalMs: 1000 };
 
 const FIRMWARE = '/usr/share/OVMF';
@@ -96,7 +97,9 @@ export class VirtualMachine {
       ([guest, host]) => `hostfwd=tcp:127.0.0.1:${host}-${GUEST.address}:${guest}`,
     );
     forwards.push(
-      `guestfwd=tcp:${FILE_SERVER}:445-cmd:${folder}/smbd`,
+      ...Object.values(FILE_PORTS).map(
+        (port) => `guestfwd=tcp:${FILE_SERVER}:${port}-cmd:${folder}/port-${port}`,
+      ),
       `guestfwd=tcp:${TANG_SERVER}:80-cmd:${folder}/tangd`,
     );
     const options = [
@@ -109,7 +112,7 @@ export class VirtualMachine {
       '-global driver=cfi.pflash01,property=secure,value=on',
       `-drive if=pflash,format=raw,readonly=on,file=${FIRMWARE}/OVMF_CODE_4M.ms.fd`,
       `-drive if=pflash,format=raw,file=${folder}/firmware-settings`,
-      `-netdev user,id=net,restrict=on,${forwards.join(',')} -netdev hubport,id=uplink,hubid=0,netdev=net`,
+      `-netdev user,id=net,net=10.0.2.0/23,restrict=on,${forwards.join(',')} -netdev hubport,id=uplink,hubid=0,netdev=net`,
       ...cardSlots.map(
         (slot) =>
           `-netdev hubport,id=port${slot},hubid=0 -device virtio-net-pci,netdev=port${slot},addr=${slot.toString(16)},romfile=`,
