@@ -53,7 +53,7 @@ async function review({ tasks, live }: OpenedPanel): Promise<readonly string[]> 
   await tasks.find(({ name }) => name === 'site-settings')!.run();
   return (await live.snapshot()).alarms
     .filter(({ code }) => /^(siteSettings|certificateExpiring)/.test(code))
-    .map((alarm) => describeAlarm(alarm, en, String).title);
+    .map((alarm) => describeAlarm({ params: {}, ...alarm }, en, String).title);
 }
 
 spec('site-wide settings in the panel', { deadlineMs: 60_000 }, (it) => {
