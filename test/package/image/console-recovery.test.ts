@@ -24,7 +24,7 @@ import { Wizard } from '#test/support/containers/wizard.js';
 import { assert, spec } from '#test/support/spec.js';
 import { FakeFunAsr } from '#test/support/speech/fake-funasr.js';
 import { createApprover } from '#test/support/vault/test-approver.js';
-import { waitFor } from '#test/support/wait.js';
+import { notYet, waitFor } from '#test/support/wait.js';
 
 const SHARE = { kind: 'nfs', share: `${ROUTER_ADDRESS}:/backup` };
 const HSM_PIN = '648213';
@@ -126,6 +126,8 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
     await waitFor('the target lacks nothing', isCopied, SLOW);
     const kit = await a.run('cat ~root/wardline-kit-*.asc');
     await a.powerOff();
+    // Recordings return only while a fifth of the disk is free.
+    await site.addEmptyDisk('a2');
     a = await rack('a2');
     await a.run('cat >~root/kit.asc', kit);
     const prepare = 'Recovery > Prepare a rebuild';
@@ -169,8 +171,10 @@ spec('recovery at the console', { deadlineMs: 600_000 }, (it, before) => {
       'The vault is unlocked',
     );
     operator = await logInAt('10.77.0.1');
-    const hasReturned = async () =>
-      typeof (await operator.call('GET /api/backup-target')).history?.endedWallMs === 'number';
+    const hasReturned = async () => {
+      const { history } = await operator.call('GET /api/backup-target');
+      return typeof history?.endedWallMs === 'number' || notYet(history);
+    };
     await waitFor('the recordings have returned', hasReturned, SLOW);
     assert.ok((await play()).equals(audio));
   });

@@ -47,6 +47,7 @@ export class ContainerSite {
   readonly router = `wardline-router-${String(process.pid)}`;
   readonly folder: string;
   readonly #machines: Container[] = [];
+  readonly #disks: string[] = [];
 
   private constructor(folder: string) {
     this.folder = folder;
@@ -93,6 +94,13 @@ export class ContainerSite {
     return this.#boot(name, address, await ensureImageRoot());
   }
 
+  /** Gives a machine that is yet to be added an empty disk in memory. The others have the host's free space. */
+  async addEmptyDisk(name: string): Promise<void> {
+    const folder = `${this.folder}/${name}`;
+    await run(['mount', '--mkdir', '-t', 'tmpfs', '-o', 'size=32g', 'tmpfs', folder], { clock });
+    this.#disks.push(folder);
+  }
+
   async #boot(name: string, address: string, image: string): Promise<Container> {
     const groups = await findControlGroups();
     if (groups === undefined) throw new Error('the containers need cgroup v2');
@@ -135,6 +143,7 @@ export class ContainerSite {
         await writeFile(`${archive}/${machine.name}.log`, await machine.readJournal().catch(String));
     }
     await run(['ip', 'netns', 'delete', this.router], { clock });
+    for (const folder of this.#disks) await run(['umount', '--lazy', folder], { clock });
     // A request that was under way may still write its cookie file.
     await rm(this.folder, { recursive: true, force: true, maxRetries: 5 });
   }
