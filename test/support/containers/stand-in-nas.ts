@@ -1,6 +1,6 @@
 /**
  * A container shares a kernel that may lack SMB and NFS, so a library turns the share process's one mount(2) into a bind
- * mount of a folder. Everything else is the product's. The ISO's test mounts a real Samba server.
+ * mount of a folder. Everything else is the product's. The ISO's test mounts real servers.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdir } from 'node:fs/promises';
