@@ -14,7 +14,7 @@ chroot "$target" install -m 644 /tmp/wardline.deb /opt/wardline/package.deb
 [ -z "$pack" ] || install -D -m 644 "$pack" "$target/usr/share/wardline-speech/speech.pack"
 tar -C "$definition/root" --owner=0 --group=0 --mode=go=u,go-w -c . | tar -C "$target" --keep-directory-symlink -xp
 
-systemctl --root="$target" enable systemd-networkd.service
+systemctl --root="$target" enable systemd-networkd.service wardline-tpm-counter.service
 systemctl --root="$target" disable nut.target nut-driver.target nut-monitor.service nut-server.service \
   nut-driver-enumerator.service nut-driver-enumerator.path apt-daily.timer apt-daily-upgrade.timer
 # Debian's unit answers to the community "public". Wardline starts its own once SNMP has been set up.

@@ -164,6 +164,8 @@ spec('a machine that is installed from the ISO', (it, before) => {
     );
     assert.equal(await readArrayStates(), ['degraded', 'degraded', 'degraded']);
     assert.match(await machine.run('findmnt /boot'), /ext4/);
+    // The chip has counted the power cut, and would lock itself at the third.
+    assert.match(await machine.run('tpm2_getcap properties-variable'), /LOCKOUT_COUNTER: 0x0\n/);
   });
 
   it('starts with the recovery key after the mainboard was replaced', LONG, async () => {
