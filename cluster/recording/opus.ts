@@ -4,23 +4,32 @@
  */
 import { CHANNELS, readOggOpus, SAMPLE_RATE, writeOggOpus } from './ogg-opus.js';
 
-/** For each party, in bit/s. Run the interop test `recording-intelligibility` after changing a setting. */
-const BIT_RATE = 12_000;
+/**
+ * Bit rates are for each party, in bit/s. The applications are from opus_defines.h, and each has its own delay. Run the interop
+ * test `recording-intelligibility` after changing a setting.
+ */
+const MODES = {
+  /** SILK, through OPUS_APPLICATION_AUDIO. OPUS_APPLICATION_VOIP would also filter the audio. */
+  compact: { application: 2049, bitRate: 12_000, delaySamples: 52 },
+  /** CELT, through OPUS_APPLICATION_RESTRICTED_LOWDELAY. It takes little more than half the CPU time, and twice the space. */
+  fast: { application: 2051, bitRate: 20_000, delaySamples: 20 },
+} as const;
+
+/** A decoder needs no setting for either. */
+export type OpusMode = keyof typeof MODES;
+
 /** 60 ms. Longer packets are only bundles of such frames. */
 const FRAME_SAMPLES = 480;
 /** 20 ms. A fresh encoder renders its first frame badly, so it gets some audio that a player skips. */
 const LEAD_IN_SAMPLES = 160;
-/** 6.5 ms: the delay of libopus in its modes for speech. */
-const DELAY_SAMPLES = 52;
 /** 120 ms, the longest packet (RFC 6716 section 3.2.5). */
 const PACKET_SAMPLES_MAX = 960;
 const PACKET_BYTES_MAX = 1500;
 
-/** From opus_defines.h, like the numbers below. OPUS_APPLICATION_VOIP would also filter the audio. */
-const APPLICATION_AUDIO = 2049;
+/** From opus_defines.h, like the numbers below. */
+const SET_BIT_RATE = 4002;
 /** DTX stays off: it takes a steady sound, such as the alarm of a monitor, for noise and drops it (measured). */
 const ENCODER_SETTINGS = {
-  bitRate: [4002, CHANNELS * BIT_RATE],
   complexity: [4010, 0],
   voiceSignal: [4024, 3001],
 } as const;
@@ -75,12 +84,14 @@ function pad(audio: Int16Array, paddedSamples: number): Int16Array {
  * @param audio Up to 2 s of interleaved samples at 8 kHz, the caller's first.
  * @returns An Ogg Opus file that plays for exactly as long.
  */
-export function encodeOpus(audio: Int16Array): Buffer {
+export function encodeOpus(audio: Int16Array, mode: OpusMode = 'compact'): Buffer {
+  const { application, bitRate, delaySamples } = MODES[mode];
   const samples = audio.length / CHANNELS;
-  const preSkip = LEAD_IN_SAMPLES + DELAY_SAMPLES;
+  const preSkip = LEAD_IN_SAMPLES + delaySamples;
   const frames = Math.ceil((preSkip + samples) / FRAME_SAMPLES);
   const padded = pad(audio, frames * FRAME_SAMPLES);
-  initEncoder(encoder, ...LAYOUT, APPLICATION_AUDIO);
+  initEncoder(encoder, ...LAYOUT, application);
+  setEncoder(encoder, SET_BIT_RATE, 'int', CHANNELS * bitRate);
   for (const [request, value] of Object.values(ENCODER_SETTINGS)) setEncoder(encoder, request, 'int', value);
   const packet = Buffer.alloc(PACKET_BYTES_MAX);
   const packets = Array.from({ length: frames }, (_, frame) => {

@@ -7,7 +7,7 @@ import { writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { batchesOf } from '#cluster/base/lists.js';
 import { decodeALaw, decodeMuLaw, encodeALaw } from '#cluster/base/tone.js';
-import { decodeOpus, encodeOpus } from '#cluster/recording/opus.js';
+import { decodeOpus, encodeOpus, type OpusMode } from '#cluster/recording/opus.js';
 import { PROMPTS } from '#cluster/rules/speech/model/prompt-catalogue.js';
 import { Voice } from '#cluster/rules/speech/voice.js';
 import { readChinese } from '#ops/prompts/dictionary.js';
@@ -69,9 +69,9 @@ function joinClips(clips: readonly Speech[]): readonly Speech[] {
 }
 
 /** Returns the caller's channel as it plays after the recorder has stored it. */
-function throughOpus(samples: readonly number[]): readonly number[] {
+function throughOpus(samples: readonly number[], mode: OpusMode): readonly number[] {
   return [...batchesOf(samples, SEGMENT_SAMPLES)].flatMap((segment) => {
-    const file = encodeOpus(Int16Array.from(segment.flatMap((sample) => [sample, 0])));
+    const file = encodeOpus(Int16Array.from(segment.flatMap((sample) => [sample, 0])), mode);
     return [...decodeOpus(file, segment.length)].filter((_, at) => at % 2 === 0);
   });
 }
@@ -82,7 +82,11 @@ spec('speech in Opus segments', { deadlineMs: 3_600_000 }, (it) => {
     const passages = joinClips(await readSpeech());
     const scores = transcribe(
       passages.flatMap(({ set, text, samples }, index) =>
-        Object.entries({ PCMA: samples, OPUS: throughOpus(samples) }).map(([codec, audio]) => {
+        Object.entries({
+          PCMA: samples,
+          OPUS: throughOpus(samples, 'compact'),
+          FAST: throughOpus(samples, 'fast'),
+        }).map(([codec, audio]) => {
           const file = `${folder}/${codec}-${set}-${String(index)}.wav`;
           writeFileSync(file, writePcmWav(Int16Array.from(audio)));
           return { file, text };
@@ -91,10 +95,12 @@ spec('speech in Opus segments', { deadlineMs: 3_600_000 }, (it) => {
     );
     const percentOf = (name: string): number => 100 * errorRateOf(scores, `/${name}`, 'characterErrors');
     for (const set of new Set(['', ...passages.map((passage) => passage.set)])) {
-      const rates = ['PCMA', 'OPUS'].map((codec) => `${codec} ${percentOf(`${codec}-${set}`).toFixed(1)} %`);
+      const rates = ['PCMA', 'OPUS', 'FAST'].map(
+        (codec) => `${codec} ${percentOf(`${codec}-${set}`).toFixed(1)} %`,
+      );
       process.stdout.write(`Character errors in ${set || 'all sets'}: ${rates.join(', ')}\n`);
     }
     assert.ok(percentOf('PCMA') < 50, 'Whisper understands the original');
-    assert.ok(percentOf('OPUS') - percentOf('PCMA') <= 2);
+    for (const codec of ['OPUS', 'FAST']) assert.ok(percentOf(codec) - percentOf('PCMA') <= 2, codec);
   });
 });

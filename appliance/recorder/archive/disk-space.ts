@@ -2,12 +2,15 @@
 import { statfs } from 'node:fs/promises';
 import { addDays, dayOf } from '#cluster/base/calendar.js';
 import { DAY_MS } from '#cluster/base/durations.js';
+import { sum } from '#cluster/base/lists.js';
 import type { RecorderStatus } from '#cluster/contracts/recorder.js';
 import type { ChangeLog } from './change-log.js';
 import { archiveErrors } from './errors.js';
 
 const CHART_DAYS = 30;
 const FORECAST_DAYS = 7;
+/** A busy day in G.711 stays below this multiple of the median day in Opus. Above it, the node has copied an archive. */
+const CATCH_UP_FACTOR = 10;
 const RESERVE_SHARE = 0.05;
 const RESERVE_BYTES_MIN = 128 * 2 ** 20;
 const RESERVE_BYTES_MAX = 20 * 2 ** 30;
@@ -88,8 +91,8 @@ export class DailyUsage {
 }
 
 /**
- * Predicts when the disk will be full, from the median of the last seven whole days. The median ignores the day on
- * which a node caught up with the others. Pure.
+ * Predicts when the disk will be full, from the average of the bytes written on the last seven whole days. A median would
+ * miss the few busy days on which Opus falls back to G.711. A day on which the node caught up with the others does not count. Pure.
  * @param s3AgeDays The age at which recordings leave the disk, if they do.
  */
 export function predictFullWallMs(
@@ -100,7 +103,10 @@ export function predictFullWallMs(
   const { daily, usedBytes, freeBytes } = disk;
   const days = daily.length > 1 ? daily.slice(-FORECAST_DAYS - 1, -1) : daily;
   const sorted = days.map(({ bytes }) => bytes).toSorted((one, other) => one - other);
-  const dailyBytes = sorted[Math.floor(sorted.length / 2)] ?? 0;
+  const medianBytes = sorted[Math.floor(sorted.length / 2)] ?? 0;
+  const counted = sorted.filter((bytes) => bytes <= CATCH_UP_FACTOR * medianBytes);
+  // A first day of a few hours, or a holiday, must not delay the alarm.
+  const dailyBytes = Math.max(medianBytes, sum(counted) / Math.max(1, counted.length));
   if (dailyBytes === 0 || dailyBytes * (s3AgeDays ?? Infinity) < usedBytes + freeBytes) return null;
   // A Date cannot hold an arbitrarily distant time.
   return Math.round(nowWallMs + Math.min(freeBytes / dailyBytes, 36_500) * DAY_MS);

@@ -1,6 +1,7 @@
 /**
  * The stage between cutting a segment and encrypting it, which replaces its A-law by Opus (ADR 101). The A-law is kept until
  * the encoder has answered, and is encrypted instead if the encoder is busy, late or broken, so no audio depends on it.
+ * An encoder that begins to fall behind first changes to a faster mode.
  */
 import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
@@ -11,6 +12,7 @@ import type {
   RetentionClass,
   ServiceAlarm,
 } from '#cluster/contracts/recorder.js';
+import type { OpusMode } from '#cluster/recording/opus.js';
 import type { RecordingCodecs } from '#cluster/store/recording-codecs.js';
 import type { PlainSegment } from './audio-buffer.js';
 import type { EndReason, OpenPart } from './part-encryptor.js';
@@ -19,7 +21,13 @@ import type { EndReason, OpenPart } from './part-encryptor.js';
 const WAIT_MS_MAX = 1000;
 /** An encoder that is this far behind gets no more segments, because it would finish them too late. */
 const BACKLOG_MS_MAX = 300;
+/** From this backlog on, the encoder uses the fast mode. A burst shows in the number of segments before any of them is old. */
+const FAST_FROM = { backlogMs: 150, segments: 30 };
+/** Without this, the compact mode would build the next backlog as soon as the last has gone. */
+const FAST_HOLD_MS = 5000;
 const RESTART_MS = 60_000;
+
+type Encode = (data: Buffer, mode: OpusMode) => void;
 
 /**
  * Starts an encoder, which answers each segment with `onEncoded`, in order, or ends with `onFailed`.
@@ -28,7 +36,7 @@ const RESTART_MS = 60_000;
 export type StartEncoder = (handlers: {
   readonly onEncoded: (file: Buffer) => void;
   readonly onFailed: (error: Error) => void;
-}) => (data: Buffer) => void;
+}) => Encode;
 
 export interface CompressorOptions {
   readonly startEncoder: StartEncoder;
@@ -49,7 +57,8 @@ export class Compressor {
   readonly #status = { opusMs: 0, fallbackMs: 0 };
   /** Until the store has been read, everything is G.711. */
   #codecs: RecordingCodecs | undefined;
-  #encode: ((data: Buffer) => void) | undefined;
+  #encode: Encode | undefined;
+  #fastUntilMs = -Infinity;
   #failure: { readonly detail: string; readonly atMs: number } | undefined;
 
   constructor(options: CompressorOptions) {
@@ -125,17 +134,19 @@ export class Compressor {
       onReady(file === undefined ? segment : { ...segment, data: file, isOpus: true });
     };
     const timer = clock.schedule(WAIT_MS_MAX, finish);
-    const isBehind = nowMs - (this.#jobs[0]?.sentAtMs ?? nowMs) > BACKLOG_MS_MAX;
-    const encode = isBehind ? undefined : this.#findEncoder(nowMs);
+    const backlogMs = nowMs - (this.#jobs[0]?.sentAtMs ?? nowMs);
+    if (backlogMs >= FAST_FROM.backlogMs || this.#jobs.length >= FAST_FROM.segments)
+      this.#fastUntilMs = nowMs + FAST_HOLD_MS;
+    const encode = backlogMs > BACKLOG_MS_MAX ? undefined : this.#findEncoder(nowMs);
     if (encode === undefined) finish();
     else {
       this.#jobs.push({ sentAtMs: nowMs, finish });
-      encode(segment.data);
+      encode(segment.data, nowMs < this.#fastUntilMs ? 'fast' : 'compact');
     }
   }
 
   /** The encoder starts with its first segment, so a site that records only G.711 never loads it. */
-  #findEncoder(nowMs: number): ((data: Buffer) => void) | undefined {
+  #findEncoder(nowMs: number): Encode | undefined {
     if (this.#encode !== undefined || nowMs - (this.#failure?.atMs ?? -Infinity) < RESTART_MS)
       return this.#encode;
     try {

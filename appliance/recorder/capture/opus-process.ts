@@ -29,7 +29,7 @@ export const startOpusProcess: StartEncoder = ({ onEncoded, onFailed }) => {
   });
   child.unref();
   child.channel?.unref();
-  return (data) => {
-    child.send(data);
+  return (data, mode) => {
+    child.send({ data, mode });
   };
 };

@@ -8,7 +8,7 @@ import { FakeClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { toneFrame } from '#cluster/base/tone.js';
 import type { RetentionClass } from '#cluster/contracts/recorder.js';
-import { encodeOpus } from '#cluster/recording/opus.js';
+import { encodeOpus, type OpusMode } from '#cluster/recording/opus.js';
 import { decodeALawPair } from '#cluster/recording/segment-audio.js';
 import { assert, spec } from '#test/support/spec.js';
 import { waitFor } from '#test/support/wait.js';
@@ -17,12 +17,16 @@ import { waitFor } from '#test/support/wait.js';
 function openStage(retentionClass: RetentionClass = 'outpatient') {
   const clock = new FakeClock();
   const given: string[] = [];
+  const modes: OpusMode[] = [];
   const stored: string[] = [];
   const encoders: Parameters<StartEncoder>[0][] = [];
   const compressor = new Compressor({
     startEncoder: (handlers) => {
       encoders.push(handlers);
-      return (data) => given.push(data.toString());
+      return (data, mode) => {
+        given.push(data.toString());
+        modes.push(mode);
+      };
     },
     clock,
     log: openLog({ name: 'recorder', level: 'silent' }),
@@ -43,6 +47,7 @@ function openStage(retentionClass: RetentionClass = 'outpatient') {
     compressor,
     part,
     given,
+    modes,
     stored,
     encoders,
     add: (...texts: string[]) => {
@@ -86,6 +91,34 @@ spec('the compressor', (it) => {
     assert.equal([compressor.status, compressor.alarms], [{ opusMs: 2000, fallbackMs: 6000 }, []]);
   });
 
+  it('keeps 100 calls in Opus on a machine that is too slow for the compact mode, and returns to it', async () => {
+    const { add, answer, clock, modes, compressor } = openStage();
+    const costMs = { compact: 28, fast: 16 };
+    let workedMs = 0;
+    const record = async (intervalMs: number): Promise<void> => {
+      for (let atMs = 0; atMs < 12_000; atMs += intervalMs) {
+        add('a');
+        await clock.advance(intervalMs);
+        workedMs += intervalMs;
+        while (modes[0] !== undefined && workedMs >= costMs[modes[0]]) {
+          workedMs -= costMs[modes.shift()!];
+          answer();
+        }
+        if (modes.length === 0) workedMs = 0;
+      }
+    };
+    await record(20);
+    await record(200);
+    add('a');
+    assert.equal([compressor.status.fallbackMs, modes], [0, ['compact']]);
+  });
+
+  it('uses the fast mode for most of a burst, as after a takeover', () => {
+    const { add, modes } = openStage();
+    add(...Array<string>(100).fill('a'));
+    assert.equal([modes[0], modes[50], modes[99]], ['compact', 'fast', 'fast']);
+  });
+
   it('stores G.711 with an alarm after the encoder has failed, and starts another after a minute', async () => {
     const { add, answer, clock, given, stored, encoders, compressor } = openStage();
     add('a', 'b');
@@ -118,11 +151,12 @@ spec("the encoder's process", { deadlineMs: 60_000 }, (it) => {
       onFailed: (error) => answers.push(error),
     });
     const segments = [400, 800].map((hz) => toneFrame(hz, 'PCMA'));
-    for (const data of segments) encode(data);
+    const modes = ['compact', 'fast'] as const;
+    for (const [index, mode] of modes.entries()) encode(segments[index]!, mode);
     await waitFor('the encoder has answered', () => answers.length === 2, { deadlineMs: 50_000 });
     assert.equal(
       answers,
-      segments.map((data) => encodeOpus(decodeALawPair(data))),
+      segments.map((data, index) => encodeOpus(decodeALawPair(data), modes[index])),
     );
     const [pid = NaN] = readFileSync(`/proc/self/task/${String(process.pid)}/children`, 'utf8')
       .split(' ')
@@ -133,7 +167,7 @@ spec("the encoder's process", { deadlineMs: 60_000 }, (it) => {
     assert.is(getPriority(pid), 19);
     process.kill(pid, 'SIGSEGV');
     await waitFor('the crash is reported', () => answers.length > 2);
-    encode(segments[0]!);
+    encode(segments[0]!, 'compact');
     await setImmediate();
     assert.equal(
       answers.slice(2).map((answer) => answer instanceof Error && answer.message.includes('SIGSEGV')),

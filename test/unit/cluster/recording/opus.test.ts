@@ -18,36 +18,48 @@ function sweep(samples: number): Int16Array {
 
 const energyOf = (samples: Iterable<number>): number => [...samples].reduce((sum, one) => sum + one * one, 0);
 
-spec('Opus segments', (it) => {
-  it('return every sample at its place, from the first to the last', () => {
-    // With the lead-in and the delay, 268 samples fill exactly one frame.
-    for (const samples of [8, 160, 268, 272, 4008, 16_000]) {
-      const audio = sweep(samples);
-      const decoded = decodeOpus(encodeOpus(audio), samples);
-      assert.is(decoded.length, audio.length);
-      for (const start of samples < 160 ? [] : [0, 2 * (samples - 160)]) {
-        const wanted = audio.subarray(start, start + 320);
-        const error = energyOf([...wanted].map((sample, at) => sample - decoded[start + at]!));
-        assert.ok(error < energyOf(wanted) / 8, `${String(samples)} samples, from ${String(start / 2)}`);
+for (const mode of ['compact', 'fast'] as const)
+  spec(`Opus segments in the ${mode} mode`, (it) => {
+    it('return every sample at its place, from the first to the last', () => {
+      // With the lead-in and the delay, 268 or 300 samples fill exactly one frame.
+      for (const samples of [8, 160, 268, 272, 300, 304, 4008, 16_000]) {
+        const audio = sweep(samples);
+        const decoded = decodeOpus(encodeOpus(audio, mode), samples);
+        assert.is(decoded.length, audio.length);
+        for (const start of samples < 160 ? [] : [0, 2 * (samples - 160)]) {
+          const wanted = audio.subarray(start, start + 320);
+          const error = energyOf([...wanted].map((sample, at) => sample - decoded[start + at]!));
+          assert.ok(error < energyOf(wanted) / 8, `${String(samples)} samples, from ${String(start / 2)}`);
+        }
       }
-    }
+    });
+
+    it("keep a party out of the other's channel", () => {
+      const callee = decodeOpus(encodeOpus(sweep(16_000), mode), 16_000).filter((_, at) => at % 2 === 1);
+      assert.ok(callee.every((sample) => Math.abs(sample) < 16));
+    });
+
+    it('keep a steady sound to its end', () => {
+      const hum = Int16Array.from({ length: 32_000 }, (_, at) => 2000 * Math.sin(0.35 * (at >> 1)));
+      const decoded = decodeOpus(encodeOpus(hum, mode), 16_000);
+      const error = energyOf([...hum].map((sample, at) => sample - decoded[at]!));
+      assert.ok(error < energyOf(hum) / 8);
+    });
   });
 
-  it("keep a party out of the other's channel", () => {
-    const callee = decodeOpus(encodeOpus(sweep(16_000)), 16_000).filter((_, at) => at % 2 === 1);
-    assert.ok(callee.every((sample) => Math.abs(sample) < 16));
-  });
-
-  it('keep a steady sound to its end', () => {
-    const hum = Int16Array.from({ length: 32_000 }, (_, at) => 2000 * Math.sin(0.35 * (at >> 1)));
-    const decoded = decodeOpus(encodeOpus(hum), 16_000);
-    const error = energyOf([...hum].map((sample, at) => sample - decoded[at]!));
-    assert.ok(error < energyOf(hum) / 8);
+spec('Opus segments', (it) => {
+  it('are CELT in the fast mode, and then take less than 40 % of the A-law even for noise', (t) => {
+    const noise = Int16Array.from({ length: 32_000 }, () => t.rng.integer(-20_000, 20_000));
+    const file = encodeOpus(noise, 'fast');
+    // Configurations from 16 on are CELT (RFC 6716 section 3.1).
+    assert.ok(readOggOpus(file).packets.every((packet) => packet.readUInt8(0) >> 3 >= 16));
+    assert.ok(file.length < 0.4 * 32_000);
   });
 
   it('hold nothing of the segment before, and take less than a fifth of the A-law', () => {
     const first = encodeOpus(sweep(16_000));
     encodeOpus(sweep(4000).reverse());
+    encodeOpus(sweep(4000), 'fast');
     assert.ok(encodeOpus(sweep(16_000)).equals(first));
     assert.ok(first.length < 32_000 / 5);
   });

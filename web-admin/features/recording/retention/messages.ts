@@ -82,7 +82,10 @@ export const messages = {
     en: 'Since its recorder started, node {node} has stored {percent}% of the audio that was due for Opus in G.711, usually for lack of CPU. No audio was lost by this.',
     zh: '节点 {node} 的录音服务启动以来，应以 Opus 保存的音频中有 {percent}% 改以 G.711 保存，通常是因为 CPU 不足。音频没有因此丢失。',
   },
-  'codecChoice.opus': { en: 'Opus (about 10 MB an hour)', zh: 'Opus（每小时约 10 MB）' },
+  'codecChoice.opus': {
+    en: 'Opus (about 10 MB an hour, more under load)',
+    zh: 'Opus（每小时约 10 MB，繁忙时更多）',
+  },
   'codecChoice.g711': { en: 'G.711, the original (58 MB an hour)', zh: 'G.711 原始音频（每小时 58 MB）' },
   'codecObstacle.upgrading': {
     en: 'An upgrade is running. Wait until it has finished.',
