@@ -126,13 +126,17 @@ class AttackedSite {
   }
 
   /** Gives six wrong dates for the victim, in every second trial with a forged caller ID. Then the owner calls and chats. */
-  async countRefusals(victim: number): Promise<number> {
+  async listRefusals(victim: number): Promise<readonly string[]> {
     const number = numberOf(victim);
     const guesser = victim % 2 === 0 ? number : String(13_633_330_000 + victim);
     for (let guess = 1; guess <= 6; guess += 1)
       await this.#identify(randomUUID(), number, guesser, `1990010${guess}`);
     const passed = await Promise.allSettled([this.#call(number), this.#chat(victim)]);
-    return passed.filter((one) => one.status === 'rejected' || !one.value).length;
+    return passed.flatMap((one, index) => {
+      const channel = index === 0 ? 'phone' : 'chat';
+      if (one.status === 'rejected') return `${channel}: ${String(one.reason)}`;
+      return one.value ? [] : `${channel}: the identity check failed`;
+    });
   }
 
   #identify(callId: string, number: string, callerNumber: string, digits: string) {
@@ -199,8 +203,12 @@ async function measure(context: BenchContext, t: TestContext): Promise<void> {
   for (let trial = 0; trial < context.trials && !context.signal.aborted; trial += 1) {
     // After a reset, the histogram ignores the time until its next tick.
     await sleep(10);
-    const [emergencyMs, count] = await Promise.all([site.measureEmergency(trial), site.countRefusals(trial)]);
-    refused += count;
+    const [emergencyMs, refusals] = await Promise.all([
+      site.measureEmergency(trial),
+      site.listRefusals(trial),
+    ]);
+    refused += refusals.length;
+    context.log([`trial ${trial + 1} of ${context.trials}`, ...refusals].join('; '));
     context.add('emergencyTextMs', emergencyMs);
     context.add('eventLoopStallMs', delay.max / 1e6);
     delay.reset();

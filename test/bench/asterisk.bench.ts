@@ -1,26 +1,28 @@
 /**
  * Compares both site nodes of Wardline, with replication, against one unreplicated Asterisk. SIPp calls from a trunk into
  * a queue of 110 agents, who answer after 200 ms. The two systems take turns in one lab site, because the speed of a
- * virtual machine varies. Every ratio is Wardline's figure divided by Asterisk's.
+ * virtual machine varies. Every ratio is Wardline's figure divided by Asterisk's. A result is the median of five
+ * trials with their range, because single trials have differed by more than half.
  */
 import { existsSync } from 'node:fs';
 import { getSpace } from '#ops/tooling/lab/box-plan.js';
 import { openCarriers, withBenchBox } from '#test/support/box/bench-box.js';
+import { ensureSiteLeader } from '#test/support/box/store-leader.js';
 import { ASTERISK, installAsterisk } from '#test/support/interop/tools.js';
 import { chooseRecordingCodec } from '#test/support/recording/choose-codec.js';
 import { AsteriskServer } from './asterisk/asterisk-server.js';
 import {
   combine,
+  describeUsage,
   findCpuRatio,
   Meter,
-  programsOf,
   totalOf,
   withoutIdle,
   type Usage,
 } from './asterisk/meter.js';
 import { comparedHospital, staffWardline } from './asterisk/wardline-site.js';
 import { figureOf, type Metrics } from './figures.js';
-import type { BenchContext } from './frame.js';
+import { runValidTrials, type BenchContext } from './frame.js';
 
 export const name = 'asterisk';
 export const metrics: Metrics = {
@@ -40,6 +42,15 @@ export const metrics: Metrics = {
     unit: 'ratio',
     help: 'the same from 50 recorded calls: encrypted and replicated against MixMonitor',
   },
+  setupWithIdleCpuRatio: { unit: 'ratio', help: 'setupCpuRatio with the idle load included' },
+  threeMinuteCallWithIdleCpuRatio: {
+    unit: 'ratio',
+    help: 'threeMinuteCallCpuRatio with the idle load, which 100 calls share',
+  },
+  recordedCallWithIdleCpuRatio: {
+    unit: 'ratio',
+    help: 'recordedCallCpuRatio with the idle load, which 50 calls share',
+  },
   idleCorePercent: { unit: '%', help: 'CPU of all processes of both nodes, with 110 agents and no calls' },
   nodePssMiB: {
     unit: 'MiB',
@@ -51,22 +62,17 @@ export const metrics: Metrics = {
   },
   failedCalls: { unit: 'calls', help: 'failures among the measured calls of both systems' },
 };
-export const trials = { full: 3, quick: 1 };
+export const trials = { full: 5, quick: 1 };
+export const deadlineMs = 75 * 60_000;
+/** Enough for `--trials 5`. */
+export const quickMs = 15 * 60_000;
 
 const SIZES = {
   full: { warmUpCalls: 400, idleMs: 30_000, setupSeconds: 60, sampleMs: { plain: 30_000, recorded: 30_000 } },
   quick: { warmUpCalls: 60, idleMs: 10_000, setupSeconds: 8, sampleMs: { plain: 5000, recorded: 8000 } },
 };
-const TRIAL_MS_MAX = 480_000;
 
 type Pair<T> = readonly [wardline: T, asterisk: T];
-
-function describeUsage(usage: Usage): string {
-  const parts = programsOf(usage)
-    .filter(([, value]) => Math.abs(value) >= totalOf(usage) / 100)
-    .map(([program, value]) => `${program} ${value.toFixed(1)}`);
-  return `${totalOf(usage).toFixed(1)} (${parts.join(', ')})`;
-}
 
 /** Returns a function that measures both systems in turn. Each call of it measures those without a valid result. */
 function inTurn<T>(
@@ -95,7 +101,7 @@ function inTurn<T>(
   };
 }
 
-/** A trial with an invalid measurement reports no ratio. The run fails if no trial is valid. */
+/** @throws Error if a measurement is invalid. The trial then reports no ratio. */
 async function runTrial(context: BenchContext, meters: Pair<Meter>): Promise<void> {
   const { add, log, quick } = context;
   const { idleMs, setupSeconds, sampleMs } = quick ? SIZES.quick : SIZES.full;
@@ -123,24 +129,20 @@ async function runTrial(context: BenchContext, meters: Pair<Meter>): Promise<voi
       show('memory of a machine, MiB', (side) => plain[side].pssMiB),
     );
 
-  const findRatio = (
-    what: string,
-    results: Pair<{ readonly cpuMs: Usage }> | undefined,
-  ): number | undefined => {
-    if (results === undefined) return undefined;
-    show(`${what}, CPU ms`, (side) => withoutIdle(results[side].cpuMs, idle[side]));
-    return findCpuRatio([results[0].cpuMs, results[1].cpuMs], idle);
-  };
-  const ratios = Object.entries({
-    setupCpuRatio: findRatio('one-second call', short),
-    threeMinuteCallCpuRatio: findRatio('three-minute call', plain),
-    recordedCallCpuRatio: findRatio('recorded call', recorded),
+  if (short === undefined || plain === undefined || recorded === undefined)
+    throw new Error('a load could not be measured');
+  const loads = { setup: short, threeMinuteCall: plain, recordedCall: recorded };
+  const ratios = Object.entries<Pair<{ readonly cpuMs: Usage }>>(loads).map(([load, results]) => {
+    const cpuMs = [results[0].cpuMs, results[1].cpuMs] as const;
+    show(`${load}, CPU ms`, (side) => withoutIdle(cpuMs[side], idle[side]));
+    const ratio = findCpuRatio(cpuMs, idle);
+    if (ratio === undefined) throw new Error(`the idle load explains the CPU time of ${load}`);
+    return { load, ratio, withIdle: totalOf(cpuMs[0]) / totalOf(cpuMs[1]) };
   });
-  if (short === undefined || !ratios.every((entry): entry is [string, number] => entry[1] !== undefined)) {
-    log('the trial is invalid and gives no ratios');
-    return;
+  for (const { load, ratio, withIdle } of ratios) {
+    add(`${load}CpuRatio`, ratio);
+    add(`${load}WithIdleCpuRatio`, withIdle);
   }
-  for (const [metric, ratio] of ratios) add(metric, ratio);
   const [ours, theirs] = [figureOf('ms', short[0].ringMs), figureOf('ms', short[1].ringMs)];
   for (const rank of ['median', 'p95', 'p99'] as const)
     log(`time to ring, ${rank} ms: Asterisk ${theirs[rank].toFixed(1)}, Wardline ${ours[rank].toFixed(1)}`);
@@ -166,10 +168,11 @@ export async function run(context: BenchContext): Promise<void> {
       const { warmUpCalls } = context.quick ? SIZES.quick : SIZES.full;
       context.add('warmUpFailedCalls', await meters[0].warmUp(warmUpCalls));
       await meters[1].warmUp(warmUpCalls / 10);
-      for (let trial = 1; trial <= context.trials; trial += 1) {
+      await runValidTrials(context, async () => {
+        await ensureSiteLeader(box);
         await runTrial(context, meters);
-        if (context.remainingMs() < TRIAL_MS_MAX || context.signal.aborted) break;
-      }
+      });
+      if (context.trials < trials.full) context.log('these ratios are no comparison: that needs --trials 5');
       context.add('failedCalls', meters[0].failedCalls + meters[1].failedCalls);
     } finally {
       await asterisk.stop();

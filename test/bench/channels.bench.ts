@@ -1,6 +1,7 @@
 /** Measures SMS and automated calls. */
 import { withBenchBox } from '#test/support/box/bench-box.js';
 import { largeHospital } from '#test/support/box/large-hospital.js';
+import { ensureSiteLeader } from '#test/support/box/store-leader.js';
 import { RELAXED_TIMERS } from '#test/support/box/test-box.js';
 import { measureEmergencyRing } from './channels/emergency-ring.js';
 import { measureSmsBroadcast } from './channels/sms-broadcast.js';
@@ -26,9 +27,13 @@ export const metrics: Metrics = {
 export const trials = { full: 1, quick: 1 };
 
 export async function run(context: BenchContext): Promise<void> {
-  await withBenchBox(largeHospital(2, 1), (box) => measureSmsBroadcast(context, box), {
-    hasDemoLogin: true,
-    site: RELAXED_TIMERS,
-  });
+  await withBenchBox(
+    largeHospital(2, 1),
+    (box) => ensureSiteLeader(box).then(() => measureSmsBroadcast(context, box)),
+    {
+      hasDemoLogin: true,
+      site: RELAXED_TIMERS,
+    },
+  );
   if (!context.signal.aborted) await measureEmergencyRing(context);
 }

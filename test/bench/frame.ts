@@ -34,13 +34,16 @@ export interface Bench {
   readonly trials?: { readonly full: number; readonly quick: number };
   /** Time limit for the whole run without --quick. Defaults to 30 minutes, or 2 hours for a soak test. */
   readonly deadlineMs?: number;
-  /** Time limit with --quick, including cleanup and report. Defaults to 4 minutes. */
+  /** The time that --quick needs at most on the reference machine. Defaults to 4 minutes. */
   readonly quickMs?: number;
   readonly run: (context: BenchContext) => Promise<void>;
 }
 
-/** Default time limit with --quick, including cleanup and report. */
 export const QUICK_MS = 240_000;
+/** A quick benchmark must finish on a machine half as fast. A soak test may fill whatever time it gets. */
+const QUICK_FACTOR = { bench: 2, soak: 1 };
+const REPORT_MS = 2_000;
+const INVALID_TRIALS_MAX = 2;
 const DEADLINE_MS = { bench: 30 * 60_000, soak: 2 * 60 * 60_000 };
 /** Grace period between the abort and giving up on a benchmark that does not return. */
 const CLEAN_UP_MS = 20_000;
@@ -64,7 +67,7 @@ export interface BenchRequest {
 export function planBench(bench: Bench, request: BenchRequest): BenchPlan {
   const { full, quick } = bench.trials ?? DEFAULT_TRIALS;
   const totalMs = request.quick
-    ? (bench.quickMs ?? QUICK_MS) - 2_000
+    ? QUICK_FACTOR[request.kind] * (bench.quickMs ?? QUICK_MS) - REPORT_MS
     : (bench.deadlineMs ?? DEADLINE_MS[request.kind]);
   return {
     trials: request.trials ?? (request.quick ? quick : full),
@@ -164,7 +167,7 @@ export async function runBench(
   };
   if (plan.quick)
     log(
-      `quick: ${String(plan.trials)} trials, ends within ${String((bench.quickMs ?? QUICK_MS) / 1000)} s; rough figures`,
+      `quick: ${String(plan.trials)} trials, ends within ${String((plan.giveUpAtMs + REPORT_MS) / 1000)} s; rough figures`,
     );
   const problems = await problemsOfRun(bench, context, deadline);
   deadline.cancel();
@@ -172,6 +175,31 @@ export async function runBench(
   if (stop.aborted) problems.push('it was stopped');
   problems.push(...samples.missing().map((metric) => `no sample for the declared metric "${metric}"`));
   return { figures: samples.figures(), problems };
+}
+
+/**
+ * Runs the planned number of trials, or as many as the time allows, and replaces up to two that were disturbed.
+ * @param runTrial Throws if its measurements are invalid.
+ * @throws The error of the third invalid trial.
+ */
+export async function runValidTrials(
+  { trials, signal, log, remainingMs }: BenchContext,
+  runTrial: () => Promise<void>,
+): Promise<void> {
+  let [valid, invalid, longestMs] = [0, 0, 0];
+  while (valid < trials && !signal.aborted && remainingMs() > longestMs) {
+    const beforeMs = remainingMs();
+    try {
+      await runTrial();
+      valid += 1;
+    } catch (error) {
+      invalid += 1;
+      if (invalid > INVALID_TRIALS_MAX) throw error;
+      log(`invalid trial: ${String(error)}`);
+    }
+    longestMs = Math.max(longestMs, beforeMs - remainingMs());
+    log(`valid trials: ${String(valid)} of ${String(trials)}`);
+  }
 }
 
 /** Runs `work`, and then the clean-up that it has registered, in reverse order. */

@@ -14,6 +14,7 @@ import { openCarriers, staffSeats, withBenchBox } from '#test/support/box/bench-
 import { BenchHospital } from '#test/support/box/bench-hospital.js';
 import { largeHospital } from '#test/support/box/large-hospital.js';
 import { readRssMiB } from '#test/support/box/node-usage.js';
+import { ensureLeader, ensureSiteLeader } from '#test/support/box/store-leader.js';
 import { queryStore } from '#test/support/box/store-query.js';
 import { clock, RELAXED_TIMERS, SERVICE_ADDRESSES, SITE_NODES } from '#test/support/box/test-box.js';
 import { startBulkLoad } from '#test/support/browser/bulk-load-form.js';
@@ -31,6 +32,10 @@ export const metrics: Metrics = {
   },
   hl7ParallelPerSecond: { unit: 'messages/s', help: 'the same on 30 connections' },
   hl7UpdatesPerSecond: { unit: 'messages/s', help: 'the same for known patients on one connection' },
+  hl7DrLeaderPerSecond: {
+    unit: 'messages/s',
+    help: 'hl7PerSecond while the DR node leads the store, over a WAN with a round trip of 30 ms',
+  },
   bulkPatientsPerSecond: { unit: 'patients/s', help: 'an HL7 batch file loaded on the interfaces page' },
   ringDelayWithHungHisMs: {
     unit: 'ms',
@@ -51,6 +56,8 @@ const PARALLEL_BATCH = 600;
 const CONNECTIONS = 30;
 /** Long enough that the wait for the last transaction is a small part. */
 const SERIAL_BATCH = 500;
+const DR_LEADER_BATCH = 150;
+const INDEXED_MS_MAX = 60_000;
 const MEMORY_INTERVAL_MS = 5000;
 const SEATS = 30;
 const CALLS_PER_SECOND = 5;
@@ -60,6 +67,12 @@ interface Site {
   readonly his: LabHis;
   readonly phones: UaFarm;
   readonly trunk: UaFarm;
+}
+
+interface Batch {
+  readonly from: number;
+  readonly count: number;
+  readonly connections?: number;
 }
 
 function sampleMemory(context: BenchContext, box: Box): void {
@@ -79,6 +92,7 @@ async function untilIndexed(box: Box, index: number): Promise<void> {
   await waitFor(
     'node b has the last patient',
     async () => (await box.requestBusiness('b', 'patientCards', query)).cards.length,
+    { deadlineMs: INDEXED_MS_MAX },
   );
 }
 
@@ -114,25 +128,45 @@ async function measureBulkLoad(context: BenchContext, { box }: Site): Promise<vo
   await untilIndexed(box, patients - 1);
 }
 
-async function measureFeed(context: BenchContext, { box, his }: Site): Promise<void> {
+async function measureBatch(
+  context: BenchContext,
+  { box, his }: Site,
+  metric: string,
+  { from, count, connections = 1 }: Batch,
+): Promise<void> {
+  context.signal.throwIfAborted();
+  const startMs = clock.monotonicMs();
+  await his.ask('register', { from, count, connections });
+  // An acknowledged message may still be queued. Watching the queue does not hasten the indexing.
+  const isEmpty = async () => (await queryStore(box, 'SELECT 1 FROM his_queue LIMIT 1', 'a')).length === 0;
+  await waitFor('the queue is empty', isEmpty, { deadlineMs: INDEXED_MS_MAX, intervalMs: 50 });
+  context.add(metric, (count * 1000) / (clock.monotonicMs() - startMs));
+  sampleMemory(context, box);
+  await untilIndexed(box, from + count - 1);
+}
+
+async function measureFeed(context: BenchContext, site: Site): Promise<void> {
   const { patients, batches } = context.quick ? QUICK : FULL;
-  const register = async (metric: string, from: number, count: number, connections = 1): Promise<void> => {
-    context.signal.throwIfAborted();
-    const startMs = clock.monotonicMs();
-    await his.ask('register', { from, count, connections });
-    // An acknowledged message may still be queued. Watching the queue does not hasten the indexing.
-    const isEmpty = async () => (await queryStore(box, 'SELECT 1 FROM his_queue LIMIT 1', 'a')).length === 0;
-    await waitFor('the queue is empty', isEmpty, { intervalMs: 50 });
-    context.add(metric, (count * 1000) / (clock.monotonicMs() - startMs));
-    sampleMemory(context, box);
-    await untilIndexed(box, from + count - 1);
-  };
+  context.log(`node ${await ensureSiteLeader(site.box)} leads the store`);
   // The first message waits until the listener is up.
-  await his.ask('feed', { patients: 1 });
-  await register('hl7ParallelPerSecond', patients, PARALLEL_BATCH, CONNECTIONS);
-  for (let batch = 0; batch < batches; batch += 1)
-    await register('hl7PerSecond', patients + PARALLEL_BATCH + batch * SERIAL_BATCH, SERIAL_BATCH);
-  await register('hl7UpdatesPerSecond', 0, SERIAL_BATCH);
+  await site.his.ask('feed', { patients: 1 });
+  await measureBatch(context, site, 'hl7ParallelPerSecond', {
+    from: patients,
+    count: PARALLEL_BATCH,
+    connections: CONNECTIONS,
+  });
+  for (let batch = 0; batch < batches; batch += 1) {
+    const from = patients + PARALLEL_BATCH + batch * SERIAL_BATCH;
+    await measureBatch(context, site, 'hl7PerSecond', { from, count: SERIAL_BATCH });
+  }
+  await measureBatch(context, site, 'hl7UpdatesPerSecond', { from: 0, count: SERIAL_BATCH });
+}
+
+async function measureDrLeader(context: BenchContext, site: Site): Promise<void> {
+  const { patients, batches } = context.quick ? QUICK : FULL;
+  await ensureLeader(site.box, ['d']);
+  const from = patients + PARALLEL_BATCH + batches * SERIAL_BATCH;
+  await measureBatch(context, site, 'hl7DrLeaderPerSecond', { from, count: DR_LEADER_BATCH });
 }
 
 /**
@@ -167,6 +201,7 @@ export async function run(context: BenchContext): Promise<void> {
   const use = async (box: Box, phones: UaFarm, trunk: UaFarm): Promise<void> => {
     const site = { box, phones, trunk, his: new LabHis(box, clock) };
     try {
+      await ensureSiteLeader(box);
       await site.his.start();
       await measureBulkLoad(context, site);
       await measureFeed(context, site);
@@ -176,6 +211,7 @@ export async function run(context: BenchContext): Promise<void> {
       await site.his.ask('setMode', { mode: 'hung' });
       await measureRing(context, site, 'ringDelayWithHungHisMs', 1000);
       sampleMemory(context, box);
+      await measureDrLeader(context, site);
     } finally {
       await site.his.stop();
     }

@@ -11,9 +11,9 @@ import type { Metrics } from './figures.js';
 import { BoxTraces } from '#test/support/box/box-traces.js';
 import { longestSilenceMs, PingMonitor } from '#test/support/box/ping-watch.js';
 import { StoreWriter } from '#test/support/box/store-writer.js';
+import { ensureSiteLeader } from '#test/support/box/store-leader.js';
 import {
   clock,
-  findLeader,
   isEverythingInSync,
   makeTestBox,
   partnerOf,
@@ -56,20 +56,6 @@ async function timed(work: () => Promise<unknown>): Promise<number> {
   const startMs = clock.monotonicMs();
   await work();
   return clock.monotonicMs() - startMs;
-}
-
-/**
- * Makes a primary-site node the store leader. DR wins about half of the elections after a failure; its rqlited is then
- * restarted until a or b leads.
- */
-async function ensureSiteLeader(box: Box): Promise<SiteNodeId> {
-  for (let attempt = 0; attempt < 20; attempt += 1) {
-    const leader = await findLeader(box);
-    if (leader?.id === 'a' || leader?.id === 'b') return leader.id;
-    if (leader?.id === 'd') await box.killService('d', 'rqlited');
-    await clock.sleep(1500);
-  }
-  throw new Error('no node of the primary site became the store leader');
 }
 
 async function killLeader(box: Box, context: BenchContext): Promise<void> {

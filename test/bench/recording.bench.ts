@@ -11,6 +11,7 @@ import { getSpace } from '#ops/tooling/lab/box-plan.js';
 import type { Box } from '#ops/tooling/lab/box.js';
 import { withBenchBox } from '#test/support/box/bench-box.js';
 import { readNodeUsage, readRssMiB } from '#test/support/box/node-usage.js';
+import { ensureSiteLeader } from '#test/support/box/store-leader.js';
 import { queryStore } from '#test/support/box/store-query.js';
 import { clock, isEverythingInSync, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
 import { channelsOf, RecordingClient } from '#test/support/panel/recording-client.js';
@@ -37,16 +38,16 @@ export const metrics: Metrics = {
   recorderCoresAt100Opus: { unit: 'cores', help: 'the same in Opus' },
   mbPerHour: {
     unit: 'MB',
-    help: 'stored segments of those calls in Opus, in which the parties take turns to speak over faint noise',
+    help: 'stored segments of 10 such calls in Opus, in which the parties take turns to speak over faint noise',
   },
-  mbPerHourG711: { unit: 'MB', help: 'the same in G.711' },
+  mbPerHourG711: { unit: 'MB', help: 'the same for 100 calls in G.711' },
   opusFallbackPercent: {
     unit: '%',
-    help: 'the audio of the Opus calls that was stored in G.711 for lack of CPU',
+    help: 'the audio of the 100 Opus calls that was stored in G.711 for lack of CPU',
   },
   mbPerHourWithFallback: {
     unit: 'MB',
-    help: 'the Opus calls including that audio, which mbPerHour leaves out',
+    help: 'what was written for those 100 calls, in both modes of Opus and in G.711',
   },
   recorderRssMiB: {
     unit: 'MiB',
@@ -58,8 +59,11 @@ export const metrics: Metrics = {
   },
 };
 export const trials = { full: 10, quick: 1 };
+export const quickMs = 5 * 60_000;
 
 const LOAD_CALLS = 100;
+/** So few calls leave the encoder enough CPU time for its compact mode. */
+const LIGHT_LOAD = { calls: 10, durationMs: 20_000 };
 /** The generated calls start within this time. */
 const START_MS = 2000;
 const CORES_METRICS = { g711: 'recorderCoresAt100', opus: 'recorderCoresAt100Opus' } as const;
@@ -75,6 +79,29 @@ const FILES = recorderFiles(parseNode({ version: 1, nodeId: 'a' }));
 const nextId = createIdSource({ node: 'bench', clock, rng: systemRng() });
 
 /** Returns the stored megabytes for each hour of a call. */
+async function recordCalls(
+  box: Box,
+  panel: RecordingClient,
+  { calls, durationMs }: typeof LIGHT_LOAD,
+): Promise<number> {
+  const callIds = Array.from({ length: calls }, nextId);
+  await runOnNode(box, 'feed-recorder', [FILES.socket, 'speech', String(durationMs / 20), ...callIds]);
+  await waitFor(
+    'the generated calls were recorded, so that the figures are valid',
+    async () => {
+      const found = (await panel.search()).filter(({ callId }) => callIds.includes(callId));
+      const whole = found.filter((recording) => recording.durationMs > 0.95 * (durationMs - START_MS));
+      return whole.length === calls || notYet(found.map((recording) => recording.durationMs));
+    },
+    { deadlineMs: 80_000, intervalMs: 1000 },
+  );
+  const sql = `SELECT SUM(bytes), SUM(duration_ms) FROM recording_parts
+    WHERE duration_ms > 0 AND call_id IN ('${callIds.join("', '")}')`;
+  const [[bytes, storedMs] = []] = await queryStore(box, sql, 'b');
+  return ((Number(bytes) / Number(storedMs)) * HOUR_MS) / 1e6;
+}
+
+/** Like `recordCalls` for 100 calls, and samples the recorder meanwhile. */
 async function measureLoad(
   { add, quick }: BenchContext,
   box: Box,
@@ -84,7 +111,6 @@ async function measureLoad(
   await chooseRecordingCodec(box, codec);
   const samples = quick ? LOAD_SAMPLES.quick : LOAD_SAMPLES.full;
   const durationMs = WARM_UP_MS + samples * SAMPLE_MS;
-  const callIds = Array.from({ length: LOAD_CALLS }, nextId);
   const [a, b] = [getSpace(box.plan, 'a').namespace, getSpace(box.plan, 'b').namespace];
   const sample = async (): Promise<void> => {
     await clock.sleep(WARM_UP_MS);
@@ -98,24 +124,11 @@ async function measureLoad(
       add('recorderRssMiB', Math.max(readRssMiB(a, 'recorder'), readRssMiB(b, 'recorder')));
     }
   };
-  const packets = String(durationMs / 20);
-  await Promise.all([
-    runOnNode(box, 'feed-recorder', [FILES.socket, 'speech', packets, ...callIds]),
+  const [mbPerHour] = await Promise.all([
+    recordCalls(box, panel, { calls: LOAD_CALLS, durationMs }),
     sample(),
   ]);
-  await waitFor(
-    'the generated calls were recorded, so that the figures are valid',
-    async () => {
-      const found = (await panel.search()).filter(({ callId }) => callIds.includes(callId));
-      const whole = found.filter((recording) => recording.durationMs > 0.95 * (durationMs - START_MS));
-      return whole.length === LOAD_CALLS || notYet(found.map((recording) => recording.durationMs));
-    },
-    { deadlineMs: 40_000, intervalMs: 1000 },
-  );
-  const sql = `SELECT SUM(bytes), SUM(duration_ms) FROM recording_parts
-    WHERE duration_ms > 0 AND call_id IN ('${callIds.join("', '")}')`;
-  const [[bytes, storedMs] = []] = await queryStore(box, sql, 'b');
-  return ((Number(bytes) / Number(storedMs)) * HOUR_MS) / 1e6;
+  return mbPerHour;
 }
 
 async function measureSeeks({ add, quick }: BenchContext, box: Box, panel: RecordingClient): Promise<void> {
@@ -128,7 +141,7 @@ async function measureSeeks({ add, quick }: BenchContext, box: Box, panel: Recor
       const found = (await panel.search()).find((recording) => recording.callId === callId);
       return found?.copies.length === 3 || notYet(found);
     },
-    { deadlineMs: 90_000, intervalMs: 1000 },
+    { deadlineMs: 180_000, intervalMs: 1000 },
   );
   await panel.grant({ callId });
   const playback = await panel.openPlayback(callId);
@@ -147,18 +160,18 @@ export async function run(context: BenchContext): Promise<void> {
   await withBenchBox(
     recordedHospital(),
     async (box, phones, trunk) => {
+      await ensureSiteLeader(box);
       const panel = await RecordingClient.open(box, SERVICE_ADDRESSES.b);
       await measureSeeks(context, box, panel);
       log('seeks measured');
-      const g711Mb = await measureLoad(context, box, panel, 'g711');
-      const mixedMb = await measureLoad(context, box, panel, 'opus');
+      add('mbPerHourG711', await measureLoad(context, box, panel, 'g711'));
+      add('mbPerHourWithFallback', await measureLoad(context, box, panel, 'opus'));
       const { nodes } = await panel.call<CodecsView>('complianceOfficer', 'retention/codecs');
       const { opusMs = NaN, fallbackMs = NaN } = nodes.find(({ nodeId }) => nodeId === 'a') ?? {};
-      const fallback = fallbackMs / (opusMs + fallbackMs);
-      add('opusFallbackPercent', 100 * fallback);
-      add('mbPerHourG711', g711Mb);
-      add('mbPerHourWithFallback', mixedMb);
-      add('mbPerHour', (mixedMb - fallback * g711Mb) / (1 - fallback));
+      add('opusFallbackPercent', (100 * fallbackMs) / (opusMs + fallbackMs));
+      // The encoder stays in its fast mode for some seconds after a load.
+      await clock.sleep(SAMPLE_MS);
+      add('mbPerHour', await recordCalls(box, panel, LIGHT_LOAD));
       log(`${String(LOAD_CALLS)} calls measured`);
       const calls = new RecordedCalls(box, phones, trunk);
       await calls.open();

@@ -39,7 +39,7 @@ export function combine(...terms: readonly (readonly [usage: Usage, factor: numb
 }
 
 /** Lists the programs, largest first. */
-export function programsOf(usage: Usage): readonly (readonly [program: string, value: number])[] {
+function programsOf(usage: Usage): readonly (readonly [program: string, value: number])[] {
   return Object.entries(usage)
     .filter(([name]) => name !== ELAPSED)
     .sort(([, a], [, b]) => b - a);
@@ -49,13 +49,24 @@ export function totalOf(usage: Usage): number {
   return programsOf(usage).reduce((sum, [, value]) => sum + value, 0);
 }
 
+export function describeUsage(usage: Usage): string {
+  const parts = programsOf(usage)
+    .filter(([, value]) => Math.abs(value) >= totalOf(usage) / 100)
+    .map(([program, value]) => `${program} ${value.toFixed(1)}`);
+  return `${totalOf(usage).toFixed(1)} (${parts.join(', ')})`;
+}
+
 function elapsedMsOf(cpuMs: Usage): number {
   return cpuMs[ELAPSED] ?? 0;
 }
 
-/** Subtracts the CPU time that the system would have used without calls. */
+/**
+ * Subtracts the CPU time that the system would have used without calls. A program that used more in the idle sample than
+ * under load counts as zero, so that it cannot hide the cost of the others.
+ */
 export function withoutIdle(cpuMs: Usage, idle: Usage): Usage {
-  return combine([cpuMs, 1], [idle, -elapsedMsOf(cpuMs)]);
+  const rest = programsOf(combine([cpuMs, 1], [idle, -elapsedMsOf(cpuMs)]));
+  return Object.fromEntries(rest.map(([program, value]) => [program, Math.max(0, value)]));
 }
 
 /** Returns undefined if the idle load explains nearly all of a side's CPU time, which no real call allows. */

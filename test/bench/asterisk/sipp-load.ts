@@ -53,6 +53,8 @@ function readReceivedPackets({ pid }: Sipp): number {
 }
 
 export class SippLoad {
+  /** Each call has a new number, so that later trials do not measure the handling of repeat callers. */
+  static #placedCalls = 0;
   readonly #load: Load;
   readonly #agents: Sipp;
   readonly #callers: Sipp;
@@ -78,8 +80,9 @@ export class SippLoad {
     await clock.sleep(LISTEN_MS);
     const rows = Array.from({ length: calls }, (_, index) => [
       addresses[index % addresses.length] ?? '',
-      `139${String(index).padStart(8, '0')}`,
+      `139${String(SippLoad.#placedCalls + index).padStart(8, '0')}`,
     ]);
+    SippLoad.#placedCalls += calls;
     const callers = new Sipp({
       scenario: talkingCallerScenario(talkMs),
       namespace: parties.trunk,

@@ -53,11 +53,15 @@ function renderCapacity({ number }: Figures): string {
       `65 agents, ${number('hospital.recordedCalls', 'median')} calls at a time recorded in G.711, 20 chats and 5 HL7 messages a second, ` +
         `with ${number('hospital.failedCalls', 'max')} failed calls and ${number('hospital.failedSamples', 'max')} failed requests`,
     ],
-    ['HL7 messages a second on one connection', number('his.hl7PerSecond', 'median')],
+    [
+      'HL7 messages a second on one connection, [unless the DR node leads the store](integrator/hl7.md#message-rate)',
+      number('his.hl7PerSecond', 'median'),
+    ],
     ['SMS a second', number('channels.smsPerSecond', 'median')],
     [
       'Recording 100 calls',
-      `${number('recording.recorderCoresAt100Opus', 'median')} cores and ${number('recording.mbPerHour', 'median')} MB for each hour of a call in Opus; ` +
+      `${number('recording.recorderCoresAt100Opus', 'median')} cores and ${number('recording.mbPerHourWithFallback', 'median')} MB for each hour of a call in Opus, ` +
+        `which fell back to G.711 for ${number('recording.opusFallbackPercent', 'median')}% of the audio; ` +
         `${number('recording.recorderCoresAt100', 'median')} cores and ${number('recording.mbPerHourG711', 'median')} MB in G.711`,
     ],
     ['Memory with 100 calls', `${number('asterisk.nodePssMiB', 'max')} MiB`],

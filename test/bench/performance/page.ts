@@ -6,9 +6,11 @@ import type { Section, Statistic, Target } from './targets.js';
 
 export const PAGE_PATH = `${projectRoot}/docs/performance.md`;
 
-type Verdict = 'Met' | 'Missed' | 'Not measured' | 'Not measurable here';
+type Verdict = 'Met' | 'Missed' | 'Too few trials' | 'Not measured' | 'Not measurable here';
 
 const STATISTICS: readonly Statistic[] = ['min', 'median', 'p95', 'p99', 'max'];
+
+const COMPARISON_TRIALS = 5;
 
 const INTRODUCTION = `All figures are from the [lab](developer/lab.md), on one virtual machine with 2 cores and 24 GiB that the nodes share with the simulated phones, carrier and users.
 Its speed varies by a factor of about two from day to day. **Nothing has been measured on dedicated servers or in a hospital yet.**`;
@@ -23,6 +25,10 @@ function quantityText(value: number, unit = ''): string {
     Math.abs(value) >= 100 ? { maximumFractionDigits: 0 } : { maximumSignificantDigits: 3 },
   );
   return unit === '' || unit === '%' ? `${digits}${unit}` : `${digits} ${unit}`;
+}
+
+function rangeText({ min = NaN, max = NaN }: RecordedFigure): string {
+  return `${quantityText(min)} to ${quantityText(max)}`;
 }
 
 function limitsOf({ atMost, atLeast }: Target): readonly (readonly [Statistic, number])[] {
@@ -48,6 +54,7 @@ function targetText(target: Target): string {
 function decideVerdict(target: Target, figure: RecordedFigure | undefined): Verdict {
   if (target.unmeasurable !== undefined) return 'Not measurable here';
   if (figure === undefined) return 'Not measured';
+  if (target.isComparison === true && (figure.n ?? 1) < COMPARISON_TRIALS) return 'Too few trials';
   const isWithin = ([name, limit]: readonly [Statistic, number]): boolean => {
     const value = figure[name];
     if (value === undefined)
@@ -67,10 +74,18 @@ function resultText(target: Target, figure: RecordedFigure): string {
     return value === undefined || !isShown ? [] : [[name, quantityText(value, target.unit)] as const];
   });
   const text = values.map(([name, value]) => (values.length === 1 ? value : `${name} ${value}`)).join(', ');
-  const count = (figure.n ?? 1) > 1 ? ` (n = ${quantityText(figure.n ?? 1)})` : '';
-  const { note = '' } = figure;
+  const { n = 1, note = '' } = figure;
+  const range = target.isComparison === true ? `${rangeText(figure)}, ` : '';
+  const count = n > 1 ? ` (${range}n = ${quantityText(n)})` : '';
   // A note such as "of 3,000" continues the value.
   return [`${text}${count}`, note].filter(Boolean).join(/^(of|in|on) /.test(note) ? ' ' : '; ');
+}
+
+function withIdleText({ source, withIdle = '' }: Target, results: Results): string {
+  const figure = results[source]?.[withIdle];
+  return figure?.median === undefined
+    ? ''
+    : `; with the idle load ${quantityText(figure.median)} (${rangeText(figure)})`;
 }
 
 function commandOf(source: string): string {
@@ -85,7 +100,7 @@ function renderRow(target: Target, results: Results): string {
   const cells = [
     target.what,
     targetText(target),
-    figure === undefined ? '' : resultText(target, figure),
+    figure === undefined ? '' : resultText(target, figure) + withIdleText(target, results),
     [verdict === 'Met' ? verdict : `**${verdict}**`, target.unmeasurable].filter(Boolean).join(': '),
     figure === undefined ? '' : `${figure.date}${figure.quick ? ', quick' : ''}`,
   ];

@@ -14,6 +14,10 @@ export interface Target {
   readonly unit?: string;
   readonly atMost?: Limits;
   readonly atLeast?: Limits;
+  /** A ratio to another system. It is shown with its range, and gets a verdict only from five trials. */
+  readonly isComparison?: true;
+  /** The metric that has the same ratio with the idle load included. */
+  readonly withIdle?: string;
   /** Why the result describes the test machine and not the product. The page then gives no verdict. */
   readonly unmeasurable?: string;
 }
@@ -254,31 +258,39 @@ export const SECTIONS: readonly Section[] = [
     text:
       "Both site nodes, with replication, and one unreplicated Asterisk 22 get the same calls into a queue of 110 agents. A ratio is Wardline's figure divided by " +
       "Asterisk's. Wardline's recordings are encrypted and replicated; Asterisk's are plain files. Three-minute calls are extrapolated from shorter ones. " +
-      'Short calls arrive at 10 a second. A trial gives no ratios if more than 5% of its calls or audio fail, or its recordings are late or short.',
+      'Short calls arrive at 10 a second. A trial gives no ratios if more than 5% of its calls or audio fail, or its recordings are late or short. ' +
+      'A result is the median of five trials in which the two take turns, with its range. The targets for CPU time leave out the idle load.',
     targets: [
       {
         source: 'asterisk',
         metric: 'setupCpuRatio',
+        isComparison: true,
+        withIdle: 'setupWithIdleCpuRatio',
         what: 'CPU to set up a call, as a ratio',
         atMost: { median: 1.5 },
       },
       {
         source: 'asterisk',
         metric: 'ringP99Ratio',
+        isComparison: true,
         what: 'Time to ring (p99), as a ratio',
         atMost: { median: 3 },
       },
       {
         source: 'asterisk',
         metric: 'threeMinuteCallCpuRatio',
+        isComparison: true,
+        withIdle: 'threeMinuteCallWithIdleCpuRatio',
         what: 'CPU of a three-minute call, as a ratio',
         atMost: { median: 0.7 },
       },
       {
         source: 'asterisk',
         metric: 'recordedCallCpuRatio',
+        isComparison: true,
+        withIdle: 'recordedCallWithIdleCpuRatio',
         what: 'CPU of a recorded call, as a ratio',
-        atMost: { median: 1.2 },
+        atMost: { median: 1.1 },
       },
       {
         source: 'asterisk',
@@ -299,6 +311,33 @@ export const SECTIONS: readonly Section[] = [
         what: 'Memory of a node with 100 calls',
         unit: 'MiB',
         atMost: { max: 800 },
+      },
+    ],
+  },
+  {
+    title: 'Comparison with release 1.2',
+    text: "The two releases take turns on the same machine, without speech recognition. A ratio is this release's figure divided by that of 1.2.0.",
+    targets: [
+      {
+        source: 'release-cost',
+        metric: 'idleCpuRatio',
+        isComparison: true,
+        what: 'CPU of two idle nodes, as a ratio',
+        atMost: { median: 1.05 },
+      },
+      {
+        source: 'release-cost',
+        metric: 'recordedCallCpuRatio',
+        isComparison: true,
+        what: 'CPU of a recorded call, as a ratio',
+        atMost: { median: 1.05 },
+      },
+      {
+        source: 'release-cost',
+        metric: 'nodePssRatio',
+        isComparison: true,
+        what: 'Memory of a node, as a ratio',
+        atMost: { median: 1.05 },
       },
     ],
   },
@@ -481,7 +520,7 @@ export const SECTIONS: readonly Section[] = [
   },
   {
     title: 'Hospital systems',
-    text: 'The patient index has 200,000 patients. Each HL7 message is stored before it is acknowledged.',
+    text: 'The patient index has 200,000 patients. Each HL7 message is stored before it is acknowledged. A node of the primary site leads the store; [a leader at the DR site is much slower](integrator/hl7.md#message-rate).',
     targets: [
       {
         source: 'his',

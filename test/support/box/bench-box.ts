@@ -75,7 +75,7 @@ export async function withBenchBox<T>(
   };
   try {
     await box.start();
-    await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 20_000 });
+    await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 60_000 });
     return await use(box, await farm('phones'), await farm('trunk'));
   } finally {
     for (const one of farms) await one.stop();

@@ -1,6 +1,6 @@
 /** The past releases, each built once from this repository's history and cached outside it. */
 import { existsSync } from 'node:fs';
-import { RealClock } from '#cluster/base/clock.js';
+import { RealClock, type Clock } from '#cluster/base/clock.js';
 import { run } from '#ops/tooling/lab/shell.js';
 import type { buildPackage, PackageOptions } from '#ops/tooling/package/build-package.js';
 import { projectRoot } from '../project-files.js';
@@ -29,18 +29,24 @@ export function isPastRelease(release: unknown): release is PastRelease {
   return typeof release === 'string' && release in RELEASES;
 }
 
-/** Packages a release with its own code. The first call takes a few minutes, and needs npm and a clone that is not shallow. */
+/** Returns the folder of a built release. The first call takes a few minutes, and needs npm and a clone that is not shallow. */
+export async function checkOutPastRelease(release: PastRelease, clock: Clock): Promise<string> {
+  const folder = `/var/cache/wardline-test/release-${release}`;
+  if (!existsSync(`${folder}/built`))
+    await run(['sh', '-c', BUILD, projectRoot, RELEASES[release].commit, folder], {
+      clock,
+      deadlineMs: BUILD_DEADLINE_MS,
+    });
+  return folder;
+}
+
+/** Packages a release with its own code. */
 export async function buildPastRelease(
   release: PastRelease,
   options: PackageOptions,
 ): ReturnType<typeof buildPackage> {
-  const { commit, builtAt, builder } = RELEASES[release];
-  const folder = `/var/cache/wardline-test/release-${release}`;
-  if (!existsSync(`${folder}/built`))
-    await run(['sh', '-c', BUILD, projectRoot, commit, folder], {
-      clock: options.clock,
-      deadlineMs: BUILD_DEADLINE_MS,
-    });
+  const { builtAt, builder } = RELEASES[release];
+  const folder = await checkOutPastRelease(release, options.clock);
   const old = (await import(`${folder}/dist/${builder}/build-package.js`)) as {
     buildPackage: typeof buildPackage;
   };

@@ -13,6 +13,14 @@ spec('the comparison with Asterisk', (it) => {
     );
   });
 
+  it("does not subtract one program's idle load from the others", () => {
+    const cpuMs = [
+      { calls: 60, admin: 5, elapsed: 100 },
+      { asterisk: 20, elapsed: 100 },
+    ] as const;
+    assert.is(findCpuRatio(cpuMs, [{ calls: 0.2, admin: 0.25 }, {}]), 2);
+  });
+
   it('gives no ratio if the idle load explains the CPU time of the calls', () => {
     const cpuMs = [
       { calls: 60, elapsed: 100 },

@@ -4,6 +4,7 @@ import {
   planBench,
   QUICK_MS,
   runBench,
+  runValidTrials,
   type Bench,
   type BenchContext,
   type BenchPlan,
@@ -45,6 +46,24 @@ spec('benchmark arguments', (it) => {
     assert.throws(() => parseBenchArguments(['lab', '--trails', '7']), BenchUsageError);
     assert.throws(() => parseBenchArguments(['lab', '--trials', '0']), /--trials must be a positive integer/);
     assert.throws(() => parseBenchArguments(['lab', 'calls']), /expected one name, got 2/);
+  });
+});
+
+spec('the trials of a comparison', (it) => {
+  /** A trial that is NaN throws. */
+  const runWith = (...samples: number[]) => {
+    const bench = benchWith((context) =>
+      runValidTrials(context, async () => {
+        context.add('startMs', samples.shift()!);
+      }),
+    );
+    return runBench(bench, PLAN, { ...surroundings(), nowMs: () => 0 });
+  };
+
+  it('are repeated if they were disturbed, but only twice', async () => {
+    const { figures, problems } = await runWith(1, NaN, 2, NaN, 3, 4);
+    assert.equal([figures['startMs']?.n, figures['startMs']?.max, problems], [3, 3, []]);
+    assert.match((await runWith(1, NaN, NaN, NaN, 2, 3)).problems.join(), 'is NaN');
   });
 });
 
@@ -90,8 +109,8 @@ spec('benchmark run', (it) => {
     const bench = benchWith(async ({ add }) => {
       add('startMs', 1);
     });
-    await runBench(bench, { ...PLAN, quick: true }, surroundings(output));
-    assert.match(output.join(), /quick: 3 trials, ends within 240 s/);
+    await runBench(bench, planBench(bench, { kind: 'bench', trials: 3, quick: true }), surroundings(output));
+    assert.match(output.join(), /quick: 3 trials, ends within 480 s/);
   });
 
   it('fails when a declared metric has no sample', async () => {

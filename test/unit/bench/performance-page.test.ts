@@ -66,6 +66,23 @@ spec('the performance page', (it) => {
     assert.throws(() => recordRun('metric  n  min', '2027-01-04', targets, folder), /--json/);
   });
 
+  it('judges a comparison only from five trials, and gives its range and the ratio with the idle load', () => {
+    const target = {
+      ...RING,
+      unit: '',
+      atMost: { median: 1.1 },
+      isComparison: true,
+      withIdle: 'all',
+    } as const;
+    const of = (...samples: number[]) => ({ date: '2027-01-02', quick: false, ...figureOf('', samples) });
+    assert.match(rowOf(target, of(0.8, 0.8, 0.8, 0.8)) ?? '', '**Too few trials**');
+    const calls = { ringMs: of(1.3, 0.8, 1, 0.9, 1.2), all: of(2, 3, 4, 5, 6) };
+    assert.match(
+      renderPage([{ title: 'Calls', text: '', targets: [target] }], { calls }, () => ''),
+      '| 1 (0.8 to 1.3, n = 5); with the idle load 4 (2 to 6) | Met |',
+    );
+  });
+
   it('never shows a target as met without the figure that decides it', () => {
     const target = { ...RING, atMost: { p95: 100 } };
     assert.match(rowOf(target, undefined) ?? '', '**Not measured**');
