@@ -54,14 +54,14 @@ function targetText(target: Target): string {
 function decideVerdict(target: Target, figure: RecordedFigure | undefined): Verdict {
   if (target.unmeasurable !== undefined) return 'Not measurable here';
   if (figure === undefined) return 'Not measured';
-  if (target.isComparison === true && (figure.n ?? 1) < COMPARISON_TRIALS) return 'Too few trials';
   const isWithin = ([name, limit]: readonly [Statistic, number]): boolean => {
     const value = figure[name];
     if (value === undefined)
       throw new RangeError(`the result of ${target.source} lacks the ${name} of ${target.metric}`);
     return target.atMost === undefined ? value >= limit : value <= limit;
   };
-  return (figure.isMet ?? limitsOf(target).map(isWithin).every(Boolean)) ? 'Met' : 'Missed';
+  if (!(figure.isMet ?? limitsOf(target).map(isWithin).every(Boolean))) return 'Missed';
+  return target.isComparison === true && (figure.n ?? 1) < COMPARISON_TRIALS ? 'Too few trials' : 'Met';
 }
 
 /** Shows the statistics that the target names, and the median if there is a spread. */

@@ -14,7 +14,7 @@ export interface Target {
   readonly unit?: string;
   readonly atMost?: Limits;
   readonly atLeast?: Limits;
-  /** A ratio to another system. It is shown with its range, and gets a verdict only from five trials. */
+  /** A ratio to another system. It is shown with its range, and is met only with five trials. */
   readonly isComparison?: true;
   /** The metric that has the same ratio with the idle load included. */
   readonly withIdle?: string;

@@ -66,7 +66,7 @@ spec('the performance page', (it) => {
     assert.throws(() => recordRun('metric  n  min', '2027-01-04', targets, folder), /--json/);
   });
 
-  it('judges a comparison only from five trials, and gives its range and the ratio with the idle load', () => {
+  it('shows a comparison as met only from five trials, and gives its range and the ratio with the idle load', () => {
     const target = {
       ...RING,
       unit: '',
@@ -76,6 +76,7 @@ spec('the performance page', (it) => {
     } as const;
     const of = (...samples: number[]) => ({ date: '2027-01-02', quick: false, ...figureOf('', samples) });
     assert.match(rowOf(target, of(0.8, 0.8, 0.8, 0.8)) ?? '', '**Too few trials**');
+    assert.match(rowOf(target, of(4)) ?? '', '**Missed**');
     const calls = { ringMs: of(1.3, 0.8, 1, 0.9, 1.2), all: of(2, 3, 4, 5, 6) };
     assert.match(
       renderPage([{ title: 'Calls', text: '', targets: [target] }], { calls }, () => ''),
