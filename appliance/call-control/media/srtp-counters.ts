@@ -93,6 +93,11 @@ export function missingCounters(record: string, legTags: readonly string[]): str
   return streams.length === 0 ? undefined : `,${KNOWN}${JSON.stringify(streams)}`;
 }
 
+/** Returns the second of the call's last offer or answer. */
+export function findLastSignal(record: string): string | undefined {
+  return /"last_signal":"(\d+)"/.exec(record)?.[1];
+}
+
 /** Returns the field's value for each port of the call. */
 function readNumbers(record: string, name: 'last_packet' | 'stats-errors'): readonly number[] {
   return [...record.matchAll(new RegExp(`"${name}":"(\\d+)"`, 'g'))].map(([, value]) => Number(value));

@@ -3,12 +3,18 @@
  * a takeover (docs/adr/0040). If this process is down or late, the surviving node detects the mismatch and rekeys the
  * call.
  */
-import type { Clock, Timer } from '#cluster/base/clock.js';
+import type { Clock } from '#cluster/base/clock.js';
+import { every } from '#cluster/base/every.js';
 import type { Log } from '#cluster/base/log.js';
 import type { RelayRecords } from '#cluster/live-state/relay-records.js';
 import type { CallState } from '../calls/model/call-types.js';
 import type { MediaPort } from '../ports/media-port.js';
-import { checkCounterContinuity, missingCounters, type CounterStatus } from '../media/srtp-counters.js';
+import {
+  checkCounterContinuity,
+  findLastSignal,
+  missingCounters,
+  type CounterStatus,
+} from '../media/srtp-counters.js';
 import { srtpLegTags, isTwoWayAudio } from '../calls/model/call-media.js';
 
 export interface SrtpCounterSyncOptions {
@@ -24,9 +30,23 @@ export interface SrtpCounterSyncOptions {
   readonly log: Log;
 }
 
-const POLL_INTERVAL_MS = 10_000;
-/** A replica derives the correct packet index as long as it is less than 32,768 packets (eleven minutes) behind. */
-const STALE_AFTER_MS = 300_000;
+interface Saved {
+  /** When rtpengine last wrote the call, or was asked to. */
+  atMs: number;
+  /** Whether the record has the counters of the call's current streams. */
+  isSynced: boolean;
+  lastSignal?: string | undefined;
+}
+
+const POLL_INTERVAL_MS = 2000;
+/**
+ * rtpengine shows a packet index only in the record, so a jump, a rollover or a new stream cannot be noticed without
+ * saving the call. It does that by itself for each RTCP report that it encrypts, and those are usually at most 7.5 s apart
+ * (RFC 3550 6.3.1). Only calls without RTCP therefore reach this age.
+ */
+const STALE_AFTER_MS = 8000;
+/** Enough for a steady stream, whose index can be derived for 32,768 packets (eleven minutes). */
+const STALE_AFTER_NO_PARTNER_MS = 300_000;
 /** Increasing waits for a party that has not sent a packet yet. */
 const LISTEN_MS = [300, 1000, 2000, 4000, 8000, 16_000, 30_000];
 /**
@@ -55,35 +75,43 @@ const SETTLE_MS = 2000;
 export class SrtpCounterSync {
   readonly #options: SrtpCounterSyncOptions;
   readonly #written = new Set<string>();
-  /** When the counters were last made available to the partner, keyed by media call ID. */
-  readonly #syncedMs = new Map<string, number>();
+  /** Keyed by the media call IDs of the encrypted calls. */
+  readonly #saved = new Map<string, Saved>();
   /** The media call IDs whose next write was requested here, and so does not follow a negotiation. */
   readonly #requested = new Set<string>();
-  #isStopped = false;
-  #timer: Timer | undefined;
+  readonly #stopping = new AbortController();
 
   constructor(options: SrtpCounterSyncOptions) {
     this.#options = options;
   }
 
   start(): void {
-    this.#timer = this.#options.clock.schedule(POLL_INTERVAL_MS, () => void this.#poll());
+    every(POLL_INTERVAL_MS, { clock: this.#options.clock, signal: this.#stopping.signal }, () =>
+      this.#poll(),
+    );
   }
 
   stop(): void {
-    this.#isStopped = true;
-    this.#timer?.cancel();
+    this.#stopping.abort();
     const { own, partner } = this.#options;
     for (const records of [own, partner]) records?.close();
   }
 
   /** Called when rtpengine has rewritten a call's record. */
   onWritten(mediaCallId: string): void {
-    this.#syncedMs.delete(mediaCallId);
+    const { clock, isPartnerUp } = this.#options;
+    // The write has removed the counters from the partner's replica, so an established call cannot wait for a batch.
+    if (isPartnerUp() && this.#saved.get(mediaCallId)?.isSynced === true) {
+      void this.#complete(new Set([mediaCallId]));
+      return;
+    }
     this.#written.add(mediaCallId);
     if (this.#written.size > 1) return;
-    const { clock, isPartnerUp } = this.#options;
-    clock.schedule(isPartnerUp() ? BATCH_DELAY_MS : BATCH_DELAY_NO_PARTNER_MS, () => void this.#complete());
+    clock.schedule(isPartnerUp() ? BATCH_DELAY_MS : BATCH_DELAY_NO_PARTNER_MS, () => {
+      const batch = new Set(this.#written);
+      this.#written.clear();
+      void this.#complete(batch);
+    });
   }
 
   /**
@@ -104,13 +132,14 @@ export class SrtpCounterSync {
     // These records were written before this process knew about the calls.
     for (const mediaCallId of idsOf(undecided)) {
       this.#requested.add(mediaCallId);
+      this.#saved.delete(mediaCallId);
       this.onWritten(mediaCallId);
     }
     try {
       // Read only once, because a partner that is still up deletes its records shortly.
       const before = await partner?.read(idsOf(undecided));
       for (const listenMs of isPlanned ? LISTEN_MS : [...AFTER_FAILURE_MS, ...LISTEN_MS]) {
-        if (undecided.length === 0 || this.#isStopped) return;
+        if (undecided.length === 0 || this.#stopping.signal.aborted) return;
         if (listenMs > 0) await clock.sleep(listenMs);
         if (listenMs > SOON_MS) undecided = this.#stillTalking(undecided);
         const judged = await this.#compareCounters(undecided, before, listenMs > 0);
@@ -168,45 +197,65 @@ export class SrtpCounterSync {
     return this.#options.calls().filter(isEncrypted);
   }
 
-  async #complete(): Promise<void> {
-    const { own, clock, log, isPartnerUp } = this.#options;
-    const due = this.#encrypted().filter(({ mediaCallId }) => this.#written.has(mediaCallId));
+  #savedOf(mediaCallId: string): Saved {
+    const saved = this.#saved.get(mediaCallId) ?? {
+      atMs: this.#options.clock.monotonicMs(),
+      isSynced: false,
+    };
+    this.#saved.set(mediaCallId, saved);
+    return saved;
+  }
+
+  /** Adds the counters to the records that rtpengine has written. Never rejects. */
+  async #complete(written: ReadonlySet<string>): Promise<void> {
+    const { own, calls, clock, log, isPartnerUp } = this.#options;
+    const due = calls().filter((call) => written.has(call.mediaCallId) && isEncrypted(call));
     const negotiated = new Set(idsOf(due).filter((id) => !this.#requested.has(id)));
-    for (const id of this.#written) this.#requested.delete(id);
-    this.#written.clear();
-    // Without a partner the next poll is soon enough.
-    if (negotiated.size > 0 && isPartnerUp())
-      clock.schedule(SETTLE_MS, () => void this.#persistEach((id) => negotiated.has(id)));
+    for (const id of written) this.#requested.delete(id);
+    const established = new Set(idsOf(due).filter((id) => this.#savedOf(id).isSynced));
+    for (const id of idsOf(due))
+      Object.assign(this.#savedOf(id), { atMs: clock.monotonicMs(), isSynced: false });
     try {
       const records = await own.read(idsOf(due));
       for (const call of due) {
-        const record = records.get(call.mediaCallId);
-        if (record === undefined) continue;
+        const { mediaCallId: id } = call;
+        const [record = '', saved] = [records.get(id), this.#savedOf(id)];
+        const lastSignal = findLastSignal(record);
+        // Without a new offer or answer, the write was caused by an RTCP report.
+        if (established.has(id) && lastSignal !== undefined && lastSignal === saved.lastSignal)
+          negotiated.delete(id);
+        saved.lastSignal = lastSignal;
         const missing = missingCounters(record, srtpLegTags(call));
         if (missing === undefined) continue;
-        await own.complete(call.mediaCallId, record, missing);
-        if (!negotiated.has(call.mediaCallId)) this.#syncedMs.set(call.mediaCallId, clock.monotonicMs());
+        await own.complete(id, record, missing);
+        saved.isSynced = !negotiated.has(id);
       }
     } catch (error) {
       log.debug({ err: error }, 'failed to replicate SRTP counters to the partner');
     }
+    // Without a partner the poll is soon enough.
+    if (negotiated.size > 0 && isPartnerUp())
+      clock.schedule(SETTLE_MS, () => void this.#persistEach((id) => negotiated.has(id)));
   }
 
   async #poll(): Promise<void> {
-    const { clock } = this.#options;
+    const { clock, isPartnerUp } = this.#options;
     const isOpen = new Set(idsOf(this.#encrypted()));
-    for (const id of this.#syncedMs.keys()) if (!isOpen.has(id)) this.#syncedMs.delete(id);
+    for (const id of this.#saved.keys()) if (!isOpen.has(id)) this.#saved.delete(id);
     for (const id of this.#requested) if (!isOpen.has(id)) this.#requested.delete(id);
-    const isOld = (id: string): boolean =>
-      clock.monotonicMs() - (this.#syncedMs.get(id) ?? -Infinity) >= STALE_AFTER_MS;
-    await this.#persistEach(isOld);
-    if (!this.#isStopped) this.start();
+    await this.#persistEach((id) => {
+      const { atMs, isSynced } = this.#savedOf(id);
+      return (
+        clock.monotonicMs() - atMs >=
+        (isSynced && !isPartnerUp() ? STALE_AFTER_NO_PARTNER_MS : STALE_AFTER_MS)
+      );
+    });
   }
 
   /** Saves one call at a time so that other rtpengine commands are not delayed. */
   async #persistEach(isDue: (mediaCallId: string) => boolean): Promise<void> {
     for (const call of this.#encrypted())
-      if (!this.#isStopped && isDue(call.mediaCallId)) await this.#persistCall(call);
+      if (!this.#stopping.signal.aborted && isDue(call.mediaCallId)) await this.#persistCall(call);
   }
 
   /**
@@ -214,7 +263,8 @@ export class SrtpCounterSync {
    * @returns Whether rtpengine accepted the command.
    */
   async #persistCall({ mediaCallId }: CallState): Promise<boolean> {
-    const { media, log } = this.#options;
+    const { media, clock, log } = this.#options;
+    this.#savedOf(mediaCallId).atMs = clock.monotonicMs();
     this.#requested.add(mediaCallId);
     try {
       await media.persistCall(mediaCallId);

@@ -7,12 +7,16 @@ import { assert, spec } from '#test/support/spec.js';
 const ROUND_MS = 10_000;
 
 /** Builds an rtpengine record with the counters of the SRTP party. */
-function record(sent: number, heard = sent): string {
+function record(sent: number, heard = sent, lastSignal = 1): string {
   const streams = [
     { ssrc: '1', in_srtp_index: String(sent) },
     { ssrc: '2', out_srtp_index: String(heard) },
   ];
-  return JSON.stringify({ 'tag-0': { tag: 'RTP/SAVP' }, 'ssrc_table-0': streams });
+  return JSON.stringify({
+    json: { last_signal: String(lastSignal) },
+    'tag-0': { tag: 'RTP/SAVP' },
+    'ssrc_table-0': streams,
+  });
 }
 
 const leg = (protocol: string) => ({ legId: protocol, sdp: `m=audio 4000 ${protocol} 8`, isHolding: false });
@@ -77,6 +81,16 @@ class Bench {
     });
   }
 
+  /** Starts with one connected call, whose counters the partner has. */
+  async establish(): Promise<void> {
+    this.calls = CALLS.slice(0, 1);
+    this.counters.start();
+    this.own.set('secure', record(65_000));
+    this.counters.onWritten('secure');
+    await this.clock.advance(3000);
+    this.writtenDown.length = 0;
+  }
+
   /** @returns The lost calls found by the first checks; later ones are appended to the same array. */
   async lost(...ids: readonly string[]): Promise<readonly string[]> {
     const lost: string[] = [];
@@ -110,14 +124,54 @@ spec('SRTP counter sync', (it) => {
     assert.match(bench.own.get('secure') ?? '', /"ssrc_table":.*80000/, 'syncing continues after an error');
   });
 
-  it('refreshes records only when they are due, even if rtpengine refuses one', async () => {
+  it('replicates a rollover or a jump within 10 s, so that a takeover keeps the keys', async () => {
     const bench = new Bench();
+    await bench.establish();
+    for (const index of [65_540, 145_000, 285_000]) {
+      bench.own.set('secure', record(index));
+      await bench.clock.advance(ROUND_MS);
+      assert.match(bench.own.get('secure') ?? '', new RegExp(`"ssrc_table":.*"${String(index)}"`));
+    }
+    assert.is(bench.writtenDown.length, 3);
+  });
+
+  it('restores the counters at once after an RTCP report, and saves such a call only after a negotiation', async () => {
+    const bench = new Bench();
+    await bench.establish();
+    for (let report = 1; report <= 5; report += 1) {
+      bench.own.set('secure', record(70_000 + report));
+      bench.counters.onWritten('secure');
+      await bench.clock.advance(1);
+      assert.match(bench.own.get('secure') ?? '', '"ssrc_table":');
+      await bench.clock.advance(7500);
+    }
+    assert.equal(bench.writtenDown, []);
+    bench.own.set('secure', record(71_000, 71_000, 40));
+    bench.counters.onWritten('secure');
+    await bench.clock.advance(3000);
+    assert.equal(bench.writtenDown, ['secure']);
+  });
+
+  it('saves the calls as soon as the partner returns', async () => {
+    const bench = new Bench();
+    await bench.establish();
+    bench.isPartnerUp = false;
+    await bench.clock.advance(6 * ROUND_MS);
+    assert.equal(bench.writtenDown, []);
+    bench.isPartnerUp = true;
+    await bench.clock.advance(2000);
+    assert.equal(bench.writtenDown, ['secure']);
+  });
+
+  it('refreshes records every five minutes without a partner, even if rtpengine refuses one', async () => {
+    const bench = new Bench();
+    bench.isPartnerUp = false;
     bench.refused = 'secure';
     bench.counters.start();
     bench.own.set('waits', record(70_000));
     bench.counters.onWritten('waits');
     await bench.clock.advance(1.5 * ROUND_MS);
-    assert.equal(bench.writtenDown, ['waits', 'secure'], 'the other call was saved before the poll');
+    assert.equal(bench.writtenDown, ['secure', 'waits']);
     await bench.clock.advance(30 * ROUND_MS);
     assert.is(bench.writtenDown.filter((id) => id === 'waits').length, 2);
     const { length } = bench.writtenDown;
@@ -135,7 +189,7 @@ spec('SRTP counter sync', (it) => {
     await bench.clock.advance(3000);
     assert.equal(bench.writtenDown, ['secure']);
     bench.own.set('secure', record(70_000));
-    await bench.clock.advance(5 * ROUND_MS);
+    await bench.clock.advance(ROUND_MS);
     assert.equal(bench.writtenDown, ['secure', 'secure']);
     assert.match(bench.own.get('secure') ?? '', /"ssrc_table":.*70000/);
   });
