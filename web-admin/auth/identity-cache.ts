@@ -8,6 +8,7 @@
  */
 import type { Clock } from '#cluster/base/clock.js';
 import { every } from '#cluster/base/every.js';
+import { lookupBy } from '#cluster/base/group-by.js';
 import { PersistentErrorLog } from '#cluster/base/persistent-error-log.js';
 import type { Log } from '#cluster/base/log.js';
 import {
@@ -98,6 +99,9 @@ export function mergeAccounts(
   return [...merged.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
+/** Each open page looks up its account at every change of the site. */
+const accountsWithId = lookupBy(({ accountId }: AccountRecord) => [accountId]);
+
 const EMPTY: IdentitySnapshot = { accounts: [], nodes: [], revocations: [], approvals: [] };
 
 export class IdentityCache {
@@ -139,7 +143,7 @@ export class IdentityCache {
   }
 
   findAccount(accountId: string): AccountRecord | undefined {
-    return this.#data.accounts.find((one) => one.accountId === accountId);
+    return accountsWithId(this.#data.accounts, accountId)[0];
   }
 
   /** Returns the account's display name, or its ID if the account is not in the cache. */

@@ -1,5 +1,6 @@
 /** Builds the site snapshot from the snapshots that the nodes report. Pure. */
 import { handlersOf } from '#appliance/business/base/model/directory-lookups.js';
+import { lookupBy } from '#cluster/base/group-by.js';
 import type {
   ControlCall,
   ControlEntry,
@@ -15,7 +16,7 @@ import { approvalStateOf } from '../auth/approval-state.js';
 import { isInScope, type CallerScope } from '#appliance/business/base/model/roles.js';
 import type { DaemonStatus } from './status-source.js';
 import type { Directory } from '#appliance/business/base/directory.js';
-import { isAtSeat } from './model/own-seat.js';
+import { callsAtSeat, isAtSeat } from './model/own-seat.js';
 import { servingNodesOf } from './model/serving-site.js';
 import { decideAlarms, findNodeWithoutPanel } from './decide-alarms.js';
 import type { NodeSnapshot } from './node-snapshot.js';
@@ -392,18 +393,20 @@ function mergeTests(lists: readonly (readonly ControlTest[])[]): readonly Snapsh
   }));
 }
 
+const callsOfDepartment = lookupBy(({ departmentId }: SnapshotCall) => [departmentId]);
+const seatsOfDepartment = lookupBy(({ departmentIds }: SnapshotSeat) => departmentIds);
+
 function queueOf(
   departmentId: string,
   calls: readonly SnapshotCall[],
   seats: readonly SnapshotSeat[],
 ): SnapshotQueue {
-  const all = calls.filter((one) => one.departmentId === departmentId && one.waitingSinceWallMs !== null);
+  const all = callsOfDepartment(calls, departmentId).filter((one) => one.waitingSinceWallMs !== null);
   // A dropped emergency call still counts as waiting. Other callback requests are not urgent and are counted
   // separately.
   const waiting = all.filter(({ callback, emergency }) => callback === undefined || emergency !== null);
-  const members = seats.filter(
-    (seat) =>
-      seat.departmentIds.includes(departmentId) && seat.barredDepartmentIds?.includes(departmentId) !== true,
+  const members = seatsOfDepartment(seats, departmentId).filter(
+    (seat) => seat.barredDepartmentIds?.includes(departmentId) !== true,
   );
   const since = waiting.map(({ waitingSinceWallMs }) => waitingSinceWallMs ?? Infinity);
   return {
@@ -586,14 +589,14 @@ export function snapshotFor(
   ownSeatId?: string,
 ): SiteSnapshot {
   if (scope.kind === 'all') return snapshot;
-  const { agents, seats } = handlersOf(directory, scope);
-  const own = snapshot.seats.filter(
-    ({ seatId, agentId }) => seats.includes(seatId) || agents.includes(agentId ?? ''),
-  );
+  const handlers = handlersOf(directory, scope);
+  const [agents, seats] = [new Set(handlers.agents), new Set(handlers.seats)];
+  const own = snapshot.seats.filter(({ seatId, agentId }) => seats.has(seatId) || agents.has(agentId ?? ''));
+  const handled = new Set(callsAtSeat(snapshot.calls, ...own.map(({ seatId }) => seatId)));
   const isSeen = (call: SnapshotCall): boolean =>
     isInScope(scope, call.departmentId) ||
     isAtSeat(call, ownSeatId) ||
-    (call.departmentId === null && own.some(({ seatId }) => isAtSeat(call, seatId)));
+    (call.departmentId === null && handled.has(call));
   return { ...snapshot, calls: snapshot.calls.filter(isSeen) };
 }
 

@@ -87,16 +87,30 @@ function offerOrdinary(draft: DispatchDraft, entry: QueueEntry, free: FreeSeats)
   return seats.length > 0;
 }
 
+const skillsBySeats = new WeakMap<readonly Seat[], Map<string, ReadonlySet<string>>>();
+
+/** Cached until a seat changes, because every caller who waits for a busy specialist asks at every event. */
+function listAvailableSkills(seats: readonly Seat[], departmentId: string): ReadonlySet<string> {
+  const known = skillsBySeats.get(seats) ?? new Map<string, ReadonlySet<string>>();
+  const available =
+    known.get(departmentId) ??
+    new Set(
+      seatsOfDepartment(seats, departmentId)
+        .filter(({ state }) => isAtWork(state))
+        .flatMap(({ skills }) => Object.keys(skills).filter((skill) => (skills[skill] ?? 0) > 0)),
+    );
+  skillsBySeats.set(seats, known.set(departmentId, available));
+  return available;
+}
+
 /**
  * Drops required skills that no working agent of the department has. Otherwise the caller would time out while seats
  * are free.
  */
 function withAvailableSkills(draft: DispatchDraft, entry: QueueEntry): QueueEntry {
   if (entry.skills.length === 0) return entry;
-  const working = draft.seats
-    .values()
-    .filter(({ state, departmentIds }) => isAtWork(state) && departmentIds.includes(entry.departmentId));
-  const skills = entry.skills.filter((skill) => working.some((seat) => (seat.skills[skill] ?? 0) > 0));
+  const available = listAvailableSkills(draft.seats.values(), entry.departmentId);
+  const skills = entry.skills.filter((skill) => available.has(skill));
   return { ...entry, skills };
 }
 
