@@ -36,6 +36,8 @@ export interface Stored extends Subject {
   readonly copies: number;
   /** The site tells its operator that this SMS may not have been sent. It is never sent again. */
   readonly isUncertain?: boolean;
+  /** Of an emergency, for the person who reads a failure. */
+  readonly evidence?: EmergencyEvidence;
 }
 
 /** A booking request that the HIS has received, or a message that the SMS centre has. */
@@ -70,7 +72,7 @@ export interface Evidence {
 }
 
 export interface Violation extends Subject {
-  /** A `lost` emergency is an unattended one, and the assistant's `storedAfterRefusal` a write without a yes. */
+  /** A `lost` emergency is one that fails `isHelpedOrOpen`, and the assistant's `storedAfterRefusal` a write without a yes. */
   readonly problem: 'lost' | 'duplicated' | 'storedAfterRefusal' | 'notSent' | 'sentTwice' | 'doesNotPlay';
   readonly detail: string;
 }
@@ -79,6 +81,26 @@ export interface Verdict {
   readonly violations: readonly Violation[];
   /** The records that were lost with the primary site's disks, as the RPO allows. */
   readonly lostWithinRpo: readonly Attempt[];
+}
+
+/** What an emergency caller has experienced, and what the site lists for that number. */
+export interface EmergencyEvidence {
+  /** `conversation`: the caller still heard the agent when hanging up, seconds after the answer. */
+  readonly heard: 'nothing' | 'agent' | 'conversation';
+  /** A callback has been dialled, or waits in a queue. */
+  readonly hasCallback: boolean;
+  /** Of each entry in the list of emergencies; null while it is open. */
+  readonly outcomes: readonly (string | null)[];
+}
+
+/**
+ * An emergency ends in a conversation, or stays open (ADR 89). An answer alone is no help, and neither is a callback that has
+ * only rung. The soak answers no callback and closes no entry, so every other outcome is wrong.
+ */
+export function isHelpedOrOpen({ heard, hasCallback, outcomes }: EmergencyEvidence): boolean {
+  if (heard === 'conversation') return true;
+  const isOpen = outcomes.includes(null);
+  return heard === 'agent' ? isOpen || outcomes.includes('conversation') : isOpen && hasCallback;
 }
 
 const idOf = ({ kind, key }: Subject): string => `${kind} ${key}`;

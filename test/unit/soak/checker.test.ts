@@ -1,5 +1,6 @@
 import {
   decideVerdict,
+  isHelpedOrOpen,
   KINDS,
   type Attempt,
   type Evidence,
@@ -95,6 +96,24 @@ spec('the checker of the fault soak', (it) => {
     const stored = CLEAN.stored.map((one) => ({ ...one, isUncertain: isFirst('sms')(one) }));
     const received = CLEAN.received.filter((one) => !isFirst('sms')(one));
     assert.equal(violationsOf({ ...CLEAN, stored, received }), []);
+  });
+
+  it('accepts an emergency only after a conversation, or while it is open', () => {
+    for (const [heard, hasCallback, outcomes, isAccepted] of [
+      ['conversation', false, ['conversation'], true],
+      ['agent', false, ['conversation'], true],
+      ['agent', true, [null], true],
+      ['nothing', true, ['moved', null], true],
+      ['agent', false, [], false],
+      ['agent', true, ['moved'], false],
+      ['nothing', true, [], false],
+      ['nothing', true, ['calledBack'], false],
+      ['nothing', true, ['conversation'], false],
+      ['nothing', false, [null], false],
+    ] as const) {
+      const evidence = { heard, hasCallback, outcomes };
+      assert.is(isHelpedOrOpen(evidence), isAccepted, JSON.stringify(evidence));
+    }
   });
 
   it('catches a recording that does not play', () => {
