@@ -8,7 +8,14 @@ import type { CallReport } from '#ops/softphone/ua-call.js';
 import { withBenchBox } from '#test/support/box/bench-box.js';
 import { CARRIER_HZ, hears, SEAT_HZ, type Sound } from '#test/support/box/hearing.js';
 import { clock, isEverythingInSync, SITE_NODES } from '#test/support/box/test-box.js';
-import { ownedBy, sendsAll, Ward, type Scene, type Waiting } from '#test/support/box/ward.js';
+import {
+  ownedBy,
+  sendsAll,
+  SPARSE_INTERVAL_MS,
+  Ward,
+  type Scene,
+  type Waiting,
+} from '#test/support/box/ward.js';
 import { inGroups } from '#test/support/sip/in-groups.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 import type { Metrics } from './figures.js';
@@ -40,9 +47,13 @@ export const metrics: Metrics = {
     unit: 'packets',
     help: `RTP packets lost per direction of each connected call; ${OF_20_MS}`,
   },
-  srtpBackMs: {
+  srtpAgedGapMs: {
     unit: 'ms',
-    help: 'time until two-way audio returns in calls with one SRTP party',
+    help: 'longest silence in either direction of a steady call with one SRTP party, after 0 to 2 rollovers',
+  },
+  srtpJumpedGapMs: {
+    unit: 'ms',
+    help: 'the same if the sequence numbers jumped seconds before the failure; up to 200 ms too high, because packets are sparse',
   },
   mediaGapPlannedPackets: {
     unit: 'packets',
@@ -89,7 +100,9 @@ const SIZES = {
   full: { talking: 100, held: 20, ringing: 10, queued: 20 },
   quick: { talking: 36, held: 8, ringing: 4, queued: 8 },
 };
-const TRIAL_MS_MAX = 90_000;
+const TRIAL_MS_MAX = 100_000;
+/** The counters are saved within 10 s (ADR 40). From then on, a call that has skipped ahead is like one that is that old. */
+const AGEING_MS = 10_000;
 const RING_MS_MAX = 1500;
 const HEARD_MS = 2500;
 const GAP_MS = 150;
@@ -188,7 +201,7 @@ class TakeoverBench {
     const usualMs = await this.#usualAnswerMs();
     // Discard the unprotected responses from the previous trial, sent while the partner was down.
     await this.#countUnprotected();
-    const scene = await this.#ward.arrange();
+    const scene = await this.#ward.arrange(AGEING_MS);
     add('answeredUnprotected', await this.#countUnprotected());
     const before = await this.#snapshot();
     const queue = await this.#ward.queue('b');
@@ -214,6 +227,7 @@ class TakeoverBench {
     const expected = { ...scene, held, ringing: scene.ringing.map((one) => (rang(one) ? one : '')) };
     this.#judge(expected, await this.#snapshot(), rung, queue, await this.#ward.queue('b'));
     this.#judgeMedia(scene, before, gap);
+    this.#judgeSrtp(scene, before, gap);
     this.#judgeInvites(await asked, failedMs, usualMs);
     add('failedOperations', await this.#operate(scene.talking));
     if (failure !== 'power') await this.#box.kill('a');
@@ -327,13 +341,23 @@ class TakeoverBench {
       const isDense = to === 'seats' ? sendsAll(talking.indexOf(number)) : this.#ward.sendsAll(seat);
       if (isDense) this.#context.add('mediaGapPackets', missing);
     }
-    for (const number of owned) {
-      if (!this.#ward.usesSrtp(before.seats.get(number)?.agent)) continue;
-      const both = [after.patients.get(number)?.audio, after.seats.get(number)?.audio];
-      const silentMs = both.map((audio) =>
-        Math.max(audio?.longestGapMs ?? HEARD_MS, audio?.quietMs ?? HEARD_MS),
-      );
-      this.#context.add('srtpBackMs', Math.max(...silentMs));
+  }
+
+  #judgeSrtp({ talking, aged, jumped }: Scene, before: CallSnapshot, after: CallSnapshot): void {
+    const { add } = this.#context;
+    for (const number of ownedBy('a', talking)) {
+      const gapMsAt = (side: keyof CallSnapshot): number => {
+        const audio = after[side].get(number)?.audio;
+        return Math.max(audio?.longestGapMs ?? HEARD_MS, audio?.quietMs ?? HEARD_MS);
+      };
+      if (jumped.includes(number)) add('srtpJumpedGapMs', Math.max(gapMsAt('patients'), gapMsAt('seats')));
+      if (!aged.includes(number)) continue;
+      // One direction is exact. A sparse sender's own pauses, before and after the outage, are not part of the gap.
+      const pausesMs = (isDense: boolean): number => (isDense ? 0 : 2 * SPARSE_INTERVAL_MS);
+      const atSeatMs = gapMsAt('seats') - pausesMs(sendsAll(talking.indexOf(number)));
+      const atPatientMs =
+        gapMsAt('patients') - pausesMs(this.#ward.sendsAll(before.seats.get(number)?.agent));
+      add('srtpAgedGapMs', Math.max(atSeatMs, atPatientMs));
     }
   }
 

@@ -25,8 +25,8 @@ const programOf = (name: string): string[] => [
   fileURLToPath(new URL(name, import.meta.url)),
 ];
 
-async function addAccounts(box: Box): Promise<UsersOptions['agents']> {
-  const agentIds = largeSeats(AGENTS).map(({ agent }) => agent);
+export async function addAccounts(box: Box, count: number): Promise<UsersOptions['agents']> {
+  const agentIds = largeSeats(count).map(({ agent }) => agent);
   const command = [
     ...programOf('accounts-main.js'),
     `${box.stateFolder}/a`,
@@ -66,7 +66,7 @@ export async function startUsers(
   const { ports, timeZone } = box.site;
   await enableChat(box);
   const options: UsersOptions = {
-    agents: await addAccounts(box),
+    agents: await addAccounts(box, AGENTS),
     addresses: box.site.nodes.flatMap(({ serviceAddress }) => serviceAddress ?? []),
     ports,
     timeZone,

@@ -31,7 +31,7 @@ function renderWaits({ seconds, number }: Figures): string {
     [
       'A node loses power during a conversation',
       `${number('takeover.lostEstablished', 'max')} calls lost. The audio pauses for ${seconds('takeover.mediaGapPackets', 'median', PACKET_MS)}, ` +
-        `or up to ${seconds('takeover.srtpBackMs', 'max')} in an encrypted call.`,
+        `or up to ${seconds('takeover.srtpJumpedGapMs', 'max')} in an encrypted call whose sequence numbers have just jumped.`,
     ],
     [
       'The whole site is lost, and two people promote the DR site',
@@ -73,7 +73,7 @@ result, and about doubled the times; nothing failed.`;
 
 const UNMEASURED = `- **A pair in the busiest hour.** Two nodes, the callers and a browser need more than two cores. The pair's CPU time is measured, but its waiting times would
   describe the test machine. Either node of a pair must be able to carry the whole load, which is what the figures above show.
-- **More than 65 agents.** The load generator and the node share the two cores, so the limit of a larger server is unknown.
+- **More than 65 agents with full audio and recording.** The load generator and the node share the two cores, so the limit of a larger server is unknown.
 - **Audio forwarded by rtpengine's kernel module,** which the machine cannot load. Every CPU figure here includes forwarding in user space.
 - **Real disks and networks.** All nodes share one virtual disk, and the WAN is simulated.`;
 

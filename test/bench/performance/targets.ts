@@ -65,11 +65,40 @@ export const SECTIONS: readonly Section[] = [
     ],
   },
   {
+    title: 'Three hundred agents',
+    text:
+      '[The scale benchmark](developer/benchmarks.md#the-scale-benchmark) gives one node 300 agents with their event streams, and 75 waiting callers. ' +
+      'The audio is sparse and is not recorded, so it measures call control and the panel, and not how much audio a node carries.',
+    targets: [
+      {
+        source: 'scale',
+        metric: 'cpuPerCallGrowth',
+        what: 'CPU per call, against 65 agents',
+        atMost: { max: 1.3 },
+      },
+      { source: 'scale', metric: 'failedCalls', what: 'Calls that fail', atMost: { max: 0 } },
+      {
+        source: 'scale',
+        metric: 'ringMs',
+        what: 'Until a free seat rings',
+        unit: 'ms',
+        atMost: { p99: 200 },
+      },
+      {
+        source: 'scale',
+        metric: 'emergencyRingMs',
+        what: 'The same for an emergency',
+        unit: 'ms',
+        atMost: { p99: 100 },
+      },
+    ],
+  },
+  {
     title: 'Node failure',
     text:
       'Each trial cuts the power, unplugs the cable or freezes a node that owns 75 calls: 50 connected, 10 on hold, 5 ringing and 10 queued. Its partner ' +
-      'carries the same load. Phones use UDP, TCP and TLS; a third use SRTP and a third need transcoding. About half of the SRTP calls need new keys, as ' +
-      'long calls do. The last four figures are from the soak tests `faults` and `hospital`, ' +
+      'carries the same load. Phones use UDP, TCP and TLS; a third use SRTP and a third need transcoding. In some SRTP calls the sequence numbers jump seconds before ' +
+      'the failure, which can make new keys necessary. The last four figures are from the soak tests `faults` and `hospital`, ' +
       'and the fault tests `calls-faults` and `pair-random`.',
     targets: [
       { source: 'takeover', metric: 'lostEstablished', what: 'Connected calls lost', atMost: { max: 0 } },
@@ -94,8 +123,15 @@ export const SECTIONS: readonly Section[] = [
       },
       {
         source: 'takeover',
-        metric: 'srtpBackMs',
-        what: 'Until SRTP audio is back both ways',
+        metric: 'srtpAgedGapMs',
+        what: 'Audio gap of a long SRTP call',
+        unit: 'ms',
+        atMost: { p95: 200 },
+      },
+      {
+        source: 'takeover',
+        metric: 'srtpJumpedGapMs',
+        what: 'Audio gap of an SRTP call just after a sequence jump',
         unit: 'ms',
         atMost: { p95: 1000 },
       },

@@ -40,6 +40,10 @@ export interface Scene {
   readonly held: readonly string[];
   readonly ringing: readonly string[];
   readonly queued: readonly string[];
+  /** The connected SRTP calls that stand for long calls. At least one party of each sends every packet. */
+  readonly aged: readonly string[];
+  /** The connected SRTP calls whose sequence numbers have jumped in the last seconds. */
+  readonly jumped: readonly string[];
 }
 
 /** The first two seats are reserved for emergency calls. */
@@ -64,6 +68,7 @@ const PROTOCOLS = ['udp', 'tcp', 'tls'] as const;
  */
 const EVERY_PACKET = 5;
 const SPARSE = 5;
+export const SPARSE_INTERVAL_MS = SPARSE * 20;
 const FIRST_SEQUENCE = 1000;
 /** Sequence numbers to skip from `FIRST_SEQUENCE` to reach SRTP rollover counters 0, 1 and 2. */
 const SKIPPED_NUMBERS = [0, 80_000, 140_000];
@@ -172,7 +177,8 @@ export class Ward {
     await this.#logIn(this.#seats.slice(0, this.#size.talking + this.#size.held), 'answer');
   }
 
-  async arrange(): Promise<Scene> {
+  /** @param ageingMs How long the aged calls run steadily before the others jump. */
+  async arrange(ageingMs = 0): Promise<Scene> {
     const { talking, held, ringing, queued } = this.#size;
     const isHeard = ({ audio, progress }: CallReport): boolean => progress === 'up' && audio.received > 5;
     const isUp = ({ progress }: CallReport): boolean => progress === 'up';
@@ -187,7 +193,17 @@ export class Ward {
       },
       { deadlineMs: 30_000, intervalMs: 500 },
     );
-    await this.#advanceRolloverCounters(busy.slice(0, talking));
+    const seatOf = (number: string): string | undefined => seats.get(number)?.agent;
+    const encrypted = busy.slice(0, talking).filter((number) => this.usesSrtp(seatOf(number)));
+    const aged = encrypted.filter(
+      (number) => sendsAll(busy.indexOf(number)) || this.sendsAll(seatOf(number)),
+    );
+    const jumped = encrypted.filter(
+      (number) => !aged.includes(number) && this.#skippedAt(seatOf(number)) > 0,
+    );
+    await this.#advanceRolloverCounters(aged);
+    await clock.sleep(ageingMs);
+    await this.#advanceRolloverCounters(jumped);
     const heldNumbers = busy.slice(talking);
     for (const number of heldNumbers)
       await this.#phones.command({ do: 'hold', call: seats.get(number)?.id ?? '', isHolding: true });
@@ -200,18 +216,23 @@ export class Ward {
       held: heldNumbers,
       ringing: rung,
       queued: waiting,
+      aged,
+      jumped,
     };
   }
 
+  /** The transport changes every three seats, so dividing by 9 combines each counter with each transport. */
+  #skippedAt(extension: string | undefined): number {
+    return SKIPPED_NUMBERS[Math.floor(this.#indexOf(extension) / 9) % 3] ?? 0;
+  }
+
   /** Advances the SRTP calls so that one third each are at rollover counter 0, 1 and 2, in both directions. */
-  async #advanceRolloverCounters(talking: readonly string[]): Promise<void> {
+  async #advanceRolloverCounters(encrypted: readonly string[]): Promise<void> {
     const [patients, seats] = [await this.patients(), await this.seats()];
-    const encrypted = talking.filter((number) => this.usesSrtp(seats.get(number)?.agent));
     for (const number of encrypted) {
       const [patient, seat] = [patients.get(number), seats.get(number)];
       if (patient === undefined || seat === undefined) continue;
-      // The transport changes every three seats, so dividing by 9 combines each counter with each transport.
-      const numbers = SKIPPED_NUMBERS[Math.floor(this.#indexOf(seat.agent) / 9) % 3] ?? 0;
+      const numbers = this.#skippedAt(seat.agent);
       await this.#trunk.command({ do: 'skip', call: patient.id, numbers });
       await this.#phones.command({ do: 'skip', call: seat.id, numbers });
     }
