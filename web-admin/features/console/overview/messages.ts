@@ -49,14 +49,14 @@ export const messages = {
 
   'capacity.title': { en: 'Single-node capacity', zh: '单节点容量' },
   'capacity.text': {
-    en: 'One node can carry {max} calls. Current load: {now}.',
-    zh: '单节点可承载 {max} 路并发通话，当前 {now} 路。',
+    en: 'Estimated limit of one node: {max} calls. Current load: {now}.',
+    zh: '单节点并发上限估算为 {max} 路，当前 {now} 路。',
   },
   'capacity.bound.mediaPorts': { en: 'Limited by media ports', zh: '受媒体端口数限制' },
   'capacity.bound.trunkLines': { en: 'Limited by trunk channels', zh: '受中继并发数限制' },
   'capacity.bound.machine': {
-    en: 'Limited by hardware (as measured under System → Nodes)',
-    zh: '受服务器性能限制（节点页的实测值）',
+    en: 'Limited by hardware (estimated from a short test under System → Nodes)',
+    zh: '受服务器性能限制（根据节点页的短时测试估算）',
   },
 
   'site.title': { en: 'Topology', zh: '系统拓扑' },

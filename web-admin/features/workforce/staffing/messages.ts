@@ -76,8 +76,8 @@ export const messages = {
     zh: '该节点承载本科室 {percent}% 的话机。',
   },
   'staffing.nodeLoad': {
-    en: 'The site peaks at about {calls} conversations; one node can carry {max}.',
-    zh: '全院高峰约 {calls} 路通话，单节点可承载 {max} 路。',
+    en: 'The site peaks at about {calls} conversations; one node can carry an estimated {max}.',
+    zh: '全院高峰约 {calls} 路通话，单节点估计可承载 {max} 路。',
   },
   'roster.previousWeek': { en: 'Previous week', zh: '上一周' },
   'roster.nextWeek': { en: 'Next week', zh: '下一周' },
