@@ -19,6 +19,8 @@ export class HttpError extends Error {
   }
 }
 
+export class ResponseTooLargeError extends HttpError {}
+
 export interface HttpRequest {
   readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE';
   readonly url: URL;
@@ -80,7 +82,7 @@ async function readBody(response: IncomingMessage, bytesMax: number): Promise<Bu
     for await (const chunk of response as AsyncIterable<Buffer>) {
       bytes += chunk.length;
       if (bytes > bytesMax)
-        throw new HttpError('unknown', `the response is larger than ${describeSize(bytesMax)}`);
+        throw new ResponseTooLargeError('unknown', `the response is larger than ${describeSize(bytesMax)}`);
       if (bytes > LARGE_RESPONSE_BYTES && largeResponses.add(response).size > LARGE_RESPONSES_MAX)
         throw new HttpError('unknown', 'too many responses larger than 2 MiB are arriving at once');
       chunks.push(chunk);

@@ -303,11 +303,13 @@ spec('a polled HIS', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('is asked for shorter periods when an answer is too large', async (t) => {
-    const { site } = await open(t);
-    for (const time of ['09:00', '15:00'])
-      site.book(1, { start: site.at(1, time), note: '<x/>'.repeat(10_000) });
-    await site.poll();
-    assert.is(await site.statuses(0, 1), 'booked booked');
+    const { site, his } = await open(t);
+    for (const [at, note] of ['<x/>'.repeat(400_000), 'x'.repeat(2 ** 24)].entries()) {
+      for (const time of ['09:00', '15:00']) site.book(1, { start: site.at(1 + at, time) });
+      his.distort = (_code, rows) => (rows.length > 1 ? [...rows, { note }] : rows);
+      await site.poll();
+      assert.is(await site.statuses(2 * at, 2 * at + 1), 'booked booked');
+    }
   });
 
   it('gets one poll at a time while it hangs, and delays neither a lookup nor a search for slots', async (t) => {

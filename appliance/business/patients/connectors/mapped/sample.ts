@@ -18,14 +18,13 @@ import {
   readReport,
   readSlot,
 } from './read-records.js';
-import { textAt, type Item } from './transport.js';
+import { EXAMINED_MAX, textAt, type Item } from './transport.js';
 
 type PreviewSms = (visit: VisitTime) => Promise<string>;
 
 /** Stands for the queue number until the SMS is written, because any column could be mapped to that field. */
 const NUMBER_MARK = 'QN99999';
 const RECORDS_MAX = 5;
-const EXAMINED_MAX = 50;
 const PATHS_MAX = 100;
 const EXAMPLES_MAX = 5;
 const TEXT_LENGTH_MAX = 40;

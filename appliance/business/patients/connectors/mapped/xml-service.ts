@@ -1,28 +1,20 @@
-/** Sends one templated request as SOAP 1.1, SOAP 1.2 or plain XML, and decides from the response whether it succeeded. */
+/** Sends one templated request as SOAP 1.1, SOAP 1.2 or plain XML. */
 import { randomUUID } from 'node:crypto';
 import { encodeText } from '../../../base/hl7/charset.js';
 import type { Timestamps } from '../../../base/hl7/timestamp.js';
 import type { Connector } from '#cluster/outbound/connector.js';
-import { basicAuthorization, failureOf, isSuccess } from '#cluster/outbound/http.js';
+import { basicAuthorization, isSuccess } from '#cluster/outbound/http.js';
+import { isList } from '#cluster/schema/his-catalogue.js';
 import type { InterfaceOfKind, MappedOperation } from '#cluster/schema/interfaces.js';
-import { HisError, type Exchange, type WriteExchange } from '../his-adapter.js';
+import type { Exchange, WriteExchange } from '../his-adapter.js';
 import { describeResponse, sendToHis } from '../his-request.js';
 import { escapeXml, renderRequest, type Values } from './template.js';
-import {
-  HIDDEN,
-  hide,
-  readResult,
-  textAt,
-  unwrap,
-  type Item,
-  type Message,
-  type Transport,
-} from './transport.js';
-import { decodeBody, parseXmlMessage } from './xml.js';
+import { HIDDEN, hide, type Item, type Transport } from './transport.js';
+import { readXmlList } from './xml-list.js';
+import { readXmlResponse } from './xml-response.js';
+import { decodeBody } from './xml.js';
 
 type SoapConfig = InterfaceOfKind<'soap'>;
-
-const LOGIN_FAULTS = /FailedAuthentication|InvalidSecurity|FailedCheck/;
 
 function headersOf({ protocol, charset, soapAction = '', username, secrets }: SoapConfig, action: string) {
   const quoted = `"${soapAction.replaceAll('{{action}}', () => action)}"`;
@@ -38,32 +30,6 @@ function headersOf({ protocol, charset, soapAction = '', username, secrets }: So
       ? {}
       : { authorization: basicAuthorization(username, secrets.password ?? '') }),
   };
-}
-
-/** A fault of the sender had no effect. After any other, the platform may have passed the request on. */
-function checkFault(document: Message): void {
-  const [fault] = document.items('/Envelope/Body/Fault');
-  if (fault === undefined) return;
-  const code = textAt(fault, 'faultcode | Code');
-  if (LOGIN_FAULTS.test(code)) throw new HisError('notSent', 'SOAP fault: authentication failed');
-  if (/(^|:)(VersionMismatch|MustUnderstand)/.test(code))
-    throw new HisError('notSent', 'SOAP fault: the version or a header of the envelope is not supported');
-  if (/(^|:)(Client|Sender)/.test(code))
-    throw new HisError('refused', 'SOAP fault: the request was rejected');
-  throw new HisError('unknown', 'SOAP fault: the platform has failed');
-}
-
-function readEnvelope(status: number, text: string): Message {
-  // A client error without a fault comes from the web server, and does not show that the platform works.
-  const failure = failureOf(status) === 'unknown' ? 'unknown' : 'notSent';
-  const statusError = new HisError(failure, `HTTP ${String(status)}`);
-  // SOAP 1.1 reports every fault with 500, and SOAP 1.2 a fault of the sender with 400.
-  const mayBeFault = [400, 500].includes(status) && text.includes('Fault>');
-  if (!isSuccess(status) && !mayBeFault) throw statusError;
-  const document = parseXmlMessage(text);
-  checkFault(document);
-  if (mayBeFault) throw statusError;
-  return document;
 }
 
 async function callSoap(
@@ -102,11 +68,8 @@ async function callSoap(
       describeResponse(status, hide(text, [escapeXml(escapeXml(password)), escapeXml(password), password])),
     );
   }
-  return readResult(
-    unwrap(readEnvelope(status, text), config.payloadPath, parseXmlMessage),
-    config,
-    operation,
-  );
+  const response = { status, text, config, operation };
+  return isList(name) ? readXmlList(response, exchange.signal) : readXmlResponse(response);
 }
 
 export function createXmlService(

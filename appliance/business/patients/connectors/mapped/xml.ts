@@ -10,6 +10,7 @@ const TAGS_AND_ATTRIBUTES_MAX = 20_000;
 const DEPTH_MAX = 64;
 /** The depth is known only after parsing, which takes quadratic time for nested namespaces. */
 const PARSE_CPU_MS_MAX = 2000;
+const CHILD_NAME = /^[A-Za-z_]\w*$/;
 const CHINESE_CHARSET = /^(gb-?18030|gbk|gb2312|cp936)$/i;
 
 const invalid = (problem: string): HisError => new HisError('unknown', `the response ${problem}`);
@@ -48,14 +49,18 @@ function prepareForXPath(document: Node): Node {
   return document;
 }
 
-/** A DTD is refused, and with it every entity other than the five predefined ones. */
-export function parseXml(text: string): Node {
+/**
+ * A DTD is refused, and with it every entity other than the five predefined ones.
+ * @param scale Multiplies the limits of size and time, for a worker thread.
+ */
+export function parseXml(text: string, scale = 1): Node {
+  const tagsMax = TAGS_AND_ATTRIBUTES_MAX * scale;
   if (/<!(DOCTYPE|ENTITY)/i.test(text))
     throw invalid('has a DOCTYPE or an entity declaration, which is not allowed');
-  if (text.split(/[<=]/, TAGS_AND_ATTRIBUTES_MAX + 1).length > TAGS_AND_ATTRIBUTES_MAX)
+  if (text.split(/[<=]/, tagsMax + 1).length > tagsMax)
     throw new TooLargeError(
       'unknown',
-      `the response has more than ${String(TAGS_AND_ATTRIBUTES_MAX)} XML tags and attributes`,
+      `the response has more than ${String(tagsMax)} XML tags and attributes`,
     );
   const parser = new DOMParser({
     locator: false,
@@ -65,7 +70,7 @@ export function parseXml(text: string): Node {
   });
   try {
     return prepareForXPath(
-      withCpuLimit(PARSE_CPU_MS_MAX, () => parser.parseFromString(text.trim(), 'text/xml')),
+      withCpuLimit(PARSE_CPU_MS_MAX * scale, () => parser.parseFromString(text.trim(), 'text/xml')),
     );
   } catch (error) {
     throw error instanceof HisError ? error : invalid('is not well-formed XML');
@@ -91,6 +96,11 @@ function selectNodes(path: string, node: Node): readonly Node[] {
 
 /** Returns the text of every selected node, or else the value of the expression unless it is empty. */
 export function selectTexts(path: string, node: Node): readonly string[] {
+  // Most fields name a child, and a day's list has 100,000 of them. XPath would take most of the poll's time.
+  if (CHILD_NAME.test(path))
+    return [...node.childNodes]
+      .filter((child) => child instanceof Element && child.localName === path)
+      .map((child) => (child.textContent ?? '').trim());
   const value = evaluate(path, node);
   return value.toArray?.().map((one) => selectText('.', one)) ?? [value.stringValue().trim()].filter(Boolean);
 }
@@ -119,7 +129,7 @@ const itemOf = (node: Node): Item => ({
   paths: () => listPaths(node, ''),
 });
 
-export function parseXmlMessage(text: string): Message {
-  const document = parseXml(text);
+export function parseXmlMessage(text: string, scale = 1): Message {
+  const document = parseXml(text, scale);
   return { ...itemOf(document), items: (path = '/') => selectNodes(path, document).map(itemOf) };
 }

@@ -134,6 +134,28 @@ spec('SOAP adapter', (it) => {
     assert.equal(await adapter.listAppointments!(PATIENT, createExchange()), [APPOINTMENT]);
   });
 
+  it('reads a day of 5,000 records as it reads a short one', { deadlineMs: 120_000 }, async (t) => {
+    const row = (_: unknown, at: number): string =>
+      `<row start="202703020930" status="1"><v:id xmlns:v="v"> A<!-- x -->${at}</v:id>${'<x>1</x>'.repeat(12)}</row>`;
+    const rows = Array.from({ length: 5000 }, row);
+    const fields = { ...LIST.fields, id: 'id', departmentName: '../@name' };
+    let body = '';
+    const { adapter } = await open(t, () => ({ body }), { operations: [{ ...LIST, fields }] });
+    const list = (code: string, count: number) => {
+      body = result(code, `<clinic name="内科">${rows.slice(0, count).join('')}</clinic>`);
+      return adapter.listAppointments!(PATIENT, { ...createExchange(), signal: t.signal });
+    };
+    const department = { code: '内科', name: '内科' };
+    for (const length of [2, 5000])
+      assert.equal(
+        await list('AA', length),
+        Array.from({ length }, (_, at) => ({ ...APPOINTMENT, id: `A${at}`, department })),
+      );
+    assert.match(await outcomeOf(list('AE', 1000)), /^refused.*"AE"/);
+    rows[999] = '<row>';
+    assert.match(await outcomeOf(list('AA', 1000)), /^unknown.*well-formed/);
+  });
+
   it('tells absent from empty, reads text as it is written, and never picks a patient', async (t) => {
     const fields = {
       id: 'id',
