@@ -34,6 +34,8 @@ const READ = `SELECT c.*, i.kind, IFNULL(i.fields, p.fields) AS own_fields /* st
     IFNULL(i.event_wall_ms, p.event_wall_ms) AS own_event /* number | null */, IFNULL(i.changed_wall_ms, p.changed_wall_ms) AS own_changed /* number | null */
   FROM his_conflicts c LEFT JOIN his_items i ON i.ref = c.ref LEFT JOIN his_patients p ON p.ref = c.ref LIMIT 50`;
 const REMOVE = 'DELETE FROM his_conflicts WHERE ref = ? AND changed_wall_ms = ?';
+/** The HIS may have taken back what only the other site has polled. No row has this digest, so the next poll reads it again. */
+const POLL_AGAIN = "UPDATE his_polled SET digest = ref WHERE ref = ? AND digest <> ''";
 const OTHER_PERSON =
   "a DR merge or a restore found another person under this ID and left that card out; have that person's data sent again";
 
@@ -106,6 +108,7 @@ export class IndexConflicts {
         ownFields,
       ],
       [`${REMOVE} AND changes() > 0`, ...key],
+      [POLL_AGAIN, ref],
     ];
   }
 
