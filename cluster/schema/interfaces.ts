@@ -208,6 +208,8 @@ const OperationSchema = Type.Object(
     intervalSeconds: Type.Optional(count(5, 3600)),
     /** How many days after today are polled for appointments. */
     daysAhead: Type.Optional(count(1, 180)),
+    /** The patients who were last changed up to this many days ago are read once. */
+    daysBack: Type.Optional(count(1, 7300)),
   },
   strict,
 );

@@ -22,7 +22,7 @@ import { seedDemo, seedDespitePowerCuts, startDemoAgents } from '../demo/lab-dem
 import { retrySetUp } from '../retry-set-up.js';
 import { LabChat } from '../chat/lab-chat.js';
 import { LabHis } from '../his/lab-his.js';
-import { cancelDemoClinic } from '../sms/demo-clinic-cancellation.js';
+import { cancelDemoClinic, waitForFirstPoll } from '../sms/demo-clinic-cancellation.js';
 import { createDemoCampaigns } from '../sms/demo-campaigns.js';
 import { sendDemoSms } from '../sms/demo-sms.js';
 import { saveDemoSurgePlan } from '../traffic/demo-surge.js';
@@ -299,7 +299,7 @@ class BoxStart {
       this.#printEvent(describe(error));
     });
     const fed = isReference
-      ? Promise.resolve()
+      ? waitForFirstPoll(this.#box, clock)
       : this.#his.ask('feed', { patients: FED_PATIENTS }).then(() => this.#his.ask('feedIrregular'));
     fed
       .then(() => this.#his.ask('feedEncounters', { kind: 'discharge', from: 40, count: 3 }))

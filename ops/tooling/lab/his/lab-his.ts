@@ -95,7 +95,7 @@ export class LabHis {
       throw opsErrors.LAB_FAULT_FAILED({ what: 'the demo HIS', problem: 'it ended before it was ready' });
     const configs =
       hospital === 'reference'
-        ? Object.values(referenceInterfaces({ host, ...REFERENCE_PORTS }))
+        ? Object.values(referenceInterfaces({ host, ...REFERENCE_PORTS }, 365))
         : [demoInterface(host, sourceAddressOf(plan, 'his'))];
     for (const config of configs) await this.#configure(site.nodes[0]?.id ?? '', config);
   }

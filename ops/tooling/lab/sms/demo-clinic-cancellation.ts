@@ -20,6 +20,11 @@ async function findSession(box: Box, day: string, clock: Clock) {
   }
 }
 
+/** The patients are polled before the appointments, so a broadcast then finds some. */
+export async function waitForFirstPoll(box: Box, clock: Clock): Promise<void> {
+  await findSession(box, addDays(dayOf(clock.wallMs(), box.site.timeZone), DAYS_AHEAD), clock);
+}
+
 /** Call it once the demo HIS has fed its patients. */
 export async function cancelDemoClinic(box: Box, his: LabHis, clock: Clock): Promise<void> {
   const node = box.site.nodes[0]?.id ?? '';

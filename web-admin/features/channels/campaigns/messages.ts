@@ -51,8 +51,8 @@ export const messages = {
   'campaign.quietHours': { en: 'Quiet hours', zh: '免打扰时段' },
   'campaign.audience': { en: 'Patients', zh: '患者范围' },
   'campaign.selection': {
-    en: '{matched} match, of whom {withoutNumber} have no usable number. A shared number is contacted once. Left out because their region is unknown: {withoutRegion}.',
-    zh: '符合条件 {matched} 人，其中 {withoutNumber} 人无可用号码；共用的号码只联系一次。另有 {withoutRegion} 人所在区域不明，未列入。',
+    en: '{matched} match, of whom {withoutNumber} have no usable number. A shared number is contacted once. Left out because their region is unknown: {withoutRegion}. If patients are missing, ask an operator to load the older ones under HIS interfaces: with Days back, or with Bulk load.',
+    zh: '符合条件 {matched} 人，其中 {withoutNumber} 人无可用号码；共用的号码只联系一次。另有 {withoutRegion} 人所在区域不明，未列入。如人数偏少，请运维人员在“HIS 接口”中通过“回溯天数”或“批量导入”补入以往的患者。',
   },
   'campaign.preparing': {
     en: 'Selecting the recipients. This can take a minute for a large hospital.',

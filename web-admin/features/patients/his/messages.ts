@@ -566,6 +566,11 @@ export const messages = {
     en: 'At least as far ahead as patients can book.',
     zh: '不应少于可提前预约的天数。',
   },
+  'interfaceField.operations.daysBack': { en: 'Days back (optional)', zh: '回溯天数（可选）' },
+  'interfaceHelp.operations.daysBack': {
+    en: 'Also reads, once, the patients who were last changed in these days. Without it, broadcasts miss most patients.',
+    zh: '一次性补读这些天内变更过的患者。不填写时，区域通知无法覆盖大多数患者。',
+  },
   'massChanges.title': {
     en: 'A mass change in the HIS waits for a decision',
     zh: 'HIS 数据批量变动，等待确认',

@@ -13,8 +13,8 @@ import { FeedSource } from './feed-source.js';
 import { listHeldChanges } from './held-changes.js';
 import { PollLease } from './poll-lease.js';
 import { PollRound } from './poll-round.js';
-import { NO_HOLD, SET_CURSOR, type PollParts } from './polled-records.js';
-import { listDays } from './rules.js';
+import { NO_HOLD, SET_CURSOR, type Feed, type PollParts } from './polled-records.js';
+import { listDays, listPastDays, periodOfDay } from './rules.js';
 
 interface Polled {
   readonly link: InterfaceLink;
@@ -36,10 +36,13 @@ const STANDBY_MS = 5000;
 const MASS_CHANGE_MS = 2 * MINUTE_MS;
 /** A failing list, and any but that of appointments, waits this many times as long as the HIS has worked for it. */
 const REST_FACTOR = 10;
+/** After this long, the past days give way to the current lists. */
+const PAST_MS_PER_ROUND = 5000;
 
 const STATE = `SELECT mapping, generation, is_first, problem,
     (SELECT wall_ms FROM his_cursors c WHERE c.feed = ?1) AS doneWallMs /* number */,
-    (SELECT wall_ms FROM his_cursors c WHERE c.feed = ?1 || ' start') AS startWallMs /* number */
+    (SELECT wall_ms FROM his_cursors c WHERE c.feed = ?1 || ' start') AS startWallMs /* number */,
+    (SELECT wall_ms FROM his_cursors c WHERE c.feed = ?1 || ' past') AS pastWallMs /* number | null */
   FROM his_polls WHERE feed = ?1`;
 const OPEN_HOLDS = `SELECT MIN(day) AS firstDay /* string | null */,
     SUM(decision IS NULL AND hold_kind <> 'missing' AND hold_wall_ms > ?) AS recentCount /* number | null */
@@ -120,7 +123,10 @@ export class ListPoller {
   }
 
   /** Starts a new generation if the feed is new, or is read from another place or in another way. */
-  async #readState({ link: { config }, operation: { intervalSeconds, daysAhead, ...operation } }: Polled) {
+  async #readState({
+    link: { config },
+    operation: { intervalSeconds, daysAhead, daysBack, ...operation },
+  }: Polled) {
     const { store, clock, timeZone } = this.#context;
     const { name } = operation;
     const place =
@@ -148,6 +154,7 @@ export class ListPoller {
         ],
         [ADD_CURSOR, name, nowWallMs],
         [ADD_CURSOR, `${name} start`, nowWallMs],
+        ['DELETE FROM his_cursors WHERE feed = ?', `${name} past`],
         [RELEASE, name],
       ]);
     }
@@ -155,7 +162,7 @@ export class ListPoller {
 
   async #poll(polled: Polled, schedule: Schedule): Promise<void> {
     const { store, clock, timeZone } = this.#context;
-    const { name, daysAhead, intervalSeconds = INTERVAL_SECONDS } = polled.operation;
+    const { name, daysAhead, daysBack, intervalSeconds = INTERVAL_SECONDS } = polled.operation;
     const { source } = schedule;
     const state = await this.#readState(polled);
     const nowWallMs = Math.floor(clock.wallMs());
@@ -181,9 +188,12 @@ export class ListPoller {
       isFull,
       holds?.recentCount ?? 0,
     );
+    const usualMs = name === 'pollAppointments' ? 0 : source.spentMs;
+    const pastDays = listPastDays(name, { nowWallMs, pastWallMs: state.pastWallMs }, timeZone, daysBack);
+    await this.#readPast(feed, source, pastDays);
     if (!this.#isRunning(polled)) return;
     const problem = source.failure?.message ?? null;
-    const restMs = name === 'pollAppointments' && problem === null ? 0 : source.spentMs * REST_FACTOR;
+    const restMs = (problem === null ? usualMs : source.spentMs) * REST_FACTOR;
     schedule.waitMs = Math.max(intervalSeconds * 1000, Math.min(restMs, FULL_ROUND_MS / 2));
     const statements: Statement[] = [];
     if (problem !== state.problem || (isFirst && isComplete))
@@ -195,11 +205,24 @@ export class ListPoller {
       ]);
     if (isFull && isComplete && dayOf(state.doneWallMs, timeZone) !== schedule.day)
       statements.push([SET_CURSOR, name, nowWallMs]);
-    const [firstDay = ''] = days;
+    const [firstDay = ''] = [...pastDays.slice(-1), ...days].toSorted();
     if (firstHeldDay !== undefined && firstHeldDay < firstDay)
       statements.push([`${RELEASE} AND day < ?`, name, firstDay]);
     if (statements.length > 0) await this.#lease.write(statements);
     if (isFull && isComplete) schedule.lastFullWallMs = nowWallMs;
+  }
+
+  /** Reads some of the days that are read only once. It stays at a day that fails, or whose changes wait for a person. */
+  async #readPast(feed: Feed, source: FeedSource, days: readonly string[]): Promise<void> {
+    const { store, clock, timeZone } = this.#context;
+    const endMs = clock.monotonicMs() + PAST_MS_PER_ROUND;
+    for (const day of days) {
+      if (source.failure !== undefined || clock.monotonicMs() >= endMs) return;
+      if (!(await new PollRound(this.#context, this.#parts, feed, source).run([day], true, 0))) return;
+      const [holds] = await store.read([OPEN_HOLDS, 0, feed.name]);
+      if (holds?.firstDay === day) return;
+      await this.#lease.write([[SET_CURSOR, `${feed.name} past`, periodOfDay(day, timeZone).fromWallMs]]);
+    }
   }
 
   /** Both nodes report what the one that polls has found. */

@@ -78,8 +78,10 @@ export class PollRound {
     if (this.#unusableCount > 0 && this.#unusableCount === this.#seen.size)
       source.failure ??= new HisError('refused', 'no record is usable; see the unusable values');
     const holds = [...this.#holds.values()];
-    const isOver = ({ ref, kind, digest, storedDigest }: Hold): boolean =>
+    const isOver = ({ ref, day, kind, digest, storedDigest }: Hold): boolean =>
       !this.#versionCounts.has(ref) &&
+      // The patients of the next day are loaded too, but another round reads them.
+      (feed.name !== 'pollPatients' || counts.has(day)) &&
       (kind === 'missing' ? this.#seen.has(storedDigest) : isFull && !this.#seen.has(digest));
     await records.release(holds.filter(isOver).map(({ ref }) => ref));
     if (feed.name === 'pollAppointments' || feed.name === 'pollEncounters') {

@@ -49,6 +49,23 @@ export function listDays(
   return range(-Math.min(Math.max(DAYS_BACK[feed], daysSince(doneWallMs)), CATCH_UP_DAYS_MAX), 0);
 }
 
+/**
+ * Lists the days of older patients that are still to be read, the latest first.
+ * @param pastWallMs The start of the earliest day that has been read.
+ */
+export function listPastDays(
+  feed: PollName,
+  { nowWallMs, pastWallMs }: { readonly nowWallMs: number; readonly pastWallMs: number | null },
+  zone: string,
+  daysBack = 0,
+): readonly string[] {
+  if (feed !== 'pollPatients') return [];
+  const today = dayOf(nowWallMs, zone);
+  const doneDay = pastWallMs === null ? addDays(today, -DAYS_BACK[feed]) : dayOf(pastWallMs, zone);
+  const length = Math.max(0, daysBack - (Date.parse(today) - Date.parse(doneDay)) / DAY_MS);
+  return Array.from({ length }, (_, index) => addDays(doneDay, -1 - index));
+}
+
 export function isUpcoming({ status, startWallMs = 0, ...item }: StoredItem, nowWallMs: number): boolean {
   return (
     (status === 'booked' || status === 'confirmed') && lastArrivalOf({ ...item, startWallMs }) > nowWallMs

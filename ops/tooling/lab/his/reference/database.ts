@@ -47,7 +47,7 @@ CREATE ROLE ${REFERENCE_ACCOUNT.username} LOGIN CONNECTION LIMIT 12 PASSWORD '${
 GRANT SELECT ON v_patient, v_session, v_appointment, v_discharge, v_report TO ${REFERENCE_ACCOUNT.username};`;
 
 const PATIENTS = `INSERT INTO patient SELECT id, family || given, CASE sex WHEN 'M' THEN 1 ELSE 2 END, "birthDate", "idNumber",
-    phones[1], phones[2], "regionCode", 0, $2::date - 400
+    phones[1], phones[2], "regionCode", 0, $2::date - 2 - substr(id, 2)::int % 360
   FROM json_to_recordset($1)
     AS (id text, family text, given text, sex text, "birthDate" date, "idNumber" text, phones text[], "regionCode" text)`;
 

@@ -113,7 +113,10 @@ const ENVELOPE = `<soap:Envelope xmlns:soap="http://schemas.xmlsoap.org/soap/env
 </soap:Body></soap:Envelope>`;
 
 /** Returns their configurations, before defaults are applied. */
-export function referenceInterfaces({ host, databasePort, servicePort }: ReferenceAddress) {
+export function referenceInterfaces(
+  { host, databasePort, servicePort }: ReferenceAddress,
+  daysBack?: number,
+) {
   const { username, password, serviceKey } = REFERENCE_ACCOUNT;
   return {
     views: {
@@ -123,7 +126,9 @@ export function referenceInterfaces({ host, databasePort, servicePort }: Referen
       uses: ['patients', 'appointments', 'slots', 'reports', 'encounters'],
       database: { engine: 'postgresql', host, port: databasePort, name: 'postgres', username, isTls: false },
       charset: 'utf-8',
-      operations: QUERIES,
+      operations: QUERIES.map((one) =>
+        one.name === 'pollPatients' && daysBack !== undefined ? { ...one, daysBack } : one,
+      ),
       secrets: { password },
     },
     service: {

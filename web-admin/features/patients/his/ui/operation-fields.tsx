@@ -102,6 +102,11 @@ function OperationCard({ kind, syntax, index, name, remove }: CardProps): ReactN
             <InputNumber precision={0} placeholder={isPolled ? String(INTERVAL_SECONDS) : ''} />
           </Field>
         ) : null}
+        {name === 'pollPatients' && (
+          <ConfigField row={row} name="daysBack">
+            <InputNumber precision={0} />
+          </ConfigField>
+        )}
         {name === 'pollAppointments' && (
           <ConfigField row={row} name="daysAhead">
             <InputNumber precision={0} placeholder={String(DAYS_AHEAD)} />
