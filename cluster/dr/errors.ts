@@ -118,8 +118,8 @@ export const drErrors = defineErrors({
       'Agree a time with the carrier, and use promotion with override and failback instead. Nothing was changed.',
     retryable: false,
     page: {
-      en: 'The calls of these trunks would not reach the DR site: {trunks}. Agree a time with the carrier, and use promotion with override and failback instead.',
-      zh: '以下中继的来电无法到达灾备站点：{trunks}。请与运营商约定时间，改用强制切换和回切。',
+      en: 'The calls of these trunks would not reach the DR site: {trunks}. If the carrier sends them there by itself, also through a backup trunk, set the trunk’s DR failover to Carrier overflow. Otherwise agree a time with the carrier, and use promotion with override and failback instead.',
+      zh: '以下中继的来电无法到达灾备站点：{trunks}。如运营商会自动改送（包括经备用中继），请将中继的灾备切换方式设为“运营商溢出”；否则请与运营商约定时间，改用强制切换和回切。',
     },
   },
   DR_DRILL_PHONES_MISSING: {

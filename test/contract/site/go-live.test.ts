@@ -982,6 +982,21 @@ spec('the go-live check', { deadlineMs: 60_000 }, (it, before) => {
     assert.is(describeStep(operation.steps[1]!, textsOf(en, 'UTC')).failure.split('\n').length, 3);
   });
 
+  it("does not ask the DR node to reach the primary site's cable, if its backup leads there", async () => {
+    for (const [drWay, state] of [
+      ['overflow', 'passed'],
+      ['manual', 'failed'],
+    ] as const) {
+      const site = new Site(vault);
+      const line = { port: 'eth1', address: '10.79.5.2/29' };
+      site.config.trunks = site.config.trunks.map((one) =>
+        one.id === 'main' ? { ...one, line } : { ...one, drWay },
+      );
+      site.statuses.set('d main', 408);
+      assert.is(linesOf(await site.run(), en).find(({ id }) => id === 'trunks')!.state, state);
+    }
+  });
+
   it('accepts that the keys in a hardware token are not on the backup target', async () => {
     const site = new Site(vault);
     const remark = "vault V: the keys in its hardware token need the vendor's backup";

@@ -8,6 +8,7 @@ import { listUndialableServices } from '#firmware-config/preflight/decide-number
 import { isGuessable } from '#firmware-config/preflight/decide-password-problems.js';
 import type { TelephonyTrunk } from '#cluster/schema/telephony.js';
 import type { Findings } from '#ops/runner/plan.js';
+import { findLine } from '#firmware-config/derive/carrier-lines.js';
 import { externalTrunksOf, findFallbackObstacle } from '#firmware-config/derive/trunk-requests.js';
 import { placeSelfTest, retryFor } from '../../../site/drills/drill-site.js';
 import { PATIENCE_MS } from '../../../site/drills/health-check.js';
@@ -93,6 +94,13 @@ async function probeTrunk(
   return answers.some(isAlive);
 }
 
+/** The DR site cannot reach a cable that ends at the primary site. Such a trunk's calls overflow through its backup. */
+function isUsedAtDr(trunk: TelephonyTrunk, trunks: readonly TelephonyTrunk[]): boolean {
+  if (trunk.drWay !== 'overflow') return trunk.drWay === 'registers';
+  const hasBackup = trunks.some(({ backupFor, drWay }) => backupFor === trunk.id && drWay !== 'manual');
+  return !hasBackup || findLine(trunk, false) === undefined;
+}
+
 export const checkTrunks: Check = async (site, problems) => {
   const { trunks } = await site.command(site.node, 'calls', 'exportConfig');
   if (trunks.length === 0) throw goLiveErrors.GO_LIVE_NO_TRUNK();
@@ -100,7 +108,7 @@ export const checkTrunks: Check = async (site, problems) => {
   const nodes = listSipNodes(site, problems);
   const unanswered: string[] = [];
   for (const trunk of trunks) {
-    const users = [...nodes, ...(trunk.drWay === 'manual' ? [] : drNodes.map(({ nodeId }) => nodeId))];
+    const users = [...nodes, ...(isUsedAtDr(trunk, trunks) ? drNodes.map(({ nodeId }) => nodeId) : [])];
     const answered = await Promise.all(
       users.map((node) => problems.attempt(node, () => probeTrunk(site, node, trunk))),
     );
