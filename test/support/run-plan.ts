@@ -38,11 +38,11 @@ const BATCH_TIMEOUT_FACTOR = 2;
 const LONG_TESTS =
   /^test\/package\/|\/(reports-site|key-rotation|starvation|busy-hour|overload|unattended-callers|pbx|speech-pack|first-patient|demo-pages|demo-call|console\/panel)(-browser)?\./;
 const LONG_TIMEOUT_MS = 1_800_000;
-/** These files run both tiers, or start an emulated machine nine times. */
+/** These files run both tiers, start an emulated machine nine times, or work through a first week. */
 const LONGEST_TIMEOUT_MS = 5_400_000;
 
 function longTimeoutMs(source: string): number {
-  if (/\/(whole-suite-|image-iso\.)/.test(source)) return LONGEST_TIMEOUT_MS;
+  if (/\/(whole-suite-|image-iso\.|interop\/reference-hospital)/.test(source)) return LONGEST_TIMEOUT_MS;
   return LONG_TESTS.test(source) ? LONG_TIMEOUT_MS : TIMEOUT_MS;
 }
 

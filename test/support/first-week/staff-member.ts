@@ -1,0 +1,62 @@
+/** A person with a browser and an authenticator app. */
+import type { Page } from 'playwright-core';
+import { ChinesePage } from '../browser/chinese-page.js';
+import { clock } from '../containers/container-site.js';
+import { ANSWERS, SLOW } from '../containers/operator.js';
+import { totpCode, totpStepOf } from '../panel/totp-code.js';
+import { waitFor } from '../wait.js';
+
+export const PANEL = `https://${ANSWERS.serviceAddress}:8443/`;
+export const PASSWORD = 'plum blossom over the east ward';
+
+export class StaffMember extends ChinesePage {
+  readonly name: string;
+  #key = '';
+  #usedStep = 0;
+
+  constructor(page: Page, name: string) {
+    super(page);
+    this.name = name;
+  }
+
+  /** Loads a page without anything that an earlier step has left open, and logs in if the panel asks for that. */
+  async open(route: string): Promise<void> {
+    const { page } = this;
+    await page.goto('about:blank');
+    await waitFor('the panel responds', () => page.goto(`${PANEL}#/${route}`), SLOW);
+    await page.locator('nav.menu, .login-card #password').first().waitFor();
+    if (await page.locator('nav.menu').isVisible()) return;
+    await this.fill({ 用户名: this.name, 密码: PASSWORD });
+    await this.click('下一步');
+    await this.enterCode();
+  }
+
+  /** Enrols the authenticator first, if this person has none. */
+  async enterCode(): Promise<void> {
+    if (this.#key === '') this.#key = (await this.page.locator('.enrol .key').innerText()).trim();
+    await waitFor('the app shows an unused code', () => totpStepOf(clock.wallMs()) > this.#usedStep, SLOW);
+    this.#usedStep = totpStepOf(clock.wallMs());
+    await this.fill({ '6 位动态验证码': totpCode(this.#key, this.#usedStep) });
+    await this.click('登录');
+    await this.page.locator('nav.menu').waitFor();
+  }
+
+  readonly approve = async (): Promise<void> => {
+    await this.open('approvals');
+    await this.click('同意');
+    await this.page.getByRole('button', { name: '同意', exact: true }).waitFor({ state: 'detached' });
+  };
+
+  /** Returns the text of an operation's result. It reloads the page, because the panel restarts meanwhile. */
+  readResult(route: string, selector: string): Promise<string> {
+    const read = async (): Promise<string> => {
+      await this.open(route);
+      return this.page
+        .locator(selector)
+        .getByText(/^(通过|失败|已中止)$/)
+        .first()
+        .innerText({ timeout: 30_000 });
+    };
+    return waitFor('the operation has ended', read, { ...SLOW, deadlineMs: 600_000 });
+  }
+}
