@@ -65,8 +65,13 @@ export function fillText(text: string, params: Readonly<Record<string, string | 
   });
 }
 
-/** Rounds down, so that a service level just below its target is not shown as meeting it. */
+/** Rounds a share to the nearest value, as a spreadsheet does. */
 export function percentText(percent: number | undefined, decimals = 1): string {
+  return levelText(percent === undefined ? undefined : percent + 0.5 / 10 ** decimals, decimals);
+}
+
+/** Rounds down, so that a service level just below its target is not shown as meeting it. */
+export function levelText(percent: number | undefined, decimals = 1): string {
   if (percent === undefined) return NO_VALUE;
   return `${numberText(Math.floor(percent * 10 ** decimals + 1e-9) / 10 ** decimals, decimals)}%`;
 }

@@ -2,7 +2,7 @@
 import { localMsOf } from '../base/calendar.js';
 
 /** A `day` or `time` is a local time, written as if it were a UTC timestamp. */
-type Unit = 'count' | 'percent' | 'seconds' | 'hours' | 'score' | 'day' | 'time';
+type Unit = 'count' | 'percent' | 'level' | 'seconds' | 'hours' | 'score' | 'day' | 'time';
 
 /** Text, a number with its unit, or nothing. */
 export type Cell = string | readonly [value: number | undefined, unit: Unit] | null;

@@ -17,7 +17,7 @@ function valueOf(cell: Cell): string | number | null {
       .toISOString()
       .slice(0, unit === 'day' ? 10 : 19)
       .replace('T', ' ');
-  return unit === 'percent' ? `${value.toFixed(2)}%` : Number(value.toFixed(2));
+  return unit === 'percent' || unit === 'level' ? `${value.toFixed(2)}%` : Number(value.toFixed(2));
 }
 
 const linesOf = (rows: Rows): string =>

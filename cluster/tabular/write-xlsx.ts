@@ -26,6 +26,7 @@ const FORMATS = {
   day: 'yyyy\\-mm\\-dd',
   time: 'yyyy\\-mm\\-dd\\ hh:mm:ss',
   text: '@',
+  level: '0.0%',
 } as const;
 const UNITS = Object.keys(FORMATS);
 const HEADER_STYLE = 1;
@@ -47,7 +48,7 @@ function cellXml(cell: Cell, textStyle: number): string {
   const number =
     unit === 'day' || unit === 'time'
       ? UNIX_EPOCH_DAY + value / DAY_MS
-      : unit === 'percent'
+      : unit === 'percent' || unit === 'level'
         ? value / 100
         : value;
   return `<c s="${String(HEADER_STYLE + 1 + UNITS.indexOf(unit))}"><v>${String(number)}</v></c>`;

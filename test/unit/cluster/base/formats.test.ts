@@ -2,6 +2,7 @@ import {
   durationText,
   fillText,
   numberText,
+  levelText,
   percentText,
   phoneText,
   elapsedText,
@@ -47,6 +48,13 @@ spec('formats', (it) => {
       [numberText(-1_234_567), numberText(999.96, 1), numberText(0.12345)],
       ['-1,234,567', '1,000.0', '0.12345'],
     );
-    assert.is(percentText(79.99), '79.9%');
+  });
+
+  it('rounds a share to the nearest value, and a level that has a target down', () => {
+    assert.equal(
+      [0, 0.37, 1.29, 1.45, 33.34, 100, undefined].map((share) => percentText(share)),
+      ['0.0%', '0.4%', '1.3%', '1.5%', '33.3%', '100.0%', '–'],
+    );
+    assert.equal([percentText(66.67, 0), levelText(79.99), levelText(79.99, 0)], ['67%', '79.9%', '79%']);
   });
 });

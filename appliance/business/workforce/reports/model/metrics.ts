@@ -6,7 +6,8 @@ export const AGENT_TIMES = ['readyMs', 'busyMs', 'notReadyMs'] as const;
 export type AgentTime = Readonly<Record<(typeof AGENT_TIMES)[number], number>>;
 export type Figures = Measures & AgentTime;
 
-export type Unit = 'count' | 'percent' | 'seconds' | 'hours' | 'score';
+/** A level is a percentage that has a target, and so is shown rounded down. */
+export type Unit = 'count' | 'percent' | 'level' | 'seconds' | 'hours' | 'score';
 
 interface Definition {
   readonly unit: Unit;
@@ -35,7 +36,7 @@ const DEFINITIONS = {
   answered: count('answered'),
   abandoned: count('abandoned'),
   callbacks: count('callbacks'),
-  serviceLevel: { unit: 'percent', of: (all) => ratiosOf(all).serviceLevelPercent, lists: 'offered' },
+  serviceLevel: { unit: 'level', of: (all) => ratiosOf(all).serviceLevelPercent, lists: 'offered' },
   abandonment: { unit: 'percent', of: (all) => ratiosOf(all).abandonmentPercent, lists: 'abandoned' },
   asa: { unit: 'seconds', of: (all) => divide(all.answeredWaitMs / 1000, all.answered), lists: 'answered' },
   longestWait: {
@@ -43,7 +44,7 @@ const DEFINITIONS = {
     of: (all) => (all.offered === 0 ? undefined : all.longestWaitMs / 1000),
     lists: 'offered',
   },
-  emergencyInTime: share('emergenciesInTime', 'emergencies', 'emergencies'),
+  emergencyInTime: { ...share('emergenciesInTime', 'emergencies', 'emergencies'), unit: 'level' },
   handleTime: {
     unit: 'seconds',
     of: (all) => divide((all.talkMs + all.wrapUpMs) / 1000, all.handled),

@@ -9,12 +9,12 @@ import { Notice } from '#web-admin/ui/notice.tsx';
 import { codeOptions } from '#web-admin/ui/options.ts';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import { percentText } from '#cluster/base/formats.ts';
+import { levelText } from '#cluster/base/formats.ts';
 import { compareVersions, ownSentencesOf } from '../model/compare-versions.ts';
 
 const FIGURES = ['recall', 'hardFalseAlarms', 'routineUnsure'] as const;
 
-const percent = (share: number): string => percentText(100 * share);
+const percent = (share: number): string => levelText(100 * share);
 
 export function RecallCard(props: {
   readonly versions: TriageDraft;

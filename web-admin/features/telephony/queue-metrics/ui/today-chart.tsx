@@ -9,7 +9,7 @@ import {
   ratiosOf,
   type QueueCounts,
 } from '#appliance/business/telephony/queue-metrics/model/queue-metrics.ts';
-import { axisTimeText, percentText } from '#cluster/base/formats.ts';
+import { axisTimeText, levelText } from '#cluster/base/formats.ts';
 
 const INTERVALS_PER_DAY = 48;
 
@@ -65,7 +65,7 @@ export default function TodayChart({
           yAxisIndex: 1,
           showAllSymbol: true,
           data: intervals.map((counts) => ratiosOf(counts).serviceLevelPercent ?? null),
-          tooltip: { valueFormatter: (value: number | null) => percentText(value ?? undefined) },
+          tooltip: { valueFormatter: (value: number | null) => levelText(value ?? undefined) },
         },
       ],
     };

@@ -9,7 +9,7 @@ import {
   ratiosOf,
   sumCounts,
 } from '#appliance/business/telephony/queue-metrics/model/queue-metrics.ts';
-import { numberText, percentText } from '#cluster/base/formats.ts';
+import { numberText, levelText, percentText } from '#cluster/base/formats.ts';
 import { currentOf, waitText, type TodayQuery } from './use-today.ts';
 
 const TodayChart = lazyPage(
@@ -71,7 +71,7 @@ export function TodayFigures({ today }: { readonly today: TodayView | undefined 
   const help = t('today.scope');
   return (
     <>
-      <Figure title={t('today.serviceLevel')} value={percentText(serviceLevelPercent)} help={help} />
+      <Figure title={t('today.serviceLevel')} value={levelText(serviceLevelPercent)} help={help} />
       <Figure title={t('today.abandonment')} value={percentText(abandonmentPercent)} help={help} />
       <Figure
         title={t('today.longestWait')}
@@ -89,7 +89,7 @@ export function ServiceLevel(props: {
 }): ReactNode {
   const t = useTexts();
   const { counts, target } = props.department;
-  const text = percentText(ratiosOf(counts).serviceLevelPercent, props.decimals);
+  const text = levelText(ratiosOf(counts).serviceLevelPercent, props.decimals);
   if (!isBelowTarget(counts, target)) return <b>{text}</b>;
   return (
     <b className="bad-text">

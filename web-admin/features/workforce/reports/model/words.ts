@@ -18,7 +18,7 @@ import {
   type Unit,
 } from '#appliance/business/workforce/reports/model/metrics.js';
 import { CHANNELS } from '#appliance/business/workforce/reports/model/segment.js';
-import { durationText, numberText, percentText } from '#cluster/base/formats.js';
+import { durationText, levelText, numberText, percentText } from '#cluster/base/formats.js';
 
 type Translate = (key: TextKey, params?: Readonly<Record<string, string | number>>) => string;
 
@@ -106,6 +106,7 @@ export class Words {
     if (unit === 'count') return numberText(value);
     if (unit === 'score') return numberText(value, 2);
     if (unit === 'percent') return percentText(value);
+    if (unit === 'level') return levelText(value);
     if (unit === 'seconds') return durationText(value * 1000);
     return this.t('reportUnit.hours', { value: numberText(value, value < 100 ? 1 : 0) });
   }

@@ -47,8 +47,8 @@ export function Trend({ report, drill }: SectionProps): ReactNode {
         {
           type: 'value',
           min: 0,
-          max: unit === 'percent' ? 100 : null,
-          splitNumber: unit === 'percent' ? 2 : 3,
+          max: unit === 'percent' || unit === 'level' ? 100 : null,
+          splitNumber: unit === 'percent' || unit === 'level' ? 2 : 3,
           splitLine: { show: false },
           axisLabel: { formatter: format },
         },

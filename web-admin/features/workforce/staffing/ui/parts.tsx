@@ -9,7 +9,7 @@ import { addDays, dayOf, weekdayOf } from '#cluster/base/calendar.ts';
 import { codeText, useTexts, type Texts } from '#web-admin/ui/i18n.tsx';
 import { nodeNowMs } from '#web-admin/ui/live.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { percentText } from '#cluster/base/formats.ts';
+import { levelText } from '#cluster/base/formats.ts';
 
 export function useToday(): string {
   return dayOf(nodeNowMs(), useSite().settings.zone);
@@ -34,7 +34,7 @@ export function shiftClass(from: string): string {
 }
 
 export function shareText(part: number, whole: number): string {
-  return whole === 0 ? '–' : percentText((100 * part) / whole, 0);
+  return whole === 0 ? '–' : levelText((100 * part) / whole, 0);
 }
 
 export function WeekPicker(props: {
