@@ -4,11 +4,44 @@
  */
 import { DatePicker, type DatePickerProps } from 'antd';
 import dayjs from 'dayjs';
-import type { ReactNode } from 'react';
+import type { ChangeEvent, ComponentProps, ReactNode, SyntheticEvent } from 'react';
 import { fieldOf } from './fields.tsx';
 
-/** The first is shown, and all can be typed. The picker takes a date as soon as it fits, so `YYYY/M/D` would cut 2027/2/12 short. */
-export const DAY_FORMATS = ['YYYY-MM-DD', 'YYYY/MM/DD', 'YYYY.MM.DD', 'YYYY年M月D日', 'YYYYMMDD'];
+function padDate(typed: string): string {
+  return typed
+    .normalize('NFKC')
+    .trim()
+    .replace(/^(\d{4})(\d\d)(\d\d)\b/, '$1-$2-$3')
+    .replace(/^(\d{4})[-/.年](\d\d?)[-/.月](\d\d?)\b[日号]?/, (_, year: string, month: string, day: string) =>
+      [year, month.padStart(2, '0'), day.padStart(2, '0')].join('-'),
+    );
+}
+
+/**
+ * Accepts a date such as `2027/2/5` or `2027年2月5日`, once the user has finished typing. A list of formats
+ * cannot do that: the picker takes a date as soon as it fits, and would cut 2027/2/12 short.
+ */
+function DateInput(props: ComponentProps<'input'>): ReactNode {
+  const finish = (event: SyntheticEvent<HTMLInputElement>): void => {
+    const input = event.currentTarget;
+    const text = padDate(input.value);
+    if (text === input.value) return;
+    input.value = text;
+    props.onChange?.(event as ChangeEvent<HTMLInputElement>);
+  };
+  return (
+    <input
+      {...props}
+      onBlurCapture={finish}
+      onKeyDownCapture={(event) => {
+        if (event.key === 'Enter' || event.key === 'Tab') finish(event);
+      }}
+    />
+  );
+}
+
+/** The `components` of every picker that has a date. */
+export const DATE_COMPONENTS = { input: DateInput };
 
 interface PickerProps extends Pick<DatePickerProps, 'id' | 'aria-label' | 'allowClear'> {
   /** In the picker's format. An empty picker has the empty string. */
@@ -24,7 +57,8 @@ function Picker(
   return (
     <DatePicker
       {...rest}
-      format={format === DAY_FORMATS[0] ? DAY_FORMATS : format}
+      format={format}
+      components={DATE_COMPONENTS}
       placeholder={format.toUpperCase()}
       needConfirm={false}
       // These buttons would use the browser's time zone, not the hospital's.

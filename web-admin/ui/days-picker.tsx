@@ -4,7 +4,7 @@ import dayjs from 'dayjs';
 import 'dayjs/locale/zh-cn';
 import type { ReactNode } from 'react';
 import { lastDays, type Days } from '#cluster/base/calendar.ts';
-import { DAY_FORMATS } from './date-fields.tsx';
+import { DATE_COMPONENTS } from './date-fields.tsx';
 import { useTexts } from './i18n.tsx';
 import { nodeNowMs } from './live.ts';
 import { useSite } from './site-context.ts';
@@ -28,7 +28,8 @@ export function DaysPicker({ value, onChange, ...rest }: PickerProps<Days>): Rea
       aria-label={rest.id === undefined ? t('records.days') : undefined}
       {...rest}
       className="input-days"
-      format={DAY_FORMATS}
+      format="YYYY-MM-DD"
+      components={DATE_COMPONENTS}
       value={value === undefined ? null : shown(value)}
       onChange={(_, days) => onChange?.(days)}
       presets={[1, 7, 30, 90].map((days) => ({
@@ -45,7 +46,8 @@ export function OptionalDaysPicker({ value, onChange, ...rest }: PickerProps<Day
     <DatePicker.RangePicker
       {...rest}
       className="input-days"
-      format={DAY_FORMATS}
+      format="YYYY-MM-DD"
+      components={DATE_COMPONENTS}
       value={value === undefined ? null : shown(value)}
       onChange={(range, days) => onChange?.(range === null ? undefined : days)}
     />

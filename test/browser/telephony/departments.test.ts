@@ -42,11 +42,6 @@ async function inspect(name: string): Promise<void> {
   flaws.push(...(await findViolations(pages.page)));
 }
 
-async function typeDay(label: string, day: string): Promise<void> {
-  await dialog().getByLabel(label).fill(`${YEAR}-${day}`);
-  await pages.page.keyboard.press('Enter');
-}
-
 async function choose(label: string, option: string): Promise<void> {
   await dialog().getByLabel(label, { exact: true }).click();
   await pages.page.locator('.ant-select-item-option:visible', { hasText: option }).first().click();
@@ -125,8 +120,18 @@ spec('departments and the calendar', { deadlineMs: 120_000 }, (it, before) => {
     await page.locator('.finder-title', { hasText: '节假日日历' }).first().click();
     await click('新增放假或调休');
     await dialog().getByLabel('名称').fill('国庆中秋');
-    await typeDay('开始日期', '10-01');
-    await typeDay('结束日期', '10-08');
+    for (const [label, typed, key, day] of [
+      ['开始日期', '/2/12', 'Enter', '02-12'],
+      ['结束日期', '年2月15日', 'Tab', '02-15'],
+      ['开始日期', '/10/1', undefined, '10-01'],
+      ['结束日期', '.10.8', 'Enter', '10-08'],
+    ] as const) {
+      const input = dialog().getByLabel(label);
+      await input.clear();
+      await input.pressSequentially(`${YEAR}${typed}`);
+      await (key === undefined ? dialog().getByLabel('名称').click() : input.press(key));
+      await input.and(page.locator(`[value="${YEAR}-${day}"]`)).waitFor();
+    }
     await see('8 个科室休息');
     await inspect('calendar-entry');
     assert.is(await tick().count(), 0);

@@ -19,6 +19,7 @@ import {
   policyTextOf,
   PURPOSES,
 } from '#appliance/business/governance/sharing/model/terms.ts';
+import { DATE_COMPONENTS } from '#web-admin/ui/date-fields.tsx';
 import { TermsView } from './terms.tsx';
 
 type Values = Body<'POST /api/sharing/agreements'>;
@@ -88,7 +89,7 @@ export function AgreementForm(props: {
             getValueProps={(day: string) => ({ value: dayjs(day) })}
             getValueFromEvent={(_: unknown, day: string) => day}
           >
-            <DatePicker allowClear={false} format="YYYY-MM-DD" />
+            <DatePicker allowClear={false} components={DATE_COMPONENTS} format="YYYY-MM-DD" />
           </Field>
         ))}
       </div>

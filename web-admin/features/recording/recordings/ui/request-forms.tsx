@@ -20,6 +20,7 @@ import { Notice } from '#web-admin/ui/notice.tsx';
 import { namedOptions } from '#web-admin/ui/options.ts';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
+import { DATE_COMPONENTS } from '#web-admin/ui/date-fields.tsx';
 import { ApprovalKeyGuard, useApprovalKey } from '../../keys/ui/approval-key.tsx';
 import type { RecordingView } from '../schemas.ts';
 import { useSignRequest } from './use-sign-request.ts';
@@ -175,7 +176,12 @@ export function RangeDialog({ close, done }: DialogProps): ReactNode {
         getValueProps={(range: readonly string[]) => ({ value: range.map((time) => dayjs(time)) })}
         getValueFromEvent={(_: unknown, range: readonly string[]) => range}
       >
-        <DatePicker.RangePicker showTime allowClear={false} format="YYYY-MM-DD HH:mm:ss" />
+        <DatePicker.RangePicker
+          showTime
+          allowClear={false}
+          components={DATE_COMPONENTS}
+          format="YYYY-MM-DD HH:mm:ss"
+        />
       </Field>
       <SelectField
         name="department"

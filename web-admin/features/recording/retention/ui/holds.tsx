@@ -14,6 +14,7 @@ import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import type { HoldView } from '../schemas.ts';
 import { ShortId } from '#web-admin/ui/short-id.tsx';
+import { DATE_COMPONENTS } from '#web-admin/ui/date-fields.tsx';
 
 export interface DialogProps {
   readonly close: () => void;
@@ -92,7 +93,7 @@ export function HoldForm({ callId, close, done }: DialogProps & { readonly callI
             <TextField key="callId" name="callId" label={t('common.callId')} notBlank maxLength={64} />
           ) : (
             <Field key="days" name="days" label={t('hold.dates')} required>
-              <DatePicker.RangePicker format="YYYY-MM-DD" />
+              <DatePicker.RangePicker components={DATE_COMPONENTS} format="YYYY-MM-DD" />
             </Field>
           )}
         </>
