@@ -98,6 +98,17 @@ spec('telling a verified caller their report', { deadlineMs: 120_000 }, (it, bef
     );
   });
 
+  it('is no longer offered once the caller has hung up', async () => {
+    const hint = pages.page.getByText('可直接查看');
+    await hint.waitFor();
+    await site.show([], [seatOf('8001', { state: 'wrapUp', callId: 'c2' })]);
+    const { nodes, seats } = pages.panel.live.siteSnapshot();
+    await pages.goTo('seat', { nodes: nodes.slice(0, 1), seats, calls: [] });
+    await pages.page.locator('.seat-wrapUp').waitFor();
+    await see('.patient-card', '血糖');
+    assert.is(await hint.count(), 0);
+  });
+
   it('still needs a request on a call that the agent has dialled, and says why', async () => {
     const parties = {
       caller: { kind: 'seat', seatId: 'seat-8001' },
@@ -111,5 +122,6 @@ spec('telling a verified caller their report', { deadlineMs: 120_000 }, (it, bef
     });
     await see('[role=dialog]', /长期授权仅在患者来电的通话期间有效.*紧急调阅/);
     assert.not.match(await pages.page.content(), FINDINGS);
+    assert.is(await pages.page.getByText('可直接查看').count(), 0);
   });
 });

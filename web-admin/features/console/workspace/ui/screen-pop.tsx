@@ -8,6 +8,7 @@ import { useTimeOfDay } from '#web-admin/ui/clock.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { ErrorNotice, Notice } from '#web-admin/ui/notice.tsx';
 import { useQueryError } from '#web-admin/ui/queries.tsx';
+import { useSeatPart } from '../../../telephony/agents/ui/use-seat.ts';
 import { WorkspacePanel } from '../../../telephony/agents/ui/workspace-panel.tsx';
 import { CallConsents } from '../../../patients/consents/ui/call-consents.tsx';
 import { CallerWarning } from '../../../governance/risk/ui/caller-warning.tsx';
@@ -113,6 +114,12 @@ function SelectedPatient({
 }: CallProps & { readonly card: CardView }): ReactNode {
   const t = useTexts();
   const nowMs = useTimeOfDay();
+  // A standing grant covers neither wrap-up, a chat nor a call that the agent has dialled.
+  const isCallerOnLine = useSeatPart(({ seatId }, { calls }) =>
+    calls.some(
+      (call) => call.callId === callId && call.direction === 'inbound' && call.other?.seatId === seatId,
+    ),
+  );
   const [wanted, setWanted] = useState<{ readonly reportRef?: string }>();
   const access = nowMs < card.access.untilWallMs ? card.access : { state: 'none' as const, untilWallMs: 0 };
   const dialog = { params: { callId, patientRef: card.patient.ref }, close: () => setWanted(undefined) };
@@ -143,7 +150,7 @@ function SelectedPatient({
         <p className="patient-facts">
           <SmallButton onClick={() => setWanted({})}>{t('patient.record')}</SmallButton>
           <CallConsents params={dialog.params} />
-          {access.state === 'none' && view.hasStandingGrant === true ? (
+          {access.state === 'none' && view.hasStandingGrant === true && isCallerOnLine === true ? (
             <span className="hint">{t('recordAccess.standing')}</span>
           ) : (
             <AccessState access={access} />
