@@ -22,13 +22,35 @@ export const speechSetupErrors = defineErrors({
     retryable: false,
     note: 'Install a [supported model](administrator/speech.md#models).',
   },
+  SPEECH_PACK_UNSUPPORTED: {
+    message: 'the speech pack was refused: {problem}',
+    action: 'Nothing was changed. Upload a file that "wardline speech pack" of this release has made.',
+    retryable: false,
+    page: { zh: '语音包已被拒绝：该文件不是适用于本版本的语音包。未做任何更改，请向供应商索取。' },
+  },
+  SPEECH_PACK_DAMAGED: {
+    message: 'the speech pack was refused: {problem}',
+    action: 'Nothing was changed. Copy the file again, and upload it.',
+    retryable: false,
+    page: { zh: '语音包已被拒绝：文件不完整或已损坏。未做任何更改，请重新拷贝后上传。' },
+  },
+  SPEECH_PACK_NO_SPACE: {
+    message: 'the speech pack was refused: {problem}',
+    action: 'Nothing was changed. Free or add disk space, and try again.',
+    retryable: false,
+    page: { zh: '语音包已被拒绝：磁盘空间不足。未做任何更改，请释放空间或扩容后重试。' },
+  },
+  SPEECH_PACK_TEST_FAILED: {
+    message: 'the speech pack was refused: {problem}',
+    action: 'Nothing was changed. Check the free memory, or get another pack.',
+    retryable: false,
+    page: { zh: '语音包已被拒绝：其中的模型未通过测试。未做任何更改，请检查可用内存，或更换语音包。' },
+  },
   SPEECH_PACK_REFUSED: {
     message: 'the speech pack was refused: {problem}',
-    action: 'Nothing was changed. Upload an intact file that "wardline speech pack" has made.',
+    action: 'Nothing was changed. Upload the pack again.',
     retryable: false,
-    page: {
-      zh: '语音包已被拒绝，未做任何更改。请确认文件完整、磁盘空间充足，然后重新上传。（{message}）',
-    },
+    page: { zh: '语音包已被拒绝：上传中断或无法保存。未做任何更改，请重新上传。' },
   },
   SPEECH_PACK_BUSY: {
     message: 'a speech pack is being installed',

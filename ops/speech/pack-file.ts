@@ -10,6 +10,7 @@ import { pipeline } from 'node:stream/promises';
 import { sum } from '#cluster/base/lists.js';
 import { array, findInvalidParam, integer, object, oneOf, text, type Schema } from '#cluster/base/params.js';
 import { hashFile, sha256Of } from '#cluster/base/sha256.js';
+import { speechSetupErrors } from './errors.js';
 
 const PACK_PARTS = ['recogniser', 'encoder'] as const;
 export const PACK_BYTES_MAX = 4e9;
@@ -40,6 +41,9 @@ export interface PackFile {
   readonly read: EntryReader;
 }
 
+const damaged = (problem: string): Error => speechSetupErrors.SPEECH_PACK_DAMAGED({ problem });
+const unsupported = (problem: string): Error => speechSetupErrors.SPEECH_PACK_UNSUPPORTED({ problem });
+
 export function bytesOf(entries: readonly PackEntry[]): number {
   return sum(entries.map(({ bytes }) => bytes));
 }
@@ -52,15 +56,15 @@ export function readChunk(path: string, start: number, bytesMax = CHUNK_BYTES): 
 /** @throws Error with the reason. The ID and the paths become file names. */
 export function checkPack({ id, models, files }: Pack): Pack {
   const invalid = findInvalidParam(MANIFEST, { models, files });
-  if (invalid !== undefined) throw new Error(`${invalid.field} must be ${invalid.expected}`);
-  if (sha256Of(JSON.stringify({ models, files })) !== id) throw new Error('its list of files is damaged');
+  if (invalid !== undefined) throw unsupported(`${invalid.field} must be ${invalid.expected}`);
+  if (sha256Of(JSON.stringify({ models, files })) !== id) throw damaged('its list of files is damaged');
   if (models.map(({ part }) => part).join() !== PACK_PARTS.join())
-    throw new Error('it must have a recogniser and an encoder');
+    throw unsupported('it must have a recogniser and an encoder');
   for (const [index, { path }] of files.entries()) {
     if (!PACK_FILE_PATH.test(path) || files.findIndex((one) => one.path === path) < index)
-      throw new Error(`the file name ${JSON.stringify(path)} is not allowed`);
+      throw unsupported(`the file name ${JSON.stringify(path)} is not allowed`);
   }
-  if (bytesOf(files) > PACK_BYTES_MAX) throw new Error('it is larger than 4 GB');
+  if (bytesOf(files) > PACK_BYTES_MAX) throw unsupported('it is larger than 4 GB');
   return { id, models, files };
 }
 
@@ -70,14 +74,14 @@ export function checkPack({ id, models, files }: Pack): Pack {
  */
 export async function openPackFile(path: string): Promise<PackFile> {
   const [first = '', json = ''] = (await readChunk(path, 0, HEAD_BYTES_MAX)).toString().split('\n', 2);
-  if (!first.startsWith(`${FORMAT} `)) throw new Error('it is not a speech pack for this release');
+  if (!first.startsWith(`${FORMAT} `)) throw unsupported('it is not a speech pack for this release');
   const id = first.slice(FORMAT.length + 1);
-  if (sha256Of(json) !== id) throw new Error('its list of files is damaged');
+  if (sha256Of(json) !== id) throw damaged('its list of files is damaged');
   const pack = checkPack({ ...(JSON.parse(json) as Manifest), id });
   const { files } = pack;
   const headBytes = Buffer.byteLength(`${first}\n${json}\n`);
   const [{ size }, expected] = [await stat(path), headBytes + bytesOf(files)];
-  if (size !== expected) throw new Error(`it has ${String(size)} bytes instead of ${String(expected)}`);
+  if (size !== expected) throw damaged(`it has ${String(size)} bytes instead of ${String(expected)}`);
   const read: EntryReader = (entry, offset) => {
     const index = files.findIndex((one) => one.path === entry.path);
     return readChunk(path, headBytes + bytesOf(files.slice(0, index)) + offset, entry.bytes - offset);

@@ -2,10 +2,12 @@
 import { appendFile, chmod, mkdir, readdir, rename, rm, stat } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { ifMissing, replaceFile, syncPath } from '#cluster/base/durable-file.js';
+import { describeErrorChain } from '#cluster/base/errors.js';
 import { hashFile } from '#cluster/base/sha256.js';
 import { writeSetting } from '#firmware-config/load/recogniser-setting.js';
 import { packFiles } from '#firmware-config/paths/speech-files.js';
 import { checkModel } from './check-model.js';
+import { speechSetupErrors } from './errors.js';
 import { requireSpace } from './model-folder.js';
 import {
   openPackFile,
@@ -33,6 +35,12 @@ async function sizeOf(path: string): Promise<number> {
   return (await stat(path).catch(ifMissing))?.size ?? 0;
 }
 
+function refuseAs(code: keyof typeof speechSetupErrors): (error: unknown) => never {
+  return (error) => {
+    throw speechSetupErrors[code]({ problem: describeErrorChain(error) });
+  };
+}
+
 export class PackFolder {
   readonly #paths: PackPaths;
   readonly #upload: string;
@@ -47,8 +55,9 @@ export class PackFolder {
     if (offset === 0) await this.removeUpload();
     const size = await sizeOf(this.#upload);
     if (offset !== size) throw new Error(`"offset" must be ${String(size)}`);
-    if (size > PACK_BYTES_MAX) throw new Error('it is larger than 4 GB');
-    await requireSpace(this.#paths.folder, chunk.length);
+    if (size > PACK_BYTES_MAX)
+      throw speechSetupErrors.SPEECH_PACK_UNSUPPORTED({ problem: 'it is larger than 4 GB' });
+    await requireSpace(this.#paths.folder, chunk.length).catch(refuseAs('SPEECH_PACK_NO_SPACE'));
     await appendFile(this.#upload, chunk);
   }
 
@@ -95,7 +104,7 @@ export class PackFolder {
     await mkdir(dirname(path), { recursive: true });
     for (const folder of [dirname(path), dirname(dirname(path))]) await chmod(folder, 0o755);
     let offset = await sizeOf(partial);
-    await requireSpace(dirname(path), entry.bytes - offset);
+    await requireSpace(dirname(path), entry.bytes - offset).catch(refuseAs('SPEECH_PACK_NO_SPACE'));
     while (offset < entry.bytes) {
       const chunk = await read(entry, offset).catch(() => undefined);
       if (chunk === undefined || chunk.length === 0) return false;
@@ -137,8 +146,8 @@ export class PackFolder {
     // The path is relative, and must also hold from the link in the neighbouring folder.
     const setting = { folder: `../${basename(folder)}/${id}/encoder`, checksums: checksumsOf('encoder') };
     await replaceFile(encoder, JSON.stringify(setting), { mode: 0o644 });
-    await checkModel(wardline, 'speech', recogniser);
-    await checkModel(wardline, 'triage-model', encoder);
+    await checkModel(wardline, 'speech', recogniser).catch(refuseAs('SPEECH_PACK_TEST_FAILED'));
+    await checkModel(wardline, 'triage-model', encoder).catch(refuseAs('SPEECH_PACK_TEST_FAILED'));
   }
 
   async keepOnly(ids: readonly (string | null | undefined)[]): Promise<void> {

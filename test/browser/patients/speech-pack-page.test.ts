@@ -33,9 +33,16 @@ spec('the speech pack in the panel', { deadlineMs: 120_000 }, (it) => {
       page.locator('input[type=file]:enabled').setInputFiles({ name: 'speech.pack', mimeType: '', buffer });
 
     await pages.goTo('speech');
-    await upload(Buffer.from('something else'));
-    await page.getByText('语音包已被拒绝').waitFor();
-    await upload(await makePack(t, 'whisper-small'));
+    await page.getByText('单独配置的识别引擎').waitFor();
+    const pack = await makePack(t, 'whisper-small');
+    for (const [file, reason] of [
+      [Buffer.from('something else'), '不是适用于本版本的语音包'],
+      [pack.subarray(0, -1), '文件不完整或已损坏'],
+    ] as const) {
+      await upload(file);
+      assert.not.match(await page.getByText(reason).innerText(), /[a-z]/);
+    }
+    await upload(pack);
     await Promise.all([
       page.waitForResponse((one) => one.url().endsWith('/speech/pack') && !one.ok()),
       press('安装到所有节点'),

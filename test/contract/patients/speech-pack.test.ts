@@ -131,15 +131,18 @@ spec('the speech pack', { deadlineMs: 60_000 }, (it, before) => {
       [pack.subarray(0, -1), /bytes instead of/],
       [Buffer.concat([pack, Buffer.of(0)]), /bytes instead of/],
       [Buffer.from(pack.toString().replace('Apache', 'Apachf')), /list of files is damaged/],
-      [Buffer.concat([pack.subarray(0, -1), Buffer.of(0)]), /encoder\/weights is damaged/],
+      [
+        Buffer.concat([pack.subarray(0, -1), Buffer.of(0)]),
+        /SPEECH_PACK_DAMAGED.*encoder\/weights is damaged/,
+      ],
       ...['../../speech/engine.json', '/etc/passwd', 'encoder/..', 'other/file', 'recogniser/weights'].map(
         (path) => [forge(pack, 'encoder/weights', path), /is not allowed/] as const,
       ),
       [forge(pack, '600000', '9000000000'), /larger than 4 GB/],
       [forge(pack, '600000', '-1'), /files must be/],
       [forge(pack, '"encoder"', '"recogniser"'), /must have a recogniser and an encoder/],
-      [await makePack(t, 'deaf'), /it heard nothing/],
-      [await makePack(t, 'new', 'deaf'), /it heard nothing/],
+      [await makePack(t, 'deaf'), /SPEECH_PACK_TEST_FAILED.*it heard nothing/],
+      [await makePack(t, 'new', 'deaf'), /SPEECH_PACK_TEST_FAILED.*it heard nothing/],
     ] as const) {
       assert.match(await a.install(file), reason);
       assert.equal([await a.model(), a.actions, a.listPacks().length], ['old', ['restart'], 1]);

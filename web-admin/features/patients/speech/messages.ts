@@ -80,6 +80,11 @@ export const messages = {
     en: 'No speech pack is installed. Get one from your supplier, or make one with "wardline speech pack speech.pack" on a computer with Internet access.',
     zh: '尚未安装语音包。请向供应商索取，或在可联网的电脑上运行“wardline speech pack speech.pack”制作。',
   },
+  'speechPack.otherRecogniser': {
+    en: 'Speech recognition is running with a recogniser that was set up separately. A pack is optional.',
+    zh: '语音识别正在运行，使用的是单独配置的识别引擎，可不安装语音包。',
+  },
+  'speechPack.detail': { en: 'Technical detail', zh: '技术细节（英文）' },
   'speechPack.part.recogniser': {
     en: 'Recogniser: {name} (licence: {licence})',
     zh: '识别模型：{name}（许可：{licence}）',

@@ -5,10 +5,11 @@
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { CONSOLE_ACTOR } from '#appliance/business/base/model/roles.js';
 import { HOUR_MS, MINUTE_MS } from '#cluster/base/durations.js';
-import { describeErrorChain } from '#cluster/base/errors.js';
+import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import { createSerialQueue } from '#cluster/base/serial-queue.js';
 import { pullFile, type Collection } from '#cluster/files/replicate.js';
 import type { Job } from '#cluster/jobs/job.js';
+import { speechSetupErrors } from '#ops/speech/errors.js';
 import {
   bytesOf,
   checkPack,
@@ -45,6 +46,11 @@ function parseChoice(json = '{}'): SpeechChoice {
 export async function readSpeechChoice({ context }: Pick<KeeperParts, 'context'>): Promise<SpeechChoice> {
   const versions = context.settingsVersions;
   return parseChoice((await versions.findActiveAtLeader(KIND).catch(() => versions.findActive(KIND)))?.json);
+}
+
+function failureOf(id: string, error: unknown): PackProgress {
+  const code = isOperatingError(error) ? error.code : 'SPEECH_PACK_REFUSED';
+  return { id, state: 'failed', percent: 0, code, problem: describeErrorChain(error) };
 }
 
 export class PackKeeper {
@@ -106,7 +112,8 @@ export class PackKeeper {
     const subject = describePack(pack);
     try {
       const damaged = await this.#fetch(pack, new Map([[origin, read]]), report);
-      if (damaged !== undefined) throw new Error(`${damaged.path} is damaged`);
+      if (damaged !== undefined)
+        throw speechSetupErrors.SPEECH_PACK_DAMAGED({ problem: `${damaged.path} is damaged` });
       report({ id, state: 'testing', percent: 100 });
       await speechPacks.prove(pack);
       // The image's pack must not replace one that a person has chosen meanwhile.
@@ -120,7 +127,7 @@ export class PackKeeper {
       context.audit(actor, 'speechPackInstalled', subject, 'done', {});
       if (origin === 'uploaded') await speechPacks.removeUpload();
     } catch (error) {
-      report({ id, state: 'failed', percent: 0, problem: describeErrorChain(error) });
+      report(failureOf(id, error));
       context.audit(actor, 'speechPackInstalled', subject, 'refused', {});
     }
     this.#attemptedMs = clock.monotonicMs();
@@ -189,7 +196,7 @@ export class PackKeeper {
         report({ id, state: 'installed', percent: 100 });
       } else report({ id, state: 'waiting', percent: 0 });
     } catch (error) {
-      report({ id, state: 'failed', percent: 0, problem: describeErrorChain(error) });
+      report(failureOf(id, error));
     }
     this.#attemptedMs = clock.monotonicMs();
     // It is cleared once the pack is in use.

@@ -2,7 +2,7 @@
 import Type from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
-import { describeErrorChain } from '#cluster/base/errors.js';
+import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { PACKAGE_CHUNK_LENGTH_MAX } from '#cluster/contracts/upgrade.js';
@@ -58,6 +58,7 @@ function assertIdle({ installation }: PackKeeper): void {
 
 async function refuseUpload({ speechPacks }: Parts, error: unknown): Promise<never> {
   await speechPacks.removeUpload();
+  if (isOperatingError(error)) throw error;
   throw speechSetupErrors.SPEECH_PACK_REFUSED({ problem: describeErrorChain(error) });
 }
 

@@ -75,6 +75,7 @@ export const PackProgress = Type.Object({
     description: 'waiting: no node that can be reached has the pack.',
   }),
   percent: Type.Number(),
+  code: Type.Optional(Type.String({ description: 'The error code of a failure.' })),
   problem: Type.Optional(Type.String()),
 });
 export type PackProgress = Frozen<Static<typeof PackProgress>>;

@@ -7,7 +7,7 @@ import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { callApi } from '#web-admin/ui/api.ts';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { FileButton } from '#web-admin/ui/file-button.tsx';
-import { useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeText, useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { hasRole, useSite } from '#web-admin/ui/site-context.ts';
@@ -32,6 +32,20 @@ function Models({ id, bytes, models }: NonNullable<SpeechPackView['pack']>): Rea
   );
 }
 
+function Failure({ code = '', problem = '' }: PackProgress): ReactNode {
+  const { t, language } = useI18n();
+  if (language === 'en') return problem;
+  return (
+    <>
+      {codeText(t, 'error', code)}
+      <details>
+        <summary>{t('speechPack.detail')}</summary>
+        {problem}
+      </details>
+    </>
+  );
+}
+
 function Step({
   label,
   progress,
@@ -42,7 +56,14 @@ function Step({
   const t = useTexts();
   const title = `${label} · ${t(`speechPack.state.${progress?.state ?? 'unknown'}`)}`;
   if (progress?.state === 'failed' || progress?.state === 'waiting')
-    return <Alert type="error" showIcon title={title} description={progress.problem} />;
+    return (
+      <Alert
+        type="error"
+        showIcon
+        title={title}
+        description={progress.state === 'failed' && <Failure {...progress} />}
+      />
+    );
   return (
     <div>
       {title}
@@ -168,7 +189,7 @@ export function PackCards({ canHear }: { readonly canHear: boolean }): ReactNode
             <Flex vertical gap="small">
               {view.isDeclined && <Alert type="warning" showIcon title={t('speechPack.declined')} />}
               {view.pack === null ? (
-                <div className="hint">{t('speechPack.none')}</div>
+                <div className="hint">{t(canHear ? 'speechPack.otherRecogniser' : 'speechPack.none')}</div>
               ) : (
                 <Models {...view.pack} />
               )}
