@@ -41,7 +41,16 @@ interface Revised {
   readonly revision: string;
 }
 
-type TrunkField = 'id' | 'kind' | 'host' | 'port' | 'usesSrv' | 'transport' | 'callsMax' | 'callerId';
+type TrunkField =
+  | 'id'
+  | 'name'
+  | 'kind'
+  | 'host'
+  | 'port'
+  | 'usesSrv'
+  | 'transport'
+  | 'callsMax'
+  | 'callerId';
 
 /** Maps the IDs in other results to names. It contains no secrets such as password or PIN hashes. */
 export interface ControlDirectory {

@@ -22,8 +22,8 @@ import type { LinePlans } from '../base/carrier-lines.js';
 import type { ConfigVersion } from './call-control-config.js';
 import type { RefusedRegistration } from './sip-engine.js';
 
-/** The author of a version with which call control has undone a change of the trunks. */
-export const TRUNK_GUARD_AUTHOR = 'trunkGuard';
+/** The author of a version with which call control has undone a change of the trunks. Their IDs follow it. */
+export const TRUNK_GUARD_AUTHOR = 'trunkGuard:';
 
 interface Listed {
   /** A fingerprint that the client sends back with a change, to detect concurrent edits. */

@@ -75,6 +75,7 @@ export const PhoneInputSchema = Type.Object(
 export const TrunkInputSchema = Type.Object(
   {
     id: trunk.id,
+    name: trunk.name,
     kind: trunk.kind,
     host: trunk.host,
     port: Type.Optional(trunk.port),

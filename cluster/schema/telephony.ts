@@ -216,6 +216,8 @@ const hostName = (description: string) =>
 export const TrunkSchema = Type.Object(
   {
     id: id(configHints.trunkId.en),
+    /** Shown in place of the ID. */
+    name: Type.Optional(Type.String({ maxLength: 64, pattern: '\\S', description: requestHints.name64.en })),
     kind: Type.Enum(['static', 'registering'], {
       description: fillHint(requestHints.use, { choices: '"static" or "registering"' }),
     }),

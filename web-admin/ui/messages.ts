@@ -324,6 +324,7 @@ export interface Translator {
   /** Returns the seat's extension. */
   readonly seat: (id: string) => string;
   readonly agent: (id: string) => string;
+  readonly trunk: (id: string) => string;
   /** Formats a phone number. The caller of a CDR may be a seat ID, which becomes its extension. */
   readonly phone: (number: string) => string;
 }

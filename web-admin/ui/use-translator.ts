@@ -1,6 +1,7 @@
 /** Turns keys, IDs and times into text, in the page's language and with this site's names and time zone. */
 import { dayOf } from '#cluster/base/calendar.ts';
 import { elapsedText, minuteText, phoneText } from '#cluster/base/formats.ts';
+import { trunkName } from '#cluster/base/trunk-name.ts';
 import { timeText } from './clock.ts';
 import { useI18n, codeText, hasCodeText, type Language } from './i18n.tsx';
 import { agentName, departmentName, useSite } from './site-context.ts';
@@ -52,6 +53,7 @@ export function useTranslator(): PageTranslator {
     // A feature may file its tickets under a department that is not in the directory.
     department: (id) => codeText(t, 'builtInDepartment', departmentName(directory, id, language)),
     seat: (id) => directory.seats.find((one) => one.id === id)?.extension ?? id,
+    trunk: (id) => trunkName(directory, id),
     agent: (id) => agentName(directory, id),
   };
 }

@@ -51,6 +51,7 @@ export const DirectoryView = frozen(
     trunks: Type.Array(
       Type.Object({
         id: Type.String(),
+        name: Type.Optional(Type.String()),
         kind: Type.String(),
         host: Type.String(),
         port: Type.Integer(),

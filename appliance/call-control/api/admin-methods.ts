@@ -147,6 +147,7 @@ function directoryOf(
       callsMax,
       callerId,
       drWay: trunk.drWay,
+      ...(trunk.name === undefined ? {} : { name: trunk.name }),
       ...(trunk.usesSrv === true ? { usesSrv: true } : {}),
       isEmergencyTrunk: trunk.isEmergencyTrunk,
       ...(trunk.backupFor === undefined ? {} : { backupFor: trunk.backupFor }),

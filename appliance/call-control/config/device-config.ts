@@ -103,7 +103,7 @@ export class DeviceConfig extends VersionedConfig<Devices> {
       const trunks = [...new Map([...tried, ...earlier].map((trunk) => [trunk.id, trunk])).values()];
       return check(retireNetworks(site, now, { ...now, trunks }, clock.wallMs()));
     };
-    await configVersions.change(KIND, undo, TRUNK_GUARD_AUTHOR);
+    await configVersions.change(KIND, undo, TRUNK_GUARD_AUTHOR + earlier.map(({ id }) => id).join(', '));
   }
 
   async #apply(before: Devices, change: DeviceChange): Promise<string> {

@@ -70,6 +70,7 @@ function isSameLine(one: TelephonyTrunk, other: TelephonyTrunk): boolean {
       'departmentCallerIds',
       'drWay',
       'isEmergencyTrunk',
+      'name',
       'optionsEverySeconds',
     );
   return isDeepStrictEqual(lineOf(one), lineOf(other));

@@ -32,7 +32,10 @@ spec('a change that cuts off the last emergency trunk', { deadlineMs: 300_000 },
       'the panel reports the undo',
       async () => {
         const { alarms } = (await panel.request<SiteSnapshot>('GET', 'live')).body;
-        return alarms.some(({ code }) => code === 'trunkChangeUndone') || notYet(alarms);
+        return (
+          alarms.some(({ code, params }) => code === 'trunkChangeUndone' && params['trunks'] === 'main') ||
+          notYet(alarms)
+        );
       },
       SLOW,
     );

@@ -14,6 +14,7 @@ export function createTranslator(
       texts[key as TextKey].replaceAll(/\{(\w+)\}/g, (_, name: string) => String(params[name] ?? '')),
     word: (family, word) => (texts as Readonly<Record<string, string>>)[`${family}.${word}`] ?? word,
     department: (id) => names[id] ?? id,
+    trunk: (id) => names[id] ?? id,
     seat: (id) => names[id] ?? id,
     phone: (number) => names[number] ?? number,
     agent: (id) => names[id] ?? id,

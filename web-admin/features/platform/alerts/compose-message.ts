@@ -32,7 +32,7 @@ type Wording = Pick<MessageContext, 'directory' | 'messages'>;
 function wordsOf(alert: Alert, language: Language, { directory, messages }: Wording) {
   const nameOf = (id: string): string =>
     directory.departments.find((one) => one.id === id)?.names[language] ?? id;
-  return describeAlarm(alert, messages[language], nameOf);
+  return describeAlarm(alert, messages[language], nameOf, directory);
 }
 
 /** Returns the lower-case text in which the history is searched. It covers both languages. */

@@ -92,6 +92,7 @@ export function phoneFields({ departments, numberPlan }: Directory) {
 
 const TRUNK_FIELDS: ImportFields<typeof TrunkInputSchema> = {
   id: { ...titled('ID', '编号', '中继编号'), isUnique: true },
+  name: titled('Display name', '显示名称', '名称', '中继名称'),
   kind: {
     ...titled('Type', '类型'),
     choices: [

@@ -278,8 +278,8 @@ export const messages = {
     zh: '请排除下方所示的原因，或在“接入管理 → 话机”页恢复较早的版本。',
   },
   'alarm.trunkChangeUndone': {
-    en: 'A change cut off the last emergency trunk, and was undone',
-    zh: '一项修改使最后一条急救中继中断，已自动撤销',
+    en: 'A change cut off the last emergency trunk ({trunks}), and was undone',
+    zh: '一项修改使最后一条急救中继（{trunks}）中断，已自动撤销',
   },
   'alarm.trunkChangeUndone.next': {
     en: 'The earlier settings are in use again. Check the new ones with the carrier before you save them again. The versions under Connections → Phones show what was changed.',

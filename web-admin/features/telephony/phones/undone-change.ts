@@ -9,9 +9,12 @@ export function watchUndoneChanges(
 ): void {
   const { clock, commands, identity, isTaskRunner, live, schedule } = parts;
   let untilWallMs = 0;
+  let trunks = '';
   let seenWallMs = clock.wallMs();
   live.addAlarms(() =>
-    clock.wallMs() < untilWallMs ? [{ code: 'trunkChangeUndone', severity: 'warning', params: {} }] : [],
+    clock.wallMs() < untilWallMs
+      ? [{ code: 'trunkChangeUndone', severity: 'warning', params: { trunks } }]
+      : [],
   );
   schedule({
     name: 'undone-trunk-change',
@@ -21,12 +24,13 @@ export function watchUndoneChanges(
       const versions = await commands.ask('calls', 'deviceVersions').catch(() => undefined);
       if (versions === undefined) return;
       // If two checks undo at once, the loser leaves a newer version that was never activated.
-      const undone = versions.find(({ activatedBy }) => activatedBy === TRUNK_GUARD_AUTHOR);
+      const undone = versions.find(({ activatedBy }) => activatedBy?.startsWith(TRUNK_GUARD_AUTHOR) === true);
+      trunks = undone?.activatedBy?.slice(TRUNK_GUARD_AUTHOR.length) ?? '';
       untilWallMs = undone?.isActive === true ? undone.createdWallMs + DAY_MS : 0;
       if (undone === undefined || undone.createdWallMs <= seenWallMs) return;
       seenWallMs = undone.createdWallMs;
       if (isTaskRunner())
-        identity.audit('', 'trunkChangeUndone', '', 'done', { deviceVersion: String(undone.version) });
+        identity.audit('', 'trunkChangeUndone', trunks, 'done', { deviceVersion: String(undone.version) });
     },
   });
 }

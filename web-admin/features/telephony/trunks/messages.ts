@@ -50,6 +50,7 @@ export const messages = {
     zh: '暂无中继。请先新增运营商中继，再到“呼叫处理 → 路由”页的外呼规则中选用。',
   },
   'trunk.id': { en: 'ID', zh: '编号' },
+  'trunk.displayName': { en: 'Display name (optional)', zh: '显示名称（可选）' },
   'trunk.kind': { en: 'Type', zh: '类型' },
   'trunk.preset': { en: 'Preset', zh: '预设' },
   'trunkPreset.sip': { en: 'SIP trunk', zh: 'SIP 中继' },

@@ -46,7 +46,7 @@ function Measures(): ReactNode {
         label={t('surge.trunkIds')}
         extra={t('surge.trunkIdsHelp')}
         mode="multiple"
-        options={backups.map(({ id }) => ({ value: id }))}
+        options={backups.map(({ id, name }) => ({ value: id, label: name ?? id }))}
         notFoundContent={t('surge.noBackups')}
       />
       <IntegerField

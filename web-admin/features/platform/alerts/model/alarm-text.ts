@@ -1,4 +1,5 @@
 /** Words an alarm, for the pages and for alert messages alike. Pure. */
+import { trunkName, type NamedTrunks } from '#cluster/base/trunk-name.js';
 import type { Alarm } from '#web-admin/site-state/site-snapshot.js';
 
 const NODE_PARAMS = new Set(['node', 'homeNodeId', 'holder', 'from', 'to']);
@@ -16,11 +17,13 @@ export function describeAlarm(
   { code, params }: Pick<Alarm, 'code' | 'params'>,
   texts: Readonly<Record<string, string>>,
   departmentName: (id: string) => string,
+  directory: NamedTrunks = { trunks: [] },
 ): { readonly title: string; readonly next: string } {
   const valueOf = (name: string): string => {
     const value = params[name] ?? (name === 'code' ? code : '');
     if (NODE_PARAMS.has(name)) return value.toUpperCase();
     if (name === 'department') return departmentName(value);
+    if (name === 'trunk' || name === 'trunks') return trunkName(directory, value);
     if (name === 'drill' || name === 'approvalCategory') return texts[`${name}.${value}`] ?? value;
     const family = LIST_PARAMS.get(name);
     if (family !== undefined)

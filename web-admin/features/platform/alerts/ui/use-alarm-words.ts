@@ -9,5 +9,5 @@ export function useAlarmWords(): (alarm: Pick<Alarm, 'code' | 'params'>) => Retu
   const { language } = useI18n();
   const { directory } = useSite();
   const texts = getTexts(language).messages;
-  return (alarm) => describeAlarm(alarm, texts, (id) => departmentName(directory, id, language));
+  return (alarm) => describeAlarm(alarm, texts, (id) => departmentName(directory, id, language), directory);
 }

@@ -22,6 +22,8 @@ export interface OperationTexts {
   /** Returns the filled text, or undefined if the key has none. */
   readonly find: (key: string, params?: Readonly<Record<string, string>>) => string | undefined;
   readonly zone: string;
+  /** Without it, trunks are shown by ID. */
+  readonly nameTrunks?: (ids: string) => string;
 }
 
 export function describeKind(
@@ -48,6 +50,7 @@ function describeFinding(stepId: string, name: string, raw: Findings[string], te
   if (typeof raw === 'number' && name.endsWith('WallMs')) value = dateTimeText(raw, texts.zone);
   else if (typeof raw === 'number' && ['rpoMs', 'rtoMs'].includes(name)) value = describeSeconds(raw, texts);
   else if (typeof raw === 'number' && name.endsWith('Ms')) value = describeElapsed(raw, texts);
+  else if (typeof raw === 'string' && /trunks/i.test(name)) value = texts.nameTrunks?.(raw) ?? value;
   const text = texts.find(`finding.${name}.${stepId}`, { value }) ?? texts.find(`finding.${name}`, { value });
   return text ?? `${name}: ${value}`;
 }
@@ -64,6 +67,8 @@ export function describeFailure({ code, message, action, details }: Failure, tex
   const reasonKey = details?.['reasonKey'];
   const reason = reasonKey === undefined ? {} : { reason: texts.find(reasonKey, details) ?? reasonKey };
   const params: Record<string, string> = { ...details, ...reason, message, action };
+  const trunk = details?.['trunk'];
+  if (trunk !== undefined) params['trunk'] = texts.nameTrunks?.(trunk) ?? trunk;
   const outcome = details?.['outcome'];
   if (outcome !== undefined) params['outcome'] = texts.find(`testOutcome.${outcome}`) ?? outcome;
   for (const name of ['parts', 'state']) {

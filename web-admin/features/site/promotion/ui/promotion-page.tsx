@@ -77,9 +77,9 @@ function Evidence({ view }: Props): ReactNode {
 }
 
 function Trunks({ view: { trunks } }: Props): ReactNode {
-  const t = useTexts();
+  const { t, trunk } = useTranslator();
   const items = trunks?.map(({ id, drWay }) => ({
-    label: id,
+    label: trunk(id),
     children: codeText(t, 'promotion.way', drWay),
   }));
   return (

@@ -15,7 +15,7 @@ const DETAILS: Readonly<Record<string, (value: string, translator: Translator) =
   rule: (rule, { t }) => t('detail.rule', { rule }),
   seat: (id, { t, seat }) => t('detail.seat', { seat: seat(id) }),
   agent: (id, { agent }) => agent(id),
-  trunk: (trunk, { t }) => t('detail.trunk', { trunk }),
+  trunk: (id, { t, trunk }) => t('detail.trunk', { trunk: trunk(id) }),
   node: (node, { t }) => t('detail.node', { node: node.toUpperCase() }),
   number: (number, { t, phone }) => (number === '' ? t('calls.withheld') : phone(number)),
   status: (status, { word }) => {

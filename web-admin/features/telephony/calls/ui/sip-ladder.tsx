@@ -52,7 +52,7 @@ export function SipLadder({ trace }: { readonly trace: SipTrace }): ReactNode {
     if (node !== undefined) return t('sipTrace.node', { node: node.toUpperCase() });
     const trunks = directory.trunks.filter(({ host }) => host === address);
     const trunk = trunks.find((one) => one.port === port) ?? trunks[0];
-    if (trunk !== undefined) return t('sipTrace.trunk', { trunk: trunk.id });
+    if (trunk !== undefined) return t('sipTrace.trunk', { trunk: trunk.name ?? trunk.id });
     const isSeat = directory.seats.some(({ extension }) => extension === user);
     return isSeat ? t('sipTrace.phone', { extension: user }) : t('sipTrace.peer');
   });

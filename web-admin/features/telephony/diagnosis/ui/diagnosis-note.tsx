@@ -24,13 +24,13 @@ const PAGES: Partial<Record<Diagnosis, 'trunks' | 'routing' | 'nodes'>> = {
 };
 
 function FixLink({ diagnosis, trunkId, seatId }: DiagnosisNoteProps): ReactNode {
-  const { t, seat } = useTranslator();
+  const { t, seat, trunk } = useTranslator();
   const mayFix = useHasRole(...OPERATOR_ROLES);
   if (!mayFix) return t('diagnosis.tellOperator');
   const page = PAGES[diagnosis];
   if (page !== undefined) return <a href={`#/${page}`}>{t(`nav.${page}`)}</a>;
   if (trunkId !== undefined)
-    return <a href={`#/trunks/${trunkId}`}>{t('diagnosis.openTrunk', { trunk: trunkId })}</a>;
+    return <a href={`#/trunks/${trunkId}`}>{t('diagnosis.openTrunk', { trunk: trunk(trunkId) })}</a>;
   if (seatId === undefined) return null;
   return <a href={`#/phones/${seat(seatId)}`}>{t('diagnosis.openPhone', { seat: seat(seatId) })}</a>;
 }

@@ -4,8 +4,9 @@ import type { ApiResponse } from '#web-admin/http/contract.ts';
 import { callApi } from '#web-admin/ui/api.ts';
 import { TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame, withoutBlanks } from '#web-admin/ui/form-frame.tsx';
-import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
+import { codeText } from '#web-admin/ui/i18n.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { DiagnosisNote } from '../../diagnosis/ui/diagnosis-note.tsx';
 import { Exchange } from './exchange.tsx';
 
@@ -13,7 +14,7 @@ import { Exchange } from './exchange.tsx';
 const TIMEOUT_MS = 125_000;
 
 export function DutyMobileDialog({ close }: { readonly close: () => void }): ReactNode {
-  const t = useTexts();
+  const { t, trunk } = useTranslator();
   const [result, setResult] = useState<ApiResponse<'POST /api/go-live/duty-mobile'>>();
   return (
     <FormFrame<{ caller?: string }>
@@ -43,7 +44,7 @@ export function DutyMobileDialog({ close }: { readonly close: () => void }): Rea
           <DiagnosisNote
             diagnosis={diagnosis}
             trunkId={trunkId}
-            evidence={`${trunkId}: SIP ${String(status)}`}
+            evidence={`${trunk(trunkId)}: SIP ${String(status)}`}
           />
           <Exchange trace={trace} isOpen={false} />
         </div>

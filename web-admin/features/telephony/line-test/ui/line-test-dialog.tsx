@@ -7,6 +7,7 @@ import { TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame, withoutBlanks } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
+import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { DiagnosisNote } from '../../diagnosis/ui/diagnosis-note.tsx';
 import { Exchange } from './exchange.tsx';
 
@@ -73,11 +74,11 @@ export function LineTestDialog({
   readonly trunkId: string;
   readonly close: () => void;
 }): ReactNode {
-  const t = useTexts();
+  const { t, trunk } = useTranslator();
   const [steps, setSteps] = useState<Steps>();
   return (
     <FormFrame<{ number?: string }>
-      title={t('lineTest.title', { trunk: trunkId })}
+      title={t('lineTest.title', { trunk: trunk(trunkId) })}
       saveText={t('lineTest.start')}
       width={800}
       send={async (values) => {

@@ -3,7 +3,7 @@ import type { DevicesView } from '../schemas.js';
 
 export interface Difference {
   readonly kind: 'added' | 'removed' | 'changed';
-  /** An extension or trunk ID; empty for the options. */
+  /** An extension or a trunk's name; empty for the options. */
   readonly name: string;
   /** For example `media: rtp → srtp`. */
   readonly fields: readonly string[];
@@ -25,7 +25,7 @@ function entriesOf({
 }: DevicesView): ReadonlyMap<string, readonly [name: string, Entry]> {
   return new Map<string, readonly [string, Entry]>([
     ...phones.map((phone) => [`phone ${phone.id}`, [phone.extension, phone]] as const),
-    ...trunks.map((trunk) => [`trunk ${trunk.id}`, [trunk.id, trunk]] as const),
+    ...trunks.map((trunk) => [`trunk ${trunk.id}`, [trunk.name ?? trunk.id, trunk]] as const),
     ['options', ['', options]],
   ]);
 }

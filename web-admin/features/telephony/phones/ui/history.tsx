@@ -88,7 +88,8 @@ export function History(props: HistoryProps): ReactNode {
           column(t('routing.version'), 'version'),
           column(
             t('routing.createdBy'),
-            (one) => `${dateTime(one.createdWallMs)} · ${person(one.createdBy)}`,
+            (one) =>
+              `${dateTime(one.createdWallMs)} · ${person(one.createdBy.replace(/^(trunkGuard):.*/, '$1'))}`,
           ),
           column('', actionOf),
         ]}

@@ -38,7 +38,7 @@ function ExternalNumberFields({ devices }: { readonly devices: DevicesView }): R
           name={['emergencyExternal', 'trunkIds']}
           label={t('deviceOptions.emergencyTrunks')}
           mode="multiple"
-          options={devices.trunks.map(({ id }) => ({ value: id, label: id }))}
+          options={devices.trunks.map(({ id, name }) => ({ value: id, label: name ?? id }))}
           required={required}
           disabled={isDeclined}
         />

@@ -176,7 +176,7 @@ export function PhoneForm({ phone, mac, onClose }: PhoneFormProps): ReactNode {
           label={t('phone.gateway')}
           extra={t('phone.gatewayHelp')}
           allowClear
-          options={directory.trunks.map(({ id }) => ({ value: id, label: id }))}
+          options={directory.trunks.map(({ id, name }) => ({ value: id, label: name ?? id }))}
         />
       </div>
       {isNew ? (

@@ -250,7 +250,7 @@ function Fields(props: {
             extra={t('rule.trunksHelp')}
             mode="multiple"
             placeholder={t('rule.forbidden')}
-            options={directory.trunks.map(({ id }) => ({ value: id, label: id }))}
+            options={directory.trunks.map(({ id, name }) => ({ value: id, label: name ?? id }))}
           />
         </>
       );

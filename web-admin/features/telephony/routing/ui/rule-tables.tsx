@@ -14,6 +14,7 @@ import { FlowName } from './flow-name.tsx';
 interface CellContext {
   readonly t: Texts;
   readonly phone: (number: string) => string;
+  readonly trunk: (id: string) => string;
   readonly skill: (id: string) => string;
   readonly department: (id: string | undefined) => string;
 }
@@ -52,11 +53,11 @@ const CELLS: Cells = {
     row.departmentId === undefined ? context.t('rule.everywhere') : context.department(row.departmentId),
     actionText(row.action, context),
   ],
-  outbound: (row, { t, phone }) => [
+  outbound: (row, { t, phone, trunk }) => [
     <b key="number" title={row.id}>
       {phone(row.number)}
     </b>,
-    row.trunkIds.length === 0 ? t('rule.forbidden') : row.trunkIds.join(' → '),
+    row.trunkIds.length === 0 ? t('rule.forbidden') : row.trunkIds.map(trunk).join(' → '),
   ],
 };
 
@@ -81,7 +82,7 @@ export function RuleTable(props: {
   readonly edit: ((at: number) => void) | undefined;
 }): ReactNode {
   const { section, routing, problems, edit } = props;
-  const { t, language, phone, skill } = useTranslator();
+  const { t, language, phone, skill, trunk } = useTranslator();
   const department = (id: string | undefined): string =>
     routing.departments.find((one) => one.id === id)?.names[language] ?? id ?? '';
   const cellsOf = CELLS[section] as (row: Row, context: CellContext) => readonly ReactNode[];
@@ -93,7 +94,7 @@ export function RuleTable(props: {
       rows={rows.map((row, at) => ({
         at,
         id: row.id,
-        cells: cellsOf(row, { t, phone, skill, department }),
+        cells: cellsOf(row, { t, phone, skill, trunk, department }),
       }))}
       rowClassName={({ at }) => (wrong.has(at) ? 'row-wrong' : '')}
       pageSize={50}

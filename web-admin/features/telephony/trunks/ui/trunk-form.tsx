@@ -113,7 +113,7 @@ function MoreFields({ id }: { readonly id: string | undefined }): ReactNode {
           name="backupFor"
           label={t('trunk.backupOf')}
           allowClear
-          options={others.map((one) => ({ value: one.id, label: one.id }))}
+          options={others.map((one) => ({ value: one.id, label: one.name ?? one.id }))}
         />
         <IntegerField name="optionsEverySeconds" label={t('trunk.probeEvery')} min={0} max={3600} />
       </div>
@@ -186,7 +186,7 @@ export function TrunkForm(props: {
   };
   return (
     <FormFrame<TrunkInput>
-      title={trunk === undefined ? t('trunk.add') : `${t('trunk.name')} ${trunk.id}`}
+      title={trunk === undefined ? t('trunk.add') : `${t('trunk.name')} ${trunk.name ?? trunk.id}`}
       initial={(trunk ?? NEW_TRUNK) as Partial<TrunkInput>}
       width={680}
       send={send}
@@ -210,6 +210,7 @@ export function TrunkForm(props: {
           options={codeOptions(t, 'trunkKind', ['static', 'registering'])}
         />
       </div>
+      <TextField name="name" label={t('trunk.displayName')} maxLength={64} autoComplete="off" />
       <CarrierFields hasPassword={trunk?.hasPassword === true} />
       <div className="form-row">
         <TextField

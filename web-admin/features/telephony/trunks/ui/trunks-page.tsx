@@ -14,6 +14,7 @@ import { hasRole, useHasRole, useSite } from '#web-admin/ui/site-context.ts';
 import { column, DataTable, type Column } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
 import { ActionButton } from '#web-admin/ui/page-action.tsx';
+import { trunkName } from '#cluster/base/trunk-name.ts';
 import { DutyMobileDialog } from '../../line-test/ui/duty-mobile.tsx';
 import { LineTestDialog } from '../../line-test/ui/line-test-dialog.tsx';
 import { BlockedAudioNotice } from '../../phones/ui/blocked-audio.tsx';
@@ -54,7 +55,7 @@ function TestResult({ test }: { readonly test: SnapshotTest }): ReactNode {
 
 /** Shows the test calls, which check that external calls to the emergency numbers arrive here. */
 function TestCalls({ tests }: { readonly tests: readonly SnapshotTest[] }): ReactNode {
-  const { t, dateTime, phone } = useTranslator();
+  const { t, dateTime, phone, trunk } = useTranslator();
   const [running, setRunning] = useState('');
   const { isBusy, notice, send } = useSubmission();
   const mayTest = useHasRole(...OPERATOR_ROLES);
@@ -73,7 +74,7 @@ function TestCalls({ tests }: { readonly tests: readonly SnapshotTest[] }): Reac
         scroll={{ x: 'max-content' }}
         columns={[
           column(t('test.number'), (one) => phone(one.number)),
-          column(t('trunk.name'), 'trunkId'),
+          column(t('trunk.name'), ({ trunkId }) => trunk(trunkId)),
           column(t('test.outcome'), (test) => <TestResult test={test} />),
           column(t('test.at'), ({ atWallMs }) => (atWallMs === null ? '' : dateTime(atWallMs))),
           column('', (test) =>
@@ -181,10 +182,13 @@ export default function TrunksPage(): ReactNode {
     snapshot.trunks.find((one) => one.trunkId === trunkId && one.node === node);
   type Trunk = (typeof directory.trunks)[number];
   const columns: Column<Trunk>[] = [
-    column(t('trunk.name'), ({ id, isEmergencyTrunk, backupFor }) => (
+    column(t('trunk.name'), ({ id, name, isEmergencyTrunk, backupFor }) => (
       <>
-        <b>{id}</b> {isEmergencyTrunk ? <Tag color="red">{t('common.emergency')}</Tag> : null}
-        {backupFor === undefined ? null : <Tag>{t('trunk.backupFor', { trunk: backupFor })}</Tag>}
+        <b title={id}>{name ?? id}</b>{' '}
+        {isEmergencyTrunk ? <Tag color="red">{t('common.emergency')}</Tag> : null}
+        {backupFor === undefined ? null : (
+          <Tag>{t('trunk.backupFor', { trunk: trunkName(directory, backupFor) })}</Tag>
+        )}
       </>
     )),
     ...snapshot.nodeIds.map((nodeId) =>

@@ -119,7 +119,8 @@ export function sharesOf(report: Report, distribution: Distribution, words: Word
   }));
 }
 
-export function trunksSheet({ trunks }: Report, { t }: Words): Sheet {
+export function trunksSheet({ trunks }: Report, words: Words): Sheet {
+  const { t } = words;
   return {
     title: t('reportChart.trunks'),
     header: [
@@ -130,7 +131,7 @@ export function trunksSheet({ trunks }: Report, { t }: Words): Sheet {
       ),
     ],
     rows: trunks.map(({ id, incoming, calls, busyMs, peak, channels }) => [
-      id,
+      words.trunk(id),
       [incoming, 'count'],
       [calls, 'count'],
       [busyMs / HOUR_MS, 'hours'],

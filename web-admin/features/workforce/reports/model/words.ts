@@ -19,6 +19,7 @@ import {
 } from '#appliance/business/workforce/reports/model/metrics.js';
 import { CHANNELS } from '#appliance/business/workforce/reports/model/segment.js';
 import { durationText, levelText, numberText, percentText } from '#cluster/base/formats.js';
+import { trunkName } from '#cluster/base/trunk-name.js';
 
 type Translate = (key: TextKey, params?: Readonly<Record<string, string | number>>) => string;
 
@@ -47,6 +48,10 @@ export class Words {
   agent(id: string): string {
     const name = this.#directory.agents.find((one) => one.id === id)?.name;
     return name === undefined ? id : `${name} (${id})`;
+  }
+
+  trunk(id: string): string {
+    return trunkName(this.#directory, id);
   }
 
   channel(id: string): string {

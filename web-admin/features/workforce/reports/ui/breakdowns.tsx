@@ -74,13 +74,15 @@ export function Trunks({ report, drill }: SectionProps): ReactNode {
   const words = useWords();
   const { t } = words;
   const columns: Column<Trunk>[] = [
-    column(t('reports.trunk'), 'id'),
+    column(t('reports.trunk'), ({ id }) => words.trunk(id)),
     column(t('kpi.incoming'), ({ incoming }) => words.value(incoming, 'count')),
     column(t('reports.trunkCalls'), ({ id, calls }) => (
       <button
         type="button"
         className="report-value"
-        onClick={() => drill({ title: `${t('reports.trunk')} · ${id}`, conditions: { trunk: id } })}
+        onClick={() =>
+          drill({ title: `${t('reports.trunk')} · ${words.trunk(id)}`, conditions: { trunk: id } })
+        }
       >
         {words.value(calls, 'count')}
       </button>
