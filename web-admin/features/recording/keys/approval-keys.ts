@@ -188,10 +188,10 @@ export class ApprovalKeys {
    * @throws PANEL_NOT_FOUND, PANEL_NOT_ALLOWED, STORE_...
    */
   async revoke({ accountId, roles }: AccountRecord, credentialId: string): Promise<void> {
-    const { credential } = await this.#get(credentialId);
-    if (credential.accountId !== accountId && !roles.includes('securityAdministrator'))
+    const key = await this.#get(credentialId);
+    if (key.credential.accountId !== accountId && !roles.includes('securityAdministrator'))
       throw panelErrors.PANEL_NOT_ALLOWED({ roles: 'securityAdministrator' });
-    await this.#revoke(credential, accountId);
+    await this.#revoke(key, accountId);
   }
 
   /** Revokes the keys that an account change has invalidated. If that fails, `sync` does it later. Never rejects. */
@@ -203,7 +203,7 @@ export class ApprovalKeys {
           key.state !== 'revoked' &&
           hasLost(account, key)
         )
-          await this.#revoke(key.credential, by);
+          await this.#revoke(key, by);
     } catch (error) {
       this.#deps.log.warn({ err: error }, "cannot revoke an account's approval keys yet");
     }
@@ -258,7 +258,7 @@ export class ApprovalKeys {
     // The cache may not know a passkey that was added a moment ago, so the leader has the last word.
     const isLost =
       hasLost(cache.findAccount(accountId), key) && hasLost(await store.findAccount(accountId), key);
-    if (isLost) await this.#revoke(credential, '');
+    if (isLost) await this.#revoke(key, '');
     return isLost;
   }
 
@@ -301,7 +301,8 @@ export class ApprovalKeys {
     return isChanged;
   }
 
-  async #revoke({ credentialId, accountName }: ApproverCredential, by: string): Promise<void> {
+  async #revoke(key: Pick<StoredKey, 'credential' | 'label'>, by: string): Promise<void> {
+    const { credentialId, accountName } = key.credential;
     const { vaults, identity } = this.#deps;
     const results = await Promise.allSettled([
       this.#storeRevocation(credentialId),
@@ -311,7 +312,7 @@ export class ApprovalKeys {
     ]);
     if (results[0].status === 'rejected' && results.every(({ status }) => status === 'rejected'))
       throw results[0].reason;
-    identity.audit(by, 'approvalKeyRevoked', accountName, 'done', { credentialId });
+    identity.audit(by, 'approvalKeyRevoked', accountName, 'done', { name: key.label, credentialId });
     await vaults.refresh();
   }
 
