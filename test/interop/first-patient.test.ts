@@ -246,6 +246,13 @@ spec('from the rack to the first patient', { deadlineMs: 400_000 }, (it, before)
     for (const node of ['A', 'B']) await first.sees(`from node ${node}: Accepted`);
   });
 
+  it('declines speech recognition, because this image has no pack', async () => {
+    await first.open('Assistant', 'Speech');
+    await first.press('Decline speech recognition');
+    await first.press('OK');
+    await first.sees('This site has declined speech recognition');
+  });
+
   it('runs the failover drill', async () => {
     const { page } = first;
     await first.open('Recovery', 'Drills');

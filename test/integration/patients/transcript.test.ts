@@ -84,7 +84,15 @@ spec('the transcript of a call in the lab', { deadlineMs: 90_000 }, (it, before)
     agent.page.setDefaultTimeout(20_000);
     await agent.page.goto(`https://${SERVICE_ADDRESSES.b}:8443/#/seat`);
     await agent.page.getByRole('button', { name: /^坐\s?席$/ }).click();
-    await agent.page.getByText('接听后，这里会显示双方的对话').waitFor();
+    await agent.page.locator('.my-seat').waitFor();
+    await waitFor(
+      'the recogniser is ready',
+      async () => {
+        const { speech } = await box.requestCallControl('a', 'status');
+        return speech?.status?.state === 'ready' || notYet(speech);
+      },
+      { deadlineMs: 20_000 },
+    );
     client = await RecordingClient.open(box, NODE_ADDRESSES['b']!);
     const callerLeg = await site.dial(MAIN_NUMBER, '13800130133');
     await lab.until(lab.phones, '8005', undefined, rings, 'the notice has ended', 30_000);
@@ -95,7 +103,10 @@ spec('the transcript of a call in the lab', { deadlineMs: 90_000 }, (it, before)
   it('shows both speakers on the other node, and nothing that is said during a pause', async () => {
     await say(SAID.greeting, 'agent');
     await say(SAID.fever);
-    await agent.page.getByRole('button', { name: /建议小结：需要回访/ }).waitFor();
+    // The suggestion stays hidden until wrap-up.
+    await agent.page
+      .locator('.wrap-up button', { hasText: '建议小结：需要回访' })
+      .waitFor({ state: 'attached' });
     await command('pauseRecording');
     await agent.page.getByText('录音已暂停，这段对话不显示也不保存').waitFor();
     await funasr.say(site.lab.trunk, call.callerLeg, SAID.paused);

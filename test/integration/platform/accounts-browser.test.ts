@@ -292,7 +292,7 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
     await first().screenshot('settings-refused');
     await page.getByLabel('医院名称（英文）').fill('Renhe Hospital');
     await save.click();
-    await page.getByText('设置已启用，约 1 秒后在所有节点生效').waitFor();
+    await page.getByText('已在所有节点生效').waitFor();
     await page.locator('.brand', { hasText: '仁和医院' }).waitFor();
     await isNamed('仁和医院');
     await first().screenshot('settings-active');
