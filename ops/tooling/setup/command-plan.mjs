@@ -15,6 +15,7 @@ import { ALL_NEEDS, findNeeds, listTests, parseTestArguments, selectTests } from
 const TEST_RUNNER = 'dist/test/support/run.js';
 const TEST_WATCHER = 'ops/tooling/setup/watch-main.mjs';
 const MUTATION = 'dist/test/mutation/main.js';
+const SCREENSHOTS = 'dist/test/support/browser/screenshots-main.js';
 const LAB = 'artefacts/lab/lab-main.js';
 const PACKAGE = 'dist/ops/tooling/package/package-main.js';
 const IMAGE = 'dist/ops/tooling/image/image-main.js';
@@ -43,6 +44,7 @@ const COMMANDS = {
   'test:long': (args) => planTests(['--long', ...args]),
   'test:faults': (args) => planTests(['--faults', ...args]),
   'test:interop': (args) => planTests(['--interop', ...args]),
+  screenshots: (args) => ({ ...planTests(args), main: SCREENSHOTS }),
   'test:mutation': (args) => ({ ...planTests(args), main: MUTATION }),
   lab: (args) => ({ main: LAB, args, startsBox: false, isTest: false, printsAllSteps: false }),
   'sip-engine': (args) => ({

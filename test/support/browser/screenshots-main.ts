@@ -1,9 +1,9 @@
 /**
- * Renews the pictures in docs/panel: `node dist/test/support/browser/screenshots-main.js [PART...]`. It starts the demo
- * and captures the named `PARTS` in that order, by default all, in both languages. With `--from-tests` it
- * instead takes over the pictures that the browser tests have left in artefacts/panel-shots.
+ * Renews the pictures in docs/panel: `npm run screenshots -- [PART...]`, by default all. The part `tests` runs the browser
+ * tests and takes over their pictures. The other `PARTS` are captured from a busy demo.
  */
-import { existsSync, statSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { statSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import process from 'node:process';
 import type { Page } from 'playwright-core';
@@ -14,7 +14,7 @@ import { projectRoot } from '../project-files.js';
 import { openDemoBrowser, reachAgent, startDemo } from './demo-browser.js';
 import { recordPowerCut } from './record-power-cut.js';
 
-const CONVERT = '/usr/bin/convert';
+const CONVERT = 'convert';
 const DOCS = `${projectRoot}/docs/panel`;
 const ORIGINALS = `${projectRoot}/artefacts/screenshots`;
 const TEST_SHOTS = `${projectRoot}/artefacts/panel-shots`;
@@ -27,11 +27,12 @@ const GIF = ['+dither', '-layers', 'OptimizeFrame', '-layers', 'OptimizeTranspar
 const WITH_CHART = ['overview', 'wall'];
 /** Lets a page start its requests, so that its placeholders can be waited for. */
 const SETTLE_MS = 1000;
-const SAME_TEST_MS = 60_000;
+/** Twice the demo's usual rate. */
+const CALLS_PER_MINUTE = '12';
 const SLOW_STEP_MS = 300_000;
 
 const clock = new RealClock();
-const names = process.argv.slice(2);
+const startedWallMs = clock.wallMs();
 const cleanUps: (() => unknown)[] = [];
 
 type Demo = Awaited<ReturnType<typeof startDemo>>;
@@ -58,8 +59,8 @@ async function shoot(page: Page, route: string, file: string): Promise<void> {
   await publish(ORIGINALS, file);
 }
 
-async function logIn(page: Page, { panelUrl }: Demo, language: string): Promise<void> {
-  await page.goto(`${panelUrl}?demo=dutyManager&lang=${language}`);
+async function logIn(page: Page, { panelUrl }: Demo, language: string, role = 'dutyManager'): Promise<void> {
+  await page.goto(`${panelUrl}?demo=${role}&lang=${language}`);
   await page.locator('.menu').waitFor();
 }
 
@@ -72,18 +73,17 @@ async function capturePages(page: Page, demo: Demo): Promise<void> {
   for (const [language, suffix] of LANGUAGES) {
     await logIn(page, demo, language);
     for (const route of PAGES) await shoot(page, route, `${route}${suffix}.png`);
+    await logIn(page, demo, language, 'complianceOfficer');
+    await shoot(page, 'compliance', `compliance${suffix}.png`);
   }
 }
 
 async function capturePowerCut(page: Page, { url }: Demo): Promise<void> {
   await page.goto(url);
-  for (const [, suffix] of LANGUAGES) {
-    await reachAgent(page);
-    const frames = await recordPowerCut(page, `${ORIGINALS}/power-cut${suffix}`);
-    await page.click('.hang-up');
-    await Promise.all([convert([...frames, ...GIF], `power-cut${suffix}.gif`), restorePower(page)]);
-    await page.click('.language');
-  }
+  await reachAgent(page);
+  const frames = await recordPowerCut(page, `${ORIGINALS}/power-cut`);
+  await page.click('.hang-up');
+  await Promise.all([convert([...frames, ...GIF], 'power-cut.gif'), restorePower(page)]);
 }
 
 async function captureDeadNode(page: Page, demo: Demo): Promise<void> {
@@ -104,35 +104,50 @@ const PARTS = new Map([
   ['node-dead', captureDeadNode],
 ]);
 
-async function captureDemo(): Promise<void> {
-  const known = [...PARTS.keys()];
-  if (names.some((name) => !PARTS.has(name)))
-    throw new Error(`Use --from-tests, or any of: ${known.join(', ')}`);
+async function captureDemo(names: readonly string[]): Promise<void> {
   const scope = { defer: (cleanUp: () => unknown) => void cleanUps.unshift(cleanUp) };
   const page = await openDemoBrowser(scope);
   const viewport = page.viewportSize()!;
-  const demo = await startDemo(scope);
-  for (const name of names.length > 0 ? names : known) {
+  const demo = await startDemo(scope, '--calls', CALLS_PER_MINUTE);
+  await demo.lab.shows(/demo data: complete/, SLOW_STEP_MS);
+  for (const name of names) {
     await page.setViewportSize(viewport);
     await PARTS.get(name)!(page, demo);
   }
 }
 
-/** Takes only pairs from one test, because console/panel.test.ts saves Chinese pages under some of the English names. */
-async function collectTestShots(): Promise<void> {
-  const captured = [...PAGES, 'node-dead'];
-  const timeOf = (file: string): number =>
-    statSync(`${TEST_SHOTS}/${file}`, { throwIfNoEntry: false })?.mtimeMs ?? NaN;
-  for (const name of new Set((await readdir(DOCS)).map((file) => file.split('.')[0]!))) {
-    const pair = [`${name}.png`, `${name}.zh-CN.png`] as const;
-    const isFromOneTest = Math.abs(timeOf(pair[0]) - timeOf(pair[1])) < SAME_TEST_MS;
-    if (isFromOneTest && !captured.includes(name)) for (const file of pair) await publish(TEST_SHOTS, file);
+function isFromThisRun(path: string): boolean {
+  return (statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0) >= startedWallMs;
+}
+
+async function captureTests(): Promise<void> {
+  const { status } = spawnSync('npm', ['run', 'test:features', '--', 'test/browser/', '--in-process'], {
+    cwd: projectRoot,
+    env: { ...process.env, WARDLINE_SCREENSHOTS: TEST_SHOTS },
+    stdio: 'inherit',
+  });
+  // The pictures of the tests that have passed are still of use.
+  if (status !== 0) process.exitCode = 1;
+  const files = await readdir(DOCS);
+  for (const name of new Set(files.map((file) => file.split('.')[0]!))) {
+    // A test that saves only one language may use the other language's file name.
+    const languages = files.filter((file) => file.startsWith(`${name}.`));
+    if (!PAGES.includes(name) && languages.every((file) => isFromThisRun(`${TEST_SHOTS}/${file}`)))
+      for (const file of languages) await publish(TEST_SHOTS, file);
   }
 }
 
 try {
-  if (!existsSync(CONVERT)) throw new Error('ImageMagick is missing: run apt-get install imagemagick');
-  await (names.includes('--from-tests') ? collectTestShots() : captureDemo());
+  const known = ['tests', ...PARTS.keys()];
+  const names = process.argv.length > 2 ? process.argv.slice(2) : known;
+  if (names.some((name) => !known.includes(name))) throw new Error(`Use any of: ${known.join(', ')}`);
+  if (spawnSync(CONVERT, ['-version']).status !== 0)
+    throw new Error('ImageMagick is missing: run apt-get install imagemagick');
+  if (names.includes('tests')) await captureTests();
+  const ofDemo = names.filter((name) => PARTS.has(name));
+  if (ofDemo.length > 0) await captureDemo(ofDemo);
+  const left = (await readdir(DOCS)).filter((file) => !isFromThisRun(`${DOCS}/${file}`));
+  if (left.length > 0) process.stdout.write(`Not renewed: ${left.join(' ')}\n`);
 } catch (error) {
   process.stderr.write(`${describeErrorChain(error)}\n`);
   process.exitCode = 1;
