@@ -116,7 +116,7 @@ spec('HIS interfaces in the panel', { deadlineMs: 90_000 }, (it, before) => {
       (await get<OutboxEntry[]>('his/outbox')).map(({ state }) => state),
       ['dead'],
     );
-    await panel.post(`his-outbox/${id}/replay`, {});
+    await panel.post(`his/outbox/${id}/replay`, {});
     await waitFor(
       'the note is delivered',
       async () => (await get<OutboxEntry[]>('his/outbox')).length === 0,
