@@ -21,7 +21,7 @@ export interface MessageContext {
   readonly siteId: string;
   readonly zone: string;
   readonly node: string;
-  readonly directory: Pick<Directory, 'departments'>;
+  readonly directory: Pick<Directory, 'departments' | 'trunks'>;
   readonly messages: Translations;
 }
 
