@@ -176,7 +176,7 @@ const PANEL_IMPORTS = [
   '^(web-admin|ops)/',
   '^firmware-config/preflight/decide-(number|password)-problems[.]ts$',
   '^firmware-config/defaults/starting-config[.]ts$',
-  '^firmware-config/derive/trunk-requests[.]ts$',
+  '^firmware-config/derive/(carrier-lines|trunk-requests)[.]ts$',
   BASE,
   SCHEMA,
   RULES,
