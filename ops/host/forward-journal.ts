@@ -40,6 +40,17 @@ function findServiceMessage(source: string, line: string): Omit<SyslogMessage, '
 /** The fields that start with an underscore are set by journald, and not by the sender. */
 function findMessage(entry: Fields): Omit<SyslogMessage, 'wallMs'> | undefined {
   const [unit, program] = [textOf(entry['_SYSTEMD_UNIT']), textOf(entry['_COMM'])];
+  // Any user can choose a tag, so only root's counts.
+  if (
+    entry['_UID'] === '0' &&
+    entry['SYSLOG_IDENTIFIER'] === 'wardline-console' &&
+    entry['_TRANSPORT'] === 'syslog'
+  )
+    return {
+      kind: 'login',
+      severity: SEVERITY.notice,
+      fields: { source: 'console', text: clean(entry['MESSAGE']) },
+    };
   const service = /^wardline-(.+)\.service$/.exec(unit)?.[1];
   if (service !== undefined) return findServiceMessage(service, textOf(entry['MESSAGE']));
   const severity = Number(/^[0-7]$/.exec(textOf(entry['PRIORITY']))?.[0] ?? SEVERITY.info);
@@ -66,7 +77,7 @@ export async function forwardJournal(
       '--quiet',
       '--all',
       '--output=json',
-      '--output-fields=MESSAGE,PRIORITY,_COMM,_PID,_SYSTEMD_UNIT,_TRANSPORT,_UID',
+      '--output-fields=MESSAGE,PRIORITY,SYSLOG_IDENTIFIER,_COMM,_PID,_SYSTEMD_UNIT,_TRANSPORT,_UID',
       `--lines=${String(PAGE_SIZE)}`,
       ...(cursor === undefined ? [] : [`--after-cursor=${cursor}`]),
     );

@@ -1,5 +1,6 @@
 /** Syslog to a real rsyslog, SNMP from a real snmpwalk, and the end of support. */
 import { inNamespace } from '#ops/tooling/lab/shell.js';
+import { use } from '../containers/console-steps.js';
 import { SLOW } from '../containers/operator.js';
 import { ensureTool, prepareRsyslog } from '../monitoring/hospital-tools.js';
 import { RunningProgram } from '../running-program.js';
@@ -63,6 +64,8 @@ export function monitoringCases(it: Define, get: () => AppliancePair): void {
     // A new site has no backup target, among other things.
     await untilMatch(read, /^wardline-b 16\.\d alarm /m);
     await waitFor('b follows its journal', () => b.run('cat /var/lib/wardline/host/syslog-cursor'), SLOW);
+    await use(t, b, 'Recovery > Site status');
+    await untilMatch(read, /^wardline-b 10\.5 login \{"source":"console","text":"console login with/m);
 
     rsyslog.child.kill();
     await rsyslog.ended();

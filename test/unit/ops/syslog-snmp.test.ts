@@ -59,6 +59,17 @@ spec("root's part in syslog and SNMP", (it) => {
     ]);
   });
 
+  it("forwards the console's logins, but neither its output nor another user's imitation", async (t) => {
+    const line = { SYSLOG_IDENTIFIER: 'wardline-console', _UID: '0', _TRANSPORT: 'syslog' };
+    const { sent, forward } = await openJournal(t, [
+      { ...line, _SYSTEMD_UNIT: 'wardline-console@tty1.service', MESSAGE: 'console login failed' },
+      { ...line, _UID: '999', MESSAGE: 'Zhang' },
+      { ...line, _TRANSPORT: 'stdout', MESSAGE: 'Zhang' },
+    ]);
+    await forward();
+    assert.equal(sent, ['login console console login failed']);
+  });
+
   it('sends every line once after an outage of several pages', async (t) => {
     const texts = Array.from({ length: 2500 }, (_, index) => `line ${String(index)}`);
     const { sent, forward } = await openJournal(
