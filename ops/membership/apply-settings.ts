@@ -8,7 +8,7 @@ import type { NodeConfig } from '#firmware-config/schema/node.js';
 import type { Run, SettingFile, SettingKinds } from '../settings/setting-kind.js';
 import { appliedFile, readApplied, stampOf } from './settings-files.js';
 
-async function install({ path, content, group }: SettingFile, run: Run): Promise<void> {
+async function install({ path, content, group, isPublic }: SettingFile, run: Run): Promise<void> {
   const temporary = `${dirname(path)}/.${basename(path)}.new`;
   await mkdir(dirname(path), { recursive: true });
   await writeFile(temporary, content, { mode: 0o600, flush: true });
@@ -16,6 +16,7 @@ async function install({ path, content, group }: SettingFile, run: Run): Promise
     await run('chgrp', group, temporary);
     await chmod(temporary, 0o640);
   }
+  if (isPublic === true) await chmod(temporary, 0o644);
   await rename(temporary, path);
 }
 

@@ -19,6 +19,8 @@ export interface SettingFile {
   readonly content: string;
   /** The group that may read it. Default: only root. */
   readonly group?: string;
+  /** Lets every user read it. */
+  readonly isPublic?: boolean;
 }
 
 export interface SettingKind<Value = unknown> {

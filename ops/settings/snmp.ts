@@ -126,7 +126,7 @@ export const snmp: SettingKind<SnmpUser> = {
     { path: `${node.paths.config}/snmpd.conf`, content: value === null ? '' : renderConfig(value, node) },
     { path: `${node.paths.config}/snmp-value.sh`, content: READ_VALUE },
     // In /etc/systemd/system, `wardline apply` would delete it as obsolete.
-    { path: `/usr/local/lib/systemd/system/${UNIT}`, content: renderUnit(node) },
+    { path: `/usr/local/lib/systemd/system/${UNIT}`, content: renderUnit(node), isPublic: true },
   ],
   async activate(run, value) {
     if (value === null) return run('systemctl', 'disable', '--now', UNIT);
