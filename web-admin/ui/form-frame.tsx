@@ -2,6 +2,7 @@
 import { Button, Flex, Form, Modal, type FormInstance } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { useSubmission, type Submission } from './actions.tsx';
+import { findDraft, keepUntilApproved } from './approval-draft.ts';
 import { SubmitButton } from './buttons.tsx';
 import { useTexts } from './i18n.tsx';
 import { useLeaveWarning } from './leave-warning.ts';
@@ -10,6 +11,8 @@ interface FrameProps<T extends object> {
   readonly title: string;
   readonly initial?: Partial<T>;
   readonly send: (values: T) => Promise<unknown>;
+  /** For a change that needs an approval: the name under which the browser keeps the input until then. */
+  readonly draft?: string;
   /** Closes the dialog. Also called after a successful save. */
   readonly close: () => void;
   /** Called instead of `close` after a successful save. */
@@ -51,11 +54,13 @@ export function useGuardedSubmission(
 
 /** A form in a dialog. */
 export function FormFrame<T extends object>(props: FrameProps<T>): ReactNode {
-  const { title, initial = {}, close, saveText, width = 520, extra, children } = props;
+  const { title, initial = {}, draft, close, saveText, width = 520, extra, children } = props;
   const t = useTexts();
   const [own] = Form.useForm<T>();
   const form = props.form ?? own;
   const { isBusy, notice, send, onValuesChange } = useGuardedSubmission(form);
+  const save = (values: T): Promise<unknown> =>
+    draft === undefined ? props.send(values) : keepUntilApproved(draft, initial, values, props.send(values));
   return (
     <Modal
       open
@@ -87,10 +92,10 @@ export function FormFrame<T extends object>(props: FrameProps<T>): ReactNode {
         form={form}
         layout="vertical"
         requiredMark={false}
-        initialValues={initial}
+        initialValues={draft === undefined ? initial : { ...initial, ...findDraft(draft, initial) }}
         onValuesChange={onValuesChange}
         onFinish={(values: T) => {
-          send(() => props.send(values), props.onSaved ?? close);
+          send(() => save(values), props.onSaved ?? close);
         }}
       >
         {children}

@@ -33,8 +33,15 @@ spec('syslog, SNMP and the end of support in the browser', { deadlineMs: 120_000
 
     await page.getByRole('button', { name: '设置 SNMP 用户' }).click();
     for (const id of ['user', 'authPassword', 'privacyPassword']) await page.fill(`#${id}`, 'long-enough');
+    await page.fill('#user', 'nms');
     const refused = page.waitForResponse('**/api/monitoring/snmp');
     await page.click('.ant-modal .ant-btn-primary');
     assert.match(await (await refused).text(), /PANEL_APPROVAL_REQUIRED/);
+
+    await page.locator('.ant-modal .ant-alert').first().waitFor();
+    await page.click('.ant-modal-close');
+    await page.getByRole('button', { name: '设置 SNMP 用户' }).click();
+    assert.is(await page.inputValue('#user'), 'nms');
+    assert.not.match(await page.evaluate<string>('JSON.stringify(localStorage)'), 'long-enough');
   });
 });

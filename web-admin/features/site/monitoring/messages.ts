@@ -80,8 +80,8 @@ export const hints = defineHints('syslogSnmp', {
     zh: '请使用支持 TLS 1.2 及以上、且不要求客户端证书的端口。',
   },
   untrusted: {
-    en: 'Paste the root CA of the syslog server, and check that no certificate has expired.',
-    zh: '请粘贴日志服务器的根 CA 证书，并确认各证书均未过期。',
+    en: 'The server’s certificate could not be verified. Paste its root CA, and check that no certificate has expired.',
+    zh: '无法验证日志服务器的证书。请粘贴其根 CA 证书，并确认各证书均未过期。',
   },
   unreachable: {
     en: 'Check the address, the port and the firewall, and that the server accepts syslog over TLS.',

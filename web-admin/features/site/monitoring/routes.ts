@@ -1,10 +1,10 @@
 /** Routes for the settings of syslog and SNMP, which root keeps on every machine. */
+import { X509Certificate } from 'node:crypto';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { isCertificate, trustedCasOf } from '#cluster/base/ca-file.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import { fieldsOf } from '#cluster/base/json.js';
 import { badField } from '#cluster/base/request-errors.js';
-import { sha256Of } from '#cluster/base/sha256.js';
 import { SEVERITY, syslogSender } from '#cluster/outbound/syslog.js';
 import type { SyslogServer } from '#cluster/schema/monitoring.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
@@ -81,7 +81,7 @@ export const routes = {
         throw badField('caCertificate', 'is not a certificate', hints.caCertificate.en);
       const value = { ...body, caCertificate: cas.join('') };
       await testServer(parts, value);
-      const trust = cas.length === 0 ? '' : `, CA ${sha256Of(value.caCertificate).slice(0, 32)}`;
+      const trust = cas.map((ca) => `, CA SHA-256 ${new X509Certificate(ca).fingerprint256}`).join('');
       const subject = `Syslog ${value.host}:${String(value.port)}${trust}`;
       await change(parts, account, { name: 'syslog', value }, { kind: 'changeSyslogSnmp', subject });
       audit('syslogSnmpChanged', subject);

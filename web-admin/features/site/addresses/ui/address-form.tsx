@@ -7,7 +7,7 @@ import { callApi } from '#web-admin/ui/api.ts';
 import { CheckboxField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame } from '#web-admin/ui/form-frame.tsx';
 import { codeText, useTexts } from '#web-admin/ui/i18n.tsx';
-import { findDraft, saveDraft } from '../../network/ui/draft.ts';
+import { findDraft, saveDraft } from '#web-admin/ui/approval-draft.ts';
 import type { CheckedPlan } from '../schemas.ts';
 import { PlanSummary } from './plan-summary.tsx';
 

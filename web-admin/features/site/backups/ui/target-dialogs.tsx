@@ -31,6 +31,7 @@ export function TargetDialog(props: {
     <FormFrame<TargetInput>
       title={t('backupTarget.title')}
       form={form}
+      draft="backupTarget"
       initial={{ ...NEW_TARGET, ...saved }}
       send={(values) => callApi('PUT /api/backup-target', { body: withoutBlanks(values) }, SAVE_TIMEOUT_MS)}
       close={close}

@@ -26,7 +26,7 @@ export default function SupportPage(): ReactNode {
               columns={[
                 column(t('endOfSupport.part'), ({ part }) => t(`endOfSupport.part.${part}`)),
                 column(t('endOfSupport.version'), 'version'),
-                column(t('endOfSupport.machines'), ({ hostIds }) => namesOf(hostIds)),
+                column(t('endOfSupport.machines'), ({ hostIds }) => namesOf(hostIds), { width: 100 }),
                 column(t('endOfSupport.lastDay'), ({ lastDay, state }) => (
                   <>
                     {lastDay} <Tag color={COLOURS[state]}>{t(`endOfSupport.state.${state}`)}</Tag>

@@ -28,6 +28,7 @@ function SyslogDialog({ saved, close }: DialogProps<'syslog'>): ReactNode {
   return (
     <FormFrame<SyslogServer>
       title={t('syslogSnmp.syslog.edit')}
+      draft="syslog"
       initial={saved ?? { host: '', port: 6514, caCertificate: '' }}
       saveText={t('syslogSnmp.testAndSave')}
       send={(body) => callApi('PUT /api/monitoring/syslog', { body })}
@@ -47,6 +48,7 @@ function SnmpDialog({ saved, close }: DialogProps<'snmp'>): ReactNode {
   return (
     <FormFrame<SnmpUser>
       title={t('syslogSnmp.snmp.edit')}
+      draft="snmp"
       initial={{ user: '', authProtocol: 'SHA-256', authPassword: '', privacyPassword: '', ...saved }}
       send={(body) => callApi('PUT /api/monitoring/snmp', { body })}
       close={close}

@@ -7,7 +7,7 @@ import { callApi, toApiError } from '#web-admin/ui/api.ts';
 import { CheckboxField, IntegerField, SelectField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame, withoutBlanks } from '#web-admin/ui/form-frame.tsx';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
-import { findDraft, removeDraft, saveDraft } from './draft.ts';
+import { findDraft, removeDraft, saveDraft } from '#web-admin/ui/approval-draft.ts';
 import { ListField } from './list-field.tsx';
 
 type Values = Partial<NetworkSettings> & { readonly hasService?: boolean; readonly hasManagement?: boolean };

@@ -13,7 +13,7 @@ import { QueryResult } from '#web-admin/ui/notice.tsx';
 import { useApi } from '#web-admin/ui/queries.tsx';
 import { column, DataTable } from '#web-admin/ui/table.tsx';
 import { useTranslator } from '#web-admin/ui/use-translator.ts';
-import { findDraft, removeDraft } from './draft.ts';
+import { findDraft, removeDraft } from '#web-admin/ui/approval-draft.ts';
 import { NetworkForm } from './network-form.tsx';
 
 const REFRESH_MS = 2000;

@@ -40,6 +40,7 @@ function NameActions({
         {(close) => (
           <FormFrame<{ hostName: string }>
             title={t('certificates.changeHostName')}
+            draft="hostName"
             initial={{ hostName: hostName ?? '' }}
             saveText={t('siteSettings.save')}
             send={(body) => callApi('PUT /api/host-name', { body })}

@@ -3,14 +3,13 @@ import { Row } from 'antd';
 import type { ReactNode } from 'react';
 import { GROUP_ROLES } from '#cluster/schema/roles.ts';
 import type { Body } from '#web-admin/http/contract.ts';
-import { callApi, toApiError } from '#web-admin/ui/api.ts';
+import { callApi } from '#web-admin/ui/api.ts';
 import { PasswordField, SelectField, TextField } from '#web-admin/ui/fields.tsx';
 import { FormFrame, withoutBlanks } from '#web-admin/ui/form-frame.tsx';
 import { FormRows } from '#web-admin/ui/form-rows.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { codeOptions, namedOptions } from '#web-admin/ui/options.ts';
 import { useSite } from '#web-admin/ui/site-context.ts';
-import { findDraft, removeDraft, saveDraft } from '../../network/ui/draft.ts';
 import { ListField } from '../../network/ui/list-field.tsx';
 import { PROVIDER_NAMES, type Provider } from '../model/names.ts';
 import { PemField } from './pem-field.tsx';
@@ -75,6 +74,13 @@ function OidcFields(): ReactNode {
   );
 }
 
+function send(values: object): Promise<unknown> {
+  const body = withoutBlanks(values) as Values;
+  return 'servers' in body
+    ? callApi('PUT /api/sign-in/ldap', { body }, TEST_TIMEOUT_MS)
+    : callApi('PUT /api/sign-in/oidc', { body }, TEST_TIMEOUT_MS);
+}
+
 export function SignInForm(props: {
   readonly provider: Provider;
   readonly present: object | undefined;
@@ -83,24 +89,13 @@ export function SignInForm(props: {
   const { provider, present = { ...DEFAULTS[provider], groups: [NEW_GROUP] }, close } = props;
   const { t, language } = useI18n();
   const departments = namedOptions(useSite().directory.departments, language);
-  const [isLdap, draft] = [provider === 'ldap', `signIn.${provider}`];
-  const send = async (values: object): Promise<void> => {
-    const body = withoutBlanks(values) as Values;
-    try {
-      if ('servers' in body) await callApi('PUT /api/sign-in/ldap', { body }, TEST_TIMEOUT_MS);
-      else await callApi('PUT /api/sign-in/oidc', { body }, TEST_TIMEOUT_MS);
-    } catch (error) {
-      if (toApiError(error).body.code === 'PANEL_APPROVAL_REQUIRED')
-        saveDraft<object>(draft, present, { ...body, secret: '' });
-      throw error;
-    }
-    removeDraft(draft);
-  };
+  const isLdap = provider === 'ldap';
   return (
     <FormFrame<object>
       title={PROVIDER_NAMES[provider]}
       width={860}
-      initial={findDraft(draft, present) ?? present}
+      initial={present}
+      draft={`signIn.${provider}`}
       saveText={t('siteSettings.save')}
       send={send}
       close={close}
