@@ -30,9 +30,11 @@ export const SnmpInput = Type.Object(
   strict,
 );
 
+export const ShownSnmp = Type.Omit(SnmpInput, ['authPassword', 'privacyPassword']);
+
 export const MonitoringView = Type.Object({
   rollout: RolloutView,
   syslog: nullable(SyslogInput),
-  snmp: nullable(Type.Omit(SnmpInput, ['authPassword', 'privacyPassword'])),
+  snmp: nullable(ShownSnmp),
 });
 export type MonitoringView = Static<typeof MonitoringView>;

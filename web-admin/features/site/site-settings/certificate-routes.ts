@@ -10,17 +10,11 @@ import { routeWith } from '#web-admin/http/route.js';
 import type { Parts } from './feature.js';
 import { messages } from './messages.js';
 import { CERTIFICATE_USES, type CertificateUse } from './model/names.js';
-import { RolloutView } from './schemas.js';
+import { CertificateView, RolloutView } from './schemas.js';
 
 const PEM_LENGTH_MAX = 65_536;
 const Use = Type.Enum(CERTIFICATE_USES, { description: requestHints.listedValue.en });
 const HostName = text(253, certificateHints.hostName.en);
-const Summary = Type.Object({
-  names: Type.String(),
-  issuer: Type.String(),
-  expiresWallMs: Type.Number(),
-  fingerprint: Type.String(),
-});
 
 /** A request is stored as one text for readers of both languages. */
 function titleOf(use: CertificateUse): string {
@@ -40,7 +34,9 @@ export const certificateRoutes = {
     access: OPERATOR_ROLES,
     response: Type.Object({
       hostName: nullable(Type.String()),
-      uses: Type.Array(Type.Object({ use: Type.Enum(CERTIFICATE_USES), certificates: Type.Array(Summary) })),
+      uses: Type.Array(
+        Type.Object({ use: Type.Enum(CERTIFICATE_USES), certificates: Type.Array(CertificateView) }),
+      ),
       rollout: RolloutView,
     }),
     async handle({ commands }) {

@@ -7,11 +7,14 @@ import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { strict } from '#appliance/business/base/schemas.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import type { MadeSettings } from '#cluster/contracts/site-settings.js';
+import { ShownLdap, ShownOidc } from '#firmware-config/schema/sign-in.js';
 import { refuseRoles } from '#web-admin/auth/approvals.js';
 import { routeWith } from '#web-admin/http/route.js';
+import { ShownSnmp, SyslogInput } from '../monitoring/schemas.js';
 import type { Parts } from './feature.js';
 import { SIGN_IN_ROLES } from './model/approvals.js';
 import { PROVIDERS, SETTING_NAMES, type SettingName } from './model/names.js';
+import { CertificateView } from './schemas.js';
 
 const KIND = 'site-settings';
 
@@ -49,13 +52,16 @@ const isOwner = (roles: readonly string[], name: SettingName): boolean =>
   ownersOf(name).some((role) => roles.includes(role));
 
 const Name = Type.Enum(SETTING_NAMES, { description: requestHints.listedValue.en });
+const Earlier = Type.Unsafe<unknown>(
+  Type.Union([Type.String(), Type.Array(CertificateView), ShownLdap, ShownOidc, SyslogInput, ShownSnmp]),
+);
 const route = routeWith<Parts>();
 
 export const lostSettingRoutes = {
   'GET /api/lost-settings': route({
     summary: 'List the settings to enter again after a rebuild, with their earlier values and no secrets',
     access: [...OPERATOR_ROLES, ...SIGN_IN_ROLES],
-    response: Type.Array(Type.Object({ name: Name, earlier: Type.Unknown() })),
+    response: Type.Array(Type.Object({ name: Name, earlier: Earlier })),
     async handle({ parts, commands, account }) {
       const { made } = await commands.ask('host', 'reviewSettings', { names: SETTING_NAMES });
       return (await listLost(parts, made)).filter(({ name }) => isOwner(account.roles, name));

@@ -10,3 +10,10 @@ export const RolloutView = Type.Unsafe<Omit<SettingsStatus, 'shown'>>(
     }),
   }),
 );
+
+export const CertificateView = Type.Object({
+  names: Type.String(),
+  issuer: Type.String(),
+  expiresWallMs: Type.Number(),
+  fingerprint: Type.String(),
+});

@@ -18,7 +18,13 @@ export function LostSettings({ names }: { readonly names: readonly SettingName[]
     if (typeof earlier === 'string') return earlier;
     if (Array.isArray(earlier))
       return (earlier as readonly CertificateSummary[])
-        .map((one) => t('certificates.summary', { ...one, time: dateTime(one.expiresWallMs) }))
+        .map((one) =>
+          t('certificates.summary', {
+            names: one.names,
+            issuer: one.issuer,
+            time: dateTime(one.expiresWallMs),
+          }),
+        )
         .join('; ');
     const { host, port, user, authProtocol, servers, issuer } = fieldsOf(earlier);
     if (name === 'syslog') return `${String(host)}:${String(port)}`;
