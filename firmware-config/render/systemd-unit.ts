@@ -155,16 +155,18 @@ export function renderRevivalUnits(services: readonly ServiceSpec[]): readonly N
     // Check NRestarts, because Result describes only the last exit and does not show that the limit was hit (measured
     // with systemd 252).
     const hasGivenUp = `test $(systemctl show --property=NRestarts --value ${unit}) -ge ${String(restartsMax)}`;
-    const script = `systemctl --quiet is-failed ${unit} && ${hasGivenUp} && systemctl start --no-block ${unit}`;
-    return `ExecStart=-${commandLine(['/bin/sh', '-c', script])}`;
+    return `systemctl --quiet is-failed ${unit} && ${hasGivenUp} && systemctl start --no-block ${unit}`;
   });
+  // systemd builds the sandbox again for each ExecStart. With one for each service, a run took 1.3 s of CPU.
+  const units = services.map(({ name }) => unitName(name)).join(' ');
+  const script = [`systemctl --quiet is-failed ${units} || exit 0`, ...starts].join('; ');
   const service = [
     '[Unit]',
     'Description=Wardline: restart failed services',
     '',
     '[Service]',
     'Type=oneshot',
-    ...starts,
+    `ExecStart=-${commandLine(['/bin/sh', '-c', script])}`,
     ...sandboxLines({ user: 'root', capabilities: [], needs: [], writablePaths: [] }),
   ];
   const timer = [
