@@ -71,7 +71,11 @@ export class LinuxLineNetwork implements LineNetworkPort {
       closed,
       [lan.device, ...devices].map((name) => links.get(name)?.ifindex),
     ]);
-    if (key !== this.#loaded || !(await this.#run([NFT, 'list', 'tables'])).includes(`ip ${LINE_TABLE}`))
+    // `list tables` would read every element of the port maps: 160 ms of CPU instead of 9 with nftables 1.0.6.
+    if (
+      key !== this.#loaded ||
+      !(await this.#run([NFT, 'list', 'chains', 'ip'])).includes(`ip ${LINE_TABLE}`)
+    )
       await this.#run([NFT, '-f', '-'], renderLineRules({ ...plans, lines }, lan, closed));
     this.#loaded = key;
     // Adding a rule that exists fails, and so does a route while the LAN is down.
