@@ -25,6 +25,8 @@ const say = (text: string) => process.stdout.write(`${new Date().toISOString()} 
 
 async function asksForRetry({ signal }: TestContext): Promise<boolean> {
   const file = `${EVIDENCE}/next`;
+  // An answer that came too late for an earlier failure must not decide this one.
+  await rm(file, { force: true });
   say(`the site stays up: write "retry" or "skip" to ${file}`);
   const answer = await waitFor('an answer', () => readFile(file, 'utf8'), {
     deadlineMs: DEADLINE_MS,

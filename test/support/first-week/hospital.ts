@@ -108,12 +108,12 @@ export async function openHospital(suite: TestContext) {
       if (address.startsWith('10.77.')) await phones.plugIn(machine);
       return machine;
     },
-    async logInAtPhone({ id, extension }: typeof DAY_AGENT): Promise<void> {
+    logInAtPhone: async ({ id, extension }: typeof DAY_AGENT): Promise<void> => {
       await (await phones.dial(extension, `*11*${id}*${pins.get(id)!}#`)).isReleased();
     },
     bookAtCounter: (patient: number, doctor: string) =>
       his.sql(BOOK, demoPatient(patient).id, doctor, clinicDay),
-    async untilSms(patient: number, words: string): Promise<void> {
+    untilSms: async (patient: number, words: string): Promise<void> => {
       const probe = () =>
         cloud.smsReceived().some(({ to, text }) => to === numberOf(patient) && text.includes(words)) ||
         notYet(cloud.smsReceived().toReversed());

@@ -22,8 +22,8 @@ export class StaffMember extends ChinesePage {
   /** Loads a page without anything that an earlier step has left open, and logs in if the panel asks for that. */
   async open(route: string): Promise<void> {
     const { page } = this;
-    await page.goto('about:blank');
-    await waitFor('the panel responds', () => page.goto(`${PANEL}#/${route}`), SLOW);
+    const load = () => page.goto('about:blank').then(() => page.goto(`${PANEL}#/${route}`));
+    await waitFor('the panel responds', load, SLOW);
     await page.locator('nav.menu, .login-card #password').first().waitFor();
     if (await page.locator('nav.menu').isVisible()) return;
     await this.fill({ 用户名: this.name, 密码: PASSWORD });
@@ -45,6 +45,8 @@ export class StaffMember extends ChinesePage {
     await this.open('approvals');
     await this.click('同意');
     await this.page.getByRole('button', { name: '同意', exact: true }).waitFor({ state: 'detached' });
+    // An open page takes CPU from the three nodes.
+    await this.page.goto('about:blank');
   };
 
   /** Returns the text of an operation's result. It reloads the page, because the panel restarts meanwhile. */

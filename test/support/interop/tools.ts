@@ -305,11 +305,16 @@ function readSelected(words: readonly string[]): string {
   const read = (path: string): string => readFileSync(join(projectRoot, path), 'utf8');
   const tests = readdirSync(join(projectRoot, 'test/interop'))
     .map((name) => `test/interop/${name}`)
-    .filter((path) => path.endsWith('.ts') && words.some((word) => path.includes(word)))
+    .filter((path) => path.endsWith('.ts') && words.some((word) => path.includes(word)));
+  // A test may reach a tool through other support files. The loop also visits the files that it adds.
+  const reached = new Set(tests);
+  for (const path of reached)
+    for (const [, name = ''] of read(path).matchAll(/^(?:import|\}).* from '((?:#test\/|\.).+)\.js';$/gm))
+      reached.add(`${name.startsWith('#') ? name.slice(1) : join(path, '..', name)}.ts`);
+  return [...reached]
+    .filter((path) => /\/interop\/(?!tools)/.test(path))
     .map(read)
     .join('');
-  const imported = [...tests.matchAll(/#(test\/support\/interop\/(?!tools)[\w-]+)\.js/g)];
-  return tests + imported.map(([, path = '']) => read(`${path}.ts`)).join('');
 }
 
 /** Each entry is a file that the tool has, its name, its installation, and a word in every test that needs it. */
