@@ -110,7 +110,9 @@ export class SqlViews implements Transport {
 
   async test(exchange: Exchange): Promise<string> {
     await this.call({ name: 'test', fields: {}, statuses: {} }, {}, exchange);
-    return 'logged in to the database';
+    // The panel shows this in every language.
+    const { username, host, name } = this.#config.database;
+    return `${username}@${host}/${name}`;
   }
 
   async call(
