@@ -52,6 +52,8 @@ export interface TestCallsOptions
   extends Omit<TestDiallerOptions, 'announce'>, Omit<TestReceiverOptions, 'report' | 'forgetNotice'> {
   readonly telephony: Telephony;
   readonly sendToPartner: (message: TestMessage) => void;
+  /** Whether this site is fenced or on standby. */
+  readonly isOutOfService: () => boolean;
   readonly rng: Rng;
 }
 
@@ -199,6 +201,7 @@ export class TestCalls {
     const { routing, clock } = this.#options;
     const { testMark } = incoming;
     if (testMark !== undefined && this.acceptsMark(incoming)) {
+      if (this.#belongsAtOtherSite(incoming)) return false;
       this.#notices = withoutNotice(this.#notices, testMark);
       void this.#receiver.answer({ testId: testMark, incoming, peer }, true);
       return true;
@@ -236,6 +239,17 @@ export class TestCalls {
   onClockSet(byMs: number): void {
     this.#startedWallMs += byMs;
     for (const [key, status] of this.#statuses) this.#statuses.set(key, shiftTimestamps(status, byMs));
+  }
+
+  /**
+   * A site that is out of service must refuse the other site's test of an ordinary number, as it refuses a patient's call.
+   * Only then does the carrier overflow to the site that waits for it.
+   */
+  #belongsAtOtherSite({ testMark, dialled }: IncomingCall): boolean {
+    const { routing, isOutOfService } = this.#options;
+    if (!isOutOfService() || this.#notices.some(({ testId }) => testId === testMark)) return false;
+    const { numbers, numberPlan } = routing();
+    return findNumberRule(numbers, normaliseNumber(dialled, numberPlan) ?? dialled)?.isEmergency !== true;
   }
 
   async #runAlone<Result>(test: () => Promise<Result>): Promise<Result> {

@@ -168,6 +168,7 @@ export function wireTestCalls(
     options;
   const tests = new TestCalls({
     telephony,
+    isOutOfService: () => options.isFenced() || options.isStandby(),
     routing: () => dialPlan.routing,
     legs,
     media,

@@ -24,6 +24,7 @@ class Bench {
   readonly clock = new FakeClock();
   readonly recorded: string[] = [];
   hasParty = true;
+  isOutOfService = false;
   readonly tones = new FakeTones();
   /** Whether the caller hangs up while the test's media is being closed. */
   hangsUpBeforeAnswer = false;
@@ -40,6 +41,7 @@ class Bench {
     this.tests = new TestCalls({
       telephony: { ...telephony, sharedSecret },
       rng: seededRng('test calls'),
+      isOutOfService: () => this.isOutOfService,
       flushPartner: () => this.partnerHasRead,
       legs: this.legs,
       clock: this.clock,
@@ -130,6 +132,26 @@ function openUnwarned(): Bench {
 }
 
 spec('a test call with its signed mark', (it) => {
+  for (const [isOutOfService, isOwn, isClaimed] of [
+    [true, false, false],
+    [true, true, true],
+    [false, false, true],
+  ] as const)
+    it(`to an ordinary number from ${isOwn ? 'this' : 'the other'} site is ${isClaimed ? 'answered' : 'left to overflow'} ${isOutOfService ? 'out of' : 'in'} service`, async () => {
+      const bench = Object.assign(openUnwarned(), { isOutOfService });
+      const dialler = isOwn ? bench : new Bench();
+      void dialler.tests.runToSite(trunk!.id);
+      await dialler.take(1000);
+      const headers: Record<string, string> = { ...dialler.sent!.headers };
+      const arrived = readInviteHeaders('sip:01065129000@hospital', (name) => headers[name]);
+      assert.is(bench.comesBack('', arrived), isClaimed);
+    });
+
+  it('to an emergency number is answered out of service too, so that it rings no seat', async () => {
+    const bench = Object.assign(openUnwarned(), { isOutOfService: true });
+    assert.ok(bench.comesBack('', await dialElsewhere()));
+  });
+
   for (const kept of ['From', 'P-Asserted-Identity', 'User-to-User'])
     it(`is recognised by ${kept} without a notice or our caller ID, and is ended`, async () => {
       const bench = openUnwarned();
