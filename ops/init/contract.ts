@@ -4,6 +4,7 @@
  */
 import { method } from '#cluster/base/contract.js';
 import { anyValue, boolean, integer, text } from '#cluster/base/params.js';
+import type { CeremonyRecord } from '#cluster/contracts/vault-console.js';
 import type { Problem } from '#cluster/schema/problems.js';
 
 export type StepId =
@@ -52,6 +53,8 @@ export interface SetupResult {
   readonly joinKey?: string;
   /** The record of the key ceremony, as text. */
   readonly ceremony?: string;
+  /** The same record, which the wizard shows in its language. */
+  readonly ceremonyRecord?: CeremonyRecord;
   /** Decrypts the vault's keys on the backup target. */
   readonly recoveryCode?: string;
   /** The one-time code for the first account, unless that was created. */

@@ -127,8 +127,10 @@ async function holdCeremony(node: NodeConfig, keys: Credentials['keys'], clock: 
     });
   }
   if (isPinStored) await storePin(folder, pin, clock);
+  const ceremonyRecord = await vault('ceremonyRecord', { custodians });
   return {
-    ceremony: formatCeremony(await vault('ceremonyRecord', { custodians })),
+    ceremony: formatCeremony(ceremonyRecord),
+    ceremonyRecord,
     recoveryCode: (await vault('recoveryCode', { custodians })).code,
   };
 }

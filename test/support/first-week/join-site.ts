@@ -45,6 +45,7 @@ export async function enterKeys(wizard: ChinesePage): Promise<void> {
 
 export async function passCeremonyRecord(wizard: ChinesePage): Promise<void> {
   await wizard.see('密钥已生成');
+  await wizard.see(`保管人 ${ANSWERS.keys.custodians[0]!} 签字`);
   await wizard.click('下一步');
   await wizard.page.getByLabel('我已记录').check();
 }

@@ -213,6 +213,17 @@ export const messages = {
   'setup.createKeys': { en: 'Create the keys', zh: '生成密钥' },
   'setup.skip': { en: 'Skip and continue', zh: '跳过并继续' },
 
+  'ceremony.title': { en: 'Key ceremony record', zh: '密钥仪式记录' },
+  'ceremony.vault': { en: 'Key vault', zh: '密钥库' },
+  'ceremony.time': { en: 'Time', zh: '时间' },
+  'ceremony.token': { en: 'Token', zh: '令牌' },
+  'ceremony.software': { en: 'A software key store, not an HSM', zh: '软件令牌，非硬件密码模块' },
+  'ceremony.selfTest': { en: 'Self-test', zh: '自检' },
+  'ceremony.passed': { en: 'Passed', zh: '通过' },
+  'ceremony.fingerprint': { en: 'Vault fingerprint', zh: '密钥库指纹' },
+  'ceremony.certificate': { en: 'Certificate', zh: '证书' },
+  'ceremony.keptUntil': { en: 'Kept until', zh: '保存至' },
+  'ceremony.signature': { en: 'Signature of {name}:', zh: '保管人 {name} 签字：' },
   'setup.ceremony': {
     en: 'The keys are ready. Print this record, have both custodians sign it, and keep it apart from the PIN.',
     zh: '密钥已生成。请打印此记录，由两名保管人签字，并与 PIN 分开保管。',

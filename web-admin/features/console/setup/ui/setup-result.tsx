@@ -1,22 +1,22 @@
 /** The end of the wizard. The ceremony record is to be printed, so the secrets are on a page of their own. */
 import { Button, Checkbox, Flex, Result, Typography } from 'antd';
 import { useState, type ReactNode } from 'react';
+import type { CeremonyRecord } from '#cluster/contracts/vault-console.ts';
 import type { SetupResult } from '#ops/init/contract.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
+import { CeremonySheet } from './ceremony-sheet.tsx';
 import { callSetup } from './setup-api.ts';
 
-function CeremonyRecord(props: { readonly record: string; readonly next: () => void }): ReactNode {
+function CeremonyPage(props: { readonly record: CeremonyRecord; readonly next: () => void }): ReactNode {
   const t = useTexts();
   return (
     <>
       <div className="setup-unprinted">
         <Notice type="success" title={t('setup.ceremony')} />
       </div>
-      <pre className="setup-record" tabIndex={0} lang="en">
-        {props.record}
-      </pre>
+      <CeremonySheet record={props.record} />
       <Flex gap="small" justify="end" className="setup-unprinted">
         <Button onClick={() => window.print()}>{t('setup.print')}</Button>
         <Button type="primary" onClick={props.next}>
@@ -31,13 +31,13 @@ export function SetupOutcome(props: {
   readonly result: SetupResult;
   readonly finished: () => void;
 }): ReactNode {
-  const { ceremony, joinKey, recoveryCode, firstCode, founderCodes = [] } = props.result;
+  const { ceremonyRecord: ceremony, joinKey, recoveryCode, firstCode, founderCodes = [] } = props.result;
   const t = useTexts();
   const [isPrinted, setPrinted] = useState(false);
   const [isSaved, setSaved] = useState(false);
   const { isBusy, notice, send } = useSubmission();
   if (ceremony !== undefined && !isPrinted)
-    return <CeremonyRecord record={ceremony} next={() => setPrinted(true)} />;
+    return <CeremonyPage record={ceremony} next={() => setPrinted(true)} />;
   const all = [
     { id: 'joinKey', codes: [joinKey] },
     { id: 'recoveryCode', codes: [recoveryCode] },
