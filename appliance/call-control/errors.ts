@@ -40,7 +40,7 @@ export const applianceErrors = defineErrors({
     status: 403,
     page: {
       en: "This seat may not call this number. Ask an administrator to check the outbound rules and the seat's permission.",
-      zh: '本坐席不允许拨打该号码。请管理员检查外呼规则和坐席的外呼权限。',
+      zh: '本坐席不允许拨打该号码。请管理员检查呼出路由和坐席的外呼权限。',
     },
   },
   CONFERENCE_LIMIT: {

@@ -431,7 +431,7 @@ export const configHints = defineHints('config', {
   },
   onCallNumber: {
     en: "Enter a phone's extension or an allowed external number, or leave it empty.",
-    zh: '请填写话机的分机号或外呼规则允许的号码，或留空。',
+    zh: '请填写话机的分机号或呼出路由允许的号码，或留空。',
   },
 
   flowId: {
@@ -634,7 +634,7 @@ export const configHints = defineHints('config', {
   },
   trunkInOutboundRule: {
     en: 'Remove the trunk from the outbound rules on the Routing page first.',
-    zh: '请先在“路由”页的外呼规则中移除该中继。',
+    zh: '请先在“路由”页的呼出路由中移除该中继。',
   },
   trunkInEmergencyRoute: {
     en: 'Remove the trunk from the external emergency route first.',

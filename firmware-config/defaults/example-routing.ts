@@ -1,6 +1,6 @@
 /** Routing config of the lab's demo hospital. It adds departments and numbers to the starting configuration. */
 import { planTopicRule, type TopicId } from '#cluster/rules/assistant/model/topics.js';
-import { planDefaultOutbound } from './default-outbound.js';
+import { planDefaultOutbound } from '../schema/default-outbound.js';
 import { EMERGENCY_RULE, FEVER_PHRASES, STARTING_KEYS } from './starting-config.js';
 
 function topic(id: TopicId, departmentId: string, disposition: string) {

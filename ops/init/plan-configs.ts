@@ -4,7 +4,7 @@ import { DEFAULT_RECORDING_POLICY } from '#cluster/base/recording-policy.js';
 import { fillHint } from '#cluster/base/text-table.js';
 import { invalidConfig, type Problem } from '#cluster/schema/problems.js';
 import { vaultsOf } from '#firmware-config/derive/vaults.js';
-import { planDefaultOutbound } from '#firmware-config/defaults/default-outbound.js';
+import { planDefaultOutbound } from '#firmware-config/schema/default-outbound.js';
 import { DEFAULTS } from '#firmware-config/schema/defaults.js';
 import type { Site } from '#firmware-config/derive/site-nodes.js';
 import { suggestConcerns } from '#cluster/rules/flows/model/starting-menu.js';

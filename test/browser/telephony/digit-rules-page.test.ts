@@ -56,7 +56,7 @@ spec('digit rules in the panel', { deadlineMs: 120_000 }, (it) => {
     await page.getByLabel('删除前缀').fill('');
     await page.getByLabel('添加前缀').fill('17951');
     await attempt('661234', '坐席拨打：送出 661234');
-    await attempt('021-61234567', '外呼规则不允许呼叫 1795102161234567');
+    await attempt('021-61234567', '呼出路由不允许呼叫 1795102161234567');
     await attempt('13700000043', '来自 HIS 或名单：送出 9013700000043');
     await page.getByText('作为呼入被叫').scrollIntoViewIfNeeded();
     await page.screenshot({

@@ -4,7 +4,7 @@ import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { resetStore } from '#test/support/business/business-node.js';
 import { toneWav } from '#test/support/business/fake-models.js';
-import { openWizardSite } from '#test/support/fakes/wizard-site.js';
+import { openWizardSite, planWizardConfigs } from '#test/support/fakes/wizard-site.js';
 import { openPromptStore } from '#test/support/panel/open-prompt-store.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -66,6 +66,23 @@ spec('the emergency key in the panel', { deadlineMs: 120_000 }, (it, before) => 
     await page.getByRole('cell', { name: '总机菜单' }).waitFor();
     assert.equal(await site.testKey(), ['menu ok', 'queue ok', 'afterHours ok']);
     assert.match(JSON.stringify(site.config.flows.status().config), pharmacy.id);
+  });
+
+  it('adds the standard outbound routes to a site that was installed without a carrier', async (t) => {
+    const site = await openWizardSite(t, '10.0.0.20');
+    const readOutbound = () => site.config.routing.status().config.outbound;
+    const standard = readOutbound();
+    await site.change('Routing', { outbound: [] });
+    site.serve(pages.panel);
+    const { trunks } = planWizardConfigs('10.0.0.20').telephony;
+    pages.panel.answers.set('directory', { ...EXAMPLE_DIRECTORY, trunks });
+    await pages.panel.live.refreshDirectory();
+    await pages.goTo('routing');
+    await pages.page.reload();
+    await inspect('尚无呼出路由', 'default-outbound');
+    for (const name of ['添加标准路由', '保存并生效', '确定']) await click(name);
+    await pages.page.locator('.draft-bar').waitFor({ state: 'detached' });
+    assert.equal(readOutbound(), standard);
   });
 
   it('points out an unchecked recording, and asks before a new one replaces the emergency key', async () => {

@@ -20,13 +20,15 @@ import { FakeConfigVersions } from './fake-config-versions.js';
 export const MAIN_NUMBER = '+861065129000';
 const NETWORK = { address: '10.0.0.5', subnet: '10.0.0.0/24', gateway: '10.0.0.1' };
 
-export function planWizardConfigs() {
-  const answered = parseFirstNodeAnswers(toAnswers({ ...INITIAL_VALUES, mainNumber: '010-6512 9000' }, 1));
+export function planWizardConfigs(trunkHost = '') {
+  const answered = parseFirstNodeAnswers(
+    toAnswers({ ...INITIAL_VALUES, mainNumber: '010-6512 9000', trunkHost, allowedSources: trunkHost }, 1),
+  );
   return planConfigs(answered, NETWORK, '0'.repeat(64));
 }
 
-export async function openWizardSite(t: TestContext) {
-  const given = planWizardConfigs();
+export async function openWizardSite(t: TestContext, trunkHost?: string) {
+  const given = planWizardConfigs(trunkHost);
   const clock = new FakeClock();
   const node = new FakeCallNode('a', clock, undefined, {
     // It taps no call, and hears a test's audio as that text.

@@ -1,6 +1,6 @@
 /** A lab site beside Asterisk and Kamailio, set up through the panel as docs/administrator/pilot.md describes. */
 import { readFileSync } from 'node:fs';
-import { planDefaultOutbound } from '#firmware-config/defaults/default-outbound.js';
+import { planDefaultOutbound } from '#firmware-config/schema/default-outbound.js';
 import { labSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import type { Box } from '#ops/tooling/lab/box.js';

@@ -191,7 +191,7 @@ export const goLiveErrors = defineErrors({
     message: '{numbers} cannot be dialled from an internal phone',
     action: 'Add outbound rules for 11* and 12* with their trunks.',
     retryable: false,
-    page: { zh: '内部话机无法拨打 {numbers}。请为 11* 和 12* 添加外呼规则并指定中继。' },
+    page: { zh: '内部话机无法拨打 {numbers}。请为 11* 和 12* 添加呼出路由并指定中继。' },
   },
   GO_LIVE_EMERGENCY_UNSTAFFED: {
     message: 'no emergency seat would ring for {numbers}',

@@ -205,7 +205,7 @@ export const messages = {
   },
   'seatOutcome.unknownNumber': {
     en: 'This number cannot be called: it is not valid, or the outbound rules forbid it. Check it, or ask a supervisor.',
-    zh: '无法呼叫该号码：号码无效或被外呼规则禁止。请核对号码，或联系主管',
+    zh: '无法呼叫该号码：号码无效或被呼出路由禁止。请核对号码，或联系主管',
   },
   'seatOutcome.numberForbidden': {
     en: 'This extension may not call external numbers',

@@ -124,6 +124,11 @@ export const messages = {
   'starting.concern.fever': { en: 'Key {key}: fever', zh: '按 {key}：发热' },
   'starting.concern.abdominalPain': { en: 'Key {key}: abdominal pain', zh: '按 {key}：腹痛' },
   'starting.concern.medication': { en: 'Key {key}: medicines', zh: '按 {key}：用药咨询' },
+  'routing.noOutbound': {
+    en: 'There are no outbound routes, so agents cannot call patients. The standard routes allow domestic numbers and public services on {trunk}, but no international calls.',
+    zh: '尚无呼出路由，坐席无法呼叫患者。标准路由允许经 {trunk} 拨打国内号码和公共服务号码，不允许国际长途。',
+  },
+  'routing.addDefaultOutbound': { en: 'Add the standard routes', zh: '添加标准路由' },
   'routing.premiumTodo': {
     en: 'The outbound routes allow premium-rate numbers',
     zh: '呼出路由允许拨打声讯台等高资费号码',

@@ -47,7 +47,7 @@ export const messages = {
   'trunk.add': { en: 'Add trunk', zh: '新增中继' },
   'trunk.none': {
     en: 'No trunks yet. Add the carrier’s trunk, then name it in an outbound rule under Call handling → Routing.',
-    zh: '暂无中继。请先新增运营商中继，再到“呼叫处理 → 路由”页的外呼规则中选用。',
+    zh: '暂无中继。请先新增运营商中继，再到“呼叫处理 → 路由”页的呼出路由中选用。',
   },
   'trunk.id': { en: 'ID', zh: '编号' },
   'trunk.displayName': { en: 'Display name (optional)', zh: '显示名称（可选）' },
@@ -177,7 +177,7 @@ export const messages = {
   'digitsVerdict.sent': { en: 'Dialled by an agent: sent as {sent}', zh: '坐席拨打：送出 {sent}' },
   'digitsVerdict.otherTrunk': {
     en: 'This trunk would send {sent}, but the call takes another trunk. See the outbound rules.',
-    zh: '本中继会送出 {sent}，但该呼叫目前走其他中继，请查看外呼规则。',
+    zh: '本中继会送出 {sent}，但该呼叫目前走其他中继，请查看呼出路由。',
   },
   'digitsVerdict.internal': {
     en: 'Dialled by an agent: stays in the hospital. This trunk would send it as {sent}.',
@@ -185,7 +185,7 @@ export const messages = {
   },
   'digitsVerdict.barred': {
     en: 'Barred: the outbound rules do not allow the call to {sent}.',
-    zh: '禁止呼出：外呼规则不允许呼叫 {sent}。',
+    zh: '禁止呼出：呼出路由不允许呼叫 {sent}。',
   },
   'digits.fromRecord': { en: 'From the HIS or a list: sent as {sent}', zh: '来自 HIS 或名单：送出 {sent}' },
   'digits.asCaller': { en: 'As an incoming caller: {number}', zh: '作为呼入主叫：{number}' },

@@ -6,6 +6,7 @@ import { PlusOutlined } from '@ant-design/icons';
 import { Button, Card, Input, Tabs } from 'antd';
 import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import type { Routing } from '#cluster/schema/routing.ts';
+import { planDefaultOutbound } from '#firmware-config/schema/default-outbound.ts';
 import { useSubmission } from '#web-admin/ui/actions.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';
 import {
@@ -23,6 +24,7 @@ import { callApi, toApiError } from '#web-admin/ui/api.ts';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { ConfirmButton } from '#web-admin/ui/buttons.tsx';
 import { useLeaveWarning } from '#web-admin/ui/leave-warning.ts';
+import { useSite } from '#web-admin/ui/site-context.ts';
 import { useConfirmLive } from '../../../platform/config-versions/ui/use-live-change.ts';
 import { useFlowNames } from './flow-name.tsx';
 import { MissingDepartments } from './missing-departments.tsx';
@@ -258,6 +260,23 @@ function FlowWarnings({ routing: { numbers, departments } }: { readonly routing:
   return <MissingDepartments flows={flows} departments={departments} />;
 }
 
+/** Offers the wizard's outbound rules to a site that was installed before it had a carrier. */
+function DefaultOutbound({ rules: { routing, change } }: { readonly rules: DraftRules }): ReactNode {
+  const t = useTexts();
+  // A backup trunk needs no rule of its own.
+  const trunk = useSite().directory.trunks.find(({ backupFor }) => backupFor === undefined);
+  if (trunk === undefined || routing.outbound.length > 0) return null;
+  const add = (): void =>
+    change({ ...routing, outbound: planDefaultOutbound(routing.numberPlan.countryCode, [trunk.id]) });
+  return (
+    <Notice
+      type="warning"
+      title={t('routing.noOutbound', { trunk: trunk.name ?? trunk.id })}
+      action={<Button onClick={add}>{t('routing.addDefaultOutbound')}</Button>}
+    />
+  );
+}
+
 export interface RulesProps {
   readonly active: Active;
   readonly mayChange: boolean;
@@ -295,6 +314,7 @@ export function Rules({ active, mayChange, again, describeRun }: RulesProps): Re
     <Card size="small">
       <DraftBar rules={rules} active={active} describeRun={describeRun} />
       {routing.numbers.some(({ flowId }) => flowId !== undefined) ? <FlowWarnings routing={routing} /> : null}
+      {mayChange && <DefaultOutbound rules={rules} />}
       <Tabs items={[...tables, ...(mayChange ? [whole] : [])]} />
       <EditedRule rules={rules} edited={edited} setEdited={setEdited} />
     </Card>
