@@ -152,7 +152,8 @@ class SpecFrame {
 
   constructor(builder: SpecBuilder) {
     this.#builder = builder;
-    this.#case = newCase(builder.title, '(before and after all tests)', DEADLINE_MS);
+    const longestMs = Math.max(DEADLINE_MS, ...builder.befores.map(({ deadlineMs }) => deadlineMs));
+    this.#case = newCase(builder.title, '(before and after all tests)', longestMs);
   }
 
   async open(): Promise<void> {
