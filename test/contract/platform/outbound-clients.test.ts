@@ -25,7 +25,8 @@ import { openConnector } from '#cluster/outbound/open-connector.js';
 import { policyOf } from '#cluster/outbound/policy.js';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
-import type { OidcSettings } from '#firmware-config/schema/sign-in.js';
+import type { EnteredLdap, OidcSettings } from '#firmware-config/schema/sign-in.js';
+import { testShare } from '#ops/backup/share/share-target.js';
 import { S3Target } from '#ops/backup/target/s3-target.js';
 import {
   createContext,
@@ -40,6 +41,7 @@ import { FakeStore } from '#test/support/fakes/fake-store.js';
 import { connector as loopbackConnector } from '#test/support/loopback-connector.js';
 import { projectRoot, readProjectFiles } from '#test/support/project-files.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { LdapDirectory } from '#web-admin/auth/ldap-directory.js';
 import { OidcSignIn } from '#web-admin/auth/oidc-sign-in.js';
 import type { ChannelInput } from '#web-admin/features/platform/alerts/schemas.js';
 import { sendMessage } from '#web-admin/features/platform/alerts/send-message.js';
@@ -88,6 +90,26 @@ function sms(kind: ProviderKind): Client {
 const signing = (url: string) => ({ settings: { serviceUrl: url, timeStampUrl: url } }) as SigningConfig;
 const json: Client = ({ connector, url }) => testInterface(connector, httpConfig(url));
 
+const share: Client = ({ connector, host, port }) => {
+  // NFS has a fixed port, and the trap has not.
+  const connect = connector.connect.bind(connector);
+  connector.connect = (destination, signal) => connect({ ...destination, port }, signal);
+  const openShare = () => Promise.reject(new Error('not mounted'));
+  return testShare(
+    { connector, clock, openShare, host: { siteId: 'site', nodeId: 'a' } },
+    { kind: 'nfs', share: `${host}:/backup` },
+  );
+};
+
+const ldap: Client = ({ connector, host, port }) => {
+  const settings: Partial<EnteredLdap> = { servers: [`ldaps://${host}:${port}`], secret: 's', groups: [] };
+  const log = openLog({ name: 'admin', destination: { write: () => undefined } });
+  return new LdapDirectory({ settings: settings as EnteredLdap, connector, clock, log }).check('user');
+};
+
+/** Their settings accept no IPv6 address. */
+const WITHOUT_IPV6 = new Set([share, ldap]);
+
 const CLIENTS: Readonly<Record<string, Client | readonly Client[]>> = {
   'appliance/business/patients/consents/signer/remote-key.ts': ({ connector, url }) =>
     remoteKey(connector, signing(url).settings),
@@ -131,6 +153,8 @@ const CLIENTS: Readonly<Record<string, Client | readonly Client[]>> = {
     const access = { endpoint: url, bucket: 'b', region: 'r', accessKeyId: 'k', secretAccessKey: 's' };
     return new S3Target({ access, siteId: 'site', connector, clock }).probe();
   },
+  'ops/backup/share/share-target.ts': share,
+  'web-admin/auth/ldap-directory.ts': ldap,
   'web-admin/auth/oidc-sign-in.ts': ({ connector, url }) => {
     const issuer = url.replace('http', 'https');
     const settings = { issuer, clientId: 'id', clientSecretFile: `${projectRoot}/LICENSE` } as OidcSettings;
@@ -234,7 +258,7 @@ spec('the clients of the outbound connector', { deadlineMs: 30_000 }, (it) => {
     it(`${file} reaches no Wardline host, and names the rule`, async (t) => {
       const { reached, attempt } = await openTrap(t);
       for (const client of [clients].flat())
-        for (const host of FORBIDDEN) {
+        for (const host of FORBIDDEN.filter((one) => !(WITHOUT_IPV6.has(client) && one.includes(':')))) {
           const refusals: Refusal[] = [];
           const shown = await attempt(client, host, {
             policy: policyOf(site),
