@@ -30,11 +30,9 @@ export const SnmpInput = Type.Object(
   strict,
 );
 
-export const ShownSnmp = Type.Omit(SnmpInput, ['authPassword', 'privacyPassword']);
-
 export const MonitoringView = Type.Object({
   rollout: RolloutView,
   syslog: nullable(SyslogInput),
-  snmp: nullable(ShownSnmp),
+  snmp: nullable(Type.Omit(SnmpInput, ['authPassword', 'privacyPassword'])),
 });
 export type MonitoringView = Static<typeof MonitoringView>;

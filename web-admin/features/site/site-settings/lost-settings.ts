@@ -10,7 +10,6 @@ import type { MadeSettings } from '#cluster/contracts/site-settings.js';
 import { ShownLdap, ShownOidc } from '#firmware-config/schema/sign-in.js';
 import { refuseRoles } from '#web-admin/auth/approvals.js';
 import { routeWith } from '#web-admin/http/route.js';
-import { ShownSnmp, SyslogInput } from '../monitoring/schemas.js';
 import type { Parts } from './feature.js';
 import { SIGN_IN_ROLES } from './model/approvals.js';
 import { PROVIDERS, SETTING_NAMES, type SettingName } from './model/names.js';
@@ -52,8 +51,10 @@ const isOwner = (roles: readonly string[], name: SettingName): boolean =>
   ownersOf(name).some((role) => roles.includes(role));
 
 const Name = Type.Enum(SETTING_NAMES, { description: requestHints.listedValue.en });
+const ShownSyslog = Type.Object({ host: Type.String(), port: Type.Integer(), caCertificate: Type.String() });
+const ShownSnmp = Type.Object({ user: Type.String(), authProtocol: Type.String() });
 const Earlier = Type.Unsafe<unknown>(
-  Type.Union([Type.String(), Type.Array(CertificateView), ShownLdap, ShownOidc, SyslogInput, ShownSnmp]),
+  Type.Union([Type.String(), Type.Array(CertificateView), ShownLdap, ShownOidc, ShownSyslog, ShownSnmp]),
 );
 const route = routeWith<Parts>();
 
