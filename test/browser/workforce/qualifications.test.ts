@@ -16,6 +16,7 @@ import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
+import { waitFor } from '#test/support/wait.js';
 
 spec('licences and training in a browser', { deadlineMs: 200_000 }, (it, before) => {
   let pages: PagesBrowser;
@@ -118,7 +119,11 @@ spec('licences and training in a browser', { deadlineMs: 200_000 }, (it, before)
     await submit('Save');
     await see('孙静: Flu peak');
     await button('Licence N2021007').click();
-    await page.waitForFunction("document.querySelector('.licence-image')?.naturalWidth > 0");
+    await waitFor(
+      'the licence is shown',
+      () => page.evaluate<boolean>("document.querySelector('.licence-image')?.naturalWidth > 0"),
+      { deadlineMs: 30_000 },
+    );
     await shoot('qualifications-review');
     await submit('Verify');
     await see('Replaced');
