@@ -15,7 +15,7 @@ export async function readApplied(node: NodeConfig): Promise<AppliedSettings> {
   return (await appliedFile(node).find()) ?? {};
 }
 
-/** Of two stamps of one setting, the newer one sorts last. A missing setting has the empty stamp. */
+/** Returns a stamp that sorts after the setting's earlier ones. A missing setting has the empty stamp. */
 export function stampOf(settings: SavedSettings, name: string): string {
   const saved = settings[name];
   return saved === undefined ? '' : `${name} ${String(saved.version).padStart(16, '0')} ${saved.hostId}`;

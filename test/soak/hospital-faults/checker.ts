@@ -36,7 +36,7 @@ export interface Stored extends Subject {
   readonly copies: number;
   /** The site tells its operator that this SMS may not have been sent. It is never sent again. */
   readonly isUncertain?: boolean;
-  /** Of an emergency, for the person who reads a failure. */
+  /** Explains what happened to an emergency call, for the failure report. */
   readonly evidence?: EmergencyEvidence;
 }
 
@@ -89,7 +89,7 @@ export interface EmergencyEvidence {
   readonly heard: 'nothing' | 'agent' | 'conversation';
   /** A callback has been dialled, or waits in a queue. */
   readonly hasCallback: boolean;
-  /** Of each entry in the list of emergencies; null while it is open. */
+  /** The outcome of each entry in the list of emergencies; null while it is open. */
   readonly outcomes: readonly (string | null)[];
 }
 
