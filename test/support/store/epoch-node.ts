@@ -170,10 +170,13 @@ export class EpochNode {
     this.#raftAddress = this.#raftAddress.replace('127.0.0.', '127.0.3.');
   }
 
-  /** Restarts the running nodes with the current list of nodes. */
+  /**
+   * Restarts the running nodes with the current list of nodes. They stop cleanly, as under systemd: a sole voter that is
+   * killed while it finishes a snapshot needs the console's repair.
+   */
   async applySite(): Promise<void> {
     const running = this.nodes.filter((node) => node.#running !== undefined);
-    for (const node of running) await node.powerOff();
+    for (const node of running) await node.#stop('SIGTERM');
     for (const node of running) await node.powerOn();
   }
 
@@ -272,7 +275,11 @@ export class EpochNode {
     keeper.start();
   }
 
-  async powerOff(): Promise<void> {
+  powerOff(): Promise<void> {
+    return this.#stop('SIGKILL');
+  }
+
+  async #stop(signal: NodeJS.Signals): Promise<void> {
     const file = this.#running?.file;
     this.#running?.keeper.stop();
     this.#running?.stopping.abort();
@@ -280,7 +287,7 @@ export class EpochNode {
     // Work that the keepers have begun continues in this process, but must not reach the disk after the next start.
     const written = file?.update((state) => state);
     if (file !== undefined) file.update = () => Promise.reject(new Error(`node ${this.id} is off`));
-    await Promise.all([written, this.#end('SIGKILL')]);
+    await Promise.all([written, this.#end(signal)]);
   }
 
   /** For a few seconds after the first election, rqlited would still join any leader if it lost its own. */
