@@ -36,8 +36,6 @@ spec('the archive at a DR site', { deadlineMs: 400_000 }, (it) => {
     const callId = `${firstIdAt(wallMs)}a-------00000000000`;
     await aged.pause();
     await aged.addDay(DAYS_AGO, CALLS);
-    const past = await DataSetPast.open(t, aged.wallMsOf(DAYS_AGO + 1));
-    await aged.write(...(await past.planCopy(box)));
     // The first of these calls gets real audio.
     await aged.write(
       ...['copies', 'keys', 'parts'].map(
@@ -49,6 +47,9 @@ spec('the archive at a DR site', { deadlineMs: 400_000 }, (it) => {
     await box.killService('a', 'recorder');
     const primary = await RecordingClient.open(box, NODE_ADDRESSES['a']!);
     await primary.untilReplicated(aged.callerOf(DAYS_AGO, 0));
+    // With its first recording, a node deletes the copies that the index lists for it.
+    const past = await DataSetPast.open(t, aged.wallMsOf(DAYS_AGO + 1));
+    await aged.write(...(await past.planCopy(box)));
 
     const call = await site.connect();
     const readPast = async (panel: RecordingClient) => {
