@@ -8,6 +8,7 @@ import { HisScene } from '../business/his-scene.js';
 import { openPanel, type OpenedPanel, type PanelSetup } from '../panel/open-panel.js';
 import { prepareScreenPop } from '../panel/screen-pop-site.js';
 import type { TestContext } from '../spec.js';
+import { makePackNode } from '../speech/fake-pack.js';
 import { makeFolder } from '../store/make-folder.js';
 import { HOST } from './send.js';
 
@@ -44,6 +45,7 @@ export async function openWholePanel(
     archiveFolder: makeFolder(t),
     attachmentFolder: makeFolder(t),
     dataFolder,
+    speechPacks: makePackNode(t).speechPacks,
     serve: async (service, method, params) => {
       // Its timer would outlast the test.
       if (method === 'waitForConversations') return new Promise(() => undefined);

@@ -23,7 +23,8 @@ import { CopyView, DrStatusView, ReplicaDigest, type DrStatus } from './schemas.
 const SAMPLES_MAX = 1080;
 const REPAIR_KIND = 'repairStore';
 
-const names = Type.Array(Type.String());
+const sqlName = Type.String({ pattern: '^\\w+$' });
+const names = Type.Array(sqlName, { minItems: 1 });
 const bound = Type.Optional(Type.Array(Type.Unsafe<SqlValue>({})));
 
 function viewOf(copy: StoreCopy): CopyView {
@@ -128,10 +129,7 @@ export const routes = {
   'POST /api/peer/replica-digest': route({
     summary: "Get the digest of a range of rows in this node's replica (node to node)",
     access: 'peer',
-    body: Type.Object(
-      { table: Type.String(), key: names, columns: names, from: bound, below: bound },
-      strict,
-    ),
+    body: Type.Object({ table: sqlName, key: names, columns: names, from: bound, below: bound }, strict),
     response: ReplicaDigest,
     handle: async ({ replicaOf, settings, body }) => ({
       digest: await digestRange(replicaOf(settings.node).port, body),
