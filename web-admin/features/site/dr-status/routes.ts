@@ -3,11 +3,13 @@ import Type from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { strict } from '#appliance/business/base/schemas.js';
 import { HOUR_MS } from '#cluster/base/durations.js';
+import { isOperatingError } from '#cluster/base/errors.js';
 import { digestRange } from '#cluster/store/row-ranges.js';
 import type { SqlValue } from '#cluster/store/store-port.js';
 import { SiteNodeSchema } from '#firmware-config/schema/site.js';
 import { toFailure } from '#ops/runner/execution.js';
 import { VIEWERS_AND_API_CLIENTS } from '#web-admin/http/endpoint.js';
+import { requestErrors } from '#cluster/base/request-errors.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { openDrillSite } from '../drills/routes.js';
 import { AGREED_KINDS, agreementStep } from './agreement-step.js';
@@ -23,8 +25,7 @@ import { CopyView, DrStatusView, ReplicaDigest, type DrStatus } from './schemas.
 const SAMPLES_MAX = 1080;
 const REPAIR_KIND = 'repairStore';
 
-const sqlName = Type.String({ pattern: '^\\w+$' });
-const names = Type.Array(sqlName, { minItems: 1 });
+const names = Type.Array(Type.String());
 const bound = Type.Optional(Type.Array(Type.Unsafe<SqlValue>({})));
 
 function viewOf(copy: StoreCopy): CopyView {
@@ -129,10 +130,16 @@ export const routes = {
   'POST /api/peer/replica-digest': route({
     summary: "Get the digest of a range of rows in this node's replica (node to node)",
     access: 'peer',
-    body: Type.Object({ table: sqlName, key: names, columns: names, from: bound, below: bound }, strict),
+    body: Type.Object(
+      { table: Type.String(), key: names, columns: names, from: bound, below: bound },
+      strict,
+    ),
     response: ReplicaDigest,
     handle: async ({ replicaOf, settings, body }) => ({
-      digest: await digestRange(replicaOf(settings.node).port, body),
+      digest: await digestRange(replicaOf(settings.node).port, body).catch((error: unknown) => {
+        if (!isOperatingError(error, 'STORE_REFUSED')) throw error;
+        throw requestErrors.PANEL_BAD_REQUEST({ problem: 'key, columns, from and below must fit the table' });
+      }),
     }),
   }),
 };
