@@ -18,7 +18,12 @@ export interface RtpengineTapsOptions {
   readonly tones: Pick<ToneListener, 'endpoint' | 'expect'>;
 }
 
-const PLAIN_RTP = { flags: ['trust-address'], ICE: 'remove', 'transport-protocol': 'RTP/AVP' } as const;
+/** Without `asymmetric`, rtpengine sends a copy to any process that has sent a packet to its port (measured). */
+const PLAIN_RTP = {
+  flags: ['trust-address', 'asymmetric'],
+  ICE: 'remove',
+  'transport-protocol': 'RTP/AVP',
+} as const;
 
 export class RtpengineTaps implements TapPort {
   readonly #options: RtpengineTapsOptions;

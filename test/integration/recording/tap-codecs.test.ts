@@ -6,14 +6,18 @@ import { receiverAnswer } from '#appliance/call-control/media/sdp/placeholders.j
 import { PATIENT } from '#test/support/media-lab/call-walk.js';
 import { MediaLab } from '#test/support/media-lab/media-lab.js';
 import { TapReceiver } from '#test/support/media-lab/tap-receiver.js';
-import { spec } from '#test/support/spec.js';
+import { assert, spec } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
-const CODECS = { G722: 'm=audio 9 RTP/AVP 9', Opus: 'm=audio 9 RTP/AVP 96\r\na=rtpmap:96 opus/48000/2' };
+const CODECS = {
+  PCMA: 'm=audio 9 RTP/AVP 8',
+  G722: 'm=audio 9 RTP/AVP 9',
+  Opus: 'm=audio 9 RTP/AVP 96\r\na=rtpmap:96 opus/48000/2',
+};
 
-spec('a media tap on a wideband call', { deadlineMs: 40_000 }, (it) => {
+spec('a media tap', { deadlineMs: 40_000 }, (it) => {
   for (const [name, codec] of Object.entries(CODECS)) {
-    it(`converts ${name} to PCMA`, async (t) => {
+    it(`delivers ${name} as PCMA, and only to its destination`, async (t) => {
       const lab = await MediaLab.open(t);
       const { media } = lab;
       const [receiver, peer] = [await TapReceiver.open(t), await TapReceiver.open(t)];
@@ -46,13 +50,19 @@ spec('a media tap on a wideband call', { deadlineMs: 40_000 }, (it) => {
       const { destination } = receiver;
       const tap = await media.taps.prepare({ ...caller, homeNodeId: 'a', tapId: 'tap-1', destination });
       await tap?.start();
+      const stranger = await TapReceiver.open(t);
+      const knocking = setInterval(() => stranger.sendTo(tap!.source), 20);
+      t.defer(() => clearInterval(knocking));
       const untilCopied = (when: string): Promise<unknown> =>
         waitFor(`the copy is PCMA and the callee still gets ${name} ${when}`, async () => {
           receiver.forget();
           peer.forget();
           await lab.clock.sleep(300);
           const heard = [receiver.heard(tap?.source), peer.heard(endpointOf(offer))];
-          return (heard[0] === '450 Hz' && heard[1]?.startsWith('payload type') === true) || notYet(heard);
+          return (
+            (heard[0] === '450 Hz' && heard[1]!.startsWith(name === 'PCMA' ? '450' : 'payload type')) ||
+            notYet(heard)
+          );
         });
       await untilCopied('at first');
       line.press('5');
@@ -60,6 +70,7 @@ spec('a media tap on a wideband call', { deadlineMs: 40_000 }, (it) => {
       await untilCopied('after a DTMF digit');
       await lab.relay.restart();
       await untilCopied('after a restart');
+      assert.is(stranger.heard(tap?.source), 'nothing');
     });
   }
 });

@@ -30,6 +30,11 @@ export class TapReceiver {
     return { address: ADDRESS, port: this.#socket.address().port };
   }
 
+  /** Sends one PCMA packet. */
+  sendTo({ address, port }: RtpEndpoint): void {
+    this.#socket.send(Buffer.concat([Buffer.from([0x80, 8]), Buffer.alloc(170, 1)]), port, address);
+  }
+
   forget(): void {
     this.#packets.clear();
   }
