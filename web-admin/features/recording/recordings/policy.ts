@@ -1,5 +1,6 @@
 /** The Cedar policies that decide who may request, approve, play and export recordings. */
 import type * as Cedar from '@cedar-policy/cedar-wasm/nodejs';
+import { loadCedar } from '#cluster/base/load-cedar.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import type { AccessRequest } from './model/access-request.js';
 
@@ -145,6 +146,6 @@ let loading: Promise<Decide> | undefined;
 
 /** Loads Cedar on first use, because compiling its WebAssembly would slow down the panel's start. */
 export function loadPolicy(): Promise<Decide> {
-  loading ??= import('@cedar-policy/cedar-wasm/nodejs').then(compile);
+  loading ??= loadCedar().then(compile);
   return loading;
 }
