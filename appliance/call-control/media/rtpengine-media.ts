@@ -161,7 +161,12 @@ export class RtpengineMedia implements MediaPort {
       },
     });
     this.#tones = new ToneListener({ ng: this.#ng, onPress: this.#reportAs('tone'), clock, log });
-    this.taps = new RtpengineTaps({ ng: this.#ng, loopbackOf: options.loopbackOf, tones: this.#tones });
+    this.taps = new RtpengineTaps({
+      ng: this.#ng,
+      loopbackOf: options.loopbackOf,
+      tones: this.#tones,
+      pinnedFlags: async () => ((await this.#hasVersion12('tap')) ? PINNED_FLAGS_12 : PINNED_FLAGS),
+    });
   }
 
   #reportAs(transport: 'rtp' | 'tone'): (press: DtmfEvent) => void {

@@ -16,6 +16,8 @@ export interface RtpengineTapsOptions {
   /** Returns the name of the rtpengine interface from which a home node's calls are copied. */
   readonly loopbackOf: (homeNodeId: string) => string;
   readonly tones: Pick<ToneListener, 'endpoint' | 'expect'>;
+  /** Returns the flags with which this rtpengine accepts packets only from the address in the SDP. */
+  readonly pinnedFlags: () => Promise<readonly string[]>;
 }
 
 /** Without `asymmetric`, rtpengine sends a copy to any process that has sent a packet to its port (measured). */
@@ -66,6 +68,8 @@ export class RtpengineTaps implements TapPort {
     const dialogue = { ...PLAIN_RTP, 'call-id': mediaCallId, 'from-tag': `${tapId}-in` };
     const { sdp: offer } = await this.#send('offer', {
       ...dialogue,
+      // Otherwise any local process could add audio to the copy.
+      flags: await this.#options.pinnedFlags(),
       direction: [loopback, loopback],
       sdp: withSendRecv(withAgreedCodec(copy, copy)),
       codec: { transcode: ['PCMA'] },

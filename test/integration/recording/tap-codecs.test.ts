@@ -17,7 +17,7 @@ const CODECS = {
 
 spec('a media tap', { deadlineMs: 40_000 }, (it) => {
   for (const [name, codec] of Object.entries(CODECS)) {
-    it(`delivers ${name} as PCMA, and only to its destination`, async (t) => {
+    it(`delivers ${name} as PCMA, and a stranger can neither listen nor add to it`, async (t) => {
       const lab = await MediaLab.open(t);
       const { media } = lab;
       const [receiver, peer] = [await TapReceiver.open(t), await TapReceiver.open(t)];
@@ -48,10 +48,15 @@ spec('a media tap', { deadlineMs: 40_000 }, (it) => {
       );
 
       const { destination } = receiver;
+      const portsOfCalls = await lab.relay.listPorts();
       const tap = await media.taps.prepare({ ...caller, homeNodeId: 'a', tapId: 'tap-1', destination });
       await tap?.start();
       const stranger = await TapReceiver.open(t);
-      const knocking = setInterval(() => stranger.sendTo(tap!.source), 20);
+      const ports = (await lab.relay.listPorts()).filter((port) => !portsOfCalls.includes(port));
+      assert.ok(ports.includes(tap!.source.port));
+      const knocking = setInterval(() => {
+        for (const port of ports) for (const type of [8, 9]) stranger.sendTo({ ...destination, port }, type);
+      }, 20);
       t.defer(() => clearInterval(knocking));
       const untilCopied = (when: string): Promise<unknown> =>
         waitFor(`the copy is PCMA and the callee still gets ${name} ${when}`, async () => {
@@ -60,8 +65,10 @@ spec('a media tap', { deadlineMs: 40_000 }, (it) => {
           await lab.clock.sleep(300);
           const heard = [receiver.heard(tap?.source), peer.heard(endpointOf(offer))];
           return (
-            (heard[0] === '450 Hz' && heard[1]!.startsWith(name === 'PCMA' ? '450' : 'payload type')) ||
-            notYet(heard)
+            (receiver.ssrcs.size === 1 &&
+              heard[0] === '450 Hz' &&
+              heard[1]!.startsWith(name === 'PCMA' ? '450' : 'payload type')) ||
+            notYet([...heard, ...receiver.ssrcs])
           );
         });
       await untilCopied('at first');
@@ -70,7 +77,7 @@ spec('a media tap', { deadlineMs: 40_000 }, (it) => {
       await untilCopied('after a DTMF digit');
       await lab.relay.restart();
       await untilCopied('after a restart');
-      assert.is(stranger.heard(tap?.source), 'nothing');
+      assert.is(stranger.ssrcs.size, 0);
     });
   }
 });

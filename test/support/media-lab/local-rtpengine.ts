@@ -69,6 +69,12 @@ export class LocalRtpengine {
     return readProcessUsage(this.#program?.child.pid ?? 0).cpuMs;
   }
 
+  /** Lists the RTP and RTCP ports that are open. */
+  async listPorts(): Promise<readonly number[]> {
+    const { stdout } = await promisify(execFile)('ss', ['-Huanp', 'src', ADDRESS]);
+    return [...stdout.matchAll(/:(\d+) .*"rtpengine"/g)].map(([, port]) => Number(port));
+  }
+
   get outputTail(): string {
     return this.#program?.output.slice(-600) ?? '';
   }

@@ -13,6 +13,9 @@ export class TapReceiver {
   readonly #socket = createSocket('udp4');
   /** The newest packet from each source port since `forget`. Telephone events are ignored. */
   readonly #packets = new Map<number, Buffer>();
+  /** The SSRCs received since `forget`. */
+  readonly ssrcs = new Set<number>();
+  #sent = 0;
 
   static async open(t: TestContext): Promise<TapReceiver> {
     const receiver = new TapReceiver();
@@ -20,6 +23,7 @@ export class TapReceiver {
       const isTelephoneEvent =
         payloadType(packet) >= FIRST_DYNAMIC_TYPE && packet.length === HEADER_BYTES + 4;
       if (!isTelephoneEvent) receiver.#packets.set(port, packet);
+      receiver.ssrcs.add(packet.readUInt32BE(8));
     });
     await once(receiver.#socket.bind(0, ADDRESS), 'listening');
     t.defer(() => void receiver.#socket.close());
@@ -30,13 +34,16 @@ export class TapReceiver {
     return { address: ADDRESS, port: this.#socket.address().port };
   }
 
-  /** Sends one PCMA packet. */
-  sendTo({ address, port }: RtpEndpoint): void {
-    this.#socket.send(Buffer.concat([Buffer.from([0x80, 8]), Buffer.alloc(170, 1)]), port, address);
+  /** Sends one packet, by default of PCMA. */
+  sendTo({ address, port }: RtpEndpoint, type = 8): void {
+    const packet = Buffer.concat([Buffer.from([0x80, type]), Buffer.alloc(170, 1)]);
+    packet.writeUInt16BE(this.#sent++ % 65_536, 2);
+    this.#socket.send(packet, port, address);
   }
 
   forget(): void {
     this.#packets.clear();
+    this.ssrcs.clear();
   }
 
   newestFrom(source: RtpEndpoint | undefined): Buffer | undefined {
