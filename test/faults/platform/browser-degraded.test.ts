@@ -67,7 +67,8 @@ spec('panel during node failures', { deadlineMs: 240_000 }, (it, before) => {
     await browser.screenshot('no-quorum');
     await lab.trunk.command({ do: 'hangUp', call });
     await lab.endCallbacks();
-    await page.locator('.emergency-waits').waitFor({ state: 'detached' });
+    // Nobody has spoken to the caller, so the emergency stays open.
+    await page.locator('.emergency-waits', { hasText: '1 个急救事件未关闭' }).waitFor();
     assert.equal(await browser.findViolations(), []);
   });
 
