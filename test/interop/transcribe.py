@@ -92,7 +92,8 @@ for clip in json.load(sys.stdin):
         beam_size=1,
         temperature=0,
         without_timestamps=True,
-        max_new_tokens=160,
+        # Only half of this is generated, and a passage of 26 s needs more than 100 tokens.
+        max_new_tokens=400,
         suppress_tokens=[-1, *digits],
     )
     transcript = OpenCC("t2s").convert("".join(segment.text for segment in segments))

@@ -1,10 +1,9 @@
-/** The real triage model on a lab node: installed by root's command, and run by the business service's user. */
-import { readFileSync } from 'node:fs';
+/** The real triage model on a lab node: in root's files, as release 1.2 has left it, and run by the business service's user. */
+import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
-import { run } from '#ops/tooling/lab/shell.js';
 import type { ModelSetting } from '#ops/triage/open-model.js';
-import { clock, makeTestBox, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
+import { makeTestBox, SERVICE_ADDRESSES } from '#test/support/box/test-box.js';
 import { assert, spec } from '#test/support/spec.js';
 import { obtainTriageModel } from '#test/support/triage/triage-model.js';
 import { notYet, waitFor } from '#test/support/wait.js';
@@ -13,15 +12,14 @@ const ADDRESS = SERVICE_ADDRESSES.a;
 const NODE = { id: 'a', location: 'site', role: 'full', address: ADDRESS, serviceAddress: ADDRESS };
 
 spec('the triage model on a node', { deadlineMs: 280_000 }, (it) => {
-  it('is installed from a folder, returns after a crash of its host, and can be disabled', async (t) => {
+  it('starts when its files arrive, returns after a crash of its host, and stops when they go', async (t) => {
     const settingFile = await obtainTriageModel(undefined, () => undefined);
     const { folder } = JSON.parse(readFileSync(settingFile, 'utf8')) as ModelSetting;
     const site = { ...(exampleSite() as object), layout: 'single', nodes: [NODE], vaults: [] };
     const { box } = makeTestBox({ site });
     t.defer(() => box.stop());
     await box.start();
-    const wardline = async (...args: string[]) =>
-      run(['env', ...(await box.wardlineCommand('a')), 'triage', ...args], { clock, deadlineMs: 200_000 });
+    const installed = `${await box.rootOf('a')}/var/lib/wardline/triage`;
     const untilState = (wanted: string) =>
       waitFor(
         `the model is ${wanted}`,
@@ -33,14 +31,15 @@ spec('the triage model on a node', { deadlineMs: 280_000 }, (it) => {
       );
     const ask = (text: string) => box.requestBusiness('a', 'triageOpinion', { text });
 
-    await wardline('install', join(dirname(settingFile), folder));
+    for (const name of [folder, 'model.json'])
+      cpSync(join(dirname(settingFile), name), join(installed, name), { recursive: true });
     await untilState('ready');
     await box.killService('a', 'business');
     await untilState('ready');
     const [urgent, routine] = [await ask('我爸怎么喊都不睁眼'), await ask('请问停车场怎么走')];
     assert.ok(urgent!.score > 0.5 && routine!.score < 0.5);
 
-    await wardline('disable');
+    rmSync(join(installed, 'model.json'));
     await untilState('notInstalled');
     assert.is(await ask('我爸怎么喊都不睁眼'), null);
   });

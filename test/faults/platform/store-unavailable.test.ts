@@ -11,6 +11,8 @@ import { makeFolder } from '#test/support/store/make-folder.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
 const PATIENT = '13800138000';
+/** An emergency that ends within 2 s is called back, and makes the patient's next call an emergency (ADR 89). */
+const TALK_MS = 2500;
 
 spec('a site without a store', { deadlineMs: 90_000 }, (it, before) => {
   let test: TestBox;
@@ -44,6 +46,7 @@ spec('a site without a store', { deadlineMs: 90_000 }, (it, before) => {
       [lab.trunk, 'carrier', patient, CARRIER_HZ],
       [lab.phones, phone.extension, id, phone.hz],
     );
+    await clock.sleep(TALK_MS);
     await lab.trunk.command({ do: 'hangUp', call: patient });
     await lab.until(lab.phones, phone.extension, id, isOver, 'the call ends at the seat');
     await lab.dialCode(phone, '*15*1#');
