@@ -54,10 +54,10 @@ async function open(t: TestContext) {
     if (child?.off('exit', restart).kill('SIGKILL') === true) await once(child, 'exit');
   });
   const count = async (from: string): Promise<number> => (await query(store, `SELECT 1 FROM ${from}`)).length;
-  /** Fails as soon as the process has died more often than one item at two stages explains. */
-  const until = async (what: string, probe: () => Promise<boolean>): Promise<void> => {
-    await waitFor(what, async () => counts.deaths > 4 || probe(), SLOW);
-    assert.ok(counts.deaths <= 4, 'the item keeps killing the process');
+  /** Fails as soon as the process has died too often. An item explains two deaths at each of two stages. */
+  const until = async (what: string, probe: () => Promise<boolean>, deathsMax = 4): Promise<void> => {
+    await waitFor(what, async () => counts.deaths > deathsMax || probe(), SLOW);
+    assert.ok(counts.deaths <= deathsMax, 'the item keeps killing the process');
   };
   return { hl7Port, store, dataKey, folder, observer, counts, start, count, until };
 }
@@ -85,7 +85,11 @@ spec('an item that kills its process', { deadlineMs: 240_000 }, (it) => {
       "INSERT INTO sms_messages (id, number_hash, state, created_wall_ms, sealed) VALUES ('x', '', 'received', ?, 'x')";
     await store.execute([[damaged, Date.now()]], 10_000);
     start();
-    await until('all are handled', async () => (await count("sms_messages WHERE claim = 'inbox'")) === 4);
+    // SMPP gives a reply no ID, so one that was stored but not acknowledged before a death is stored again.
+    const areAllHandled = async (): Promise<boolean> =>
+      centre.hasDeliveredAll &&
+      (await count("sms_messages WHERE state = 'received' AND claim IS NULL")) === 0;
+    await until('all are handled', areAllHandled, 8);
 
     const listed = await query(
       store,
@@ -96,8 +100,10 @@ spec('an item that kills its process', { deadlineMs: 240_000 }, (it) => {
         ? ''
         : `${dataKey.decrypt('emergencies.phone', String(phone))} ${dataKey.decrypt('emergencies.text', text)}`,
     );
-    assert.equal(shown.toSorted(), ['', `+86${phoneOf(0)} deadly`, `+86${phoneOf(1)} faulty`]);
+    assert.equal([...new Set(shown)].toSorted(), ['', `+86${phoneOf(0)} deadly`, `+86${phoneOf(1)} faulty`]);
     assert.is(await count("conversations WHERE state = 'queued' AND emergency_wall_ms"), 1);
+    const copies = shown.filter((entry) => entry.endsWith('deadly')).length;
+    assert.ok(counts.deaths <= 2 + 2 * copies, 'only another copy explains more deaths');
     assert.ok(counts.deaths >= 3, 'it has killed both the receiver and the inbox');
   });
 
