@@ -139,7 +139,7 @@ export function sendError(
   if (validation !== undefined) {
     const fields = fieldsOf(validation);
     const problem = fields
-      .map((one) => one.path)
+      .map(({ path }) => (path === '' ? 'the body' : path))
       .join(', ')
       .slice(0, SHOWN_LENGTH_MAX);
     return send(

@@ -349,7 +349,7 @@ function takeoverAlarms(takeovers: readonly SnapshotTakeover[], nowWallMs: numbe
     .filter(({ atWallMs }) => nowWallMs - atWallMs < TAKEOVER_MS_SHOWN)
     .filter(({ isPlanned, lost }) => !isPlanned || lost > 0)
     .map(({ address, from, to, kept, lost, tookMs }) => {
-      const numbers = { kept: String(kept), lost: String(lost), seconds: (tookMs / 1000).toFixed(1) };
+      const numbers = { kept: String(kept), lost: String(lost), seconds: (tookMs / 1000).toFixed(2) };
       return alarm('takenOver', 'warning', { address, from, to, ...numbers });
     });
 }

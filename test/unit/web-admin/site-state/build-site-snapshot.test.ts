@@ -730,7 +730,7 @@ spec('site snapshot', (it) => {
     assert.is(died.takeovers[0]?.address, '10.77.0.11');
     assert.equal(
       died.alarms.map(({ code, params }) => [code, params]),
-      [['takenOver', { address: '10.77.0.11', from: 'a', to: 'b', kept: '12', lost: '0', seconds: '0.3' }]],
+      [['takenOver', { address: '10.77.0.11', from: 'a', to: 'b', kept: '12', lost: '0', seconds: '0.34' }]],
     );
     assert.equal(codes(withNotes(false, NOW - 15 * 60_000)), [], 'the alarm has aged out');
     assert.equal(codes(withNotes(true, NOW)), [], 'a planned move raises no alarm');

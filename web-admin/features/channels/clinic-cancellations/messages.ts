@@ -58,8 +58,8 @@ export const messages = {
     zh: '撤销后不再通知其余患者，尚未到时间的就诊提醒将照常发送。已通知的患者不会收到恢复出诊的消息。',
   },
   'clinic.unreachableHelp': {
-    en: 'Not reached: {count}. Try another way, or tell the clinic to expect them. Then select Informed.',
-    zh: '有 {count} 位患者未能联系上。请尝试其他方式，或告知门诊做好接待；告知后请点击“已告知”。',
+    en: 'Not reached: {count}. Try another way, or tell the clinic to expect them. Then select Mark as informed.',
+    zh: '有 {count} 位患者未能联系上。请尝试其他方式，或告知门诊做好接待；告知后请点击“标记为已告知”。',
   },
   'clinic.step': { en: 'Step', zh: '当前环节' },
   'clinic.steps': {
@@ -68,6 +68,7 @@ export const messages = {
   },
   'clinic.todo': { en: 'Patients not told of a cancelled clinic', zh: '停诊未能联系的患者' },
   'clinic.all': { en: 'All', zh: '全部' },
+  'clinic.markInformed': { en: 'Mark as informed', zh: '标记为已告知' },
   'clinic.informedSure': { en: 'Has this patient been told?', zh: '确定已告知该患者？' },
   'clinicPart.morning': { en: 'Morning', zh: '上午' },
   'clinicPart.afternoon': { en: 'Afternoon', zh: '下午' },

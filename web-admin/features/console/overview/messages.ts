@@ -48,15 +48,21 @@ export const messages = {
   'queue.noSeat': { en: 'No agents logged in', zh: '无坐席签入' },
 
   'capacity.title': { en: 'Single-node capacity', zh: '单节点容量' },
-  'capacity.text': {
+  'capacity.text.machine': {
     en: 'Estimated limit of one node: {max} calls. Current load: {now}.',
     zh: '单节点并发上限估算为 {max} 路，当前 {now} 路。',
   },
-  'capacity.bound.mediaPorts': { en: 'Limited by media ports', zh: '受媒体端口数限制' },
-  'capacity.bound.trunkLines': { en: 'Limited by trunk channels', zh: '受中继并发数限制' },
-  'capacity.bound.machine': {
-    en: 'Limited by hardware (estimated from a short test under System → Nodes)',
-    zh: '受服务器性能限制（根据节点页的短时测试估算）',
+  'capacity.text.mediaPorts': {
+    en: 'The media ports allow {max} calls. Current load: {now}.',
+    zh: '媒体端口可供 {max} 路，当前 {now} 路。',
+  },
+  'capacity.text.trunkLines': {
+    en: 'The trunks have {max} channels. Current load: {now}.',
+    zh: '中继共 {max} 路，当前 {now} 路。',
+  },
+  'capacity.hint': {
+    en: 'The hardware’s limit counts once you have estimated it under System → Nodes.',
+    zh: '在“系统 → 节点”中测量后，才会计入硬件的估算上限。',
   },
 
   'site.title': { en: 'Topology', zh: '系统拓扑' },
@@ -273,7 +279,7 @@ export const messages = {
   },
   'alarm.takenOver': {
     en: '{address} failed over from node {from} to {to} in {seconds} s. Calls preserved: {kept}, dropped: {lost}',
-    zh: '{address} 已从节点 {from} 切换到节点 {to}，耗时 {seconds} 秒：{kept} 路通话保持，{lost} 路中断',
+    zh: '{address} 已从节点 {from} 切换到节点 {to}，耗时 {seconds} 秒：{kept} 路通话未中断，{lost} 路中断',
   },
   'alarm.takenOver.next': {
     en: 'Check under Nodes that node {from} has recovered. This alarm clears after 15 minutes.',

@@ -217,7 +217,7 @@ export const messages = {
   'takeover.way': { en: 'From → to', zh: '切换方向' },
   'takeover.planned': { en: 'Planned switchover', zh: '计划内切换' },
   'takeover.unplanned': { en: 'Node failure', zh: '故障切换' },
-  'takeover.kept': { en: 'Calls preserved', zh: '保持通话数' },
+  'takeover.kept': { en: 'Calls preserved', zh: '未中断通话数' },
   'takeover.lost': { en: 'Calls dropped', zh: '中断通话数' },
 
   'location.site': { en: 'On-premises', zh: '院内' },

@@ -129,7 +129,7 @@ function Patients({ campaign: { id, counts }, reload }: Props): ReactNode {
     <ConfirmButton
       size="small"
       disabled={isBusy}
-      label={t('campaignResult.reached')}
+      label={t('clinic.markInformed')}
       question={t('clinic.informedSure')}
       onConfirm={() =>
         send(() =>

@@ -5,7 +5,7 @@ import { decideLight } from '#web-admin/site-state/model/decide-light.ts';
 import { unansweredEmergenciesOf } from '#web-admin/site-state/model/unanswered-emergencies.ts';
 import type { Alarm, SiteSnapshot, SnapshotQueue } from '#web-admin/site-state/site-snapshot.ts';
 import { durationText, useNow } from '#web-admin/ui/clock.ts';
-import { useI18n, useTexts, codeText } from '#web-admin/ui/i18n.tsx';
+import { useI18n, useTexts } from '#web-admin/ui/i18n.tsx';
 import { HelpLink } from '#web-admin/ui/manual/help-link.tsx';
 import { departmentName, useSite } from '#web-admin/ui/site-context.ts';
 import { Acknowledgement, useOpenAlerts } from '../../../platform/alerts/ui/acknowledgement.tsx';
@@ -148,8 +148,10 @@ export function QueueCard({
       {department === undefined ? null : (
         <div className="queue-seats">
           {t('today.queueLevel')} <ServiceLevel department={department} decimals={0} /> ·{' '}
-          {t('today.queueAbandonment')}{' '}
-          <b>{percentText(ratiosOf(department.counts).abandonmentPercent, 0)}</b>
+          <span style={{ whiteSpace: 'nowrap' }}>
+            {t('today.queueAbandonment')}{' '}
+            <b>{percentText(ratiosOf(department.counts).abandonmentPercent, 0)}</b>
+          </span>
         </div>
       )}
       {queue.seatsIn === 0 && queue.waiting > 0 ? (
@@ -203,13 +205,13 @@ export function Capacity({ snapshot }: { readonly snapshot: SiteSnapshot }): Rea
   const percent = Math.min(100, Math.round((nowCalls / Math.max(1, aloneCalls)) * 100));
   return (
     <Card size="small" title={t('capacity.title')}>
-      <p className="capacity-text">{t('capacity.text', { max: aloneCalls, now: nowCalls })}</p>
+      <p className="capacity-text">{t(`capacity.text.${bound}`, { max: aloneCalls, now: nowCalls })}</p>
       <Progress
         percent={percent}
         status={percent > 80 ? 'exception' : 'normal'}
         aria-label={t('capacity.title')}
       />
-      <p className="hint">{codeText(t, 'capacity.bound', bound)}</p>
+      <p className="hint">{t('capacity.hint')}</p>
     </Card>
   );
 }
