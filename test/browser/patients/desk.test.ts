@@ -188,6 +188,18 @@ spec('appointment desk in a browser', { deadlineMs: 120_000 }, (it, before) => {
     }
   });
 
+  it('finds a clinic that the node had not yet collected when the desk opened', async () => {
+    const { page } = scene.pages;
+    await page.reload();
+    await page.route('**/desk/clinics', (route) => route.fulfill({ json: [] }), { times: 1 });
+    await scene.show('talking');
+    await see('button[aria-keyshortcuts="Alt+A"]:enabled');
+    await press('Alt+A');
+    await see('.desk-finder input:focus');
+    await type('gk');
+    await see(CHOSEN, '骨科');
+  });
+
   it('opens in the centre, and gets what is typed while it loads', async () => {
     const { page } = scene.pages;
     await page.reload();

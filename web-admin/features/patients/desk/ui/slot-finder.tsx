@@ -28,6 +28,7 @@ import { listClashes, useVisitTime, VisitText } from './visit-text.tsx';
 import { useFirstField } from './type-ahead.tsx';
 
 const CLINICS_SHOWN = 4;
+const CLINICS_RETRY_MS = 3000;
 
 /** What the patient's words point to. It fills the search until the agent types. */
 export const Suggested = createContext<SpecialtySuggestion | undefined>(undefined);
@@ -47,24 +48,30 @@ const labelOf = ({ department, doctor }: Clinic): string =>
 
 /** Returns the clinics that the words name, best first. */
 function useNamedClinics(words: string, moved: Visit | undefined): readonly Clinic[] {
-  const { data: clinics = [] } = useApi('GET /api/desk/clinics');
   const { data: pinyin } = useQuery({
     queryKey: ['deskPinyin'],
     queryFn: () => import('#web-admin/ui/search/pinyin.ts'),
   });
-  if (words === '') return [];
-  const searchable = clinics
-    .filter(({ department }) => moved === undefined || department.name === moved.department)
-    .map((clinic) => {
-      const { department, doctor } = clinic;
-      const ofDepartment = [department.name, department.code];
-      return doctor === undefined
-        ? { clinic, names: ofDepartment, context: [] }
-        : { clinic, names: [doctor], context: ofDepartment };
-    });
-  return rank(searchable, words, pinyin?.matchPinyin)
-    .slice(0, CLINICS_SHOWN)
-    .map(({ clinic }) => clinic);
+  const findNamed = (clinics: readonly Clinic[] = []): readonly Clinic[] => {
+    if (words === '') return [];
+    const searchable = clinics
+      .filter(({ department }) => moved === undefined || department.name === moved.department)
+      .map((clinic) => {
+        const { department, doctor } = clinic;
+        const ofDepartment = [department.name, department.code];
+        return doctor === undefined
+          ? { clinic, names: ofDepartment, context: [] }
+          : { clinic, names: [doctor], context: ofDepartment };
+      });
+    return rank(searchable, words, pinyin?.matchPinyin)
+      .slice(0, CLINICS_SHOWN)
+      .map(({ clinic }) => clinic);
+  };
+  const { data } = useApi('GET /api/desk/clinics', {
+    // A node that has just started is still collecting the clinics from the HIS.
+    refetchInterval: ({ state }) => words !== '' && findNamed(state.data).length === 0 && CLINICS_RETRY_MS,
+  });
+  return findNamed(data);
 }
 
 /** Words that name no clinic are read as a complaint. A moved appointment keeps its department. */
