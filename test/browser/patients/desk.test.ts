@@ -198,6 +198,7 @@ spec('appointment desk in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await see('.desk-finder input:focus');
     await type('gk');
     await see(CHOSEN, '骨科');
+    assert.is(await page.locator('.desk-finder input').inputValue(), 'gk');
   });
 
   it('opens in the centre, and gets what is typed while it loads', async () => {
