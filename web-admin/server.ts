@@ -20,6 +20,7 @@ import {
 import helmet from 'helmet';
 import { readBeforeClosingIdle } from '#cluster/base/idle-connections.js';
 import { findBrowserId } from './auth/known-browser.js';
+import { acceptFirst } from './http/accept-first.js';
 import { findCookie, guardRoutes, SECURITY_SCHEMES } from './http/access.js';
 import { VIEWERS_AND_API_CLIENTS } from './http/endpoint.js';
 import type { SettingsView } from './site-state/settings-view.js';
@@ -97,8 +98,8 @@ const EARLY_HEADERS = {
 } as const;
 
 function makeHttpServer(tls: PanelOptions['tls'], listener: RequestListener): Server {
-  const server =
-    tls === undefined ? createServer(listener) : createTlsServer({ ...tls, minVersion: 'TLSv1.2' }, listener);
+  const server = tls === undefined ? createServer() : createTlsServer({ ...tls, minVersion: 'TLSv1.2' });
+  acceptFirst(server, listener);
   server.requestTimeout = REQUEST_TIMEOUT_MS;
   server.keepAliveTimeout = KEEP_ALIVE_MS;
   readBeforeClosingIdle(server);
