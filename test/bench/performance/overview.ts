@@ -31,7 +31,7 @@ function renderWaits({ seconds, number }: Figures): string {
     [
       'A node loses power during a conversation',
       `${number('takeover.lostEstablished', 'max')} calls lost. The audio pauses for ${seconds('takeover.mediaGapPackets', 'median', PACKET_MS)}, ` +
-        `or up to ${seconds('takeover.srtpJumpedGapMs', 'max')} in an encrypted call whose sequence numbers have just jumped.`,
+        `and for ${seconds('takeover.srtpAgedGapMs', 'median')} in an encrypted call.`,
     ],
     [
       'The whole site is lost, and two people promote the DR site',
