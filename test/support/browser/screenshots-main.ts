@@ -27,8 +27,10 @@ const GIF = ['+dither', '-layers', 'OptimizeFrame', '-layers', 'OptimizeTranspar
 const WITH_CHART = ['overview', 'wall'];
 /** Lets a page start its requests, so that its placeholders can be waited for. */
 const SETTLE_MS = 1000;
-/** Twice the demo's usual rate. */
-const CALLS_PER_MINUTE = '12';
+/** Keeps most of the demo's twelve agents talking. */
+const CALLS_PER_MINUTE = '36';
+/** For its first seconds, a node without power is shown as one whose panel does not respond. */
+const OFFLINE_MS = 20_000;
 const SLOW_STEP_MS = 300_000;
 
 const clock = new RealClock();
@@ -90,6 +92,7 @@ async function captureDeadNode(page: Page, demo: Demo): Promise<void> {
   await page.goto(demo.url);
   await page.locator('.node .danger').first().click();
   await page.locator('.node[data-state=off]').waitFor();
+  await clock.sleep(OFFLINE_MS);
   for (const [language, suffix] of LANGUAGES) {
     await logIn(page, demo, language);
     await shoot(page, 'overview', `node-dead${suffix}.png`);
