@@ -1,4 +1,5 @@
 /** Keeps a busy HTTP server from leaving new connections in the kernel's queue (ADR 105). */
+/* oxlint-disable no-restricted-globals -- It counts turns of the real event loop, which no clock stands for. */
 import type { EventEmitter } from 'node:events';
 import type { RequestListener } from 'node:http';
 

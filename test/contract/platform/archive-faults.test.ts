@@ -2,7 +2,6 @@
  * The archive through crashes, merges, restores, a full disk and 31 years, on real stores.
  * @needs root
  */
-import { execFileSync } from 'node:child_process';
 import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { AuditLog } from '#cluster/audit/audit-log.js';
 import { LocalLog } from '#cluster/audit/local-log.js';
@@ -18,6 +17,7 @@ import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { Restorer } from '#ops/backup/restorer.js';
 import { archiveForBackup } from '#web-admin/features/platform/archive/backup-files.js';
 import { createTestCa } from '#test/support/pki/test-credentials.js';
+import { mountSmallDisk } from '#test/support/small-disk.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { callIdAt, planAgedCalls, type AgedCall } from '#test/support/store/aged-calls.js';
 import { ArchiveNodes, emptyStore, openBucket } from '#test/support/store/archive-nodes.js';
@@ -225,8 +225,7 @@ spec('the archive under faults', { deadlineMs: 280_000 }, (it, before) => {
   it('deletes nothing while a disk is full, names the fix, and still answers searches', async (t) => {
     const nodes = await openSite(t);
     const folder = nodes.folderOf('b');
-    execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=4m', 'wardline-test', folder]);
-    t.defer(() => void execFileSync('umount', ['-l', folder]));
+    mountSmallDisk(t, folder, '4m');
     await nodes.settle();
     assert.throws(() => {
       writeFileSync(`${folder}/filler`, Buffer.alloc(5e6));

@@ -2,7 +2,6 @@
  * Contract tests for journal files: in memory, on disk and on a full disk.
  * @needs root
  */
-import { execFileSync } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { RealClock } from '#cluster/base/clock.js';
@@ -10,6 +9,7 @@ import { openLog } from '#cluster/base/log.js';
 import { DiskJournalFiles, type JournalFiles } from '#cluster/store/journal-files.js';
 import { Outbox } from '#cluster/store/outbox.js';
 import { FakeJournalFiles } from '#test/support/fakes/fake-journal-files.js';
+import { mountSmallDisk } from '#test/support/small-disk.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 import { waitFor } from '#test/support/wait.js';
@@ -44,14 +44,9 @@ describeContract('in memory', () => new FakeJournalFiles());
 describeContract('on a disk', (t) => new DiskJournalFiles(join(makeFolder(t), 'outbox')));
 
 /** Mounts a 256 KiB file system. */
-function mountSmallDisk(t: TestContext): string {
+function openSmallDisk(t: TestContext): string {
   const folder = makeFolder(t);
-  try {
-    execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=256k', 'wardline-test', folder], { stdio: 'pipe' });
-  } catch {
-    t.skip('no file system can be mounted here');
-  }
-  t.defer(() => execFileSync('umount', [folder]));
+  mountSmallDisk(t, folder, '256k');
   return folder;
 }
 
@@ -67,7 +62,7 @@ async function takeAll(outbox: Outbox): Promise<number[]> {
 
 spec('outbox on a small disk', { deadlineMs: 30_000 }, (it) => {
   it('buffers entries in memory while the disk is full, and writes them once there is space', async (t) => {
-    const folder = mountSmallDisk(t);
+    const folder = openSmallDisk(t);
     const files = new DiskJournalFiles(folder);
     const options = { files, clock, log, retryMs: 50, segmentBytesMax: 32 * 1024 };
     const outbox = await Outbox.open(options);

@@ -5,6 +5,7 @@ import { RealClock } from '#cluster/base/clock.js';
 import { run } from '#ops/tooling/lab/shell.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { scaledMs } from '#test/support/slowness.js';
+import { skipWithoutNamespaces } from '#test/support/single-mode.js';
 import { assert, spec } from '#test/support/spec.js';
 
 const clock = new RealClock();
@@ -26,7 +27,9 @@ async function boot(record: string, slots: string): Promise<string> {
   return cards.map((card) => links.find(({ address }) => address === macOf(card))?.ifname ?? '-').join(' ');
 }
 
-spec("a network card's port names", (it) => {
+spec("a network card's port names", (it, before) => {
+  before(skipWithoutNamespaces);
+
   for (const [title, boots, expected] of [
     ['follow it to another slot', ['ab', '-ba'], '- ens1 ens0'],
     ['survive a swap of two cards', ['ab', 'ba'], 'ens1 ens0'],

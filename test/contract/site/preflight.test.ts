@@ -17,6 +17,7 @@ import { parseNode } from '#firmware-config/load/parse-node.js';
 import { parseSite } from '#firmware-config/load/parse-site.js';
 import { diesWithParent, inNamespace, run } from '#ops/tooling/lab/shell.js';
 import { projectRoot } from '#test/support/project-files.js';
+import { skipWithoutNamespaces } from '#test/support/single-mode.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
@@ -90,6 +91,7 @@ async function holdPort(t: TestContext, listener: string, port: number): Promise
 
 spec('preflight check on a real host', { deadlineMs: 30_000 }, (it, before) => {
   before(async (t) => {
+    skipWithoutNamespaces(t);
     t.defer(closeNamespaces);
     await openNamespaces();
   });

@@ -5,6 +5,7 @@
 import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
+import { mountSmallDisk } from '../small-disk.js';
 import type { TestContext } from '../spec.js';
 
 export interface Share {
@@ -12,14 +13,13 @@ export interface Share {
   readonly folder: string;
 }
 
-export function mountShare(t: Pick<TestContext, 'defer'>): Share {
+export function mountShare(t: Pick<TestContext, 'defer' | 'skip'>): Share {
   const folder = mkdtempSync(`${tmpdir()}/wardline-share-`);
-  execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=1g', 'share', folder]);
-  chmodSync(folder, 0o777);
   t.defer(() => {
-    execFileSync('umount', ['--lazy', folder]);
     rmSync(folder, { recursive: true, force: true });
   });
+  mountSmallDisk(t, folder, '1g');
+  chmodSync(folder, 0o777);
   return { kind: 'folder', folder };
 }
 
