@@ -116,14 +116,16 @@ function callPorts(site: Site): { readonly udp: string; readonly tcp: string } {
   };
 }
 
-/** A set that counts packets per flow. The node service reads it (cluster/health/media-flows.ts). */
-function flowSet(name: string): string[] {
+const ENDPOINT = 'ipv4_addr . inet_service';
+
+/** A set whose elements packets add. By default it has one per flow, as the node service expects (cluster/health/media-flows.ts). */
+function flowSet(name: string, type = `${ENDPOINT} . ${ENDPOINT}`, size = 8192): string[] {
   return [
     `  set ${name} {`,
-    '    type ipv4_addr . inet_service . ipv4_addr . inet_service',
+    `    type ${type}`,
     '    flags dynamic, timeout',
     '    timeout 3s',
-    '    size 8192',
+    `    size ${String(size)}`,
     '  }',
   ];
 }
@@ -140,11 +142,22 @@ function mediaChain(networks: readonly string[]): string[] {
     '  }',
     ...flowSet('media-admitted'),
     ...flowSet('media-dropped'),
+    ...flowSet('media-senders', ENDPOINT),
+    // It has room for every port of both service addresses, so that a sweep cannot fill it.
+    ...flowSet('media-ports', ENDPOINT, 2 * 65_536),
+    '  # rtpengine never reads a port again once 250 packets have waited there (ADR 36). A phone sends at most 100 a second.',
+    "  # The limit for each sender comes first, so that one host cannot use up a call's share.",
+    '  chain media-rate {',
+    '    meta length > 1500 drop',
+    '    update @media-senders { ip saddr . udp dport limit rate over 250/second burst 100 packets } drop',
+    '    update @media-ports { ip daddr . udp dport limit rate over 400/second burst 120 packets } drop',
+    '    accept',
+    '  }',
     '  # One packet in five is counted, so that an alarm can name the source of rejected audio. Counting has its own',
     '  # rules, because a full set ends the rule that updates it.',
     '  chain media {',
     `    ip saddr @media-sources ${sample('media-admitted')}`,
-    '    ip saddr @media-sources accept',
+    '    ip saddr @media-sources goto media-rate',
     `    ${sample('media-dropped')}`,
     '    drop',
     '  }',

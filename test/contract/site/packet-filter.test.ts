@@ -264,6 +264,35 @@ spec('a node behind its packet filter', { deadlineMs: 20_000 }, (it, before) => 
     assert.equal(findSteadyFlows(counts, counts), []);
   });
 
+  for (const [attackers, what] of [
+    [1, 'during and after a burst from another host'],
+    [20, 'after a burst from many hosts'],
+  ] as const)
+    it(`keeps rtpengine relaying a call ${what}`, async (t) => {
+      const options = `-f -E -L 2 -t -1 -i ${SERVICE} -n 127.0.0.1:2999 -m ${31_000 + 100 * attackers}`;
+      const pid = startOnNode(t, ['sh', '-c', `echo $$; exec rtpengine --config-file=none ${options}`]);
+      const negotiate = (command: string, port: number, rest = {}): Promise<string> => {
+        const sdp = `v=0\r\no=- 1 1 IN IP4 ${UNKNOWN_HOST}\r\ns=-\r\nc=IN IP4 ${UNKNOWN_HOST}\r\nt=0 0\r\nm=audio ${port} RTP/AVP 8\r\n`;
+        const flags = ['strict source', 'asymmetric'];
+        const input = `${command} ${JSON.stringify({ command, 'call-id': 'c', 'from-tag': 'a', sdp, flags, ...rest })}`;
+        return waitFor(
+          `rtpengine takes the ${command}`,
+          async () => {
+            const reply = await run(inNamespace(nodeSpace, ['socat', '-', 'UDP:127.0.0.1:2999']), {
+              clock,
+              input,
+            });
+            return /m=audio (\d+)/.exec(reply)?.[1] ?? notYet(reply);
+          },
+          { deadlineMs: 10_000 },
+        );
+      };
+      await negotiate('offer', 4100);
+      const port = await negotiate('answer', 4102, { 'to-tag': 'b' });
+      const heard = await inLan('python3', '-c', BURST, pid().trim(), port, String(attackers));
+      assert.match(heard, attackers === 1 ? 'during after' : 'after');
+    });
+
   it('allows only nodes to reach the recorder and the vault', async (t) => {
     for (const port of [site.ports.recorder, site.ports.vault]) {
       await listenTcp(t, NODE, port);
@@ -314,6 +343,33 @@ spec('a node behind its packet filter', { deadlineMs: 20_000 }, (it, before) => 
     assert.not.ok(await arrived(UNKNOWN_HOST));
   });
 });
+
+/**
+ * Floods a call's port for at most 0.1 s, while rtpengine is kept from reading. Its arguments are rtpengine's PID, the port
+ * and the number of attackers. It prints what the callee hears of the caller's packets "during" and "after".
+ */
+const BURST = `
+import os, select, signal, socket, struct, sys, time
+pid, port, count = map(int, sys.argv[1:])
+def bound(address, port):
+    udp = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+    udp.setsockopt(socket.SOL_IP, socket.IP_TRANSPARENT, 1)
+    udp.bind((address, port))
+    return udp
+def send(udp, sequence, word):
+    udp.sendto(struct.pack('!BBHII', 128, 8, sequence, 160 * sequence, 1) + word.ljust(160), ('${SERVICE}', port))
+caller, callee = bound('${UNKNOWN_HOST}', 4100), bound('${UNKNOWN_HOST}', 4102)
+attackers = [bound(f'10.77.0.{160 + index}', 0) for index in range(count)]
+os.kill(pid, signal.SIGSTOP)
+end = time.monotonic() + 0.1
+for sequence in range(2000):
+    if time.monotonic() < end: send(attackers[sequence % count], sequence, b'attack')
+send(caller, 0, b'during')
+os.kill(pid, signal.SIGCONT)
+for sequence in range(1, 50):
+    send(caller, sequence, b'after')
+    if select.select([callee], [], [], 0.1)[0]: print(callee.recv(2048)[12:].decode().strip(), end=' ')
+`;
 
 /** Sends one packet of IP protocol 112 (VRRP). */
 const ADVERT = `

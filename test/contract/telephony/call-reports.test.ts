@@ -120,9 +120,10 @@ spec('the report of a real call', { deadlineMs: 60_000 }, (it, before) => {
       return all[call.caller.legId]!.packets + all[call.other.legId]!.packets;
     };
     meter.update(call);
-    for (let second = 0; second < 11; second += 1) {
-      const wanted = (await count()) + 95;
-      for (let packet = 0; packet < 50; packet += 1) {
+    // rtpengine gives up a port at which it keeps finding 50 packets (ADR 36), so each burst is smaller.
+    for (let burst = 0; burst < 55; burst += 1) {
+      const wanted = (await count()) + 19;
+      for (let packet = 0; packet < 10; packet += 1) {
         phone.tick();
         if (packet % 10 !== 0) patient.tick();
       }
@@ -130,7 +131,7 @@ spec('the report of a real call', { deadlineMs: 60_000 }, (it, before) => {
         'rtpengine has the packets',
         async () => (await count()) >= wanted || notYet(await count()),
       );
-      await clock.advance(1000);
+      await clock.advance(200);
       await reading;
     }
     const legs = meter.finish(await lab.media.readStatistics(call.mediaCallId));
