@@ -15,6 +15,7 @@ import { createSoftwareVault, type SoftwareVault } from '#test/support/pki/softw
 import { createTestCa } from '#test/support/pki/test-credentials.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { RunningProgram } from '#test/support/running-program.js';
+import { skipWithoutNamespaces } from '#test/support/single-mode.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { removeAtEnd } from '#test/support/store/make-folder.js';
 import { waitFor } from '#test/support/wait.js';
@@ -73,6 +74,7 @@ class LoneRecorder {
     packets = PACKETS,
   ): Promise<{ log: string; trace: string }> {
     const root = this.#root;
+    skipWithoutNamespaces(this.#t);
     const strace = ['strace', '-D', '-f', '-y', '--seccomp-bpf', '-s', '1000000', '-e', `trace=${WRITES}`];
     const main = [`${projectRoot}/dist/appliance/recorder/main.js`, '--site', `${root}/site.json`];
     const network = 'ip link set lo up && ip address add 10.77.0.1/32 dev lo && exec "$@"';
