@@ -5,7 +5,7 @@ import { clusterErrors } from '../errors.js';
  * These errors mean that the store is new or has an older release's schema. The first writer migrates it
  * (migrations.ts).
  */
-const TABLES = /no such table|no such column|has no column named/i;
+const TABLES = /no such (?:table|column|index)|has no column named/i;
 
 /**
  * @param statement The SQL, shortened for logging.
