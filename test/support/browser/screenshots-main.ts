@@ -27,8 +27,8 @@ const GIF = ['+dither', '-layers', 'OptimizeFrame', '-layers', 'OptimizeTranspar
 const WITH_CHART = ['overview', 'wall'];
 /** Lets a page start its requests, so that its placeholders can be waited for. */
 const SETTLE_MS = 1000;
-/** Keeps most of the demo's twelve agents talking. */
-const CALLS_PER_MINUTE = '36';
+/** The pages show a queue. The power cut needs a free agent. */
+const CALLS_PER_MINUTE = { queued: '36', served: '12' };
 /** For its first seconds, a node without power is shown as one whose panel does not respond. */
 const OFFLINE_MS = 20_000;
 const SLOW_STEP_MS = 300_000;
@@ -107,16 +107,18 @@ const PARTS = new Map([
   ['node-dead', captureDeadNode],
 ]);
 
-async function captureDemo(names: readonly string[]): Promise<void> {
+async function captureDemo(names: readonly string[], callsPerMinute: string): Promise<void> {
+  if (names.length === 0) return;
   const scope = { defer: (cleanUp: () => unknown) => void cleanUps.unshift(cleanUp) };
   const page = await openDemoBrowser(scope);
   const viewport = page.viewportSize()!;
-  const demo = await startDemo(scope, '--calls', CALLS_PER_MINUTE);
+  const demo = await startDemo(scope, '--calls', callsPerMinute);
   await demo.lab.shows(/demo data: complete/, SLOW_STEP_MS);
   for (const name of names) {
     await page.setViewportSize(viewport);
     await PARTS.get(name)!(page, demo);
   }
+  for (const cleanUp of cleanUps.splice(0)) await cleanUp();
 }
 
 function isFromThisRun(path: string): boolean {
@@ -148,7 +150,14 @@ try {
     throw new Error('ImageMagick is missing: run apt-get install imagemagick');
   if (names.includes('tests')) await captureTests();
   const ofDemo = names.filter((name) => PARTS.has(name));
-  if (ofDemo.length > 0) await captureDemo(ofDemo);
+  await captureDemo(
+    ofDemo.filter((name) => name === 'pages'),
+    CALLS_PER_MINUTE.queued,
+  );
+  await captureDemo(
+    ofDemo.filter((name) => name !== 'pages'),
+    CALLS_PER_MINUTE.served,
+  );
   const left = (await readdir(DOCS)).filter((file) => !isFromThisRun(`${DOCS}/${file}`));
   if (left.length > 0) process.stdout.write(`Not renewed: ${left.join(' ')}\n`);
 } catch (error) {
