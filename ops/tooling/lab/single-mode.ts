@@ -25,6 +25,8 @@ const SLOT_PORTS = 2000;
 /** The store uses the ten ports after its Raft port as well. */
 const PORT_STEP = 12;
 const BACKUP_TRUNK_PORT = 5070;
+/** For a trunk that is added to a running site. */
+export const SPARE_TRUNK_PORT = 5080;
 /** The recorder leaves this much of its disk free (appliance/recorder/archive/disk-space.ts). */
 const RESERVE = { share: 0.05, bytesMax: 20 * 2 ** 30 };
 
@@ -45,7 +47,10 @@ export function singleSite(slot: number, keptPorts: readonly string[] = []): Sit
     rtp: { portMin: first + moved.length * PORT_STEP, portMax: first + SLOT_PORTS - 1 },
     // The carrier, the HIS, the SMS centre and the model servers.
     outboundExceptions: [
-      ...[DEFAULTS.ports.sip, BACKUP_TRUNK_PORT].map((port) => ({ address: `${lan}.20`, port })),
+      ...[DEFAULTS.ports.sip, BACKUP_TRUNK_PORT, SPARE_TRUNK_PORT].map((port) => ({
+        address: `${lan}.20`,
+        port,
+      })),
       ...[
         HL7_PORTS.min,
         DEMO_SMS_PORT,

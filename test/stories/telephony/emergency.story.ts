@@ -4,6 +4,7 @@ import { EMERGENCY_NUMBER, MAIN_NUMBER, story } from '#test/support/site/story.j
 import { assert } from '#test/support/spec.js';
 import { soxTones } from '#test/support/speech/sox-tones.js';
 import { waitFor } from '#test/support/wait.js';
+import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 
 story('the reserved seat takes an emergency call while an ordinary call keeps waiting', async (site) => {
   const ordinary = await site.dial(MAIN_NUMBER, '13800130101');
@@ -63,6 +64,11 @@ story('an emergency caller is answered after a burst of one-ring calls', async (
   await site.answer(free, await site.dial(EMERGENCY_NUMBER, '13800130192'));
 
   const panel = await site.panel('dutyManager');
+  // The panel cancels the callbacks that it has seen, and it looks less often while no page is open.
+  await waitFor('the panel has seen the callbacks', async () => {
+    const { calls } = await panel.get<SiteSnapshot>('live');
+    return (await callbacks()).every(({ callId }) => calls.some((call) => call.callId === callId));
+  });
   for (const { callback } of await callbacks())
     if (callback?.isGivenUp === true) await closeOpenEntry(panel, callback.ofCallId!);
   await waitFor('call control has ended the closed callbacks', async () => (await callbacks()).length <= 1);

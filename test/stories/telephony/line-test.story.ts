@@ -1,5 +1,6 @@
 import type { MediaFaults } from '#ops/softphone/hairpin-media.js';
 import { IMS_CARRIER, imsTrunk } from '#ops/tooling/lab/reference-carrier.js';
+import { SPARE_TRUNK_PORT } from '#ops/tooling/lab/single-mode.js';
 import { LAN } from '#test/support/box/test-box.js';
 import { faultsOf } from '#test/support/sip/line-steps.js';
 import { story } from '#test/support/site/story.js';
@@ -7,13 +8,11 @@ import { assert } from '#test/support/spec.js';
 import { eventually, notYet } from '#test/support/wait.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
 
-const PORT = 5080;
-
 story('an operator connects an IMS account, and the line test names each of five faults', async (site) => {
   const { box, lab } = site;
-  await lab.openCarrier({ ...IMS_CARRIER, agent: 'ims', port: PORT });
+  await lab.openCarrier({ ...IMS_CARRIER, agent: 'ims', port: SPARE_TRUNK_PORT });
   const operator = await site.panel('operations');
-  const trunk = imsTrunk(`${LAN}.20`, PORT);
+  const trunk = imsTrunk(`${LAN}.20`, SPARE_TRUNK_PORT);
   const save = async (path: string, changes: object) => {
     const { version } = await operator.post<{ version: number }>(path, { ...trunk, ...changes });
     for (const node of site.nodes)
