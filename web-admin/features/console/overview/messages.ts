@@ -47,7 +47,7 @@ export const messages = {
   'queue.callbacks': { en: 'callbacks: {count}', zh: '待回拨 {count}' },
   'queue.noSeat': { en: 'No agents logged in', zh: '无坐席签入' },
 
-  'capacity.title': { en: 'Single-node capacity', zh: '单节点容量' },
+  'capacity.title': { en: 'Call load', zh: '通话负载' },
   'capacity.text.machine': {
     en: 'Estimated limit of one node: {max} calls. Current load: {now}.',
     zh: '单节点并发上限估算为 {max} 路，当前 {now} 路。',
