@@ -172,7 +172,8 @@ export class HospitalTraffic {
     for (const one of [this.#trunk, this.#gateway])
       if (this.#hasCallers && one !== undefined) answerMobiles(one, clock, this.#stopping.signal);
     void this.#run();
-    const callers = this.#hasCallers ? `callers on ${Object.keys(addresses).join(' and ')}` : 'no callers';
+    const entry = ims === undefined ? Object.keys(addresses).join(' and ') : "the carrier's line";
+    const callers = this.#hasCallers ? `callers on ${entry}` : 'no callers';
     return `hospital: ${String(seats.length)} agents at their phones, ${callers}`;
   }
 
