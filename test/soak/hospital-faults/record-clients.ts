@@ -1,6 +1,7 @@
 /** The clients that create records: each sends one kind of request, finds its records again, and can damage one. */
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { PatientCard } from '#cluster/contracts/business.js';
+import type { Slot } from '#cluster/contracts/patient.js';
 import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
 import { countBy } from '../hospital/count.js';
@@ -84,8 +85,13 @@ function hl7Client(site: SiteAccess): PlantingClient {
 
 /** An agent books a slot for a new patient. */
 function bookingClient(site: SiteAccess): PlantingClient {
-  /** The HIS gives each patient two more appointments, which are not at the time of any slot. */
-  const slotTimes = new Set<number>();
+  /**
+   * The HIS gives each patient two more appointments, which a node learns when it checks an unknown outcome. Other
+   * departments have slots at those times, but the appointments' own departments have none.
+   */
+  const chosenVisits = new Set<string>();
+  const visitOf = ({ startWallMs, department }: Pick<Slot, 'startWallMs' | 'department'>): string =>
+    `${String(startWallMs)} ${department?.code ?? ''}`;
   const prepareBooking = async (key: string, index: number, node: string): Promise<Request> => {
     const period = { fromWallMs: 0, toWallMs: Date.now() + SLOT_DAYS * DAY_MS };
     await site.business(node)('indexMessages');
@@ -93,7 +99,7 @@ function bookingClient(site: SiteAccess): PlantingClient {
     const [card] = await findCards(site, key, node);
     const slot = slots[index % slots.length];
     if (card === undefined || slot === undefined) throw new Error('there is no card or no free slot');
-    slotTimes.add(slot.startWallMs);
+    chosenVisits.add(visitOf(slot));
     const booking = {
       callId: key,
       requestKey: key,
@@ -120,7 +126,7 @@ function bookingClient(site: SiteAccess): PlantingClient {
     collect: (keys) =>
       lookUpEach(keys, async (key) => {
         const appointments = (await findCards(site, key)).flatMap((card) => card.appointments);
-        return { key, copies: appointments.filter(({ startWallMs }) => slotTimes.has(startWallMs)).length };
+        return { key, copies: appointments.filter((one) => chosenVisits.has(visitOf(one))).length };
       }),
     plantLoss: async (key) =>
       site.execute(['DELETE FROM his_items WHERE patient_ref = ?', (await findCards(site, key))[0]!.ref]),
