@@ -3,7 +3,6 @@ import { seededRng } from '#cluster/base/rng.js';
 import { FollowUpScene } from '#test/support/business/follow-up-scene.js';
 import type { TestContext } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
-import { openTicketPanel } from '#test/support/tickets/ticket-site.js';
 import { withCleanUp, type BenchContext } from '../frame.js';
 
 const PLANS = 50_000;
@@ -29,7 +28,7 @@ const COPY_CONTACTS = `INSERT INTO follow_up_contacts
 
 async function measure(context: BenchContext, t: TestContext): Promise<void> {
   const { client: store } = await startRqlited(t);
-  const scene = await FollowUpScene.open(t, store, await openTicketPanel(t, store));
+  const scene = await FollowUpScene.open(t, store);
   const { nodes } = scene;
   const job = nodes.site.a.features
     .flatMap(({ jobs = [] }) => jobs)

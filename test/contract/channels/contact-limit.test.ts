@@ -16,7 +16,6 @@ import { FollowUpScene } from '#test/support/business/follow-up-scene.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { openTestStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
-import { openTicketPanel } from '#test/support/tickets/ticket-site.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 
 const NUMBER = '+8613911110001';
@@ -116,7 +115,7 @@ spec('the contact limit', { deadlineMs: 40_000 }, (it, before) => {
 
   it('counts a follow-up plan, a survey and a campaign together', async (t) => {
     await resetStore(store);
-    const plans = await FollowUpScene.open(t, store, await openTicketPanel(t, store));
+    const plans = await FollowUpScene.open(t, store);
     const scene = plans.nodes;
     const patient = { id: 'P1', name: '王珅', birth: '19500517', number: NUMBER.slice(3) };
     const manager = await plans.user('dutyManager');

@@ -10,7 +10,6 @@ import { line, pid } from '#test/support/his/hl7-text.js';
 import { reorderWithRepeats } from '#test/support/his/reorder.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { openTestStore } from '#test/support/store/test-store.js';
-import { openTicketPanel, type TicketPanel } from '#test/support/tickets/ticket-site.js';
 
 /** The event, the fields of PV1, each diagnosis as its code and type, and the fields of PID. */
 type Adt = readonly [event: string, visit: object, diagnoses?: readonly string[], patient?: object];
@@ -19,10 +18,9 @@ const HEART = ['I50.9 F'];
 const numberOf = (index: number): string => String(13_911_110_000 + index);
 
 let store: StorePort;
-let panel: TicketPanel;
 
 async function open(t: TestContext, day = 1): Promise<FollowUpScene> {
-  const scene = await FollowUpScene.open(t, store, panel);
+  const scene = await FollowUpScene.open(t, store);
   await scene.approve({ days: [day], channels: ['link'], diagnoses: ['I50'], hisDepartments: ['CARD'] });
   // A plan enrols only the discharges since the day of its approval.
   scene.nodes.skip(DAY_MS);
@@ -119,7 +117,6 @@ spec('follow-up under corrections', { deadlineMs: 60_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
     store = await openTestStore(t);
     await resetStore(store);
-    panel = await openTicketPanel(t, store);
   });
 
   it('invites by the last word of the HIS on each stay', async (t) => {

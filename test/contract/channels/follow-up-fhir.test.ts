@@ -6,7 +6,6 @@ import { FollowUpScene } from '#test/support/business/follow-up-scene.js';
 import { serveHttp, type Reply } from '#test/support/business/web-adapters.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { openTestStore } from '#test/support/store/test-store.js';
-import { openTicketPanel, type TicketPanel } from '#test/support/tickets/ticket-site.js';
 
 interface Stored {
   readonly resourceType: string;
@@ -15,7 +14,6 @@ interface Stored {
 }
 
 let store: StorePort;
-let panel: TicketPanel;
 
 const coded = (code: string) => ({ coding: [{ code }] });
 
@@ -40,7 +38,7 @@ function answer(resources: ReadonlyMap<string, Stored>, url: URL, sorts: boolean
 }
 
 async function open(t: TestContext) {
-  const scene = await FollowUpScene.open(t, store, panel);
+  const scene = await FollowUpScene.open(t, store);
   const { nodes } = scene;
   const resources = new Map<string, Stored>();
   const server = { sorts: true, failing: /^$/ };
@@ -86,7 +84,6 @@ spec('follow-up from FHIR encounters', { deadlineMs: 40_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
     store = await openTestStore(t);
     await resetStore(store);
-    panel = await openTicketPanel(t, store);
   });
 
   it('enrols a discharge by its final diagnosis, and follows each correction', async (t) => {

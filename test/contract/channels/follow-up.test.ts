@@ -18,7 +18,6 @@ import { FollowUpScene, PLAN, type Person } from '#test/support/business/follow-
 import { stallIndexing } from '#test/support/business/stall-indexing.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { openTestStore } from '#test/support/store/test-store.js';
-import { openTicketPanel, type TicketPanel } from '#test/support/tickets/ticket-site.js';
 import { setCalendar } from '#test/support/business/set-calendar.js';
 
 const WANG: Person = { id: 'P1', name: '王珅', birth: '19500517', number: '13911110001' };
@@ -28,13 +27,12 @@ const YE: Person = { id: 'P3', name: '葉芳', birth: '19720809', number: '13911
 const CLINICAL = /心力衰竭|heart|I50|CARD|气短|breath|体重|weight|加重|discharge/i;
 
 let store: StorePort;
-let panel: TicketPanel;
 
 async function open(
   t: TestContext,
   changes?: Parameters<FollowUpScene['approve']>[0],
 ): Promise<FollowUpScene> {
-  const scene = await FollowUpScene.open(t, store, panel);
+  const scene = await FollowUpScene.open(t, store);
   if (changes !== undefined) await scene.approve(changes);
   return scene;
 }
@@ -67,7 +65,6 @@ spec('follow-up plans', { deadlineMs: 40_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
     store = await openTestStore(t);
     await resetStore(store);
-    panel = await openTicketPanel(t, store);
   });
 
   it('lead from a discharge to a ticket and one record in the HIS, although each node fails once', async (t) => {

@@ -12,6 +12,7 @@ import { line, pid } from '../his/hl7-text.js';
 import { approvePending } from '../panel/approve-pending.js';
 import type { OpenedPanel } from '../panel/open-panel.js';
 import type { TestContext } from '../spec.js';
+import { openTicketPanel } from '../tickets/ticket-site.js';
 import { notYet, waitFor } from '../wait.js';
 import { clientOf, type BusinessNode } from './business-node.js';
 import { CampaignScene } from './campaign-scene.js';
@@ -44,9 +45,14 @@ export class FollowUpScene {
     this.#panel = panel;
   }
 
-  /** It is 10:00 at the nodes. @param panel It must be on the same store, and it asks node B. */
-  static async open(t: TestContext, store: StorePort, panel: OpenedPanel): Promise<FollowUpScene> {
+  /**
+   * It is 10:00 at the nodes, and the panel asks node B.
+   * @param given A panel on the same store. It must not have served an earlier scene: each scene empties the store and
+   *   starts at the same time, so that panel could refuse the new settings as a replay.
+   */
+  static async open(t: TestContext, store: StorePort, given?: OpenedPanel): Promise<FollowUpScene> {
     const nodes = await CampaignScene.open(t, store);
+    const panel = given ?? (await openTicketPanel(t, store));
     const scene = new FollowUpScene(nodes, panel);
     const { a, b, his } = nodes.site;
     await store.execute([['DELETE FROM tickets']], 10_000);
