@@ -7,8 +7,8 @@ import { nowOf } from '#cluster/base/clock.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import { sha256Of } from '#cluster/base/sha256.js';
 import type { FollowUpTask } from '#cluster/contracts/follow-up.js';
-import type { Patient } from '#cluster/contracts/patient.js';
 import type { Statement } from '#cluster/store/store-port.js';
+import { matchesProof } from '../../patients/access/model/identity-proof.js';
 import { TEXT_LENGTH_MAX as TICKET_TEXT_MAX } from '../../patients/tickets/model/ticket-rules.js';
 import { planOpenTicket } from '../../patients/tickets/open-ticket.js';
 import { loadSla } from '../../patients/tickets/sla.js';
@@ -67,15 +67,6 @@ export function stepOf(contact: Contact, respondent: Respondent, nowWallMs: numb
   return isOpen ? { kind: 'question', question: next } : { kind: 'closed' };
 }
 
-function isProven(
-  { birthDate = '', idNumber = '' }: Patient,
-  digits: string,
-  channel: FollowUpChannel,
-): boolean {
-  if (/^\d{8}$/.test(digits)) return birthDate.replaceAll('-', '') === digits;
-  return channel === 'agent' && /^\d{5}[\dX]$/i.test(digits) && idNumber.endsWith(digits.toUpperCase());
-}
-
 /**
  * Checks the date of birth. The link and the calls go only to the patient's registered number, so this makes the level
  * `verified` of docs/adr/0083. A wrong attempt counts only if its write succeeds, and a right one too, so parallel guesses
@@ -93,7 +84,8 @@ export async function verify(
   const followed = await patients.find(contact.patientRef);
   const isUnique =
     followed !== undefined && (channel === 'agent' || (await patients.canIdentifyAlone(followed)));
-  if (isUnique && isProven(followed.patient, digits, channel))
+  const proof = channel === 'agent' && digits.length === 6 ? 'idEnding' : 'birthDate';
+  if (isUnique && matchesProof(followed.patient, proof, digits.toUpperCase()))
     return contacts.save({
       ...contact,
       sessionHash: hashOf(respondent),

@@ -9,7 +9,6 @@
 import { nowOf } from '#cluster/base/clock.js';
 import { DAY_MS } from '#cluster/base/durations.js';
 import type { IdentityLevel, IdentityResult, Unproven } from '#cluster/contracts/business.js';
-import type { Patient } from '#cluster/contracts/patient.js';
 import { auditStatement } from '#cluster/store/identity/plan-panel-statements.js';
 import type { Statement } from '#cluster/store/store-port.js';
 import type { TableRow } from '#cluster/store/table-rows.js';
@@ -18,6 +17,7 @@ import type { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { sendCodeInBackground } from '../../base/send-code-in-background.js';
 import { CODE_VALID_MS, type PatientMessagesPort } from '../../base/sms-port.js';
+import { matchesProof } from '../access/model/identity-proof.js';
 import type { IndexKeys } from './index-keys.js';
 import type { IndexedPatient, IndexReader } from './index-reader.js';
 import type { FoundPatients, PatientDirectory } from './patient-directory.js';
@@ -65,7 +65,6 @@ type CheckRow = TableRow<'his_identity_checks'>;
 
 const FAILURES_PER_CALL = 3;
 const FAILURES_PER_DAY = 6;
-const ID_DIGITS = 6;
 const CODE_GUESSES = 3;
 const NEEDS_CODE = { outcome: 'needsCode' } as const;
 const LOCKED = { outcome: 'locked' } as const;
@@ -97,11 +96,6 @@ const CHARGE_HOLDER = `UPDATE his_identity_checks SET source_key = ?1 WHERE ${TA
 const COUNT_GUESS = 'UPDATE his_identity_checks SET code_guesses = code_guesses + 1 WHERE id = ?';
 
 const smsKeyOf = (checkId: string): string => `ivr code ${checkId}`;
-
-function isProven({ birthDate = '', idNumber = '' }: Patient, { proof, digits }: IdentityClaim): boolean {
-  if (proof === 'birthDate') return /^\d{8}$/.test(digits) && birthDate.replaceAll('-', '') === digits;
-  return digits.length === ID_DIGITS && idNumber.replace(/x$/i, '').slice(-ID_DIGITS) === digits;
-}
 
 async function findIdentified(
   check: CheckRow | undefined,
@@ -357,7 +351,7 @@ export class IdentityChecks {
       const { patients, isStale } = await directory.findByNumber(claim.number, until, directory.latest);
       const owners = patients.filter((one) => !directory.isUnconfirmed(claim.number, one));
       return {
-        patients: owners.filter((one) => isProven(one.patient, claim)),
+        patients: owners.filter((one) => matchesProof(one.patient, claim.proof, claim.digits)),
         isRegistered: owners.length > 0,
         isStale,
       };
