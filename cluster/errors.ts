@@ -70,6 +70,12 @@ export const clusterErrors = defineErrors({
     retryable: true,
     page: { zh: '数据库正在初始化，请稍后重试。' },
   },
+  STORE_TOO_OLD: {
+    message: 'the store has schema version {version}, which is older than that of release 1.3',
+    action: 'Install release 1.3, let it start once, and then upgrade. The store was not migrated.',
+    retryable: false,
+    page: { zh: '数据库早于 1.3 版。请先安装并启动 1.3 版，然后再升级。数据库未做迁移。' },
+  },
   STORE_CLOSED: {
     message: 'the store is unavailable because this node is isolated or fenced; the DR site may be active',
     action:

@@ -165,7 +165,6 @@ function describe(parts: Parts): VaultStatus {
     token: vaultLock.tokenInfo,
     keys,
     retentionYears: retention.years,
-    readsOpus: true,
     hasWeakPin: vaultLock.hasWeakPin,
     hasOfferedExport: parts.keyExports.hasOffer,
     approvers: approvers.list(),

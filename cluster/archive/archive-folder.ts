@@ -13,7 +13,7 @@ export interface Note extends KnownFile {
   /** The file's modification time then. */
   readonly modifiedMs: number;
   readonly indexSha256: string;
-  /** Set if the index names rows. Release 1.1 wrote none that does. */
+  /** Set if the index names rows. Older indexes do not. */
   readonly hasRowids?: boolean;
   readonly isInS3: boolean;
 }

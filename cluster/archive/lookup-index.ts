@@ -3,7 +3,7 @@
  * sorted 32-bit hashes of its values. Each node derives its own, and keeps it when the file moves to S3.
  *
  * If the series has an `indexedTable`, a hash is repeated for each row of that table that has it, and a second list gives
- * the rowids in the same order. Release 1.1 neither writes nor reads that list.
+ * the rowids in the same order.
  *
  * A search reads only a few pages, so each one proves that it is intact. In 32-bit words, a page has a CRC-32 of its number
  * and content, the length of its list, and its share of the list.

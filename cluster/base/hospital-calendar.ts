@@ -45,7 +45,7 @@ export function followsCalendar(hospital: Hospital, { id, hours }: Department): 
   return hours !== undefined && hours.ignoresCalendar !== true && !takesEmergencies(hospital, id);
 }
 
-/** Reads a special date of release 1.2, which belongs to one department, as an entry. */
+/** Reads a special date in the hours of one department as an entry. */
 export function entryOfException(
   { date, hours }: BusinessHours['exceptions'][number],
   departmentId: string,

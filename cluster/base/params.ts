@@ -42,7 +42,7 @@ export const anyValue: Schema = { description: 'any JSON value' };
 export const boolean: Schema<boolean> = { type: 'boolean', description: 'true or false' };
 export const string: Schema<string> = { type: 'string', description: 'a string' };
 
-/** Binary data in an RPC between hosts. It arrives as base64 if either side is of release 1.1 (cluster/pki/rpc-body.ts). */
+/** Binary data in an RPC between hosts. It arrives as base64 until the sender knows that the binary form is accepted (cluster/pki/rpc-body.ts). */
 export type Bytes = Uint8Array | string;
 export const bytes: Schema<Bytes> = { description: 'binary data' };
 

@@ -47,7 +47,7 @@ export interface ControlDeviceStatus {
   readonly contacts: Readonly<Record<string, readonly string[]>>;
   /** This node's calls, keyed by trunk ID. */
   readonly channels: Readonly<Record<string, number>>;
-  /** The last registration that this node has refused, keyed by seat ID. Release 1.2 reports none. */
+  /** The last registration that this node has refused, keyed by seat ID. */
   readonly refusals?: Readonly<Record<string, RefusedRegistration>>;
 }
 
@@ -84,7 +84,7 @@ export interface SiteConfig {
   readonly phones: readonly TelephonySeat[];
   readonly trunks: readonly TelephonyTrunk[];
   readonly options: DeviceOptions;
-  /** A file that release 1.0 has exported has none. */
+  /** An older file has none. */
   readonly flows?: readonly Flow[];
 }
 

@@ -48,7 +48,7 @@ const SETTINGS = {
   validHours: optional(integer(1)),
   /** The department that runs the campaign, and whose agents get the call list. */
   departmentId: optional(text(64)),
-  /** Set by the panel. A department's campaign reaches only its clinics. Absent in a campaign of release 1.1. */
+  /** Set by the panel. A department's campaign reaches only its clinics. */
   owner: optional(oneOf('hospital', 'department')),
   /** Codes or names of the HIS's departments. Empty for all. */
   hisDepartments: optional(array(text(64))),
@@ -67,7 +67,7 @@ const SETTINGS = {
 export interface CancelledSession {
   readonly departmentCode: string;
   readonly doctor: string;
-  /** Empty if the HIS gives none. Absent in a cancellation from release 1.1, which compares only names. */
+  /** Empty if the HIS gives none. Without it, only the names are compared. */
   readonly doctorId?: string;
   readonly fromWallMs: number;
   /** Exclusive. */

@@ -67,7 +67,7 @@ export interface HardwareStatus {
   readonly watchdog: { readonly name: string; readonly isArmed: boolean } | null;
   /** Debian packages were updated since the machine started. */
   readonly needsReboot: boolean;
-  /** Absent without a recent start check, as in release 1.2. */
+  /** Absent without a recent start check. */
   readonly start?: StartReport;
 }
 

@@ -59,7 +59,7 @@ export interface HeldFileRecord {
   readonly id: string;
   /** Changes with the other values, so that an approval covers only what its approver saw. */
   readonly version: string;
-  /** An account ID; empty if release 1.2 has loaded the file. */
+  /** An account ID; empty if it was not recorded. */
   readonly loadedBy: string;
   readonly changes: readonly FileChange[];
 }
@@ -113,7 +113,6 @@ export const HIS_REVIEW_CONTRACT = {
     readonly entries: readonly ReviewEntry[];
     readonly count: number;
     readonly fileChangeCount: number;
-    /** Absent in release 1.2. */
     readonly heldChanges?: readonly HeldChanges[];
   }>(),
   /** Lists the 100 oldest records of files that need a second person, or the one with this ID if it does. */

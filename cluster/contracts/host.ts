@@ -73,15 +73,15 @@ export interface HostInspection {
   readonly certificates: readonly { readonly name: string; readonly expiresWallMs: number | null }[];
   /** The version that the running rqlited reports, or why it does not. Null on a vault host, which has no store. */
   readonly store: InspectedStore | { readonly problem: string } | null;
-  /** What unlocks the disks, from the latest start check. Release 1.2 does not report it. */
+  /** What unlocks the disks, from the latest start check. */
   readonly unlocking?: StartFinding;
-  /** Null for a version that cannot be read, or a system other than Debian. Release 1.2 reports none. */
+  /** Null for a version that cannot be read, or a system other than Debian. */
   readonly versions?: Readonly<Record<'debian' | 'node' | 'wardline', string | null>>;
 }
 
 interface InspectedStore {
   readonly version: string;
-  /** Whether the release holds a passed qualification of this very binary. Release 1.1 does not report it. */
+  /** Whether the release holds a passed qualification of this very binary. */
   readonly isQualified?: boolean;
 }
 

@@ -173,23 +173,21 @@ export type VaultAlarmCode =
 
 export interface VaultStatus {
   readonly vaultId: string;
-  /** `sealed` means locked. The API, the journal and release 1.1 use these names. */
+  /** `sealed` means locked. The API and the journal use these names. */
   readonly state: 'unsealed' | 'sealed' | 'uninitialised' | 'tokenMissing' | 'wrongPin';
   readonly token: { readonly label: string; readonly model: string; readonly isSoftware: boolean } | null;
   readonly keys: readonly VaultKey[];
   readonly retentionYears: Readonly<Record<RetentionClass, number>>;
-  /** Absent in a release that refuses the key of an Opus segment. */
-  readonly readsOpus?: true;
-  /** The software token was unlocked with a PIN that a person has chosen. Absent in release 1.2. */
+  /** The software token was unlocked with a PIN that a person has chosen. */
   readonly hasWeakPin?: boolean;
-  /** A panel has offered an export, which the custodians can restore. Absent in release 1.2. */
+  /** A panel has offered an export, which the custodians can restore. */
   readonly hasOfferedExport?: boolean;
   readonly approvers: readonly ApproverState[];
   /** The newest head of each audit log that the vault has seen, with the vault's signature. */
   readonly auditHeads: readonly { readonly head: TreeHead; readonly signature: Signature }[];
   /** Break-glass accesses of the last 30 days, from the vault's own journal. */
   readonly breakGlass: readonly BreakGlassUse[];
-  /** The accesses that count against their requester's limit, however old. Absent in release 1.2, as is the limit. */
+  /** The accesses that count against their requester's limit, however old. */
   readonly unreviewedBreakGlass?: readonly BreakGlassUse[];
   readonly breakGlassLimit?: number;
   readonly alarms: readonly ServiceAlarm<VaultAlarmCode>[];

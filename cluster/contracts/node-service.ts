@@ -104,7 +104,7 @@ export interface EpochReport extends EpochState {
   readonly wallMs: number;
   /** rqlited runs with the identity that the state requires, has a leader and has caught up. */
   readonly isStoreReady: boolean;
-  /** The member that rqlited was last seen to start as. Release 1.2 does not report it. */
+  /** The member that rqlited was last seen to start as. */
   readonly raftId?: string;
   /** That member started empty, and has not been found equal to the leader's yet. */
   readonly isLearner?: boolean;

@@ -86,7 +86,7 @@ export interface Report {
   readonly wallMs: number;
   /** Present if the HIS gave no time of day. Show it instead of `wallMs`. */
   readonly date?: string;
-  /** Absent if the interface maps none, or release 1.2 has stored the report. Staff and partners do not get them. */
+  /** Absent if the interface maps none, and in older rows. Staff and partners do not get them. */
   readonly marks?: ReportMarks;
   /** The findings. Only `readReport` returns them. */
   readonly text?: string;

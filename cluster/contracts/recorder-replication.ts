@@ -70,7 +70,7 @@ export const REPLICATION_CONTRACT = {
     readonly parts: readonly {
       readonly partId: string;
       readonly header?: PartHeader;
-      /** `base64` has kept the name under which release 1.1 expects the segment. */
+      /** Despite its name, `base64` may be binary. */
       readonly segments: readonly { readonly entry: SegmentEntry; readonly base64: Bytes }[];
     }[];
     readonly hasMore: boolean;

@@ -153,7 +153,7 @@ export interface SegmentEntry {
   readonly sha256: string;
   /** Why audio is missing before this segment, if the recorder knows. */
   readonly gapBefore?: GapReason;
-  /** The party from which no audio at all arrived for this segment. Release 1.2 did not note it. */
+  /** The party from which no audio at all arrived for this segment. Older recordings do not say. */
   readonly lacks?: RecordedParty;
 }
 

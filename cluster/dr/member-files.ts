@@ -7,7 +7,7 @@ import { findFileText, replaceFile } from '../base/durable-file.js';
 
 export interface LaunchedMember {
   readonly raftId: string;
-  /** Drawn at random when the Raft directory was created. It is `original` if release 1.2 or earlier created it. */
+  /** Drawn at random when the Raft directory was created. It is `original` for a directory without a tag. */
   readonly tag: string;
   /** The directory started empty and has not been verified yet, so rqlited runs without a vote. */
   readonly isLearner: boolean;

@@ -163,8 +163,7 @@ export class MemberKeeper {
 
   async #followLeader(member: LaunchedMember): Promise<void> {
     const { nodeId, raftPort, recentStatuses, storeOf, log } = this.#options;
-    // A node of release 1.2 relays its status without the members.
-    const recent = [...recentStatuses().values()].filter((status) => Object.hasOwn(status, 'members'));
+    const recent = [...recentStatuses().values()];
     const isLeader = ({ state, raftId }: RaftStatus): boolean =>
       state === 'Leader' && epochOfRaftId(raftId) === epochOfRaftId(member.raftId);
     const leader = recent.find(isLeader);

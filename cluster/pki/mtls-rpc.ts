@@ -1,7 +1,7 @@
 /**
  * RPC between hosts, over HTTPS with mutual TLS 1.3. A request is `POST /<method>` with the parameters as JSON. The
  * response is `{ result }`, or `{ error }` with an operational error. Methods are declared in cluster/contracts.
- * Both sides announce with `Accept` that they also read the binary form of rpc-body.ts, which release 1.1 does not.
+ * Both sides announce with `Accept` that they also read the binary form of rpc-body.ts.
  */
 import { X509Certificate } from 'node:crypto';
 import type { IncomingMessage, OutgoingMessage } from 'node:http';
@@ -34,7 +34,7 @@ const DEADLINE_CLOCK = new RealClock();
 type Reply = { readonly result: unknown } | { readonly error: OperatingErrorFields };
 
 const ACCEPT = `${BINARY_TYPE}, application/json`;
-/** The connections whose server accepts the binary form. After a rollback, the same address has a server that does not. */
+/** The connections whose server accepts the binary form. */
 const BINARY_CONNECTIONS = new WeakSet<object>();
 
 function acceptsBinary({ headers }: IncomingMessage): boolean {

@@ -78,7 +78,7 @@ export const RECIPIENT_RESULTS = [
   'noNumber',
   'notMobile',
   'invalidMessage',
-  // Release 1.0 applied the daily SMS limit to campaigns.
+  // Only in older campaigns, to which the daily SMS limit applied.
   'limited',
   'contactLimit',
   'expired',

@@ -40,7 +40,7 @@ export const ChatSettingsSchema = Type.Object(
     colour: Type.String({ pattern: '^#[0-9a-fA-F]{6}$', description: configHints.chatColour.en }),
     /** Whether the bot offers appointments and report status. They also need SMS and a HIS interface. */
     hasLookups: Type.Boolean({ description: configHints.chatLookups.en }),
-    /** Whether it also books, moves and cancels. Settings from release 1.1 lack it, so an upgrade opens no writes. */
+    /** Whether it also books, moves and cancels. Default: no. */
     allowsChanges: Type.Optional(Type.Boolean({ description: configHints.chatChanges.en })),
     /** An SMS template with the variable `{code}`. Without it, the code is sent as free text. */
     codeTemplateId: Type.Optional(

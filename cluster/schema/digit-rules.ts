@@ -33,7 +33,7 @@ const DigitRuleSchema = Type.Object(
   strict,
 );
 
-/** All are optional and have no default, so that a trunk of release 1.2 stays as it is. */
+/** All are optional and have no default, so that a trunk without them stays as it is. */
 export const digitFields = {
   /** The line needs the national prefix before a mobile number from another city. */
   hasMobileZero: Type.Optional(Type.Boolean({ description: requestHints.boolean.en })),

@@ -266,7 +266,6 @@ export const RoutingConfigSchema = Type.Object(
       ),
       { default: [], maxItems: 200, description: configHints.rules.en },
     ),
-    /** It has no default, because a node of release 1.2 rejects a config that has this key. */
     calendar: Type.Optional(
       Type.Array(CalendarEntrySchema, { maxItems: 2000, description: configHints.calendarEntries.en }),
     ),

@@ -147,7 +147,7 @@ export const SmsSettingsSchema = Type.Object(
     perNumberPerDay: Type.Integer({ minimum: 1, maximum: 100, description: configHints.upTo100.en }),
     /** The numbers that one user may write to in 24 hours. If omitted, the saved limit stays. */
     recipientsPerUser: recipients,
-    /** Likewise for an API key's free text. The settings of release 1.1 have no limit. */
+    /** Likewise for an API key's free text. Older settings have no limit. */
     freeTextRecipientsPerKey: recipients,
     /** The numbers outside the hospital's country that get SMS. */
     foreignPrefixes: Type.Optional(

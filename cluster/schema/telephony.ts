@@ -212,7 +212,7 @@ const DispatchSchema = Type.Object(
 const hostName = (description: string) =>
   Type.String({ pattern: '^[A-Za-z0-9]([A-Za-z0-9.-]{0,252}[A-Za-z0-9])?$', description });
 
-/** A field that release 1.2 lacks has no default here, so that such a node still accepts a trunk which does not use it. */
+/** Give a new field no default here, so that a node of the previous release still accepts a trunk which does not use it. */
 export const TrunkSchema = Type.Object(
   {
     id: id(configHints.trunkId.en),

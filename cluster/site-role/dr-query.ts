@@ -19,7 +19,7 @@ export interface DrQueryOptions {
   readonly siteKey: string;
   /** Returns the status of this node's store, which is sent with each answer. */
   readonly findStoreStatus?: () => RelayedStatus | undefined;
-  /** Receives the status of the store of the node at `address`. Release 1.1 sends none. */
+  /** Receives the status of the store of the node at `address`. */
   readonly onStoreStatus?: (address: string, status: RelayedStatus) => void;
   readonly clock: Clock;
   readonly log: Log;
@@ -29,7 +29,7 @@ export interface DrQueryOptions {
 const QUERY_TIMEOUT_MS = 2000;
 const LISTEN_RETRY_MS = 1000;
 const LENGTH_MAX = 65_536;
-/** An ALPN protocol name (RFC 7301). Release 1.1 keeps a connection only if it has been negotiated. */
+/** An ALPN protocol name (RFC 7301). */
 const REPEATED = 'wardline-epoch/2';
 /** A kept connection that is silent for this long may be half-open, so a new one is tried beside it. */
 const DOUBT_MS = 200;
@@ -67,10 +67,8 @@ export function serveDrQueries(options: DrQueryOptions, readReport: () => EpochR
     socket.on('error', () => socket.destroy());
     const answer = (): void => {
       const report = readReport();
-      // Release 1.1 ignores an answer without this.
-      const siteRole = isPrimarySiteActive(report.phase) ? 'waiting' : 'serving';
       if (isClosed) socket.destroy();
-      else socket.write(`${JSON.stringify({ siteRole, report, store: options.findStoreStatus?.() })}\n`);
+      else socket.write(`${JSON.stringify({ report, store: options.findStoreStatus?.() })}\n`);
     };
     answer();
     socket

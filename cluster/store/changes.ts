@@ -16,7 +16,7 @@ const READS_PER_FALLBACK = 5;
 /** Every topic counts as changed this often. This bounds the effect of a dropped trigger or a frozen revision. */
 const READS_PER_SWEEP = 60;
 
-/** Returns the statements of a migration that make a table a topic. */
+/** Returns the statements that make a table a topic. */
 export function trackChanges(table: string): readonly string[] {
   return [
     `INSERT INTO change_revisions (topic) VALUES ('${table}')`,

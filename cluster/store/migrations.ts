@@ -3,10 +3,12 @@
  * nodes run it at once, one fails there and changes nothing. Any node may therefore migrate at any time, and may retry
  * after a lost response.
  *
- * Never change a released migration; add one with the next free number to the feature's file in tables/. It must keep
- * whatever older releases use, because nodes are upgraded one at a time.
+ * The first is the baseline, which creates the schema of release 1.3.0 (docs/adr/0148). Never change it or a released
+ * migration; add one with the next free number to the feature's file in tables/. It must keep whatever the previous
+ * release uses, because nodes are upgraded one at a time.
  */
 import { isOperatingError } from '../base/errors.js';
+import { clusterErrors } from '../errors.js';
 import { queryRows } from './result-rows.js';
 import type { Statement, StorePort } from './store-port.js';
 import type { Migrations } from './table-rules.js';
@@ -17,15 +19,28 @@ export interface Migration {
   readonly statements: readonly string[];
 }
 
+/** The schema version of release 1.3.0. */
+export const BASELINE_VERSION = 68;
+
+const BASELINE = FEATURE_TABLES.flatMap(({ baseline }): readonly string[] => baseline);
+const createsTable = (sql: string): boolean => /^CREATE (VIRTUAL )?TABLE /.test(sql);
+
 const BY_FEATURE = FEATURE_TABLES.map(({ migrations }): Migrations => migrations);
 const VERSIONS = new Set(BY_FEATURE.flatMap((migrations) => Object.keys(migrations).map(Number)));
 
-export const MIGRATIONS: readonly Migration[] = [...VERSIONS]
-  .toSorted((a, b) => a - b)
-  .map((version) => ({
-    version,
-    statements: BY_FEATURE.flatMap((migrations) => migrations[version] ?? []),
-  }));
+export const MIGRATIONS: readonly Migration[] = [
+  {
+    version: BASELINE_VERSION,
+    // The tables come first, because a feature may have an index or a trigger on the table of another.
+    statements: [...BASELINE.filter(createsTable), ...BASELINE.filter((sql) => !createsTable(sql))],
+  },
+  ...[...VERSIONS]
+    .toSorted((a, b) => a - b)
+    .map((version) => ({
+      version,
+      statements: BY_FEATURE.flatMap((migrations) => migrations[version] ?? []),
+    })),
+];
 
 const SCHEMA_VERSION =
   'CREATE TABLE IF NOT EXISTS schema_version (version INTEGER NOT NULL PRIMARY KEY, applied_wall_ms INTEGER NOT NULL)';
@@ -70,6 +85,7 @@ async function readVersion(store: StorePort, deadlineMs: number): Promise<number
  * @returns The store's schema version, which may be newer than this release knows.
  * @throws STORE_UNAVAILABLE or STORE_NO_LEADER, which can be retried.
  * @throws STORE_REFUSED if a migration is invalid.
+ * @throws STORE_TOO_OLD if the store is older than the baseline. Nothing is changed.
  */
 export async function applyMigrations(
   store: StorePort,
@@ -81,6 +97,7 @@ export async function applyMigrations(
 ): Promise<number> {
   const { nowWallMs, deadlineMs, migrations = MIGRATIONS } = options;
   let version = await readVersion(store, deadlineMs);
+  if (version > 0 && version < BASELINE_VERSION) throw clusterErrors.STORE_TOO_OLD({ version });
   for (const migration of migrations) {
     if (migration.version <= version) continue;
     try {

@@ -9,7 +9,7 @@ export const TRAITS = ['name', 'birthDate', 'sex'] as const;
  */
 export type Traits = Readonly<Partial<Record<(typeof TRAITS)[number], readonly string[]>>>;
 
-/** Undefined for a row that has only its ID, or that release 1.0 has written. */
+/** Undefined for a row that has only its ID, and for older rows. */
 export function findTraits(fields: unknown): Traits | undefined {
   return (JSON.parse(String(fields)) as { readonly traits?: Traits }).traits;
 }

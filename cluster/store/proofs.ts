@@ -57,17 +57,11 @@ export function isProven<Table extends ProvenTable>(
   return false;
 }
 
-/**
- * Changes each row without a valid proof, unless it has changed since it was read. The data key must be the site's.
- * @param plan Returns a statement without its WHERE clause.
- */
-async function changeUnproven(
-  store: StorePort,
-  dataKey: DataKeyPort,
-  plan: (table: ProvenTable, row: Row) => Statement,
-): Promise<void> {
+/** Removes each row without a valid proof, unless it has changed since it was read. The data key must be the site's. */
+export async function removeUnproven(store: StorePort, dataKey: DataKeyPort): Promise<void> {
   for (const table of Object.keys(PROOF_RULES) as ProvenTable[]) {
-    const { where = 'TRUE' } = PROOF_RULES[table];
+    const { where = 'TRUE', erase } = PROOF_RULES[table];
+    const remove = erase === undefined ? `DELETE FROM ${table}` : `UPDATE ${table} SET ${erase}`;
     const columns = [...PROOF_RULES[table].columns, 'proof'];
     const select = `SELECT rowid AS position, ${columns.join(', ')} FROM ${table}
       WHERE rowid > ? AND (${where}) ORDER BY rowid LIMIT ${String(PAGE_ROWS)}`;
@@ -77,27 +71,11 @@ async function changeUnproven(
       const statements = rows
         .filter((row) => !verify(dataKey, table, row))
         .map((row): Statement => {
-          const [sql, ...values] = plan(table, row);
           const read = ['position', ...columns].map((column) => row[column] as SqlValue);
-          return [`${sql} WHERE ${isUnchanged}`, ...values, ...read];
+          return [`${remove} WHERE ${isUnchanged}`, ...read];
         });
       if (statements.length > 0) await store.execute(statements, DEADLINE_MS);
       after = rows[PAGE_ROWS - 1]?.['position'];
     }
   }
-}
-
-/** Gives every row a proof without checking its origin. This is only for the rows of release 1.1, which wrote none. */
-export function adoptRows(store: StorePort, dataKey: DataKeyPort): Promise<void> {
-  return changeUnproven(store, dataKey, (table, row) => [
-    `UPDATE ${table} SET proof = ?`,
-    dataKey.encrypt(PROOF_FIELD, digestOf(table, row)),
-  ]);
-}
-
-export function removeUnproven(store: StorePort, dataKey: DataKeyPort): Promise<void> {
-  return changeUnproven(store, dataKey, (table) => {
-    const { erase } = PROOF_RULES[table];
-    return [erase === undefined ? `DELETE FROM ${table}` : `UPDATE ${table} SET ${erase}`];
-  });
 }

@@ -32,7 +32,7 @@ const asText = (columns: readonly string[]): string =>
 function select(list: string, { table, key, from, below }: RowRange, limit: number): Statement {
   const [columns, marks] = [key.map(quoted).join(', '), key.map(() => '?').join(', ')];
   const conditions = [
-    // Under release 1.1, an rqlited from 8.30.0 on creates its tables of statistics outside the Raft log.
+    // An rqlited from 8.30.0 on may have created tables of statistics outside the Raft log.
     table === SCHEMA.table ? "name NOT GLOB 'sqlite_stat*'" : '1',
     from === undefined ? '1' : `(${columns}) >= (${marks})`,
     below === undefined ? '1' : `(${columns}) < (${marks})`,
@@ -44,7 +44,7 @@ function select(list: string, { table, key, from, below }: RowRange, limit: numb
 
 /**
  * Lists the schema and each table as one range. It leaves out full-text indexes, whose layout may differ between replicas
- * with the same content, and the scratch table of release 1.2.
+ * with the same content, and the unused `replica_samples`, in which they may differ too.
  */
 export async function listTables(replica: Replica): Promise<readonly RowRange[]> {
   const sql = `SELECT t.name AS tbl, c.name AS col, c.pk AS pk FROM sqlite_master t, pragma_table_info(t.name) c

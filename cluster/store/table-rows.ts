@@ -1,11 +1,11 @@
-/** The type of each table's rows, which the compiler reads from the migrations (docs/adr/0109). Types only. */
+/** The type of each table's rows, which the compiler reads from its SQL (docs/adr/0109). Types only. */
 import type { Split, Trim } from './sql-text.js';
 import type { Row } from './store-port.js';
 import type { FEATURE_TABLES } from './tables/index.js';
 
 /**
  * Narrows columns to the values that the product writes, keyed by `table.column`. Whether a column may be null still
- * follows from its migration. A feature adds its entries beside its SQL:
+ * follows from its definition. A feature adds its entries beside its SQL:
  *
  *     declare module '#cluster/store/table-rows.js' {
  *       interface ColumnValues {
@@ -27,7 +27,8 @@ type DefinitionOf<Sql> = Sql extends
   : never;
 
 type ValuesOf<Migrations> = Migrations extends unknown ? Migrations[keyof Migrations] : never;
-type Definition = DefinitionsIn<ValuesOf<(typeof FEATURE_TABLES)[number]['migrations']>>;
+type Feature = (typeof FEATURE_TABLES)[number];
+type Definition = DefinitionsIn<Feature['baseline'] | ValuesOf<Feature['migrations']>>;
 type ColumnsByTable = { [One in Definition as One['table']]: One['columns'] };
 
 export type TableName = keyof ColumnsByTable;

@@ -175,10 +175,22 @@ type Created<List extends readonly string[]> = {
   [At in keyof List]: List[At] extends `${string}CREATE TABLE ${infer Rest}` ? TableName<Rest> : never;
 }[number];
 
-/** Declares a feature's tables. The call does not compile if a migration creates a table that has no rules. */
+export interface FeatureTables<Baseline, Later, Tables> {
+  /** The feature's part of the schema of release 1.3.0. Never change it, and leave it out of a new feature. */
+  readonly baseline: Baseline;
+  /** The changes since then. */
+  readonly migrations: Later;
+  readonly tables: Tables;
+}
+
+/**
+ * Declares a feature's tables. The call does not compile if a statement creates a table that has no rules.
+ * Put a spread such as `trackChanges` after the last CREATE TABLE of its list: the compiler sees no text between two spreads.
+ */
 export function defineTables<
-  const M extends Migrations,
-  const T extends Record<string, TableRules> & Record<Created<M[keyof M & number]>, TableRules>,
->(feature: { readonly migrations: M; readonly tables: T }): { readonly migrations: M; readonly tables: T } {
-  return feature;
+  const T extends Record<string, TableRules> & Record<Created<B> | Created<M[keyof M & number]>, TableRules>,
+  const B extends readonly string[] = readonly [],
+  const M extends Migrations = Migrations,
+>(feature: Partial<FeatureTables<B, M, T>> & { readonly tables: T }): FeatureTables<B, M, T> {
+  return { baseline: [], migrations: {}, ...feature } as FeatureTables<B, M, T>;
 }

@@ -30,10 +30,7 @@ export async function writeWithReceipt(
     await store.execute([[ADD_RECEIPT, writeId], ...statements], deadlineMs);
   } catch (error) {
     const problem = isOperatingError(error) ? String(error.details['problem']) : '';
-    if (problem.includes('UNIQUE constraint failed: write_receipts.id')) return;
-    if (!problem.includes('no such table: write_receipts')) throw error;
-    // During an upgrade from 1.2, a process may write before the panel or call control has migrated the store.
-    await store.execute(statements, deadlineMs);
+    if (!problem.includes('UNIQUE constraint failed: write_receipts.id')) throw error;
   }
 }
 

@@ -3,7 +3,7 @@
  * validated again, while an edited one is. The checksum guards against mistakes, not attacks, because write access to the
  * file is enough to forge it. Pure.
  *
- * The file keeps the field name of release 1.0:
+ * The format of the file:
  *
  *     { "seal": "<sha256 in hex>", "config": { ... } }
  */
@@ -16,8 +16,8 @@ import type { ConfigKind } from '#cluster/schema/problems.js';
  */
 export const SCHEMA_RELEASE = 35;
 
-function digest(kind: ConfigKind, config: unknown): string {
-  const text = `${kind} ${String(SCHEMA_RELEASE)} ${JSON.stringify(config)}`;
+function digest(kind: ConfigKind, config: unknown, release = SCHEMA_RELEASE): string {
+  const text = `${kind} ${String(release)} ${JSON.stringify(config)}`;
   return sha256Of(text);
 }
 
@@ -37,10 +37,19 @@ export interface OpenedConfig {
   readonly isValidated: boolean;
 }
 
+function hasChecksum(input: unknown): input is { readonly seal: unknown; readonly config: unknown } {
+  return typeof input === 'object' && input !== null && 'seal' in input && 'config' in input;
+}
+
 /** @param input The parsed JSON of a file, with or without a checksum. */
 export function openChecksummed(kind: ConfigKind, input: unknown): OpenedConfig {
-  if (typeof input !== 'object' || input === null || !('seal' in input) || !('config' in input)) {
-    return { config: input, isValidated: false };
-  }
+  if (!hasChecksum(input)) return { config: input, isValidated: false };
   return { config: input.config, isValidated: input.seal === digest(kind, input.config) };
+}
+
+/** Returns whether the parsed file is unchanged since a schema release before this one has validated it. */
+export function isOfReleaseBefore(schemaRelease: number, kind: ConfigKind, input: unknown): boolean {
+  if (!hasChecksum(input)) return false;
+  const earlier = Array.from({ length: schemaRelease }, (_, release) => digest(kind, input.config, release));
+  return earlier.some((one) => one === input.seal);
 }

@@ -80,7 +80,10 @@ async function readHost(
   paths: Readonly<Record<'site' | 'node', string>>,
 ): Promise<Pick<Configs, 'site' | 'node'>> {
   const site = await readSite(paths.site);
-  const node = await readConfig('node', paths.node, async () => (await import('./parse-node.js')).parseNode);
+  const node = await readConfig('node', paths.node, async () => {
+    await (await import('./upgrade-origin.js')).assertUpgradable(paths.node);
+    return (await import('./parse-node.js')).parseNode;
+  });
   return { site, node };
 }
 
@@ -92,7 +95,7 @@ async function readSiteAndNode(paths: Readonly<Record<'site' | 'node', string>>)
 /**
  * Reads the site and node configs.
  * @param args The command-line arguments: `--site FILE --node FILE`.
- * @throws CONFIG_BAD_ARGUMENT, CONFIG_UNREADABLE, CONFIG_INVALID
+ * @throws CONFIG_BAD_ARGUMENT, CONFIG_UNREADABLE, CONFIG_INVALID, UPGRADE_RELEASE_TOO_OLD
  */
 export async function readConfigs(args: readonly string[]): Promise<Configs> {
   return readSiteAndNode(parseArguments(args, ['site', 'node']));

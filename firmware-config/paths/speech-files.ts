@@ -8,7 +8,7 @@ export const SPEECH_ADDRESS = '127.0.1.33';
 export interface SpeechFiles {
   /** Serves `SPEECH_CONTRACT` to call control. */
   readonly socket: string;
-  /** Holds the setting, and a model that release 1.2 has installed. Only root writes here. */
+  /** Holds the setting, and any model that is not part of a pack. Only root writes here. */
   readonly folder: string;
   /** Names the active model or the FunASR server. The service runs only while this file exists. */
   readonly setting: string;

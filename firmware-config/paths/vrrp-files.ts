@@ -16,7 +16,6 @@ export interface VrrpFiles {
 }
 
 export function vrrpFiles(node: NodeConfig): VrrpFiles {
-  // Not `vrrp`: in 1.0 that folder belonged to the node service, and it survives an upgrade with any links in it.
   const folder = `${node.paths.run}/keepalived`;
   return {
     folder,

@@ -21,6 +21,7 @@ import { dataPath } from '../paths/data-folders.js';
 import { describeProblem } from '#cluster/schema/problems.js';
 import { readCallConfigs, readHostConfigs, type CallConfigPaths } from '../load/read-config.js';
 import { readNetwork } from '../load/read-network.js';
+import { assertUpgradable } from '../load/upgrade-origin.js';
 import { renderNode } from '../render/render-node.js';
 import { renderSystem } from '../render/render-system.js';
 import { writeRendered } from '../render/write-rendered.js';
@@ -36,7 +37,6 @@ import { refuseLeadingZeros } from '../schema/leading-zeros.js';
 import { findClockOffsetMs, readPanelDate } from './partner-clock.js';
 import { readHostFacts } from './read-host-facts.js';
 import { findRtpengineWarning } from './rtpengine-version.js';
-import { assertUpgradable } from './upgrade-origin.js';
 import type { HostFacts } from './host-facts.js';
 
 const USAGE =
@@ -103,7 +103,7 @@ async function main(): Promise<number> {
     return 2;
   }
   if (calls !== undefined) await checkPanelChangesSurvive({ ...calls, site }, dataPath(node.paths, 'calls'));
-  await assertUpgradable(node, new RealClock());
+  await assertUpgradable(`${node.paths.config}/node.json`);
   const { mtimeMs: builtAtMs } = await stat(fileURLToPath(import.meta.url));
   const facts = await readHostFacts({
     site,

@@ -56,7 +56,7 @@ export function renderPki({
     const path = `${folder}/${service}.pem`;
     if (publicKeys !== undefined && service !== 'business')
       return [{ path, content: certifyKey(issuer, name, publicKeys[service], nowWallMs) }];
-    // A member's keys are fixed when it joins, and 1.0 had none for the business process. A renewal must keep the key.
+    // A member's keys are fixed when it joins, and include none for the business process. A renewal must keep the key.
     const derived = publicKeys && deriveKey({ key: storeKey }, `key of ${name}`);
     const { certificate, key } = issueCertificate(issuer, name, nowWallMs, derived);
     return [{ path, content: certificate }, secret(`${service}-key.pem`, key)];

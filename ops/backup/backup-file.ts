@@ -54,7 +54,7 @@ const MANIFEST = {
   ca: schema.text(64),
   storeBytes: schema.integer(0),
   sealedBytes: schema.integer(0),
-  /** True unless the store may hold rows of release 1.1, which have no proof. */
+  /** Without it, release 1.3.0 would restore the rows without checking their proofs. */
   hasProofs: schema.optional(schema.boolean),
   prompts: schema.array(schema.text(64)),
 };
@@ -147,7 +147,7 @@ export async function writeBackupFile(
     ca: (await readCas(host))[0] ?? '',
     storeBytes: (await stat(`${work}/store.sqlite`)).size,
     sealedBytes: Buffer.byteLength(sealed),
-    hasProofs: !seals.isAdopting,
+    hasProofs: true,
     prompts: included,
   };
   await writeFile(`${work}/manifest.json`, `${JSON.stringify(manifest, null, 2)}\n`);
@@ -162,7 +162,7 @@ export async function writeBackupFile(
 function parseManifest(json: string, { host, release }: BackupFileOptions): Manifest {
   const value = findJson(json);
   const { format = 0, release: made = '' } = (value ?? {}) as Partial<Manifest>;
-  if (made.startsWith('1.0.')) throw backupErrors.BACKUP_RELEASE_TOO_OLD({ release: made });
+  if (/^1\.[012]\./.test(made)) throw backupErrors.BACKUP_RELEASE_TOO_OLD({ release: made });
   if (format > FORMAT || made.localeCompare(release, 'en', { numeric: true }) > 0)
     throw backupErrors.BACKUP_NEWER_RELEASE({ release: made });
   const manifest = value as Manifest;

@@ -224,7 +224,7 @@ async function checkConfiguration(
 }
 
 async function readCreationTime(store: BackupServices['store']): Promise<unknown> {
-  const sql = 'SELECT applied_wall_ms FROM schema_version WHERE version = 1';
+  const sql = 'SELECT applied_wall_ms FROM schema_version ORDER BY version LIMIT 1';
   return (await queryRows(store, [sql], 'weak', STORE_TIMEOUT_MS))[0]?.applied_wall_ms;
 }
 
@@ -269,7 +269,6 @@ export function restorePlan(services: BackupServices): Plan {
       backup: backup.store,
       sealed: backup.sealed,
       seals: services.seals,
-      lacksProofs: backup.manifest.hasProofs !== true,
       createdWallMs: backup.manifest.createdWallMs,
       formerKey: former.trim() === '' ? undefined : DataKey.parse(former),
       store,

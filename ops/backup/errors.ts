@@ -32,11 +32,11 @@ export const backupErrors = defineErrors({
     page: { zh: '该文件属于其他站点。请使用本站点的文件，或以原站点 ID 安装节点。未做任何更改。' },
   },
   BACKUP_RELEASE_TOO_OLD: {
-    message: 'the backup was made by release {release}, and this release restores backups from 1.1 onwards',
-    action: 'Restore it on an installation of release 1.1, and upgrade that. Nothing was changed.',
+    message: 'the backup was made by release {release}, and this release restores backups from 1.3 onwards',
+    action: 'Restore it on an installation of release 1.3, and upgrade that. Nothing was changed.',
     retryable: false,
     page: {
-      zh: '该备份由 {release} 版生成，本版本只能恢复 1.1 及以后的备份。请安装 1.1 版并在其上恢复，然后升级。未做任何更改。',
+      zh: '该备份由 {release} 版生成，本版本只能恢复 1.3 及以后的备份。请安装 1.3 版并在其上恢复，然后升级。未做任何更改。',
     },
   },
   BACKUP_NEWER_RELEASE: {

@@ -6,7 +6,6 @@ import { readFile } from 'node:fs/promises';
 import { isOperatingError } from '#cluster/base/errors.js';
 import type { BackupKey } from '#cluster/openpgp/backup.js';
 import { DataKey } from '#cluster/store/data-key.js';
-import { adoptBackupKeys } from '#cluster/store/seals/adoption.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
 import type { ReadLevel } from '#cluster/store/store-port.js';
 import type { TableRow } from '#cluster/store/table-rows.js';
@@ -145,8 +144,6 @@ export class Keyring {
   /** Returns the rows, newest first. */
   async #read(level: ReadLevel): Promise<readonly TableRow<'backup_keys'>[]> {
     const { seals } = this.#options;
-    // Otherwise the site's key of release 1.1 could be missed, and a second one created.
-    if (level !== 'none') await adoptBackupKeys(seals);
     return (await seals.read('backup_keys', level, TIMEOUT_MS)).toSorted(
       (a, b) => b.created_wall_ms - a.created_wall_ms || a.key_id.localeCompare(b.key_id),
     );

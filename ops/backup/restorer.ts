@@ -11,7 +11,6 @@ import {
   CALL_KINDS,
   CONFIG_FIELD,
   findProvenText,
-  findUnprovenText,
   proveSettings,
 } from '#cluster/store/config/proven-settings.js';
 import { RESTART_REENCRYPTION } from '#cluster/store/crypto-profile.js';
@@ -24,7 +23,6 @@ import {
 import { accountOf, accountRowOf, renameAccount } from '#cluster/store/identity/account-rows.js';
 import type { AccountRecord } from '#cluster/store/identity/identity-port.js';
 import { rehash } from '#cluster/store/lookup-hashes.js';
-import { adoptRows } from '#cluster/store/proofs.js';
 import { retryDuringElection } from '#cluster/store/retry-during-election.js';
 import { writeWithRetry } from '#cluster/store/write-with-retry.js';
 import type { Row, SqlValue, Statement, StorePort } from '#cluster/store/store-port.js';
@@ -46,8 +44,6 @@ export interface RestorerOptions {
   /** The backup's sealed rows. */
   readonly sealed: readonly RowVersion[];
   readonly seals: Seals;
-  /** The backup is of release 1.1. Its signed manifest says so, and its rows are then accepted as they are. */
-  readonly lacksProofs?: boolean;
   readonly createdWallMs: number;
   readonly store: StorePort;
   readonly dataKey: DataKeyPort;
@@ -237,7 +233,6 @@ export class Restorer {
     const { backup, store, createdWallMs, clock } = this.#options;
     await this.#dropUnfinished();
     if (store.archive !== undefined) await dropArchived(store.archive, new Store(backup, clock, DEADLINE_MS));
-    if (this.#options.lacksProofs === true) await adoptRows(backup, this.#options.dataKey);
     await dropErased(this.#store, backup, createdWallMs - CLOCK_MARGIN_MS);
     await dropRemoved(this.#store, backup, createdWallMs - CLOCK_MARGIN_MS);
     await dropRemoved(backup, this.#store, 0);
@@ -274,7 +269,7 @@ export class Restorer {
     kind: string,
     row: Row,
   ): Promise<{ readonly json: string; readonly proof: string | null } | undefined> {
-    const { dataKey, seals, clock, lacksProofs = false } = this.#options;
+    const { dataKey, seals, clock } = this.#options;
     const stored = { json: String(row['json']), proof: String(row['proof']) };
     if (
       kind === 'devices' &&
@@ -282,11 +277,7 @@ export class Restorer {
     )
       return undefined;
     if (CALL_KINDS.includes(kind)) return { json: stored.json, proof: null };
-    const json = unlessUnknownKey(() =>
-      lacksProofs
-        ? findUnprovenText(dataKey, kind, stored.json)
-        : findProvenText(dataKey, kind, stored)?.json,
-    );
+    const json = unlessUnknownKey(() => findProvenText(dataKey, kind, stored)?.json);
     if (json === undefined) return undefined;
     const active = await new Store(this.#store, clock).configVersions.readActive(kind, 'weak');
     const sealed = (await seals.read('active_settings', 'latest')).find((one) => one.kind === kind);

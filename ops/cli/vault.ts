@@ -94,7 +94,7 @@ function addKeyCommands(group: Command): void {
   )
     .addOption(custodianOption())
     .option('--replace-lost-token', 'give up the keys of a lost token, and generate new ones');
-  // The aliases are the names of release 1.1, which scripts and printed procedures still use.
+  // Scripts and printed procedures may still use the aliases.
   addCommand(
     group,
     'lock',

@@ -1,6 +1,6 @@
 /**
  * Points this node's speech settings at a pack that the panel has tested. Root makes only links, and opens no file of a
- * pack. Release 1.2 follows the links too, so a rollback keeps the models.
+ * pack.
  */
 import { lstat, readFile, readlink, rename, rm, symlink } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';

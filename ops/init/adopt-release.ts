@@ -70,11 +70,7 @@ async function install(version: string, { node, path, run, onProgress }: AdoptOp
  */
 export async function adoptRelease(options: AdoptOptions): Promise<boolean> {
   const sponsor = await connectToSponsor(parseToken(options.token));
-  const offer = await sponsor('offerRelease', applicantOf(options)).catch((error: unknown) => {
-    // Release 1.2 has no such method. Its answer to the next request names the version to install.
-    if (isOperatingError(error, 'PKI_FORBIDDEN')) return null;
-    throw error;
-  });
+  const offer = await sponsor('offerRelease', applicantOf(options));
   if (offer === null) return false;
   if (offer.siteProof !== options.siteProof)
     throw membershipErrors.JOIN_TOKEN_INVALID({ problem: 'it does not lead to the site of this join key' });

@@ -16,11 +16,7 @@ import { parseSite } from '#firmware-config/load/parse-site.js';
 import { readCallConfigs } from '#firmware-config/load/read-config.js';
 import { readNetwork } from '#firmware-config/load/read-network.js';
 import { PKI_SERVICES, pkiFiles, pkiFolder } from '#firmware-config/paths/recording-files.js';
-import {
-  assertUpgradable,
-  hasStoreUsersOf10,
-  originErrors,
-} from '#firmware-config/preflight/upgrade-origin.js';
+import { assertUpgradable } from '#firmware-config/load/upgrade-origin.js';
 import {
   renderTimeSources,
   TIME_LIMITS,
@@ -39,7 +35,6 @@ import { SETTING_KINDS } from '../settings/kinds.js';
 import type { Run } from '../settings/setting-kind.js';
 import { readSettings } from './settings-files.js';
 import { repairSnapshot } from './repair-snapshot.js';
-import { findStoredLeftovers } from './stored-leftovers.js';
 import { repeatDuplicateCheck, takeOwnAddress } from './own-address.js';
 import { orderRestarts, planRestarts } from './plan-restarts.js';
 import {
@@ -132,8 +127,6 @@ export async function listServiceUnits(): Promise<string[]> {
 }
 
 async function applyState(state: SiteState, node: NodeConfig, run: Run, clock: Clock): Promise<void> {
-  // The package was purged and installed again, which keeps the data and runs no upgrade.
-  if (await hasStoreUsersOf10(node)) throw originErrors.UPGRADE_RELEASE_TOO_OLD();
   const files = await renderAll(state, node, clock.wallMs());
   const changed: RenderedFile[] = [];
   for (const file of files) if ((await findFileText(file.path)) !== file.content) changed.push(file);
@@ -216,18 +209,20 @@ async function retire({ site }: SiteState, node: NodeConfig, run: Run): Promise<
 /**
  * Refuses a site that is too old, renders everything without writing it, and makes the store safe to restart. All three
  * belong here because an upgrade is run by the old release, which calls nothing else of the new one before it switches.
- * @throws SITE_NOT_MANAGED, CONFIG_INVALID, UPGRADE_RELEASE_TOO_OLD, UPGRADE_LEFTOVERS, UPGRADE_SNAPSHOT_FAILED
+ * @throws SITE_NOT_MANAGED, CONFIG_INVALID, UPGRADE_RELEASE_TOO_OLD, UPGRADE_SNAPSHOT_FAILED
  */
 export async function checkSite(node: NodeConfig, clock: Clock): Promise<void> {
+  await assertUpgradable(`${node.paths.config}/node.json`);
   const state = await stateFile(node).get();
   const site = parseSite(state.site);
-  await assertUpgradable(node, clock, () => findStoredLeftovers(site, node, clock));
   await renderAll({ ...state, site }, node, clock.wallMs());
   await repairSnapshot(site, node, clock);
 }
 
-/** @throws SITE_NOT_MANAGED, or the reason of a failure, which is also saved for the host service. */
+/** @throws SITE_NOT_MANAGED, UPGRADE_RELEASE_TOO_OLD, or the reason of a failure, which is also saved for the host service. */
 export async function applySite(node: NodeConfig, clock: Clock): Promise<void> {
+  // The package may have been purged and installed again, which keeps the data and runs no upgrade.
+  await assertUpgradable(`${node.paths.config}/node.json`);
   // Root's umask could make the folders unreadable for the services.
   process.umask(0o022);
   const run: Run = (...command) => runCommand(command, { clock, deadlineMs: COMMAND_DEADLINE_MS });

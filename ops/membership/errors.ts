@@ -138,10 +138,10 @@ export const membershipErrors = defineErrors({
   JOIN_VERSION_MISMATCH: {
     message: 'the new machine has release {found}, but the site runs {wanted}',
     action:
-      "Enter the token on it again, so that it fetches the site's release. If it has release 1.2 or older, install it from a later image first.",
+      "Enter the token on it again, so that it fetches the site's release. If it cannot, install it from the site's image or package.",
     retryable: false,
     page: {
-      zh: '新主机的版本与站点不一致。请在新主机上重新输入令牌，它会自动获取站点的版本；若其版本为 1.2 或更早，请先用较新的镜像重装。（{message}）',
+      zh: '新主机的版本与站点不一致。请在新主机上重新输入令牌，它会自动获取站点的版本；若无法获取，请用站点版本的镜像或软件包重装。（{message}）',
     },
   },
   JOIN_DEBIAN_MISMATCH: {

@@ -32,7 +32,7 @@ export interface SiteSecrets {
   readonly storeKey: string;
   /** `sharedSecret` of the telephony config. It changes when a full node is replaced. */
   readonly sharedSecret: string;
-  /** See `CallConfigs`. An upgrade from 1.0 does not add it, because browsers would reject the new certificate. */
+  /** See `CallConfigs`. A site that lacks it does not get it later, because browsers would reject the new certificate. */
   readonly panelSecret?: string;
   /** The public half of the join key (join-key.ts). */
   readonly joinVerifier: string;

@@ -114,7 +114,7 @@ export async function acceptState(offered: SiteState, hostId: string, known?: Si
   return {
     revision,
     site,
-    // Only a host that joined with release 1.2 has one.
+    // A vault host keeps the one that it has, and takes none from a node.
     timeServer: known?.timeServer,
     publicKeys,
     revoked,

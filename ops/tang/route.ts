@@ -2,7 +2,7 @@
 import { basename } from 'node:path';
 import type { Pipe, RouteToken } from './header.js';
 
-/** The network drivers in the initrd. An image of release 1.2 lacks this file, and cannot use Tang. */
+/** The network drivers in the initrd. A machine from an older image lacks this file, and cannot use Tang. */
 export const DRIVERS_FILE = '/usr/lib/dracut/modules.d/70wardline-tang/drivers';
 
 interface Hop {

@@ -18,7 +18,7 @@ export interface ModelSetting {
   readonly checksums: Checksums;
 }
 
-/** The contents of classifier.json. Release 1.1 wrote no `intents`, and ignores them. */
+/** The contents of classifier.json. An older file has no `intents`. */
 export type StoredClassifiers = Classifier & { readonly intents?: IntentWeights };
 
 export type TriageModel = (text: string) => Promise<ModelOpinion>;

@@ -10,10 +10,9 @@ import { findSignedVersion, parseReleaseKeys } from '../release/signature.js';
 import { upgradeErrors } from './errors.js';
 
 /**
- * A spare steps back no further. It may become a vault host, and earlier builds run any library that a node sends. Raise
- * this with every fix to a vault host's defences.
+ * A spare steps back no further. It may become a vault host, so raise this with every fix to a vault host's defences.
  */
-const OLDEST_FOR_SPARE = '1.2.0+20270101170000';
+const OLDEST_FOR_SPARE = '1.3.0';
 
 /** Written only by the host service. The job removes a request that must be checked again. */
 export const requestFile = (node: NodeConfig): StateFile<UpgradeRequest> =>

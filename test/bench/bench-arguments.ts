@@ -13,7 +13,7 @@ export interface BenchArguments {
   readonly model?: string;
   /** For `hospital`: records as a new site does, instead of in G.711. */
   readonly usesDefaults?: true;
-  /** For the soak test `lifecycle`: a past release to install, such as 1.2. */
+  /** For the soak test `lifecycle`: a past release to install, such as 1.3. */
   readonly release?: string;
 }
 

@@ -1,5 +1,5 @@
 /**
- * Compares the cost of this checkout with that of release 1.2.0, under the recorded calls of the comparison with Asterisk.
+ * Compares the cost of this checkout with that of release 1.3.0, under the recorded calls of the comparison with Asterisk.
  * The two take turns, each time on a new lab site. Each release starts its site with its own code, and one meter measures both.
  */
 import type * as BoxPlan from '#ops/tooling/lab/box-plan.js';
@@ -18,7 +18,7 @@ export const name = 'release-cost';
 export const metrics: Metrics = {
   idleCpuRatio: {
     unit: 'ratio',
-    help: 'CPU of both nodes with 110 agents and no calls, divided by that of 1.2.0',
+    help: 'CPU of both nodes with 110 agents and no calls, divided by that of 1.3.0',
   },
   recordedCallCpuRatio: {
     unit: 'ratio',
@@ -43,7 +43,7 @@ const SIZES = {
 /** What each metric divides: % of a core, CPU milliseconds, and MiB. */
 type Cost = Readonly<Record<string, Usage>>;
 
-/** @param folder A built checkout. The imported functions have had the same signatures since 1.2. */
+/** @param folder A built checkout. The imported functions have had the same signatures since 1.3. */
 async function measureCost({ quick, signal }: BenchContext, folder: string): Promise<Cost> {
   signal.throwIfAborted();
   const load = (path: string): Promise<unknown> => import(`${folder}/dist/${path}.js`);
@@ -74,12 +74,12 @@ async function measureCost({ quick, signal }: BenchContext, folder: string): Pro
 }
 
 export async function run(context: BenchContext): Promise<void> {
-  const pastFolder = await checkOutPastRelease('1.2', clock);
+  const pastFolder = await checkOutPastRelease('1.3', clock);
   await runValidTrials(context, async () => {
     const past = await measureCost(context, pastFolder);
     for (const [metric, usage] of Object.entries(await measureCost(context, projectRoot))) {
       const before = past[metric] ?? {};
-      context.log(`${metric}: 1.2.0 ${describeUsage(before)}, now ${describeUsage(usage)}`);
+      context.log(`${metric}: 1.3.0 ${describeUsage(before)}, now ${describeUsage(usage)}`);
       context.add(metric, totalOf(usage) / totalOf(before));
     }
   });

@@ -1,4 +1,4 @@
-/** The real triage model on a lab node: in root's files, as release 1.2 has left it, and run by the business service's user. */
+/** The real triage model on a lab node: in root's files, and run by the business service's user. */
 import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';

@@ -48,7 +48,7 @@ export function voicemail(id: string, saved: string): FlowStep {
 export const AGENT: FlowStep = { id: 'agent', kind: 'queue', priority: 0, skills: [], exits: {} };
 export const HANG_UP: FlowStep = { id: 'bye', kind: 'hangUp', say: [prompt('closed')], exits: {} };
 
-/** The default flow with the opening of release 1.1, which upgraded sites keep. */
+/** The default flow with its former opening, which upgraded sites keep. */
 export const INTENT_FLOW: Flow = {
   ...HOSPITAL_FLOW,
   steps: HOSPITAL_FLOW.steps.with(1, {

@@ -1,6 +1,6 @@
 /** Shell scripts that attack root as a compromised service would, with links in the service's own folders. */
 
-/** The entries that root used in 1.0. An attacker on 1.0 may have created them before the upgrade. */
+/** The entries that root once used. An attacker may have created them then. */
 export const USED_BY_RELEASE_1_0 = [
   ...['journal', 'tls-key.pem', 'tls-certificate.pem', 'hospital-key.pem', 'hospital-certificate.pem'].map(
     (name) => `/var/lib/wardline/admin/${name}`,

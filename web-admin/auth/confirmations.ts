@@ -29,8 +29,8 @@ export function listConfirmers({ options }: Identity): readonly AccountRecord[] 
 }
 
 /**
- * Returns what an account is waiting for. An account of release 1.0 keeps its roles while it awaits its review.
- * A restricted agent or API key awaits `patientData`. One from release 1.1 or from set-up mode is not restricted: the agent
+ * Returns what an account is waiting for. An inherited account keeps its roles while it awaits its review.
+ * A restricted agent or API key awaits `patientData`. An older one or one from set-up mode is not restricted: the agent
  * lacks only `transcripts`, and the `key` lacks nothing.
  */
 export function findAwaited(

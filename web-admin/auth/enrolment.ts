@@ -132,7 +132,7 @@ export async function redeemCode(
     throw panelErrors.PANEL_WEAK_PASSWORD({ problem: 'no password was provided' });
   if (!isLocal && password !== undefined) throw panelErrors.PANEL_MANAGED_EXTERNALLY({ name: account.name });
   const passwordHash = password && (await identity.hashNewPassword(password, account));
-  // The code may date from release 1.1 or from set-up mode, neither of which has restricted the account.
+  // The code may date from set-up mode, which has not restricted the account.
   const opened = mayBeHeldBySponsor(account) ? restrict(account, identity.options.cache.accounts) : account;
   const changed = await identity.change(opened, { passwordHash, enrolment: undefined }, account.accountId);
   identity.audit(account.accountId, 'enrolmentCodeUsed', account.name, 'done', {});

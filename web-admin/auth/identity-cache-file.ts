@@ -20,8 +20,7 @@ export class IdentityCacheFile implements CacheFilePort {
     }
   }
 
-  /** Without the marker, release 1.1 would accept unsealed rows after a rollback. */
   write(snapshot: IdentitySnapshot): Promise<void> {
-    return replaceFile(this.#path, JSON.stringify({ ...snapshot, hasSeals: true }));
+    return replaceFile(this.#path, JSON.stringify(snapshot));
   }
 }

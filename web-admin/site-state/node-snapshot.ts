@@ -29,6 +29,5 @@ export interface NodeSnapshot {
   readonly workspaceAgentIds: readonly string[];
   /** Alarms raised by the features of the node's panel. */
   readonly alarms: readonly FeatureAlarm[];
-  /** Release 1.1 does not send it. */
   readonly alerts?: AlertState | undefined;
 }

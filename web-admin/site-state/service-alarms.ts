@@ -24,7 +24,6 @@ const CRITICAL: ReadonlySet<string> = new Set([
   'vault.vaultKeyMissing',
   'vault.vaultJournalFailed',
   'vault.vaultAuditMismatch',
-  'calls.emergencyRejected',
   'calls.emergencyUnanswered',
   'calls.notRecorded',
   'calls.recordingMissing',

@@ -53,10 +53,9 @@ export interface StepRow {
   readonly detail: Readonly<Record<string, string>>;
 }
 
-type FieldsSinceMigration3 = 'homeNodeId' | 'trunkId' | 'reason' | 'skills' | 'trigger';
+type RecoveryFields = 'homeNodeId' | 'trunkId' | 'reason' | 'skills' | 'trigger';
 /** Older journals lack the fields needed to recover a callback request. */
-type OldCallback = Omit<CallbackRecord, FieldsSinceMigration3> &
-  Partial<Pick<CallbackRecord, FieldsSinceMigration3>>;
+type OldCallback = Omit<CallbackRecord, RecoveryFields> & Partial<Pick<CallbackRecord, RecoveryFields>>;
 
 /** Outbox entry types by kind. Journals outlive an upgrade, so add fields and kinds but never change existing ones. */
 export interface CallEntries {

@@ -53,11 +53,11 @@ export interface Accepted {
   readonly version: number;
   readonly json: string;
   readonly acceptedWallMs: number;
-  /** See `activationOrderOf`. The files of release 1.2 lack it. */
+  /** See `activationOrderOf`. Older files lack it. */
   readonly activationOrder?: number;
 }
 
-/** A file of release 1.2 has no activation order, so any later version just ranks above the one from setup. */
+/** In a file without an activation order, any later version just ranks above the one from setup. */
 function orderOf({ version, activationOrder }: Accepted): number {
   return activationOrder ?? (version > 1 ? 1 : 0);
 }

@@ -18,7 +18,7 @@ export interface AccessOpened {
   readonly requesterId: string;
   readonly approverId: string;
   readonly isBreakGlass: boolean;
-  /** The accounts that have signed the grant. Absent in the entries of release 1.0. */
+  /** The accounts that have signed the grant. Absent in older entries. */
   readonly signerIds?: readonly string[];
   readonly mailbox?: string;
   readonly callId: string;
@@ -35,7 +35,7 @@ export type VaultEvent =
   | { readonly type: 'recoveryCodeShown' | 'restored'; readonly custodians: Custodians }
   | { readonly type: 'pinChanged' | 'clockConfirmed'; readonly custodians: Custodians }
   | { readonly type: 'sealed' | 'unsealed' | 'pinRejected' | 'journalRecovered' }
-  /** Only in journals that release 1.1 has written to. */
+  /** Only in older journals. */
   | { readonly type: 'twoSignaturesRequired' }
   | {
       readonly type: 'keyAdded';

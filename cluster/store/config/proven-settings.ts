@@ -25,7 +25,7 @@ export const CONFIG_FIELD = 'config_versions.json';
 
 /** A call must not depend on a proof, so call control's kinds have none. */
 export const CALL_KINDS: readonly string[] = ['routing', 'staff', 'settings', 'devices', 'flows', 'prompts'];
-/** These hold no secret, and release 1.1 or an SQL statement reads them. */
+/** These hold no secret, and are stored in clear. An SQL statement may read them. */
 const CLEAR_KINDS = new Set(['chat', 'contact-limit', 'follow-up']);
 
 const digestOf = (kind: string, json: string): string => sha256Of(JSON.stringify([kind, json]));
@@ -41,21 +41,13 @@ export function proveSettings(
   };
 }
 
-/**
- * Returns the text of a version without checking its proof, or undefined if it is not encrypted as its kind must be.
- * @throws DATA_KEY_WRONG, DATA_KEY_MISSING
- */
-export function findUnprovenText(dataKey: DataKeyPort, kind: string, stored: string): string | undefined {
-  return CLEAR_KINDS.has(kind) ? stored : dataKey.findDecrypted(CONFIG_FIELD, stored);
-}
-
 /** @throws DATA_KEY_WRONG, DATA_KEY_MISSING */
 export function findProvenText(
   dataKey: DataKeyPort,
   kind: string,
   stored: ConfigText,
 ): ProvenText | undefined {
-  const json = findUnprovenText(dataKey, kind, stored.json);
+  const json = CLEAR_KINDS.has(kind) ? stored.json : dataKey.findDecrypted(CONFIG_FIELD, stored.json);
   const [sequence, digest] = dataKey.findDecrypted(PROOF_FIELD, stored.proof ?? '')?.split(' ') ?? [];
   return json !== undefined && digest === digestOf(kind, json)
     ? { json, sequence: Number(sequence) }

@@ -27,7 +27,6 @@ export interface ConfigText {
 const ADD = `INSERT INTO config_versions (kind, version, sha256, json, created_by, created_wall_ms)
   SELECT ?, COALESCE(MAX(version), 0) + 1, ?, ?, ?, ? FROM config_versions WHERE kind = ?
   ON CONFLICT (kind, sha256) DO NOTHING`;
-/** Call control does not use this statement, so it works before the migration that adds the column. */
 const ADD_PROVEN = `INSERT INTO config_versions (kind, version, sha256, json, created_by, created_wall_ms, proof)
   SELECT ?1, COALESCE(MAX(version), 0) + 1, ?2, ?3, ?4, ?5, ?6 FROM config_versions WHERE kind = ?1
   ON CONFLICT (kind, sha256) DO NOTHING`;

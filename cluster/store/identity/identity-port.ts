@@ -26,7 +26,7 @@ export interface AccountOrigin {
 
 /** Whether two people have vouched for an account. account-trust.ts has the rules. */
 export interface AccountTrust {
-  /** An `inherited` account dates from release 1.0. It counts as confirmed and is listed for review. */
+  /** An `inherited` account is older than the confirmations. It counts as confirmed and is listed for review. */
   readonly state: 'confirmed' | 'inherited' | 'unconfirmed';
   /** True from the first confirmation onwards. */
   readonly wasConfirmed: boolean;
@@ -35,13 +35,13 @@ export interface AccountTrust {
   /** The accounts that have created, reset or re-enabled this one since its last confirmation. */
   readonly sponsorIds: readonly string[];
   /**
-   * Until the next confirmation, the account reaches no patient data but that of its own caller. Release 1.1 did not set
-   * it, so that release's unconfirmed agents and API clients keep their access.
+   * Until the next confirmation, the account reaches no patient data but that of its own caller. An unconfirmed agent or
+   * API client without it keeps its access.
    */
   readonly isRestricted?: true;
   /**
    * Votes for the next confirmation, each with a digest of the credentials and roles that it is for. Slips are kept here
-   * too (web-admin/auth/slips.ts), so that everything that voids a vote also voids them, even on a node of release 1.2.
+   * too (web-admin/auth/slips.ts), so that everything that voids a vote also voids them.
    */
   readonly votes: readonly { readonly by: string; readonly digest: string; readonly wallMs: number }[];
 }
@@ -59,7 +59,7 @@ export interface AccountRecord {
   readonly displayName: string;
   /** The roles in effect. */
   readonly roles: readonly string[];
-  /** Undefined in a record of release 1.0. */
+  /** Undefined for an `inherited` account. */
   readonly trust?: AccountTrust;
   /** The unused code of a new or reset account. */
   readonly enrolment?: OneTimeCode | undefined;
@@ -179,5 +179,5 @@ export interface IdentityJournalPort {
   approval(record: ApprovalRecord): void;
 }
 
-/** Indexed SQL for an approval's kind. It tolerates a damaged row, which would otherwise stop the migration. */
+/** Indexed SQL for an approval's kind. It tolerates a damaged row, which would otherwise stop a restore. */
 export const APPROVAL_KIND = "CASE WHEN json_valid(json) THEN json_extract(json, '$.kind') END";

@@ -8,7 +8,6 @@ import {
   CALL_KINDS,
   CONFIG_FIELD,
   findProvenText,
-  findUnprovenText,
   proveSettings,
   type ProvenText,
 } from '../config/proven-settings.js';
@@ -162,18 +161,4 @@ export async function removeForgedRows(seals: Seals): Promise<void> {
         : [[sql, kind, Number(stored['version'])]],
   );
   if (statements.length > 0) await seals.options.store.execute(statements, DEADLINE_MS);
-}
-
-/** Adds proofs to the active versions of release 1.1. One that is in clear but should be encrypted gets none. */
-export async function adoptSettings(seals: Seals): Promise<void> {
-  const { store, dataKey, clock } = seals.options;
-  const sql = 'UPDATE config_versions SET proof = ? WHERE kind = ? AND version = ? AND proof IS ?';
-  const statements = (await readStates(seals, 'weak')).flatMap(({ kind, stored, proven }): Statement[] => {
-    if (stored === undefined || proven !== undefined) return [];
-    const json = unlessUnknownKey(() => findUnprovenText(dataKey, kind, String(stored['json'])));
-    if (json === undefined) return [];
-    const { proof } = proveSettings(dataKey, kind, { json, sequence: Math.floor(clock.wallMs()) });
-    return [[sql, proof, kind, Number(stored['version']), stored['proof'] as string | null]];
-  });
-  if (statements.length > 0) await store.execute(statements, DEADLINE_MS);
 }

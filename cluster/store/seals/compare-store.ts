@@ -97,6 +97,5 @@ export async function compareStore(seals: Seals, level: ReadLevel): Promise<read
     if (includes(version.counters, counters) || !includes(counters, version.counters))
       states.delete(table + id);
   }
-  // A panel of release 1.1 writes only the plain rows of this table.
-  return [...states.values()].filter(({ table }) => !seals.isAdopting || table !== 'backup_keys');
+  return [...states.values()];
 }

@@ -36,15 +36,9 @@ export interface SealFinding {
   readonly wallMs: number;
 }
 
-const PHASES = ['adopting', 'adopted', 'new'] as const;
-
 export interface LedgerState {
-  /**
-   * - `adopting`: release 1.1 ran on this node and may still run on others (adoption.ts).
-   * - `adopted`: that has ended.
-   * - `new`: release 1.1 never ran on this node.
-   */
-  readonly phase: (typeof PHASES)[number];
+  /** Without it, release 1.3.0 would accept rows that have no proof, after a rollback. */
+  readonly phase: 'adopted';
   readonly epoch: number;
   /** They stay until a security administrator clears them. */
   readonly findings: readonly SealFinding[];
@@ -56,7 +50,7 @@ export class Ledger {
   readonly #files: LedgerFiles;
   readonly #log: Log;
   readonly #tables = new Map<SealedTable, Map<string, LedgerEntry>>();
-  #state: LedgerState = { phase: 'new', epoch: 0, findings: [] };
+  #state: LedgerState = { phase: 'adopted', epoch: 0, findings: [] };
   readonly #unsaved = new Set<SealedTable | typeof STATE>();
   #saving = Promise.resolve();
 
@@ -68,13 +62,9 @@ export class Ledger {
   /** Never rejects. A damaged file is replaced from the store. */
   async load(): Promise<void> {
     for (const table of SEALED_TABLES)
-      for (const entry of (await this.#read<readonly Omit<LedgerEntry, 'body'>[]>(table, [])) ?? [])
+      for (const entry of (await this.#read<readonly Omit<LedgerEntry, 'body'>[]>(table)) ?? [])
         this.#entries(table).set(entry.version.id, { ...entry, body: JSON.stringify(entry.version) });
-    const saved = await this.#read(STATE, this.#state);
-    // Release 1.1 has other names for its phases, and writes this file only when it changes.
-    const hasRunBefore = saved !== undefined || this.#entries('panel_nodes').size > 0;
-    const phase = PHASES.find((one) => one === saved?.phase) ?? (hasRunBefore ? 'adopting' : 'new');
-    this.change({ ...saved, phase });
+    this.change({ ...(await this.#read<LedgerState>(STATE)), phase: 'adopted' });
     await this.save();
   }
 
@@ -144,14 +134,14 @@ export class Ledger {
     return entries;
   }
 
-  /** Returns undefined if the file does not exist. */
-  async #read<T>(name: string, ifDamaged: T): Promise<T | undefined> {
+  /** Returns undefined if the file is missing or damaged. */
+  async #read<T>(name: string): Promise<T | undefined> {
     try {
       const text = await this.#files.read(name);
       return text === undefined ? undefined : (JSON.parse(text) as T);
     } catch (error) {
       this.#log.error({ err: error, name }, 'cannot read the sealed rows on disk; using those in the store');
-      return ifDamaged;
+      return undefined;
     }
   }
 }

@@ -81,11 +81,6 @@ export class Seals {
     this.options = options;
   }
 
-  /** True until an upgrade from release 1.1 has finished on all nodes (adoption.ts). */
-  get isAdopting(): boolean {
-    return this.options.ledger.state.phase === 'adopting';
-  }
-
   /**
    * Returns all valid rows of a table that are not history.
    * @param level `latest` asks the leader, and the local replica if there is none.

@@ -1,4 +1,5 @@
 /** The tables of panel accounts, sessions and approvals (cluster/store/identity). */
+import { trackChanges } from '../changes.js';
 import { APPROVAL_KIND } from '../identity/identity-port.js';
 import { DAY_MS } from '../../base/durations.js';
 import { findJsonField, greatest, isUnmerged } from '../compare-rows.js';
@@ -16,38 +17,36 @@ function expireApproval(row: Row, nowWallMs: number): Row {
 }
 
 export const ACCOUNTS_TABLES = defineTables({
-  migrations: {
-    2: [
-      `CREATE TABLE accounts (
+  baseline: [
+    `CREATE TABLE accounts (
   account_id TEXT NOT NULL PRIMARY KEY,
   name TEXT NOT NULL UNIQUE,
   revision INTEGER NOT NULL,
   json TEXT NOT NULL
 )`,
-      `CREATE TABLE panel_nodes (
+    `CREATE TABLE panel_nodes (
   node_id TEXT NOT NULL PRIMARY KEY,
   token_key TEXT NOT NULL,
-  certificate TEXT NOT NULL
+  certificate TEXT NOT NULL,
+  signature TEXT
 )`,
-      'CREATE TABLE session_revocations (subject TEXT NOT NULL PRIMARY KEY, before_wall_ms INTEGER NOT NULL)',
-      `CREATE TABLE approvals (
+    'CREATE TABLE session_revocations (subject TEXT NOT NULL PRIMARY KEY, before_wall_ms INTEGER NOT NULL)',
+    `CREATE TABLE approvals (
   approval_id TEXT NOT NULL PRIMARY KEY,
   revision INTEGER NOT NULL,
   requested_wall_ms INTEGER NOT NULL,
   json TEXT NOT NULL
 )`,
-      'CREATE INDEX approvals_requested ON approvals (requested_wall_ms)',
-    ],
-    48: [`CREATE INDEX approvals_kind ON approvals (${APPROVAL_KIND})`],
-    62: [
-      `CREATE TABLE refresh_tokens (
+    'CREATE INDEX approvals_requested ON approvals (requested_wall_ms)',
+    `CREATE INDEX approvals_kind ON approvals (${APPROVAL_KIND})`,
+    `CREATE TABLE refresh_tokens (
   subject TEXT NOT NULL PRIMARY KEY,
   token TEXT NOT NULL,
   used_by TEXT NOT NULL,
   used_wall_ms INTEGER NOT NULL
 )`,
-    ],
-  },
+    ...trackChanges('approvals'),
+  ],
   tables: {
     accounts: {
       content: { authority: 'sealed' },

@@ -3,27 +3,25 @@ import { trackChanges } from '../changes.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
 export const ARCHIVE_TABLES = defineTables({
-  migrations: {
-    49: [
-      // `signature` covers `manifest`. A file is a draft until enough nodes have it, which sets `stored_wall_ms`.
-      `CREATE TABLE archive_files (
+  baseline: [
+    // `signature` covers `manifest`. A file is a draft until enough nodes have it, which sets `stored_wall_ms`.
+    `CREATE TABLE archive_files (
   sha256 TEXT NOT NULL PRIMARY KEY,
   stored_wall_ms INTEGER,
   manifest TEXT NOT NULL,
   signature TEXT NOT NULL)`,
-      'CREATE INDEX archive_files_stored ON archive_files (stored_wall_ms)',
-      // The records that are about to leave the store, as they were when they were compared with their file.
-      'CREATE TABLE archive_batch (batch_id TEXT NOT NULL, record BLOB NOT NULL, content TEXT NOT NULL)',
-      'CREATE TABLE archive_pauses (series TEXT NOT NULL PRIMARY KEY, until_wall_ms INTEGER NOT NULL)',
-      // The data keys and CAs that the files may need, encrypted with the current data key. A restore re-encrypts them, but not the files.
-      'CREATE TABLE archive_keys (key_id TEXT NOT NULL PRIMARY KEY, sealed TEXT NOT NULL)',
-      ...trackChanges('archive_files'),
-      ...trackChanges('archive_keys'),
-      ...trackChanges('archive_pauses'),
-      'CREATE INDEX key_destruction_calls_call ON key_destruction_calls (call_id)',
-      'CREATE INDEX consent_documents_created ON consent_documents (created_wall_ms)',
-    ],
-  },
+    'CREATE INDEX archive_files_stored ON archive_files (stored_wall_ms)',
+    // The records that are about to leave the store, as they were when they were compared with their file.
+    'CREATE TABLE archive_batch (batch_id TEXT NOT NULL, record BLOB NOT NULL, content TEXT NOT NULL)',
+    'CREATE TABLE archive_pauses (series TEXT NOT NULL PRIMARY KEY, until_wall_ms INTEGER NOT NULL)',
+    // The data keys and CAs that the files may need, encrypted with the current data key. A restore re-encrypts them, but not the files.
+    'CREATE TABLE archive_keys (key_id TEXT NOT NULL PRIMARY KEY, sealed TEXT NOT NULL)',
+    'CREATE INDEX key_destruction_calls_call ON key_destruction_calls (call_id)',
+    'CREATE INDEX consent_documents_created ON consent_documents (created_wall_ms)',
+    ...trackChanges('archive_files'),
+    ...trackChanges('archive_keys'),
+    ...trackChanges('archive_pauses'),
+  ],
   tables: {
     archive_files: {
       content: { authority: 'signed' },

@@ -2,15 +2,13 @@
 import { defineTables } from '../table-rules.js';
 
 export const ASSISTANT_FACTS_TABLES = defineTables({
-  migrations: {
-    58: [
-      `CREATE TABLE assistant_facts (
+  baseline: [
+    `CREATE TABLE assistant_facts (
   contact_id TEXT NOT NULL PRIMARY KEY,
   wall_ms INTEGER NOT NULL,
   facts TEXT NOT NULL)`,
-      'CREATE INDEX assistant_facts_wall ON assistant_facts (wall_ms)',
-    ],
-  },
+    'CREATE INDEX assistant_facts_wall ON assistant_facts (wall_ms)',
+  ],
   tables: {
     assistant_facts: {
       content: 'data',

@@ -1,4 +1,5 @@
 /** The copies of the nodes' audit logs (cluster/audit). They are signed, so they must never be re-encrypted. */
+import { trackChanges } from '../changes.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
 const ENTRY_COLUMNS = `(
@@ -13,14 +14,12 @@ const ENTRY_COLUMNS = `(
 )`;
 
 export const AUDIT_TABLES = defineTables({
-  migrations: {
-    2: [
-      `CREATE TABLE panel_audit ${ENTRY_COLUMNS}`,
-      'CREATE INDEX panel_audit_time ON panel_audit (wall_ms)',
-    ],
-    7: [
-      // The searched columns are derived from the signed text, so that they cannot differ from it.
-      `CREATE TABLE audit_entries (
+  baseline: [
+    // Unused. Its trigger keeps it empty.
+    `CREATE TABLE panel_audit ${ENTRY_COLUMNS}`,
+    'CREATE INDEX panel_audit_time ON panel_audit (wall_ms)',
+    // The searched columns are derived from the signed text, so that they cannot differ from it.
+    `CREATE TABLE audit_entries (
   log_id TEXT NOT NULL,
   idx INTEGER NOT NULL,
   entry TEXT NOT NULL,
@@ -33,31 +32,29 @@ export const AUDIT_TABLES = defineTables({
   outcome TEXT AS (json_extract(entry, '$.outcome')),
   PRIMARY KEY (log_id, idx)
 ) STRICT, WITHOUT ROWID`,
-      'CREATE INDEX audit_entries_id ON audit_entries (entry_id)',
-      'CREATE INDEX audit_entries_time ON audit_entries (wall_ms)',
-      'CREATE INDEX audit_entries_actor ON audit_entries (actor, wall_ms)',
-      'CREATE INDEX audit_entries_action ON audit_entries (action, wall_ms)',
-      'CREATE INDEX audit_entries_subject ON audit_entries (subject, wall_ms)',
-      `CREATE TABLE audit_heads (
+    'CREATE INDEX audit_entries_id ON audit_entries (entry_id)',
+    'CREATE INDEX audit_entries_time ON audit_entries (wall_ms)',
+    'CREATE INDEX audit_entries_actor ON audit_entries (actor, wall_ms)',
+    'CREATE INDEX audit_entries_action ON audit_entries (action, wall_ms)',
+    'CREATE INDEX audit_entries_subject ON audit_entries (subject, wall_ms)',
+    `CREATE TABLE audit_heads (
   log_id TEXT NOT NULL,
   size INTEGER NOT NULL,
   root_hash TEXT NOT NULL,
   cosignatures INTEGER NOT NULL,
   head TEXT NOT NULL
 ) STRICT`,
-      'CREATE INDEX audit_heads_size ON audit_heads (log_id, size)',
-      // Entries that wait for a panel to add them to its log.
-      `CREATE TABLE audit_inbox ${ENTRY_COLUMNS}`,
-      'CREATE INDEX audit_inbox_time ON audit_inbox (wall_ms, entry_id)',
-      'INSERT INTO audit_inbox SELECT * FROM panel_audit',
-      'DELETE FROM panel_audit',
-      // The old table stays, empty, for nodes that have not been upgraded yet.
-      `CREATE TRIGGER panel_audit_forward AFTER INSERT ON panel_audit BEGIN
+    'CREATE INDEX audit_heads_size ON audit_heads (log_id, size)',
+    // Entries that wait for a panel to add them to its log.
+    `CREATE TABLE audit_inbox ${ENTRY_COLUMNS}`,
+    'CREATE INDEX audit_inbox_time ON audit_inbox (wall_ms, entry_id)',
+    `CREATE TRIGGER panel_audit_forward AFTER INSERT ON panel_audit BEGIN
   INSERT OR IGNORE INTO audit_inbox SELECT * FROM panel_audit;
   DELETE FROM panel_audit;
 END`,
-    ],
-  },
+    ...trackChanges('audit_entries'),
+    ...trackChanges('audit_inbox'),
+  ],
   tables: {
     panel_audit: {
       content: 'data',

@@ -3,37 +3,32 @@ import { trackChanges } from '../changes.js';
 import { defineTables } from '../table-rules.js';
 
 export const BACKUPS_TABLES = defineTables({
-  migrations: {
-    12: [
-      `CREATE TABLE backup_keys (
+  baseline: [
+    `CREATE TABLE backup_keys (
   key_id TEXT NOT NULL PRIMARY KEY,
   sealed TEXT NOT NULL,
   is_own INTEGER NOT NULL,
   created_wall_ms INTEGER NOT NULL,
   kit_wall_ms INTEGER
 )`,
-      'CREATE TABLE backup_settings (name TEXT NOT NULL PRIMARY KEY, value TEXT NOT NULL)',
-    ],
-    49: [
-      'CREATE TABLE backup_target (target_id TEXT NOT NULL PRIMARY KEY, sealed TEXT NOT NULL)',
-      'CREATE TABLE backup_schedule (name TEXT NOT NULL PRIMARY KEY, schedule TEXT NOT NULL, since_wall_ms INTEGER NOT NULL)',
-      // The row of release 1.0 stays for a rollback.
-      `INSERT INTO backup_schedule SELECT name, value -> 'schedule', CAST(value ->> 'sinceWallMs' AS INTEGER)
-  FROM backup_settings WHERE name = 'schedule'`,
-      'CREATE TABLE backup_progress (name TEXT NOT NULL PRIMARY KEY, value TEXT NOT NULL)',
-      // The recordings that cannot be copied to the target yet, or not yet be removed from it.
-      `CREATE TABLE backup_retries (
+    'CREATE TABLE backup_settings (name TEXT NOT NULL PRIMARY KEY, value TEXT NOT NULL)',
+    'CREATE TABLE backup_target (target_id TEXT NOT NULL PRIMARY KEY, sealed TEXT NOT NULL)',
+    'CREATE TABLE backup_schedule (name TEXT NOT NULL PRIMARY KEY, schedule TEXT NOT NULL, since_wall_ms INTEGER NOT NULL)',
+    'CREATE TABLE backup_progress (name TEXT NOT NULL PRIMARY KEY, value TEXT NOT NULL)',
+    // The recordings that cannot be copied to the target yet, or not yet be removed from it.
+    `CREATE TABLE backup_retries (
   call_id TEXT NOT NULL PRIMARY KEY,
   state TEXT NOT NULL,
   since_wall_ms INTEGER NOT NULL,
   due_wall_ms INTEGER NOT NULL
 )`,
-      'CREATE INDEX backup_retries_due ON backup_retries (due_wall_ms)',
-      ...trackChanges('backup_schedule'),
-      ...trackChanges('backup_target'),
-      ...trackChanges('backup_progress'),
-    ],
-  },
+    'CREATE INDEX backup_retries_due ON backup_retries (due_wall_ms)',
+    ...trackChanges('backup_schedule'),
+    ...trackChanges('backup_target'),
+    ...trackChanges('backup_progress'),
+    ...trackChanges('backup_keys'),
+    ...trackChanges('backup_settings'),
+  ],
   tables: {
     backup_target: {
       content: { authority: 'sealed' },

@@ -14,9 +14,9 @@ const isUnhandled = (step: string): string => `${step}.kind = 'voicemailStarted'
   AND NOT EXISTS (SELECT 1 FROM call_steps WHERE call_id = ${step}.call_id AND kind = 'voicemailHandled')`;
 
 export const CALLS_TABLES = defineTables({
-  migrations: {
-    1: [
-      `CREATE TABLE calls (
+  baseline: [
+    // `party_hash` is the hash of the external party's number, by which a missed call is matched with later calls.
+    `CREATE TABLE calls (
   call_id TEXT NOT NULL PRIMARY KEY,
   node TEXT NOT NULL DEFAULT '',
   generation INTEGER NOT NULL,
@@ -38,11 +38,16 @@ export const CALLS_TABLES = defineTables({
   mos REAL,
   recording INTEGER,
   disposition TEXT,
-  disposition_wall_ms INTEGER
+  disposition_wall_ms INTEGER,
+  number_hashes TEXT,
+  party_hash TEXT
 )`,
-      'CREATE INDEX calls_opened ON calls (opened_wall_ms)',
-      'CREATE INDEX calls_open ON calls (opened_wall_ms) WHERE ended_wall_ms IS NULL',
-      `CREATE TABLE call_steps (
+    'CREATE INDEX calls_open ON calls (opened_wall_ms) WHERE ended_wall_ms IS NULL',
+    `CREATE INDEX calls_in_clear ON calls (call_id) WHERE ${IN_CLEAR.calls}`,
+    'CREATE INDEX calls_party ON calls (party_hash, opened_wall_ms) WHERE party_hash IS NOT NULL',
+    // A search by number checks every call of its period, and needs only this index for that.
+    'CREATE INDEX calls_opened ON calls (opened_wall_ms, call_id, number_hashes)',
+    `CREATE TABLE call_steps (
   call_id TEXT NOT NULL,
   step_no INTEGER NOT NULL,
   wall_ms INTEGER NOT NULL,
@@ -51,7 +56,7 @@ export const CALLS_TABLES = defineTables({
   detail TEXT NOT NULL,
   PRIMARY KEY (call_id, node, step_no)
 ) WITHOUT ROWID`,
-      `CREATE TABLE trigger_log (
+    `CREATE TABLE trigger_log (
   trigger_id TEXT NOT NULL PRIMARY KEY,
   call_id TEXT NOT NULL,
   wall_ms INTEGER NOT NULL,
@@ -64,9 +69,10 @@ export const CALLS_TABLES = defineTables({
   outcome TEXT NOT NULL,
   undone_wall_ms INTEGER
 )`,
-      'CREATE INDEX trigger_log_call ON trigger_log (call_id)',
-      'CREATE INDEX trigger_log_time ON trigger_log (wall_ms)',
-      `CREATE TABLE queue_entries (
+    'CREATE INDEX trigger_log_call ON trigger_log (call_id)',
+    'CREATE INDEX trigger_log_time ON trigger_log (wall_ms)',
+    // The last five columns recover a callback request after live state is lost. A row without a home node is not recovered.
+    `CREATE TABLE queue_entries (
   entry_id TEXT NOT NULL PRIMARY KEY,
   call_id TEXT NOT NULL,
   node TEXT NOT NULL,
@@ -78,57 +84,37 @@ export const CALLS_TABLES = defineTables({
   arrived_wall_ms INTEGER NOT NULL,
   state TEXT NOT NULL,
   attempts INTEGER NOT NULL,
-  changed_wall_ms INTEGER NOT NULL
+  changed_wall_ms INTEGER NOT NULL,
+  home_node_id TEXT NOT NULL DEFAULT '',
+  trunk TEXT NOT NULL DEFAULT '',
+  reason TEXT NOT NULL DEFAULT 'requested',
+  skills TEXT NOT NULL DEFAULT '[]',
+  trigger_name TEXT
 )`,
-      'CREATE INDEX queue_entries_state ON queue_entries (state, arrived_wall_ms)',
-    ],
-    3: [
-      // Needed to recover a callback request after live state is lost. Older rows have no home node and are not recovered.
-      "ALTER TABLE queue_entries ADD COLUMN home_node_id TEXT NOT NULL DEFAULT ''",
-      "ALTER TABLE queue_entries ADD COLUMN trunk TEXT NOT NULL DEFAULT ''",
-      "ALTER TABLE queue_entries ADD COLUMN reason TEXT NOT NULL DEFAULT 'requested'",
-      "ALTER TABLE queue_entries ADD COLUMN skills TEXT NOT NULL DEFAULT '[]'",
-      'ALTER TABLE queue_entries ADD COLUMN trigger_name TEXT',
-    ],
-    9: [
-      // One row per seat. The generation is always 0, because generations are not comparable between sites.
-      `CREATE TABLE seat_logins (
+    'CREATE INDEX queue_entries_state ON queue_entries (state, arrived_wall_ms)',
+    // One row per seat. The generation is always 0, because generations are not comparable between sites.
+    `CREATE TABLE seat_logins (
   seat_id TEXT NOT NULL PRIMARY KEY,
   generation INTEGER NOT NULL,
   revision INTEGER NOT NULL,
   agent_id TEXT,
   not_ready_reason TEXT
 )`,
-    ],
-    10: [
-      'ALTER TABLE calls ADD COLUMN number_hashes TEXT',
-      `CREATE INDEX calls_in_clear ON calls (call_id) WHERE ${IN_CLEAR.calls}`,
-      `CREATE INDEX call_steps_in_clear ON call_steps (call_id) WHERE ${IN_CLEAR.steps}`,
-      `CREATE INDEX queue_entries_in_clear ON queue_entries (entry_id) WHERE ${IN_CLEAR.callbacks}`,
-    ],
-    16: [
-      "CREATE INDEX call_steps_voicemail ON call_steps (wall_ms) WHERE kind = 'voicemailStarted'",
-      'CREATE INDEX queue_entries_call ON queue_entries (call_id)',
-    ],
-    46: [
-      // Triggers maintain this index, so it also follows a restore, a failback and the nodes of an older release.
-      'CREATE TABLE open_voicemails (call_id TEXT NOT NULL PRIMARY KEY) WITHOUT ROWID',
-      `INSERT OR IGNORE INTO open_voicemails
-  SELECT call_id FROM call_steps message INDEXED BY call_steps_voicemail WHERE ${isUnhandled('message')}`,
-      `CREATE TRIGGER voicemail_left AFTER INSERT ON call_steps WHEN ${isUnhandled('NEW')}
+    `CREATE INDEX call_steps_in_clear ON call_steps (call_id) WHERE ${IN_CLEAR.steps}`,
+    `CREATE INDEX queue_entries_in_clear ON queue_entries (entry_id) WHERE ${IN_CLEAR.callbacks}`,
+    "CREATE INDEX call_steps_voicemail ON call_steps (wall_ms) WHERE kind = 'voicemailStarted'",
+    'CREATE INDEX queue_entries_call ON queue_entries (call_id)',
+    // Triggers maintain this index, so it also follows a restore and a failback.
+    'CREATE TABLE open_voicemails (call_id TEXT NOT NULL PRIMARY KEY) WITHOUT ROWID',
+    `CREATE TRIGGER voicemail_left AFTER INSERT ON call_steps WHEN ${isUnhandled('NEW')}
   BEGIN INSERT INTO open_voicemails VALUES (NEW.call_id) ON CONFLICT DO NOTHING; END`,
-      `CREATE TRIGGER voicemail_handled AFTER INSERT ON call_steps WHEN NEW.kind = 'voicemailHandled'
+    `CREATE TRIGGER voicemail_handled AFTER INSERT ON call_steps WHEN NEW.kind = 'voicemailHandled'
   BEGIN DELETE FROM open_voicemails WHERE call_id = NEW.call_id; END`,
-      `CREATE TRIGGER voicemail_deleted AFTER DELETE ON call_steps WHEN OLD.kind = 'voicemailStarted'
+    `CREATE TRIGGER voicemail_deleted AFTER DELETE ON call_steps WHEN OLD.kind = 'voicemailStarted'
   BEGIN DELETE FROM open_voicemails WHERE call_id = OLD.call_id; END`,
-    ],
-    49: [
-      // A search by number checks every call of its period, and needs only this index for that. Release 1.0 uses its name.
-      'DROP INDEX calls_opened',
-      'CREATE INDEX calls_opened ON calls (opened_wall_ms, call_id, number_hashes)',
-    ],
-    55: trackChanges('seat_logins'),
-  },
+    ...trackChanges('seat_logins'),
+    ...trackChanges('calls'),
+  ],
   tables: {
     calls: {
       content: 'data',

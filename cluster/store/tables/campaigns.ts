@@ -39,9 +39,8 @@ function planRecipient(row: Row, known: Row | undefined, usual: readonly Stateme
 }
 
 export const CAMPAIGNS_TABLES = defineTables({
-  migrations: {
-    30: [
-      `CREATE TABLE campaigns (
+  baseline: [
+    `CREATE TABLE campaigns (
   id TEXT NOT NULL PRIMARY KEY,
   kind TEXT NOT NULL,
   state TEXT NOT NULL,
@@ -52,10 +51,11 @@ export const CAMPAIGNS_TABLES = defineTables({
   created_wall_ms INTEGER NOT NULL,
   changed_wall_ms INTEGER NOT NULL,
   started_wall_ms INTEGER,
-  ends_wall_ms INTEGER)`,
-      'CREATE INDEX campaigns_state ON campaigns (state)',
-      // One row for each recipient and channel. `news` is a state of the SMS or call that has not been processed yet.
-      `CREATE TABLE campaign_recipients (
+  ends_wall_ms INTEGER,
+  proof TEXT)`,
+    'CREATE INDEX campaigns_state ON campaigns (state)',
+    // One row for each recipient and channel. `news` is a state of the SMS or call that has not been processed yet.
+    `CREATE TABLE campaign_recipients (
   id TEXT NOT NULL PRIMARY KEY,
   campaign_id TEXT NOT NULL,
   channel TEXT NOT NULL,
@@ -76,53 +76,53 @@ export const CAMPAIGNS_TABLES = defineTables({
   expires_wall_ms INTEGER,
   changed_wall_ms INTEGER NOT NULL,
   sealed TEXT NOT NULL)`,
-      'CREATE INDEX campaign_recipients_campaign ON campaign_recipients (campaign_id)',
-      'CREATE INDEX campaign_recipients_due ON campaign_recipients (state, campaign_id, channel, due_wall_ms)',
-      'CREATE INDEX campaign_recipients_changed ON campaign_recipients (changed_wall_ms)',
-      'CREATE INDEX campaign_recipients_delivery ON campaign_recipients (delivery_id) WHERE delivery_id IS NOT NULL',
-      'CREATE INDEX campaign_recipients_news ON campaign_recipients (news) WHERE news IS NOT NULL',
-      'CREATE INDEX campaign_recipients_patient ON campaign_recipients (patient_ref) WHERE patient_ref IS NOT NULL',
-      "CREATE INDEX campaign_recipients_expiry ON campaign_recipients (state, expires_wall_ms) WHERE state = 'waiting'",
-      `CREATE TRIGGER campaign_sms_news AFTER UPDATE OF state ON sms_messages
+    'CREATE INDEX campaign_recipients_campaign ON campaign_recipients (campaign_id)',
+    'CREATE INDEX campaign_recipients_due ON campaign_recipients (state, campaign_id, channel, due_wall_ms)',
+    'CREATE INDEX campaign_recipients_changed ON campaign_recipients (changed_wall_ms)',
+    'CREATE INDEX campaign_recipients_delivery ON campaign_recipients (delivery_id) WHERE delivery_id IS NOT NULL',
+    'CREATE INDEX campaign_recipients_news ON campaign_recipients (news) WHERE news IS NOT NULL',
+    'CREATE INDEX campaign_recipients_patient ON campaign_recipients (patient_ref) WHERE patient_ref IS NOT NULL',
+    "CREATE INDEX campaign_recipients_expiry ON campaign_recipients (state, expires_wall_ms) WHERE state = 'waiting'",
+    "CREATE INDEX campaign_recipients_held ON campaign_recipients (result) WHERE result = 'held'",
+    `CREATE TRIGGER campaign_sms_news AFTER UPDATE OF state ON sms_messages
   WHEN NEW.state NOT IN ('waiting', 'sending') BEGIN ${NEWS} WHERE delivery_id = NEW.id; END`,
-      `CREATE TRIGGER campaign_call_news AFTER UPDATE OF state ON outbound_calls
+    `CREATE TRIGGER campaign_call_news AFTER UPDATE OF state ON outbound_calls
   WHEN NEW.state NOT IN ('waiting', 'calling')
   BEGIN ${NEWS}, pressed_key = NEW.pressed_key, call_id = NEW.call_id WHERE delivery_id = NEW.id; END`,
-      // Triggers maintain this table, so it also follows the rows that a restore or a failback writes.
-      `CREATE TABLE campaign_counts (
+    // Triggers maintain this table, so it also follows the rows that a restore or a failback writes.
+    `CREATE TABLE campaign_counts (
   campaign_id TEXT NOT NULL,
   channel TEXT NOT NULL,
   state TEXT NOT NULL,
   result TEXT NOT NULL,
   count INTEGER NOT NULL,
   PRIMARY KEY (campaign_id, channel, state, result))`,
-      `CREATE TRIGGER campaign_recipients_added AFTER INSERT ON campaign_recipients BEGIN ${count('NEW', '1')} END`,
-      `CREATE TRIGGER campaign_recipients_updated AFTER UPDATE OF state, result ON campaign_recipients
+    `CREATE TRIGGER campaign_recipients_added AFTER INSERT ON campaign_recipients BEGIN ${count('NEW', '1')} END`,
+    `CREATE TRIGGER campaign_recipients_updated AFTER UPDATE OF state, result ON campaign_recipients
   BEGIN ${count('OLD', '-1')} ${count('NEW', '1')} END`,
-      `CREATE TRIGGER campaign_recipients_deleted AFTER DELETE ON campaign_recipients BEGIN ${count('OLD', '-1')} END`,
-      "CREATE INDEX his_items_appointments ON his_items (day) WHERE kind = 'appointment'",
-    ],
-    49: [
-      // What a reply by SMS has asked for (replies/answer-rows.ts). `write_id` is that of a cancellation in his_outbox.
-      `CREATE TABLE reminder_answers (
+    `CREATE TRIGGER campaign_recipients_deleted AFTER DELETE ON campaign_recipients BEGIN ${count('OLD', '-1')} END`,
+    "CREATE INDEX his_items_appointments ON his_items (day) WHERE kind = 'appointment'",
+    // What a reply by SMS has asked for (replies/answer-rows.ts). `write_id` is that of a cancellation in his_outbox.
+    `CREATE TABLE reminder_answers (
   id TEXT NOT NULL PRIMARY KEY,
   state TEXT NOT NULL,
   write_id TEXT,
   wall_ms INTEGER NOT NULL,
   changed_wall_ms INTEGER NOT NULL,
   sealed TEXT NOT NULL)`,
-      "CREATE INDEX reminder_answers_open ON reminder_answers (wall_ms) WHERE state <> 'done'",
-      ...trackChanges('reminder_answers'),
-      // Counts by the hospital's day (appliance/business/channels/attendance). No column describes a patient.
-      `CREATE TABLE attendance_days (
+    "CREATE INDEX reminder_answers_open ON reminder_answers (wall_ms) WHERE state <> 'done'",
+    // Counts by the hospital's day (appliance/business/channels/attendance). No column describes a patient.
+    `CREATE TABLE attendance_days (
   day TEXT NOT NULL,
   is_reminded INTEGER NOT NULL,
   appointments INTEGER NOT NULL,
   no_shows INTEGER NOT NULL,
   wall_ms INTEGER NOT NULL,
   PRIMARY KEY (day, is_reminded))`,
-    ],
-  },
+    ...trackChanges('reminder_answers'),
+    ...trackChanges('campaign_recipients'),
+    ...trackChanges('campaigns'),
+  ],
   tables: {
     campaign_recipients: {
       content: { authority: 'encrypted' },

@@ -1,57 +1,10 @@
-/** The revisions of the change feed. A later table becomes a topic with `trackChanges` in its own migration. */
-import { trackChanges } from '../changes.js';
+/** The revisions of the change feed. A table becomes a topic with `trackChanges` beside its definition. */
 import { defineTables } from '../table-rules.js';
 
 export const CHANGES_TABLES = defineTables({
-  migrations: {
-    43: [
-      'CREATE TABLE change_revisions (topic TEXT NOT NULL PRIMARY KEY, revision INTEGER NOT NULL DEFAULT 0) WITHOUT ROWID',
-      ...[
-        'approvals',
-        'audit_entries',
-        'audit_inbox',
-        'backup_keys',
-        'backup_settings',
-        'call_patients',
-        'calls',
-        'campaign_recipients',
-        'campaigns',
-        'config_versions',
-        'consent_documents',
-        'conversations',
-        'course_attempts',
-        'courses',
-        'crypto_profile',
-        'drill_schedules',
-        'his_conflicts',
-        'his_identity_checks',
-        'his_outbox',
-        'his_patients',
-        'his_reviews',
-        'licences',
-        'operations',
-        'outbound_calls',
-        'qualification_overrides',
-        'qualification_settings',
-        'report_periods',
-        'report_schedules',
-        'risk_events',
-        'risk_packs',
-        'risk_settings',
-        'sharing_partners',
-        'sip_login_failures',
-        'sms_messages',
-        'sms_parts',
-        'sms_unmatched_receipts',
-        'surges',
-        'survey_links',
-        'survey_responses',
-        'ticket_attachments',
-        'tickets',
-        'voicemail_grants',
-      ].flatMap(trackChanges),
-    ],
-  },
+  baseline: [
+    'CREATE TABLE change_revisions (topic TEXT NOT NULL PRIMARY KEY, revision INTEGER NOT NULL DEFAULT 0) WITHOUT ROWID',
+  ],
   tables: {
     change_revisions: {
       content: 'data',

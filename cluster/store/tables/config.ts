@@ -1,10 +1,11 @@
 /** The versioned configuration, the drafts of call flows and the cryptography profile. */
+import { trackChanges } from '../changes.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
 export const CONFIG_TABLES = defineTables({
-  migrations: {
-    1: [
-      `CREATE TABLE config_versions (
+  baseline: [
+    // `rolled_back_wall_ms` keeps a second rollback from returning to the version that the first one left.
+    `CREATE TABLE config_versions (
   kind TEXT NOT NULL,
   version INTEGER NOT NULL,
   sha256 TEXT NOT NULL,
@@ -14,27 +15,24 @@ export const CONFIG_TABLES = defineTables({
   is_active INTEGER NOT NULL DEFAULT 0,
   activated_by TEXT,
   activated_wall_ms INTEGER,
+  rolled_back_wall_ms INTEGER,
+  proof TEXT,
   PRIMARY KEY (kind, version),
   UNIQUE (kind, sha256)
 )`,
-      'CREATE UNIQUE INDEX config_versions_active ON config_versions (kind) WHERE is_active = 1',
-    ],
-    4: [
-      // Marks rolled-back versions, so that a second rollback does not return to the version that the first one left.
-      'ALTER TABLE config_versions ADD COLUMN rolled_back_wall_ms INTEGER',
-    ],
-    18: ['CREATE TABLE flow_drafts (account_id TEXT NOT NULL PRIMARY KEY, json TEXT NOT NULL)'],
-    35: [
-      // Empty until the site switches its profile. The last two columns are the progress of the re-encryption, as JSON.
-      `CREATE TABLE crypto_profile (
+    'CREATE UNIQUE INDEX config_versions_active ON config_versions (kind) WHERE is_active = 1',
+    'CREATE TABLE flow_drafts (account_id TEXT NOT NULL PRIMARY KEY, json TEXT NOT NULL)',
+    // Empty until the site switches its profile. The last two columns are the progress of the re-encryption, as JSON.
+    `CREATE TABLE crypto_profile (
   id INTEGER NOT NULL PRIMARY KEY,
   profile TEXT NOT NULL,
   changed_wall_ms INTEGER NOT NULL,
   fields TEXT NOT NULL DEFAULT 'null',
   attachments_left TEXT NOT NULL DEFAULT '{}'
 )`,
-    ],
-  },
+    ...trackChanges('config_versions'),
+    ...trackChanges('crypto_profile'),
+  ],
   tables: {
     config_versions: {
       content: { authority: 'encrypted' },

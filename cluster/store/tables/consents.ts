@@ -1,11 +1,11 @@
 /** The tables of consent forms (docs/developer/consents.md). `summary` and `sealed` are encrypted. */
+import { trackChanges } from '../changes.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
 export const CONSENTS_TABLES = defineTables({
-  migrations: {
-    34: [
-      // Rows are never changed. The highest version of a template is the current one.
-      `CREATE TABLE consent_templates (
+  baseline: [
+    // Rows are never changed. The highest version of a template is the current one.
+    `CREATE TABLE consent_templates (
   id TEXT NOT NULL,
   version INTEGER NOT NULL,
   is_enabled INTEGER NOT NULL,
@@ -13,8 +13,8 @@ export const CONSENTS_TABLES = defineTables({
   changed_by TEXT NOT NULL,
   changed_wall_ms INTEGER NOT NULL,
   PRIMARY KEY (id, version))`,
-      // `stage` never decreases and is highest after a withdrawal, so that neither a restore nor a failback undoes one.
-      `CREATE TABLE consents (
+    // `stage` never decreases and is highest after a withdrawal, so that neither a restore nor a failback undoes one.
+    `CREATE TABLE consents (
   id TEXT NOT NULL PRIMARY KEY,
   kind TEXT NOT NULL,
   template_id TEXT NOT NULL,
@@ -30,11 +30,11 @@ export const CONSENTS_TABLES = defineTables({
   expires_wall_ms INTEGER NOT NULL,
   summary TEXT NOT NULL,
   sealed TEXT NOT NULL)`,
-      'CREATE INDEX consents_time ON consents (created_wall_ms, sender, clinician)',
-      'CREATE INDEX consents_patient ON consents (patient_ref)',
-      'CREATE INDEX consents_state ON consents (state, created_wall_ms)',
-      // `purpose` is `sign` or `receipt`.
-      `CREATE TABLE consent_links (
+    'CREATE INDEX consents_time ON consents (created_wall_ms, sender, clinician)',
+    'CREATE INDEX consents_patient ON consents (patient_ref)',
+    'CREATE INDEX consents_state ON consents (state, created_wall_ms)',
+    // `purpose` is `sign` or `receipt`.
+    `CREATE TABLE consent_links (
   consent_id TEXT NOT NULL,
   purpose TEXT NOT NULL,
   token_hash TEXT NOT NULL,
@@ -44,10 +44,11 @@ export const CONSENTS_TABLES = defineTables({
   code_expires_wall_ms INTEGER,
   session_hash TEXT,
   verified_wall_ms INTEGER,
+  proof TEXT,
   PRIMARY KEY (consent_id, purpose))`,
-      'CREATE INDEX consent_links_token ON consent_links (token_hash)',
-      // A row is pending until it has `signed_wall_ms`. `write_id` is that of its write in the HIS outbox.
-      `CREATE TABLE consent_documents (
+    'CREATE INDEX consent_links_token ON consent_links (token_hash)',
+    // A row is pending until it has `signed_wall_ms`. `write_id` is that of its write in the HIS outbox.
+    `CREATE TABLE consent_documents (
   consent_id TEXT NOT NULL,
   kind TEXT NOT NULL,
   created_wall_ms INTEGER NOT NULL,
@@ -60,10 +61,10 @@ export const CONSENTS_TABLES = defineTables({
   write_id TEXT,
   sealed TEXT,
   PRIMARY KEY (consent_id, kind))`,
-      'CREATE INDEX consent_documents_open ON consent_documents (signed_wall_ms) WHERE write_id IS NULL',
-      'CREATE INDEX consent_documents_hash ON consent_documents (sha256)',
-    ],
-  },
+    'CREATE INDEX consent_documents_open ON consent_documents (signed_wall_ms) WHERE write_id IS NULL',
+    'CREATE INDEX consent_documents_hash ON consent_documents (sha256)',
+    ...trackChanges('consent_documents'),
+  ],
   tables: {
     consent_templates: {
       content: 'data',

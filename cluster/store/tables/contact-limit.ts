@@ -2,19 +2,17 @@
 import { defineTables } from '../table-rules.js';
 
 export const CONTACT_LIMIT_TABLES = defineTables({
-  migrations: {
-    49: [
-      `CREATE TABLE counted_contacts (
+  baseline: [
+    `CREATE TABLE counted_contacts (
   id TEXT NOT NULL PRIMARY KEY,
   number_hash TEXT NOT NULL,
   patient_ref TEXT,
   wall_ms INTEGER NOT NULL,
   sealed TEXT NOT NULL)`,
-      'CREATE INDEX counted_contacts_number ON counted_contacts (number_hash)',
-      'CREATE INDEX counted_contacts_patient ON counted_contacts (patient_ref)',
-      'CREATE INDEX counted_contacts_time ON counted_contacts (wall_ms)',
-    ],
-  },
+    'CREATE INDEX counted_contacts_number ON counted_contacts (number_hash)',
+    'CREATE INDEX counted_contacts_patient ON counted_contacts (patient_ref)',
+    'CREATE INDEX counted_contacts_time ON counted_contacts (wall_ms)',
+  ],
   tables: {
     counted_contacts: {
       content: 'data',

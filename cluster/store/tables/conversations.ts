@@ -1,4 +1,5 @@
 /** Tables of web chats and SMS conversations. `phone`, `bot` and `sealed` are encrypted. */
+import { trackChanges } from '../changes.js';
 import { defineTables } from '../table-rules.js';
 
 export const CONVERSATION_DAYS_DEFAULT = 180;
@@ -8,11 +9,10 @@ const RETENTION_DAYS = `IFNULL((SELECT json ->> 'retentionDays' FROM config_vers
   ${String(CONVERSATION_DAYS_DEFAULT)})`;
 
 export const CONVERSATIONS_TABLES = defineTables({
-  migrations: {
-    26: [
-      // Triggers give a conversation the site's highest `revision` whenever it changes or gets a message, so one indexed query
-      // finds everything that has changed. An update of `seen_wall_ms` is not a change.
-      `CREATE TABLE conversations (
+  baseline: [
+    // Triggers give a conversation the site's highest `revision` whenever it changes or gets a message, so one indexed query
+    // finds everything that has changed. An update of `seen_wall_ms` is not a change.
+    `CREATE TABLE conversations (
   id TEXT NOT NULL PRIMARY KEY,
   revision INTEGER NOT NULL DEFAULT 0,
   channel TEXT NOT NULL,
@@ -35,13 +35,15 @@ export const CONVERSATIONS_TABLES = defineTables({
   answered_wall_ms INTEGER,
   ended_wall_ms INTEGER,
   phone TEXT,
-  bot TEXT)`,
-      'CREATE INDEX conversations_revision ON conversations (revision)',
-      'CREATE INDEX conversations_state ON conversations (state, changed_wall_ms)',
-      'CREATE INDEX conversations_created ON conversations (created_wall_ms)',
-      'CREATE INDEX conversations_phone ON conversations (phone_hash) WHERE phone_hash IS NOT NULL',
-      'CREATE INDEX conversations_patient ON conversations (patient_ref) WHERE patient_ref IS NOT NULL',
-      `CREATE TABLE conversation_messages (
+  bot TEXT,
+  suspicion TEXT,
+  answer_due_wall_ms INTEGER)`,
+    'CREATE INDEX conversations_revision ON conversations (revision)',
+    'CREATE INDEX conversations_state ON conversations (state, changed_wall_ms)',
+    'CREATE INDEX conversations_created ON conversations (created_wall_ms)',
+    'CREATE INDEX conversations_phone ON conversations (phone_hash) WHERE phone_hash IS NOT NULL',
+    'CREATE INDEX conversations_patient ON conversations (patient_ref) WHERE patient_ref IS NOT NULL',
+    `CREATE TABLE conversation_messages (
   conversation_id TEXT NOT NULL,
   id TEXT NOT NULL,
   position INTEGER NOT NULL,
@@ -51,25 +53,21 @@ export const CONVERSATIONS_TABLES = defineTables({
   wall_ms INTEGER NOT NULL,
   sealed TEXT NOT NULL,
   PRIMARY KEY (conversation_id, id))`,
-      `CREATE TRIGGER conversations_insert AFTER INSERT ON conversations BEGIN
+    `CREATE TRIGGER conversations_insert AFTER INSERT ON conversations BEGIN
   UPDATE conversations SET ${NEXT_REVISION} WHERE id = new.id; END`,
-      `CREATE TRIGGER conversations_update AFTER UPDATE ON conversations
+    `CREATE TRIGGER conversations_update AFTER UPDATE ON conversations
   WHEN new.revision = old.revision AND new.seen_wall_ms = old.seen_wall_ms BEGIN
   UPDATE conversations SET ${NEXT_REVISION} WHERE id = new.id; END`,
-      `CREATE TRIGGER conversations_delete AFTER DELETE ON conversations BEGIN
+    `CREATE TRIGGER conversations_delete AFTER DELETE ON conversations BEGIN
   DELETE FROM conversation_messages WHERE conversation_id = old.id;
   DELETE FROM call_patients WHERE call_id = old.id;
   DELETE FROM call_notes WHERE call_id = old.id;
   DELETE FROM queue_entries WHERE call_id = old.id; END`,
-      `CREATE TRIGGER conversation_messages_insert AFTER INSERT ON conversation_messages BEGIN
+    `CREATE TRIGGER conversation_messages_insert AFTER INSERT ON conversation_messages BEGIN
   UPDATE conversations SET ${NEXT_REVISION}, changed_wall_ms = MAX(changed_wall_ms, new.wall_ms)
   WHERE id = new.conversation_id; END`,
-    ],
-    45: [
-      'ALTER TABLE conversations ADD COLUMN suspicion TEXT',
-      'ALTER TABLE conversations ADD COLUMN answer_due_wall_ms INTEGER',
-    ],
-  },
+    ...trackChanges('conversations'),
+  ],
   tables: {
     conversations: {
       content: 'data',

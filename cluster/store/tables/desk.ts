@@ -2,30 +2,29 @@
 import { defineTables } from '../table-rules.js';
 
 export const DESK_TABLES = defineTables({
-  migrations: {
-    49: [
-      // The ID is that of the write in his_outbox, and `day` is the hospital's. No column describes the patient.
-      `CREATE TABLE bookings (
+  baseline: [
+    // The ID is that of the write in his_outbox, and `day` is the hospital's. No column describes the patient.
+    `CREATE TABLE bookings (
   id TEXT NOT NULL PRIMARY KEY,
   day TEXT NOT NULL,
   channel TEXT NOT NULL,
   is_move INTEGER NOT NULL,
   wall_ms INTEGER NOT NULL)`,
-      'CREATE INDEX bookings_day ON bookings (day, channel, is_move)',
-      'CREATE INDEX bookings_time ON bookings (wall_ms)',
-      // A failed check has no patient and no method.
-      `CREATE TABLE desk_identity_checks (
+    'CREATE INDEX bookings_day ON bookings (day, channel, is_move)',
+    'CREATE INDEX bookings_time ON bookings (wall_ms)',
+    // A failed check has no patient and no method.
+    `CREATE TABLE desk_identity_checks (
   id TEXT NOT NULL PRIMARY KEY,
   call_id TEXT NOT NULL,
   account_id TEXT NOT NULL,
   patient_ref TEXT,
   method TEXT,
   is_relative INTEGER NOT NULL,
-  wall_ms INTEGER NOT NULL)`,
-      'CREATE INDEX desk_identity_checks_call ON desk_identity_checks (call_id)',
-      'CREATE INDEX desk_identity_checks_time ON desk_identity_checks (wall_ms)',
-    ],
-  },
+  wall_ms INTEGER NOT NULL,
+  proof TEXT)`,
+    'CREATE INDEX desk_identity_checks_call ON desk_identity_checks (call_id)',
+    'CREATE INDEX desk_identity_checks_time ON desk_identity_checks (wall_ms)',
+  ],
   tables: {
     bookings: {
       content: 'data',

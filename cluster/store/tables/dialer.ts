@@ -1,11 +1,11 @@
 /** The table of automated outbound calls (appliance/business/channels/dialer). `sealed` holds the number and the message. */
+import { trackChanges } from '../changes.js';
 import { OUTBOX_RANK } from '../outbox-rank.js';
 import { defineTables } from '../table-rules.js';
 
 export const DIALER_TABLES = defineTables({
-  migrations: {
-    25: [
-      `CREATE TABLE outbound_calls (
+  baseline: [
+    `CREATE TABLE outbound_calls (
   id TEXT NOT NULL PRIMARY KEY,
   purpose TEXT NOT NULL,
   priority INTEGER NOT NULL,
@@ -18,10 +18,10 @@ export const DIALER_TABLES = defineTables({
   claimed_wall_ms INTEGER NOT NULL DEFAULT 0,
   expires_wall_ms INTEGER NOT NULL,
   sealed TEXT NOT NULL)`,
-      'CREATE INDEX outbound_calls_created ON outbound_calls (created_wall_ms)',
-      'CREATE INDEX outbound_calls_state ON outbound_calls (state, priority, created_wall_ms)',
-    ],
-  },
+    'CREATE INDEX outbound_calls_created ON outbound_calls (created_wall_ms)',
+    'CREATE INDEX outbound_calls_state ON outbound_calls (state, priority, created_wall_ms)',
+    ...trackChanges('outbound_calls'),
+  ],
   tables: {
     outbound_calls: {
       content: { authority: 'encrypted' },

@@ -3,10 +3,9 @@ import { trackChanges } from '../changes.js';
 import { defineTables } from '../table-rules.js';
 
 export const EMERGENCIES_TABLES = defineTables({
-  migrations: {
-    61: [
-      // An entry is open while it has no outcome. `count` is above 1 only in the row that counts the excess of a flood.
-      `CREATE TABLE emergencies (
+  baseline: [
+    // An entry is open while it has no outcome. `count` is above 1 only in the row that counts the excess of a flood.
+    `CREATE TABLE emergencies (
   id TEXT NOT NULL PRIMARY KEY,
   channel TEXT NOT NULL,
   reason TEXT NOT NULL,
@@ -24,13 +23,12 @@ export const EMERGENCIES_TABLES = defineTables({
   phone TEXT,
   text TEXT,
   note TEXT)`,
-      'CREATE INDEX emergencies_open ON emergencies (contact_id, reason) WHERE outcome IS NULL',
-      'CREATE INDEX emergencies_phone ON emergencies (phone_hash) WHERE outcome IS NULL',
-      'CREATE INDEX emergencies_closed ON emergencies (closed_wall_ms)',
-      'CREATE INDEX emergencies_invite ON emergencies (invite_hash)',
-      ...trackChanges('emergencies'),
-    ],
-  },
+    'CREATE INDEX emergencies_open ON emergencies (contact_id, reason) WHERE outcome IS NULL',
+    'CREATE INDEX emergencies_phone ON emergencies (phone_hash) WHERE outcome IS NULL',
+    'CREATE INDEX emergencies_closed ON emergencies (closed_wall_ms)',
+    'CREATE INDEX emergencies_invite ON emergencies (invite_hash)',
+    ...trackChanges('emergencies'),
+  ],
   tables: {
     emergencies: {
       content: 'data',

@@ -16,26 +16,28 @@ const ITEM_SURVIVOR = '(SELECT COALESCE(merged_into, ref) FROM his_patients WHER
 const KEPT_DAYS = 400;
 
 export const FOLLOW_UP_TABLES = defineTables({
-  migrations: {
-    49: [
-      // `draft` is the plan as it was last saved. It enrols only while `enrols_since_wall_ms` is set.
-      `CREATE TABLE follow_up_plans (
+  baseline: [
+    // `draft` is the plan as it was last saved. It enrols only while `enrols_since_wall_ms` is set.
+    // `authors` is a JSON array of the accounts that have saved the draft since its last approval.
+    `CREATE TABLE follow_up_plans (
   id TEXT NOT NULL PRIMARY KEY,
   revision INTEGER NOT NULL,
   draft TEXT NOT NULL,
   version_id TEXT,
   enrols_since_wall_ms INTEGER,
-  changed_wall_ms INTEGER NOT NULL)`,
-      // What a clinician has approved. A row never changes.
-      `CREATE TABLE follow_up_versions (
+  changed_wall_ms INTEGER NOT NULL,
+  authors TEXT NOT NULL DEFAULT '[]')`,
+    // What a clinician has approved. A row never changes.
+    `CREATE TABLE follow_up_versions (
   id TEXT NOT NULL PRIMARY KEY,
   plan_id TEXT NOT NULL,
   version INTEGER NOT NULL,
   content TEXT NOT NULL,
   approved_by TEXT NOT NULL,
-  wall_ms INTEGER NOT NULL)`,
-      // `day` is the local date of the discharge or visit. `is_final` marks an end that the HIS cannot take back.
-      `CREATE TABLE follow_up_enrolments (
+  wall_ms INTEGER NOT NULL,
+  proof TEXT)`,
+    // `day` is the local date of the discharge or visit. `is_final` marks an end that the HIS cannot take back.
+    `CREATE TABLE follow_up_enrolments (
   id TEXT NOT NULL PRIMARY KEY,
   plan_id TEXT NOT NULL,
   version_id TEXT NOT NULL,
@@ -47,12 +49,12 @@ export const FOLLOW_UP_TABLES = defineTables({
   created_wall_ms INTEGER NOT NULL,
   ends_wall_ms INTEGER NOT NULL,
   changed_wall_ms INTEGER NOT NULL)`,
-      'CREATE INDEX follow_up_enrolments_patient ON follow_up_enrolments (patient_ref)',
-      'CREATE INDEX follow_up_enrolments_plan ON follow_up_enrolments (plan_id, day)',
-      'CREATE INDEX follow_up_enrolments_day ON follow_up_enrolments (day)',
-      'CREATE INDEX follow_up_enrolments_end ON follow_up_enrolments (ends_wall_ms, plan_id, end_reason)',
-      // One questionnaire of one patient. appliance/business/channels/follow-up/contact-store.ts describes the columns.
-      `CREATE TABLE follow_up_contacts (
+    'CREATE INDEX follow_up_enrolments_patient ON follow_up_enrolments (patient_ref)',
+    'CREATE INDEX follow_up_enrolments_plan ON follow_up_enrolments (plan_id, day)',
+    'CREATE INDEX follow_up_enrolments_day ON follow_up_enrolments (day)',
+    'CREATE INDEX follow_up_enrolments_end ON follow_up_enrolments (ends_wall_ms, plan_id, end_reason)',
+    // One questionnaire of one patient. appliance/business/channels/follow-up/contact-store.ts describes the columns.
+    `CREATE TABLE follow_up_contacts (
   id TEXT NOT NULL PRIMARY KEY,
   enrolment_id TEXT NOT NULL,
   day INTEGER NOT NULL,
@@ -78,54 +80,50 @@ export const FOLLOW_UP_TABLES = defineTables({
   expires_wall_ms INTEGER NOT NULL,
   due_wall_ms INTEGER,
   changed_wall_ms INTEGER NOT NULL,
-  sealed TEXT)`,
-      'CREATE INDEX follow_up_contacts_enrolment ON follow_up_contacts (enrolment_id, state, answer_count)',
-      'CREATE INDEX follow_up_contacts_expiry ON follow_up_contacts (expires_wall_ms)',
-      'CREATE INDEX follow_up_contacts_due ON follow_up_contacts (due_wall_ms) WHERE due_wall_ms IS NOT NULL',
-      'CREATE INDEX follow_up_contacts_token ON follow_up_contacts (token_hash) WHERE token_hash IS NOT NULL',
-      'CREATE INDEX follow_up_contacts_delivery ON follow_up_contacts (delivery_id) WHERE delivery_id IS NOT NULL',
-      'CREATE INDEX follow_up_contacts_agent ON follow_up_contacts (agent) WHERE agent IS NOT NULL',
-      'CREATE INDEX follow_up_contacts_calls ON follow_up_contacts (agent_due_wall_ms) WHERE agent_due_wall_ms IS NOT NULL',
-      // The patients and numbers whose enrolments must be decided again. Triggers fill it, so it also follows a restore,
-      // a failback and the writes of release 1.0.
-      `CREATE TABLE follow_up_checks (
+  sealed TEXT,
+  proof TEXT)`,
+    'CREATE INDEX follow_up_contacts_enrolment ON follow_up_contacts (enrolment_id, state, answer_count)',
+    'CREATE INDEX follow_up_contacts_expiry ON follow_up_contacts (expires_wall_ms)',
+    'CREATE INDEX follow_up_contacts_due ON follow_up_contacts (due_wall_ms) WHERE due_wall_ms IS NOT NULL',
+    'CREATE INDEX follow_up_contacts_token ON follow_up_contacts (token_hash) WHERE token_hash IS NOT NULL',
+    'CREATE INDEX follow_up_contacts_delivery ON follow_up_contacts (delivery_id) WHERE delivery_id IS NOT NULL',
+    'CREATE INDEX follow_up_contacts_agent ON follow_up_contacts (agent) WHERE agent IS NOT NULL',
+    'CREATE INDEX follow_up_contacts_calls ON follow_up_contacts (agent_due_wall_ms) WHERE agent_due_wall_ms IS NOT NULL',
+    // The patients and numbers whose enrolments must be decided again. Triggers fill it, so it also follows a restore
+    // and a failback.
+    `CREATE TABLE follow_up_checks (
   kind TEXT NOT NULL,
   key TEXT NOT NULL,
   wall_ms INTEGER NOT NULL,
   PRIMARY KEY (kind, key, wall_ms))`,
-      ...['INSERT', 'UPDATE'].flatMap((event) => [
-        `CREATE TRIGGER follow_up_encounter_${event.toLowerCase()} AFTER ${event} ON his_items
+    ...['INSERT', 'UPDATE'].flatMap((event) => [
+      `CREATE TRIGGER follow_up_encounter_${event.toLowerCase()} AFTER ${event} ON his_items
   WHEN NEW.kind = 'encounter' AND ${HAS_PLANS} AND (NEW.fields ->> 'isLive' IS NOT NULL OR ${isEnrolled(ITEM_SURVIVOR)})
   ${queueCheck('patient', 'NEW.patient_ref', 'NEW.changed_wall_ms')}`,
-        `CREATE TRIGGER follow_up_opt_out_${event.toLowerCase()} AFTER ${event} ON sms_opt_outs
+      `CREATE TRIGGER follow_up_opt_out_${event.toLowerCase()} AFTER ${event} ON sms_opt_outs
   WHEN NEW.is_opted_out AND ${HAS_PLANS} ${queueCheck('number', 'NEW.number_hash', 'NEW.wall_ms')}`,
-      ]),
-      `CREATE TRIGGER follow_up_patient_update AFTER UPDATE OF fields, merged_into ON his_patients
+    ]),
+    `CREATE TRIGGER follow_up_patient_update AFTER UPDATE OF fields, merged_into ON his_patients
   WHEN ${HAS_PLANS} AND (NEW.merged_into IS NOT OLD.merged_into OR ${isEnrolled('COALESCE(NEW.merged_into, NEW.ref)')})
   ${queueCheck('patient', 'NEW.ref', 'NEW.changed_wall_ms')}`,
-      // An enrolment from the other site or from a backup may have ended here.
-      `CREATE TRIGGER follow_up_enrolment_insert AFTER INSERT ON follow_up_enrolments
+    // An enrolment from the other site or from a backup may have ended here.
+    `CREATE TRIGGER follow_up_enrolment_insert AFTER INSERT ON follow_up_enrolments
   ${queueCheck('patient', 'NEW.patient_ref', 'NEW.changed_wall_ms')}`,
-      ...trackChanges('follow_up_checks'),
-      ...trackChanges('follow_up_contacts'),
-    ],
-    50: [
-      // A plan continues when its patient's number leaves the do-not-contact list.
-      ...['INSERT', 'UPDATE'].map(
-        (event) => `CREATE TRIGGER follow_up_opt_in_${event.toLowerCase()} AFTER ${event} ON sms_opt_outs
+    // A plan continues when its patient's number leaves the do-not-contact list.
+    ...['INSERT', 'UPDATE'].map(
+      (event) => `CREATE TRIGGER follow_up_opt_in_${event.toLowerCase()} AFTER ${event} ON sms_opt_outs
   WHEN NOT NEW.is_opted_out AND ${HAS_PLANS} ${queueCheck('number', 'NEW.number_hash', 'NEW.wall_ms')}`,
-      ),
-      // The accounts that have saved the draft since its last approval, as a JSON array.
-      "ALTER TABLE follow_up_plans ADD COLUMN authors TEXT NOT NULL DEFAULT '[]'",
-      // A plan reaches only its department's clinics, so a new map is applied to its patients and to the last day's stays.
-      `CREATE TRIGGER follow_up_clinic_map AFTER UPDATE OF is_active ON config_versions
+    ),
+    // A plan reaches only its department's clinics, so a new map is applied to its patients and to the last day's stays.
+    `CREATE TRIGGER follow_up_clinic_map AFTER UPDATE OF is_active ON config_versions
   WHEN NEW.kind = 'clinic-map' AND NEW.is_active AND ${HAS_PLANS} BEGIN
   INSERT INTO follow_up_checks SELECT 'patient', patient_ref, NEW.created_wall_ms FROM (
     SELECT patient_ref FROM follow_up_enrolments WHERE ends_wall_ms > NEW.created_wall_ms
     UNION SELECT patient_ref FROM his_items WHERE changed_wall_ms > NEW.created_wall_ms - 86400000 AND +kind = 'encounter')
   WHERE true ON CONFLICT DO NOTHING; END`,
-    ],
-  },
+    ...trackChanges('follow_up_checks'),
+    ...trackChanges('follow_up_contacts'),
+  ],
   tables: {
     follow_up_plans: {
       content: 'data',

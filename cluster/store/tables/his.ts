@@ -12,9 +12,8 @@ const keysOf = (row: 'OLD' | 'NEW'): string => `SELECT value FROM json_each(${ro
 const ADD_KEYS = `INSERT INTO his_lookup (key, ref) SELECT value, NEW.ref FROM (${keysOf('NEW')});`;
 
 export const HIS_TABLES = defineTables({
-  migrations: {
-    17: [
-      `CREATE TABLE his_patients (
+  baseline: [
+    `CREATE TABLE his_patients (
   ref TEXT NOT NULL PRIMARY KEY,
   fields TEXT NOT NULL,
   event_wall_ms INTEGER NOT NULL,
@@ -22,13 +21,13 @@ export const HIS_TABLES = defineTables({
   synced TEXT NOT NULL DEFAULT '{}',
   merged_into TEXT,
   merged_wall_ms INTEGER NOT NULL DEFAULT 0)`,
-      'CREATE INDEX his_patients_merged ON his_patients (merged_into) WHERE merged_into IS NOT NULL',
-      // Triggers maintain this table, so it also follows the rows that a restore or a failback writes.
-      'CREATE TABLE his_lookup (key TEXT NOT NULL, ref TEXT NOT NULL, PRIMARY KEY (key, ref)) WITHOUT ROWID',
-      `CREATE TRIGGER his_patients_added AFTER INSERT ON his_patients BEGIN ${ADD_KEYS} END`,
-      `CREATE TRIGGER his_patients_changed AFTER UPDATE OF fields ON his_patients BEGIN
+    'CREATE INDEX his_patients_merged ON his_patients (merged_into) WHERE merged_into IS NOT NULL',
+    // Triggers maintain this table, so it also follows the rows that a restore or a failback writes.
+    'CREATE TABLE his_lookup (key TEXT NOT NULL, ref TEXT NOT NULL, PRIMARY KEY (key, ref)) WITHOUT ROWID',
+    `CREATE TRIGGER his_patients_added AFTER INSERT ON his_patients BEGIN ${ADD_KEYS} END`,
+    `CREATE TRIGGER his_patients_changed AFTER UPDATE OF fields ON his_patients BEGIN
   DELETE FROM his_lookup WHERE ref = OLD.ref AND key IN (${keysOf('OLD')}); ${ADD_KEYS} END`,
-      `CREATE TABLE his_items (
+    `CREATE TABLE his_items (
   ref TEXT NOT NULL PRIMARY KEY,
   patient_ref TEXT NOT NULL,
   kind TEXT NOT NULL,
@@ -36,9 +35,9 @@ export const HIS_TABLES = defineTables({
   fields TEXT NOT NULL,
   event_wall_ms INTEGER NOT NULL,
   changed_wall_ms INTEGER NOT NULL)`,
-      'CREATE INDEX his_items_patient ON his_items (patient_ref, kind, day)',
-      'CREATE INDEX his_items_changed ON his_items (changed_wall_ms)',
-      `CREATE TABLE his_messages (
+    'CREATE INDEX his_items_patient ON his_items (patient_ref, kind, day)',
+    'CREATE INDEX his_items_changed ON his_items (changed_wall_ms)',
+    `CREATE TABLE his_messages (
   id INTEGER PRIMARY KEY,
   digest TEXT NOT NULL UNIQUE,
   interface_id TEXT NOT NULL,
@@ -49,19 +48,29 @@ export const HIS_TABLES = defineTables({
   outcome TEXT NOT NULL,
   duration_ms INTEGER,
   sealed TEXT NOT NULL)`,
-      'CREATE INDEX his_messages_time ON his_messages (wall_ms)',
-      `CREATE TABLE his_identity_checks (
+    'CREATE INDEX his_messages_time ON his_messages (wall_ms)',
+    // `claimed_ref` is the patient whose details were entered. It becomes `patient_ref` once the check has a `level`.
+    // `code_request` is the key of the request that used the code. `source_key` is whom a failed check is charged to: the
+    // caller ID, or the holder of the number, who has entered its code.
+    `CREATE TABLE his_identity_checks (
   id TEXT NOT NULL PRIMARY KEY,
   call_id TEXT NOT NULL,
   number_key TEXT NOT NULL,
   wall_ms INTEGER NOT NULL,
   outcome TEXT NOT NULL,
   is_failure INTEGER NOT NULL,
-  patient_ref TEXT)`,
-      'CREATE INDEX his_identity_checks_call ON his_identity_checks (call_id)',
-      'CREATE INDEX his_identity_checks_number ON his_identity_checks (number_key)',
-      'CREATE INDEX his_identity_checks_time ON his_identity_checks (wall_ms)',
-      `CREATE TABLE his_outbox (
+  patient_ref TEXT,
+  level TEXT,
+  claimed_ref TEXT,
+  code_wall_ms INTEGER,
+  code_guesses INTEGER NOT NULL DEFAULT 0,
+  code_request TEXT,
+  proof TEXT,
+  source_key TEXT)`,
+    'CREATE INDEX his_identity_checks_call ON his_identity_checks (call_id)',
+    'CREATE INDEX his_identity_checks_number ON his_identity_checks (number_key)',
+    'CREATE INDEX his_identity_checks_time ON his_identity_checks (wall_ms)',
+    `CREATE TABLE his_outbox (
   id TEXT NOT NULL PRIMARY KEY,
   interface_id TEXT NOT NULL,
   kind TEXT NOT NULL,
@@ -76,13 +85,11 @@ export const HIS_TABLES = defineTables({
   problem TEXT,
   sealed TEXT NOT NULL,
   result TEXT)`,
-      'CREATE INDEX his_outbox_state ON his_outbox (state, due_wall_ms)',
-      'CREATE INDEX his_outbox_target ON his_outbox (target)',
-      'CREATE INDEX his_outbox_call ON his_outbox (call_id)',
-    ],
-    36: [
-      // The ID is the message's digest. A closed entry keeps its row without `sealed`, so that a restore does not reopen it.
-      `CREATE TABLE his_reviews (
+    'CREATE INDEX his_outbox_state ON his_outbox (state, due_wall_ms)',
+    'CREATE INDEX his_outbox_target ON his_outbox (target)',
+    'CREATE INDEX his_outbox_call ON his_outbox (call_id)',
+    // The ID is the message's digest. A closed entry keeps its row without `sealed`, so that a restore does not reopen it.
+    `CREATE TABLE his_reviews (
   id TEXT NOT NULL PRIMARY KEY,
   interface_id TEXT NOT NULL,
   type TEXT NOT NULL,
@@ -92,9 +99,9 @@ export const HIS_TABLES = defineTables({
   wall_ms INTEGER NOT NULL,
   changed_wall_ms INTEGER NOT NULL,
   sealed TEXT)`,
-      'CREATE INDEX his_reviews_open ON his_reviews (reason, wall_ms) WHERE sealed IS NOT NULL',
-      'CREATE INDEX his_reviews_time ON his_reviews (wall_ms)',
-      `CREATE TABLE his_input_counts (
+    'CREATE INDEX his_reviews_open ON his_reviews (reason, wall_ms) WHERE sealed IS NOT NULL',
+    'CREATE INDEX his_reviews_time ON his_reviews (wall_ms)',
+    `CREATE TABLE his_input_counts (
   interface_id TEXT NOT NULL,
   day INTEGER NOT NULL,
   kind TEXT NOT NULL,
@@ -102,61 +109,41 @@ export const HIS_TABLES = defineTables({
   count INTEGER NOT NULL,
   wall_ms INTEGER NOT NULL,
   PRIMARY KEY (interface_id, day, kind, name))`,
-    ],
-    40: [
-      // The old site's versions of patients and items, from a DR merge until the business process has joined them.
-      `CREATE TABLE his_conflicts (
+    // The old site's versions of patients and items, from a DR merge until the business process has joined them.
+    `CREATE TABLE his_conflicts (
   ref TEXT NOT NULL,
   patient_ref TEXT NOT NULL,
   fields TEXT NOT NULL,
   event_wall_ms INTEGER NOT NULL,
   changed_wall_ms INTEGER NOT NULL,
   PRIMARY KEY (ref, changed_wall_ms))`,
-      // What a merge or a restore must not bring back: an item, or a card that was given to another `person` (a keyed hash).
-      'CREATE TABLE his_removals (ref TEXT NOT NULL PRIMARY KEY, person TEXT, wall_ms INTEGER NOT NULL)',
-      'CREATE INDEX his_removals_time ON his_removals (wall_ms)',
-      // The rest of a refused message that is too large for one Raft entry.
-      `CREATE TABLE his_review_parts (
+    // What a merge or a restore must not bring back: an item, or a card that was given to another `person` (a keyed hash).
+    'CREATE TABLE his_removals (ref TEXT NOT NULL PRIMARY KEY, person TEXT, wall_ms INTEGER NOT NULL)',
+    'CREATE INDEX his_removals_time ON his_removals (wall_ms)',
+    // The rest of a refused message that is too large for one Raft entry.
+    `CREATE TABLE his_review_parts (
   id TEXT NOT NULL,
   position INTEGER NOT NULL,
   wall_ms INTEGER NOT NULL,
   sealed TEXT NOT NULL,
   PRIMARY KEY (id, position))`,
-      `CREATE TRIGGER his_reviews_closed AFTER UPDATE OF sealed ON his_reviews WHEN NEW.sealed IS NULL
+    `CREATE TRIGGER his_reviews_closed AFTER UPDATE OF sealed ON his_reviews WHEN NEW.sealed IS NULL
   BEGIN DELETE FROM his_review_parts WHERE id = NEW.id; END`,
-    ],
-    41: [
-      // `claimed_ref` is the patient whose details were entered. It becomes `patient_ref` once the check has a `level`.
-      // `code_request` is the key of the request that used the code.
-      ...(
-        [
-          'level TEXT',
-          'claimed_ref TEXT',
-          'code_wall_ms INTEGER',
-          'code_guesses INTEGER NOT NULL DEFAULT 0',
-          'code_request TEXT',
-        ] as const
-      ).map((column) => `ALTER TABLE his_identity_checks ADD COLUMN ${column}` as const),
-    ],
     // The changes of a polled feed before `wall_ms` are in the index.
-    52: ['CREATE TABLE his_cursors (feed TEXT NOT NULL PRIMARY KEY, wall_ms INTEGER NOT NULL)'],
-    56: [
-      // The acknowledged messages that wait to be indexed (docs/adr/0104).
-      `CREATE TABLE his_queue (
+    'CREATE TABLE his_cursors (feed TEXT NOT NULL PRIMARY KEY, wall_ms INTEGER NOT NULL)',
+    // The acknowledged messages that wait to be indexed (docs/adr/0104).
+    `CREATE TABLE his_queue (
   position INTEGER PRIMARY KEY,
   interface_id TEXT NOT NULL,
   wall_ms INTEGER NOT NULL,
   sealed TEXT NOT NULL)`,
-      // Counting the rows then reads none of the messages.
-      'CREATE INDEX his_queue_interface ON his_queue (interface_id, wall_ms)',
-      ...trackChanges('his_queue'),
-      'CREATE TABLE his_queue_cursors (location TEXT NOT NULL PRIMARY KEY, last_position INTEGER NOT NULL, proof TEXT)',
-      // Has one row, which closes the queue, while a node may run release 1.1 or return to it (seals/adoption.ts).
-      'CREATE TABLE open_adoption (id INTEGER PRIMARY KEY)',
-    ],
-    65: [
-      // The version of each patient or item that a poll has last stored, and perhaps a later one that waits for a decision.
-      `CREATE TABLE his_polled (
+    // Counting the rows then reads none of the messages.
+    'CREATE INDEX his_queue_interface ON his_queue (interface_id, wall_ms)',
+    'CREATE TABLE his_queue_cursors (location TEXT NOT NULL PRIMARY KEY, last_position INTEGER NOT NULL, proof TEXT)',
+    // Unused, but release 1.3.0 reads it.
+    'CREATE TABLE open_adoption (id INTEGER PRIMARY KEY)',
+    // The version of each patient or item that a poll has last stored, and perhaps a later one that waits for a decision.
+    `CREATE TABLE his_polled (
   ref TEXT NOT NULL PRIMARY KEY,
   feed TEXT NOT NULL,
   day TEXT NOT NULL,
@@ -167,23 +154,28 @@ export const HIS_TABLES = defineTables({
   hold_digest TEXT,
   hold_wall_ms INTEGER,
   decision TEXT)`,
-      'CREATE INDEX his_polled_day ON his_polled (day, feed, digest)',
-      'CREATE INDEX his_polled_held ON his_polled (feed, day) WHERE hold_kind IS NOT NULL',
-      // The next poll then stores the item again, if the HIS still has it.
-      'CREATE TRIGGER his_items_deleted AFTER DELETE ON his_items BEGIN DELETE FROM his_polled WHERE ref = OLD.ref; END',
-      `CREATE TABLE his_polls (
+    'CREATE INDEX his_polled_day ON his_polled (day, feed, digest)',
+    'CREATE INDEX his_polled_held ON his_polled (feed, day) WHERE hold_kind IS NOT NULL',
+    // The next poll then stores the item again, if the HIS still has it.
+    'CREATE TRIGGER his_items_deleted AFTER DELETE ON his_items BEGIN DELETE FROM his_polled WHERE ref = OLD.ref; END',
+    `CREATE TABLE his_polls (
   feed TEXT NOT NULL PRIMARY KEY,
   mapping TEXT NOT NULL,
   generation TEXT NOT NULL,
   is_first INTEGER NOT NULL,
   problem TEXT)`,
-      `CREATE TABLE his_poll_lease (
+    `CREATE TABLE his_poll_lease (
   id INTEGER PRIMARY KEY,
   owner TEXT NOT NULL,
   node_id TEXT NOT NULL,
   until_wall_ms INTEGER NOT NULL)`,
-    ],
-  },
+    ...trackChanges('his_queue'),
+    ...trackChanges('his_conflicts'),
+    ...trackChanges('his_identity_checks'),
+    ...trackChanges('his_outbox'),
+    ...trackChanges('his_patients'),
+    ...trackChanges('his_reviews'),
+  ],
   tables: {
     his_patients: {
       content: { authority: 'encrypted' },

@@ -41,7 +41,7 @@ import { TICKETS_TABLES } from './tickets.js';
 import { TRIAGE_TABLES } from './triage.js';
 import { WRITE_RECEIPTS_TABLES } from './write-receipts.js';
 
-/** Add a feature at the end: shared migrations and the `beforeRestore` statements run in this order. */
+/** Add a feature at the end: the baseline and the `beforeRestore` statements run in this order. */
 export const FEATURE_TABLES = [
   CALLS_TABLES,
   CONFIG_TABLES,

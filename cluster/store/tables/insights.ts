@@ -2,10 +2,9 @@
 import { ALWAYS, defineTables } from '../table-rules.js';
 
 export const INSIGHTS_TABLES = defineTables({
-  migrations: {
-    59: [
-      // The key is a keyed hash of the call's or chat's ID. An hour after its last turn, a contact moves into the counts.
-      `CREATE TABLE assistant_contacts (
+  baseline: [
+    // The key is a keyed hash of the call's or chat's ID. An hour after its last turn, a contact moves into the counts.
+    `CREATE TABLE assistant_contacts (
   contact_key TEXT NOT NULL PRIMARY KEY,
   day TEXT NOT NULL,
   channel TEXT NOT NULL,
@@ -13,15 +12,15 @@ export const INSIGHTS_TABLES = defineTables({
   step TEXT NOT NULL,
   specialty TEXT NOT NULL,
   changed_wall_ms INTEGER NOT NULL)`,
-      `CREATE TABLE assistant_counts (
+    `CREATE TABLE assistant_counts (
   day TEXT NOT NULL,
   channel TEXT NOT NULL,
   measure TEXT NOT NULL,
   value TEXT NOT NULL,
   contacts INTEGER NOT NULL,
   PRIMARY KEY (day, channel, measure, value))`,
-      // Equal questions have the same keyed hash. The text is erased when staff have dealt with the question.
-      `CREATE TABLE unanswered_questions (
+    // Equal questions have the same keyed hash. The text is erased when staff have dealt with the question.
+    `CREATE TABLE unanswered_questions (
   contact_key TEXT NOT NULL,
   question_key TEXT NOT NULL,
   asked_wall_ms INTEGER NOT NULL,
@@ -30,9 +29,8 @@ export const INSIGHTS_TABLES = defineTables({
   is_closed INTEGER NOT NULL DEFAULT 0,
   text TEXT NOT NULL,
   PRIMARY KEY (contact_key, question_key))`,
-      'CREATE INDEX unanswered_questions_asked ON unanswered_questions (asked_wall_ms)',
-    ],
-  },
+    'CREATE INDEX unanswered_questions_asked ON unanswered_questions (asked_wall_ms)',
+  ],
   tables: {
     assistant_contacts: {
       content: 'data',

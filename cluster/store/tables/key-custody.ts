@@ -7,22 +7,21 @@ import { ALWAYS, defineTables } from '../table-rules.js';
 const PLANNED = 'SELECT fingerprint FROM key_destructions WHERE certificate IS NULL';
 
 export const KEY_CUSTODY_TABLES = defineTables({
-  migrations: {
-    6: [
-      `CREATE TABLE approval_keys (
+  baseline: [
+    `CREATE TABLE approval_keys (
   credential_id TEXT NOT NULL PRIMARY KEY,
   credential TEXT NOT NULL,
   label TEXT NOT NULL,
   enrolled_wall_ms INTEGER NOT NULL,
   revoked_wall_ms INTEGER
 )`,
-      `CREATE TABLE approval_key_endorsements (
+    `CREATE TABLE approval_key_endorsements (
   credential_id TEXT NOT NULL,
   account_id TEXT NOT NULL,
   approval TEXT NOT NULL,
   PRIMARY KEY (credential_id, account_id)
 )`,
-      `CREATE TABLE retention_changes (
+    `CREATE TABLE retention_changes (
   wall_ms INTEGER NOT NULL PRIMARY KEY,
   statement TEXT NOT NULL,
   proposed_by TEXT NOT NULL,
@@ -30,8 +29,8 @@ export const KEY_CUSTODY_TABLES = defineTables({
   signatures TEXT NOT NULL,
   state TEXT NOT NULL
 )`,
-      // A hold has either a call ID or a time range.
-      `CREATE TABLE legal_holds (
+    // A hold has either a call ID or a time range.
+    `CREATE TABLE legal_holds (
   hold_id TEXT NOT NULL PRIMARY KEY,
   call_id TEXT,
   from_wall_ms INTEGER,
@@ -42,20 +41,20 @@ export const KEY_CUSTODY_TABLES = defineTables({
   placed_wall_ms INTEGER NOT NULL,
   released_wall_ms INTEGER
 )`,
-      'CREATE INDEX legal_holds_call ON legal_holds (call_id, released_wall_ms)',
-      `CREATE TABLE raised_classes (
+    'CREATE INDEX legal_holds_call ON legal_holds (call_id, released_wall_ms)',
+    `CREATE TABLE raised_classes (
   call_id TEXT NOT NULL,
   retention_class TEXT NOT NULL,
   PRIMARY KEY (call_id, retention_class)
 ) WITHOUT ROWID`,
-      // Calls that outlive their original key. An overdue one is kept only by a hold.
-      `CREATE TABLE rewrapped_calls (
+    // Calls that outlive their original key. An overdue one is kept only by a hold.
+    `CREATE TABLE rewrapped_calls (
   call_id TEXT NOT NULL PRIMARY KEY,
   is_overdue INTEGER NOT NULL,
   is_confirmed INTEGER NOT NULL
 ) WITHOUT ROWID`,
-      // The last three columns are null while the destruction is only planned.
-      `CREATE TABLE key_destructions (
+    // The last three columns are null while the destruction is only planned.
+    `CREATE TABLE key_destructions (
   fingerprint TEXT NOT NULL PRIMARY KEY,
   vault_id TEXT NOT NULL,
   retention_class TEXT NOT NULL,
@@ -64,12 +63,12 @@ export const KEY_CUSTODY_TABLES = defineTables({
   calls INTEGER,
   destroyed_wall_ms INTEGER
 )`,
-      `CREATE TABLE key_destruction_calls (
+    `CREATE TABLE key_destruction_calls (
   fingerprint TEXT NOT NULL,
   call_id TEXT NOT NULL,
   PRIMARY KEY (fingerprint, call_id)
 ) WITHOUT ROWID`,
-      `CREATE TABLE expired_recordings (
+    `CREATE TABLE expired_recordings (
   call_id TEXT NOT NULL PRIMARY KEY,
   started_wall_ms INTEGER NOT NULL,
   ended_wall_ms INTEGER NOT NULL,
@@ -77,10 +76,9 @@ export const KEY_CUSTODY_TABLES = defineTables({
   expired_wall_ms INTEGER NOT NULL,
   erased_wall_ms INTEGER
 ) WITHOUT ROWID`,
-      'CREATE INDEX expired_recordings_unerased ON expired_recordings (ended_wall_ms) WHERE erased_wall_ms IS NULL',
-      "CREATE INDEX expired_recordings_late ON expired_recordings (erased_wall_ms) WHERE cause = 'holdReleased'",
-    ],
-  },
+    'CREATE INDEX expired_recordings_unerased ON expired_recordings (ended_wall_ms) WHERE erased_wall_ms IS NULL',
+    "CREATE INDEX expired_recordings_late ON expired_recordings (erased_wall_ms) WHERE cause = 'holdReleased'",
+  ],
   tables: {
     approval_keys: {
       content: { authority: 'sealed' },

@@ -10,12 +10,12 @@ const ADD = `INSERT INTO article_search (rowid, ${NAMES}) SELECT ${termsOf('new'
 const REMOVE = `INSERT INTO article_search (article_search, rowid, ${NAMES}) SELECT 'delete', ${termsOf('old')};`;
 
 export const KNOWLEDGE_TABLES = defineTables({
-  migrations: {
-    22: [
-      // Each save adds a version, whose content never changes, and no row is deleted. The full-text index holds the versions
-      // that have `terms`. Triggers maintain it, so a restore or a failback merge copies only `article_versions`.
-      // The large columns come last, so that reading the others does not follow overflow pages.
-      `CREATE TABLE article_versions (
+  baseline: [
+    // Each save adds a version, whose content never changes, and no row is deleted. The full-text index holds the versions
+    // that have `terms`. Triggers maintain it, so a restore or a failback merge copies only `article_versions`.
+    // The chat bot shows only the articles that are public. `spoken` is the short version that the assistant reads out, and
+    // `examples` are questions that the article answers.
+    `CREATE TABLE article_versions (
   version_id INTEGER NOT NULL PRIMARY KEY,
   article_id TEXT NOT NULL,
   number INTEGER NOT NULL,
@@ -32,24 +32,17 @@ export const KNOWLEDGE_TABLES = defineTables({
   keywords TEXT NOT NULL,
   comment TEXT NOT NULL DEFAULT '',
   html TEXT NOT NULL,
-  terms TEXT
+  terms TEXT,
+  is_public INTEGER NOT NULL DEFAULT 0,
+  spoken TEXT NOT NULL DEFAULT '',
+  examples TEXT NOT NULL DEFAULT ''
 )`,
-      'CREATE INDEX article_versions_article ON article_versions (article_id, number)',
-      'CREATE INDEX article_versions_state ON article_versions (state, changed_wall_ms, expires_on, category)',
-      `CREATE VIRTUAL TABLE article_search USING fts5(${NAMES}, content='', tokenize='unicode61')`,
-      `CREATE TRIGGER article_search_insert AFTER INSERT ON article_versions BEGIN ${ADD} END`,
-      `CREATE TRIGGER article_search_update AFTER UPDATE OF terms ON article_versions BEGIN ${REMOVE} ${ADD} END`,
-    ],
-    26: [
-      // The chat bot shows only the articles that are marked as public.
-      'ALTER TABLE article_versions ADD COLUMN is_public INTEGER NOT NULL DEFAULT 0',
-    ],
-    57: [
-      // For the assistant: the short version that it reads out, and questions that the article answers.
-      "ALTER TABLE article_versions ADD COLUMN spoken TEXT NOT NULL DEFAULT ''",
-      "ALTER TABLE article_versions ADD COLUMN examples TEXT NOT NULL DEFAULT ''",
-    ],
-  },
+    'CREATE INDEX article_versions_article ON article_versions (article_id, number)',
+    'CREATE INDEX article_versions_state ON article_versions (state, changed_wall_ms, expires_on, category)',
+    `CREATE VIRTUAL TABLE article_search USING fts5(${NAMES}, content='', tokenize='unicode61')`,
+    `CREATE TRIGGER article_search_insert AFTER INSERT ON article_versions BEGIN ${ADD} END`,
+    `CREATE TRIGGER article_search_update AFTER UPDATE OF terms ON article_versions BEGIN ${REMOVE} ${ADD} END`,
+  ],
   tables: {
     article_versions: {
       content: 'data',

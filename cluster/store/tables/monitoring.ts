@@ -1,11 +1,10 @@
-/** Alerts, disk use and the replica check. `replica_samples` is scratch space that only release 1.2 uses. */
+/** Alerts, disk use and the replica check. `replica_samples` is unused. */
 import { defineTables } from '../table-rules.js';
 
 export const MONITORING_TABLES = defineTables({
-  migrations: {
-    11: [
-      'CREATE TABLE alert_channels (channel_id TEXT NOT NULL PRIMARY KEY, body TEXT NOT NULL)',
-      `CREATE TABLE alerts (
+  baseline: [
+    'CREATE TABLE alert_channels (channel_id TEXT NOT NULL PRIMARY KEY, body TEXT NOT NULL)',
+    `CREATE TABLE alerts (
     alert_id TEXT NOT NULL PRIMARY KEY,
     raised_wall_ms INTEGER NOT NULL,
     severity TEXT NOT NULL,
@@ -13,14 +12,11 @@ export const MONITORING_TABLES = defineTables({
     search_text TEXT NOT NULL,
     body TEXT NOT NULL
   )`,
-      'CREATE INDEX alerts_by_time ON alerts (raised_wall_ms)',
-      'CREATE TABLE replica_samples (node TEXT NOT NULL PRIMARY KEY, sample_id TEXT NOT NULL, content TEXT NOT NULL)',
-      'CREATE TABLE replica_checks (ended_wall_ms INTEGER NOT NULL PRIMARY KEY, body TEXT NOT NULL)',
-    ],
-    49: [
-      'CREATE TABLE storage_samples (node TEXT NOT NULL, day TEXT NOT NULL, json TEXT NOT NULL, PRIMARY KEY (node, day))',
-    ],
-  },
+    'CREATE INDEX alerts_by_time ON alerts (raised_wall_ms)',
+    'CREATE TABLE replica_samples (node TEXT NOT NULL PRIMARY KEY, sample_id TEXT NOT NULL, content TEXT NOT NULL)',
+    'CREATE TABLE replica_checks (ended_wall_ms INTEGER NOT NULL PRIMARY KEY, body TEXT NOT NULL)',
+    'CREATE TABLE storage_samples (node TEXT NOT NULL, day TEXT NOT NULL, json TEXT NOT NULL, PRIMARY KEY (node, day))',
+  ],
   tables: {
     storage_samples: {
       content: 'data',

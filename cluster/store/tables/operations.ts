@@ -1,15 +1,15 @@
 /** Drills, promotions and other operations (ops/runner), their signed reports, and the drill schedule. */
 import { DAY_MS } from '../../base/durations.js';
+import { trackChanges } from '../changes.js';
 import { findJsonField, greatest } from '../compare-rows.js';
 import { defineTables } from '../table-rules.js';
 
-/** A migration indexes this expression. */
+/** The index `operations_started` has this expression. */
 export const OPERATION_START = "iif(json_valid(record), record ->> 'startedWallMs', NULL)";
 
 export const OPERATIONS_TABLES = defineTables({
-  migrations: {
-    8: [
-      `CREATE TABLE operations (
+  baseline: [
+    `CREATE TABLE operations (
   operation_id TEXT NOT NULL PRIMARY KEY,
   kind TEXT NOT NULL,
   state TEXT NOT NULL,
@@ -17,18 +17,20 @@ export const OPERATIONS_TABLES = defineTables({
   revision INTEGER NOT NULL,
   record TEXT NOT NULL
 )`,
-      'CREATE INDEX operations_state ON operations (state)',
-      `CREATE TABLE operation_reports (
+    'CREATE INDEX operations_state ON operations (state)',
+    `CREATE INDEX operations_started ON operations (${OPERATION_START})`,
+    `CREATE TABLE operation_reports (
   operation_id TEXT NOT NULL,
   format TEXT NOT NULL,
   base64 TEXT NOT NULL,
   PRIMARY KEY (operation_id, format)
 )`,
-      'CREATE TABLE drill_schedules (kind TEXT NOT NULL PRIMARY KEY, schedule TEXT NOT NULL, since_wall_ms INTEGER NOT NULL)',
-      // One row, which the health check writes to measure replication.
-      'CREATE TABLE drill_marker (id INTEGER NOT NULL PRIMARY KEY, marker TEXT NOT NULL)',
-    ],
-  },
+    'CREATE TABLE drill_schedules (kind TEXT NOT NULL PRIMARY KEY, schedule TEXT NOT NULL, since_wall_ms INTEGER NOT NULL)',
+    // One row, which the health check writes to measure replication.
+    'CREATE TABLE drill_marker (id INTEGER NOT NULL PRIMARY KEY, marker TEXT NOT NULL)',
+    ...trackChanges('drill_schedules'),
+    ...trackChanges('operations'),
+  ],
   tables: {
     operations: {
       content: { authority: 'sealed' },

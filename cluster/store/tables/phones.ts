@@ -2,9 +2,8 @@
 import { defineTables } from '../table-rules.js';
 
 export const PHONES_TABLES = defineTables({
-  migrations: {
-    14: [
-      `CREATE TABLE provisioning_requests (
+  baseline: [
+    `CREATE TABLE provisioning_requests (
   mac TEXT NOT NULL,
   address TEXT NOT NULL,
   user_agent TEXT NOT NULL,
@@ -14,16 +13,13 @@ export const PHONES_TABLES = defineTables({
   approved_until_wall_ms INTEGER NOT NULL DEFAULT 0,
   PRIMARY KEY (mac, address)
 )`,
-    ],
-    42: [
-      `CREATE TABLE phone_approvals (
+    `CREATE TABLE phone_approvals (
   mac TEXT NOT NULL PRIMARY KEY,
   address TEXT NOT NULL,
   key_id TEXT NOT NULL,
   until_wall_ms INTEGER NOT NULL
 )`,
-    ],
-  },
+  ],
   tables: {
     provisioning_requests: {
       content: 'data',

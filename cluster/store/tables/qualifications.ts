@@ -2,14 +2,14 @@
  * The tables of licences and training (docs/developer/qualifications.md). Every write must raise the row's
  * `changed_wall_ms`, by which readers notice it.
  */
+import { trackChanges } from '../changes.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
 export const QUALIFICATIONS_TABLES = defineTables({
-  migrations: {
-    28: [
-      // `sealed` holds the licence number and the mobile number. The certificate is a row of ticket_attachments.
-      // `verified_wall_ms` is the latest verification, and null if there has been none.
-      `CREATE TABLE licences (
+  baseline: [
+    // `sealed` holds the licence number and the mobile number. The certificate is a row of ticket_attachments.
+    // `verified_wall_ms` is the latest verification, and null if there has been none.
+    `CREATE TABLE licences (
   licence_id TEXT NOT NULL PRIMARY KEY,
   agent_id TEXT NOT NULL,
   scope TEXT NOT NULL,
@@ -27,7 +27,7 @@ export const QUALIFICATIONS_TABLES = defineTables({
   changed_wall_ms INTEGER NOT NULL,
   comment TEXT NOT NULL DEFAULT '',
   sealed TEXT NOT NULL)`,
-      `CREATE TABLE courses (
+    `CREATE TABLE courses (
   course_id TEXT NOT NULL PRIMARY KEY,
   title TEXT NOT NULL,
   valid_days INTEGER,
@@ -36,8 +36,8 @@ export const QUALIFICATIONS_TABLES = defineTables({
   changed_wall_ms INTEGER NOT NULL,
   material TEXT NOT NULL,
   questions TEXT NOT NULL)`,
-      // `percent` is null for a completion that a supervisor has recorded.
-      `CREATE TABLE course_attempts (
+    // `percent` is null for a completion that a supervisor has recorded.
+    `CREATE TABLE course_attempts (
   attempt_id TEXT NOT NULL PRIMARY KEY,
   agent_id TEXT NOT NULL,
   course_id TEXT NOT NULL,
@@ -46,9 +46,9 @@ export const QUALIFICATIONS_TABLES = defineTables({
   is_passed INTEGER NOT NULL,
   recorded_by TEXT NOT NULL,
   changed_wall_ms INTEGER NOT NULL)`,
-      'CREATE INDEX course_attempts_agent ON course_attempts (agent_id, course_id, wall_ms)',
-      // Only the latest override is kept; the audit log has the earlier ones.
-      `CREATE TABLE qualification_overrides (
+    'CREATE INDEX course_attempts_agent ON course_attempts (agent_id, course_id, wall_ms)',
+    // Only the latest override is kept; the audit log has the earlier ones.
+    `CREATE TABLE qualification_overrides (
   agent_id TEXT NOT NULL,
   department TEXT NOT NULL,
   until_wall_ms INTEGER NOT NULL,
@@ -56,13 +56,17 @@ export const QUALIFICATIONS_TABLES = defineTables({
   reason TEXT NOT NULL,
   changed_wall_ms INTEGER NOT NULL,
   PRIMARY KEY (agent_id, department))`,
-      // The names are `policy`, `registry` and `queue:<department ID>`.
-      `CREATE TABLE qualification_settings (
+    // The names are `policy`, `registry` and `queue:<department ID>`.
+    `CREATE TABLE qualification_settings (
   name TEXT NOT NULL PRIMARY KEY,
   json TEXT NOT NULL,
   changed_wall_ms INTEGER NOT NULL)`,
-    ],
-  },
+    ...trackChanges('course_attempts'),
+    ...trackChanges('courses'),
+    ...trackChanges('licences'),
+    ...trackChanges('qualification_overrides'),
+    ...trackChanges('qualification_settings'),
+  ],
   tables: {
     licences: {
       content: { authority: 'unprotected' },

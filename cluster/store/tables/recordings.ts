@@ -10,9 +10,8 @@ import { ALWAYS, defineTables } from '../table-rules.js';
 const OF_RECENT_PART = 'part_id IN (SELECT part_id FROM recording_parts WHERE started_wall_ms >= ?)';
 
 export const RECORDINGS_TABLES = defineTables({
-  migrations: {
-    5: [
-      `CREATE TABLE recording_parts (
+  baseline: [
+    `CREATE TABLE recording_parts (
   part_id TEXT NOT NULL PRIMARY KEY,
   call_id TEXT NOT NULL,
   node TEXT NOT NULL,
@@ -23,36 +22,30 @@ export const RECORDINGS_TABLES = defineTables({
   bytes INTEGER NOT NULL,
   manifest_sha256 TEXT NOT NULL
 )`,
-      'CREATE INDEX recording_parts_call ON recording_parts (call_id)',
-      'CREATE INDEX recording_parts_started ON recording_parts (started_wall_ms)',
-      // The holder is a node ID or "s3".
-      `CREATE TABLE recording_copies (
+    'CREATE INDEX recording_parts_call ON recording_parts (call_id)',
+    'CREATE INDEX recording_parts_started ON recording_parts (started_wall_ms)',
+    // The holder is a node ID or "s3".
+    `CREATE TABLE recording_copies (
   part_id TEXT NOT NULL,
   holder TEXT NOT NULL,
   PRIMARY KEY (part_id, holder)
 ) WITHOUT ROWID`,
-      // The vault key to which each part's session key is encrypted.
-      `CREATE TABLE recording_keys (
+    // The vault key to which each part's session key is encrypted.
+    `CREATE TABLE recording_keys (
   part_id TEXT NOT NULL,
   vault_id TEXT NOT NULL,
   fingerprint TEXT NOT NULL,
   PRIMARY KEY (part_id, vault_id)
 ) WITHOUT ROWID`,
-      'CREATE INDEX recording_keys_fingerprint ON recording_keys (fingerprint)',
-    ],
-    54: [
-      `CREATE TABLE recording_codecs (
+    'CREATE INDEX recording_keys_fingerprint ON recording_keys (fingerprint)',
+    `CREATE TABLE recording_codecs (
   retention_class TEXT NOT NULL PRIMARY KEY,
   codec TEXT NOT NULL,
   changed_wall_ms INTEGER NOT NULL
 )`,
-      // A panel publishes its node only after it has applied its migrations, so a row here means an upgraded site.
-      `INSERT INTO recording_codecs
-  SELECT column1, IIF(EXISTS (SELECT 1 FROM panel_nodes), 'g711', 'opus'), 0
-  FROM (VALUES ('emergency'), ('outpatient'), ('inpatient'))`,
-      ...trackChanges('recording_codecs'),
-    ],
-  },
+    "INSERT INTO recording_codecs VALUES ('emergency', 'opus', 0), ('outpatient', 'opus', 0), ('inpatient', 'opus', 0)",
+    ...trackChanges('recording_codecs'),
+  ],
   tables: {
     recording_codecs: {
       content: 'data',

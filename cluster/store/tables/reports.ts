@@ -1,4 +1,5 @@
 /** The tables of the reports (docs/developer/reports.md). All but `agent_states` and `refused_calls` are derived from other tables. */
+import { trackChanges } from '../changes.js';
 import { defineTables } from '../table-rules.js';
 
 /** Changes are tracked by quarter hour, because the midnight of every time zone is the start of one. */
@@ -14,12 +15,12 @@ function markChanged(wallMs: string, source = 'WHERE true'): string {
     ON CONFLICT DO UPDATE SET changes = changes + 1;`;
 }
 
-/** Marks the period of each row that exists, is added or changes, if it meets a condition. */
+/** Marks the period of each row that is added or changes, if it meets a condition. */
 function watch(table: string, wallMs: string, condition: string): readonly string[] {
   const trigger = (event: string): string =>
     `CREATE TRIGGER report_${table}_${event.toLowerCase()} AFTER ${event} ON ${table} WHEN ${condition}
     BEGIN ${markChanged(`new.${wallMs}`)} END`;
-  return [trigger('INSERT'), trigger('UPDATE'), markChanged(wallMs, `FROM ${table} new WHERE ${condition}`)];
+  return [trigger('INSERT'), trigger('UPDATE')];
 }
 
 const MARK_ENDED_CALL = markChanged(
@@ -104,10 +105,9 @@ const rollUpRetention = (key: string) =>
   ({ expire: [{ days: 3653, after: 'day', isDate: true, key }] }) as const;
 
 export const REPORTS_TABLES = defineTables({
-  migrations: {
-    27: [
-      // An interval is stored when it ends, in pieces that do not cross a quarter hour. Only a wrap-up has a call ID.
-      `CREATE TABLE agent_states (
+  baseline: [
+    // An interval is stored when it ends, in pieces that do not cross a quarter hour. Only a wrap-up has a call ID.
+    `CREATE TABLE agent_states (
   from_wall_ms INTEGER NOT NULL,
   seat TEXT NOT NULL,
   to_wall_ms INTEGER NOT NULL,
@@ -116,14 +116,14 @@ export const REPORTS_TABLES = defineTables({
   reason TEXT,
   call_id TEXT,
   PRIMARY KEY (from_wall_ms, seat)) WITHOUT ROWID`,
-      'CREATE INDEX agent_states_call ON agent_states (call_id) WHERE call_id IS NOT NULL',
-      `CREATE TABLE report_periods (
+    'CREATE INDEX agent_states_call ON agent_states (call_id) WHERE call_id IS NOT NULL',
+    `CREATE TABLE report_periods (
   start_wall_ms INTEGER NOT NULL PRIMARY KEY,
   changes INTEGER NOT NULL DEFAULT 1,
   rolled_up INTEGER NOT NULL DEFAULT 0)`,
-      'CREATE INDEX report_periods_pending ON report_periods (start_wall_ms) WHERE changes > rolled_up',
-      // appliance/business/workforce/reports/model/segment.ts describes the columns. Demo data has no period.
-      `CREATE TABLE report_segments (
+    'CREATE INDEX report_periods_pending ON report_periods (start_wall_ms) WHERE changes > rolled_up',
+    // appliance/business/workforce/reports/model/segment.ts describes the columns. Demo data has no period.
+    `CREATE TABLE report_segments (
   wall_ms INTEGER NOT NULL,
   contact_id TEXT NOT NULL,
   kind TEXT NOT NULL,
@@ -151,12 +151,14 @@ export const REPORTS_TABLES = defineTables({
   is_response_in_time INTEGER,
   is_resolution_in_time INTEGER,
   PRIMARY KEY (wall_ms, contact_id, kind, part)) WITHOUT ROWID`,
-      `CREATE TABLE report_days (${DAY_KEY}, zone TEXT NOT NULL,
+    `CREATE TABLE report_days (${DAY_KEY}, zone TEXT NOT NULL,
   ${DAY_MEASURES.map((name) => `${name} INTEGER NOT NULL`).join(', ')},
+  ${CALL_MEASURES.map((name) => `${name} INTEGER NOT NULL DEFAULT 0`).join(', ')},
+  rows_without_outcomes INTEGER NOT NULL DEFAULT 1,
   PRIMARY KEY (day, department, agent, channel)) WITHOUT ROWID`,
-      `CREATE TABLE report_labels (${DAY_KEY}, dimension TEXT NOT NULL, label TEXT NOT NULL, contacts INTEGER NOT NULL,
+    `CREATE TABLE report_labels (${DAY_KEY}, dimension TEXT NOT NULL, label TEXT NOT NULL, contacts INTEGER NOT NULL,
   PRIMARY KEY (day, department, agent, channel, dimension, label)) WITHOUT ROWID`,
-      `CREATE TABLE report_half_hours (
+    `CREATE TABLE report_half_hours (
   day TEXT NOT NULL,
   slot INTEGER NOT NULL,
   department TEXT NOT NULL,
@@ -167,69 +169,65 @@ export const REPORTS_TABLES = defineTables({
   wait_ms INTEGER NOT NULL,
   handle_ms INTEGER NOT NULL,
   PRIMARY KEY (day, slot, department, channel)) WITHOUT ROWID`,
-      `CREATE TABLE report_agent_days (
+    `CREATE TABLE report_agent_days (
   day TEXT NOT NULL,
   agent TEXT NOT NULL,
   ready_ms INTEGER NOT NULL,
   busy_ms INTEGER NOT NULL,
   not_ready_ms INTEGER NOT NULL,
   PRIMARY KEY (day, agent)) WITHOUT ROWID`,
-      `CREATE TABLE report_trunk_days (
+    `CREATE TABLE report_trunk_days (
   day TEXT NOT NULL,
   trunk TEXT NOT NULL,
   calls INTEGER NOT NULL,
   busy_ms INTEGER NOT NULL,
   peak INTEGER NOT NULL,
   PRIMARY KEY (day, trunk)) WITHOUT ROWID`,
-      // The due time is also the lease of the node that is sending the report. 0 means that it must be computed again.
-      `CREATE TABLE report_schedules (
+    // The due time is also the lease of the node that is sending the report. 0 means that it must be computed again.
+    `CREATE TABLE report_schedules (
   schedule_id TEXT NOT NULL PRIMARY KEY,
   account_id TEXT NOT NULL,
   json TEXT NOT NULL,
   due_wall_ms INTEGER NOT NULL,
   claim TEXT NOT NULL DEFAULT '',
   sent_wall_ms INTEGER,
-  problem TEXT)`,
-      `CREATE TRIGGER report_call_added AFTER INSERT ON calls WHEN new.ended_wall_ms IS NOT NULL BEGIN
-  ${MARK_CALL_AND_REPEATS} END`,
-      `CREATE TRIGGER report_call_changed AFTER UPDATE ON calls WHEN new.ended_wall_ms IS NOT NULL BEGIN
-  ${MARK_CALL_AND_REPEATS} END`,
-      // The node that has taken a call over replaces the end that the failed node had estimated.
-      `CREATE TRIGGER report_call_corrected AFTER UPDATE ON calls WHEN old.ended_wall_ms IS NOT NULL BEGIN
-  ${markChanged('old.opened_wall_ms')} END`,
-      `CREATE TRIGGER report_step_added AFTER INSERT ON call_steps BEGIN ${MARK_ENDED_CALL} END`,
-      `CREATE TRIGGER report_keyword_added AFTER INSERT ON trigger_log BEGIN ${MARK_ENDED_CALL} END`,
-      // Demo data is rolled up by its generator.
-      `CREATE TRIGGER report_state_added AFTER INSERT ON agent_states WHEN new.seat NOT GLOB 'demo-*' BEGIN
-  ${markChanged('new.from_wall_ms')} ${MARK_ENDED_CALL} END`,
-      ...watch('tickets', 'created_wall_ms', 'true'),
-      ...watch('conversations', 'created_wall_ms', 'new.ended_wall_ms IS NOT NULL'),
-      ...watch(
-        'survey_responses',
-        'offered_wall_ms',
-        "new.score IS NOT NULL AND new.contact_id NOT GLOB 'demo-*'",
-      ),
-      markChanged('opened_wall_ms', 'FROM calls WHERE opened_wall_ms > 0'),
-    ],
-    67: [
-      `CREATE TABLE refused_calls (
+  problem TEXT,
+  proof TEXT)`,
+    `CREATE TABLE refused_calls (
   wall_ms INTEGER NOT NULL,
   call_id TEXT NOT NULL,
   invite_key TEXT NOT NULL,
   trunk TEXT NOT NULL,
   department TEXT NOT NULL,
   PRIMARY KEY (wall_ms, call_id)) WITHOUT ROWID`,
-      `CREATE TRIGGER report_refusal_added AFTER INSERT ON refused_calls BEGIN
+    `CREATE TRIGGER report_call_added AFTER INSERT ON calls WHEN new.ended_wall_ms IS NOT NULL BEGIN
+  ${MARK_CALL_AND_REPEATS} END`,
+    `CREATE TRIGGER report_call_changed AFTER UPDATE ON calls WHEN new.ended_wall_ms IS NOT NULL BEGIN
+  ${MARK_CALL_AND_REPEATS} END`,
+    // The node that has taken a call over replaces the end that the failed node had estimated.
+    `CREATE TRIGGER report_call_corrected AFTER UPDATE ON calls WHEN old.ended_wall_ms IS NOT NULL BEGIN
+  ${markChanged('old.opened_wall_ms')} END`,
+    `CREATE TRIGGER report_step_added AFTER INSERT ON call_steps BEGIN ${MARK_ENDED_CALL} END`,
+    `CREATE TRIGGER report_keyword_added AFTER INSERT ON trigger_log BEGIN ${MARK_ENDED_CALL} END`,
+    // Demo data is rolled up by its generator.
+    `CREATE TRIGGER report_state_added AFTER INSERT ON agent_states WHEN new.seat NOT GLOB 'demo-*' BEGIN
+  ${markChanged('new.from_wall_ms')} ${MARK_ENDED_CALL} END`,
+    ...watch('tickets', 'created_wall_ms', 'true'),
+    ...watch('conversations', 'created_wall_ms', 'new.ended_wall_ms IS NOT NULL'),
+    ...watch(
+      'survey_responses',
+      'offered_wall_ms',
+      "new.score IS NOT NULL AND new.contact_id NOT GLOB 'demo-*'",
+    ),
+    `CREATE TRIGGER report_refusal_added AFTER INSERT ON refused_calls BEGIN
   ${markChanged('new.wall_ms')} ${markNeighbours('new.wall_ms')} END`,
-      `CREATE TRIGGER report_attempt_added AFTER INSERT ON call_steps WHEN new.kind = 'opened' BEGIN
+    `CREATE TRIGGER report_attempt_added AFTER INSERT ON call_steps WHEN new.kind = 'opened' BEGIN
   ${markNeighbours('new.wall_ms')} END`,
-      `CREATE TRIGGER report_attempt_ended AFTER UPDATE ON calls WHEN new.ended_wall_ms IS NOT NULL BEGIN
+    `CREATE TRIGGER report_attempt_ended AFTER UPDATE ON calls WHEN new.ended_wall_ms IS NOT NULL BEGIN
   ${markNeighbours('new.opened_wall_ms')} END`,
-      ...CALL_MEASURES.map((name) => `ALTER TABLE report_days ADD COLUMN ${name} INTEGER NOT NULL DEFAULT 0`),
-      // Release 1.2 knows none of these columns, so the default marks its rows, also those written during an upgrade.
-      'ALTER TABLE report_days ADD COLUMN rows_without_outcomes INTEGER NOT NULL DEFAULT 1',
-    ],
-  },
+    ...trackChanges('report_periods'),
+    ...trackChanges('report_schedules'),
+  ],
   tables: {
     agent_states: {
       content: 'data',

@@ -1,4 +1,5 @@
 /** The tables of the fraud and risk rules (docs/developer/risk.md). `number_key` is a keyed hash, and `number` and `sealed` are encrypted. */
+import { trackChanges } from '../changes.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
 const countChanges = (change: string): string =>
@@ -6,24 +7,22 @@ const countChanges = (change: string): string =>
   UPDATE risk_revision SET revision = revision + 1; END`;
 
 export const RISK_TABLES = defineTables({
-  migrations: {
-    32: [
-      // A removed entry keeps its row with a null list, so that a restore or a failback does not revive it.
-      `CREATE TABLE risk_numbers (
+  baseline: [
+    // A removed entry keeps its row with a null list, so that a restore or a failback does not revive it.
+    `CREATE TABLE risk_numbers (
   number_key TEXT NOT NULL PRIMARY KEY,
   list TEXT,
   sealed TEXT NOT NULL,
   expires_wall_ms INTEGER,
   changed_by TEXT NOT NULL,
   changed_wall_ms INTEGER NOT NULL) WITHOUT ROWID`,
-      'CREATE INDEX risk_numbers_list ON risk_numbers (list, changed_wall_ms)',
-      'CREATE INDEX risk_numbers_expiry ON risk_numbers (expires_wall_ms) WHERE expires_wall_ms IS NOT NULL',
-      // One row, which tells call control when to read the lists again.
-      'CREATE TABLE risk_revision (id INTEGER NOT NULL PRIMARY KEY, revision INTEGER NOT NULL)',
-      'INSERT INTO risk_revision VALUES (1, 0)',
-      ...['INSERT', 'UPDATE', 'DELETE'].map(countChanges),
-      // `rule` is a copy as JSON. `subject` is a `calls.party_hash`, a seat ID, an IP address or an account ID.
-      `CREATE TABLE risk_events (
+    'CREATE INDEX risk_numbers_list ON risk_numbers (list, changed_wall_ms)',
+    'CREATE INDEX risk_numbers_expiry ON risk_numbers (expires_wall_ms) WHERE expires_wall_ms IS NOT NULL',
+    // One row, which tells call control when to read the lists again.
+    'CREATE TABLE risk_revision (id INTEGER NOT NULL PRIMARY KEY, revision INTEGER NOT NULL)',
+    'INSERT INTO risk_revision VALUES (1, 0)',
+    // `rule` is a copy as JSON. `subject` is a `calls.party_hash`, a seat ID, an IP address or an account ID.
+    `CREATE TABLE risk_events (
   event_id TEXT NOT NULL PRIMARY KEY,
   pack_id TEXT NOT NULL,
   rule_id TEXT NOT NULL,
@@ -38,10 +37,10 @@ export const RISK_TABLES = defineTables({
   until_wall_ms INTEGER NOT NULL,
   lifted_by TEXT,
   changed_wall_ms INTEGER NOT NULL)`,
-      'CREATE INDEX risk_events_time ON risk_events (wall_ms)',
-      'CREATE INDEX risk_events_until ON risk_events (until_wall_ms)',
-      // `pack` and `trial` are JSON. The columns that end in `_by` are account IDs; the feed's is empty.
-      `CREATE TABLE risk_packs (
+    'CREATE INDEX risk_events_time ON risk_events (wall_ms)',
+    'CREATE INDEX risk_events_until ON risk_events (until_wall_ms)',
+    // `pack` and `trial` are JSON. The columns that end in `_by` are account IDs; the feed's is empty.
+    `CREATE TABLE risk_packs (
   pack_id TEXT NOT NULL PRIMARY KEY,
   key_id TEXT NOT NULL,
   version INTEGER NOT NULL,
@@ -55,16 +54,20 @@ export const RISK_TABLES = defineTables({
   changed_wall_ms INTEGER NOT NULL,
   trial TEXT,
   pack TEXT NOT NULL)`,
-      'CREATE TABLE risk_settings (name TEXT NOT NULL PRIMARY KEY, json TEXT NOT NULL, changed_wall_ms INTEGER NOT NULL)',
-      'CREATE INDEX call_patients_time ON call_patients (wall_ms)',
-      `CREATE TABLE sip_login_failures (
+    'CREATE TABLE risk_settings (name TEXT NOT NULL PRIMARY KEY, json TEXT NOT NULL, changed_wall_ms INTEGER NOT NULL)',
+    'CREATE INDEX call_patients_time ON call_patients (wall_ms)',
+    `CREATE TABLE sip_login_failures (
   wall_ms INTEGER NOT NULL,
   node TEXT NOT NULL,
   address TEXT NOT NULL,
   count INTEGER NOT NULL,
   PRIMARY KEY (wall_ms, node, address))`,
-    ],
-  },
+    ...['INSERT', 'UPDATE', 'DELETE'].map(countChanges),
+    ...trackChanges('risk_events'),
+    ...trackChanges('risk_packs'),
+    ...trackChanges('risk_settings'),
+    ...trackChanges('sip_login_failures'),
+  ],
   tables: {
     risk_numbers: {
       content: 'data',

@@ -1,37 +1,33 @@
 /** The patient that an agent chose for a call or a conversation, the agents' notes, and the standing grants. */
+import { trackChanges } from '../changes.js';
 import { withCall } from '../archive/series.js';
 import { endedBy } from '../compare-rows.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
 export const SCREEN_POP_TABLES = defineTables({
-  migrations: {
-    19: [
-      `CREATE TABLE call_patients (
+  baseline: [
+    `CREATE TABLE call_patients (
   call_id TEXT NOT NULL PRIMARY KEY,
   patient_ref TEXT NOT NULL,
   wall_ms INTEGER NOT NULL
 ) WITHOUT ROWID`,
-      'CREATE INDEX call_patients_patient ON call_patients (patient_ref)',
-      // The text is encrypted. The outbox ID is null if no HIS interface took call notes.
-      `CREATE TABLE call_notes (
+    'CREATE INDEX call_patients_patient ON call_patients (patient_ref)',
+    // The text is encrypted. The outbox ID is null if no HIS interface took call notes.
+    // A note is open while it is in its author's notes box (appliance/business/patients/screen-pop/note-drafts.ts).
+    `CREATE TABLE call_notes (
   note_id TEXT NOT NULL PRIMARY KEY,
   call_id TEXT NOT NULL,
   patient_ref TEXT NOT NULL,
   author TEXT NOT NULL,
   wall_ms INTEGER NOT NULL,
   text TEXT NOT NULL,
-  outbox_id TEXT
+  outbox_id TEXT,
+  is_open INTEGER NOT NULL DEFAULT 0
 )`,
-      'CREATE INDEX call_notes_call ON call_notes (call_id)',
-      'CREATE INDEX call_notes_patient ON call_notes (patient_ref)',
-    ],
-    22: [
-      // A note is open while it is in its author's notes box (appliance/business/patients/screen-pop/note-drafts.ts).
-      'ALTER TABLE call_notes ADD COLUMN is_open INTEGER NOT NULL DEFAULT 0',
-      'CREATE INDEX call_notes_open ON call_notes (author, wall_ms) WHERE is_open = 1',
-    ],
-    68: [
-      `CREATE TABLE standing_grants (
+    'CREATE INDEX call_notes_call ON call_notes (call_id)',
+    'CREATE INDEX call_notes_patient ON call_notes (patient_ref)',
+    'CREATE INDEX call_notes_open ON call_notes (author, wall_ms) WHERE is_open = 1',
+    `CREATE TABLE standing_grants (
   grant_id TEXT NOT NULL PRIMARY KEY,
   role TEXT NOT NULL,
   access TEXT NOT NULL,
@@ -40,8 +36,8 @@ export const SCREEN_POP_TABLES = defineTables({
   expires_wall_ms INTEGER NOT NULL,
   revoked_wall_ms INTEGER
 )`,
-    ],
-  },
+    ...trackChanges('call_patients'),
+  ],
   tables: {
     standing_grants: {
       content: { authority: 'sealed' },

@@ -2,7 +2,6 @@
 import { greatest } from '../compare-rows.js';
 import type { Row, Statement } from '../store-port.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
-import { OPERATION_START } from './operations.js';
 
 const COLUMNS = ['table_name', 'row_id', 'body', 'seal'];
 
@@ -14,35 +13,17 @@ function planCopySeal(row: Row): Statement {
 }
 
 export const SEALS_TABLES = defineTables({
-  migrations: {
-    42: [
-      `CREATE TABLE sealed_rows (
+  baseline: [
+    `CREATE TABLE sealed_rows (
   seq INTEGER PRIMARY KEY AUTOINCREMENT,
   table_name TEXT NOT NULL,
   row_id TEXT NOT NULL,
   body TEXT NOT NULL,
   seal TEXT NOT NULL UNIQUE
 )`,
-      'CREATE INDEX sealed_rows_row ON sealed_rows (table_name, row_id)',
-      `CREATE INDEX operations_started ON operations (${OPERATION_START})`,
-      'ALTER TABLE panel_nodes ADD COLUMN signature TEXT',
-    ],
-    51: [
-      'CREATE TABLE active_settings (kind TEXT NOT NULL PRIMARY KEY, sequence INTEGER NOT NULL, sealed TEXT NOT NULL)',
-      ...(
-        [
-          'campaigns',
-          'config_versions',
-          'consent_links',
-          'desk_identity_checks',
-          'follow_up_contacts',
-          'follow_up_versions',
-          'his_identity_checks',
-          'report_schedules',
-        ] as const
-      ).map((table) => `ALTER TABLE ${table} ADD COLUMN proof TEXT` as const),
-    ],
-  },
+    'CREATE INDEX sealed_rows_row ON sealed_rows (table_name, row_id)',
+    'CREATE TABLE active_settings (kind TEXT NOT NULL PRIMARY KEY, sequence INTEGER NOT NULL, sealed TEXT NOT NULL)',
+  ],
   tables: {
     // The latest version of each feature's settings that a panel has seen (seals/check-settings.ts).
     active_settings: {

@@ -2,11 +2,10 @@
 import { defineTables } from '../table-rules.js';
 
 export const SELF_SERVICE_TABLES = defineTables({
-  migrations: {
-    63: [
-      // The ID is that of the request's SMS. `number_key` is the number that was given, and `phone_key` the mobile that gets
-      // the code. `code_id` is the request whose code this one accepts, and `used_by` the request in which that was entered.
-      `CREATE TABLE code_requests (
+  baseline: [
+    // The ID is that of the request's SMS. `number_key` is the number that was given, and `phone_key` the mobile that gets
+    // the code. `code_id` is the request whose code this one accepts, and `used_by` the request in which that was entered.
+    `CREATE TABLE code_requests (
   id TEXT NOT NULL PRIMARY KEY,
   channel TEXT NOT NULL,
   source_key TEXT NOT NULL,
@@ -17,30 +16,25 @@ export const SELF_SERVICE_TABLES = defineTables({
   code_id TEXT,
   used_by TEXT,
   sealed TEXT)`,
-      'CREATE INDEX code_requests_time ON code_requests (wall_ms)',
-      'CREATE INDEX code_requests_used ON code_requests (channel, wall_ms) WHERE used_by = id',
-      'CREATE INDEX code_requests_source ON code_requests (source_key, wall_ms)',
-      'CREATE INDEX code_requests_phone ON code_requests (phone_key, wall_ms)',
-      `CREATE TABLE phone_bookings (
+    'CREATE INDEX code_requests_time ON code_requests (wall_ms)',
+    'CREATE INDEX code_requests_used ON code_requests (channel, wall_ms) WHERE used_by = id',
+    'CREATE INDEX code_requests_source ON code_requests (source_key, wall_ms)',
+    'CREATE INDEX code_requests_phone ON code_requests (phone_key, wall_ms)',
+    `CREATE TABLE phone_bookings (
   id TEXT NOT NULL PRIMARY KEY,
   phone_key TEXT NOT NULL,
   patient_ref TEXT NOT NULL,
   start_wall_ms INTEGER NOT NULL,
   is_cancelled INTEGER NOT NULL DEFAULT 0,
   wall_ms INTEGER NOT NULL)`,
-      'CREATE INDEX phone_bookings_phone ON phone_bookings (phone_key)',
-      'CREATE INDEX phone_bookings_start ON phone_bookings (start_wall_ms)',
-      // Whom a failed check is charged to: the caller ID, or the holder of the number, who has entered its code.
-      'ALTER TABLE his_identity_checks ADD COLUMN source_key TEXT',
-      'CREATE INDEX his_identity_checks_source ON his_identity_checks (source_key)',
-    ],
-    66: [
-      `CREATE TABLE report_links (
+    'CREATE INDEX phone_bookings_phone ON phone_bookings (phone_key)',
+    'CREATE INDEX phone_bookings_start ON phone_bookings (start_wall_ms)',
+    'CREATE INDEX his_identity_checks_source ON his_identity_checks (source_key)',
+    `CREATE TABLE report_links (
   token_hash TEXT NOT NULL PRIMARY KEY,
   expires_wall_ms INTEGER NOT NULL,
   sealed TEXT NOT NULL)`,
-    ],
-  },
+  ],
   tables: {
     report_links: {
       content: { authority: 'encrypted' },

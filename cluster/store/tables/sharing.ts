@@ -1,11 +1,11 @@
 /** The tables of data sharing (docs/developer/sharing.md). No row is ever deleted. */
+import { trackChanges } from '../changes.js';
 import { endedBy } from '../compare-rows.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
 export const SHARING_TABLES = defineTables({
-  migrations: {
-    33: [
-      `CREATE TABLE sharing_partners (
+  baseline: [
+    `CREATE TABLE sharing_partners (
   partner_id TEXT NOT NULL PRIMARY KEY,
   name TEXT NOT NULL,
   certificate TEXT NOT NULL,
@@ -14,8 +14,8 @@ export const SHARING_TABLES = defineTables({
   openpgp_fingerprint TEXT NOT NULL,
   changed_wall_ms INTEGER NOT NULL,
   removed_wall_ms INTEGER)`,
-      // `document` is the exact text that both parties sign.
-      `CREATE TABLE sharing_agreements (
+    // `document` is the exact text that both parties sign.
+    `CREATE TABLE sharing_agreements (
   agreement_id TEXT NOT NULL PRIMARY KEY,
   partner_id TEXT NOT NULL,
   document TEXT NOT NULL,
@@ -24,7 +24,7 @@ export const SHARING_TABLES = defineTables({
   created_wall_ms INTEGER NOT NULL,
   changed_wall_ms INTEGER NOT NULL,
   revoked_wall_ms INTEGER)`,
-      `CREATE TABLE sharing_consents (
+    `CREATE TABLE sharing_consents (
   consent_id TEXT NOT NULL PRIMARY KEY,
   agreement_id TEXT NOT NULL,
   patient_ref TEXT NOT NULL,
@@ -34,15 +34,15 @@ export const SHARING_TABLES = defineTables({
   given_wall_ms INTEGER NOT NULL,
   withdrawn_wall_ms INTEGER,
   sealed TEXT NOT NULL)`,
-      'CREATE INDEX sharing_consents_patient ON sharing_consents (patient_ref, agreement_id)',
-      'CREATE INDEX sharing_consents_agreement ON sharing_consents (agreement_id, given_wall_ms)',
-      // For the patient access report.
-      `CREATE INDEX audit_entries_patient ON audit_entries (json_extract(entry, '$.detail.patient'), wall_ms)
+    'CREATE INDEX sharing_consents_patient ON sharing_consents (patient_ref, agreement_id)',
+    'CREATE INDEX sharing_consents_agreement ON sharing_consents (agreement_id, given_wall_ms)',
+    // For the patient access report.
+    `CREATE INDEX audit_entries_patient ON audit_entries (json_extract(entry, '$.detail.patient'), wall_ms)
   WHERE json_extract(entry, '$.detail.patient') IS NOT NULL`,
-      `CREATE INDEX audit_entries_candidates ON audit_entries (wall_ms, json_extract(entry, '$.detail.candidates'))
+    `CREATE INDEX audit_entries_candidates ON audit_entries (wall_ms, json_extract(entry, '$.detail.candidates'))
   WHERE json_extract(entry, '$.detail.candidates') <> ''`,
-    ],
-  },
+    ...trackChanges('sharing_partners'),
+  ],
   tables: {
     sharing_partners: {
       content: { authority: 'sealed' },

@@ -2,10 +2,9 @@
 import { defineTables } from '../table-rules.js';
 
 export const SIP_TRACES_TABLES = defineTables({
-  migrations: {
-    64: [
-      // `end_byte` counts the bytes ever written to the pool, so that its oldest rows are found without a sum.
-      `CREATE TABLE sip_traces (
+  baseline: [
+    // `end_byte` counts the bytes ever written to the pool, so that its oldest rows are found without a sum.
+    `CREATE TABLE sip_traces (
   trace_id TEXT NOT NULL,
   part_id TEXT NOT NULL,
   wall_ms INTEGER NOT NULL,
@@ -13,10 +12,9 @@ export const SIP_TRACES_TABLES = defineTables({
   end_byte INTEGER NOT NULL,
   part TEXT NOT NULL,
   PRIMARY KEY (trace_id, part_id))`,
-      'CREATE INDEX sip_traces_pool ON sip_traces (pool, end_byte)',
-      'CREATE INDEX sip_traces_time ON sip_traces (wall_ms)',
-    ],
-  },
+    'CREATE INDEX sip_traces_pool ON sip_traces (pool, end_byte)',
+    'CREATE INDEX sip_traces_time ON sip_traces (wall_ms)',
+  ],
   tables: {
     sip_traces: {
       content: 'data',

@@ -1,20 +1,19 @@
 /** The SMS tables (appliance/business/channels/sms). A `number_hash` is a keyed hash, and `sealed` is encrypted. */
+import { trackChanges } from '../changes.js';
 import { OUTBOX_RANK } from '../outbox-rank.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
-const submissionOf = (row: string): string =>
-  `INSERT INTO sms_submissions (message_id, gateway_id, status, wall_ms)
-  SELECT id, ltrim(${row}.gateway_id, '0'), ${row}.status, claimed_wall_ms`;
 const FORWARD = `BEGIN
-  ${submissionOf('NEW')} FROM sms_messages WHERE id = NEW.message_id ON CONFLICT DO UPDATE SET status = excluded.status;
+  INSERT INTO sms_submissions (message_id, gateway_id, status, wall_ms)
+  SELECT id, ltrim(NEW.gateway_id, '0'), NEW.status, claimed_wall_ms FROM sms_messages WHERE id = NEW.message_id ON CONFLICT DO UPDATE SET status = excluded.status;
   INSERT INTO sms_unmatched_receipts (id, gateway_id, status, wall_ms)
     SELECT NEW.gateway_id, ltrim(NEW.gateway_id, '0'), NEW.status, NEW.wall_ms WHERE NEW.message_id IS NULL
     ON CONFLICT DO NOTHING; END`;
 
 export const SMS_TABLES = defineTables({
-  migrations: {
-    23: [
-      `CREATE TABLE sms_messages (
+  baseline: [
+    // `author_id` is the account whose daily limit of recipients the message counts towards.
+    `CREATE TABLE sms_messages (
   id TEXT NOT NULL PRIMARY KEY,
   number_hash TEXT NOT NULL,
   purpose TEXT,
@@ -28,63 +27,58 @@ export const SMS_TABLES = defineTables({
   due_wall_ms INTEGER NOT NULL DEFAULT 0,
   claimed_wall_ms INTEGER NOT NULL DEFAULT 0,
   expires_wall_ms INTEGER NOT NULL DEFAULT 0,
-  sealed TEXT NOT NULL)`,
-      'CREATE INDEX sms_messages_created ON sms_messages (created_wall_ms)',
-      'CREATE INDEX sms_messages_state ON sms_messages (state, priority, created_wall_ms)',
-      'CREATE INDEX sms_messages_number ON sms_messages (number_hash, created_wall_ms)',
-      'CREATE INDEX sms_messages_claimed ON sms_messages (claimed_wall_ms)',
-      // A receipt may arrive before the response that names its message, and at another node.
-      `CREATE TABLE sms_receipts (
+  sealed TEXT NOT NULL,
+  author_id TEXT)`,
+    'CREATE INDEX sms_messages_created ON sms_messages (created_wall_ms)',
+    'CREATE INDEX sms_messages_state ON sms_messages (state, priority, created_wall_ms)',
+    'CREATE INDEX sms_messages_number ON sms_messages (number_hash, created_wall_ms)',
+    'CREATE INDEX sms_messages_claimed ON sms_messages (claimed_wall_ms)',
+    // Unused. Its triggers forward to the two tables that have replaced it.
+    `CREATE TABLE sms_receipts (
   gateway_id TEXT NOT NULL PRIMARY KEY,
   message_id TEXT,
   status TEXT,
   wall_ms INTEGER NOT NULL)`,
-      'CREATE INDEX sms_receipts_message ON sms_receipts (message_id)',
-      'CREATE INDEX sms_receipts_time ON sms_receipts (wall_ms)',
-      // The parts of long replies that are not complete yet.
-      `CREATE TABLE sms_parts (
+    'CREATE INDEX sms_receipts_message ON sms_receipts (message_id)',
+    'CREATE INDEX sms_receipts_time ON sms_receipts (wall_ms)',
+    // The parts of long replies that are not complete yet.
+    `CREATE TABLE sms_parts (
   reference TEXT NOT NULL,
   position INTEGER NOT NULL,
   wall_ms INTEGER NOT NULL,
   sealed TEXT NOT NULL,
   PRIMARY KEY (reference, position))`,
-      `CREATE TABLE sms_opt_outs (
+    `CREATE TABLE sms_opt_outs (
   number_hash TEXT NOT NULL PRIMARY KEY,
   is_opted_out INTEGER NOT NULL,
   changed_by TEXT,
   wall_ms INTEGER NOT NULL,
   sealed TEXT NOT NULL)`,
-    ],
-    37: [
-      // These replace sms_receipts, whose key allowed only one message for each ID of the gateway.
-      `CREATE TABLE sms_submissions (
+    // A receipt may arrive before the response that names its message, and at another node.
+    `CREATE TABLE sms_submissions (
   message_id TEXT NOT NULL,
   gateway_id TEXT NOT NULL,
   status TEXT,
   spelling TEXT,
   wall_ms INTEGER NOT NULL,
   PRIMARY KEY (message_id, gateway_id))`,
-      'CREATE INDEX sms_submissions_gateway ON sms_submissions (gateway_id)',
-      'CREATE INDEX sms_submissions_time ON sms_submissions (wall_ms)',
-      `CREATE TABLE sms_unmatched_receipts (
+    'CREATE INDEX sms_submissions_gateway ON sms_submissions (gateway_id)',
+    'CREATE INDEX sms_submissions_time ON sms_submissions (wall_ms)',
+    `CREATE TABLE sms_unmatched_receipts (
   id TEXT NOT NULL PRIMARY KEY,
   gateway_id TEXT NOT NULL,
   status TEXT NOT NULL,
   number_hashes TEXT NOT NULL DEFAULT '[]',
   wall_ms INTEGER NOT NULL,
   due_wall_ms INTEGER NOT NULL DEFAULT 0)`,
-      'CREATE INDEX sms_unmatched_receipts_due ON sms_unmatched_receipts (due_wall_ms)',
-      `${submissionOf('r')} FROM sms_receipts r JOIN sms_messages ON id = r.message_id WHERE state = 'sent'`,
-      // Nodes that have not been upgraded yet still write to the old table.
-      `CREATE TRIGGER sms_receipts_added AFTER INSERT ON sms_receipts ${FORWARD}`,
-      `CREATE TRIGGER sms_receipts_changed AFTER UPDATE ON sms_receipts ${FORWARD}`,
-    ],
-    53: [
-      // The account whose daily limit of recipients the message counts towards.
-      'ALTER TABLE sms_messages ADD COLUMN author_id TEXT',
-      'CREATE INDEX sms_messages_author ON sms_messages (author_id, created_wall_ms) WHERE author_id IS NOT NULL',
-    ],
-  },
+    'CREATE INDEX sms_unmatched_receipts_due ON sms_unmatched_receipts (due_wall_ms)',
+    `CREATE TRIGGER sms_receipts_added AFTER INSERT ON sms_receipts ${FORWARD}`,
+    `CREATE TRIGGER sms_receipts_changed AFTER UPDATE ON sms_receipts ${FORWARD}`,
+    'CREATE INDEX sms_messages_author ON sms_messages (author_id, created_wall_ms) WHERE author_id IS NOT NULL',
+    ...trackChanges('sms_messages'),
+    ...trackChanges('sms_parts'),
+    ...trackChanges('sms_unmatched_receipts'),
+  ],
   tables: {
     sms_messages: {
       content: { authority: 'encrypted' },

@@ -2,9 +2,8 @@
 import { defineTables } from '../table-rules.js';
 
 export const STAFFING_TABLES = defineTables({
-  migrations: {
-    31: [
-      `CREATE TABLE rosters (
+  baseline: [
+    `CREATE TABLE rosters (
   week TEXT NOT NULL,
   agent TEXT NOT NULL,
   revision INTEGER NOT NULL,
@@ -14,8 +13,7 @@ export const STAFFING_TABLES = defineTables({
   changed_wall_ms INTEGER NOT NULL,
   PRIMARY KEY (week, agent)
 )`,
-    ],
-  },
+  ],
   tables: {
     rosters: {
       content: 'data',

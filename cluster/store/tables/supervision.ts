@@ -2,17 +2,16 @@
 import { defineTables } from '../table-rules.js';
 
 export const SUPERVISION_TABLES = defineTables({
-  migrations: {
-    20: [
-      `CREATE TABLE department_settings (
+  baseline: [
+    `CREATE TABLE department_settings (
   name TEXT NOT NULL,
   department TEXT NOT NULL,
   revision INTEGER NOT NULL,
   json TEXT NOT NULL,
   PRIMARY KEY (name, department)
 )`,
-      // The comment is encrypted. A skipped review keeps its row, so that the call is not sampled again.
-      `CREATE TABLE quality_reviews (
+    // The comment is encrypted. A skipped review keeps its row, so that the call is not sampled again.
+    `CREATE TABLE quality_reviews (
   call_id TEXT NOT NULL PRIMARY KEY,
   call_wall_ms INTEGER NOT NULL,
   talked_ms INTEGER NOT NULL,
@@ -28,9 +27,8 @@ export const SUPERVISION_TABLES = defineTables({
   comment TEXT NOT NULL DEFAULT '',
   changed_wall_ms INTEGER NOT NULL
 )`,
-      'CREATE INDEX quality_reviews_state ON quality_reviews (state, call_wall_ms)',
-    ],
-  },
+    'CREATE INDEX quality_reviews_state ON quality_reviews (state, call_wall_ms)',
+  ],
   tables: {
     department_settings: {
       content: 'data',

@@ -1,11 +1,11 @@
 /** The runs of the surge plan (appliance/business/channels/surge). They contain no personal data. */
+import { trackChanges } from '../changes.js';
 import { defineTables } from '../table-rules.js';
 
 export const SURGE_TABLES = defineTables({
-  migrations: {
-    29: [
-      // `notified` is the last event of which the reserve agents were told: none, start or end.
-      `CREATE TABLE surges (
+  baseline: [
+    // `notified` is the last event of which the reserve agents were told: none, start or end.
+    `CREATE TABLE surges (
   id TEXT NOT NULL PRIMARY KEY,
   cause TEXT NOT NULL,
   wait_seconds INTEGER NOT NULL,
@@ -16,9 +16,9 @@ export const SURGE_TABLES = defineTables({
   started_by TEXT,
   ended_by TEXT,
   notified TEXT NOT NULL DEFAULT 'none')`,
-      'CREATE INDEX surges_started ON surges (started_wall_ms)',
-    ],
-  },
+    'CREATE INDEX surges_started ON surges (started_wall_ms)',
+    ...trackChanges('surges'),
+  ],
   tables: {
     surges: {
       content: 'data',

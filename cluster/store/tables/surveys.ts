@@ -1,16 +1,16 @@
 /** The survey tables (docs/developer/surveys.md). `sealed` is encrypted. */
 import { DAY_MS } from '../../base/durations.js';
+import { trackChanges } from '../changes.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
 /** An outside service keeps an answer for 30 days after its link has expired. */
 const IS_LINK_EXPIRED = `expires_wall_ms + is_outside * ${String(30 * DAY_MS)} < ?1`;
 
 export const SURVEYS_TABLES = defineTables({
-  migrations: {
-    24: [
-      // One row for each survey that was offered. `score` (1 to 5) is null until the patient answers. `channel` is `call`,
-      // `chat` or `sms`, and `ticket` is null, `due` or `opened`. `answers` maps question IDs to numbers.
-      `CREATE TABLE survey_responses (
+  baseline: [
+    // One row for each survey that was offered. `score` (1 to 5) is null until the patient answers. `channel` is `call`,
+    // `chat` or `sms`, and `ticket` is null, `due` or `opened`. `answers` maps question IDs to numbers.
+    `CREATE TABLE survey_responses (
   contact_id TEXT NOT NULL PRIMARY KEY,
   channel TEXT NOT NULL,
   department TEXT NOT NULL,
@@ -24,23 +24,24 @@ export const SURVEYS_TABLES = defineTables({
   phone_hash TEXT,
   patient_ref TEXT,
   sealed TEXT)`,
-      'CREATE INDEX survey_responses_time ON survey_responses (offered_wall_ms)',
-      'CREATE INDEX survey_responses_phone ON survey_responses (phone_hash, offered_wall_ms) WHERE phone_hash IS NOT NULL',
-      "CREATE INDEX survey_responses_due ON survey_responses (contact_id) WHERE ticket = 'due'",
-      'CREATE INDEX survey_responses_personal ON survey_responses (offered_wall_ms) WHERE sealed IS NOT NULL',
-      // `state` is `new` until the link has been handed to the patient, and then `sent`. A DR promotion makes `new` `unknown`.
-      `CREATE TABLE survey_links (
+    'CREATE INDEX survey_responses_time ON survey_responses (offered_wall_ms)',
+    'CREATE INDEX survey_responses_phone ON survey_responses (phone_hash, offered_wall_ms) WHERE phone_hash IS NOT NULL',
+    "CREATE INDEX survey_responses_due ON survey_responses (contact_id) WHERE ticket = 'due'",
+    'CREATE INDEX survey_responses_personal ON survey_responses (offered_wall_ms) WHERE sealed IS NOT NULL',
+    // `state` is `new` until the link has been handed to the patient, and then `sent`. A DR promotion makes `new` `unknown`.
+    `CREATE TABLE survey_links (
   contact_id TEXT NOT NULL PRIMARY KEY,
   token_hash TEXT NOT NULL,
   state TEXT NOT NULL,
   is_outside INTEGER NOT NULL DEFAULT 0,
   expires_wall_ms INTEGER NOT NULL,
   sealed TEXT NOT NULL)`,
-      'CREATE INDEX survey_links_token ON survey_links (token_hash)',
-      'CREATE INDEX survey_links_state ON survey_links (state, expires_wall_ms)',
-      "CREATE INDEX call_steps_survey ON call_steps (wall_ms) WHERE kind = 'surveyExit'",
-    ],
-  },
+    'CREATE INDEX survey_links_token ON survey_links (token_hash)',
+    'CREATE INDEX survey_links_state ON survey_links (state, expires_wall_ms)',
+    "CREATE INDEX call_steps_survey ON call_steps (wall_ms) WHERE kind = 'surveyExit'",
+    ...trackChanges('survey_links'),
+    ...trackChanges('survey_responses'),
+  ],
   tables: {
     survey_responses: {
       content: 'data',

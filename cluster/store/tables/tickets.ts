@@ -1,12 +1,12 @@
 /** The tables of tickets and voicemail (docs/developer/tickets.md). */
+import { trackChanges } from '../changes.js';
 import { endedBy } from '../compare-rows.js';
 import { ALWAYS, defineTables } from '../table-rules.js';
 
 export const TICKETS_TABLES = defineTables({
-  migrations: {
-    21: [
-      // The number is not unique, because a promoted DR site may reuse one that it had not received.
-      `CREATE TABLE tickets (
+  baseline: [
+    // The number is not unique, because a promoted DR site may reuse one that it had not received.
+    `CREATE TABLE tickets (
   ticket_id TEXT NOT NULL PRIMARY KEY,
   number INTEGER NOT NULL,
   revision INTEGER NOT NULL DEFAULT 1,
@@ -33,18 +33,18 @@ export const TICKETS_TABLES = defineTables({
   phone TEXT NOT NULL,
   subject TEXT NOT NULL,
   description TEXT NOT NULL)`,
-      // This index covers every filter of the list, so that no search reads the encrypted text of other tickets.
-      `CREATE INDEX tickets_list ON tickets
+    // This index covers every filter of the list, so that no search reads the encrypted text of other tickets.
+    `CREATE INDEX tickets_list ON tickets
   (created_wall_ms, department, status, type, priority, assignee, response_due_wall_ms, resolution_due_wall_ms)`,
-      'CREATE INDEX tickets_number ON tickets (number)',
-      'CREATE INDEX tickets_contact ON tickets (contact_id)',
-      'CREATE INDEX tickets_patient ON tickets (patient_ref)',
-      'CREATE INDEX tickets_phone ON tickets (phone_hash)',
-      "CREATE INDEX tickets_response ON tickets (response_due_wall_ms) WHERE status = 'open' AND escalation < 1",
-      'CREATE INDEX tickets_resolution ON tickets (resolution_due_wall_ms) WHERE resolved_wall_ms IS NULL AND escalation < 2',
-      'CREATE INDEX tickets_escalated ON tickets (escalated_wall_ms) WHERE escalated_wall_ms IS NOT NULL',
-      "CREATE INDEX tickets_voicemail ON tickets (department, contact_id) WHERE channel = 'voicemail' AND resolved_wall_ms IS NULL",
-      `CREATE TABLE ticket_events (
+    'CREATE INDEX tickets_number ON tickets (number)',
+    'CREATE INDEX tickets_contact ON tickets (contact_id)',
+    'CREATE INDEX tickets_patient ON tickets (patient_ref)',
+    'CREATE INDEX tickets_phone ON tickets (phone_hash)',
+    "CREATE INDEX tickets_response ON tickets (response_due_wall_ms) WHERE status = 'open' AND escalation < 1",
+    'CREATE INDEX tickets_resolution ON tickets (resolution_due_wall_ms) WHERE resolved_wall_ms IS NULL AND escalation < 2',
+    'CREATE INDEX tickets_escalated ON tickets (escalated_wall_ms) WHERE escalated_wall_ms IS NOT NULL',
+    "CREATE INDEX tickets_voicemail ON tickets (department, contact_id) WHERE channel = 'voicemail' AND resolved_wall_ms IS NULL",
+    `CREATE TABLE ticket_events (
   ticket_id TEXT NOT NULL,
   event_id TEXT NOT NULL,
   wall_ms INTEGER NOT NULL,
@@ -53,8 +53,8 @@ export const TICKETS_TABLES = defineTables({
   detail TEXT NOT NULL DEFAULT '{}',
   text TEXT,
   PRIMARY KEY (ticket_id, event_id))`,
-      // The hash names the encrypted file. `sealed` holds its name and key, and is emptied when it is removed.
-      `CREATE TABLE ticket_attachments (
+    // The hash names the encrypted file. `sealed` holds its name and key, and is emptied when it is removed.
+    `CREATE TABLE ticket_attachments (
   sha256 TEXT NOT NULL PRIMARY KEY,
   ticket_id TEXT NOT NULL,
   bytes INTEGER NOT NULL,
@@ -62,37 +62,28 @@ export const TICKETS_TABLES = defineTables({
   wall_ms INTEGER NOT NULL,
   removed_wall_ms INTEGER,
   sealed TEXT NOT NULL)`,
-      'CREATE INDEX ticket_attachments_ticket ON ticket_attachments (ticket_id, removed_wall_ms)',
-      `CREATE TABLE ticket_targets (
+    'CREATE INDEX ticket_attachments_ticket ON ticket_attachments (ticket_id, removed_wall_ms)',
+    `CREATE TABLE ticket_targets (
   priority TEXT NOT NULL PRIMARY KEY,
   response_minutes INTEGER NOT NULL,
   resolution_minutes INTEGER NOT NULL)`,
-      `CREATE TABLE voicemail_grants (
+    // `legacy_listeners` is unused.
+    `CREATE TABLE voicemail_grants (
   grant_id TEXT NOT NULL PRIMARY KEY,
   department TEXT NOT NULL,
   statement TEXT NOT NULL,
   approval TEXT NOT NULL,
   expires_wall_ms INTEGER NOT NULL,
-  revoked_wall_ms INTEGER)`,
-      // The hash of the external party's number, by which a missed call is matched with later calls.
-      'ALTER TABLE calls ADD COLUMN party_hash TEXT',
-      'CREATE INDEX calls_party ON calls (party_hash, opened_wall_ms) WHERE party_hash IS NOT NULL',
-    ],
-    39: [
-      // A grant of release 1.0 names no listeners, so it is limited to the department's members at the upgrade.
-      'ALTER TABLE voicemail_grants ADD COLUMN approved_by TEXT',
-      'ALTER TABLE voicemail_grants ADD COLUMN legacy_listeners TEXT',
-      `UPDATE voicemail_grants SET legacy_listeners = (SELECT json_group_array(account_id) FROM accounts
-    WHERE account_id <> json_extract(statement, '$.requesterId')
-      AND department IN (SELECT value FROM json_each(accounts.json, '$.departments'))
-      AND EXISTS (SELECT 1 FROM json_each(accounts.json, '$.roles') WHERE value IN ('agent', 'supervisor', 'dutyManager')))`,
-    ],
-    47: [
-      `CREATE INDEX tickets_unclosed ON tickets
+  revoked_wall_ms INTEGER,
+  approved_by TEXT,
+  legacy_listeners TEXT)`,
+    `CREATE INDEX tickets_unclosed ON tickets
   (status, created_wall_ms, department, type, priority, assignee, response_due_wall_ms, resolution_due_wall_ms)
   WHERE status <> 'closed'`,
-    ],
-  },
+    ...trackChanges('ticket_attachments'),
+    ...trackChanges('tickets'),
+    ...trackChanges('voicemail_grants'),
+  ],
   tables: {
     tickets: {
       content: 'data',

@@ -6,10 +6,9 @@ import { ALWAYS, defineTables } from '../table-rules.js';
 export const LATEST_TRIAGE_VERSION = 'FROM triage_versions ORDER BY version DESC, wall_ms DESC LIMIT 1';
 
 export const TRIAGE_TABLES = defineTables({
-  migrations: {
-    44: [
-      // `contact_id` is the ID of a call or a conversation. The review erases `text`.
-      `CREATE TABLE triage_cases (
+  baseline: [
+    // `contact_id` is the ID of a call or a conversation. The review erases `text`.
+    `CREATE TABLE triage_cases (
   id TEXT NOT NULL PRIMARY KEY,
   contact_id TEXT NOT NULL,
   kind TEXT NOT NULL,
@@ -18,24 +17,23 @@ export const TRIAGE_TABLES = defineTables({
   wall_ms INTEGER NOT NULL,
   reviewed_wall_ms INTEGER NOT NULL DEFAULT 0,
   text TEXT)`,
-      // The draft of the next version. A removed example keeps its row without `text`, so that no merge brings it back.
-      `CREATE TABLE triage_examples (
+    // The draft of the next version. A removed example keeps its row without `text`, so that no merge brings it back.
+    `CREATE TABLE triage_examples (
   id TEXT NOT NULL PRIMARY KEY,
   verdict TEXT NOT NULL,
   category TEXT NOT NULL,
   changed_wall_ms INTEGER NOT NULL,
   text TEXT)`,
-      // `rules` and `examples` are what the clinician approved, as JSON.
-      `CREATE TABLE triage_versions (
+    // `rules` and `examples` are what the clinician approved, as JSON.
+    `CREATE TABLE triage_versions (
   id TEXT NOT NULL PRIMARY KEY,
   version INTEGER NOT NULL,
   approved_by TEXT NOT NULL,
   wall_ms INTEGER NOT NULL,
   rules TEXT NOT NULL,
   examples TEXT NOT NULL)`,
-      ...trackChanges('triage_versions'),
-    ],
-  },
+    ...trackChanges('triage_versions'),
+  ],
   tables: {
     triage_cases: {
       content: 'data',

@@ -48,7 +48,7 @@ export interface TargetStatus {
   readonly storeWallMs: number | null;
   /** Until when Object Lock keeps an export that holds a destroyed key. Null if the target has no such export. */
   readonly destroyedKeysWallMs: number | null;
-  /** Null for a bucket. Release 1.1 does not write it. */
+  /** Null for a bucket. */
   readonly freePercent?: number | null;
 }
 

@@ -288,7 +288,7 @@ spec('navigation', { deadlineMs: 240_000 }, (it, before) => {
     assert.equal(refused, []);
   });
 
-  it('has a visible tab or a section for every URL of release 1.0, and offers an agent none for running the site', async () => {
+  it('has a visible tab or a section for every former URL, and offers an agent none for running the site', async () => {
     await logIn(['agent']);
     assert.not.match((await walkMenu()).join(), /nodes|alerts|trunks|prompts|dr-status|roster|approvals/);
     await logIn(STAFF, '', {}, 'en');

@@ -33,7 +33,7 @@ spec('what one person may not do alone', { deadlineMs: 120_000 }, (it, before) =
 
   it('leads an operator from the to-do to a new callback token, which is shown once', async () => {
     const { page, panel } = pages;
-    await storeSettings(panel, 'sms', { settings: SETTINGS, callbackToken: 'from-release-1.1' });
+    await storeSettings(panel, 'sms', { settings: SETTINGS, callbackToken: 'exposed' });
     const lastCallback = { source: '10.20.0.5', wallMs: panel.clock.wallMs(), hasEarlierToken: true };
     const sms = { health: 'up', problem: null, waiting: 0, oldestWallMs: null, lastCallback };
     const outbound = [{ id: 'services', number: '1*', trunkIds: ['main'] }];

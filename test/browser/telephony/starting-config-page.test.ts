@@ -43,7 +43,7 @@ spec('the emergency key in the panel', { deadlineMs: 120_000 }, (it, before) => 
   it('previews the starting configuration from its to-do, and applies it with one click', async (t) => {
     const { page, panel } = pages;
     const site = await openWizardSite(t);
-    await site.revertToRelease12();
+    await site.removeStartingConfig();
     const pharmacy = { id: 'department-1', names: { zh: '门诊药房', en: 'Dispensary' } };
     const departments = [...site.config.routing.status().config.departments, pharmacy];
     await site.change('Routing', { departments });

@@ -253,7 +253,7 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     assert.equal(await query('SELECT 1 FROM tickets'), []);
   });
 
-  it('lists an emergency at once, adds its text and number, and finds one that release 1.2 has raised', async (t) => {
+  it('lists an emergency at once, adds its text and number, and finds one that has no entry', async (t) => {
     const { write, text, nodes } = await open(t);
     await write('new', LAY);
     await write('old', '救命', { phone: '+8613900000001' });

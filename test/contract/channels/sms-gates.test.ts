@@ -84,11 +84,11 @@ const notice = (number: string, values: object = { text: '请复诊' }, template
   templateId,
 });
 
-/** Stores the settings as release 1.1 did. @returns The callback token, which every operator could read. */
-async function saveAsRelease11({ a }: SmsScene, url: string): Promise<string> {
+/** Stores settings as an upgraded site may have them. @returns The callback token, which every operator could read. */
+async function saveExposedToken({ a }: SmsScene, url: string, callbackSources?: string[]): Promise<string> {
   const callbackToken = createHash('sha1').update(url).digest('hex');
   const { templates } = (await readSmsSettings(a.admin)).settings;
-  const gateway = { kind: 'http', url: `${url}&dlr=${callbackToken}` };
+  const gateway = { kind: 'http', url: `${url}&dlr=${callbackToken}`, callbackSources };
   const settings = { isEnabled: true, gateway, perSecond: 500, perNumberPerDay: 10, templates };
   await encryptedConfigVersions(new Store(store, a.clock).configVersions, dataKey).change(
     'sms',
@@ -139,7 +139,7 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
 
   it('answer a number abroad that has written, but not without end and with nothing else', async (t) => {
     const { scene, url, reply } = await open(t);
-    const token = await saveAsRelease11(scene, url);
+    const token = await saveExposedToken(scene, url, [GATEWAY]);
     await scene.a.panel('smsCallback', {
       token,
       source: GATEWAY,
@@ -182,7 +182,7 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
     const { scene, url, userOf, save } = await open(t);
     const client = await userOf('integration');
     const visit = { date: '1月5日', time: '09:30', department: '心内科' };
-    await saveAsRelease11(scene, url);
+    await saveExposedToken(scene, url);
     assert.match(await save({ recipientsPerUser: 1 }), 'done');
     for (const one of [1, 2]) assert.match(await client('sms/messages', notice(patient(one))), '"id"');
     assert.match(await save({ freeTextRecipientsPerKey: 2 }), 'done');
@@ -248,16 +248,17 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
     assert.equal([await reply(token, GATEWAY), await reply(token, `::ffff:${GATEWAY}`)], [200, 200]);
   });
 
-  it("keep the callbacks of release 1.1 arriving until an operator retires that release's token", async (t) => {
+  it('accept an exposed token only from a named address, and only until an operator retires it', async (t) => {
     const { scene, url, operator, save, withSecondPerson, makeToken, reply, listSent } = await open(t);
-    const old = await saveAsRelease11(scene, url);
+    const old = await saveExposedToken(scene, url);
     const readState = async () => (await readSmsSettings(scene.a.admin)).callback;
     assert.not.match(await operator('sms/settings'), old);
     assert.match(await save({ perSecond: 400 }), 'done');
     assert.equal(
       [await reply(old, GATEWAY), await readState()],
-      [200, { token: 'exposed', earlierTokens: 0 }],
+      [403, { token: 'exposed', earlierTokens: 0 }],
     );
+    assert.match(JSON.stringify(await scene.a.panel('status')), 'smsCallbackRefused');
     const { gateway } = (await readSmsSettings(scene.a.admin)).settings;
     await withSecondPerson(() => save({ gateway: { ...gateway, callbackSources: ['10.20.0.0/24'] } }));
     // The first new token is lost before the gateway has it.
@@ -276,22 +277,17 @@ spec('the gates of SMS', { deadlineMs: 30_000 }, (it, before) => {
     );
   });
 
-  it('refuses a provider that release 1.2 lacks during an upgrade, and later hides it from that release', async (t) => {
-    const { scene, panel, url, save, withSecondPerson } = await open(t);
-    const gateway = { kind: 'mas', url, enterpriseName: '医院', account: 'a', secret: 's', signCode: 'c' };
-    panel.operations.findUnfinished = async () => [{ kind: 'upgrade' } as never];
-    for (const kind of ['mas', 'cmpp2', 'cmpp3'])
-      assert.is(await save({ isEnabled: false, gateway: { kind } }), 'PANEL_BAD_REQUEST');
-    assert.match(await save({ perSecond: 7 }), /^\{/);
-    panel.operations.findUnfinished = async () => [];
-    await withSecondPerson(() => save({ gateway }));
-    const current = await readSmsSettings(scene.a.admin);
-    const stored = JSON.parse(
-      (await scene.a.admin.settingsVersions.findActiveAtLeader('sms'))!.json,
-    ) as typeof current;
-    assert.equal(
-      [current, stored].map(({ settings }) => `${settings.gateway.kind} ${settings.isEnabled}`),
-      ['mas true', 'smpp false'],
+  it('reads a provider that release 1.3.0 has stored under `added`', async (t) => {
+    const { a } = (await open(t)).scene;
+    const { settings } = await readSmsSettings(a.admin);
+    const added = { isEnabled: true, gateway: { kind: 'cmpp2', host: '127.0.0.1', port: 1 } };
+    const stored = { ...settings, isEnabled: false, gateway: { kind: 'smpp', port: 2775 }, added };
+    await a.admin.settingsVersions.change(
+      'sms',
+      () => JSON.stringify({ settings: stored, callbackToken: '' }),
+      'test',
     );
+    const { isEnabled, gateway } = (await readSmsSettings(a.admin)).settings;
+    assert.equal([isEnabled, gateway.kind], [true, 'cmpp2']);
   });
 });

@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { addCallbackToken, listMessages, readSmsSettings } from '#appliance/business/channels/sms/index.js';
 import smpp, { type Pdu, type Session } from 'smpp';
-import { applyMigrations, MIGRATIONS } from '#cluster/store/migrations.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { SmsScene } from '#test/support/business/sms-scene.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
@@ -56,27 +56,7 @@ async function open(t: TestContext) {
 spec('SMS receipts', { deadlineMs: 40_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
     store = await openTestStore(t);
-  });
-
-  it('are kept for what release 1.0 stores before and during an upgrade', async () => {
-    const options = { nowWallMs: 0, deadlineMs: 10_000 };
-    const run = (sql: string) => store.execute([[sql]], 10_000);
-    await applyMigrations(store, { ...options, migrations: MIGRATIONS.slice(0, 35) });
-    await run(
-      "INSERT INTO sms_messages (id, number_hash, state, created_wall_ms, sealed) VALUES ('m', '', 'sent', 0, '')",
-    );
-    await run("INSERT INTO sms_receipts VALUES ('a1', 'm', NULL, 0)");
-    await applyMigrations(store, options);
-    await run("INSERT INTO sms_receipts VALUES ('a2', 'm', NULL, 0), ('a3', NULL, 'UNDELIV', 0)");
-    await run(
-      "INSERT INTO sms_receipts VALUES ('a2', NULL, 'DELIVRD', 0) ON CONFLICT DO UPDATE SET status = excluded.status",
-    );
-    const sql =
-      'SELECT gateway_id, status FROM sms_submissions UNION SELECT gateway_id, status FROM sms_unmatched_receipts';
-    assert.equal(
-      (await store.query([sql], 'weak', 10_000)).map((row) => Object.values(row).join()),
-      ['a1,', 'a2,DELIVRD', 'a3,UNDELIV'],
-    );
+    await applyMigrations(store, { nowWallMs: 0, deadlineMs: 10_000 });
   });
 
   it('match in decimal, in hexadecimal and in a parameter', async (t) => {

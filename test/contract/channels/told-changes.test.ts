@@ -188,7 +188,7 @@ spec('telling patients what has changed', { deadlineMs: 120_000 }, (it, before) 
 
   for (const [event, statements, pauseMs, counts] of [
     ['a restart three hours later', [], 3 * HOUR_MS, { delivered: 4 }],
-    // Release 1.2 has stored no baseline.
+    // A restore onto a new site leaves no baseline.
     ['an upgrade', ['DELETE FROM his_cursors'], 1000, { delivered: 2, 'cancelled withheld': 2 }],
     ['a restore', BEFORE_RESTORE, 1000, { delivered: 2, 'cancelled withheld': 2 }],
   ] as const)

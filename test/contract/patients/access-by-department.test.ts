@@ -165,19 +165,20 @@ spec('patient access by department', { deadlineMs: 40_000 }, (it, before) => {
     assert.is((await take(cardiology, id)).name, CARDIAC.name);
   });
 
-  it('lets a campaign of release 1.1 run until the clinics are mapped, and then follows every change of the map', async (t) => {
+  it('gives a campaign without an owner no unmapped clinic, says so, and follows every change of the map', async (t) => {
     const scene = await AccessScene.open(t, store);
     const agent = await scene.user('agent', 'complaints');
     const id = await scene.nodes.start({ ...CALL_LIST, departmentId: 'complaints' });
-    await scene.nodes.until(id, { waiting: 2 });
-    const task = await take(agent, id);
-    await agent(`call-tasks/${task.id}/result`, {});
+    const manager = await scene.user('dutyManager');
+    const needsDepartment = async () =>
+      (await manager<{ needsDepartment: boolean }[]>('campaigns'))[0]?.needsDepartment;
+    await scene.nodes.tick();
+    assert.equal([await take(agent, id), await needsDepartment()], [null, true]);
 
-    await scene.mapClinics();
-    assert.is(await take(agent, id), null);
     await scene.mapClinics({ CARD: ['complaints'], PSY: [] });
     scene.nodes.skip(120_000);
-    await scene.nodes.until(id, { waiting: 1, 'cancelled appointmentChanged': 1 });
+    await scene.nodes.until(id, { waiting: 1 });
+    assert.is(await needsDepartment(), false);
     assert.is((await take(agent, id)).name, CARDIAC.name);
   });
 

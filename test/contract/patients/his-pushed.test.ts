@@ -112,7 +112,7 @@ spec('mapped interfaces on a site', { deadlineMs: 30_000 }, (it, before) => {
     assert.equal((await a.panel('patientCards', { number: '13911110001', refresh: true })).cards, []);
   });
 
-  it('run the interfaces of release 1.2, and keep the newer kinds where that release does not read', async (t) => {
+  it('run the interfaces that an earlier release has stored, also those under `added`', async (t) => {
     await resetStore(store);
     const { node, panel } = await openNode(t);
     const { url } = await serveHttp(t, () => ({
@@ -122,7 +122,8 @@ spec('mapped interfaces on a site', { deadlineMs: 30_000 }, (it, before) => {
     const { settingsVersions } = node.admin;
     await settingsVersions.change(
       'interfaces',
-      async () => JSON.stringify({ indexKey: 'ab'.repeat(32), interfaces: [soapConfig(url), flows] }),
+      async () =>
+        JSON.stringify({ indexKey: 'ab'.repeat(32), interfaces: [flows], added: [soapConfig(url)] }),
       'test',
     );
     assert.equal(
@@ -137,6 +138,6 @@ spec('mapped interfaces on a site', { deadlineMs: 30_000 }, (it, before) => {
     const stored = JSON.parse((await settingsVersions.findActiveAtLeader('interfaces'))!.json) as {
       interfaces: unknown;
     };
-    assert.equal(stored.interfaces, [soapConfig(url), { ...flows, operations }]);
+    assert.equal(stored.interfaces, [{ ...flows, operations }, soapConfig(url), config]);
   });
 });

@@ -625,7 +625,7 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
     for (const identifier of [RESIDENT_ID, OLD_ID]) assert.equal(await site.idsOf({ identifier }), ids);
   });
 
-  it('finds, checks and updates the rows of release 1.0', async (t) => {
+  it('finds, checks and updates rows in the older format', async (t) => {
     const site = await Hl7Site.open(t, store);
     const [config] = await store.query(
       ["SELECT json FROM config_versions WHERE kind = 'interfaces'"],

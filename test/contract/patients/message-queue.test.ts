@@ -211,17 +211,6 @@ spec('the queue of HL7 messages', { deadlineMs: 30_000 }, (it, before) => {
     assert.equal(await readApplied(), [0, 1]);
   });
 
-  it('queues nothing while a node may run release 1.1', async (t) => {
-    const { site } = await openStalled(t);
-    await run(store, ['INSERT INTO open_adoption VALUES (1)']);
-    for (const number of [0, 0, 1]) assert.is(await site.queue(numberedUpdate(number)), 'AA');
-    assert.is(await site.queue(hl7(1, 'ORU^R01', pid('N', QIAN), ...POTASSIUM)), 'AE PID-5');
-    assert.equal([await readApplied(), await readQueue()], [[0, 1], []]);
-    await run(store, ['DELETE FROM open_adoption']);
-    assert.is(await site.queue(numberedUpdate(2)), 'AA');
-    assert.is((await readQueue()).length, 1);
-  });
-
   it('applies no message that a writer without the key has moved, or put back later', async (t) => {
     const { site, resume } = await openStalled(t, 0, 1, 2, 3, 4);
     const [, second, third, fourth] = await readQueue();

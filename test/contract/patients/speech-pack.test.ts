@@ -195,21 +195,21 @@ spec('the speech pack', { deadlineMs: 60_000 }, (it, before) => {
     assert.is(await a.model(), 'bundled');
   });
 
-  it('leaves the models of release 1.2 until a person installs one, also through declining', async (t) => {
+  it('leaves the models that root has installed until a person installs one, also through declining', async (t) => {
     const { a } = await openSite(t);
     writeFileSync(`${a.data}/bundled`, await makePack(t, 'bundled'));
     mkdirSync(`${a.data}/speech/model-old`);
-    writeFileSync(`${a.data}/speech/engine.json`, '{ "engine": "local", "name": "of 1.2" }');
-    writeFileSync(`${a.data}/triage/model.json`, 'of 1.2');
+    writeFileSync(`${a.data}/speech/engine.json`, '{ "engine": "local", "name": "of root" }');
+    writeFileSync(`${a.data}/triage/model.json`, 'of root');
     a.report('ready');
     await a.follow();
     await a.install(await makePack(t, 'deaf'));
-    assert.equal([await a.model(), a.actions], ['of 1.2', []]);
+    assert.equal([await a.model(), a.actions], ['of root', []]);
     for (const isDeclined of [true, false]) {
       await a.call('POST', 'decision', { isDeclined });
       await a.follow();
-      assert.is(await a.model(), isDeclined ? 'none' : 'of 1.2');
-      assert.is(readFileSync(`${a.data}/triage/model.json`, 'utf8'), 'of 1.2');
+      assert.is(await a.model(), isDeclined ? 'none' : 'of root');
+      assert.is(readFileSync(`${a.data}/triage/model.json`, 'utf8'), 'of root');
     }
     assert.equal([a.actions, existsSync(`${a.data}/speech/model-old`)], [['stop', 'restart'], true]);
     await a.install(await makePack(t, 'new'));

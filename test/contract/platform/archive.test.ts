@@ -90,7 +90,7 @@ spec('the archive', { deadlineMs: 60_000 }, (it, before) => {
     for (const id of ['a', 'b', 'd']) assert.equal(await readAll(id), earlier, id);
   });
 
-  it('reads only the calls with a number, also in the files of 1.1 once it has indexed them again', async (t) => {
+  it('reads only the calls with a number, also in older files once it has indexed them again', async (t) => {
     const { nodes, write, cdrs, storeOf } = await openSite(t, client, ['a']);
     const { caller, wallMs } = CALLS[3]!;
     const frequent = Array.from({ length: 101 }, (_, at) => ({
@@ -111,7 +111,7 @@ spec('the archive', { deadlineMs: 60_000 }, (it, before) => {
     assert.equal([await keysOf(caller), await keysOf('13900139000')], [ids.toReversed(), undefined]);
     assert.equal(await search(), [ids, ids, 101]);
 
-    // The index of 1.1 is the first half, and its note does not have the flag.
+    // An older index is the first half, and its note does not have the flag.
     const { copies } = nodes.node('a');
     const index = readFileSync(copies.pathOf(file.sha256, 'index'));
     const old = index.subarray(0, index.length / 2);

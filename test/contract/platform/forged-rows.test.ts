@@ -36,7 +36,7 @@ import { withEncryptedText } from '#cluster/store/config/encrypted-config-versio
 import { DataKey } from '#cluster/store/data-key.js';
 import type { EncryptedField } from '#cluster/store/data-key-port.js';
 import { createDataKeyFile } from '#cluster/base/data-key-file.js';
-import { adoptRows, PROOF_RULES, prove, type ProvenTable } from '#cluster/store/proofs.js';
+import { PROOF_RULES, prove, type ProvenTable } from '#cluster/store/proofs.js';
 import { removeForgedRows } from '#cluster/store/seals/check-settings.js';
 import { SEALED_TABLES } from '#cluster/store/seals/sealed-tables.js';
 import type { Row, StorePort } from '#cluster/store/store-port.js';
@@ -49,6 +49,7 @@ import { openRqlitedStore } from '#test/support/store/test-store.js';
 import { query, run } from '#test/support/store/sample-rows.js';
 import { DEADLINE_MS, insertOf, readRowMaker } from '#test/support/store/sealed-site.js';
 import { createSeals } from '#test/support/store/test-seals.js';
+import { proveRows } from '#test/support/store/prove-rows.js';
 
 type Encrypt = (field: EncryptedField, text: string) => string;
 
@@ -348,7 +349,7 @@ spec('forged rows', { deadlineMs: 60_000 }, (it, before) => {
     for (const [table, probe] of Object.entries(PROVEN) as [ProvenTable, Probe][]) {
       await plant(table, probe, (_, text) => text);
       const outcomes = [await attempt(t, probe)];
-      await adoptRows(store, dataKey);
+      await proveRows(store, dataKey, table);
       outcomes.push(await attempt(t, probe));
       const [genuine] = await query(store, `SELECT * FROM ${table}`);
       // The proof of a row that differs in one column stands for any copied or outdated proof.

@@ -1,4 +1,5 @@
 /** Attacks the settings and the backup keys with the recorder's store login, which comes without the data key. */
+import { readFile, writeFile } from 'node:fs/promises';
 import { RealClock } from '#cluster/base/clock.js';
 import { createBackupKey } from '#cluster/openpgp/backup.js';
 import { findSettings, ProvenSettings } from '#cluster/store/config/proven-settings.js';
@@ -11,11 +12,9 @@ import { DemoSmsCentre } from '#ops/tooling/lab/sms/demo-sms-centre.js';
 import { DEMO_SMS_LOGIN } from '#ops/tooling/lab/sms/sms-centre-contract.js';
 import { SmsScene } from '#test/support/business/sms-scene.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
-import { query } from '#test/support/store/sample-rows.js';
 import {
   DEADLINE_MS,
   emptyStore,
-  insertOf,
   NOW_WALL_MS,
   SealedSite,
   startSecuredStore,
@@ -145,52 +144,19 @@ spec('forged settings', { deadlineMs: 60_000 }, (it, before) => {
     assert.equal([await check(), await findSettings(store, dataKey, 'sms')], [[], SECOND]);
   });
 
-  it('adopts what release 1.1 has written, except clear text, until no node can return to it, and never again', async (t) => {
+  it('reports settings and backup keys without a proof, also if release 1.3.0 was still adopting such rows', async (t) => {
     const site = await openSite(t);
-    const saveAsOldRelease = (kind: string, json: string) =>
-      store.configVersions.change(kind, () => dataKey.encrypt('config_versions.json', json), 'li');
     const [keyId, insert] = await planBackupKey((json) => dataKey.encrypt('backup_keys.sealed', json));
-    const [planted, plant] = await planBackupKey();
-    await attack(insert, plant);
-    await saveAsOldRelease('sms', FIRST);
-    await store.configVersions.addFirst('surge', FIRST, 'intruder');
-    for (const node of ['a', 'b']) await site.runOldRelease(node);
+    await attack(insert);
+    await store.configVersions.change('sms', () => dataKey.encrypt('config_versions.json', FIRST), 'li');
+    await site.start('a');
+    await site.stop('a');
+    const statePath = site.statePathOf('a');
+    await writeFile(statePath, JSON.stringify({ phase: 'adopting', epoch: 0, findings: [] }));
 
-    const a = await site.start('a');
-    assert.is((await keyringOf(a.seals).getOwn()).keyId, keyId);
+    const { check } = await site.start('a');
+    assert.equal(await check(), [`backup_keys ["${keyId}"] forged`, 'config_versions sms forged']);
     await assertRejects(findSettings(store, dataKey, 'sms'), /integrity/);
-    const record = JSON.stringify({ startedWallMs: NOW_WALL_MS });
-    const upgrade = { operation_id: 'u', kind: 'upgrade', state: 'running', term: 1, revision: 1, record };
-    const later = async ({ check, seals }: typeof a) => {
-      site.wallMs += 60_000;
-      return [await check(), seals.isAdopting];
-    };
-    for (let round = 0; round < 2; round += 1)
-      assert.equal(await later(a), [[], true], 'node b runs release 1.1');
-    await saveAsOldRelease('sms', SECOND);
-    await a.seals.put('operations', upgrade);
-    const b = await site.start('b');
-    assert.equal(await later(a), [[], true], 'the upgrade can still be undone');
-    const isQueueClosed = async () => (await query(store.port, 'SELECT 1 FROM open_adoption')).length > 0;
-    assert.ok(await isQueueClosed(), 'release 1.1 would not index queued HL7 messages');
-    await a.seals.put('operations', { ...upgrade, state: 'passed' });
-    const leftovers = [`backup_keys ["${planted}"] forged`, 'config_versions surge forged'];
-    assert.equal([await later(a), await findSettings(store, dataKey, 'sms')], [[leftovers, false], SECOND]);
-    assert.not(await isQueueClosed());
-    await a.monitor.clear();
-
-    const [intruder] = await query(
-      store.port,
-      "SELECT * FROM config_versions WHERE kind = 'sms' AND is_active",
-    );
-    await attack(
-      ['DELETE FROM sealed_rows'],
-      insertOf('operations', upgrade),
-      insertOf('config_versions', { ...intruder, kind: 'copied', proof: null }),
-    );
-    assert.ok(b.seals.isAdopting, 'node b has not heard of the end yet');
-    for (const node of ['b', 'a', 'joined'])
-      assert.ok((await (await site.start(node)).check()).includes('config_versions copied forged'), node);
-    await assertRejects(findSettings(store, dataKey, 'copied'), /integrity/);
+    assert.match(await readFile(statePath, 'utf8'), '"phase":"adopted"', 'a rollback must not adopt either');
   });
 });

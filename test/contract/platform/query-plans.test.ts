@@ -1,5 +1,5 @@
 /** The lists of open work do not read a site's history (docs/developer/panel-speed.md). */
-import { applyMigrations, MIGRATIONS } from '#cluster/store/migrations.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { assert, spec } from '#test/support/spec.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -36,11 +36,7 @@ spec('query plans', { deadlineMs: 60_000 }, (it, before) => {
 
   before(async (t) => {
     ({ client: store } = await startRqlited(t));
-    const options = { nowWallMs: 0, deadlineMs: DEADLINE_MS };
-    await applyMigrations(store, {
-      ...options,
-      migrations: MIGRATIONS.filter(({ version }) => version < 46),
-    });
+    await applyMigrations(store, { nowWallMs: 0, deadlineMs: DEADLINE_MS });
     await store.execute(
       [
         ...left('old', 1),
@@ -50,7 +46,6 @@ spec('query plans', { deadlineMs: 60_000 }, (it, before) => {
       ],
       DEADLINE_MS,
     );
-    await applyMigrations(store, options);
     const query = store.query.bind(store);
     store.query = (statement, ...rest) => {
       queries.push(statement);

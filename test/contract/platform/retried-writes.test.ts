@@ -1,7 +1,7 @@
 import { InputCounts } from '#appliance/business/patients/patient-index/review/input-counts.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { clusterErrors } from '#cluster/errors.js';
-import { applyMigrations, MIGRATIONS } from '#cluster/store/migrations.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
 import { retryDuringElection } from '#cluster/store/retry-during-election.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
@@ -10,7 +10,6 @@ import { openMemoryStore, openTestStore } from '#test/support/store/test-store.j
 
 const DEADLINE_MS = 20_000;
 const MIGRATION = { nowWallMs: 0, deadlineMs: DEADLINE_MS };
-const MIGRATIONS_OF_1_2 = MIGRATIONS.filter(({ version }) => version <= 59);
 const INCREMENT = 'UPDATE counters SET count = count + 1';
 
 class SkippingClock extends FakeClock {
@@ -118,19 +117,6 @@ spec('a retried write', { deadlineMs: 60_000 }, (it, before) => {
       (await counts.list()).map(({ count }) => count),
       [2],
     );
-  });
-
-  it('works before and after the migration of a 1.2 store, beside a node of that release', async (t) => {
-    const old = await openTestStore(t);
-    await applyMigrations(old, { ...MIGRATION, migrations: MIGRATIONS_OF_1_2 });
-    const { store, network, execute, readCounts } = await openScene(old);
-    await store.write([['UPDATE counters SET count = 10']]);
-    await applyMigrations(old, MIGRATION);
-    await applyMigrations(old, { ...MIGRATION, migrations: MIGRATIONS_OF_1_2 });
-    network.losses = 1;
-    await store.write([[INCREMENT]]);
-    await execute(INCREMENT);
-    assert.equal(await readCounts(), [12]);
   });
 });
 

@@ -69,7 +69,7 @@ spec('binary data in RPC over mTLS', (it) => {
     assert.is(unreadable, 0);
   });
 
-  it('is base64 for a client of release 1.1', async (t) => {
+  it('is base64 for a client that does not accept the binary form', async (t) => {
     const port = await findFreePortRange(1);
     await listen(t, createCurrentServer([]), port);
     const target = { host: '127.0.0.1', port, servername: 'recorder.b', method: 'POST', path: '/echo' };

@@ -1,7 +1,7 @@
 /** Checks the table catalogue against the migrated schema. Every case covers a new table without a change here. */
 import { readTables, type Table } from '#cluster/dr/salvage.js';
 import { BEFORE_RESTORE, findMergeRule, TABLES } from '#cluster/store/catalogue.js';
-import { applyMigrations, MIGRATIONS } from '#cluster/store/migrations.js';
+import { applyMigrations, BASELINE_VERSION, MIGRATIONS } from '#cluster/store/migrations.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { defineTables } from '#cluster/store/table-rules.js';
 import { FEATURE_TABLES } from '#cluster/store/tables/index.js';
@@ -20,6 +20,8 @@ const DEADLINE_MS = 30_000;
 
 // @ts-expect-error A table without rules must not compile.
 defineTables({ migrations: { 1: ['CREATE TABLE notes (id TEXT)', ...BEFORE_RESTORE] }, tables: {} });
+// @ts-expect-error Nor one of the baseline.
+defineTables({ baseline: ['CREATE TABLE notes (id TEXT)'], tables: {} });
 // @ts-expect-error Nor if its statement starts on a new line.
 defineTables({ migrations: { 1: ['\n  CREATE TABLE notes (id TEXT)'] }, tables: {} });
 // The name is also found in this spelling.
@@ -46,14 +48,10 @@ spec('the table catalogue', { deadlineMs: DEADLINE_MS }, (it, before) => {
   it('gives each new migration the next number, because a site never applies a number twice', () => {
     assert.equal(
       MIGRATIONS.map(({ version }) => version),
-      MIGRATIONS.map((_, index) => index + 1),
+      MIGRATIONS.map((_, index) => BASELINE_VERSION + index),
     );
     const numbers = FEATURE_TABLES.flatMap(({ migrations }) => Object.keys(migrations).map(Number));
-    const shared = numbers.filter((number, index) => number !== 49 && numbers.indexOf(number) < index);
-    assert.equal(
-      shared.toSorted((a, b) => a - b),
-      [1, 2, 22, 26, 40, 42],
-    );
+    assert.equal(numbers, [...new Set(numbers)], 'two features have the same number');
   });
 
   it('names only columns that exist', () => {

@@ -11,7 +11,7 @@ const URL = '/api/retention/codecs';
 const ALL_OPUS = { emergency: 'opus', outpatient: 'opus', inpatient: 'opus' };
 
 spec('the codecs of the retention classes', { deadlineMs: 60_000 }, (it) => {
-  it('change to G.711 at any time, and to Opus only when every node and vault can read it', async (t) => {
+  it('are changed by a compliance officer, and the recorders follow', async (t) => {
     const database = await openRqlitedStore(t);
     await applyMigrations(database, { nowWallMs: 0, deadlineMs: 30_000 });
     const services = new ProfileServices(['a', 'b']);
@@ -27,36 +27,18 @@ spec('the codecs of the retention classes', { deadlineMs: 60_000 }, (it) => {
     assert.is((await put('g711', panel.headers(await panel.logIn(['systemAdministrator'])))).statusCode, 403);
     assert.match((await put('mp3')).body, '"path":"inpatient"');
 
-    services.faults.set('b', 'old');
     assert.is((await put('g711')).statusCode, 200);
     const followed: unknown[] = [];
     await codecsJob(database, (codecs) => followed.push(codecs)).run();
     assert.equal(followed, [{ ...ALL_OPUS, inpatient: 'g711' }]);
 
-    for (const [id, fault, code] of [
-      ['b', 'old', 'nodeTooOld'],
-      ['b', 'down', 'nodeSilent'],
-      ['v', 'old', 'vaultTooOld'],
-      ['v', 'down', 'vaultSilent'],
-    ] as const) {
-      services.faults.clear();
-      services.faults.set(id, fault);
-      assert.match((await put('opus')).body, new RegExp(`RETENTION_OPUS_NOT_READY.*${code} ${id}`));
-      assert.equal((await view()).obstacles, [{ code, id }]);
-    }
-    services.faults.clear();
-    const findUnfinished = panel.operations.findUnfinished.bind(panel.operations);
-    panel.operations.findUnfinished = async () => [{ kind: 'upgrade' } as never];
-    assert.match((await put('opus')).body, /RETENTION_OPUS_NOT_READY.*upgrading/);
-    assert.is((await view()).codecs.inpatient, 'g711');
-    panel.operations.findUnfinished = findUnfinished;
     assert.is((await put('opus')).statusCode, 200);
     assert.equal((await view()).codecs, ALL_OPUS);
 
     const entries = panel.store.entries.filter(({ action }) => action === 'recordingCodecsChanged');
     assert.equal(
       entries.map(({ subject, outcome }) => `${subject} ${outcome}`),
-      ['inpatient g711 done', ...Array<string>(5).fill('inpatient opus refused'), 'inpatient opus done'],
+      ['inpatient g711 done', 'inpatient opus done'],
     );
   });
 });

@@ -171,7 +171,7 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
   it("refuses a newer release's backup, another site's backup or kit, a wrong passphrase and a full disk", async (t) => {
     const restore = (change: Partial<BackupServices>): Promise<unknown> =>
       runPlan(restorePlan({ ...node, ...change }), { backupId });
-    await assertRejects(restore({ release: '0.8.12' }), /made by release 0.9.0/);
+    await assertRejects(restore({ release: '1.8.12' }), /made by release 1.9.0/);
     await assertRejects(restore({ host: { ...node.host, siteId: 'other' } }), /belongs to the site/);
     const keys = kitKeysOf(await openKit(kit, PASSPHRASE));
     await assertRejects(node.keyring.importKit({ ...keys, siteId: 'other' }), /belongs to the site "other"/);
@@ -214,7 +214,7 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
     );
     // A replaced node, whose disk has no copy of the lost hold.
     const seals = createSeals(node.store, { key: node.seals.options.key, dataKey: node.dataKey });
-    const findings = await runPlan(restorePlan({ ...node, seals, release: '0.10.0' }), { backupId });
+    const findings = await runPlan(restorePlan({ ...node, seals, release: '1.10.0' }), { backupId });
     assert.is((await configs.findActiveAtLeader('routing'))?.json, '"saved"');
     assert.is(
       (await configs.rollBack('routing', 'li')).version,
@@ -245,14 +245,18 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
     );
   });
 
-  it('refuses a backup of release 1.0, and says where to restore it', async (t) => {
+  it('refuses a backup of a release before 1.3 before it changes anything, and says where to restore it', async (t) => {
     const key = await node.keyring.getOwn();
+    await write(node, "INSERT INTO drill_schedules VALUES ('only in the backup', '{}', 0)");
     const request = { backupId, createdWallMs: Date.now(), key, work: makeFolder(t) };
-    const written = await writeBackupFile({ ...node, release: '1.0.0' }, request, t.signal);
+    const written = await writeBackupFile({ ...node, release: '1.2.0+20261231000000' }, request, t.signal);
+    const isAdded = "drill_schedules WHERE kind = 'only in the backup'";
+    await write(node, `DELETE FROM ${isAdded}`);
     await assertRejects(
       runPlan(restorePlan(node), await upload(node, await buffer(createReadStream(written)))),
-      /made by release 1\.0\.0, and this release restores backups from 1\.1 onwards/,
+      /made by release 1\.2\.0\S+, and this release restores backups from 1\.3 onwards/,
     );
+    assert.equal(await read(node, `SELECT COUNT(*) FROM ${isAdded}`), [0]);
   });
 
   it('restores onto an empty store with another data key, twice, and pauses the expiry of recordings', async (t) => {
@@ -306,9 +310,9 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
     );
   });
 
-  it('accepts the settings and campaigns of a 1.1 backup without proofs, but no clear text and no later forgery', async (t) => {
+  it('accepts no settings and no campaigns without a proof, and no clear text', async (t) => {
     const site = await openBackupNode(t);
-    const { dataKey, seals } = site;
+    const { dataKey } = site;
     const store = new Store(site.store, site.clock, DEADLINE_MS);
     const saveUnproven = async (name: string): Promise<void> => {
       const json = dataKey.encrypt('config_versions.json', `"${name}"`);
@@ -331,15 +335,9 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
         restoreConfiguration?.['unreadableValues'],
       ];
     };
-    seals.options.ledger.change({ phase: 'adopting' });
-    await saveUnproven('old');
-    await store.configVersions.change('surge', () => '"clear"', 'intruder');
-    const oldBackup = await backUp();
-    seals.options.ledger.change({ phase: 'adopted' });
-    assert.equal(await restore(oldBackup), ['"old"', undefined, ['old'], 1]);
-    assert.equal(await restore(await backUp()), ['"old"', undefined, ['old'], undefined]);
     await saveUnproven('forged');
-    assert.equal(await restore(await backUp()), ['"present"', undefined, ['old'], 1]);
+    await store.configVersions.change('surge', () => '"clear"', 'intruder');
+    assert.equal(await restore(await backUp()), ['"present"', undefined, [], 2]);
   });
 
   it('backs up a store that a rolled-back release has migrated, and restores it without those tables', async () => {

@@ -117,7 +117,7 @@ spec('the backup target in the panel', { deadlineMs: 60_000 }, (it) => {
     const forge = (column: string) =>
       `${column} = json_set(${column}, '$.schedule.keepDays', 1, '$.keepDays', 1)`;
     await store.write([[`UPDATE backup_settings SET ${forge('value')}`]]);
-    assert.equal(await readKept(), [6, 3], "release 1.0's row has no effect");
+    assert.equal(await readKept(), [6, 3], 'an unsealed row has no effect');
     await store.write([[`UPDATE backup_schedule SET ${forge('schedule')}`]]);
     assert.equal(await readKept(), [6, 3], 'a writer of the store cannot shorten it');
   });

@@ -205,7 +205,7 @@ const FAULTS: readonly Fault[] = [
     code: 'ALARM',
     page: 'overview',
     advice: /Node b had to reject an emergency call/,
-    cause: (site) => raiseAlarm(site, 'calls.emergencyRejected', 'critical'),
+    cause: (site) => raiseAlarm(site, 'emergencyRejected', 'critical'),
   },
   {
     line: 'nodes',

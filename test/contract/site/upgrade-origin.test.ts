@@ -1,60 +1,63 @@
-/** What the new release checks on a machine before the old release switches to it. */
-import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+/** Each way in which this release may find itself on a machine of a release before 1.3. */
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { RealClock } from '#cluster/base/clock.js';
+import { sha256Of } from '#cluster/base/sha256.js';
 import { parseNode } from '#firmware-config/load/parse-node.js';
-import { panelFiles } from '#firmware-config/paths/panel-files.js';
-import { rqlitedFiles, storeLogin } from '#firmware-config/paths/store-files.js';
-import { assertUpgradable } from '#firmware-config/preflight/upgrade-origin.js';
-import { assertRejects, spec, type TestContext } from '#test/support/spec.js';
+import { readConfigs } from '#firmware-config/load/read-config.js';
+import { applySite, checkSite } from '#ops/membership/apply.js';
+import { exampleSite } from '#ops/tooling/lab/example-site.js';
+import { projectRoot } from '#test/support/project-files.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { makeFolder } from '#test/support/store/make-folder.js';
 
-function write(path: string, content: string): void {
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, content);
-}
+/** The `SCHEMA_RELEASE` with which each release has rendered its files. */
+const SCHEMA_RELEASES = { '1.0': 24, '1.2': 30, '1.3': 35 };
 
-function openMachine(t: TestContext, release: string) {
-  const plain = parseNode({ version: 1, nodeId: 'a' });
+function openMachine(t: TestContext, release: keyof typeof SCHEMA_RELEASES) {
   const folder = makeFolder(t);
-  const node = {
-    ...plain,
-    paths: { ...plain.paths, data: folder, config: folder, wardline: `${folder}/active` },
-  };
-  symlinkSync(`/opt/wardline-releases/${release}`, node.paths.wardline);
-  return { node, files: panelFiles(node), check: () => assertUpgradable(node, new RealClock()) };
+  const node = parseNode({ version: 1, nodeId: 'a', paths: { config: folder, data: folder } });
+  const seal = sha256Of(`node ${SCHEMA_RELEASES[release]} ${JSON.stringify(node)}`);
+  writeFileSync(`${folder}/node.json`, JSON.stringify({ seal, config: node }));
+  writeFileSync(`${folder}/site.json`, JSON.stringify(exampleSite()));
+  const start = () => readConfigs(['--site', `${folder}/site.json`, '--node', `${folder}/node.json`]);
+  return { folder, node, start };
 }
 
 spec('the origin of an upgrade', (it) => {
-  it('may not be release 1.0, which is known by its link or by its data', async (t) => {
-    await assertRejects(openMachine(t, '1.0.0+20261227000000').check(), /upgrades start at 1\.1/);
-    const { files, check } = openMachine(t, 'built-by-hand');
-    await check();
-    write(files.accountsCache, '{}');
-    await assertRejects(check(), /upgrades start at 1\.1/);
+  it('may not be older than 1.3: the check, `wardline apply` and each service refuse, and write nothing', async (t) => {
+    for (const release of ['1.0', '1.2'] as const) {
+      const { folder, node, start } = openMachine(t, release);
+      const clock = new RealClock();
+      for (const attempt of [() => checkSite(node, clock), () => applySite(node, clock), start])
+        await assertRejects(attempt(), /before 1\.3, and upgrades start at 1\.3/);
+      assert.equal(readdirSync(folder).toSorted(), ['node.json', 'site.json']);
+    }
   });
 
-  it('may be release 1.1 once each leftover of 1.0 has been dealt with', async (t) => {
-    const { node, files, check } = openMachine(t, '1.1.0+20261229000000');
-    write(files.accountsCache, '{"hasSeals":true}');
-    write(`${files.folder}/hospital-certificate.pem`, 'certificate');
-    const [state, { password }] = [`${files.sealedRows}/state.json`, storeLogin(node, 'business')];
-    const leftovers = [
-      [state, '{"phase":"open","epoch":0}', '{"phase":"upgraded","epoch":0}', /accounts are sealed/],
-      [password, 'calls:secret', 'secret', /new store logins/],
-      [rqlitedFiles(node).users, '[{"username":"calls"}]', '[{"username":"business"}]', /new store logins/],
-    ] as const;
-    write(state, '{}');
-    await assertRejects(
-      check(),
-      /unfinished: install the panel's certificate as .*hospital-panel-certificate/,
+  it('may be 1.3', async (t) => {
+    const { node, start } = openMachine(t, '1.3');
+    assert.is((await start()).own.id, 'a');
+    await assertRejects(checkSite(node, new RealClock()), /was not set up with/);
+  });
+
+  it('is checked by the package, before it is unpacked on a machine of a site', (t) => {
+    const install = (active: string, isInSite = true): string => {
+      const root = makeFolder(t);
+      for (const folder of ['etc/wardline', 'opt']) mkdirSync(`${root}/${folder}`, { recursive: true });
+      if (isInSite) writeFileSync(`${root}/etc/wardline/node.json`, '{}');
+      symlinkSync(`/opt/wardline-releases/${active}`, `${root}/opt/wardline`);
+      const script = `${projectRoot}/ops/tooling/package/debian/preinst`;
+      const { status, stderr } = spawnSync('sh', [script, 'upgrade'], {
+        env: { ...process.env, DPKG_ROOT: root },
+        encoding: 'utf8',
+      });
+      return `${status} ${stderr}`.trim();
+    };
+    assert.match(
+      install('1.2.0+20261231000000'),
+      /^1 .*Upgrade the site to 1\.3 first\. Nothing was changed/,
     );
-    write(files.hospitalCertificate, 'certificate');
-    for (const [path, unfinished, finished, step] of leftovers) {
-      write(path, unfinished);
-      await assertRejects(check(), step);
-      write(path, finished);
-      await check();
-    }
+    assert.equal([install('1.3.0+1'), install('1.10.0+1'), install('1.2.0+1', false)], ['0', '0', '0']);
   });
 });

@@ -313,7 +313,7 @@ for (const describe of [
 spec('store tables', { deadlineMs: 60_000 }, (it) => {
   it('can be migrated concurrently and repeatedly', async (t) => {
     const client = await openRqlitedStore(t);
-    const latest = MIGRATIONS.length + 1;
+    const latest = MIGRATIONS.at(-1)!.version + 1;
     const more = { version: latest, statements: ['ALTER TABLE calls ADD COLUMN later TEXT'] };
     const options = { nowWallMs: 5, deadlineMs: DEADLINE_MS, migrations: [...MIGRATIONS, more] };
     const versions = await Promise.all([1, 2, 3].map(() => applyMigrations(client, options)));

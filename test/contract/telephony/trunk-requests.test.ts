@@ -94,7 +94,7 @@ const OF_RELEASE_1_2 = [
 ];
 
 spec('the requests of a trunk', { deadlineMs: 60_000 }, (it) => {
-  it('are those of release 1.2 unless a new setting is used', async (t) => {
+  it('stay the same unless an optional setting is used', async (t) => {
     const lab = await SipLab.open(t, { externalNumber: MOBILE });
     const { requests, logins } = await collect(lab, { ...ACCOUNT, numberFormat: 'national' });
     assert.equal(requests, OF_RELEASE_1_2);

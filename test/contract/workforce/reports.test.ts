@@ -7,7 +7,6 @@ import { readReport, RollUp } from '#appliance/business/workforce/reports/index.
 import type { Contact, Report, Schedule } from '#appliance/business/workforce/reports/schemas.js';
 import { Store } from '#cluster/store/store.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
-import { adoptRows } from '#cluster/store/proofs.js';
 import { COUNT_NAMES } from '#appliance/business/workforce/reports/model/measures.js';
 import { METRIC_NAMES, METRICS } from '#appliance/business/workforce/reports/model/metrics.js';
 import { seedPanel } from '#test/support/panel/seed-panel.js';
@@ -25,6 +24,7 @@ import {
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
 import type { TicketPanel, User } from '#test/support/tickets/ticket-site.js';
+import { proveRows } from '#test/support/store/prove-rows.js';
 
 const HOUR_MS = 3_600_000;
 
@@ -182,7 +182,7 @@ spec('reports', { deadlineMs: 120_000 }, (it, before) => {
     assert.equal(await compare(await a.user(['supervisor'], ['reception'])), [2, '2026-07-08', 1, 80]);
   });
 
-  it('adds the outcomes to the recent days of release 1.2, and marks the older ones', async () => {
+  it('adds the outcomes to the recent days that lack them, and marks the older ones', async () => {
     const days = ['2027-01-02', '2026-08-01'];
     await addCalls(...days.map((day) => ({ id: day, at: `${day}T10:00:00+08:00`, waitSeconds: 9 })));
     await write([
@@ -444,7 +444,7 @@ spec('reports', { deadlineMs: 120_000 }, (it, before) => {
       ],
     );
     await store.execute([["UPDATE report_schedules SET account_id = 'gone'"]], STORE_MS);
-    await adoptRows(store, dataKey);
+    await proveRows(store, dataKey, 'report_schedules');
     assert.equal(await after(24 * 60), [1, 'owner']);
   });
 });

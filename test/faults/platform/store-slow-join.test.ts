@@ -85,7 +85,7 @@ class StoreNode {
     }
   }
 
-  /** @param hasGuard False starts rqlited as release 1.0 did. */
+  /** @param hasGuard False starts rqlited without the guard. */
   async start(hasGuard = true): Promise<void> {
     const files = epochFiles(this.config);
     await mkdir(files.runFolder, { recursive: true });

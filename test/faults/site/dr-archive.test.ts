@@ -18,7 +18,7 @@ import { notYet, waitFor } from '#test/support/wait.js';
 
 const DAYS_AGO = 70;
 const CALLS = 20;
-/** The 1.1 data set is dated to the day before. */
+/** The 1.3 data set is dated to the day before. */
 const RELEASE_1_0 = { calls: 16, recordings: 11, caller: '13900000005' };
 
 spec('the archive at a DR site', { deadlineMs: 400_000 }, (it) => {

@@ -65,7 +65,7 @@ spec('the guide "Add a feature"', { deadlineMs: 300_000 }, (it, before) => {
     created = steps.flatMap(([, verb, path = '']) => (verb === 'Create' ? path : []));
     for (const [, verb, path = '', code = ''] of steps)
       write(path, verb === 'Create' ? code : code.split('@@\n').reduce(applyHunk, read(path)));
-    write(TABLE, read(TABLE).replace('999: [', `${String(MIGRATIONS.length + 1)}: [`));
+    write(TABLE, read(TABLE).replace('999: [', `${String(MIGRATIONS.at(-1)!.version + 1)}: [`));
   });
 
   it('creates at most ten files and changes at most four', () => {

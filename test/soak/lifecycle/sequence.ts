@@ -35,8 +35,8 @@ export const NODE_IDS: readonly NodeId[] = ['a', 'b', 'd'];
 const KIND_COUNT = 7;
 
 /**
- * The first entries of a young log say that A is the only voter. In release 1.2, an empty A that had received just
- * those elected itself during the pause (ADR 126).
+ * The first entries of a young log say that A is the only voter. An empty A that has received just those must not
+ * elect itself during the pause (ADR 126).
  */
 export const OPENING: readonly Step[] = [
   { change: { kind: 'join', node: 'b' } },

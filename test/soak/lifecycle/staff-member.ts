@@ -29,7 +29,7 @@ export class StaffMember {
     return response;
   }
 
-  /** Logs in if the session has ended, as it does with a replacement in release 1.2. Returns whether it has done so. */
+  /** Logs in if the session has ended. Returns whether it has done so. */
   async restoreSession(panel: Machine): Promise<boolean> {
     const { state } = await this.call(panel, 'GET /api/session');
     const step = totpStepOf(clock.wallMs());

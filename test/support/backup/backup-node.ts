@@ -5,7 +5,7 @@ import { createDataKeyFile } from '#cluster/base/data-key-file.js';
 import { openLog } from '#cluster/base/log.js';
 import { createClient } from '#cluster/base/contract.js';
 import { DataKey } from '#cluster/store/data-key.js';
-import { applyMigrations, MIGRATIONS } from '#cluster/store/migrations.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
 import { readLogin } from '#cluster/store/open-store.js';
 import { RqliteClient } from '#cluster/store/rqlite-client.js';
 import { SealKey } from '#cluster/store/seals/seal-key.js';
@@ -52,7 +52,6 @@ export function openCopies({
 
 export async function openBackupNode(
   t: TestContext,
-  schemaVersion = Infinity,
 ): Promise<BackupServices & { readonly dataKey: DataKey }> {
   const root = makeFolder(t);
   const site = parseSite(exampleSite());
@@ -85,7 +84,6 @@ export async function openBackupNode(
   await applyMigrations(store, {
     nowWallMs: clock.wallMs(),
     deadlineMs: 10_000,
-    migrations: MIGRATIONS.slice(0, schemaVersion),
   });
   const dataKey = DataKey.parse(keyText);
   const seals = createSeals(store, { dataKey, key: await SealKey.read(sealKeyFile(node)) });
@@ -102,7 +100,7 @@ export async function openBackupNode(
     replica: store,
     keyring: new Keyring({ host, seals }),
     prompts: new RecordingFolder({ recordings: root, recordingsIndex: `${root}/index.json` }),
-    release: '0.9.0',
+    release: '1.9.0',
     zone: 'UTC',
     cachedAccounts: () => [],
     readConfig: async (kind) => {

@@ -1,4 +1,4 @@
-/** Gives a running lab site the records of the 1.1 data set as its past, and finds them again in its store and archive. */
+/** Gives a running lab site the records of the 1.3 data set as its past, and finds them again in its store and archive. */
 import { withArchiveFolder } from '#cluster/archive/archive-reader.js';
 import { tablesOf } from '#cluster/archive/record-sql.js';
 import { FakeClock } from '#cluster/base/clock.js';
@@ -16,7 +16,7 @@ import {
   loadDump,
   NOW_WALL_MS,
   readFixture,
-} from '#test/contract/release-1.1/open-site.js';
+} from '#test/contract/release-1.3/open-site.js';
 import type { TestContext } from '../spec.js';
 import { startRqlited } from '../store/rqlited-group.js';
 import { requestStore } from './test-box.js';

@@ -17,7 +17,6 @@ import { confirmClock } from '#cluster/store/clock-guard.js';
 import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versions.js';
 import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import { applyMigrations } from '#cluster/store/migrations.js';
-import { adoptRows } from '#cluster/store/proofs.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import { exampleRouting } from '#firmware-config/defaults/example-routing.js';
@@ -27,6 +26,7 @@ import { withSettings } from './data-context.js';
 import { connector } from '../loopback-connector.js';
 import type { TestContext } from '../spec.js';
 import { dataKey } from '../store/test-data-key.js';
+import { proveRows } from '../store/prove-rows.js';
 
 const DEADLINE_MS = 10_000;
 const RETENTION_INTERVAL_MS = 300_000;
@@ -97,12 +97,10 @@ export async function resetStore(store: StorePort): Promise<void> {
     'his_messages',
     'his_identity_checks',
     'his_outbox',
-    'open_adoption',
     'reminder_answers',
     'sms_messages',
     'sms_opt_outs',
     'sms_parts',
-    'sms_receipts',
     'sms_submissions',
     'sms_unmatched_receipts',
     'outbound_calls',
@@ -125,7 +123,7 @@ export async function resetStore(store: StorePort): Promise<void> {
 export async function skipCode(store: StorePort, callId: string): Promise<void> {
   const sql = "UPDATE his_identity_checks SET level = 'verified' WHERE call_id = ? AND level = 'matched'";
   await store.execute([[sql, callId]], DEADLINE_MS);
-  await adoptRows(store, dataKey);
+  await proveRows(store, dataKey, 'his_identity_checks');
 }
 
 export function clientOf<C extends Contract>(methods: RpcMethods): Client<C> {

@@ -6,16 +6,7 @@ import type { buildPackage, PackageOptions } from '#ops/tooling/package/build-pa
 import { projectRoot } from '../project-files.js';
 
 const RELEASES = {
-  '1.0': {
-    commit: '3ea1f434e932a3d8f80c410a7646f5bb392b1996',
-    builtAt: '2026-12-27T00:00:00Z',
-    builder: 'ops/package',
-  },
-  '1.2': {
-    commit: 'c8fc8387b25f6c729efed57392c2a63d91044206',
-    builtAt: '2026-12-31T00:00:00Z',
-    builder: 'ops/tooling/package',
-  },
+  '1.3': { commit: '8f36353e995755f1c4dd6812a58c6db07349ec8f', builtAt: '2027-01-03T00:00:00Z' },
 };
 const BUILD_DEADLINE_MS = 30 * 60_000;
 /** The type check would take most of the time, and does not change the output. */
@@ -45,9 +36,9 @@ export async function buildPastRelease(
   release: PastRelease,
   options: PackageOptions,
 ): ReturnType<typeof buildPackage> {
-  const { builtAt, builder } = RELEASES[release];
+  const { builtAt } = RELEASES[release];
   const folder = await checkOutPastRelease(release, options.clock);
-  const old = (await import(`${folder}/dist/${builder}/build-package.js`)) as {
+  const old = (await import(`${folder}/dist/ops/tooling/package/build-package.js`)) as {
     buildPackage: typeof buildPackage;
   };
   // If two builds have the same version number, the later one counts as the newer release.

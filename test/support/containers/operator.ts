@@ -100,14 +100,13 @@ export class Operator {
     return operator;
   }
 
-  /** Enrols the second founder and logs in. Release 1.0 prints no code, and needs no confirmation of a new account. */
+  /** Enrols the second founder and logs in. */
   async addColleague(): Promise<Operator> {
     const [name, old, password] = ['chen.jie', 'an assigned password 7', 'a chosen password 8'];
-    const account = { name, displayName: '陈杰', roles: ['operations'], departments: [], password: old };
+    const account = { name, password: old };
     const colleague = new Operator(this.#site, '', name);
-    const code = this.#founderCode;
-    if (code === undefined) await this.call('POST /api/accounts', account);
-    else await colleague.call('POST /api/session/first', { code, name, displayName: '陈杰', password: old });
+    const code = this.#founderCode ?? '';
+    await colleague.call('POST /api/session/first', { code, name, displayName: '陈杰', password: old });
     await colleague.#logIn(account);
     await colleague.call('POST /api/session/password', { old, password });
     colleague.#login.password = password;

@@ -70,8 +70,8 @@ export async function openWizardSite(t: TestContext, trunkHost?: string) {
     clock,
     config,
     change,
-    /** Takes out what the wizard of release 1.2 did not write. */
-    async revertToRelease12(): Promise<void> {
+    /** Takes out the starting configuration, which an upgraded site may lack. */
+    async removeStartingConfig(): Promise<void> {
       await change('Routing', {
         dtmf: [],
         numbers: given.routing.numbers.map(({ flowId, ...rule }) => rule),

@@ -17,7 +17,7 @@ export class ProfileServices {
       this.#host<ArchiveContract>(id, () => ({
         alarms: [],
         cryptoProfile: this.faults.get(id) === 'old' ? undefined : this.recordingProfile,
-        compression: this.faults.get(id) === 'old' ? undefined : { opusMs: 0, fallbackMs: 0 },
+        compression: { opusMs: 0, fallbackMs: 0 },
       })),
     );
     this.vaults = [
@@ -27,7 +27,6 @@ export class ProfileServices {
           state: this.faults.get('v') === 'sealed' ? 'sealed' : 'unsealed',
           keys: [{ fingerprint: 'f', destroyedWallMs: null }],
           retentionYears: { emergency: 2, outpatient: 15, inpatient: 30 },
-          readsOpus: this.faults.get('v') === 'old' ? undefined : true,
           approvers: [],
           breakGlass: [],
           alarms: [],

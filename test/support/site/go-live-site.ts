@@ -102,7 +102,7 @@ export class SimulatedGoLiveSite {
         backupId: 'last-night',
         origin: 'scheduled',
         createdWallMs: NOW - DAY_MS,
-        release: '1.1.0',
+        release: '1.3.0',
         keyId: 'k',
         calls: 1,
         bytes: 1,

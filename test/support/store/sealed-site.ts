@@ -1,5 +1,5 @@
 /** Panels with their own disks on an rqlited that has the production logins. */
-import { rm, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { RealClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { accountRowOf } from '#cluster/store/identity/account-rows.js';
@@ -161,12 +161,8 @@ export class SealedSite {
     dataKey.takeRefusals();
   }
 
-  /** Leaves on a node's disk what a panel of release 1.1 leaves. */
-  async runOldRelease(node: string): Promise<void> {
-    const { seals } = await this.start(node);
-    await seals.put('panel_nodes', { node_id: node, token_key: '', certificate: '', signature: null });
-    await this.stop(node);
-    await rm(`${this.#folder}/${node}/state.json`);
+  statePathOf(node: string): string {
+    return `${this.#folder}/${node}/state.json`;
   }
 
   async stop(node: string): Promise<void> {

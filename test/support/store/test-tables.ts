@@ -14,12 +14,9 @@ export async function openTables(t: TestContext, tables: readonly string[]): Pro
   const port = openMemoryStore(t);
   const all = MIGRATIONS.flatMap(({ statements }) => statements);
   const names = new Set([...tables, 'write_receipts']);
-  const wanted = all.filter(
-    (sql) => sql.startsWith('DROP INDEX') || names.has(DEFINITION.exec(sql)?.[1] ?? ''),
-  );
   await run(
     port,
-    wanted.map((sql) => sql.replace(/^DROP INDEX (?!IF )/, '$&IF EXISTS ')),
+    all.filter((sql) => names.has(DEFINITION.exec(sql)?.[1] ?? '')),
   );
   let reads = 0;
   return {

@@ -78,7 +78,7 @@ spec('the default outbound rules', (it) => {
     assert.equal(listDialable([...SHORT, ...LONG], '96688', '+8621168*'), ['96688', '02116812345']);
   });
 
-  it('raise no warning, unlike the rules of release 1.1', () => {
+  it('raise no warning, unlike rules that allow premium-rate numbers', () => {
     assert.equal(decideNumberProblems(routingWith('96688')), []);
     assert.match(decideNumberProblems(routingWith('1*', '9*'))[0]?.problem ?? '', /17951.*96168/);
   });

@@ -54,7 +54,7 @@ spec('the starting configuration', { deadlineMs: 60_000 }, (it) => {
     const { control, recorded, triggers } = site.node;
     const isEscalated = async (heard: string) => (await control.keyTest.say(heard)).isEmergency;
     assert.equal(await Promise.all(['孩子今天胸痛', '我想挂号', ''].map(isEscalated)), [true, false, false]);
-    await site.revertToRelease12();
+    await site.removeStartingConfig();
     assert.ok(await isEscalated('孩子今天胸痛'));
     assert.equal([recorded, triggers, control.queue.waiting].flat(), []);
   });
@@ -70,12 +70,12 @@ spec('the starting configuration', { deadlineMs: 60_000 }, (it) => {
     assert.equal([lacksKeys, hasNewDepartment], [false, false]);
   });
 
-  it('is missing on a site of release 1.2, which fails the key test until it is applied', async (t) => {
+  it('may be missing on an upgraded site, which fails the key test until it is applied', async (t) => {
     const site = await openWizardSite(t);
     const { routing, flows, settings } = site.config;
     const read = () => [routing, flows, settings].map((kind) => kind.status().config);
     const fresh = read();
-    await site.revertToRelease12();
+    await site.removeStartingConfig();
     assert.equal(await site.testKey(), ['queue ignored', 'afterHours ok']);
     const { panel, preview, apply } = await openOperator(site);
     assert.ok((await preview()).lacksKeys);
@@ -93,7 +93,7 @@ spec('the starting configuration', { deadlineMs: 60_000 }, (it) => {
 
   it("moves the hospital's own rules off the reserved keys", async (t) => {
     const site = await openWizardSite(t);
-    await site.revertToRelease12();
+    await site.removeStartingConfig();
     const dtmf = [
       { id: 'all', key: '1', action: { kind: 'emergency' } },
       { id: 'own', key: '1', departmentId: 'reception', action: TO_RECEPTION },

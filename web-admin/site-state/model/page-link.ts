@@ -148,7 +148,7 @@ export class PageLink {
       this.#set({ link: 'lost' });
     }
     if (stream.isRefused && !this.#state.isRefused && openMs > REOPEN_MS) {
-      // During an upgrade the page may have moved to a node of release 1.1, which refuses to be asked for a view.
+      // The node may have refused only the view, for example because it runs another release.
       this.#view = 'site';
       this.#set({ isRefused: true });
     } else if (isSilent && openMs > SILENCE_TIMEOUT_MS) this.#open();

@@ -84,7 +84,7 @@ export interface Recipient {
 
 export const OUTBOX_TABLES = { sms: 'sms_messages', call: 'outbound_calls' } as const;
 
-/** The result `withheld` is stored as none, because the panel of release 1.2 fails on a result that it does not know. */
+/** The result `withheld` is stored as none. */
 export const IS_WITHHELD = "state = 'cancelled' AND result IS NULL";
 const RESULT = `iif(${IS_WITHHELD}, 'withheld', result)`;
 

@@ -231,17 +231,10 @@ export async function controlCampaign(
   action: ParamsOf<CampaignsContract['controlCampaign']>['action'],
   withApproval: WithApproval,
 ): Promise<void> {
-  const { id, settings, state, createdBy, changedWallMs } = campaign;
+  const { id, settings, state, changedWallMs } = campaign;
   const proof = { actor, map: await readClinicMap(context), work: outreachOf(settings) };
   if (action !== 'start') {
-    // In release 1.1, a supervisor could start a campaign that has no department.
-    const isCreator = settings.owner === undefined && createdBy === actor.name;
-    await admit(
-      context,
-      'changeOutreach',
-      { ...proof, isCreator },
-      { subject: id },
-    )('controlCampaign', { id, action });
+    await admit(context, 'changeOutreach', proof, { subject: id })('controlCampaign', { id, action });
     return;
   }
   const business = admit(context, 'startOutreach', proof, { subject: id });

@@ -15,10 +15,7 @@ import type { OneTimeCodes } from '../sms/one-time-codes.js';
 import type { ChatIdentity, IdentityStep } from './chat-identity.js';
 import { IDENTITY_TEXTS, type IdentityText } from './identity-texts.js';
 
-/**
- * Stored with the conversation, encrypted. `step` is at the top because release 1.1 reads it there, and has the same
- * identity steps.
- */
+/** Stored with the conversation, encrypted. */
 export type BotState = (IdentityStep | { readonly step: 'idle' }) & {
   readonly dialogue?: string | undefined;
   /** The ID of the patient's message that the bot has answered last. */
@@ -85,9 +82,7 @@ function askProof(language: ConversationLanguage, { step }: IdentityStep, text: 
 
 /** A typed message is early if the browser did not have the bot's last reply yet, as when "yes" is sent twice. */
 function inputOf({ text, choice, seenId, state: { answeredId = '' } }: BotInput): TurnRequest['input'] {
-  // The buttons of release 1.1 may still be on the screen, and their labels say the same.
-  if (choice !== undefined && choice !== 'reports' && !choice.startsWith('article:'))
-    return { kind: 'choice', choice };
+  if (choice !== undefined) return { kind: 'choice', choice };
   return { kind: 'text', text, isEarly: seenId !== undefined && seenId !== replyIdOf(answeredId) };
 }
 

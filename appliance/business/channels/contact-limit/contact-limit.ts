@@ -48,7 +48,7 @@ function splitIntoRounds(contacts: readonly Addressed[]): readonly (readonly Add
   return rounds;
 }
 
-/** Until the limit is saved, a lower SMS limit applies, with which a site has limited its campaigns in release 1.0. */
+/** Until the limit is saved, a lower daily limit in the SMS settings applies. */
 export async function readContactLimit({ store, dataKey }: DataContext): Promise<ContactLimit> {
   const saved = await findSettings(store, dataKey, KIND);
   if (saved !== undefined) return JSON.parse(saved) as ContactLimit;

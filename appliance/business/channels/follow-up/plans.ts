@@ -145,7 +145,6 @@ export async function savePlan(
   const problem = findPlanProblem(plan);
   if (problem !== undefined) throw badField(problem.path, 'is not valid', problem.fix);
   if (revision > 0) await getRow(context, actor, id);
-  // A plan of release 1.1 has no owner, and keeps the clinics that are not mapped yet.
   const draft = JSON.stringify({ ...plan, owner: 'department' });
   await context.store.write([[SAVE, id, revision, draft, nowOf(context.clock), actor.accountId]]);
   if ((await findRow(context, id))?.draft !== draft) throw requestErrors.PANEL_CONFLICT({ what: 'the plan' });

@@ -90,7 +90,7 @@ export async function planListEntry(
 
 /**
  * Adds the number and the text to the entries of new emergencies, so that the advice to call 120 need not wait for them.
- * It also lists the emergencies that a node of release 1.2 has raised. Safe to run on every node at once.
+ * It also lists an emergency that has no entry. Safe to run on every node at once.
  */
 export async function describeEmergencies(context: DataContext): Promise<number> {
   const { store, dataKey } = context;

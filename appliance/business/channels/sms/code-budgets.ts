@@ -121,9 +121,8 @@ export class CodeBudgets {
     const { store, dataKey } = this.#context;
     const id = smsIdOf(key);
     const [row] = await store.read([ASSIGNED, id]);
-    if ((row?.used_by ?? id) !== id) return undefined;
-    // A node of release 1.2 sends its codes without a row.
-    if (row === undefined || row.id === id) return { id, code: ownCode };
+    if (row === undefined || (row.used_by ?? id) !== id) return undefined;
+    if (row.id === id) return { id, code: ownCode };
     const open = (sealed: string) => JSON.parse(dataKey.decrypt(FIELD, sealed)) as SealedCode;
     const [own, sent] = [open(row.own), open(row.sent)];
     // A row that was changed in the store must not make one phone's code count for another.

@@ -31,7 +31,7 @@ export interface SmsSettingsView {
   readonly hasSecret: boolean;
   readonly hasPortalKey?: boolean;
   readonly callback: {
-    /** The newest callback token. Release 1.1 showed its token to every operator, so that one is `exposed`. */
+    /** The newest callback token. It is `exposed` if every operator could once read it. */
     readonly token: 'none' | 'exposed' | 'secret';
     /** The replaced tokens that are still accepted. */
     readonly earlierTokens: number;

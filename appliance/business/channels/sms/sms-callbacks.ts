@@ -35,9 +35,7 @@ export class SmsCallbacks {
     const index = listTokens(active).findIndex((one) => timingSafeEqual(given, Buffer.from(idOf(one))));
     if (index < 0 || !usesCallbacks(kind)) throw businessErrors.SMS_NOT_FOUND();
     const [source, wallMs] = [address.replace(/^::ffff:/, ''), nowOf(this.#clock)];
-    // Release 1.1 had no addresses, and its gateway must be heard until they are named.
-    const isOpen = callbackSources.length === 0 && token === active.callbackToken;
-    if (!isOpen && !createSourceList(callbackSources).check(source)) {
+    if (!createSourceList(callbackSources).check(source)) {
       this.#refused = { source, wallMs };
       throw businessErrors.SMS_CALLBACK_SOURCE({ source });
     }

@@ -27,7 +27,7 @@ const KIND = 'sms';
 export interface ActiveSettings {
   readonly version: number;
   readonly settings: SmsSettings;
-  /** The token of release 1.1, or empty. That release reads the field during an upgrade. */
+  /** A token that every operator could once read, or empty. It is accepted until it is retired. */
   readonly callbackToken: string;
   /** The later tokens, newest first. */
   readonly callbackTokens?: readonly string[];
@@ -44,9 +44,9 @@ export function listTokens({
 }
 
 export function abilitiesOf(active: ActiveSettings): readonly SmsAbility[] {
-  const { settings, callbackToken } = active;
+  const { settings } = active;
   const hasSources = (settings.gateway.callbackSources ?? []).length > 0;
-  return listAbilities(settings, callbackToken !== '' || (hasSources && listTokens(active).length > 0));
+  return listAbilities(settings, hasSources && listTokens(active).length > 0);
 }
 
 const INITIAL: ActiveSettings = {
@@ -264,12 +264,7 @@ export class SmsSettingsStore extends StoredSettings<ActiveSettings> {
   }
 
   #toJson(changes: Partial<ActiveSettings>): string {
-    const active = { ...this.active, ...changes, version: undefined };
-    const { isEnabled, gateway } = active.settings;
-    if (!PROVIDERS[gateway.kind].isNew) return JSON.stringify(active);
-    // To release 1.2, on a node that has missed the upgrade or after a rollback, SMS is disabled.
-    const hidden = { isEnabled: false, gateway: INITIAL.settings.gateway, added: { isEnabled, gateway } };
-    return JSON.stringify({ ...active, settings: { ...active.settings, ...hidden } });
+    return JSON.stringify({ ...this.active, ...changes, version: undefined });
   }
 
   /** Validates the input and adds the saved secrets that it keeps. */
@@ -299,9 +294,10 @@ export class SmsSettingsStore extends StoredSettings<ActiveSettings> {
     const stored = JSON.parse(json) as ActiveSettings & {
       readonly settings: { readonly added?: Pick<SmsSettings, 'isEnabled' | 'gateway'> };
     };
+    // Release 1.3.0 stores some providers under `added`.
     const { added, ...settings } = stored.settings;
     const active = { ...stored, settings: { ...settings, ...added }, version };
-    // Release 1.1 made a token for every kind of gateway. It must not become valid when the kind changes.
+    // Older settings have this token with any kind of gateway. It must not become valid when the kind changes.
     return active.settings.gateway.kind === 'http' ? active : { ...active, callbackToken: '' };
   }
 }

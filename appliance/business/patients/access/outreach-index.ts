@@ -199,7 +199,7 @@ export class OutreachIndex {
 
   /**
    * Returns the time up to which a change in the index may be Wardline's own doing. A first poll or a changed mapping advances
-   * it. The first call after the upgrade from 1.2, or after a restore onto a new site, sets it.
+   * it. The first call sets it, also after a restore onto a new site.
    */
   async readBaseline(): Promise<number> {
     const { store, clock } = this.#context;

@@ -120,7 +120,7 @@ export interface ResultVersion {
 export interface Observation extends ResultVersion {
   readonly id: string;
   readonly label: string;
-  /** Release 1.2 has not stored this. */
+  /** Absent in older rows. */
   readonly critical?: Mark;
   /** Only for values without OBX-4: how many the message has, and how many of them are not void. */
   readonly unnumbered?: { readonly count: number; readonly validCount: number };

@@ -53,7 +53,7 @@ export type AppointmentWrite =
       readonly channel?: BookingChannel;
       /** Makes it a move: this appointment is cancelled once the HIS has confirmed the booking. */
       readonly replaces?: Appointment;
-      /** The patient's open appointments before the booking, none of which can be its result. Release 1.2 has none. */
+      /** The patient's open appointments before the booking, none of which can be its result. */
       readonly knownIds?: readonly string[];
     };
 

@@ -69,7 +69,7 @@ function isAuthorityInDoubt(
   if (stated === undefined)
     return isUnregistered && stored !== undefined && !isAmong(stored, hospitalAuthorities) && !isIdentified;
   const isHospital = isAmong(stated, hospitalAuthorities);
-  // The record came from a source that names no authority, or from release 1.0.
+  // The record came from a source that names no authority.
   if (stored === undefined) return !isHospital && !isIdentified;
   if (isSameAuthority(stated, stored)) return false;
   // Each interface may have its own name for the hospital's authority.

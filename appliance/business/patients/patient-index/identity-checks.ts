@@ -69,7 +69,7 @@ const CODE_GUESSES = 3;
 const NEEDS_CODE = { outcome: 'needsCode' } as const;
 const LOCKED = { outcome: 'locked' } as const;
 
-/** `?1` is the source's key, and `?2` the time. Release 1.2 stores no source, and charges the number. */
+/** `?1` is the source's key, and `?2` the time. A check without a source is charged to its number. */
 const SOURCE_LEFT = `${String(FAILURES_PER_DAY)} - (SELECT COUNT(*) FROM his_identity_checks
   WHERE (source_key = ?1 OR (number_key = ?1 AND +source_key IS NULL)) AND +wall_ms > ?2 - ${String(DAY_MS)} AND is_failure)` as const;
 const CALL_LEFT =

@@ -36,7 +36,7 @@ export class IndexKeys {
     return this.hash('patient', patientId);
   }
 
-  /** Returns the key of a resident ID, followed by that of its 15-digit form, which release 1.0 stored as it came. */
+  /** Returns the key of a resident ID, followed by that of its 15-digit form, under which older rows are stored. */
   idNumberKeys(written: string): readonly string[] {
     const id = findResidentId(written);
     const old = id === undefined ? '' : id.slice(0, 6) + id.slice(8, 17);

@@ -1,6 +1,6 @@
 /**
  * The format of the column `fields`: a JSON object with one ciphertext for each value that a card shows. Its member
- * `state` has what the next update needs. That is an array, because release 1.0 shows every string.
+ * `state` has what the next update needs.
  */
 import { foldWords } from '#cluster/base/written-text.js';
 import type { Patient, Report } from '#cluster/contracts/patient.js';
@@ -20,7 +20,7 @@ export type IndexRow = { readonly [Column in keyof ContentColumns]?: ContentColu
 
 /** The `fields` of an appointment or a medication. */
 export type ItemFields = Row & {
-  /** When each value was last stated. Release 1.0 does not write this. */
+  /** When each value was last stated. Absent in older rows. */
   readonly stated?: Readonly<Record<string, readonly [eventWallMs: number, storedWallMs: number]>>;
 };
 
@@ -55,7 +55,7 @@ function encryptState(
   return [eventWallMs, dataKey.encrypt(field, JSON.stringify(state))];
 }
 
-/** Undefined if release 1.0 has written the row last. */
+/** Undefined for an older row, whose state is missing or belongs to an earlier event. */
 function findState(dataKey: DataKeyPort, field: EncryptedField, row: IndexRow): unknown {
   const { state } = JSON.parse(String(row.fields)) as { readonly state?: ReturnType<typeof encryptState> };
   return state !== undefined && state[0] === row.event_wall_ms

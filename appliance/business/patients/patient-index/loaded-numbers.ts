@@ -1,7 +1,7 @@
 /**
  * The approver of a file's merge sees the two patients, but not their numbers. A number that a patient gains by such a
  * merge is therefore left out of the patient's numbers, so it gets no self-service and no message, until the HIS or an
- * agent confirms it. It still finds the patient for the screen pop. Release 1.2 marked every new number of a file so. Pure.
+ * agent confirms it. It still finds the patient for the screen pop. Pure.
  */
 import { splitPhones } from '#cluster/base/written-text.js';
 import type { StatedPatient } from '../connectors/his-adapter.js';

@@ -141,7 +141,7 @@ export class RollUp {
     );
   }
 
-  /** Rebuilds a day that release 1.2 has rolled up. Older days stay as they are, because their segments may have expired. */
+  /** Rebuilds a day that was rolled up without outcomes. Older days stay as they are, because their segments may have expired. */
   async #addOutcomes(): Promise<boolean> {
     const { clock, timeZone } = this.#context;
     const oldest = addDays(dayOf(clock.wallMs(), timeZone), 2 - WORKING_DAYS);

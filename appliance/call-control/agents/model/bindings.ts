@@ -10,7 +10,7 @@ export interface Binding {
   readonly sipCallId: string;
   readonly cseq: number;
   readonly sinceWallMs: number;
-  /** The IP address from which the REGISTER came. Release 1.1 omits it. */
+  /** The IP address from which the REGISTER came. */
   readonly source?: string;
   /** The transport of the REGISTER, if it was TCP or TLS. */
   readonly connection?: string;

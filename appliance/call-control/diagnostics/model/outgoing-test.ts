@@ -159,7 +159,7 @@ function patternOf({ report }: OutgoingTest) {
   return report?.callerId === undefined ? PATTERNS.marked : PATTERNS.unmarked;
 }
 
-/** A receiver of release 1.2 reports no measurement. */
+/** The test has passed by now, so it ends as `ok` even without a measurement. */
 function whileMeasuring(test: OutgoingTest, event: OutgoingTestEvent): Next {
   const result = { outcome: 'ok', status: undefined, returnedMs: test.returnedMs } as const;
   if (event.kind === 'timeout' || event.kind === 'rejected') return finish(test, result);

@@ -21,7 +21,7 @@
  * - If a report is lost, the test fails.
  * - If the result is lost, a caller who hung up during the test is called back, even if that caller was the test.
  *
- * The property names are a wire format that a partner of release 1.1 must understand.
+ * The property names are a wire format that a partner of another release must understand.
  */
 
 /** The tone from the dialler to the receiver. */

@@ -1,13 +1,13 @@
 /**
  * The requests that the assistant understands without phrases. A keyword rule with the ID of a topic says which queue and
- * which disposition such a request gets. The IDs are those of the phrase lists of release 1.1, so its rules keep working.
+ * which disposition such a request gets. Stored rules have these IDs, so they must not change.
  */
 import type { Intent } from './understanding.js';
 
 interface Topic {
   readonly names: { readonly zh: string; readonly en: string };
   readonly intents: readonly Intent[];
-  /** A new rule starts with this phrase, because the routing config of release 1.1 requires one. */
+  /** A new rule starts with this phrase, because the routing config requires one. */
   readonly keyword: string;
   /** What patients call the desk that handles it, in lower case. */
   readonly desks?: readonly string[];

@@ -52,7 +52,7 @@ const URGENCY_QUESTION: FlowAction = { kind: 'say', speech: prompts('ivrIsUrgent
 /** What a caller who needs help enters in place of an extension. */
 const CALLS_FOR_HELP: ReadonlySet<string> = new Set([RESERVED_KEYS.emergency, '120']);
 
-/** Release 1.2 answers without these, and a booking that it has made must not be announced as failed. */
+/** An answer may lack these, and a booking that has been made must not be announced as failed. */
 const OPTIONAL_VARIABLES: ReadonlySet<string> = new Set([
   'appointment.queueNumber',
   'slot.fee',

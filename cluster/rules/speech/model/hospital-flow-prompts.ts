@@ -1,4 +1,4 @@
-/** Texts of the prompts of the default hospital flow, including those that only flows saved with release 1.1 use. */
+/** Texts of the prompts of the default hospital flow, including those that only older saved flows use. */
 export const HOSPITAL_FLOW_PROMPTS = {
   ivrWelcome: { zh: '您好，欢迎致电医院服务中心。', en: 'Welcome to the hospital service line.' },
   ivrMainMenu: {

@@ -45,7 +45,7 @@ export interface ModelOpinion {
   /** From 0 for routine to 1 for an emergency. */
   readonly score: number;
   readonly category: TriageCategory;
-  /** The odds of the assistant's intents. Absent if the model was installed by release 1.1. */
+  /** The odds of the assistant's intents. Absent if the installed model has no weights for them. */
   readonly intents?: readonly number[];
 }
 

@@ -83,7 +83,7 @@ async function abandonEmergency({ node, call, soon }: ReturnType<typeof openNode
 
 spec('outgoing digit rules', (it) => {
   const cases: readonly (readonly [string, Changes, Record<string, string | undefined>])[] = [
-    ['leave a trunk of release 1.2 as it was', {}, { '013700000043': '13700000043', 661234: '010661234' }],
+    ['leave a trunk without rules as it was', {}, { '013700000043': '13700000043', 661234: '010661234' }],
     [
       'send a mobile as it was dialled',
       ZERO,

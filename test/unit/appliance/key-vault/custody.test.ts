@@ -12,7 +12,7 @@ import { alarmCodesOf, assertFails, DAY_MS, VaultScene } from '#test/support/vau
 const custodians = ['Li', 'Wang'];
 const WEAK = '12345678';
 
-/** A vault as release 1.2 could leave it, with its PIN stored. */
+/** A vault that has stored a PIN which a person has chosen. */
 async function openWeakVault(t: TestContext) {
   const scene = new VaultScene();
   const vault = await scene.startVault(t, { isAutoInit: false });

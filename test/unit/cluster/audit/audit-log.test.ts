@@ -6,7 +6,7 @@ import { signHeadWithSm2 } from '#cluster/audit/sm2-signature.js';
 import { fingerprintOf, verifyExport } from '#cluster/audit/verify-export.js';
 import { findHeadSigners, signHead, verifyAuditProof } from '#cluster/audit/verify-proof.js';
 import { auditStatement } from '#cluster/store/identity/plan-panel-statements.js';
-import { applyMigrations, MIGRATIONS } from '#cluster/store/migrations.js';
+import { applyMigrations } from '#cluster/store/migrations.js';
 import type { StorePort } from '#cluster/store/store-port.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { AuditSite, describeProblem, exampleEntry, issue } from '#test/support/audit/audit-site.js';
@@ -81,15 +81,10 @@ function wardline(...args: readonly string[]): { readonly status: number | null;
 spec('the audit log', { deadlineMs: 30_000 }, (it, before) => {
   before(async (t) => {
     store = (await startRqlited(t)).client;
-    await applyMigrations(store, { nowWallMs: 0, deadlineMs: 5000, migrations: MIGRATIONS.slice(0, 2) });
-    await run("INSERT INTO panel_audit VALUES ('old', 'gone', 1, 'li', 'login', 'old', 'done', '{}')");
     await applyMigrations(store, { nowWallMs: 0, deadlineMs: 5000 });
   });
 
-  it('imports old rows and the entries of other programs exactly once', async (t) => {
-    await run(
-      "INSERT INTO panel_audit VALUES ('late', 'b', 2, 'li', 'login', 'older release', 'done', '{}')",
-    );
+  it('imports the entries of other programs exactly once', async (t) => {
     await store.execute([auditStatement(exampleEntry('takeover'))], 5000);
     const site = new AuditSite(t, store);
     const [a] = [await site.start('a'), await site.start('b')];
@@ -98,7 +93,7 @@ spec('the audit log', { deadlineMs: 30_000 }, (it, before) => {
     const found = await a.search({ limit: 10 });
     assert.equal(
       found.map(({ subject, isSigned, detail }) => [subject, isSigned, detail['importedFrom']]),
-      ['takeover', 'older release', 'old'].map((subject) => [subject, true, 'store']),
+      [['takeover', true, 'store']],
     );
   });
 

@@ -29,7 +29,7 @@ spec('recording segments', (it) => {
       const segment = encryptSegment(KEY, headerOf(samples), audio);
       const filename = formatSegmentHeader(headerOf(samples));
       const sessionKey = { data: KEY, algorithm: 'aes256', aeadAlgorithm: 'gcm' } as const;
-      // Release 1.0 wrote its segments like this.
+      // The oldest stored segments were written like this.
       const message = await createMessage({ binary: audio, filename });
       const theirs = (await encrypt({ message, sessionKey, format: 'binary' })) as Uint8Array;
       for (const encrypted of [segment, theirs]) {

@@ -4,7 +4,7 @@ import { decodeOpus, encodeOpus } from '#cluster/recording/opus.js';
 import { decodeSegment } from '#cluster/recording/segment-audio.js';
 import { assert, spec } from '#test/support/spec.js';
 
-/** Two samples of each party, encrypted by the code of release 1.1 under a session key of sevens. */
+/** Two samples of each party, in G.711, encrypted under a session key of sevens. */
 const SEGMENT_OF_1_1 =
   '0n8CCQMMsuO0LYGNmpOLAwzt2Wng+ZQX26FNodB1EJtO06aQUpfATcYnfuXi9TVZLmSs7vRBi+/VYqfEWuuVvhi093iWFTQy8gwOlVN7lXXO3dm5v+SJjCO/awY1b93xkeR8RYXIrFu38Ksp2Gm03Telms9VMiYF3K2/IXxKMeel';
 
@@ -92,7 +92,7 @@ spec('Opus segments', (it) => {
   });
 });
 
-spec('a segment of release 1.1', (it) => {
+spec('a stored G.711 segment', (it) => {
   it('still plays', async () => {
     const encrypted = Buffer.from(SEGMENT_OF_1_1, 'base64');
     const opened = openSegment(deriveSegmentKey(Buffer.alloc(32, 7), encrypted), encrypted);

@@ -12,15 +12,12 @@ export type Cases = Holds<{
     Exclude<DeclaredTable['name'], TableName>,
     'schema_version'
   >;
-  'a column may be null unless its migration says otherwise': Same<
+  'a column may be null unless its definition says otherwise': Same<
     TableRow<'failback_setting'>,
     { id: number; after_minutes: number | null }
   >;
   'a constraint is not a column': Same<TableRow<'his_lookup'>, { key: string; ref: string }>;
-  'a later migration may add a column, even that of another feature': Same<
-    TableRow<'calls'>['party_hash'],
-    string | null
-  >;
+  'a column may be the last of its definition': Same<TableRow<'calls'>['party_hash'], string | null>;
   'a feature narrows the values of a column': Same<TableRow<'surges'>['notified'], 'none' | 'start' | 'end'>;
   'a wrong column leaves no usable row': Same<
     ResultRow<'SELECT key, reff AS ref FROM his_lookup'>,

@@ -76,7 +76,7 @@ spec('the keys of each process', (it) => {
       assert.is.not(contentOf(path, [...own]), content, path);
   });
 
-  it('do not let call control compute the set-up code of a site that began with 1.0', () => {
+  it('do not let call control compute the set-up code of a site without a panel secret', () => {
     const path = `${node.paths.config}/panel-first-code-key`;
     const codes = [{}, { storeKey: createPrivatePem() }, { storeKey: createPrivatePem() }].map((secret) =>
       contentOf(path, [...renderNode(site, node, { ...parseExampleCalls(site), ...secret })]),

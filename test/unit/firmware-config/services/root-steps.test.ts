@@ -58,8 +58,6 @@ function listRootSteps(content: string): string[] {
 const REVIEWED: Readonly<Record<string, string>> = {
   'firmware-config/preflight/check-main.ts (1)': 'changed-in-panel.ts reads as the owner',
   'firmware-config/preflight/read-host-facts.ts (2)': "root's own top folders",
-  'firmware-config/preflight/upgrade-origin.ts (3)':
-    "reads the panel's file as the owner, and only tests that others exist",
   'ops/cli/recovery-kit.ts (2)': "the membership folder, which is root's",
   'ops/cli/speech.ts (4)': "a socket, and the models' folder, which is root's",
   'ops/hardware/linux-hardware.ts (2)': 'only the units of NUT use that folder, and they do not run as root',

@@ -28,7 +28,7 @@ async function openSite() {
   return { panel, admin, colleague, add, confirm };
 }
 
-/** Gives an account the trust with which release 1.1 has created every agent and API client. */
+/** Gives an account the trust of an older agent or API client: unconfirmed, but not restricted. */
 async function makeLegacy({ identity }: OpenedPanel, name: string): Promise<void> {
   const trust = { ...CONFIRMED, state: 'unconfirmed', wasConfirmed: false, sponsorIds: ['x'] } as const;
   await identity.change(identity.options.cache.findByName(name)!, { trust }, 'test');
@@ -150,7 +150,7 @@ spec('an agent whose account one person has reset', (it) => {
     assert.equal(panel.filters, [], 'the role that awaits confirmation opens no department');
   });
 
-  it('keeps working if release 1.1 has left it unconfirmed, unless its enrolment code was still unused', async () => {
+  it('keeps working if it is unconfirmed but not restricted, unless its enrolment code was still unused', async () => {
     const { panel, admin, add } = await openSite();
     const working = await add('chen', ['agent']);
     const { enrolmentCode } = await admin.create('zhao', ['agent']);
@@ -207,7 +207,7 @@ spec('an API key that one person has made', (it) => {
     assert.is(await askWithKey(panel, key, 'sms/messages', NOTICE), RESTRICTED);
   });
 
-  it('keeps working if it dates from release 1.1, and is listed for confirmation', async () => {
+  it('keeps working if it was never restricted, and is listed for confirmation', async () => {
     const { panel, admin } = await openSite();
     const { accountId } = await admin.create('his', ['integration']);
     const { key } = await admin.call<{ key: string }>(`accounts/${accountId}/key`, {});

@@ -101,8 +101,8 @@ export const messages = {
     zh: '节点 {node} 最近一次回调：{time}，来自 {source}，使用旧令牌。',
   },
   'smsTask.nameSources': {
-    en: 'Name the gateway’s addresses under “Settings”. Until then, the old token is accepted from anywhere, and a new one from nowhere.',
-    zh: '请在“设置”中填写网关的来源地址。在此之前，旧版本的令牌可从任何地址使用，新令牌则无法使用。',
+    en: 'Name the gateway’s addresses under “Settings”. Until then, its replies and receipts are refused.',
+    zh: '请在“设置”中填写网关的来源地址。在此之前，网关发来的回复和回执都会被拒绝。',
   },
   'smsTask.replaceToken': {
     en: 'Every operator could read the callback token before the upgrade. Replace it under “Settings”.',

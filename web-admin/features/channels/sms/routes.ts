@@ -19,13 +19,11 @@ import {
 } from '#appliance/business/channels/sms/index.js';
 import { SMS_ABILITIES } from '#appliance/business/channels/sms/model/abilities.js';
 import { smsHints } from '#appliance/business/channels/sms/model/hints.js';
-import { PROVIDERS, type ProviderKind } from '#appliance/business/channels/sms/model/providers.js';
 import { draftSms } from '#appliance/business/channels/sms/model/sms-draft.js';
 import { MINUTE_MS } from '#cluster/base/durations.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { LoadShedder } from '#cluster/base/load-shedder.js';
 import { maskNumber } from '#cluster/base/masks.js';
-import { badField } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { SMS_PURPOSES, SMS_STATES } from '#cluster/schema/sms-states.js';
 import { SmsSettingsSchema } from '#cluster/schema/sms.js';
@@ -137,13 +135,6 @@ export function setUp({ context }: Parts) {
 
 const route = routeWith<Parts, ReturnType<typeof setUp>>();
 
-/** @throws PANEL_BAD_REQUEST */
-async function checkProvider({ operations, context }: Parts, wanted: ProviderKind): Promise<void> {
-  if (!PROVIDERS[wanted].isNew || (await readSmsSettings(context)).settings.gateway.kind === wanted) return;
-  if ((await operations.findUnfinished()).some(({ kind }) => kind === 'upgrade'))
-    throw badField('gateway.kind', 'cannot be chosen during an upgrade', smsHints.afterUpgrade.en);
-}
-
 export const routes = {
   'GET /api/sms/settings': route({
     summary:
@@ -177,7 +168,6 @@ export const routes = {
     body: editedSettings(SmsSettingsSchema),
     async handle({ parts, context, identity, account, body: { version, ...settings }, audit }) {
       const { kind, host, url = '' } = settings.gateway;
-      await checkProvider(parts, kind);
       if (settings.isEnabled)
         await checkDestinations(parts, account, { 'gateway.host': settings.gateway, 'gateway.url': url });
       const edit = { settings, version, by: account.name };

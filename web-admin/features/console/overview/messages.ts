@@ -298,15 +298,6 @@ export const messages = {
     en: 'Calls continue. Check the wardline-recorder service on that node, or drain the node.',
     zh: '通话不受影响。请检查该节点的 wardline-recorder 服务，或对该节点暂停接入。',
   },
-  // A node that still runs 1.2 reports this alarm and `calls.emergencyRejected`.
-  'alarm.calls.emergencyAbandonBurst': {
-    en: '{detail} emergency callers hung up unanswered at node {node} in the last five minutes',
-    zh: '节点 {node} 最近 5 分钟内有 {detail} 个急救来电未接听即挂断',
-  },
-  'alarm.calls.emergencyAbandonBurst.next': {
-    en: 'Check under Calls whether they are real. If so, staff more emergency seats. If they are nuisance calls, ask the carrier to trace and block them.',
-    zh: '请在“通话”页核实。如为真实来电，请增加急救坐席；如为骚扰电话，请联系运营商溯源并拦截。',
-  },
   'alarm.calls.callbacksFull': {
     en: '{detail} or more callbacks are waiting, so node {node} offers callers no more',
     zh: '待回拨来电已达 {detail} 个，节点 {node} 暂停向来电者提供回拨',
@@ -314,14 +305,6 @@ export const messages = {
   'alarm.calls.callbacksFull.next': {
     en: 'Callers can still wait or leave a message, and emergencies are not affected. Staff more seats, and check Voicemail and Missed calls.',
     zh: '来电者仍可排队或留言，急救来电不受影响。请增加坐席，并查看“语音留言”和“未接来电”页。',
-  },
-  'alarm.calls.emergencyRejected': {
-    en: 'Node {node} had to reject an emergency call in the last hour',
-    zh: '节点 {node} 在最近一小时内拒绝了急救来电',
-  },
-  'alarm.calls.emergencyRejected.next': {
-    en: 'Make sure that the caller has been reached. A callback is queued if the call came from a trunk with a number that can be dialled. Find the call in the call history, and its cause in the call control log.',
-    zh: '请确认已联系上来电者。若呼叫来自中继且号码可以拨打，系统已自动安排回拨。请在通话记录中查找该呼叫，并在呼叫控制日志中查看原因。',
   },
   'alarm.calls.emergencyUnanswered': {
     en: 'Nobody answered an emergency call on node {node}',

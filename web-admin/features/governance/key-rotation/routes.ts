@@ -33,12 +33,10 @@ export async function startRotation(
   requesterId: string,
   actor: string,
 ): Promise<void> {
-  const { commands, operations, identity, seals, settings } = parts;
+  const { commands, operations, identity } = parts;
   const { hostIds, rotation: next } = await commands.ask('host', 'rotationStatus');
   if (hostIds.length === 0) throw membershipErrors.SITE_NOT_MANAGED();
   if (rotation !== String(next)) throw membershipErrors.ROTATION_OUT_OF_ORDER({ rotation });
-  // A node could still return to release 1.1, which would not move the sealed backup keys to the new keys.
-  if (seals.isAdopting) throw membershipErrors.ROTATION_HOST_NOT_READY({ hostId: settings.node });
   // The plan would wait for a missing machine instead of telling the approver.
   await commands.ask('host', 'checkRotation');
   await probeReplicas(nodeIdsOf(parts), parts.replicaOf);

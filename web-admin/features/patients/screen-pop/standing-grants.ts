@@ -95,7 +95,7 @@ export async function readCoverage(
   const grant = findRecordGrant(parts, account.accountId);
   if (grant === undefined) return { coverage: 'noGrant', grantId: '' };
   const { grantId } = grant;
-  // An agent from set-up mode or from release 1.1 is not restricted, but may still be in its creator's hands.
+  // An agent from set-up mode is not restricted, but may still be in its creator's hands.
   if (mayBeHeldBySponsor(account)) return { coverage: 'unconfirmed', grantId };
   const caller = await new CallerIdentity(context, callPatientsOf(context)).find(call);
   return { coverage: decideCoverage(grant, call, card.ref, caller), grantId };

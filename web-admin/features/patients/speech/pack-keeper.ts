@@ -142,7 +142,7 @@ export class PackKeeper {
     return this.#confirmed === undefined ? undefined : parseChoice(this.#confirmed);
   }
 
-  /** A new site takes the pack of its image. A site that has a recogniser from release 1.2 keeps that. */
+  /** A new site takes the pack of its image. A site that already has a recogniser keeps that. */
   async #adoptBundled(): Promise<void> {
     const { speechPacks, isTaskRunner, live, context, clock } = this.#parts;
     const isIdle = this.installation === null || this.installation.state === 'failed';

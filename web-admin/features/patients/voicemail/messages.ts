@@ -79,15 +79,6 @@ export const messages = {
     en: 'Only the latest 1,000 emergency callers and the latest 1,000 others are listed. Earlier ones appear as these are dealt with, and are all under Contacts.',
     zh: '急救来电和其他来电各只列出最近的 1000 个。处理后会显示更早的来电，全部记录可在“联络记录”中查看。',
   },
-  // Only a panel that still runs 1.2 raises this alarm.
-  'alarm.emergencyCallbacksFull': {
-    en: 'Too many emergency callbacks are waiting: {detail} callers of the last hour will not be called back automatically',
-    zh: '待回拨的急救来电过多：最近 1 小时有 {detail} 个来电不会自动回拨',
-  },
-  'alarm.emergencyCallbacksFull.next': {
-    en: 'Have the agents of the emergency department call them from Missed calls, where they come first. If they are nuisance calls, ask the carrier to block them.',
-    zh: '请安排急诊科室的坐席在“未接来电”页回拨，这些来电排在最前。如为骚扰电话，请联系运营商拦截。',
-  },
   'missedCalls.none': { en: 'No caller is waiting for a call back.', zh: '没有待回拨的来电。' },
   'missedCalls.time': { en: 'Latest call', zh: '最近来电' },
   'missedCalls.calls': { en: 'Missed calls', zh: '未接次数' },

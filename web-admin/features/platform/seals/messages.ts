@@ -76,14 +76,6 @@ export const messages = {
     en: 'Choose Maintenance → Apply the configuration again at the machine’s console. If the site was installed by hand, use “wardline ca issue”. Then restart its panel.',
     zh: '请在该主机的控制台选择“Maintenance → Apply the configuration again”；手工安装的站点请使用“wardline ca issue”。然后重启其管理面板。',
   },
-  'alarm.sealsOpen': {
-    en: 'Settings and backup keys are not fully protected yet',
-    zh: '设置和备份密钥尚未受到完整保护',
-  },
-  'alarm.sealsOpen.next': {
-    en: 'Finish the upgrade. The panels of all nodes must run the new release, respond and have the same seal key.',
-    zh: '请完成升级：所有节点的管理面板都须运行新版本、正常响应并持有相同的加封密钥。',
-  },
   'audit.sealBroken': { en: 'Change in the store ignored', zh: '已忽略数据库中的直接修改' },
   'audit.sealAlarmCleared': { en: 'Store integrity alarm cleared', zh: '清除数据完整性告警' },
   'audit.rowsSealed': { en: 'Records sealed after the upgrade', zh: '升级后加封记录' },

@@ -12,8 +12,6 @@ export function setUp(parts: Parts) {
   const { schedule, context, live } = parts;
   const monitor = new SealMonitor(parts);
   schedule({ name: 'seals', cron: '*/10 * * * * *', run: () => monitor.tick() });
-  // The business process waits for its settings after the upgrade, so the first adoption must not wait for the check.
-  schedule({ name: 'adoption', topics: ['config_versions'], pauseMs: 1000, run: () => monitor.adopt() });
   schedule(observeSettingsJob(context.store, context.dataKey, context.settingsVersions));
   live.addAlarms(() => monitor.alarms());
   return { monitor };

@@ -4,11 +4,7 @@ import { frozen, strict } from '#appliance/business/base/schemas.js';
 
 export const NodeSeals = Type.Object({
   node: Type.String(),
-  phase: Type.Enum(['adopting', 'adopted', 'new', 'upgraded', 'installed'], {
-    description:
-      '`adopting` until an upgrade from release 1.1 has finished. Only that release reports the last two.',
-  }),
-  checksProofs: Type.Optional(Type.Boolean({ description: 'Absent if the node runs release 1.1.' })),
+  phase: Type.String({ description: 'Has no meaning. Release 1.3.0 requires the field.' }),
   keyId: Type.String({ description: 'Empty if the node has no seal key.' }),
   findings: Type.Array(
     Type.Object({
@@ -25,7 +21,7 @@ export type NodeSealsView = Static<typeof NodeSealsView>;
 
 export const PeerMessage = Type.Object(
   {
-    /** Release 1.1 requires it. */
+    /** Release 1.3.0 requires it. */
     isUpgraded: Type.Boolean(),
     isCleared: Type.Optional(Type.Boolean()),
     withheld: Type.Optional(Type.Array(Type.Object({ body: Type.String(), seal: Type.String() }))),

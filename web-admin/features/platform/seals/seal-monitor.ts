@@ -1,8 +1,7 @@
-/** Checks the sealed rows regularly, raises the alarms, and ends the adoption after an upgrade from release 1.1. */
+/** Checks the sealed rows regularly, and raises the alarms. */
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { batchesOf } from '#cluster/base/lists.js';
-import { adopt, endAdoption, mayBeAdopted } from '#cluster/store/seals/adoption.js';
 import { checkSettings, removeForgedRows } from '#cluster/store/seals/check-settings.js';
 import type { SealFinding } from '#cluster/store/seals/ledger.js';
 import type { RowVersion } from '#cluster/store/seals/row-version.js';
@@ -20,30 +19,22 @@ import type { NodeSealsView, PeerMessage } from './schemas.js';
 const TIMEOUT_MS = 3000;
 const FINDINGS_MAX = 100;
 const VERSIONS_PER_REQUEST = 200;
-/** Longer than a rolling upgrade. */
-const OPEN_WARNING_MS = 2 * 3_600_000;
-/** Until the first adoption, the business process refuses valid rows. Those refusals must have been collected. */
-const ADOPTION_MS_MIN = 30_000;
 
 export class SealMonitor {
   readonly #parts: Parts;
-  readonly #startedMs: number;
-  #firstAdoptedMs: number | undefined;
 
   constructor(parts: Parts) {
     this.#parts = parts;
-    this.#startedMs = parts.clock.monotonicMs();
   }
 
   alarms(): readonly FeatureAlarm[] {
-    const { seals, clock } = this.#parts;
-    const { node, key, ledger } = seals.options;
+    const { node, key, ledger } = this.#parts.seals.options;
     if (key.problem !== undefined)
       return [{ code: 'sealKeyMissing', severity: 'critical', params: { node, detail: key.problem } }];
     const [first] = ledger.state.findings;
-    if (first !== undefined) return [{ code: 'sealBroken', severity: 'critical', sinceWallMs: first.wallMs }];
-    const isLate = seals.isAdopting && clock.monotonicMs() - this.#startedMs > OPEN_WARNING_MS;
-    return isLate ? [{ code: 'sealsOpen', severity: 'warning' }] : [];
+    return first === undefined
+      ? []
+      : [{ code: 'sealBroken', severity: 'critical', sinceWallMs: first.wallMs }];
   }
 
   /** A step that fails does not stop the others. An unavailable store has its own alarm. */
@@ -53,13 +44,15 @@ export class SealMonitor {
     const steps = [
       () => this.#followEpoch(),
       () => this.#collectRefusals(),
-      () => this.adopt(),
       () =>
         checkSeals(seals, (result) => {
           for (const finding of result.findings) this.#note(finding);
           sending = this.#sendWithheld(result);
         }),
-      () => this.#checkSettings(),
+      () =>
+        checkSettings(seals, (finding) => {
+          this.#note(finding);
+        }),
       () => this.#protectTotpSecrets(),
     ];
     for (const step of steps)
@@ -68,24 +61,6 @@ export class SealMonitor {
         log.debug({ err: error }, 'cannot check the sealed rows now');
       });
     await sending;
-  }
-
-  /**
-   * Adopts the rows of release 1.1, for the last time once no node can write them any more.
-   * @throws STORE_..., DATA_KEY_MISSING, SEAL_KEY_MISSING
-   */
-  async adopt(): Promise<void> {
-    const { seals, identity, clock } = this.#parts;
-    if (!seals.isAdopting) return;
-    const { nodes, silentNodes } = await this.broadcast();
-    if (nodes.every(({ phase }) => phase !== 'adopted')) {
-      const isLast = silentNodes.length === 0 && (await this.#hasUpgradeEnded(nodes));
-      await adopt(seals);
-      this.#firstAdoptedMs ??= clock.monotonicMs();
-      if (!isLast) return;
-      identity.audit('', 'rowsSealed', '', 'done', {});
-    } else await this.#collectRefusals();
-    await endAdoption(seals);
   }
 
   /** Applies another panel's message, and returns this panel's state. */
@@ -101,7 +76,6 @@ export class SealMonitor {
     return {
       node,
       phase,
-      checksProofs: true,
       findings,
       keyId: key.problem === undefined ? (key.cipher.ids[0] ?? '') : '',
     };
@@ -127,8 +101,7 @@ export class SealMonitor {
     const keyIds = (await this.broadcast()).nodes.map(({ keyId }) => keyId);
     const { seals } = this.#parts;
     await removeForgeries(seals, keyIds);
-    // Until then, a row without a proof may be one that release 1.1 has just written.
-    if (!seals.isAdopting) await removeForgedRows(seals);
+    await removeForgedRows(seals);
     await this.#collectRefusals();
     await this.broadcast({ isCleared: true });
   }
@@ -149,36 +122,13 @@ export class SealMonitor {
     if (epoch > ledger.state.epoch) ledger.change({ epoch });
   }
 
-  async #hasUpgradeEnded(nodes: readonly NodeSealsView[]): Promise<boolean> {
-    const { seals, clock } = this.#parts;
-    const [own] = nodes;
-    const areAllReady = nodes.every(
-      ({ checksProofs, keyId }) => checksProofs === true && keyId !== '' && keyId === own?.keyId,
-    );
-    if (!areAllReady || clock.monotonicMs() < (this.#firstAdoptedMs ?? Infinity) + ADOPTION_MS_MIN)
-      return false;
-    // An unfinished upgrade can still return every node to release 1.1. Only the leader is sure to know of it.
-    return (await seals.read('operations', 'strong')).every(
-      ({ kind, state }) => kind !== 'upgrade' || (state !== 'running' && state !== 'undoing'),
-    );
-  }
-
-  async #checkSettings(): Promise<void> {
-    const { seals } = this.#parts;
-    if (seals.isAdopting) return;
-    await checkSettings(seals, (finding) => {
-      this.#note(finding);
-    });
-  }
-
   /** Turns the values that this node's panel and business process have refused into findings. */
   async #collectRefusals(): Promise<void> {
     const { seals, commands } = this.#parts;
     // A business process that is down has its own alarm.
     const { refusals } = await commands.ask('business', 'takeRefusals').catch(() => ({ refusals: [] }));
-    for (const { table, id } of [...refusals, ...seals.options.dataKey.takeRefusals()]) {
-      if (!mayBeAdopted(seals, table)) this.#note({ table, id, problem: 'forged' });
-    }
+    for (const { table, id } of [...refusals, ...seals.options.dataKey.takeRefusals()])
+      this.#note({ table, id, problem: 'forged' });
   }
 
   #note({ table, id, problem }: Omit<SealFinding, 'wallMs'>): void {

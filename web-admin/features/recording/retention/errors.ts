@@ -26,16 +26,6 @@ export const retentionErrors = defineErrors({
       zh: '请选择期限更长的类别，类别不能降低。',
     },
   },
-  RETENTION_OPUS_NOT_READY: {
-    message: 'the site cannot record in Opus yet: {obstacles}',
-    action:
-      'Start and upgrade every node and key vault, finish the upgrade, and try again. Nothing was changed.',
-    retryable: false,
-    page: {
-      en: 'Nothing was changed. Before you choose Opus, start and upgrade every node and key vault, and finish the upgrade.',
-      zh: '未做任何更改。改用 Opus 之前，请启动并升级所有节点和密钥库，并等待升级结束。',
-    },
-  },
   RETENTION_DATE_CHANGED: {
     message: 'the clock no longer shows the date {day}, so it was not confirmed',
     action: 'Check the clocks of the nodes. If the alarm remains, request a new confirmation.',

@@ -77,7 +77,6 @@ export const messages = {
     en: 'Opus keeps speech clear in a sixth of the space, but it is lossy: the original cannot be recovered. A change applies to new audio within seconds. Existing recordings stay as they are.',
     zh: 'Opus 只占约六分之一的空间，语音依然清晰，但属于有损压缩，无法还原原始音频。修改在数秒内对新录制的音频生效，已有录音保持不变。',
   },
-  'codecs.blocked': { en: 'No class can change to Opus now', zh: '暂时无法改用 Opus' },
   'codecs.fallback': {
     en: 'Since its recorder started, node {node} has stored {percent}% of the audio that was due for Opus in G.711, usually for lack of CPU. No audio was lost by this.',
     zh: '节点 {node} 的录音服务启动以来，应以 Opus 保存的音频中有 {percent}% 改以 G.711 保存，通常是因为 CPU 不足。音频没有因此丢失。',
@@ -87,26 +86,6 @@ export const messages = {
     zh: 'Opus（每小时约 10 MB，繁忙时更多）',
   },
   'codecChoice.g711': { en: 'G.711, the original (58 MB an hour)', zh: 'G.711 原始音频（每小时 58 MB）' },
-  'codecObstacle.upgrading': {
-    en: 'An upgrade is running. Wait until it has finished.',
-    zh: '正在升级，请等待升级结束。',
-  },
-  'codecObstacle.nodeSilent': {
-    en: 'The recorder of node {id} is not responding, so its release is unknown. Start the node.',
-    zh: '节点 {id} 的录音服务无响应，无法确认其版本。请启动该节点。',
-  },
-  'codecObstacle.nodeTooOld': {
-    en: 'Node {id} runs a release that cannot play Opus. Upgrade it.',
-    zh: '节点 {id} 的版本无法播放 Opus 录音，请先升级。',
-  },
-  'codecObstacle.vaultSilent': {
-    en: 'Key vault {id} is not responding, so its release is unknown. Start it.',
-    zh: '密钥库 {id} 无响应，无法确认其版本。请启动该密钥库。',
-  },
-  'codecObstacle.vaultTooOld': {
-    en: 'Key vault {id} runs a release that cannot open Opus recordings. Upgrade its host.',
-    zh: '密钥库 {id} 的版本无法打开 Opus 录音，请先升级其主机。',
-  },
 
   'hold.title': { en: 'Legal holds', zh: '法律保全' },
   'hold.none': { en: 'No legal holds.', zh: '暂无法律保全。' },

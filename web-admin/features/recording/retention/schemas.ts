@@ -50,13 +50,6 @@ export const CodecsView = Type.Object({
     }),
     { description: 'The audio that was due for Opus since each responding recorder started.' },
   ),
-  obstacles: Type.Array(
-    Type.Object({
-      code: Type.Enum(['upgrading', 'nodeSilent', 'nodeTooOld', 'vaultSilent', 'vaultTooOld']),
-      id: Type.String(),
-    }),
-    { description: 'Why a class cannot change to Opus now.' },
-  ),
 });
 export type CodecsView = Frozen<Static<typeof CodecsView>>;
 

@@ -222,7 +222,7 @@ export const messages = {
   'operationStep.openCalls': { en: 'Open call handling', zh: '开放呼叫处理' },
   'operationStep.registerTrunks': { en: 'Register the trunks', zh: '注册中继' },
   'operationStep.placeSiteTestCall': { en: 'Place a test call', zh: '拨测' },
-  // These two are in the records of release 1.1.
+  // These two are only in older records.
   'operationStep.confirmStore': { en: 'Confirm that the store has recovered', zh: '确认数据库已恢复' },
   'finding.isStorePending': {
     en: 'The store is large and still recovering. Calls are accepted meanwhile.',

@@ -19,7 +19,7 @@ export const ConfigFile = Type.Object(
     agents: entries,
     phones: entries,
     trunks: entries,
-    /** The IVR flows. A file from release 1.0 has none. */
+    /** The IVR flows. An older file has none. */
     flows: Type.Optional(entries),
     /** The passwords, hashes and provisioning keys, encrypted with the passphrase. */
     secrets: Type.Optional(Type.String({ description })),

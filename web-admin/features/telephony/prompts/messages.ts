@@ -63,10 +63,6 @@ export const messages = {
   'prompt.saved': { en: 'Prompt saved. It is used from the next call.', zh: '已保存，从下一通来电起生效' },
   'prompt.deleteSure': { en: 'Delete this prompt?', zh: '确定删除该提示音？' },
   'prompt.deleted': { en: 'Prompt deleted', zh: '已删除提示音' },
-  'prompt.keyTodo': {
-    en: 'Replaced prompts that may not name the emergency key',
-    zh: '可能未播报急症键的自定义提示音',
-  },
   'prompt.keyDoubt': {
     en: '{name} ({language}) may not name the emergency key. Type or upload it again, or restore the default.',
     zh: '{name}（{language}）可能未播报急症键。请重新输入或上传，或恢复默认。',

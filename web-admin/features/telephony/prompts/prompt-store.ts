@@ -36,7 +36,7 @@ interface Recording {
   readonly wallMs: number;
   /** The text of a typed prompt. */
   readonly text?: string | undefined;
-  /** It replaces a prompt that names the emergency key, and names the key too. Releases up to 1.2 did not check that. */
+  /** It replaces a prompt that names the emergency key, and names the key too. An older recording was not checked. */
   readonly namesKey?: true | undefined;
 }
 

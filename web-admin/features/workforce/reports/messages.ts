@@ -81,8 +81,8 @@ export const messages = {
   'reports.targetMissed': { en: 'missed', zh: '未达标' },
   'reports.otherMetrics': { en: 'Other metrics', zh: '其他指标' },
   'reports.withoutOutcomes': {
-    en: 'Incoming calls and their outcomes are missing for days that release 1.2 or older has totalled. The other figures are complete.',
-    zh: '由 1.2 及更早版本汇总的日期没有来电量和来电结果，其他指标完整。',
+    en: 'Incoming calls and their outcomes are missing for days that were totalled before outcomes were recorded. The other figures are complete.',
+    zh: '开始记录来电结果之前汇总的日期没有来电量和来电结果，其他指标完整。',
   },
 
   'incomingOutcome.callsAnswered': { en: 'Answered', zh: '人工接听' },
@@ -116,8 +116,8 @@ export const messages = {
     zh: '来电人未获得服务，通话即在 IVR 内结束。',
   },
   'incomingOutcomeHelp.callsEndedInIvr': {
-    en: 'Release 1.2 and older did not record whether the IVR had served the caller.',
-    zh: '1.2 及更早版本未记录来电人是否在 IVR 中获得了服务。',
+    en: 'Older records do not say whether the IVR had served the caller.',
+    zh: '较早的话单未记录来电人是否在 IVR 中获得了服务。',
   },
   'incomingOutcomeHelp.callsAfterHours': {
     en: 'The department was closed. The caller may have left a message.',

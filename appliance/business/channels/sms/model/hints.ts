@@ -14,10 +14,6 @@ export const smsHints = defineHints('sms', {
     en: 'SMS is disabled, or the template no longer fits this message. Check Connections → SMS.',
     zh: '短信未启用，或模板已不适用。请检查“接入管理 → 短信”页面。',
   },
-  afterUpgrade: {
-    en: 'Choose this provider once the upgrade has finished. The earlier release cannot send through it.',
-    zh: '请在升级完成后再选择该服务商，旧版本无法通过它发送短信。',
-  },
   noTemplate: {
     en: 'The SMS provider sends only approved templates. Choose one that has the provider’s code under Connections → SMS.',
     zh: '短信服务商只发送已审核的模板。请选择已在“接入管理 → 短信”中填写服务商模板代码的模板。',

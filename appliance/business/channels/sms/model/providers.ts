@@ -11,8 +11,6 @@ interface ProviderTraits {
   readonly inbound: 'session' | 'callback';
   /** It sends only a sender name and templates that it has approved. */
   readonly needsTemplates?: true;
-  /** Release 1.2 does not know it, and would send its messages and its account to Tencent Cloud. */
-  readonly isNew?: true;
   readonly accountLengthMax?: number;
   readonly urlExample?: string;
 }
@@ -22,7 +20,6 @@ const CMPP: ProviderTraits = {
   optional: ['serviceId', 'enterpriseCode', 'isTls', 'caCertificate'],
   inbound: 'session',
   accountLengthMax: 6,
-  isNew: true,
 };
 
 export const PROVIDERS: Readonly<Record<ProviderKind, ProviderTraits>> = {
@@ -45,7 +42,6 @@ export const PROVIDERS: Readonly<Record<ProviderKind, ProviderTraits>> = {
     required: ['url', 'enterpriseName', 'account', 'secret', 'signCode'],
     optional: ['extension', 'caCertificate', 'callbackSources'],
     inbound: 'callback',
-    isNew: true,
   },
   cmpp2: CMPP,
   cmpp3: CMPP,

@@ -9,7 +9,7 @@ export type OutreachOwner = 'hospital' | 'department';
 /** Work that selects patients or contacts them: a campaign, a clinic cancellation or a follow-up plan. */
 export interface Outreach {
   readonly departmentId?: string | undefined;
-  /** Release 1.1 did not record it. */
+  /** Work that was stored without an owner is limited like a department's. */
   readonly owner?: OutreachOwner | undefined;
   /** The codes or names of the clinics that it selects. A department's own list of numbers selects none. */
   readonly clinics: 'all' | readonly string[];
@@ -47,15 +47,9 @@ export function isGiven(map: ClinicMap, scope: CallerScope, clinic?: Clinic): bo
   return scope.kind === 'all' || hasClinic(map, [...scope.ids], clinic);
 }
 
-/** Like `isGiven`, but a hospital that has no map yet is as open as it was in release 1.1. */
+/** Like `isGiven`, but nothing is hidden while the hospital has no map. */
 export function maySee(map: ClinicMap, scope: CallerScope, clinic?: Clinic): boolean {
   return !isMapped(map) || isGiven(map, scope, clinic);
-}
-
-/** For work from release 1.1, which also keeps the clinics that a partial map leaves out. */
-function isOpenTo(map: ClinicMap, scope: CallerScope, clinic?: Clinic): boolean {
-  const isUnmapped = clinic === undefined ? !isMapped(map) : entriesOf(map, clinic).length === 0;
-  return isUnmapped || isGiven(map, scope, clinic);
 }
 
 export function isLimited({ departmentId, owner }: Omit<Outreach, 'clinics'>): boolean {
@@ -64,7 +58,7 @@ export function isLimited({ departmentId, owner }: Omit<Outreach, 'clinics'>): b
 
 /**
  * Returns whether work may select a patient of a clinic. Ask at the moment of use, because the map and the appointment
- * may both have changed. Work from release 1.1 keeps the clinics that are not mapped, so that a partial map stops nothing.
+ * may both have changed.
  * @param clinics Those of one record. A stay names its ward and its service, and either is enough.
  */
 export function reaches(
@@ -73,27 +67,21 @@ export function reaches(
   ...clinics: readonly Clinic[]
 ): boolean {
   const isOwn = [undefined, ...clinics].some((one) => hasClinic(map, [work.departmentId ?? ''], one));
-  const isUnmapped = clinics.every((one) => entriesOf(map, one).length === 0);
-  return !isLimited(work) || isOwn || (work.owner === undefined && isUnmapped);
+  return !isLimited(work) || isOwn;
 }
 
 /** Returns whether a user may see and call the patients of some work. Each of them has been selected by `reaches`. */
-export function mayServe(
-  map: ClinicMap,
-  scope: CallerScope,
-  { departmentId, owner, clinics }: Outreach,
-): boolean {
+export function mayServe(map: ClinicMap, scope: CallerScope, { departmentId, clinics }: Outreach): boolean {
   if (departmentId !== undefined) return isInScope(scope, departmentId);
-  const isOwn = owner === undefined ? isOpenTo : maySee;
-  return clinics === 'all' ? isOwn(map, scope) : clinics.every((one) => isOwn(map, scope, one));
+  return clinics === 'all' ? maySee(map, scope) : clinics.every((one) => maySee(map, scope, one));
 }
 
-/** Returns whether the hospital has mapped its clinics, and has not given a department those that its work selects. */
+/** Returns whether a department has not been given the clinics that its work selects. Without a map it has none. */
 export function lacksClinics(map: ClinicMap, work: Outreach): boolean {
   const { departmentId = '', clinics } = work;
   const isOwn = (clinic: Clinic): boolean => hasClinic(map, [departmentId], clinic);
   const hasClinics = clinics === 'all' ? [undefined, ...map.clinics].some(isOwn) : clinics.every(isOwn);
-  return isLimited(work) && isMapped(map) && !hasClinics;
+  return isLimited(work) && !hasClinics;
 }
 
 /** Returns why a user may not start some work. Only a hospital-wide role starts work outside a department. */

@@ -53,7 +53,7 @@ export interface Proofs {
   /** The work has been given to the actor's department, or concerns only its clinics. */
   readonly ownWork: OutreachProof;
   /** As `ownWork`, but work of the whole hospital is changed only by a hospital-wide role. */
-  readonly managedWork: OutreachProof & { readonly isCreator?: boolean };
+  readonly managedWork: OutreachProof;
   /** The feature has found the patient in a record that the actor may open, such as a ticket. */
   readonly record: { readonly actor: Actor };
   /** The route admits only roles that work for the whole hospital. */
@@ -183,8 +183,8 @@ const CHECKS: { readonly [Kind in keyof Proofs]: (proof: Proofs[Kind]) => Refusa
   planClinics: ({ map, work }) =>
     findStartRefusal(map, { kind: 'departments', ids: new Set([work.departmentId ?? '']) }, work),
   ownWork: ({ actor, map, work }) => (mayServe(map, callerScopeOf(actor), work) ? undefined : 'otherClinic'),
-  managedWork: ({ actor, work, isCreator = false }) =>
-    isCreator || isInScope(callerScopeOf(actor), work.departmentId) ? undefined : 'otherClinic',
+  managedWork: ({ actor, work }) =>
+    isInScope(callerScopeOf(actor), work.departmentId) ? undefined : 'otherClinic',
   record: admitted,
   role: admitted,
   agreement: admitted,

@@ -53,7 +53,7 @@ export interface Task {
   readonly avoidedDoctors?: readonly string[] | undefined;
   /** The wanted time. Empty for the earliest. */
   readonly when?: TimeRange | undefined;
-  /** The other times that would do. They are apart from `when` because release 1.2 reads that. */
+  /** The other times that would do. */
   readonly orWhen?: readonly TimeRange[] | undefined;
   readonly avoidedTimes?: readonly TimeRange[] | undefined;
   /** The next search takes its earliest or latest slot without asking. */

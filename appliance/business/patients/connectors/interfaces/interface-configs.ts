@@ -6,7 +6,7 @@ import type { InterfaceConfig } from '#cluster/schema/interfaces.js';
 import type { DataContext } from '../../../base/context.js';
 import { describeNewDestination, listChangedFields, showUrl } from '../../../base/new-destination.js';
 import { businessErrors } from '../../../errors.js';
-import { readStored, StoredInterfaces, writeStored, type Stored } from './stored-interfaces.js';
+import { readStored, StoredInterfaces, type Stored } from './stored-interfaces.js';
 
 /** The validator loads the schema library, which a process that only runs its interfaces never needs. */
 async function parse(
@@ -180,7 +180,7 @@ export class InterfaceConfigs extends StoredInterfaces {
     const rewrite = async (json: string | undefined): Promise<string> => {
       const stored: Stored =
         json === undefined ? { indexKey: randomBytes(32).toString('hex'), interfaces: [] } : readStored(json);
-      return writeStored({ ...stored, interfaces: await change(stored.interfaces) });
+      return JSON.stringify({ indexKey: stored.indexKey, interfaces: await change(stored.interfaces) });
     };
     await this.save(rewrite, by);
   }

@@ -19,23 +19,14 @@ export interface ActiveInterfaces extends Stored {
   readonly version: number;
 }
 
-/** Release 1.2 cannot run the newer kinds. In `added`, it neither sees nor loses them during an upgrade or after a rollback. */
-export function writeStored({ indexKey, interfaces }: Stored): string {
-  const isNewer = ({ kind }: InterfaceConfig): boolean => kind === 'sql' || kind === 'push';
-  return JSON.stringify({
-    indexKey,
-    interfaces: interfaces.filter((one) => !isNewer(one)),
-    added: interfaces.filter(isNewer),
-  });
-}
-
+/** Release 1.3.0 stores some kinds under `added`. */
 export function readStored(json: string): Stored {
   const {
     indexKey,
     interfaces,
     added = [],
   } = JSON.parse(json) as Stored & { readonly added?: Stored['interfaces'] };
-  // A JSON interface of release 1.2 has only the requests of flows.
+  // An older JSON interface has only the requests of flows.
   const migrate = (one: InterfaceConfig): InterfaceConfig =>
     one.kind === 'http' && !Object.hasOwn(one, 'operations') ? { ...one, operations: [] } : one;
   return { indexKey, interfaces: [...interfaces.map(migrate), ...added] };

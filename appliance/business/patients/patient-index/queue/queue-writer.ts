@@ -14,7 +14,7 @@ import { nextPosition, encryptMessage, type QueuedMessage, type SiteLocation } f
 interface Pending {
   readonly message: QueuedMessage;
   readonly json: string;
-  readonly resolve: (isQueued: boolean) => void;
+  readonly resolve: () => void;
   readonly reject: (error: unknown) => void;
 }
 
@@ -33,10 +33,10 @@ const POSITIONS_PER_MS_MAX = 100;
 
 const STATE = `SELECT MAX((SELECT IFNULL(MAX(position), 0) FROM his_queue),
     (SELECT IFNULL(MAX(last_position), 0) FROM his_queue_cursors)) AS head,
-  (SELECT COUNT(*) FROM his_queue) AS count, EXISTS (SELECT 1 FROM open_adoption) AS is_adopting`;
+  (SELECT COUNT(*) FROM his_queue) AS count`;
 /** Violates NOT NULL, and so fails the transaction, unless the message may be appended at this position. */
 const APPEND = `INSERT INTO his_queue (position, interface_id, wall_ms, sealed) VALUES (?1, ?2, ?3,
-  (SELECT ?4 FROM (${STATE}) WHERE head < ?1 AND count < ${String(QUEUED_MAX)} AND NOT is_adopting))`;
+  (SELECT ?4 FROM (${STATE}) WHERE head < ?1 AND count < ${String(QUEUED_MAX)}))`;
 
 export class QueueWriter {
   readonly #context: FeatureContext;
@@ -46,7 +46,6 @@ export class QueueWriter {
   readonly #pending: Pending[] = [];
   readonly #task: JobRunner;
   #lastPosition = 0;
-  #isAdopting = false;
 
   constructor(context: FeatureContext, location: SiteLocation, cursors: QueueCursors) {
     this.#cursors = cursors;
@@ -58,16 +57,17 @@ export class QueueWriter {
 
   /**
    * Resolves once the message is committed. Concurrent calls share a transaction.
-   * @returns False if it was not queued, because it is too large or a node may run release 1.1, which ignores the queue.
+   * @returns False if it was not queued, because it is too large.
    * @throws HIS_OVERLOADED if the queue is full, and the errors of the store and the data key.
    */
   async append(message: QueuedMessage): Promise<boolean> {
     const json = JSON.stringify(message);
     if (Buffer.byteLength(json) > MESSAGE_BYTES_MAX) return false;
-    return new Promise((resolve, reject) => {
+    await new Promise<void>((resolve, reject) => {
       this.#pending.push({ message, json, resolve, reject });
       void this.#task.run();
     });
+    return true;
   }
 
   settle(): Promise<void> {
@@ -82,8 +82,8 @@ export class QueueWriter {
       const last = this.#pending.findIndex(({ json }) => (characters += json.length) >= BATCH_CHARACTERS);
       const batch = this.#pending.splice(0, last < 0 ? Infinity : last + 1);
       try {
-        const isQueued = await this.#write(batch);
-        for (const { resolve } of batch) resolve(isQueued);
+        await this.#write(batch);
+        for (const { resolve } of batch) resolve();
       } catch (error) {
         for (const { reject } of batch) reject(error);
       }
@@ -91,11 +91,9 @@ export class QueueWriter {
   }
 
   /** A write whose answer was lost is refused and then appended again. The indexer recognises the duplicates. */
-  async #write(batch: readonly Pending[], attempt = 1): Promise<boolean> {
-    if (attempt > 1 || this.#isAdopting) {
+  async #write(batch: readonly Pending[], attempt = 1): Promise<void> {
+    if (attempt > 1) {
       const [state] = await this.#store.read([STATE]);
-      this.#isAdopting = state?.is_adopting === 1;
-      if (this.#isAdopting) return false;
       const count = Number(state?.count);
       if (count + batch.length > QUEUED_MAX) throw businessErrors.HIS_OVERLOADED({ count });
       const limit = Math.floor(this.#context.clock.wallMs()) * POSITIONS_PER_MS_MAX;
@@ -104,10 +102,9 @@ export class QueueWriter {
     }
     try {
       await this.#store.write(batch.map((one) => this.#planAppend(one)));
-      return true;
     } catch (error) {
       if (!isOperatingError(error, 'STORE_REFUSED') || attempt >= ATTEMPTS_MAX) throw error;
-      return this.#write(batch, attempt + 1);
+      await this.#write(batch, attempt + 1);
     }
   }
 

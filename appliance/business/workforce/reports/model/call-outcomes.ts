@@ -10,7 +10,7 @@ export const STORED_OUTCOMES = {
   callsCallback: ['callback'],
   callsLeftQueue: ['abandoned'],
   callsLeftIvr: ['leftIvr'],
-  // Release 1.2 did not record whether the IVR had served the caller.
+  // Older CDRs do not say whether the IVR had served the caller.
   callsEndedInIvr: ['selfService'],
   callsAfterHours: ['closed'],
   callsUnanswered: ['unanswered', 'maxWait', 'noAnswer', 'busy', 'closedByOperator'],

@@ -18,7 +18,7 @@ const ANSWERED = `${QUEUED} AND outcome = 'answered'`;
 const HUNG_UP = `${QUEUED} AND outcome = 'abandoned'`;
 const IS_SHORT = `wait_ms < ${String(SHORT_ABANDON_SECONDS * 1000)}`;
 
-/** Only the first segment of an incoming call has `used_ivr`. Release 1.2 also stored the second CDR of a call, as `transferred`. */
+/** Only the first segment of an incoming call has `used_ivr`. Older segments also have it for the second CDR of a call, as `transferred`. */
 const INCOMING = "used_ivr IS NOT NULL AND outcome <> 'transferred'";
 const listOf = (words: readonly string[]): string => `('${words.join("', '")}')`;
 const BY_OUTCOME = {
@@ -71,7 +71,7 @@ const AMOUNTS = {
   wrapUpMs: sumOf('wrap_up_ms'),
   ratingSum: sumOf('score'),
   mosHundredths: sumOf('CAST(round(mos * 100) AS INTEGER)'),
-  /** Above 0 only in a day that release 1.2 has rolled up. */
+  /** Above 0 only in a day that was rolled up before calls had outcomes. */
   rowsWithoutOutcomes: '0',
 } as const;
 

@@ -1,4 +1,4 @@
-/** What an operator has left to do in the SMS settings, mostly after an upgrade from release 1.1. Pure. */
+/** What an operator has left to do in the SMS settings. Pure. */
 import { usesCallbacks } from '#appliance/business/channels/sms/model/providers.js';
 import type { SmsSettingsView } from '#appliance/business/channels/sms/schemas.js';
 

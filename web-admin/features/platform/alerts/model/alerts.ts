@@ -15,7 +15,7 @@ export const APPROVAL_NOTICE = 'approvalWaiting';
 
 export const isNotice = ({ code }: Pick<Alarm, 'code'>): boolean => code === APPROVAL_NOTICE;
 
-/** A channel from release 1.2 has no such setting. */
+/** A channel without the setting does so if it sends all alarms. */
 export function tellsApprovers({ sendsApprovals, severity }: ChannelSummary): boolean {
   return sendsApprovals ?? severity === 'warning';
 }

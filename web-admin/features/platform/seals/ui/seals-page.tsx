@@ -30,10 +30,6 @@ function Findings({
       findings.map((one, index) => ({ ...one, node, key: `${node} ${String(index)}` })),
     )
     .toSorted((a, b) => a.wallMs - b.wallMs);
-  if (rows.length === 0 && nodes.some(({ phase }) => phase === 'adopting'))
-    return (
-      <Alert type="warning" showIcon title={t('alarm.sealsOpen')} description={t('alarm.sealsOpen.next')} />
-    );
   if (rows.length === 0) return <Alert type="success" showIcon title={t('seals.intact')} />;
   return (
     <Card size="small">

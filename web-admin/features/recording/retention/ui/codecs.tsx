@@ -1,5 +1,5 @@
 /** The audio format of each retention class, and how much audio the recorders could not compress. */
-import { Alert, Card, Space, Statistic } from 'antd';
+import { Card, Space, Statistic } from 'antd';
 import type { ReactNode } from 'react';
 import { callApi } from '#web-admin/ui/api.ts';
 import { RadioField } from '#web-admin/ui/fields.tsx';
@@ -16,37 +16,21 @@ const POLL_INTERVAL_MS = 30_000;
 
 function CodecsForm({ view, close, done }: DialogProps & { readonly view: CodecsView }): ReactNode {
   const t = useTexts();
-  const { codecs, obstacles } = view;
   return (
     <FormFrame<CodecsView['codecs'] & { readonly reason: string }>
       title={t('codecs.change')}
-      initial={codecs}
+      initial={view.codecs}
       send={(body) => callApi('PUT /api/retention/codecs', { body }).then(done)}
       close={close}
     >
       <p className="hint">{t('codecs.changeHelp')}</p>
-      {obstacles.length === 0 ? null : (
-        <Alert
-          showIcon
-          type="warning"
-          className="gap-below"
-          title={t('codecs.blocked')}
-          description={obstacles.map(({ code, id }) => (
-            <div key={`${code} ${id}`}>{t(`codecObstacle.${code}`, { id: id.toUpperCase() })}</div>
-          ))}
-        />
-      )}
       {CLASSES.map((name) => (
         <RadioField
           key={name}
           name={name}
           label={t(`retentionClass.${name}`)}
           options={[
-            {
-              value: 'opus',
-              label: t('codecChoice.opus'),
-              disabled: obstacles.length > 0 && codecs[name] !== 'opus',
-            },
+            { value: 'opus', label: t('codecChoice.opus') },
             { value: 'g711', label: t('codecChoice.g711') },
           ]}
         />

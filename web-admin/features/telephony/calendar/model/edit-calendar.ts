@@ -16,7 +16,7 @@ export function withOneCalendar(routing: Routing): WithCalendar {
     const own: Entry[] = [];
     for (const day of hours?.exceptions.toSorted((a, b) => a.date.localeCompare(b.date)) ?? []) {
       const [before, entry] = [own.at(-1), entryOfException(day, id) as Entry];
-      // Release 1.2 accepted a date twice, and one that does not exist. Neither had an effect.
+      // A stored config may have a date twice, or one that does not exist. Neither has an effect.
       if (before?.last === day.date || addDays(day.date, 0) !== day.date) continue;
       if (
         before?.last === addDays(day.date, -1) &&

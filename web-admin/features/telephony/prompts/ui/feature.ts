@@ -1,7 +1,6 @@
 import { type UiFeature, CALL_MANAGERS } from '#web-admin/ui/feature.ts';
 import { lazyPage } from '#web-admin/ui/page-guard.tsx';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.ts';
-import { PromptsTodo } from './todo.tsx';
 
 export const prompts: UiFeature = {
   pages: [
@@ -12,7 +11,6 @@ export const prompts: UiFeature = {
       menuRoles: CALL_MANAGERS,
       title: 'nav.prompts',
       component: lazyPage(() => import('./prompts-page.tsx')),
-      todo: PromptsTodo,
       actions: [{ title: 'prompt.add', roles: OPERATOR_ROLES }],
     },
   ],

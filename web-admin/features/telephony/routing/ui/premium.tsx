@@ -1,4 +1,4 @@
-/** Tells operators that the outbound rules allow premium-rate numbers, as the defaults of release 1.1 did. */
+/** Tells operators that the outbound rules allow premium-rate numbers. */
 import type { ReactNode } from 'react';
 import { useTexts } from '#web-admin/ui/i18n.tsx';
 import { Notice } from '#web-admin/ui/notice.tsx';

@@ -228,10 +228,10 @@ spec('one-time codes', (it) => {
     assert.not(await codes.accepts('never queued', '1', '1'));
   });
 
-  it('are accepted if a node of release 1.2 has sent them', async (t) => {
+  it('are refused if their request has no row', async (t) => {
     const { codes, insert } = await open(t);
     await insert(['old'], PHONE, 'code', 'sent');
-    assert.equal([await codes.accepts('old', '1', '1'), await codes.accepts('old', '1', '2')], [true, false]);
+    assert.not(await codes.accepts('old', '1', '1'));
   });
 
   it('need SMS to be enabled, and a mobile number in an allowed country', async (t) => {

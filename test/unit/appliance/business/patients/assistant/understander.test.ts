@@ -6,7 +6,7 @@ import { readings } from '#test/support/readings.js';
 import { assert, spec } from '#test/support/spec.js';
 
 spec('the built-in understander', { deadlineMs: 30_000 }, (it) => {
-  it('uses the encoder, and the rules alone if it hangs, fails or was installed by release 1.1', async () => {
+  it('uses the encoder, and the rules alone if it hangs, fails or has no weights for the intents', async () => {
     const clock = new FakeClock();
     const intentWith = async (askModel: ModelAccess['askModel']): Promise<string> => {
       const understander = new BuiltInUnderstander(() => ({ readings }), { askModel, clock });

@@ -237,7 +237,7 @@ spec('the limits on identity checks', (it) => {
     assert.equal(sent, []);
   });
 
-  it('count the failures that release 1.2 has stored', async (t) => {
+  it('count the failures that were stored without a source', async (t) => {
     const { verify, store } = await open(t);
     for (const callId of 'abcdef') await verify({ ...WRONG, callId });
     await store.write([['UPDATE his_identity_checks SET source_key = NULL']]);

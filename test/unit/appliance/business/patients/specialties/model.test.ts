@@ -12,7 +12,7 @@ const rule = (id: string, keywords: readonly string[], departmentId: string) => 
   keywords,
   action: { kind: 'department', departmentId },
 });
-/** As release 1.1 left them: its recommended phrases, one that the hospital has added (退费), and a rule of its own. */
+/** The rules of an upgraded site: the formerly recommended phrases, one that the hospital has added (退费), and a rule of its own. */
 const routing = parseRouting({
   ...exampleRouting,
   keywords: [
@@ -34,7 +34,7 @@ function queueOf(text: string, intent: Intent, code?: string): string | undefine
 }
 
 spec('the queue of a request', (it) => {
-  it("keeps a hospital's own phrases from release 1.1, but not the list that sent every symptom to reception", () => {
+  it("keeps a hospital's own phrases, but not the list that sent every symptom to reception", () => {
     assert.is(queueOf('造口周围腹痛', 'guide', '03.02'), 'fever-clinic');
     assert.is(queueOf('消化内科退费', 'transfer', '03.02'), 'complaints');
     assert.is(queueOf('腹痛', 'guide', '03.02'), 'gastroenterology');

@@ -6,7 +6,7 @@ import { readSentences } from '#ops/triage/sentence-file.js';
 import { assert, spec } from '#test/support/spec.js';
 import { CALLERS_FILE, HELD_OUT_FILE, SHIPPED_POLICY } from '#test/support/triage/triage-model.js';
 
-/** The rules of release 1.1 missed these too. The model is trained on them. */
+/** The former substring rules missed these too. The model is trained on them. */
 const KNOWN_MISSES = [
   '午睡起来就只会啊啊地叫',
   '那支自动注射的笔已经扎了，还是没好转',
@@ -31,7 +31,7 @@ spec('the accuracy of the triage rules', { deadlineMs: 60_000 }, (it) => {
     assert.ok(routineUnsure <= 0.12, `unsure ${routineUnsure}`);
   });
 
-  it('loses no training emergency that release 1.1 found, and escalates as many at once', () => {
+  it('loses no training emergency that the substring rules found, and escalates as many at once', () => {
     const { misses, sureRecall } = judge(TRAINING_SENTENCES.filter(({ label }) => label === 'emergency'));
     assert.equal(
       misses.filter((text) => !KNOWN_MISSES.includes(text)),
@@ -44,7 +44,7 @@ spec('the accuracy of the triage rules', { deadlineMs: 60_000 }, (it) => {
     const { recall, sureRecall, hardFalseAlarms, plainFalseAlarms } = judge(
       await readSentences(HELD_OUT_FILE),
     );
-    // Release 1.1 escalated 100 of the 140 at once.
+    // They escalated 100 of the 140 at once.
     assert.ok(recall >= 0.97 && sureRecall >= 100 / 140, `recall ${recall}, sureRecall ${sureRecall}`);
     assert.ok(hardFalseAlarms <= 0.15 && plainFalseAlarms <= 0.02, `${hardFalseAlarms}, ${plainFalseAlarms}`);
   });

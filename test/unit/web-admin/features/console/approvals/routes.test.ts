@@ -8,7 +8,7 @@ import { assert, spec } from '#test/support/spec.js';
 
 const OPERATORS = 'operations dutyManager systemAdministrator';
 const DECIDERS = `${OPERATORS} complianceOfficer securityAdministrator`;
-/** The kinds that release 1.2 may have stored, by their approvers. */
+/** The kinds that a store may hold, by their approvers. */
 const RELEASED = {
   [OPERATORS]: 'restore rebuild endIsolation promote promoteOverride failback fullSite upgradeOverride',
   [`${OPERATORS} securityAdministrator`]: 'keyRotation',
@@ -21,7 +21,7 @@ const RELEASED = {
 };
 const REASON = 'approvals/request-1/reason';
 
-/** Li has a pending request, as release 1.2 has filed it. */
+/** Li has a pending request, in the oldest stored form. */
 async function open() {
   const panel = await panelWith('approvals')();
   const [li, wang] = [
@@ -43,7 +43,7 @@ async function open() {
 }
 
 spec('requests for approval', (it) => {
-  it('have the approvers of their category, which are those of release 1.2', () => {
+  it('have the approvers of their category', () => {
     for (const [kind, { category, approvers }] of APPROVAL_ACTIONS)
       assert.is(approvers, CATEGORY_APPROVERS[category], kind);
     for (const [roles, kinds] of Object.entries(RELEASED))
@@ -51,7 +51,7 @@ spec('requests for approval', (it) => {
         assert.equal(APPROVAL_ACTIONS.get(kind)?.approvers.toSorted(), roles.split(' ').toSorted(), kind);
   });
 
-  it('from release 1.2 can be approved and used, and take no reason after the decision', async () => {
+  it('in the oldest stored form can be approved and used, and take no reason after the decision', async () => {
     const { li, wang, use } = await open();
     assert.is(await wang.approve('request-1'), 'ok');
     assert.is(await li.attempt(REASON, { reason: 'late' }), 'PANEL_APPROVAL_REFUSED');

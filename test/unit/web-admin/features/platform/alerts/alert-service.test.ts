@@ -111,7 +111,7 @@ class Panels {
     await service.start();
   }
 
-  /** Lets the running panels poll each other's snapshots. Without this, they behave as beside release 1.1. */
+  /** Lets the running panels poll each other's snapshots. */
   pollSnapshots(): void {
     every(2000, { clock: this.clock, startsNow: true }, () => {
       for (const from of this.running.keys())

@@ -104,7 +104,7 @@ spec('the hospital calendar', (it) => {
     assert.equal(await site.testKey(), ['menu ok', 'queue ok', 'afterHours ok']);
   });
 
-  it('turns the special dates of release 1.2 into shared ranges with the same effect', () => {
+  it("turns the departments' special dates into shared ranges with the same effect", () => {
     assert.is(DATES_2026.length, 39);
     const old = hospital(
       [],
@@ -118,7 +118,7 @@ spec('the hospital calendar', (it) => {
     );
     for (const date of listDays(['2025-12-31', '2026-12-31']))
       assert.is(openOn(moved, date), openOn(old, date), date);
-    assert.not.ok('calendar' in BASE, 'a node of release 1.2 accepts a config until the calendar is used');
+    assert.not.ok('calendar' in BASE, 'a config has no calendar until it is used');
   });
 
   it('forecasts 20 calls for the working Saturday, and is not misled by the holiday afterwards', () => {

@@ -60,7 +60,7 @@ spec('the import of agents', { deadlineMs: 60_000 }, (it) => {
     assert.ok(await verifyPin(slips[0]!.pin!, pinHash));
     assert.is((await (await enrol('2001')).account()).awaits, 'patientData');
     await first.call('staff/agents/2001', fields);
-    assert.is(agentOf('2001')!.seatId, 'seat-8101', 'a client of release 1.2 keeps the seat');
+    assert.is(agentOf('2001')!.seatId, 'seat-8101', 'a request without a seat keeps the seat');
     await first.call('staff/agents/2001', { ...fields, seatId: '' });
     assert.is(agentOf('2001')!.seatId, undefined);
   });

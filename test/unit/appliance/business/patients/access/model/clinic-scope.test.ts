@@ -56,10 +56,10 @@ spec('the clinic map', (it) => {
     assert.not(maySee({ ...NO_MAP, allClinics: ['desk'] }, scopeOf('heart'), 'EYE'));
   });
 
-  it("limits a department's work to its clinics, and work from release 1.1 also to unmapped ones", () => {
+  it("limits a department's work to its clinics, also if it has no owner", () => {
     for (const [work, clinics] of [
       [HEART, 'CARD'],
-      [{ departmentId: 'heart' }, 'CARD NEW'],
+      [{ departmentId: 'heart' }, 'CARD'],
       [{ ...HEART, departmentId: 'desk' }, 'CARD EYE NEW'],
       [{ ...HEART, owner: 'hospital' }, 'CARD EYE NEW'],
       [{}, 'CARD EYE NEW'],
@@ -79,7 +79,7 @@ spec('the clinic map', (it) => {
       [{ owner: 'hospital', clinics: ['CARD', 'EAST'] }, 'desk heart'],
       [{ owner: 'hospital', clinics: ['CARD', 'NEW'] }, 'desk'],
       [{ owner: 'hospital', clinics: 'all' }, 'desk'],
-      [{ clinics: ['CARD', 'NEW'] }, 'desk heart'],
+      [{ clinics: ['CARD', 'NEW'] }, 'desk'],
       [{ clinics: 'all' }, 'desk'],
     ] as const)
       assert.is(
@@ -104,10 +104,11 @@ spec('the clinic map', (it) => {
       assert.is(start(changes), 'otherClinic', JSON.stringify(changes));
   });
 
-  it('lets running work continue without a map, but only a hospital-wide role start more', () => {
+  it('gives a department no clinics without a map, so that only a hospital-wide role starts work', () => {
     assert.is(findStartRefusal(NO_MAP, scopeOf('heart'), HEART), 'clinicsNotMapped');
     assert.is(findStartRefusal(NO_MAP, HOSPITAL, HEART), undefined);
-    assert.not(lacksClinics(NO_MAP, HEART));
+    assert.not(reaches(NO_MAP, { departmentId: 'heart' }, 'CARD'));
+    assert.ok(lacksClinics(NO_MAP, HEART));
     assert.not(lacksClinics(MAP, { ...HEART, owner: 'hospital', clinics: ['EYE'] }));
   });
 });

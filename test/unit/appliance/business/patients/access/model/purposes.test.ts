@@ -110,11 +110,6 @@ const SITUATIONS: Readonly<
     [...START, 'changeOutreach', 'serveOutreach'],
     'otherClinic',
   ],
-  "the work's creator has left its department": [
-    { actor: stranger, isCreator: true },
-    [...START, 'serveOutreach'],
-    'otherClinic',
-  ],
   "the work is the whole hospital's": [
     { work: { owner: 'hospital', clinics: ['CARD'] } },
     [...START, 'approvePlan', 'changeOutreach'],

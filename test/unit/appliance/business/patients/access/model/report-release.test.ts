@@ -118,7 +118,7 @@ spec('the release of a report', (it) => {
       }
     });
 
-  it('withholds a report or a value that release 1.2 has stored without its marks', () => {
+  it('withholds a report or a value that was stored without its marks', () => {
     const { marks, ...old } = BLOOD_COUNT;
     assert.is(decideRelease({ ...old, title: '电解质' }, TRUSTING), 'sensitivityUnknown');
     const stored = historyOf(

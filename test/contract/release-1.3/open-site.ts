@@ -1,4 +1,4 @@
-/** Runs the panel, the business features and call control's configuration on a store that holds the 1.1 data set. */
+/** Runs the panel, the business features and call control's configuration on a store that holds the 1.3 data set. */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { openConfig, type RuntimeConfig } from '#appliance/call-control/config/open-config.js';
@@ -11,7 +11,6 @@ import { RqliteCdrs } from '#cluster/store/cdr/rqlite-cdrs.js';
 import { RqliteConfigVersions } from '#cluster/store/config/rqlite-config-versions.js';
 import { DataKey } from '#cluster/store/data-key.js';
 import type { StorePort } from '#cluster/store/store-port.js';
-import { adopt } from '#cluster/store/seals/adoption.js';
 import { SealKey } from '#cluster/store/seals/seal-key.js';
 import { exampleSite } from '#ops/tooling/lab/example-site.js';
 import { checkConfigChange } from '#firmware-config/changes/check-change.js';
@@ -47,10 +46,10 @@ const credentials = { ...createTestCa()('admin.a'), ca: readFixture('cluster-ca.
 const log = openLog({ name: 'test', level: 'silent' });
 
 export function readFixture(name: string): string {
-  return readFileSync(`${projectRoot}/test/contract/release-1.1/${name}`, 'utf8');
+  return readFileSync(`${projectRoot}/test/contract/release-1.3/${name}`, 'utf8');
 }
 
-/** Fills an empty store with the dump, without migrating it. */
+/** Fills an empty store with a dump, without migrating it. */
 export function loadDump(store: StorePort, dump = readFixture('store.sql')): Promise<void> {
   const statements = dump.split('\n').filter((line) => line.endsWith(';'));
   return store.execute(
@@ -132,16 +131,11 @@ export async function openSite(
   t: TestContext,
   store: StorePort,
   rotatedKeys?: typeof KEY_FILES,
-): Promise<{ panel: OpenedPanel; config: RuntimeConfig }> {
+): Promise<{ panel: OpenedPanel; config: RuntimeConfig; node: BusinessNode }> {
   const clock = new FakeClock({ wallMs: NOW_WALL_MS });
   const keys = rotatedKeys ?? KEY_FILES;
   const dataKey = DataKey.parse(keys.data);
   const seals = createSeals(store, { key: new SealKey(keys.seal), dataKey, clock });
-  if (rotatedKeys === undefined) {
-    seals.options.ledger.change({ phase: 'adopting' });
-    await adopt(seals);
-    seals.options.ledger.change({ phase: 'adopted' });
-  }
   // The HIS is down, so every patient that is found comes from the data set.
   const node = new BusinessNode(t, store, () => Promise.reject(new Error('the HIS is down')), dataKey);
   node.clock.shiftMs = NOW_WALL_MS - Date.now();
@@ -178,5 +172,5 @@ export async function openSite(
   panel.live.stop();
   await clock.advance(1);
   await panel.live.refreshDirectory();
-  return { panel, config };
+  return { panel, config, node };
 }

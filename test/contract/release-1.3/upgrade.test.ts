@@ -1,4 +1,4 @@
-/** Migrates the store of a 1.1 site, and reads it with this release. See README.md. */
+/** Migrates the store of a 1.3 site, and reads it with this release. See README.md. */
 import { createHash } from 'node:crypto';
 import type { VerificationState } from '#cluster/audit/audit-port.js';
 import { ENCRYPTED_FIELDS, findTable } from '#cluster/store/catalogue.js';
@@ -12,7 +12,6 @@ import { SealKey } from '#cluster/store/seals/seal-key.js';
 import type { Statement, StorePort } from '#cluster/store/store-port.js';
 import { Store } from '#cluster/store/store.js';
 import { Keyring } from '#ops/backup/keyring.js';
-import { readLeftovers } from '#ops/membership/stored-leftovers.js';
 import type { AccountView } from '#web-admin/auth/session-view.js';
 import type { ApiResponse } from '#web-admin/http/contract.js';
 import { post, totpCodeOf } from '#test/support/panel/visit.js';
@@ -57,14 +56,6 @@ async function readColumn(store: StorePort, sql: string): Promise<string[]> {
   return (await store.query([sql], 'weak', DEADLINE_MS)).map((row) => String(Object.values(row)[0]));
 }
 
-async function readSchema(store: StorePort): Promise<string[]> {
-  const statements = await readColumn(
-    store,
-    'SELECT sql FROM sqlite_master WHERE sql NOT NULL ORDER BY name',
-  );
-  return statements.map((sql) => sql.replaceAll(/\s/g, ''));
-}
-
 /** Returns the primary keys of a table's rows, and the query that reads them. */
 async function readKeys(store: StorePort, table: string) {
   const columns = await readColumn(store, `SELECT name FROM pragma_table_info('${table}') WHERE pk`);
@@ -84,7 +75,7 @@ function assertContains(actual: unknown, expected: object): void {
   assert.ok(contains(actual, expected), `${JSON.stringify(expected)} is not in ${JSON.stringify(actual)}`);
 }
 
-spec('the store of a 1.1 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
+spec('the store of a 1.3 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
   let store: StorePort;
   let newStore: StorePort;
   let site: Awaited<ReturnType<typeof openSite>>;
@@ -120,22 +111,6 @@ spec('the store of a 1.1 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     return response;
   }
 
-  it('has no grant of 1.0 left, which the upgrade would refuse', async (t) => {
-    assert.equal(await readLeftovers(store, NOW_WALL_MS), []);
-    const approve = `UPDATE approvals SET json = json_set(json, '$.state', 'approved', '$.details.approval', ?)
-      WHERE json ->> 'kind' = 'recordingAccess'`;
-    const copy = await openRqlitedStore(t);
-    await loadDump(copy);
-    await copy.execute(
-      [['UPDATE voicemail_grants SET revoked_wall_ms = NULL'], [approve, '{}']],
-      DEADLINE_MS,
-    );
-    assert.match((await readLeftovers(copy, NOW_WALL_MS)).join(), /voicemail grants.*recording requests/);
-    assert.equal(await readLeftovers(copy, NOW_WALL_MS + 400 * DAY_MS), []);
-    await copy.execute([[approve, '{"cosignature":{}}']], DEADLINE_MS);
-    assert.is((await readLeftovers(copy, NOW_WALL_MS)).length, 1);
-  });
-
   it('has its backup keys, of which the newer encrypts', async () => {
     const { backupHost: host, seals } = site.panel.parts;
     const keyring = new Keyring({ host, seals });
@@ -146,7 +121,7 @@ spec('the store of a 1.1 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
   });
 
   it('keeps every row in the migration', async () => {
-    assert.is(loaded.length, 135);
+    assert.is(loaded.length, 157);
     for (const { table, sql, keys } of loaded) {
       const kept = await readColumn(store, sql);
       assert.equal(
@@ -155,11 +130,6 @@ spec('the store of a 1.1 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
         `${table} has lost rows`,
       );
     }
-  });
-
-  it('gets the same schema as a new site', async () => {
-    await applyMigrations(newStore, MIGRATION);
-    assert.equal(await readSchema(store), await readSchema(newStore), 'a released migration was changed');
   });
 
   it('keeps recording in G.711, whereas a new site records in Opus', async () => {
@@ -184,7 +154,7 @@ spec('the store of a 1.1 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     }
   });
 
-  it("still escalates every emergency phrase of 1.0, and a hospital's own", () => {
+  it("still escalates every stored emergency phrase, and a hospital's own", () => {
     const { keywords } = site.config.routing.accepted.status().config;
     const rules = keywords
       .filter(({ action }) => action.kind === 'emergency')
@@ -229,7 +199,7 @@ spec('the store of a 1.1 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     assertContains(body, { state: 'open', account: { name: 'li.na', roles: ['dutyManager'] } });
   }
 
-  it('keeps every role in effect, lists the accounts of 1.0 for review, and lets two of them approve', async () => {
+  it('keeps every role in effect, lists the inherited accounts for review, and lets two of them approve', async () => {
     const accounts = (await request({ path: 'accounts', role: 'auditor' })).json<AccountView[]>();
     assert.equal(
       accounts.map(({ roles, pendingRoles }) => [roles.length, pendingRoles]),
@@ -286,7 +256,7 @@ spec('the store of a 1.1 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
 
   it('has every encrypted field and number hash moved to a new key, by a rotation that keeps crashing', async () => {
     const [oldKey, newKey] = [DataKey.parse(KEY_FILES.data), DataKey.parse(newKeys.data)];
-    // The fields that came after 1.1, and a few others, have no rows in the data set.
+    // Many fields have no rows in the data set.
     const samples = ENCRYPTED_FIELDS.map((field): Statement => [
       'INSERT INTO later_feature VALUES (?)',
       oldKey.encrypt(field, field, 'sm'),
@@ -326,6 +296,7 @@ spec('the store of a 1.1 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
       plainTexts.filter((line) => !isChatState(line)),
     );
     const listed = loaded
+      .filter(({ keys }) => keys.length > 0)
       .flatMap(({ table }) => findTable(table)?.hashes?.columns.map((column) => `${table}.${column}`) ?? [])
       .toSorted();
     const findHashed = (columns: Columns, hashKey: DataKey) =>

@@ -1,4 +1,4 @@
-/** What the panel's API must show of the 1.1 data set. */
+/** What the panel's API must show of the 1.3 data set. */
 import type { DemoRole } from '#appliance/business/base/model/roles.js';
 
 export interface Read {

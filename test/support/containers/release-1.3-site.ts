@@ -1,4 +1,4 @@
-/** A pair that release 1.2 has installed, with accounts made through its API, and what must hold after an upgrade. */
+/** A pair that release 1.3 has installed, with accounts made through its API, and what must hold after an upgrade. */
 import { totpCode, totpStepOf } from '../panel/totp-code.js';
 import { assert, type TestContext } from '../spec.js';
 import { clock, ContainerSite, type BuiltPackage } from './container-site.js';
@@ -56,10 +56,10 @@ async function addPeople(site: ContainerSite, printed: string): Promise<readonly
   return people;
 }
 
-export async function startRelease12Site(t: TestContext, agents: number) {
+export async function startRelease13Site(t: TestContext, agents: number) {
   const site = await ContainerSite.start();
   t.defer(() => site.stop());
-  const old = await site.buildPackage('1.2');
+  const old = await site.buildPackage('1.3');
   const farm = await startCarrier(site);
   t.defer(() => farm.stop());
   const [a, b, current] = await Promise.all([
@@ -117,7 +117,6 @@ export async function startRelease12Site(t: TestContext, agents: number) {
   const upgrade = async (): Promise<void> => {
     const { state, steps } = await operator.waitForOperation(await startUpgrade());
     assert.is(state, 'passed', JSON.stringify(steps.filter(({ failure }) => failure !== undefined)));
-    // Release 1.2, which has started the operation, does not know this step.
     assert.is(steps.find(({ id }) => id === 'checkAgreement')?.state, 'done');
   };
 
@@ -147,4 +146,4 @@ export async function startRelease12Site(t: TestContext, agents: number) {
   };
 }
 
-export type Release12Site = Awaited<ReturnType<typeof startRelease12Site>>;
+export type Release13Site = Awaited<ReturnType<typeof startRelease13Site>>;

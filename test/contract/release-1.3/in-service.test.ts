@@ -1,4 +1,4 @@
-/** The people, clients and campaigns of a 1.1 site keep working after the upgrade, without any action. See README.md. */
+/** The people, clients and campaigns of a 1.3 site keep working after the upgrade, or say what they need. See README.md. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { connect } from 'node:net';
@@ -14,7 +14,7 @@ import { line, pid } from '#test/support/his/hl7-text.js';
 import type { OpenedPanel } from '#test/support/panel/open-panel.js';
 import { Person } from '#test/support/panel/person.js';
 import { totpCodeOf } from '#test/support/panel/visit.js';
-import { assert, spec, type TestContext } from '#test/support/spec.js';
+import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { openRqlitedStore } from '#test/support/store/test-store.js';
 import { notYet, waitFor } from '#test/support/wait.js';
 import { dataKey, DEADLINE_MS, loadDump, NOW_WALL_MS, openSite } from './open-site.js';
@@ -30,7 +30,7 @@ const API_KEY = 'wardline_mSBEbzr_szMYPSDIiSZdZVtvZY63j9E0W4ApJwXIBOY';
 const CALLBACK_TOKEN = '8592c9a45a5fd7fd7642525376d1a96a74f3997b7006fc27';
 /** The stored SMS settings name this port. */
 const GATEWAY_PORT = 18_067;
-/** Its texts end the time with 的门诊. Those of a second campaign, which 1.0 has started, name the clinic. */
+/** Its texts end the time with 的门诊. Those of a second campaign name the clinic. */
 const REMINDERS = 'campaigns/7b8f692311a7';
 
 /** @returns Each SMS that has arrived, as its number and its text. */
@@ -46,10 +46,12 @@ async function serveGateway(t: TestContext): Promise<readonly string[]> {
   return sent;
 }
 
-spec('an upgraded 1.1 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
+spec('an upgraded 1.3 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
   const his = new FakeHis();
   const sessions = new Map<string, Person>();
   let panel: OpenedPanel;
+  /** Answers the panel, and sends nothing. */
+  let panelsNode: BusinessNode;
   let node: BusinessNode;
   let sent: readonly string[];
 
@@ -57,7 +59,7 @@ spec('an upgraded 1.1 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     const store = await openRqlitedStore(t);
     await loadDump(store);
     await applyMigrations(store, { nowWallMs: NOW_WALL_MS, deadlineMs: DEADLINE_MS });
-    ({ panel } = await openSite(t, store));
+    ({ panel, node: panelsNode } = await openSite(t, store));
     sent = await serveGateway(t);
     node = new BusinessNode(t, store, async ({ kind }) => his.createAdapter(kind === 'hl7'), dataKey);
     node.clock.shiftMs = NOW_WALL_MS - Date.now();
@@ -87,9 +89,32 @@ spec('an upgraded 1.1 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     }
   });
 
+  it('marks the campaign and the plan that have no owner, until their department has its clinics', async () => {
+    const manager = sessions.get('li.na')!;
+    const listMarked = async () => {
+      const campaigns = await manager.call<{ id: string; needsDepartment: boolean }[]>('campaigns');
+      const plans = await manager.call<{ id: string; lacksClinics: boolean }[]>('follow-up/plans');
+      const marked = [
+        ...campaigns.filter((one) => one.needsDepartment),
+        ...plans.filter((one) => one.lacksClinics),
+      ];
+      return marked.map(({ id }) => id);
+    };
+    assert.equal(await listMarked(), ['7b8f692311a7', 'heart']);
+    await manager.call('clinic-map', { version: 0, allClinics: ['reception'], clinics: [] });
+    assert.equal(await listMarked(), []);
+  });
+
   // This precedes the first tick, at which the second campaign texts the same number. A digit after that SMS goes to an agent.
-  it('accepts the callback token, and passes the answer to an earlier reminder on to the HIS', async () => {
-    await Person.at(panel, 'gateway').call(`sms/callback?token=${CALLBACK_TOKEN}&from=13911110001&text=2`);
+  it('accepts the callback token once its address is named, and passes the answer to an earlier reminder on to the HIS', async () => {
+    const reply = () =>
+      Person.at(panel, 'gateway').call(`sms/callback?token=${CALLBACK_TOKEN}&from=13911110001&text=2`);
+    await assertRejects(reply(), /SMS_CALLBACK_SOURCE/);
+    const addSource = (json = ''): string =>
+      json.replace('"gateway":{', '$&"callbackSources":["127.0.0.1"],');
+    await node.admin.settingsVersions.change('sms', addSource, 'test');
+    await panelsNode.panel('reloadSettings');
+    await reply();
     await until('the appointment is cancelled', () => his.count('cancel A1') === 1);
   });
 
@@ -127,7 +152,7 @@ spec('an upgraded 1.1 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     await untilSms(/^13911110005 .*\/f\//);
   });
 
-  it('makes the contacts that 1.1 has scheduled for the next day, and repeats none', async () => {
+  it('makes the contacts that were scheduled for the next day, and repeats none', async () => {
     assert.equal(
       sent.filter((one) => /12月(29|30)日 09:[03]0的门诊|^13911110003/.test(one)),
       [],
