@@ -145,7 +145,7 @@ const LAYER_FOLDERS = {
     'assistant',
     'flows',
   ],
-  'ops/tooling': ['setup', 'prompts', 'package', 'image', 'lab'],
+  'ops/tooling': ['setup', 'assistant', 'prompts', 'package', 'image', 'lab'],
 };
 const PURE = '^(appliance|cluster|web-admin)/.*/model/';
 /** Pure modules that models share with the configuration and the store, which may import no model. */

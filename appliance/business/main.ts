@@ -30,7 +30,6 @@ import { dataPath } from '#firmware-config/paths/data-folders.js';
 import { openChangeSignal } from './channels/conversations/change-signal.js';
 import { composeBusiness } from './compose.js';
 import { createFeatures } from './features.js';
-import { warmUpUnderstanding } from './patients/assistant/understander.js';
 import { createAdapter } from './patients/connectors/adapters.js';
 
 /** Short, because a caller in the IVR may be waiting for the answer. */
@@ -117,7 +116,6 @@ async function main(): Promise<void> {
   notify.ready('business process is ready');
   log.info('business process is ready');
   notify.startWatchdog(() => Promise.resolve(true));
-  void warmUpUnderstanding(readings, clock);
 
   const stop = async (): Promise<void> => {
     notify.stop();

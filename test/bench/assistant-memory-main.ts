@@ -1,4 +1,4 @@
-/** Prints by how many MiB a process grows when it loads the assistant's rules, trains them and reads the labelled requests. */
+/** Prints by how many MiB a process grows when it loads the assistant's rules and reads the labelled requests. */
 import process from 'node:process';
 import { readReadings } from '#firmware-config/load/read-readings.js';
 import { readRequests, SAMPLE_TODAY } from '#ops/assistant/request-file.js';

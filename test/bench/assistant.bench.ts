@@ -27,7 +27,7 @@ export const metrics: Metrics = {
   dialoguesSmooth: { unit: 'share', help: 'scripted dialogues that reach it without a stumble' },
   dialoguesWithWrongWrite: { unit: 'share', help: 'scripted dialogues with a write that was not wanted' },
   understandMs: { unit: 'ms', help: 'one utterance by the rules alone, with 500 known doctors' },
-  trainingMs: { unit: 'ms', help: 'the first utterance of a process that has not warmed up' },
+  firstUtteranceMs: { unit: 'ms', help: 'the first utterance of a process' },
   assistantRssMiB: {
     unit: 'MiB',
     help: 'growth of a process by the rules, the specialties and the sample articles',
@@ -49,7 +49,7 @@ export async function run({ trials: passes, add, log }: BenchContext): Promise<v
     understand(text, { today: SAMPLE_TODAY, doctors: DOCTORS }, policy);
     add(metric, performance.now() - startMs);
   };
-  time('trainingMs', '挂号');
+  time('firstUtteranceMs', '挂号');
   for (let pass = 0; pass < passes; pass += 1) {
     for (const { text } of requests) time('understandMs', text);
     add(

@@ -26,6 +26,7 @@ import {
   readHostFacts,
   readResources,
 } from './host.mjs';
+import { isTrainingDue } from './intent-weights.mjs';
 import { makeManual } from './manual.mjs';
 import { compileNpmPackages, findMissingNpmPackages, unpackNpmPackages } from './npm-packages.mjs';
 import { findNpmWatch } from './npm-parent.mjs';
@@ -144,7 +145,7 @@ async function prepareCheckout(run, command, host = Promise.resolve()) {
   });
   const plan = planBuild(FOLDER);
   const built = step(command, 'build', async () => {
-    if (!plan.isDue) return undefined;
+    if (!plan.isDue && !isTrainingDue(FOLDER)) return undefined;
     await runBuild(run);
     return `${String(plan.changed.length)} transpiled`;
   });

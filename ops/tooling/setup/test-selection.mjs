@@ -96,7 +96,7 @@ export function selectTests(tests, { suite, words }) {
  * @param {string} text Its content.
  * @returns {string[]} The project's files from which it imports more than types.
  */
-function importsOf(path, text) {
+export function importsOf(path, text) {
   return [...text.matchAll(/^(?:import|export) (?!type )[^;]*?'([#.][^']+\.m?js)';/gm)].map(([, name = '']) =>
     (name.startsWith('#') ? name.slice(1) : join(dirname(path), name)).replace(/\.js$/, '.ts'),
   );

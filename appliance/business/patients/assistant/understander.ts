@@ -1,10 +1,7 @@
 /** Understands an utterance with the hospital's approved words and, where it is installed, the sentence encoder. */
-import type { Clock } from '#cluster/base/clock.js';
-import { continueTraining } from '#cluster/rules/assistant/model/read-intent.js';
 import { understandReply } from '#cluster/rules/assistant/model/understand-reply.js';
 import type { Understanding, UnderstandingContext } from '#cluster/rules/assistant/model/understanding.js';
-import { guide, type GuidancePolicy } from '#cluster/rules/specialties/model/guide.js';
-import type { Readings } from '#cluster/rules/triage/model/read-tokens.js';
+import type { GuidancePolicy } from '#cluster/rules/specialties/model/guide.js';
 import { askModelInTime, type ModelAccess } from '#cluster/rules/triage/triage-client.js';
 
 export interface Understander {
@@ -12,16 +9,6 @@ export interface Understander {
   understand(text: string, context: UnderstandingContext): Promise<Understanding>;
   /** The reading without any model. Only its `yes` may cause a write. */
   readByRules(text: string, context: UnderstandingContext): Understanding;
-}
-
-/** The process first serves the requests that have waited for its start. */
-const WARM_UP = { delayMs: 10_000, pauseMs: 50 };
-
-/** Trains the intent classifier in short steps. Otherwise the first utterance would block the process for over a second. */
-export async function warmUpUnderstanding(readings: Readings, clock: Clock): Promise<void> {
-  await clock.sleep(WARM_UP.delayMs);
-  while (continueTraining(readings) === undefined) await clock.sleep(WARM_UP.pauseMs);
-  guide('', { readings });
 }
 
 export class BuiltInUnderstander implements Understander {

@@ -10,6 +10,14 @@ export interface Weights {
   readonly offsets: ReadonlyMap<string, number>;
 }
 
+/** `Weights` as two strings, which a program parses much faster than 300,000 numbers. */
+export interface PackedWeights {
+  /** One feature on each line, in the order of the table. */
+  readonly names: string;
+  /** The table's bytes in base64. */
+  readonly table: string;
+}
+
 export interface TrainingRow {
   readonly features: Features;
   readonly intent: Intent;
@@ -66,8 +74,7 @@ function learn(table: Float32Array, sample: Sample, rate: number): void {
   }
 }
 
-/** Yields after each pass over the rows, so that a server can do other work in between. */
-export function* fitInSteps(rows: readonly TrainingRow[]): Generator<undefined, Weights> {
+export function fit(rows: readonly TrainingRow[]): Weights {
   const offsets = new Map<string, number>();
   const samples = rows.map(({ features, intent }, index) => ({
     index,
@@ -80,7 +87,6 @@ export function* fitInSteps(rows: readonly TrainingRow[]): Generator<undefined, 
   }));
   const table = new Float32Array(offsets.size * INTENTS.length);
   for (let epoch = 0; epoch < EPOCHS; epoch += 1) {
-    yield;
     // Multiples of an irrational number mix the intents, differently in each epoch and alike on every node.
     const placeOf = ({ index }: Sample): number => (index * (epoch + 1) * Math.SQRT2) % 1;
     for (const sample of samples.sort((a, b) => placeOf(a) - placeOf(b)))
@@ -89,9 +95,9 @@ export function* fitInSteps(rows: readonly TrainingRow[]): Generator<undefined, 
   return { offsets, table };
 }
 
-export function fit(rows: readonly TrainingRow[]): Weights {
-  const steps = fitInSteps(rows);
-  let step = steps.next();
-  while (step.done !== true) step = steps.next();
-  return step.value;
+export function unpackWeights({ names, table }: PackedWeights): Weights {
+  return {
+    table: new Float32Array(new Uint8Array(Buffer.from(table, 'base64')).buffer),
+    offsets: new Map(names.split('\n').map((name, at) => [name, at * INTENTS.length])),
+  };
 }
