@@ -12,13 +12,13 @@ import { FAILED_MS } from './hospital/plan.js';
 
 export const name = 'demo';
 export const metrics: Metrics = {
-  readyMs: { unit: 'ms', help: 'from the start of a built demo until it prints its addresses' },
+  readyMs: { unit: 'ms', help: 'from the start of a built demo until it says that the tour can begin' },
   firstLoginMs: {
     unit: 'ms',
     help: 'target 1,500: from the click on the first demo account to its first page',
   },
   pageMs: { unit: 'ms', help: 'target 1,000 (p95): opening a page while the data is being added' },
-  dataCompleteMs: { unit: 'ms', help: 'target 60,000: from the start until the data is complete' },
+  dataCompleteMs: { unit: 'ms', help: 'from the start until the data is complete, which is mostly pauses' },
   storeCpuMs: { unit: 'ms', help: 'CPU time of the three replicas while the data is being added' },
 };
 export const trials = { full: 1, quick: 1 };

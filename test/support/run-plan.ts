@@ -36,7 +36,7 @@ const TIMEOUT_MS = 300_000;
 const BATCH_TIMEOUT_FACTOR = 2;
 /** These files install whole machines, and may have to build their image, or play a script of several minutes. */
 const LONG_TESTS =
-  /^test\/package\/|\/(reports-site|key-rotation|starvation|busy-hour|overload|unattended-callers|pbx|speech-pack|first-patient|demo-pages|demo-call|console\/panel)(-browser)?\./;
+  /^test\/package\/|\/(reports-site|key-rotation|starvation|busy-hour|overload|unattended-callers|pbx|speech-pack|first-patient|demo-pages|demo-call|demo-start|console\/panel)(-browser)?\./;
 const LONG_TIMEOUT_MS = 1_800_000;
 /** These files run both tiers, start an emulated machine nine times, or work through a first week. */
 const LONGEST_TIMEOUT_MS = 5_400_000;

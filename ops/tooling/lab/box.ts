@@ -109,6 +109,11 @@ export interface BoxOptions {
 /** Two keepalived instances that start together need their one-second start-up delay plus a master-down interval. */
 const SETTLE_TIMEOUT_MS = 10_000;
 const MOVE_RETRY_MS = 100;
+/**
+ * What the primary site needs of a DR node. Its store keeps the quorum when another node loses power, and the primary site
+ * stays isolated until its node service has said that it is on standby (cluster/site-role). Recordings are also encrypted to its vault.
+ */
+const DR_FIRST_SERVICES = ['raft-guard', 'rqlited', 'redis-own', 'node', 'vault'];
 
 /** Runs one start-up step. `work` returns a message that describes what it did. */
 export type StepRunner = (work: () => Promise<string>) => Promise<void>;
@@ -188,9 +193,10 @@ export class Box {
    * its home node. Resolves when every service is up or has been given up. After a failure, `stop` removes what was
    * created.
    * @param step Runs each step and receives its completion message.
+   * @param lateNodeId A DR node without a partner, most of whose services wait for `startRemaining`.
    * @throws LAB_BOX_RUNNING if a running process owns a lab site with this ID.
    */
-  async start(step: StepRunner = runStep): Promise<void> {
+  async start(step: StepRunner = runStep, lateNodeId?: string): Promise<void> {
     const { boxId, clock, attach } = this.#options;
     const machines = [...this.#machines.values()];
     const names = [...this.#machines.keys()].join(', ');
@@ -211,13 +217,22 @@ export class Box {
       return `disks of ${names}`;
     });
     await step(async () => {
-      await Promise.all(machines.map((machine) => machine.powerOn()));
+      await Promise.all(
+        [...this.#machines].map(([id, machine]) =>
+          machine.powerOn(id === lateNodeId ? DR_FIRST_SERVICES : []),
+        ),
+      );
       return `power on: ${names}, with their daemons`;
     });
     await step(async () => {
       await this.failBackAll();
       return 'every service address is on its home node';
     });
+  }
+
+  /** Completes the start of the late node. Rejects if that node loses its power first. */
+  async startRemaining(nodeId: string): Promise<void> {
+    await this.#getOn(nodeId).startRemaining();
   }
 
   /** Whether this process has created anything for `stop` to remove. */
@@ -505,6 +520,10 @@ export class Box {
 
   isOn(nodeId: string): boolean {
     return this.#get(nodeId).isOn;
+  }
+
+  isStarting(nodeId: string): boolean {
+    return this.#get(nodeId).isStarting;
   }
 
   /**

@@ -18,8 +18,8 @@ async function statusOf(options: RequestOptions): Promise<number | undefined> {
   return response.resume().statusCode;
 }
 
-async function connect(options: ClientOptions = { origin: new URL(scene.url).origin }) {
-  const socket = new WebSocket(`${scene.url}socket`, options);
+async function connect(options?: ClientOptions, url = scene.url) {
+  const socket = new WebSocket(`${url}socket`, options ?? { origin: new URL(url).origin });
   let state: DemoState | undefined;
   socket.on('message', (data: Buffer, isBinary) => {
     if (!isBinary) state = JSON.parse(data.toString()) as DemoState;
@@ -146,6 +146,45 @@ spec('demo page server', (it, before) => {
       Object.assign(scene.roles, { phase, nodes });
       await until(states, (site) => site.nodes.map(({ state }) => state).join(' ') === states);
     }
+  });
+
+  it('shows the nodes while the demo starts, and refuses commands until it is ready', async (t) => {
+    const { roles, off, url } = await openDemoScene(t);
+    Object.assign(roles, { isReady: false, nodes: { b: 'starting', d: 'starting' } });
+    const { send, until } = await connect(undefined, url);
+    send({ do: 'power', nodes: ['a'], isOn: false });
+    await until(
+      'it is refused',
+      ({ isReady, problem = '' }) => !isReady && problem.includes('still starting'),
+    );
+    await until(
+      'only A serves',
+      ({ nodes }) => nodes.map(({ state }) => state).join() === 'serving,starting,starting',
+    );
+    assert.is(off.size, 0);
+  });
+
+  it('cuts both nodes only once the DR node has started, and not for a page that has closed', async (t) => {
+    const { roles, off, url } = await openDemoScene(t);
+    roles.nodes = { d: 'starting' };
+    const [leaving, staying] = [await connect(undefined, url), await connect(undefined, url)];
+    const cutBoth = async ({ send, until }: typeof staying): Promise<void> => {
+      send({ do: 'power', nodes: ['a', 'b'], isOn: false });
+      await until('the cut waits', ({ isCutWaiting }) => isCutWaiting);
+      assert.is(off.size, 0);
+    };
+    const setDrState = (state: 'starting' | 'standby') => {
+      roles.nodes = state === 'starting' ? { d: state } : {};
+      return staying.until(state, ({ nodes }) => nodes.at(-1)?.state === state);
+    };
+    await cutBoth(leaving);
+    leaving.socket.close();
+    await once(leaving.socket, 'close');
+    await setDrState('standby');
+    await setDrState('starting');
+    await cutBoth(staying);
+    await setDrState('standby');
+    await staying.until('the cut is done', ({ isCutWaiting }) => !isCutWaiting && off.size === 2);
   });
 
   it('reports a rejected call', async () => {

@@ -1,4 +1,7 @@
-/** A newcomer's first five minutes, on the site that `npm start` runs. */
+/**
+ * The steps of docs/tour.md, on the site that `npm start` runs, beginning at the moment that it says it is ready. The agent's
+ * two steps need a seat that no simulated caller takes, and are in demo-start-browser.test.ts.
+ */
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { RealClock } from '#cluster/base/clock.js';
@@ -6,7 +9,15 @@ import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import { machineLayout, type MachineConfigs } from '#ops/tooling/lab/machine/machine-layout.js';
 import { run } from '#ops/tooling/lab/shell.js';
 import { stateFolderOf } from '#ops/tooling/lab/state-folder.js';
-import { openDemoBrowser, reachAgent, startDemo, untilSound } from '#test/support/browser/demo-browser.js';
+import {
+  followLink,
+  launchDemo,
+  openDemoBrowser,
+  passHealthCheck,
+  reachAgent,
+  untilSound,
+  type startDemo,
+} from '#test/support/browser/demo-browser.js';
 import { isSpeech, RecordingClient } from '#test/support/panel/recording-client.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { assert, spec } from '#test/support/spec.js';
@@ -20,12 +31,15 @@ const clock = new RealClock();
 let demo: Awaited<ReturnType<typeof startDemo>>;
 let page: Page;
 
+const button = (tab: Page, name: string) => tab.getByRole('button', { name, exact: true }).first();
+
 spec('demo call', { deadlineMs: 180_000 }, (it, before) => {
   before(async (t) => {
     page = await openDemoBrowser(t);
-    demo = await startDemo(t, '--box', BOX, '--calls', '1');
+    const { url, untilReady } = await launchDemo(t, '--box', BOX, '--calls', '1');
+    await page.goto(url);
+    demo = await untilReady();
     t.defer(() => process.stdout.write(demo.lab.output));
-    await page.goto(demo.url);
   });
 
   it('reaches an agent with a key, and still plays audio after the node has lost its power', async (t) => {
@@ -45,11 +59,7 @@ spec('demo call', { deadlineMs: 180_000 }, (it, before) => {
 
   it('opens the panel in the role and language of a link', async (t) => {
     await page.getByRole('button', { name: 'Hang up' }).click();
-    const [panel] = await Promise.all([
-      page.context().waitForEvent('page'),
-      page.getByRole('link', { name: 'Request your recording' }).click(),
-    ]);
-    t.defer(() => panel.close());
+    const panel = await followLink(t, page, 'Request your recording');
     await panel.getByRole('heading', { name: 'Recordings', level: 1 }).waitFor();
     assert.is(panel.url(), `${demo.panelUrl}#/recordings`);
   });
@@ -86,6 +96,42 @@ spec('demo call', { deadlineMs: 180_000 }, (it, before) => {
     await click('Hang up');
     await click('Power on');
     await page.locator('.node[data-state=serving]').nth(1).waitFor();
+  });
+
+  it('shows the hospital to the duty manager', async (t) => {
+    const panel = await followLink(t, page, 'Watch the hospital');
+    await panel.locator('.chart canvas').first().waitFor();
+    assert.is(await panel.getByRole('heading', { name: 'Overview', level: 1 }).count(), 1);
+  });
+
+  it('plays the recording of the first call after a request and an approval', async (t) => {
+    const search = async (): Promise<Page> => {
+      const panel = await followLink(t, page, 'Request your recording');
+      await panel.getByLabel('Number', { exact: true }).fill(demoPatient(0).phones[0]!);
+      await button(panel, 'Search').click();
+      return panel;
+    };
+    const officer = await search();
+    await officer.getByRole('button', { name: 'Request', exact: true }).last().click();
+    await officer.getByLabel('Reason').fill('The tour');
+    await officer.getByLabel('Case number').fill('T-1');
+    await button(officer, 'Submit').click();
+    await officer.getByText('Pending').first().waitFor();
+    await officer.close();
+
+    const manager = await followLink(t, page, 'Approve the request');
+    await button(manager, 'Sign and approve').click();
+    await button(manager, 'Revoke').waitFor();
+    await manager.close();
+
+    const listener = await search();
+    await button(listener, 'Play').click();
+    await listener.locator('.player-callee path[d^=M]').waitFor();
+    assert.is(await listener.locator('audio').count(), 1);
+  });
+
+  it('passes a health check', async (t) => {
+    await passHealthCheck(await followLink(t, page, 'Run a drill'));
   });
 
   it('records speech from both parties of a simulated call', async () => {

@@ -124,7 +124,7 @@ spec('lab command line', { deadlineMs: 300_000 }, (it) => {
     for (const box of [first, second]) await remember(box);
     assert.match(one.output, /^ +\d+\.\d s {2}network: site 10\.77\.0\.0\/24/m);
     assert.match(one.output, /^ {2}node +a \(site\) +b \(site\) +d \(dr\)$/m);
-    assert.match(one.output, /^ {2}rtpengine +up +up +up$/m);
+    assert.match(one.output, /^ {2}rqlited +up +up +up\n {2}rtpengine +up +up +stopped$/m);
     assert.is.not(panelOf(one), panelOf(two));
     assert.match(await askPanel(panelOf(one)), /^200 .*"a"/);
     assert.match(await askPanel(panelOf(two)), /^200 /);
@@ -146,6 +146,8 @@ spec('lab command line', { deadlineMs: 300_000 }, (it) => {
       assert.match(answers[index]?.output ?? '', output);
     }
 
+    await one.shows(/DR site: started/, 60_000);
+    await untilStatus('d has started completely', first, /^ {2}admin +up +up +up$/m);
     const does = async (lines: RegExp, ...args: string[]): Promise<void> => {
       const { code, output } = await lab(...args, '--box', first);
       assert.is(code, 0, output);

@@ -3,7 +3,7 @@ import { chromium, type Page } from 'playwright-core';
 import { projectRoot } from '../project-files.js';
 import { RunningProgram } from '../running-program.js';
 import { scaledMs } from '../slowness.js';
-import type { TestContext } from '../spec.js';
+import { assert, type TestContext } from '../spec.js';
 
 type Scope = Pick<TestContext, 'defer'>;
 
@@ -22,17 +22,33 @@ const COUNT_SOUND = `{
   };
 }`;
 
-export async function startDemo(scope: Scope, ...options: string[]) {
+/** Resolves as soon as the demo has a page, which is long before it is ready. */
+export async function launchDemo(scope: Scope, ...options: string[]) {
   const words = [`${projectRoot}/artefacts/lab/lab-main.js`, 'start', ...options];
   const lab = new RunningProgram(process.execPath, words).endWith(scope, 'SIGINT');
   // The lab has its own session, so Ctrl-C does not reach it.
   process.once('exit', () => lab.child.kill('SIGINT'));
-  await lab.shows(/Ctrl-C takes everything down/, START_MS);
-  return {
-    lab,
-    url: /Start here: (\S+)/.exec(lab.output)![1]!,
-    panelUrl: /panel: (https:\S+)/.exec(lab.output)![1]!,
+  await lab.shows(/demo page: \S+ /, START_MS);
+  const url = /demo page: (\S+)/.exec(lab.output)![1]!;
+  const untilReady = async () => {
+    await lab.shows(/Ctrl-C takes everything down/, scaledMs(START_MS));
+    return { lab, url, panelUrl: /panel: (https:\S+)/.exec(lab.output)![1]! };
   };
+  return { url, untilReady };
+}
+
+export async function startDemo(scope: Scope, ...options: string[]) {
+  return (await launchDemo(scope, ...options)).untilReady();
+}
+
+/** Clicks a link of the demo page, and returns the tab that it opens. */
+export async function followLink(scope: Scope, page: Page, name: string): Promise<Page> {
+  const [tab] = await Promise.all([
+    page.context().waitForEvent('page'),
+    page.getByRole('link', { name, exact: true }).click(),
+  ]);
+  scope.defer(() => tab.close());
+  return tab;
 }
 
 /** Opens an empty page. The browser's microphone beeps. */
@@ -71,4 +87,17 @@ export async function reachAgent(page: Page): Promise<void> {
   await page.click('.keypad button:text-is("0")');
   await page.locator('.seats [data-yours=true]').waitFor();
   await untilSound(page);
+}
+
+/** Runs the tour's drill on the panel's page of drills. */
+export async function passHealthCheck(panel: Page): Promise<void> {
+  await panel
+    .locator('.ant-card', { hasText: 'Health check' })
+    .getByRole('button', { name: 'Run drill' })
+    .click();
+  await panel.getByRole('button', { name: 'Start', exact: true }).click();
+  const report = panel.getByRole('dialog').filter({ hasText: 'JSON' });
+  await report.waitFor({ timeout: scaledMs(START_MS) });
+  const text = await report.innerText();
+  assert.ok(text.includes('Passed') && !text.includes('Failed'), text);
 }

@@ -14,12 +14,15 @@ import type { TestContext } from '../spec.js';
 export const SPEECH_HZ = 700;
 
 const clock = new RealClock();
+const speech = (): Buffer => Buffer.alloc(8000, toneFrame(SPEECH_HZ, 'PCMU'));
 
 /** What the nodes report about their part in the site. A test may change it at any time. */
 export interface SiteRoles {
   phase: DrPhase;
+  /** Whether the demo has said that it is ready. */
+  isReady: boolean;
   /** Keyed by node ID. A node without an entry is in service. */
-  nodes: Readonly<Record<string, 'fenced' | 'isolated' | 'draining'>>;
+  nodes: Readonly<Record<string, 'fenced' | 'isolated' | 'draining' | 'starting'>>;
 }
 
 function fakeBox(
@@ -31,6 +34,7 @@ function fakeBox(
   return {
     site: exampleSite(layout),
     isOn: (node: string) => !off.has(node),
+    isStarting: (node: string) => roles.nodes[node] === 'starting',
     nodeStatus: async (node: string) => ({
       ownership: [],
       isFenced: roles.nodes[node] === 'fenced',
@@ -56,7 +60,7 @@ export async function openDemoScene(t: Pick<TestContext, 'defer'>, layout: Layou
   const server = await phones.open({ agent: '8005', address, hz: 0, policy, server: { address, port: 9 } });
   await trunk.open({ agent: 'carrier', address, hz: 0, server });
   const off = new Set<unknown>();
-  const roles: SiteRoles = { phase: 'waiting', nodes: {} };
+  const roles: SiteRoles = { phase: 'waiting', isReady: true, nodes: {} };
   const his = { isUp: true, feeds: 0 };
   let isSeatTaken = false;
   const session = new DemoSession({
@@ -66,8 +70,7 @@ export async function openDemoScene(t: Pick<TestContext, 'defer'>, layout: Layou
       'power-on': ({ node }) => off.delete(node),
       wan: () => Promise.reject(new Error('there is no WAN')),
     },
-    softphones: { phones, trunk, carrier: 'carrier' },
-    speech: () => Buffer.alloc(8000, toneFrame(SPEECH_HZ, 'PCMU')),
+    findPhones: () => (roles.isReady ? { phones, trunk, carrier: 'carrier', speech } : undefined),
     clock,
     sendDoubtfulReports: async () => {
       if (!his.isUp) throw new Error('there is no HIS');

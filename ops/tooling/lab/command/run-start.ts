@@ -9,14 +9,14 @@ import type { Clock } from '#cluster/base/clock.js';
 import { describeErrorChain } from '#cluster/base/errors.js';
 import { serveRpc, type RpcServer } from '#cluster/base/local-rpc.js';
 import { DEFAULTS } from '#firmware-config/schema/defaults.js';
-import type { Site } from '#firmware-config/derive/site-nodes.js';
+import { findPartner, type Site } from '#firmware-config/derive/site-nodes.js';
 import type { RecogniserSetting } from '#firmware-config/load/recogniser-setting.js';
 import { opsErrors } from '../../../errors.js';
 import { applyAttach, checkAttach, planAttach, undoAttach } from '../attach.js';
 import { inspectBox, type BoxStatus } from '../box-status.js';
 import { Box } from '../box.js';
 import { serveDemoPage, type DemoServer } from '../demo-page/demo-server.js';
-import { DemoSession } from '../demo-page/demo-session.js';
+import { DemoSession, type DemoPhones } from '../demo-page/demo-session.js';
 import type { DemoFacts } from '../demo-page/protocol.js';
 import { seedDemo, seedDespitePowerCuts, startDemoAgents } from '../demo/lab-demo.js';
 import { retrySetUp } from '../retry-set-up.js';
@@ -115,12 +115,16 @@ class BoxStart {
   readonly #panel: PanelForwarder;
   readonly #his: LabHis;
   readonly #chat: LabChat;
+  readonly #methods: LabMethods;
+  /** The DR node that completes its start after the demo is ready. A DR pair must first agree on its addresses. */
+  readonly #lateNodeId: string | undefined;
   readonly #stopDemo = new AbortController();
   #sampleUrl: string | undefined;
   #panelUrls: readonly string[] = [];
   #firstCode: string | undefined;
   #commands: RpcServer | undefined;
   #demoPage: DemoServer | undefined;
+  #phones: DemoPhones | undefined;
   #history: DemoFacts['history'] = 'none';
   #isAttached = false;
   #traffic: HospitalTraffic | undefined;
@@ -151,6 +155,19 @@ class BoxStart {
     });
     this.#his = new LabHis(this.#box, clock);
     this.#chat = new LabChat(this.#box, clock, this.#his);
+    this.#methods = new LabMethods({
+      box: this.#box,
+      his: this.#his,
+      clock,
+      status: () => this.#status(),
+      report: (message) => {
+        this.#printEvent(message);
+      },
+      stop: options.stop.ask,
+    });
+    this.#lateNodeId = site.nodes.find(
+      ({ id, location, role }) => location === 'dr' && role === 'full' && findPartner(site, id) === undefined,
+    )?.id;
     const addresses = site.nodes.flatMap(({ serviceAddress }) => serviceAddress ?? []);
     const { panel: port } = site.ports;
     this.#panel = new PanelForwarder({
@@ -164,12 +181,20 @@ class BoxStart {
 
   /** Runs all start-up steps, then prints the status table. */
   async bringUp(): Promise<void> {
-    const { clock, args, projectRoot } = this.#options;
+    const { boxId, clock, args, projectRoot } = this.#options;
     if (args.attach !== undefined) await checkAttach(args.attach, this.#box.plan, clock);
-    await this.#box.start((work) => this.#step(work));
-    // The remaining steps mostly wait, so they overlap with this one.
+    await this.#box.start(async (work) => {
+      await this.#step(work);
+      // The page opens after the first step, which fails if this site is already running.
+      if (this.#demoPage === undefined) await this.#step(() => this.#openDemoPage());
+    }, this.#lateNodeId);
+    // The remaining steps mostly wait, so they overlap with these.
     const history = decideDemoLogin(args) ? this.#addHistory() : undefined;
+    const speechPrepared = prepareDemoSpeech(`${projectRoot}/artefacts/prompts`, clock);
+    // A failure is thrown where the speech is needed.
+    speechPrepared.catch(() => undefined);
     await this.#step(() => this.#findLeader());
+    const hisStarted = this.#startHis();
     if (args.attach !== undefined) await this.#attach();
     await this.#step(async () => {
       this.#panelUrls = await this.#panel.open();
@@ -182,25 +207,25 @@ class BoxStart {
       const { address } = args.panelListen;
       this.#options.print(`          anyone who can reach ${address} can try to log in there`);
     }
-    await this.#step(() => this.#startHis());
+    await this.#step(() => hisStarted);
     const chatStarted = this.#startChat();
-    const methods = await this.#openCommands();
-    const speech = await prepareDemoSpeech(`${projectRoot}/artefacts/prompts`, clock);
+    this.#commands = await serveRpc(commandSocketOf(boxId), this.#methods.all());
+    const speech = await speechPrepared;
     const traffic = this.#createTraffic(speech);
     this.#traffic = traffic;
     await this.#step(() => traffic.start());
     await this.#step(() => chatStarted);
     if (history !== undefined) await this.#step(() => history);
-    await this.#openDemoPage(methods, traffic, speech);
     if (args.callsPerMinute > 0) {
       this.#texts = new TextTraffic({ url: this.#sampleUrl, his: this.#his, clock, rng: systemRng() });
       this.#texts.start();
     }
     const status = await this.#firstStatus();
     this.#options.stop.throwIfRequested();
+    this.#phones = { ...traffic.getSoftphones(), speech };
     this.#options.print(`\n${renderStatus(status)}\n\n${this.#renderHints()}`);
     void this.#keepShowing(traffic);
-    if (decideDemoLogin(args)) void this.#startDemo();
+    void this.#startDrSite().then(() => (decideDemoLogin(args) ? this.#startDemo() : undefined));
   }
 
   /** Aborts a start in progress by powering the machines off repeatedly until `bringUp` settles. */
@@ -331,8 +356,7 @@ class BoxStart {
   }
 
   /**
-   * The history keeps the store so busy that a login would take several seconds, so the start waits for it. It also waits
-   * for the assistant's data, which a visitor needs at once. Never rejects: `#startDemo` adds what is missing.
+   * Adds what a visitor needs at once: the assistant's data, and a week for the reports. Never rejects: `#startDemo` adds what is missing.
    */
   #addHistory(): Promise<string> {
     // Node 20 collects an AbortSignal.timeout that only AbortSignal.any refers to, and it then never fires.
@@ -341,10 +365,22 @@ class BoxStart {
       late.abort();
     });
     const signal = AbortSignal.any([this.#stopDemo.signal, late.signal]);
-    return seedDemo(this.#box, ['specialties', 'articles', 'surveys', 'history'], signal).then(
-      () => 'demo data: 90 days of history',
+    return seedDemo(this.#box, ['specialties', 'articles', 'surveys', 'lastWeek'], signal).then(
+      () => 'demo data: a week of history',
       () => 'demo data: the history continues in the background',
     );
+  }
+
+  /** Never rejects: the user may switch the node off meanwhile. */
+  async #startDrSite(): Promise<void> {
+    const node = this.#lateNodeId;
+    if (node === undefined) return;
+    this.#printEvent(`DR site: starting the remaining services of node ${node}`);
+    const outcome = await this.#box.startRemaining(node).then(
+      () => 'started',
+      (error: unknown) => `its start was interrupted: ${describeErrorChain(error)}`,
+    );
+    this.#printEvent(`DR site: ${outcome}`);
   }
 
   /** Never rejects: calls do not depend on the demo data. */
@@ -366,30 +402,30 @@ class BoxStart {
     }
   }
 
-  async #openDemoPage(methods: LabMethods, traffic: HospitalTraffic, speech: DemoSpeech): Promise<void> {
+  async #openDemoPage(): Promise<string> {
     const { clock, args, projectRoot } = this.#options;
     const session = new DemoSession({
       box: this.#box,
-      methods: methods.all(),
-      softphones: traffic.getSoftphones(),
-      speech,
+      methods: this.#methods.all(),
+      findPhones: () => this.#phones,
       clock,
       sendDoubtfulReports: () => this.#his.ask('feedDoubtful'),
       readSms: async (number) =>
         (await this.#his.ask('smsReceived')).filter(({ to }) => to.endsWith(number)).map(({ text }) => text),
       takeSeat: (isTaken) => {
-        traffic.isSeatTaken = isTaken;
+        if (this.#traffic !== undefined) this.#traffic.isSeatTaken = isTaken;
       },
       facts: () => ({
-        isSeatTaken: traffic.isSeatTaken,
+        isSeatTaken: this.#traffic?.isSeatTaken === true,
         panelUrl: this.#panelUrls[0] ?? '',
         hospitalUrl: this.#sampleUrl,
         hasDemoLogin: decideDemoLogin(args),
         history: this.#history,
-        seats: traffic.report().seats.map(({ extension, state }) => ({ extension, state })),
+        seats: this.#traffic?.report().seats.map(({ extension, state }) => ({ extension, state })) ?? [],
       }),
     });
     this.#demoPage = await serveDemoPage(session, `${projectRoot}/artefacts/demo-page`, DEMO_PAGE_PORT);
+    return `demo page: ${this.#demoPage.url} shows the nodes coming up`;
   }
 
   #createTraffic(speech: DemoSpeech): HospitalTraffic {
@@ -428,22 +464,6 @@ class BoxStart {
       if (!isLive && second % 60 === 0)
         this.#printEvent(lines.slice(0, 2).join(',').replaceAll(/\s+/g, ' ').trim());
     }
-  }
-
-  async #openCommands(): Promise<LabMethods> {
-    const { boxId, clock, stop } = this.#options;
-    const methods = new LabMethods({
-      box: this.#box,
-      his: this.#his,
-      clock,
-      status: () => this.#status(),
-      report: (message) => {
-        this.#printEvent(message);
-      },
-      stop: stop.ask,
-    });
-    this.#commands = await serveRpc(commandSocketOf(boxId), methods.all());
-    return methods;
   }
 
   /** Reads the one-time code for the first account from the panel log of the first node. */

@@ -11,11 +11,15 @@ import type { DemoSpeech } from '../traffic/demo-speech.js';
 import type { Softphones } from '../traffic/hospital-traffic.js';
 import { PatientCall } from './patient-call.js';
 import { COMMANDS, type DemoCommand, type DemoFacts, type DemoState } from './protocol.js';
-import { SiteWatch, type SiteWatchOptions } from './site-watch.js';
+import { decideCutWaits, SiteWatch, type SiteWatchOptions } from './site-watch.js';
+
+export interface DemoPhones extends Softphones {
+  readonly speech: DemoSpeech;
+}
 
 export interface DemoSessionOptions extends SiteWatchOptions {
-  readonly softphones: Softphones;
-  readonly speech: DemoSpeech;
+  /** Undefined until the demo is ready. */
+  readonly findPhones: () => DemoPhones | undefined;
   readonly sendDoubtfulReports: () => Promise<unknown>;
   /** Returns the texts that a number has received, oldest first. */
   readonly readSms: (number: string) => Promise<readonly string[]>;
@@ -28,6 +32,7 @@ interface Viewer {
   call?: PatientCall;
   problem?: string | undefined;
   lastSent?: string;
+  isCutWaiting: boolean;
   /** The number of its messages that are being carried out. */
   pending: number;
 }
@@ -92,7 +97,7 @@ export class DemoSession {
   }
 
   add(socket: WebSocket): void {
-    const viewer: Viewer = { socket, pending: 0 };
+    const viewer: Viewer = { socket, isCutWaiting: false, pending: 0 };
     this.#viewers.add(viewer);
     if (this.#viewers.size === 1) this.#watch();
     // The library closes the socket after a protocol error.
@@ -120,11 +125,13 @@ export class DemoSession {
   #publish(viewer: Viewer): void {
     const text = JSON.stringify({
       ...this.#options.facts(),
+      isReady: this.#options.findPhones() !== undefined,
       patient: PATIENT,
       nodes: this.#site.nodes(),
       isWanCut: this.#site.isWanCut,
       reports: this.#reports,
       call: viewer.call?.view(),
+      isCutWaiting: viewer.isCutWaiting,
       problem: viewer.problem,
     } satisfies DemoState);
     if (text !== viewer.lastSent) send(viewer, text);
@@ -148,9 +155,12 @@ export class DemoSession {
 
   async #execute(viewer: Viewer, command: DemoCommand): Promise<void> {
     viewer.problem = undefined;
+    const phones = this.#options.findPhones();
+    if (phones === undefined)
+      throw badArgument('do', 'the demo is still starting', 'Wait until it is ready.');
     switch (command.do) {
       case 'call':
-        return this.#dial(viewer, command.number, command.language);
+        return this.#dial(viewer, phones, command.number, command.language);
       case 'press':
         return getCall(viewer).press(command.key);
       case 'say':
@@ -158,7 +168,7 @@ export class DemoSession {
       case 'type':
         return this.#sayAsText(viewer, command.text);
       case 'power':
-        return this.#setPower(command.nodes, command.isOn);
+        return this.#setPower(viewer, command.nodes, command.isOn);
       case 'wan':
         return this.#site.setWan(command.isCut);
       case 'takeSeat':
@@ -171,15 +181,13 @@ export class DemoSession {
     }
   }
 
-  #dial(viewer: Viewer, number: string, language: Language): Promise<void> {
-    const { softphones, speech, clock } = this.#options;
+  #dial(viewer: Viewer, phones: DemoPhones, number: string, language: Language): Promise<void> {
     this.#call?.end();
     this.#call = new PatientCall({
-      ...softphones,
+      ...phones,
       from: PATIENT.number,
       language,
-      speech,
-      clock,
+      clock: this.#options.clock,
       find: () => this.#site.findCall(PATIENT.number),
       readCaption: (call) => this.#site.readCaption(call),
       readSms: () => this.#options.readSms(PATIENT.number),
@@ -214,7 +222,14 @@ export class DemoSession {
     }
   }
 
-  async #setPower(wanted: readonly string[], isOn: boolean): Promise<void> {
+  async #setPower(viewer: Viewer, wanted: readonly string[], isOn: boolean): Promise<void> {
+    while (!isOn && decideCutWaits(this.#site.nodes(), wanted)) {
+      viewer.isCutWaiting = true;
+      await this.#options.clock.sleep(PUBLISH_INTERVAL_MS);
+      viewer.isCutWaiting = false;
+      // A page that has been closed must not cut the power later.
+      if (!this.#viewers.has(viewer)) return;
+    }
     const nodes = this.#site.planSwitch(wanted, isOn);
     const meter = isOn || nodes.length === 0 ? undefined : this.#call?.measureGap();
     try {

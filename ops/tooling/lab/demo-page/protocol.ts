@@ -81,6 +81,8 @@ export interface DemoFacts {
 }
 
 export interface DemoState extends DemoFacts {
+  /** Until then the page only shows the nodes, and takes no commands. */
+  readonly isReady: boolean;
   readonly patient: { readonly name: string; readonly number: string; readonly birthDate: string };
   readonly nodes: readonly NodeView[];
   readonly isWanCut: boolean;
@@ -88,6 +90,8 @@ export interface DemoState extends DemoFacts {
   readonly reports: 'unsent' | 'sending' | 'held';
   /** The latest call from this page. */
   readonly call: CallView | undefined;
+  /** This page's power cut waits for the DR site. */
+  readonly isCutWaiting: boolean;
   /** Why this page's latest command failed. */
   readonly problem: string | undefined;
 }

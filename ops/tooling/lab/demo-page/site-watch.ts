@@ -16,7 +16,7 @@ import type { NodeRole, NodeView } from './protocol.js';
 export interface SiteWatchOptions {
   readonly box: Pick<
     Box,
-    'site' | 'isOn' | 'nodeStatus' | 'requestNode' | 'requestCallControl' | 'networkFaults'
+    'site' | 'isOn' | 'isStarting' | 'nodeStatus' | 'requestNode' | 'requestCallControl' | 'networkFaults'
   >;
   /** The commands of `npm run lab`, so that the page and a terminal cannot switch a node at the same time. */
   readonly methods: Pick<ReturnType<LabMethods['all']>, 'kill' | 'power-on' | 'wan'>;
@@ -52,6 +52,15 @@ function wordsOf(speech: readonly SpeechSegment[], language: Language): string {
     .replaceAll(' ,', ',');
 }
 
+/** Whether cutting the power of these nodes would leave only a DR site that is still starting, and so cannot be promoted. Pure. */
+export function decideCutWaits(
+  nodes: readonly Pick<NodeView, 'id' | 'isDr' | 'state'>[],
+  cut: readonly string[],
+): boolean {
+  const left = nodes.filter(({ id, state }) => state !== 'off' && !cut.includes(id));
+  return left.every(({ isDr }) => isDr) && left.some(({ state }) => state === 'starting');
+}
+
 export class SiteWatch {
   readonly #options: SiteWatchOptions;
   readonly #nodes: readonly SiteNode[];
@@ -66,10 +75,11 @@ export class SiteWatch {
 
   /** Polls each node separately, so that a frozen one does not delay the others. */
   watch(signal: AbortSignal): void {
-    const { clock } = this.#options;
+    const { box, clock } = this.#options;
     for (const node of this.#nodes)
       every(POLL_INTERVAL_MS, { clock, signal, startsNow: true }, async () => {
-        this.#readings.set(node.id, await this.#read(node).catch(() => undefined));
+        if (box.isStarting(node.id)) this.#readings.delete(node.id);
+        else this.#readings.set(node.id, await this.#read(node).catch(() => undefined));
       });
   }
 
@@ -132,6 +142,7 @@ export class SiteWatch {
   #stateOf(id: string): NodeView['state'] {
     const switching = this.#switching.get(id);
     if (switching !== undefined) return switching;
+    if (this.#options.box.isStarting(id)) return 'starting';
     if (!this.#options.box.isOn(id)) return 'off';
     const reading = this.#readings.get(id);
     if (reading === undefined) return this.#readings.has(id) ? 'noAnswer' : 'starting';

@@ -10,6 +10,8 @@ export interface DemoContext extends SealedContext, StaffingContext, Pick<Qualif
   readonly connector: Connector;
   /** The lab site's state folder, which every machine can reach. A lone panel in a test has none. */
   readonly labFolder?: string;
+  /** Lets the site's users have the CPU between two pieces of work. */
+  readonly pause?: () => Promise<void>;
   /** Returns the origin of the partner API. */
   readonly findPartnerApi: () => Promise<string>;
 }

@@ -20,17 +20,13 @@ const RATINGS = `INSERT OR IGNORE INTO report_segments (wall_ms, contact_id, kin
   SELECT offered_wall_ms, contact_id, 'rating', 0, iif(channel = 'call', 'voice', channel), department, agent, 'rated', score
   FROM survey_responses WHERE offered_wall_ms BETWEEN ? AND ? AND contact_id GLOB 'demo-*' AND score IS NOT NULL`;
 
-/** Adds the days before today that are missing, newest first. */
-export async function addDemoHistory({
-  store,
-  directory,
-  timeZone: zone,
-  clock,
-}: DemoContext): Promise<void> {
+/** Adds those of the last `days` before today that are missing, newest first. */
+export async function addDemoHistory(context: DemoContext, days = DAYS): Promise<void> {
+  const { store, directory, timeZone: zone, clock, pause } = context;
   const { agents } = directory();
   const today = dayOf(clock.wallMs(), zone);
   const present = await store.scan(['SELECT DISTINCT day FROM report_days WHERE demo_rows > 0']);
-  const missing = listDays([addDays(today, -DAYS), addDays(today, -1)]).filter((day) =>
+  const missing = listDays([addDays(today, -days), addDays(today, -1)]).filter((day) =>
     present.every((row) => row.day !== day),
   );
   const rules = await readQueueRules(store, directory());
@@ -44,5 +40,6 @@ export async function addDemoHistory({
       [RATINGS, from, to],
       ...planDay(day, zone),
     ]);
+    await pause?.();
   }
 }

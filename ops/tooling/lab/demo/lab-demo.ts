@@ -14,6 +14,8 @@ import { LAB_PROGRAMS } from '../lab-programs.js';
 /** Once the demo has users, the nodes get the CPU first. */
 const NICENESS = 10;
 const RESTART_MS = 10_000;
+/** All 90 days at once cost the stores 7 s of CPU, and a first login then takes seconds. */
+const PAUSE_MS = 1000;
 const POWER_CHECK_MS = 500;
 
 async function runOn(
@@ -45,11 +47,12 @@ async function runOn(
  * @throws LAB_FAULT_FAILED with each part that is missing, LAB_NODE_OFF
  */
 export function seedDemo(box: Box, parts: readonly DemoPart[] | 'all', signal?: AbortSignal): Promise<void> {
-  return runOn(box, box.site.nodes[0]?.id ?? '', LAB_PROGRAMS.seed, parts === 'all' ? [] : parts, signal, 0);
+  const args = ['0', ...(parts === 'all' ? [] : parts)];
+  return runOn(box, box.site.nodes[0]?.id ?? '', LAB_PROGRAMS.seed, args, signal, 0);
 }
 
 /**
- * Adds all demo data. A newcomer cuts the power long before that is done, so it continues on any on-premises node that is on.
+ * Adds all demo data, slowly. A newcomer cuts the power long before that is done, so it continues on any on-premises node that is on.
  * @throws LAB_FAULT_FAILED with each part that is missing
  */
 export async function seedDespitePowerCuts(box: Box, clock: Clock, signal: AbortSignal): Promise<void> {
@@ -69,7 +72,7 @@ async function seedWhileOn(box: Box, nodeId: string, clock: Clock, stop: AbortSi
     if (!box.isOn(nodeId)) attempt.abort();
   });
   try {
-    await runOn(box, nodeId, LAB_PROGRAMS.seed, [], signal);
+    await runOn(box, nodeId, LAB_PROGRAMS.seed, [String(PAUSE_MS)], signal);
     return true;
   } catch (error) {
     if (signal.aborted || !box.isOn(nodeId)) return false;

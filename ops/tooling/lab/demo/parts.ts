@@ -4,6 +4,7 @@ import { addDemoAttendance } from './attendance.js';
 import { addDemoBackupTarget } from './backup-target.js';
 import { addDemoBookings } from './bookings.js';
 import { addDemoConsents, addDemoTemplates } from './consents.js';
+import type { DemoContext } from './context.js';
 import { addDemoFollowUp } from './follow-up.js';
 import { addDemoHistory } from './history.js';
 import { addDemoInsights } from './insights.js';
@@ -19,8 +20,8 @@ import { addDemoTickets } from './tickets.js';
 import { addDemoTriage } from './triage.js';
 
 /**
- * In the order in which they are added. Each adds only what is missing. `history` reads `surveys`, `rosters` needs
- * `history`, and `consents` needs `consentTemplates`. Those from `consents` on need the demo HIS.
+ * In the order in which they are added. Each adds only what is missing. The history reads `surveys`, `rosters` needs
+ * `history`, and `consents` needs `consentTemplates`. Those from `consents` to `sharing` need the demo HIS.
  */
 export const DEMO_PARTS = {
   // The assistant needs these two in the tour's first steps.
@@ -29,7 +30,7 @@ export const DEMO_PARTS = {
   // The new backup key raises an alarm until the panels have read that its recovery kit is saved.
   backupTarget: addDemoBackupTarget,
   surveys: addDemoSurveys,
-  history: addDemoHistory,
+  lastWeek: (context: DemoContext) => addDemoHistory(context, 7),
   tickets: addDemoTickets,
   consentTemplates: addDemoTemplates,
   qualifications: addDemoQualifications,
@@ -39,11 +40,13 @@ export const DEMO_PARTS = {
   risk: addDemoRisk,
   bookings: addDemoBookings,
   attendance: addDemoAttendance,
-  rosters: addDemoRosters,
   storage: addDemoStorage,
   consents: addDemoConsents,
   followUp: addDemoFollowUp,
   sharing: addDemoSharing,
+  // It comes late, because at the demo's pace it takes longer than all the others.
+  history: addDemoHistory,
+  rosters: addDemoRosters,
 };
 
 export type DemoPart = keyof typeof DEMO_PARTS;

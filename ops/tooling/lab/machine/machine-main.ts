@@ -1,6 +1,6 @@
 /**
- * Supervisor of one lab machine, started by the boot script inside the machine's namespaces. Its argument is the
- * machine's state folder. Writes one JSON object per line to standard output: {"event":"report",...} whenever a service
+ * Supervisor of one lab machine, started by the boot script inside the machine's namespaces. Its arguments are the
+ * machine's state folder and, if not all, the services to start first. Writes one JSON object per line to standard output: {"event":"report",...} whenever a service
  * comes up, crashes or is given up, and {"event":"ready"} once every service has been tried.
  */
 import { existsSync, readdirSync } from 'node:fs';
@@ -43,7 +43,7 @@ const DEMO_NETWORK: NetworkSettings = {
 };
 
 const clock = new RealClock();
-const stateFolder = process.argv[2] ?? '';
+const [stateFolder = '', ...firstServices] = process.argv.slice(2);
 const layout = machineLayout(stateFolder);
 
 // Use systemd's umask instead of the user's, so that services can read the files written here.
@@ -193,6 +193,9 @@ const server = await serveRpc(layout.socket, {
   restartServices: ({ services: names }) => {
     void supervisor.stop(names as string[]).then(() => supervisor.start());
   },
+  startRemaining: async () => {
+    for (const name of supervisor.names()) await supervisor.start([name]);
+  },
   startApply: () => {
     applying ??= apply().finally(() => (applying = undefined));
   },
@@ -240,5 +243,5 @@ async function stop(): Promise<void> {
 process.once('SIGTERM', () => void stop());
 
 void pollRestartRequests();
-await supervisor.start();
+await supervisor.start(firstServices.length > 0 ? firstServices : undefined);
 emit({ event: 'ready' });

@@ -51,11 +51,13 @@ const SERVICE_DEADLINE_MS = 30_000;
 /** The components are queried in parallel, with half a second each. */
 const INSPECTION_DEADLINE_MS = 1500;
 const DISK_DEADLINE_MS = 15_000;
+const START_DEADLINE_MS = 600_000;
 
 export class Machine {
   readonly #options: MachineOptions;
   readonly #layout: MachineLayout;
   #process: ChildProcess | undefined;
+  #isStarting = true;
 
   constructor(options: MachineOptions) {
     this.#options = options;
@@ -64,6 +66,11 @@ export class Machine {
 
   get isOn(): boolean {
     return this.#process !== undefined;
+  }
+
+  /** True before the first boot, and during each boot until every service is up or has been given up. */
+  get isStarting(): boolean {
+    return this.#isStarting;
   }
 
   /** False in single mode, where the machine is a process tree and a folder on the host. */
@@ -86,12 +93,13 @@ export class Machine {
   /**
    * Boots the machine and resolves when every service is up or has been given up. Its namespace must already be
    * connected.
+   * @param firstServices If there are any, the others wait for `startRemaining`.
    */
-  async powerOn(): Promise<void> {
+  async powerOn(firstServices: readonly string[] = []): Promise<void> {
     const { namespace, supervisorProgram, nodeProgram, stateFolder, dataFolder } = this.#options;
     await writeFile(this.#layout.configs, JSON.stringify(this.#options.configs));
     // supervisor.ts explains the option.
-    const supervisor = [nodeProgram, '--use-openssl-ca', supervisorProgram, stateFolder];
+    const supervisor = [nodeProgram, '--use-openssl-ca', supervisorProgram, stateFolder, ...firstServices];
     const boot = ['sh', '-c', BOOT_SCRIPT, 'init', dataFolder ?? this.#layout.disk, ...supervisor];
     const isolate = [
       'unshare',
@@ -111,13 +119,25 @@ export class Machine {
     const child = spawn(program, args, { stdio: ['ignore', 'pipe', errors.fd], detached: true });
     await errors.close();
     this.#process = child;
+    this.#isStarting = true;
     const isReady = this.#listen(child);
     const ended = once(child, 'exit').then(() => {
       if (this.#process !== child) return;
       this.#process = undefined;
+      this.#isStarting = false;
       this.#options.onUnexpectedEnd(this.#options.id);
     });
     await Promise.race([isReady, ended]);
+    if (firstServices.length === 0) this.#isStarting = false;
+  }
+
+  /**
+   * Starts the services that `powerOn` has left out, one at a time, so that the other machines keep a core.
+   * @throws RPC_UNREACHABLE if the machine loses its power meanwhile.
+   */
+  async startRemaining(): Promise<void> {
+    await this.request('startRemaining', {}, START_DEADLINE_MS);
+    this.#isStarting = false;
   }
 
   /** Kills all processes at once, like a power cut. The caller takes the link down first. Idempotent. */
@@ -125,6 +145,7 @@ export class Machine {
     const child = this.#process;
     if (child === undefined) return;
     this.#process = undefined;
+    this.#isStarting = false;
     const ended = once(child, 'exit');
     const init = await this.#findInit(child);
     if (init !== undefined) {

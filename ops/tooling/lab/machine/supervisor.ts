@@ -305,9 +305,10 @@ export class Supervisor {
   }
 
   /** Starts each service once its dependencies are up. Resolves when every service is up or has been given up. */
-  async start(): Promise<void> {
+  async start(names = this.names()): Promise<void> {
+    const wanted = this.#enabled().filter(({ spec }) => names.includes(spec.name));
     await Promise.all(
-      this.#enabled().map(async (service) => {
+      wanted.map(async (service) => {
         const before = service.spec.after.flatMap((name) => this.#services.get(name) ?? []);
         await Promise.all(before.map((other) => other.waitForState('Up', 'Failed')));
         service.handle({ type: 'start' });

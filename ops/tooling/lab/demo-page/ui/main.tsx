@@ -41,7 +41,7 @@ function Page(): ReactNode {
         <button className="language" onClick={() => setLanguage(language === 'zh' ? 'en' : 'zh')}>
           {t.otherLanguage}
         </button>
-        {demo && (
+        {demo?.state.isReady === true && (
           <a className="button primary" href={panelLink(demo, 'dutyManager')} target="_blank">
             {t.openPanel}
             <Icon name="link" />
@@ -69,7 +69,7 @@ function Page(): ReactNode {
               <Heard {...demo} />
               <Site {...demo} />
             </div>
-            <div className="column">
+            <div className="column" inert={!demo.state.isReady}>
               <Tour {...demo} />
               <Accounts {...demo} />
             </div>

@@ -67,7 +67,12 @@ export function Phone(demo: Demo): ReactNode {
     send({ do: 'press', key });
   };
   return (
-    <section className="card phone" data-stage={call?.stage} onKeyDown={({ key }) => press(key)}>
+    <section
+      className="card phone"
+      data-stage={call?.stage}
+      inert={!state.isReady}
+      onKeyDown={({ key }) => press(key)}
+    >
       <h2>{t.phone}</h2>
       <p className="hint">
         {patient.name} · {patient.number}

@@ -6,13 +6,13 @@ import { onFirstClick, panelLink, send, type Demo } from './lab.ts';
 
 const isOff = ({ state }: NodeView): boolean => state === 'off';
 
-function PowerButton({ nodes, t }: Pick<Demo, 't'> & { readonly nodes: readonly NodeView[] }): ReactNode {
+function PowerButton({ nodes, state, t }: Demo & { readonly nodes: readonly NodeView[] }): ReactNode {
   const areOff = nodes.every(isOff);
   const [on, cut] = nodes.length === 1 ? [t.powerOn, t.cutPower] : [t.powerOnBoth, t.cutBoth];
   return (
     <button
       className={areOff ? 'primary' : 'danger'}
-      disabled={nodes.some(({ state }) => state === 'starting')}
+      disabled={!state.isReady || state.isCutWaiting || nodes.some((node) => node.state === 'starting')}
       onClick={onFirstClick(() => send({ do: 'power', nodes: nodes.map(({ id }) => id), isOn: areOff }))}
     >
       <Icon name="power" />
@@ -21,7 +21,8 @@ function PowerButton({ nodes, t }: Pick<Demo, 't'> & { readonly nodes: readonly 
   );
 }
 
-function NodeCard({ node, state, t }: Demo & { readonly node: NodeView }): ReactNode {
+function NodeCard({ node, ...demo }: Demo & { readonly node: NodeView }): ReactNode {
+  const { state, t } = demo;
   const hasCall = state.call?.node === node.id;
   return (
     <div
@@ -42,7 +43,7 @@ function NodeCard({ node, state, t }: Demo & { readonly node: NodeView }): React
           <code key={address}>{address}</code>
         ))}
       </p>
-      {(!node.isDr || isOff(node)) && <PowerButton nodes={[node]} t={t} />}
+      {(!node.isDr || isOff(node)) && <PowerButton {...demo} nodes={[node]} />}
     </div>
   );
 }
@@ -95,6 +96,8 @@ function describeSite(demo: Demo, pair: readonly NodeView[]): ReactNode {
 function describeNextStep(demo: Demo, pair: readonly NodeView[]): ReactNode {
   const { state, t } = demo;
   const { call } = state;
+  if (!state.isReady) return t.next.starting;
+  if (state.isCutWaiting) return t.next.cutWaits;
   const site = describeSite(demo, pair);
   // The menu has no other explanation, so its keys are shown wherever the call runs.
   if (site !== undefined && (call?.stage !== 'menu' || call.node === undefined)) return site;
@@ -117,10 +120,11 @@ export function Site(demo: Demo): ReactNode {
     <section className="card site">
       <div className="card-head">
         <h2>{t.site}</h2>
-        {pair.length > 1 && <PowerButton nodes={pair} t={t} />}
+        {pair.length > 1 && <PowerButton {...demo} nodes={pair} />}
         {drNodes.length > 0 && (
           <button
             className={isWanCut ? 'primary' : 'danger'}
+            disabled={!state.isReady}
             onClick={onFirstClick(() => send({ do: 'wan', isCut: !isWanCut }))}
           >
             {isWanCut ? t.restoreWan : t.cutWan}

@@ -65,6 +65,9 @@ export const en = {
   gapMeaning: 'Longest wait for a packet during the power cut; normally 20 ms.',
   measuring: 'Measuring…',
   next: {
+    starting: 'The nodes are starting. You can call as soon as the hospital is ready.',
+    cutWaits:
+      'Waiting for the DR site, which is still starting. The power is cut as soon as it is on standby.',
     call: 'Turn up the sound and press Call.',
     menu: (birthDate: string) =>
       `Say what you need, or press 0 for an agent. To identify yourself, press # and ${birthDate}. A yes counts only after the read-back has ended.`,
@@ -102,6 +105,7 @@ export const en = {
     approval: ['Approve the request', 'Then find the recording again and play it.'],
     drill: ['Run a drill', 'A health check leaves a signed report.'],
   },
+  waitsForDr: 'Waits for the DR site, which is starting.',
   reports: {
     unsent: 'Send two mismatched lab reports',
     sending: 'Sending…',

@@ -67,6 +67,8 @@ export const zh: typeof en = {
   gapMeaning: '断电期间相邻语音包的最长间隔，正常为 20 ms。',
   measuring: '测量中…',
   next: {
+    starting: '节点正在启动，医院就绪后即可呼叫。',
+    cutWaits: '正在等待灾备站点启动，待其进入待命状态后立即断电。',
     call: '请打开声音，然后点击“呼叫”。',
     menu: (birthDate) =>
       `请说出需求，或按 0 转人工。核验身份时依次按 # 和 ${birthDate}。听完复述后再确认才有效。`,
@@ -99,6 +101,7 @@ export const zh: typeof en = {
     approval: ['审批申请', '然后回到录音页播放。'],
     drill: ['发起演练', '健康检查会生成带签名的报告。'],
   },
+  waitsForDr: '等待灾备站点启动。',
   reports: {
     unsent: '发送两份身份存疑的检验报告',
     sending: '发送中…',

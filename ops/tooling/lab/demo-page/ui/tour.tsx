@@ -7,6 +7,8 @@ import { panelLink, send, type Demo, type Role } from './lab.ts';
 interface Step {
   readonly id: keyof Demo['t']['steps'];
   readonly href?: string;
+  /** Replaces the step's detail. */
+  readonly note?: string;
 }
 
 const STORAGE_KEY = 'wardline.tour';
@@ -17,6 +19,7 @@ const takeSeat = (isTaken: boolean): void => send({ do: 'takeSeat', isTaken });
 function listSteps(demo: Demo): readonly Step[] {
   const { nodes, hospitalUrl } = demo.state;
   const hasPair = nodes.filter(({ isDr }) => !isDr).length > 1;
+  const isDrStarting = nodes.some(({ isDr, state }) => isDr && state === 'starting');
   const steps: readonly (Step | false)[] = [
     { id: 'call' },
     hasPair && { id: 'cut' },
@@ -26,7 +29,10 @@ function listSteps(demo: Demo): readonly Step[] {
     hospitalUrl !== undefined && { id: 'chat', href: `${hospitalUrl}?lang=${demo.language}` },
     { id: 'recording', href: panelLink(demo, 'complianceOfficer', 'recordings') },
     { id: 'approval', href: panelLink(demo, 'dutyManager', 'approvals') },
-    { id: 'drill', href: panelLink(demo, 'dutyManager', 'drills') },
+    // The health check covers the DR node too.
+    isDrStarting
+      ? { id: 'drill', note: demo.t.waitsForDr }
+      : { id: 'drill', href: panelLink(demo, 'dutyManager', 'drills') },
   ];
   return steps.filter((step) => step !== false);
 }
@@ -78,7 +84,7 @@ export function Tour(demo: Demo): ReactNode {
         </span>
       </div>
       <ol>
-        {steps.map(({ id, href }) => {
+        {steps.map(({ id, href, note }) => {
           const [title, detail] = t.steps[id];
           return (
             <li key={id}>
@@ -104,7 +110,7 @@ export function Tour(demo: Demo): ReactNode {
                     <Icon name="link" />
                   </a>
                 )}
-                <p className="hint">{detail}</p>
+                <p className="hint">{note ?? detail}</p>
               </div>
             </li>
           );
