@@ -1,6 +1,7 @@
 /** Starts the demo as `npm start` does, and uses its panel in a browser while the demo adds its data. */
-import { chromium, type Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { waitAtMost } from '#cluster/base/clock.js';
+import { launchBrowser } from '#test/support/browser/launch-browser.js';
 import { readNodeUsage } from '#test/support/box/node-usage.js';
 import { clock } from '#test/support/box/test-box.js';
 import { projectRoot } from '#test/support/project-files.js';
@@ -60,9 +61,7 @@ export function run(context: BenchContext): Promise<void> {
   const { add, log } = context;
   return withCleanUp(async (defer) => {
     // A newcomer's browser is already running.
-    const browser = await chromium.launch({
-      executablePath: '/usr/bin/chromium',
-      args: ['--ignore-certificate-errors'],
+    const browser = await launchBrowser({ args: ['--ignore-certificate-errors'],
     });
     defer(() => browser.close());
     const startMs = clock.monotonicMs();

@@ -9,17 +9,38 @@ function readText(path: string): string {
   }
 }
 
-/** In /proc/pid/stat, the parenthesised name is followed by state, parent PID and process group (proc(5)). */
-function groupIfAlive(stat: string): number | undefined {
-  const [state, , group] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  return state === undefined || 'ZX'.includes(state) ? undefined : Number(group);
+export interface ProcessStat {
+  readonly pid: number;
+  readonly parentPid: number;
+  readonly groupId: number;
+  readonly isAlive: boolean;
+  /** User and system time, including that of the children that the process has waited for. */
+  readonly cpuTicks: number;
+}
+
+/** Reads /proc/pid/stat (proc(5)). @returns Undefined if the process is gone. */
+export function readStat(pid: number): ProcessStat | undefined {
+  const stat = readText(`/proc/${String(pid)}/stat`);
+  if (stat === '') return undefined;
+  // The parenthesised name may contain spaces.
+  const [state = '', parent, group, ...rest] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  return {
+    pid,
+    parentPid: Number(parent),
+    groupId: Number(group),
+    isAlive: !'ZX'.includes(state),
+    cpuTicks: rest.slice(8, 12).reduce((sum, ticks) => sum + Number(ticks), 0),
+  };
 }
 
 /** Returns the PID and command line of each running member. Zombies are excluded. */
 export function livingGroupMembers(groupId: number): string[] {
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
-    .filter((pid) => groupIfAlive(readText(`/proc/${pid}/stat`)) === groupId)
+    .filter((pid) => {
+      const stat = readStat(Number(pid));
+      return stat?.groupId === groupId && stat.isAlive;
+    })
     .map((pid) => {
       const command = readText(`/proc/${pid}/cmdline`).replaceAll('\0', ' ').trim();
       return `${pid} ${command === '' ? readText(`/proc/${pid}/comm`).trim() : command}`;

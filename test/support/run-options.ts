@@ -7,6 +7,7 @@ export interface RunOptions {
   /** Whether to reuse the results of files that have already passed on this code. */
   readonly resume: boolean;
   readonly failOnSkip: boolean;
+  readonly hasStaticChecks: boolean;
   /** Whether `openTestStore` returns SQLite in the test's process instead of rqlited. */
   readonly isInProcess: boolean;
   readonly hasCoverage: boolean;
@@ -50,6 +51,7 @@ export const RUN_USAGE = `Usage: npm test -- [WORD...] [options]
   --watch          run again after every change; without a WORD, run the tests that import the changed file
   --resume         do not repeat the files that have passed on this code; for the long suites
   --fail-on-skip   count a skipped test as a failure, as CI does
+  --static-checks  also run the checks of npm run check, each as a test, as CI does
   --in-process     run the features' SQL on SQLite in the test's process, which is faster than rqlited
   --coverage       write a report to artefacts/coverage; without a WORD, of the unit, sim and contract tests
   --junit FILE     also write the result as JUnit XML
@@ -90,11 +92,14 @@ export function parseRunArguments(
     wholeNumber('WARDLINE_TEST_TIMEOUT', environment['WARDLINE_TEST_TIMEOUT']);
   if (values.resume && isTier(suite))
     throw new UsageError('--resume is for the long suites: use npm run test:long -- --resume');
+  if (values['static-checks'] && !isTier(suite))
+    throw new UsageError('--static-checks is for the two tiers: use npm run check');
   const isLong = suite === 'long' || suite === 'faults';
   return {
     suite,
     resume: values.resume,
     failOnSkip: values['fail-on-skip'],
+    hasStaticChecks: values['static-checks'],
     isInProcess: values['in-process'],
     hasCoverage: values.coverage,
     showsHelp: values.help,

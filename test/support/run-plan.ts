@@ -15,17 +15,18 @@ export interface PlannedFile {
 }
 
 export interface RunPlan {
-  /** These have daemons and real timers, so they end before a lab site starts. */
+  /** These have daemons and real timers, so they start after the lab site has stopped. */
   readonly together: readonly PlannedFile[];
   /** These start a lab site or measure time, so they run one at a time. */
   readonly alone: readonly PlannedFile[];
-  /** The unit tests and simulations run during the stories, which mostly wait. */
+  /** The static checks, unit tests and simulations run during the stories, which mostly wait. */
   readonly duringStories: readonly PlannedFile[];
 }
 
 export const STORIES = 'test/stories/';
 const STORIES_MAIN = 'dist/test/support/site/stories-main.js';
 const BATCH_MAIN = 'dist/test/support/batch-main.js';
+const STATIC_CHECKS_MAIN = 'dist/test/support/static-checks-main.js';
 /** In a larger run the files of a folder share a process, because loading and warming up their code takes seconds. */
 const UNBATCHED_FILES_MAX = 20;
 const BATCH_FOLDER = /^test\/(?:unit\/appliance\/(?:call-control|business)|[^/]+\/[^/]+)(?=\/)/;
@@ -38,11 +39,11 @@ const BATCH_TIMEOUT_FACTOR = 2;
 const LONG_TESTS =
   /^test\/package\/|\/(reports-site|key-rotation|starvation|busy-hour|overload|unattended-callers|pbx|speech-pack|first-patient|demo-pages|demo-call|demo-start|console\/panel)(-browser)?\./;
 const LONG_TIMEOUT_MS = 1_800_000;
-/** These files run both tiers, start an emulated machine nine times, or work through a first week. */
+/** These files start an emulated machine nine times, or work through a first week. */
 const LONGEST_TIMEOUT_MS = 5_400_000;
 
 function longTimeoutMs(source: string): number {
-  if (/\/(whole-suite-|image-iso\.|interop\/reference-hospital)/.test(source)) return LONGEST_TIMEOUT_MS;
+  if (/\/(image-iso\.|interop\/reference-hospital)/.test(source)) return LONGEST_TIMEOUT_MS;
   return LONG_TESTS.test(source) ? LONG_TIMEOUT_MS : TIMEOUT_MS;
 }
 
@@ -90,10 +91,13 @@ export function planRun(sources: readonly string[], options: RunOptions): RunPla
   const site = { ...plan(STORIES), compiled: STORIES_MAIN, args: stories.map(outputOf) };
   const files = selected.filter((source) => !stories.includes(source)).map((source) => plan(source));
   const processes = files.length > UNBATCHED_FILES_MAX ? combine(files) : files;
-  if (stories.length === 0) return { together: processes, alone: [], duringStories: [] };
+  const checks = options.hasStaticChecks
+    ? [{ ...plan('static checks', LONG_TIMEOUT_MS), compiled: STATIC_CHECKS_MAIN }]
+    : [];
+  if (stories.length === 0) return { together: [...checks, ...processes], alone: [], duringStories: [] };
   return {
     together: processes.filter(hasDaemons),
     alone: [site],
-    duringStories: processes.filter((file) => !hasDaemons(file)),
+    duringStories: [...checks, ...processes.filter((file) => !hasDaemons(file))],
   };
 }

@@ -1,9 +1,11 @@
 /** Formats the output of the test runner as lines without line endings. Pure. */
 import { selectTests, type Selection } from '#ops/tooling/setup/test-selection.mjs';
 import type { FileVerdict } from './run-verdict.js';
-import { countCases, countsText, type CaseResult, type Counts } from './test-result.js';
+import { countCases, countsText, type CaseResult, type Counts, type FileCost } from './test-result.js';
 
-const SLOWEST_SHOWN = 10;
+/** Relative to the project. A JSON array with the result of `listCosts` for the latest run. */
+export const COSTS_FILE = 'artefacts/test-costs.json';
+const COSTS_SHOWN = 10;
 /** Lines of each failure to repeat in the summary, because CI may keep only the end of the output. */
 const REASON_LINES = 16;
 const REASON_WIDTH = 400;
@@ -65,10 +67,28 @@ function caseLines(
   return lines.length === 0 ? [] : ['', heading, ...lines];
 }
 
-function slowestLines(verdicts: readonly FileVerdict[]): string[] {
-  if (verdicts.length <= 1) return [];
-  const slowest = [...verdicts].sort((a, b) => b.durationMs - a.durationMs).slice(0, SLOWEST_SHOWN);
-  return ['', 'slowest:', ...slowest.map((one) => `  ${seconds(one.durationMs).padStart(8)}  ${one.name}`)];
+/** Returns the cost of each source file, the largest CPU time first. */
+export function listCosts(verdicts: readonly FileVerdict[]): (FileCost & { readonly file: string })[] {
+  const files = new Map<string, FileCost>();
+  // The program that runs a batch appears once for each batch.
+  for (const [file, cost] of verdicts.flatMap(({ costs = {} }) => Object.entries(costs))) {
+    const { cpuMs, wallMs } = files.get(file) ?? { cpuMs: 0, wallMs: 0 };
+    files.set(file, { cpuMs: cpuMs + cost.cpuMs, wallMs: wallMs + cost.wallMs });
+  }
+  return [...files].map(([file, cost]) => ({ file, ...cost })).sort((one, other) => other.cpuMs - one.cpuMs);
+}
+
+function costLines(verdicts: readonly FileVerdict[]): string[] {
+  const costs = listCosts(verdicts);
+  if (costs.length <= 1) return [];
+  const totalMs = costs.reduce((sum, { cpuMs }) => sum + cpuMs, 0);
+  return [
+    '',
+    `largest CPU and wall times (${seconds(totalMs)} of CPU in all; every file is in ${COSTS_FILE}):`,
+    ...costs
+      .slice(0, COSTS_SHOWN)
+      .map(({ file, cpuMs, wallMs }) => `${seconds(cpuMs).padStart(10)}${seconds(wallMs).padStart(10)}  ${file}`),
+  ];
 }
 
 function logLines(verdicts: readonly FileVerdict[]): string[] {
@@ -81,7 +101,7 @@ export function totalCounts(verdicts: readonly FileVerdict[]): Counts {
 }
 
 const SUITES = [
-  ['main', 'npm test', 'unit tests, simulations, and the main job on a lab site'],
+  ['main', 'npm test', 'unit tests, simulations, and a power cut on a lab site'],
   [
     'features',
     'npm run test:features',
@@ -110,7 +130,7 @@ export function scopeLines(tests: readonly string[], selection: Selection): stri
 export function summaryLines(verdicts: readonly FileVerdict[], scope: readonly string[] = []): string[] {
   return [
     ...caseLines('skipped:', verdicts, 'skipped'),
-    ...slowestLines(verdicts),
+    ...costLines(verdicts),
     ...scope,
     ...caseLines('failed:', verdicts, 'failed'),
     ...logLines(verdicts),

@@ -23,6 +23,7 @@ export interface FileVerdict {
   readonly durationMs: number;
   readonly cases: readonly CaseResult[];
   readonly output: string;
+  readonly costs?: FileResult['costs'];
 }
 
 function endText(end: FileEnd): string {
@@ -48,7 +49,8 @@ export function judgeFile(end: FileEnd): FileVerdict {
     return { suite: end.name, name: '(the file)', status: 'failed', durationMs: 0, text };
   });
   const { name, durationMs, output } = end;
-  return { name, durationMs, output, cases: [...(end.result?.cases ?? []), ...problems] };
+  const cases = [...(end.result?.cases ?? []), ...problems];
+  return { name, durationMs, output, cases, costs: end.result?.costs };
 }
 
 /** Turns each skipped case into a failure, for a machine that must be able to run every test. */

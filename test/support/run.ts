@@ -18,7 +18,7 @@ import { junitXml } from './run-junit.js';
 import { isTier, parseRunArguments, RUN_USAGE, UsageError, type RunOptions } from './run-options.js';
 import { planRun, STORIES, type PlannedFile } from './run-plan.js';
 import { RunProgress } from './run-progress.js';
-import { logFolderOf, runExitCode, scopeLines, summaryLines } from './run-summary.js';
+import { COSTS_FILE, listCosts, logFolderOf, runExitCode, scopeLines, summaryLines } from './run-summary.js';
 import { failSkippedCases, judgeFile, type FileVerdict } from './run-verdict.js';
 import { countCases, type CaseResult } from './test-result.js';
 
@@ -101,17 +101,15 @@ async function runAll(options: RunOptions, root: string, stop: AbortSignal): Pro
     progress.finish(verdict);
   };
   // The lab site takes the place of three files.
-  const jobsLeft = Math.max(1, options.jobs - 3);
-  const labJobs = options.jobs - jobsLeft;
-  const [waiting, rest] = [[...together], [...duringStories]];
-  const beforeLab = runFiles(waiting, labJobs, run, stop);
-  const beforeRest = runFiles(waiting, jobsLeft, run, stop);
-  await Promise.all([
-    Promise.all([beforeLab, beforeRest])
-      .then(() => runFiles([...alone], 1, run, stop))
-      .then(() => runFiles(rest, labJobs, run, stop)),
-    beforeRest.then(() => runFiles(rest, jobsLeft, run, stop)),
-  ]);
+  const jobsBesideLab = Math.max(1, options.jobs - 3);
+  const [early, late] = [[...duringStories], [...together]];
+  const lab = runFiles([...alone], 1, run, stop);
+  const work = async (jobs: number): Promise<void> => {
+    await runFiles(early, jobs, run, stop);
+    await lab;
+    await runFiles(late, jobs, run, stop);
+  };
+  await Promise.all([work(jobsBesideLab), lab.then(() => work(options.jobs - jobsBesideLab))]);
   progress.close();
   return verdicts;
 }
@@ -139,6 +137,7 @@ async function main(): Promise<number> {
   const stop = stopOnSignal();
   const verdicts = await runAll(options, root, stop);
   if (options.hasCoverage && count > 0 && !stop.aborted) print(reportCoverage(root));
+  if (count > 0) writeFileSync(join(root, COSTS_FILE), JSON.stringify(listCosts(verdicts), null, 2));
   if (options.junitPath !== undefined) writeFileSync(options.junitPath, junitXml(verdicts));
   if (stop.aborted) print(['', `${String(stop.reason)}: the files that had not started are not counted`]);
   print(summaryLines(verdicts, scope));

@@ -20,9 +20,10 @@ import { realpathSync, writeFileSync, writeSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { suite as uvuSuite } from 'uvu';
 import { failureText } from './failure-text.js';
+import { chargeTo, getChargedFile, settleCosts } from './file-costs.js';
 import { scaledMs } from './slowness.js';
 import { runCase, SpecCase, type TestBody, type TestContext } from './spec-case.js';
-import { countCases, countsText, exitCodeOf, type CaseResult } from './test-result.js';
+import { countCases, countsText, exitCodeOf, type CaseResult, type FileResult } from './test-result.js';
 
 export { assert, assertRejects } from './assert.js';
 export type { TestBody, TestContext } from './spec-case.js';
@@ -200,7 +201,11 @@ class SpecFrame {
 function collect(builder: SpecBuilder): void {
   const frame = new SpecFrame(builder);
   const suite = uvuSuite(builder.title);
-  suite.before(() => frame.open());
+  const file = getChargedFile();
+  suite.before(() => {
+    chargeTo(file);
+    return frame.open();
+  });
   for (const { name, deadlineMs, body } of builder.tests) {
     suite(name, async () => {
       const verdict = frame.verdictOn(name);
@@ -299,8 +304,9 @@ function onStop(signal: NodeJS.Signals): void {
 
 function writeResult(): void {
   if (resultPath === undefined) return;
-  const config = { seed, durationMs: Math.round(performance.now() - startMs), cases: results };
-  writeFileSync(resultPath, `${JSON.stringify(config)}\n`);
+  const durationMs = Math.round(performance.now() - startMs);
+  const result: FileResult = { seed, durationMs, cases: results, costs: settleCosts() };
+  writeFileSync(resultPath, `${JSON.stringify(result)}\n`);
 }
 
 function summarise(): void {

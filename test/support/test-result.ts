@@ -11,10 +11,18 @@ export interface CaseResult {
   readonly text: string;
 }
 
+export interface FileCost {
+  /** Of the test's process and of everything that it has started. */
+  readonly cpuMs: number;
+  readonly wallMs: number;
+}
+
 export interface FileResult {
   readonly seed: string;
   readonly durationMs: number;
   readonly cases: readonly CaseResult[];
+  /** Keyed by the path of each source file that the process has run, relative to the project. */
+  readonly costs?: Readonly<Record<string, FileCost>>;
 }
 
 export interface Counts {
@@ -61,5 +69,5 @@ export function parseFileResult(text: string): FileResult | undefined {
   }
   if (typeof value?.seed !== 'string' || typeof value.durationMs !== 'number') return undefined;
   if (!Array.isArray(value.cases) || !value.cases.every(isCase)) return undefined;
-  return { seed: value.seed, durationMs: value.durationMs, cases: value.cases };
+  return { seed: value.seed, durationMs: value.durationMs, cases: value.cases, costs: value.costs ?? {} };
 }

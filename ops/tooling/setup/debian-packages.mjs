@@ -48,6 +48,7 @@ const FOR_TESTS = [
   'sip-tester',
   'baresip-core',
   'chromium',
+  'chromium-headless-shell',
   'slapd',
   'gnupg',
   'strace',

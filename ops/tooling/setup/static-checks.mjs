@@ -3,25 +3,25 @@
 /** @typedef {import('./runner.mjs').Run} Run */
 /** @typedef {() => Promise<{ code: number, output: string }>} Check */
 
+/** The npm script of each check, with its arguments. */
+export const STATIC_CHECKS = {
+  format: ['format:check'],
+  links: ['links'],
+  types: ['tsc', '--', '-p', '.'],
+  'types of the pages': ['tsc', '--', '-p', 'web-admin/ui'],
+  lint: ['lint'],
+  'import rules': ['deps'],
+  'unused code': ['unused'],
+};
+
 /**
  * @param {Run} run
  * @returns {Record<string, Check>}
  */
 export function listChecks(run) {
-  /** @type {(...args: string[]) => Check} */
-  const script =
-    (...args) =>
-    () =>
-      run('npm', ['run', '--silent', ...args]);
-  return {
-    format: script('format:check'),
-    links: script('links'),
-    types: script('tsc', '--', '-p', '.'),
-    'types of the pages': script('tsc', '--', '-p', 'web-admin/ui'),
-    lint: script('lint'),
-    'import rules': script('deps'),
-    'unused code': script('unused'),
-  };
+  return Object.fromEntries(
+    Object.entries(STATIC_CHECKS).map(([name, script]) => [name, () => run('npm', ['run', '--silent', ...script])]),
+  );
 }
 
 /**

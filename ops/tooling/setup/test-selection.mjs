@@ -19,6 +19,7 @@ const OPTIONS = /** @type {const} */ ({
   interop: { type: 'boolean', default: false },
   resume: { type: 'boolean', default: false },
   'fail-on-skip': { type: 'boolean', default: false },
+  'static-checks': { type: 'boolean', default: false },
   'in-process': { type: 'boolean', default: false },
   coverage: { type: 'boolean', default: false },
   watch: { type: 'boolean', default: false },
@@ -33,8 +34,8 @@ const OPTIONS = /** @type {const} */ ({
 });
 
 const WITHOUT_DAEMONS = /^test\/(?:unit|sim)\//;
-/** The product's main job: a recorded call that survives a power cut, an emergency, and a promotion. */
-const MAIN_STORIES = /^test\/stories\/(?:site\/node-failure|telephony\/emergency|site\/dr-promotion)\.story/;
+/** The product's main job: a recorded call and an open emergency survive a power cut. */
+const MAIN_STORY = 'test/stories/site/node-failure.story.ts';
 /** The lab's services run from bundles, which have no source maps, so the stories would add no coverage. */
 const COVERAGE_WORDS = ['test/unit/', 'test/sim/', 'test/contract/'];
 
@@ -73,7 +74,7 @@ export function listTests(folder) {
  * @returns {Suite} A file in a folder that is not named here belongs to the second tier, so it runs in CI.
  */
 export function suiteOf(test) {
-  if (WITHOUT_DAEMONS.test(test) || MAIN_STORIES.test(test)) return 'main';
+  if (WITHOUT_DAEMONS.test(test) || test === MAIN_STORY) return 'main';
   if (/^test\/(?:faults|integration|package)\//.test(test)) return 'long';
   return test.startsWith('test/interop/') ? 'interop' : 'features';
 }

@@ -1,10 +1,11 @@
 /** The chat widget and its settings page in a browser, against real listeners and business processes. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { chromium, type Browser, type Locator, type Page } from 'playwright-core';
+import type { Browser, Locator, Page } from 'playwright-core';
 import { readChatSettings } from '#appliance/business/channels/chat/index.js';
 import { planAddMessage } from '#appliance/business/channels/conversations/index.js';
 import type { StorePort } from '#cluster/store/store-port.js';
+import { launchBrowser } from '#test/support/browser/launch-browser.js';
 import { findViolations } from '#test/support/browser/find-violations.js';
 import { PagesBrowser } from '#test/support/browser/pages-browser.js';
 import { openChatScene, type ChatScene } from '#test/support/business/chat-scene.js';
@@ -59,9 +60,7 @@ spec('web chat in a browser', { deadlineMs: DEADLINE_MS }, (it, before) => {
     store = (await startRqlited(t)).client;
     const widget = readFileSync(join(projectRoot, 'artefacts/programs/chat-widget.js'));
     scene = await openChatScene(t, store, { widget });
-    browser = await chromium.launch({
-      executablePath: '/usr/bin/chromium',
-      args: ['--disable-features=LocalNetworkAccessChecks'],
+    browser = await launchBrowser({ isHeadlessShell: true, args: ['--disable-features=LocalNetworkAccessChecks'],
     });
     t.defer(() => browser.close());
   });

@@ -256,7 +256,8 @@ spec('fraud and risk rules', { deadlineMs: 180_000 }, (it, before) => {
     assert.equal(placesOf(wrong), ['3:number', '4:number', '5:number', '6:list', '7:expiresOn', '8:number']);
     assert.equal([await search({}), (await agent('POST', 'risk/numbers/import', {})).httpStatus], [[], 403]);
 
-    const count = 100_000;
+    // More than two write batches. The long run imports 100,000.
+    const count = 2500;
     const lines = Array.from(
       { length: count },
       (_, index) => `${String(13_512_339_000 + index)},block,2998-12-31`,

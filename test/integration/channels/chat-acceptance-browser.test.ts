@@ -2,11 +2,12 @@
  * A patient on the sample hospital page and an agent in the workspace, in two browsers. Halfway through, the node that
  * serves both of them and dispatches conversations is killed.
  */
-import { chromium, type Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { LabChat } from '#ops/tooling/lab/chat/lab-chat.js';
 import { ChatClient } from '#ops/tooling/lab/chat/chat-client.js';
 import { demoPatient } from '#ops/tooling/lab/his/demo-patients.js';
 import { LabHis } from '#ops/tooling/lab/his/lab-his.js';
+import { launchBrowser } from '#test/support/browser/launch-browser.js';
 import { rings } from '#test/support/box/call-lab.js';
 import { clock } from '#test/support/box/test-box.js';
 import { openWorkspaceSite, type WorkspaceSite } from '#test/support/browser/workspace-site.js';
@@ -60,7 +61,7 @@ spec('a web chat from the bot to the rating', { deadlineMs: 150_000 }, (it, befo
     const chat = new LabChat(site.box, clock, his);
     t.defer(() => chat.stop());
     url = await chat.start();
-    const browser = await chromium.launch({ executablePath: '/usr/bin/chromium' });
+    const browser = await launchBrowser();
     t.defer(() => browser.close());
     patient = await browser.newPage({ viewport: { width: 390, height: 800 } });
     agent = site.browser.page;

@@ -4,8 +4,9 @@
  */
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { chromium, type APIRequestContext, type Page } from 'playwright-core';
+import type { APIRequestContext, Page } from 'playwright-core';
 import { DEMO_ROLES } from '#appliance/business/base/model/roles.js';
+import { launchBrowser } from '#test/support/browser/launch-browser.js';
 import { PageTour } from '#test/support/browser/page-tour.js';
 import { projectRoot } from '#test/support/project-files.js';
 import { RunningProgram } from '#test/support/running-program.js';
@@ -45,9 +46,7 @@ spec('a new demo', { deadlineMs: 600_000 }, (it, before) => {
     ]).endWith(t, 'SIGINT');
     await demo.shows(/demo data: (in)?complete/, 360_000);
     assert.match(demo.output, 'demo data: complete');
-    const browser = await chromium.launch({
-      executablePath: '/usr/bin/chromium',
-      args: ['--ignore-certificate-errors'],
+    const browser = await launchBrowser({ args: ['--ignore-certificate-errors'],
     });
     t.defer(() => browser.close());
     const site = { baseURL: /panel:? +(https:\S+)/.exec(demo.output)?.[1] ?? '', ignoreHTTPSErrors: true };

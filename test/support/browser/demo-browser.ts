@@ -1,5 +1,6 @@
 /** Starts the demo as `npm start` does, and uses its page in Chromium. */
-import { chromium, type Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
+import { launchBrowser } from './launch-browser.js';
 import { projectRoot } from '../project-files.js';
 import { RunningProgram } from '../running-program.js';
 import { scaledMs } from '../slowness.js';
@@ -53,9 +54,7 @@ export async function followLink(scope: Scope, page: Page, name: string): Promis
 
 /** Opens an empty page. The browser's microphone beeps. */
 export async function openDemoBrowser(scope: Scope): Promise<Page> {
-  const browser = await chromium.launch({
-    executablePath: '/usr/bin/chromium',
-    args: ['--use-fake-device-for-media-stream', '--use-fake-ui-for-media-stream'],
+  const browser = await launchBrowser({ args: ['--use-fake-device-for-media-stream', '--use-fake-ui-for-media-stream'],
   });
   scope.defer(() => browser.close());
   const context = await browser.newContext({

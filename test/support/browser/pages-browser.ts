@@ -4,15 +4,15 @@
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { chromium, type Browser, type Page, type Route } from 'playwright-core';
+import type { Browser, Page, Route } from 'playwright-core';
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
+import { launchBrowser } from './launch-browser.js';
 import { openPanel, type OpenedPanel, type PanelSetup } from '../panel/open-panel.js';
 import { projectRoot } from '../project-files.js';
 import { scaledMs } from '../slowness.js';
 import { acceptLeaving } from './accept-leaving.js';
 import { EXAMPLE_DIRECTORY, exampleSnapshot } from './example-snapshot.js';
 
-const CHROMIUM = '/usr/bin/chromium';
 const PANEL = 'https://panel.example';
 const PAGES = join(projectRoot, 'artefacts/panel');
 const STEP_MS = 30_000;
@@ -141,7 +141,7 @@ export class PagesBrowser {
     panel.answers.set('directory', EXAMPLE_DIRECTORY);
     await panel.live.refreshDirectory();
     const cookie = await panel.logIn(roles, departments, displayName);
-    const browser = await chromium.launch({ executablePath: CHROMIUM });
+    const browser = await launchBrowser({ isHeadlessShell: true });
     const page = await browser.newPage({
       viewport: { width, height },
       reducedMotion: 'reduce',

@@ -1,10 +1,11 @@
 /** Runs Debian's Chromium inside the lab site, so that it reaches the panel over the site's network as users do. */
-import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { chromium, type Browser, type Page, type Response } from 'playwright-core';
+import type { Browser, Page, Response } from 'playwright-core';
 import type { Box } from '#ops/tooling/lab/box.js';
 import { getSpace } from '#ops/tooling/lab/box-plan.js';
 import { inNamespace } from '#ops/tooling/lab/shell.js';
+import { launchBrowser } from './launch-browser.js';
 import { totpCode, totpStepOf } from '../panel/totp-code.js';
 import { findEndpoint, findSchemaMismatches } from '../panel/find-schema-mismatches.js';
 import { logArchive } from '../daemon-logs.js';
@@ -14,7 +15,6 @@ import { acceptLeaving } from './accept-leaving.js';
 import { findViolations, type Violation } from './find-violations.js';
 import { waitFor } from '../wait.js';
 
-const CHROMIUM = '/usr/bin/chromium';
 export const PASSWORD = 'a password of the test';
 /** Screenshots for manual review, kept as an artefact of every run. */
 const SHOTS = join(projectRoot, 'artefacts/panel-shots');
@@ -104,15 +104,14 @@ export class PanelBrowser {
 
   static async open(box: Box, { named, resolver }: BrowserOptions = {}): Promise<PanelBrowser> {
     await mkdir(SHOTS, { recursive: true });
-    const wrapper = join(box.stateFolder, 'browser.sh');
     const namespace = getSpace(box.plan, 'his').namespace;
     // The bind mount is in a mount namespace that ends with the browser.
     const mount = resolver === undefined ? '' : `mount --bind ${resolver} /etc/resolv.conf && `;
-    const start = `sh -c '${mount}exec ${CHROMIUM} "$@"' sh "$@"`;
-    await writeFile(wrapper, `#!/bin/sh\nexec ${inNamespace(namespace, [start]).join(' ')}\n`);
-    await chmod(wrapper, 0o755);
+    const command = (browser: string): string =>
+      inNamespace(namespace, [`sh -c '${mount}exec ${browser} "$@"' sh`]).join(' ');
+    const wrapper = { path: join(box.stateFolder, 'browser.sh'), command };
     const args = named === undefined ? [] : await trustSite(box, named);
-    return PanelBrowser.#openContext(await chromium.launch({ executablePath: wrapper, args }));
+    return PanelBrowser.#openContext(await launchBrowser({ wrapper, args }));
   }
 
   /** Opens a separate browser context for a second, concurrent user. */

@@ -1,6 +1,7 @@
 /** A browser on the network of a site of containers. */
-import { chmod, mkdir, writeFile } from 'node:fs/promises';
-import { chromium, type Page } from 'playwright-core';
+import { mkdir } from 'node:fs/promises';
+import type { Page } from 'playwright-core';
+import { launchBrowser } from '../browser/launch-browser.js';
 import { projectRoot } from '../project-files.js';
 import { scaledMs } from '../slowness.js';
 import type { TestContext } from '../spec.js';
@@ -10,11 +11,9 @@ import { PANEL_URL, SLOW, type Operator } from './operator.js';
 export const SHOTS = `${projectRoot}/artefacts/panel-shots`;
 
 export async function openPage(t: TestContext, site: ContainerSite): Promise<Page> {
-  const wrapper = `${site.folder}/browser.sh`;
-  await writeFile(wrapper, `#!/bin/sh\nexec ip netns exec ${site.router} /usr/bin/chromium "$@"\n`);
-  await chmod(wrapper, 0o755);
   await mkdir(SHOTS, { recursive: true });
-  const browser = await chromium.launch({ executablePath: wrapper });
+  const command = (browser: string): string => `ip netns exec ${site.router} ${browser}`;
+  const browser = await launchBrowser({ wrapper: { path: `${site.folder}/browser.sh`, command } });
   t.defer(() => browser.close());
   const page = await browser.newPage({ ignoreHTTPSErrors: true, locale: 'en', reducedMotion: 'reduce' });
   page.setDefaultTimeout(scaledMs(SLOW.deadlineMs));

@@ -13,6 +13,7 @@ import {
   NODE_ADDRESSES,
   SITE_NODES,
 } from '../box/test-box.js';
+import { chargeTo } from '../file-costs.js';
 import { assert, spec } from '../spec.js';
 import { waitFor } from '../wait.js';
 import { Hospital } from './hospital.js';
@@ -77,7 +78,12 @@ function rankOf(path: string): number {
 }
 
 const paths = process.argv.slice(2).toSorted((one, other) => rankOf(one) - rankOf(other));
-for (const path of paths) await import(pathToFileURL(path).href);
+for (const path of paths) {
+  chargeTo(path);
+  await import(pathToFileURL(path).href);
+}
+// The start of the site counts for this file.
+chargeTo(import.meta.filename);
 
 spec('the shared lab site', { deadlineMs: 90_000 }, (it, before) => {
   let lab: CallLab;
@@ -92,8 +98,9 @@ spec('the shared lab site', { deadlineMs: 90_000 }, (it, before) => {
     t.defer(() => lab.close());
   });
 
-  for (const { title, needs, run } of stories) {
+  for (const { title, needs, file, run } of stories) {
     it(title, async (t) => {
+      chargeTo(file);
       if (needs !== undefined && box.site.layout === 'single')
         t.skip(`needs ${NEEDS[needs]}, which the lab has only with network namespaces`);
       for (const farm of [lab.phones, lab.trunk]) t.defer(() => farm.command({ do: 'closeAll' }));

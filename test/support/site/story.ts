@@ -7,6 +7,7 @@ import { isConnectedAt } from '#web-admin/features/telephony/conference/model/co
 import type { SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import { CARRIER_HZ, rings, type CallLab, type Party, type Phone } from '../box/call-lab.js';
 import { SITE_NODES, type SiteNodeId } from '../box/test-box.js';
+import { getChargedFile } from '../file-costs.js';
 import type { TestContext } from '../spec.js';
 import { eventually, notYet, waitFor } from '../wait.js';
 import type { Hospital } from './hospital.js';
@@ -186,6 +187,8 @@ interface StoryOptions {
 
 export interface Story extends StoryOptions {
   readonly title: string;
+  /** The path of the compiled file that defines the story. */
+  readonly file: string;
   readonly run: (site: HospitalSite, t: TestContext) => Promise<void>;
 }
 
@@ -198,5 +201,5 @@ export const stories: Story[] = [];
  */
 export function story(title: string, ...args: [Story['run']] | [StoryOptions, Story['run']]): void {
   const [options, run] = args.length === 1 ? [{}, args[0]] : args;
-  stories.push({ title, run, ...options });
+  stories.push({ title, run, file: getChargedFile(), ...options });
 }

@@ -1,6 +1,6 @@
 /** Tests the runner's pure parts, and runs it on files that exit in every incorrect way. */
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,7 +9,7 @@ import { HISTORY_FILE, type RecordedResult } from '#test/support/run-history.js'
 import { junitXml } from '#test/support/run-junit.js';
 import { parseRunArguments, UsageError } from '#test/support/run-options.js';
 import { planRun } from '#test/support/run-plan.js';
-import { fileLines, runExitCode, summaryLines } from '#test/support/run-summary.js';
+import { COSTS_FILE, fileLines, listCosts, runExitCode, summaryLines } from '#test/support/run-summary.js';
 import { judgeFile, type FileEnd, type FileVerdict } from '#test/support/run-verdict.js';
 import { scaledMs } from '#test/support/slowness.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
@@ -127,6 +127,16 @@ spec('the run plan', (it) => {
     );
   });
 
+  it('starts the static checks with the stories, and only on request', () => {
+    const namesFor = (...args: string[]): string[] => {
+      const { duringStories, together } = planRun(sources, parseRunArguments(args, {}, 2));
+      return [duringStories[0]?.name ?? '', together[0]?.name ?? ''];
+    };
+    assert.equal(namesFor('test/', '--static-checks'), ['static checks', '']);
+    assert.equal(namesFor('sim', '--static-checks'), ['', 'static checks']);
+    assert.equal(namesFor('test/'), ['test/sim/c.test.ts', '']);
+  });
+
   it('multiplies the timeouts by the slowness factor', () => {
     const slow = parseRunArguments(['--timeout', '10'], { WARDLINE_TEST_SLOWNESS: '4' }, 2);
     assert.is(planRun(sources, slow).together[0]?.timeoutMs, 40_000);
@@ -188,17 +198,17 @@ spec('the runner output', (it) => {
     assert.is(summaryLines([]).at(-1), '0 passed, 0 failed, 0 skipped');
   });
 
-  it('lists failed and skipped tests with their reasons, and the ten slowest files', () => {
+  it('lists failed and skipped tests with their reasons, and the ten files with the most CPU time', () => {
     const many = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11].map((n) => ({
       ...good,
-      name: `file-${String(n)}`,
-      durationMs: n,
+      costs: { [`file-${String(n)}`]: { cpuMs: n * 1000, wallMs: 20_000 - n * 1000 } },
     }));
     const text = summaryLines([...many, bad]).join('\n');
     assert.match(text, '  bad: a spec: breaks\n      why\n');
     assert.match(text, '  bad: a spec: needs root: not root');
-    assert.match(text, 'file-3');
-    assert.not.match(text, 'file-2');
+    assert.match(text, /66\.00 s of CPU.*\n +11\.00 s +9\.00 s {2}file-11\n/);
+    assert.match(text, /file-2$/m);
+    assert.not.match(text, /file-1$/m);
   });
 
   it('is a success only when nothing failed and something passed', () => {
@@ -363,6 +373,24 @@ spec('the command', { deadlineMs: 30_000 }, (it, before) => {
     const end = await runCommand(t, ['--root', root, '--junit', junit]);
     assert.equal([end.exitCode, end.lastLine], [0, '2 passed, 0 failed, 0 skipped'], end.output);
     assert.match(readFileSync(junit, 'utf8'), 'name="test/sim/b.test.ts"');
+  });
+
+  it("records the CPU time of each file of a batch, with that of the file's child processes", async (t) => {
+    const burn = 'while (process.cpuUsage().user < 900_000);';
+    const busy = `import { execFileSync } from 'node:child_process';
+      spec('s', (it) => { it('works', () => assert.ok(execFileSync(process.execPath, ['-e', '${burn}']))); });`;
+    const idle = Array.from({ length: 20 }, (_, index) => [`test/unit/a/idle-${String(index)}.test`, PASSING] as const);
+    const root = makeProject(t, { ...Object.fromEntries(idle), 'test/unit/a/idle-5-busy.test': busy });
+    symlinkSync(fileURLToPath(new URL('../../support', import.meta.url)), join(root, 'dist/test/support'));
+    const { output } = await runCommand(t, ['--root', root]);
+    assert.match(output, 'test/unit/a  (21 passed');
+    const costs = JSON.parse(readFileSync(join(root, COSTS_FILE), 'utf8')) as ReturnType<typeof listCosts>;
+    const files = costs.filter(({ file }) => file.startsWith('test/unit/'));
+    assert.is(files.length, 21);
+    assert.equal(
+      files.filter(({ cpuMs }) => cpuMs >= 850).map(({ file }) => file),
+      ['test/unit/a/idle-5-busy.test.ts'],
+    );
   });
 
   it('ends with 1 when a test fails, and when no file matches', async (t) => {

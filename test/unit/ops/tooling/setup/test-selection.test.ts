@@ -26,13 +26,15 @@ spec('the selection of tests', (it) => {
     assert.is(foldersOf(select('--long')), 'faults,integration,package');
   });
 
-  it('has a promotion, a power cut and an emergency in the first tier', () => {
+  it('has only the power cut among the stories of the first tier', () => {
     assert.equal(
       select().filter((path) => path.endsWith('.story.ts')),
-      ['site/dr-promotion', 'site/node-failure', 'telephony/emergency'].map(
-        (name) => `test/stories/${name}.story.ts`,
-      ),
+      ['test/stories/site/node-failure.story.ts'],
     );
+  });
+
+  it('selects both tiers, and nothing else, with the word that CI gives', () => {
+    assert.equal(select('test/'), [...select(), ...select('--features')].sort());
   });
 
   it('finds a word in both tiers for npm test', () => {
