@@ -1,7 +1,7 @@
 /**
  * The test API used by every test file. It wraps uvu and fails in the cases where plain uvu passes silently: a `before`
  * that throws, a forgotten `run`, a leftover `.only`, a thrown non-Error, an `after.each` that throws, a test that
- * never resolves, and a handle that is never closed. test/unit/support/spec.test.ts has a test for each.
+ * never resolves, and a handle that is never closed. test/contract/tooling/spec.test.ts tests each.
  *
  *   spec('the offer queue', (it, before) => {
  *     it('offers a call to the longest-idle agent', (t) => { ... assert.is(...) });

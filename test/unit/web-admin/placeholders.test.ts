@@ -12,7 +12,8 @@ interface TextCall {
 
 /** Finds the calls `t('key')` and `t('key', { ... })`. Calls with a computed key or parameter object are not checked. */
 function findTextCalls(node: ts.Node): TextCall[] {
-  const nested = node.getChildren().flatMap(findTextCalls);
+  const nested: TextCall[] = [];
+  node.forEachChild((child) => void nested.push(...findTextCalls(child)));
   if (!ts.isCallExpression(node) || node.expression.getText() !== 't') return nested;
   const [key, params] = node.arguments;
   if (key === undefined || !ts.isStringLiteral(key)) return nested;
