@@ -61,8 +61,7 @@ export function run(context: BenchContext): Promise<void> {
   const { add, log } = context;
   return withCleanUp(async (defer) => {
     // A newcomer's browser is already running.
-    const browser = await launchBrowser({ args: ['--ignore-certificate-errors'],
-    });
+    const browser = await launchBrowser({ args: ['--ignore-certificate-errors'] });
     defer(() => browser.close());
     const startMs = clock.monotonicMs();
     const command = [`${projectRoot}/artefacts/lab/lab-main.js`, 'start', '--box', BOX_ID];

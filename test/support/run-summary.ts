@@ -87,7 +87,9 @@ function costLines(verdicts: readonly FileVerdict[]): string[] {
     `largest CPU and wall times (${seconds(totalMs)} of CPU in all; every file is in ${COSTS_FILE}):`,
     ...costs
       .slice(0, COSTS_SHOWN)
-      .map(({ file, cpuMs, wallMs }) => `${seconds(cpuMs).padStart(10)}${seconds(wallMs).padStart(10)}  ${file}`),
+      .map(
+        ({ file, cpuMs, wallMs }) => `${seconds(cpuMs).padStart(10)}${seconds(wallMs).padStart(10)}  ${file}`,
+      ),
   ];
 }
 

@@ -10,7 +10,9 @@ const WHOLE_RUN = 'test --silent -- test/ --static-checks --fail-on-skip';
 function runCi(t: TestContext, tests: string): unknown[] {
   const folder = makeFolder(t);
   cpSync(`${projectRoot}/.ci`, `${folder}/.ci`, { recursive: true });
-  writeFileSync(`${folder}/npm`, `#!/bin/sh\n[ "$*" = "${WHOLE_RUN}" ] || exit 2\n${tests}\n`, { mode: 0o755 });
+  writeFileSync(`${folder}/npm`, `#!/bin/sh\n[ "$*" = "${WHOLE_RUN}" ] || exit 2\n${tests}\n`, {
+    mode: 0o755,
+  });
   const { status, stdout } = spawnSync('bash', [`${folder}/.ci/run`], {
     env: { PATH: `${folder}:/usr/bin:/bin` },
   });

@@ -20,7 +20,10 @@ export const STATIC_CHECKS = {
  */
 export function listChecks(run) {
   return Object.fromEntries(
-    Object.entries(STATIC_CHECKS).map(([name, script]) => [name, () => run('npm', ['run', '--silent', ...script])]),
+    Object.entries(STATIC_CHECKS).map(([name, script]) => [
+      name,
+      () => run('npm', ['run', '--silent', ...script]),
+    ]),
   );
 }
 

@@ -60,7 +60,9 @@ spec('web chat in a browser', { deadlineMs: DEADLINE_MS }, (it, before) => {
     store = (await startRqlited(t)).client;
     const widget = readFileSync(join(projectRoot, 'artefacts/programs/chat-widget.js'));
     scene = await openChatScene(t, store, { widget });
-    browser = await launchBrowser({ isHeadlessShell: true, args: ['--disable-features=LocalNetworkAccessChecks'],
+    browser = await launchBrowser({
+      isHeadlessShell: true,
+      args: ['--disable-features=LocalNetworkAccessChecks'],
     });
     t.defer(() => browser.close());
   });

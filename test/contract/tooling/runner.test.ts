@@ -1,6 +1,14 @@
 /** Tests the runner's pure parts, and runs it on files that exit in every incorrect way. */
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -379,7 +387,10 @@ spec('the command', { deadlineMs: 30_000 }, (it, before) => {
     const burn = 'while (process.cpuUsage().user < 900_000);';
     const busy = `import { execFileSync } from 'node:child_process';
       spec('s', (it) => { it('works', () => assert.ok(execFileSync(process.execPath, ['-e', '${burn}']))); });`;
-    const idle = Array.from({ length: 20 }, (_, index) => [`test/unit/a/idle-${String(index)}.test`, PASSING] as const);
+    const idle = Array.from(
+      { length: 20 },
+      (_, index) => [`test/unit/a/idle-${String(index)}.test`, PASSING] as const,
+    );
     const root = makeProject(t, { ...Object.fromEntries(idle), 'test/unit/a/idle-5-busy.test': busy });
     symlinkSync(fileURLToPath(new URL('../../support', import.meta.url)), join(root, 'dist/test/support'));
     const { output } = await runCommand(t, ['--root', root]);

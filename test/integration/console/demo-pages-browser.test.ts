@@ -46,8 +46,7 @@ spec('a new demo', { deadlineMs: 600_000 }, (it, before) => {
     ]).endWith(t, 'SIGINT');
     await demo.shows(/demo data: (in)?complete/, 360_000);
     assert.match(demo.output, 'demo data: complete');
-    const browser = await launchBrowser({ args: ['--ignore-certificate-errors'],
-    });
+    const browser = await launchBrowser({ args: ['--ignore-certificate-errors'] });
     t.defer(() => browser.close());
     const site = { baseURL: /panel:? +(https:\S+)/.exec(demo.output)?.[1] ?? '', ignoreHTTPSErrors: true };
     observer = (await browser.newContext(site)).request;

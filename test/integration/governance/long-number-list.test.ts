@@ -17,7 +17,10 @@ spec('a long list of blocked numbers', { deadlineMs: 180_000 }, (it) => {
     await resetStore(store);
     const panel = await openTicketPanel(t, store, { clock: new FakeClock({ wallMs: Date.now() - 60_000 }) });
     const manager = await panel.user(['dutyManager']);
-    const lines = Array.from({ length: COUNT }, (_, index) => `${String(FIRST_NUMBER + index)},block,2998-12-31`);
+    const lines = Array.from(
+      { length: COUNT },
+      (_, index) => `${String(FIRST_NUMBER + index)},block,2998-12-31`,
+    );
     const { result } = await importFile(
       (body) => manager('POST', 'risk/numbers/import', body),
       ['number,list,expiresOn', ...lines].join('\r\n'),
@@ -27,7 +30,9 @@ spec('a long list of blocked numbers', { deadlineMs: 180_000 }, (it) => {
     const lists = new RiskLists(store, dataKey);
     await lists.refresh(Date.now());
     assert.equal(
-      [0, COUNT - 1, COUNT].map((index) => lists.findCallerAction(`+86${String(FIRST_NUMBER + index)}`, Date.now())),
+      [0, COUNT - 1, COUNT].map((index) =>
+        lists.findCallerAction(`+86${String(FIRST_NUMBER + index)}`, Date.now()),
+      ),
       ['block', 'block', undefined],
     );
   });

@@ -12,7 +12,10 @@ async function runInClone(t: TestContext, account: Account, command: string): Pr
 
 spec('npm test below a home folder of mode 700', { deadlineMs: 850_000 }, (it) => {
   it('passes as root', async (t) => {
-    assert.match(await runInClone(t, 'root', 'npm test -- --fail-on-skip'), /[1-9]\d* passed, 0 failed, 0 skipped/);
+    assert.match(
+      await runInClone(t, 'root', 'npm test -- --fail-on-skip'),
+      /[1-9]\d* passed, 0 failed, 0 skipped/,
+    );
   });
 
   it('passes with the capabilities of a default container', async (t) => {

@@ -54,7 +54,8 @@ export async function followLink(scope: Scope, page: Page, name: string): Promis
 
 /** Opens an empty page. The browser's microphone beeps. */
 export async function openDemoBrowser(scope: Scope): Promise<Page> {
-  const browser = await launchBrowser({ args: ['--use-fake-device-for-media-stream', '--use-fake-ui-for-media-stream'],
+  const browser = await launchBrowser({
+    args: ['--use-fake-device-for-media-stream', '--use-fake-ui-for-media-stream'],
   });
   scope.defer(() => browser.close());
   const context = await browser.newContext({
