@@ -1,4 +1,5 @@
 /** The survey form that patients see. It has no script and loads nothing else, and the same code serves it everywhere. */
+import { escapeHtml, renderFrame } from '../../base/patient-frame.js';
 import { QUESTIONS_MAX, type FormQuestion } from '../../schema/survey-types.js';
 import { COMMENT_LENGTH_MAX } from './answers.js';
 
@@ -33,7 +34,6 @@ const TEXTS = {
     used: '此问卷已提交，感谢您的反馈。',
     closed: '链接无效或已过期。',
     unavailable: '服务暂时不可用，请稍后再试。',
-    other: '<a href="?lang=en" lang="en">English</a>',
   },
   en: {
     title: 'Rate our service',
@@ -48,7 +48,6 @@ const TEXTS = {
     used: 'This survey has already been submitted. Thank you.',
     closed: 'This link is not valid, or has expired.',
     unavailable: 'The survey is not available at the moment. Please try again later.',
-    other: '<a href="?lang=zh" lang="zh-CN">中文</a>',
   },
 } as const;
 
@@ -63,27 +62,16 @@ const STATUSES = {
   unavailable: 503,
 } as const;
 
+/** The choices are in a row, so that a whole survey fits on a phone's screen. */
 const STYLE = `
-*{box-sizing:border-box}
-body{margin:0;background:#fff;color:#1c2526;font:15px/1.4 system-ui,sans-serif}
-main{max-width:32rem;margin:auto;padding:12px 16px}
-h1{margin:0 0 10px;font-size:18px}
-fieldset{min-width:0;margin:0 0 12px;padding:0;border:0}
+body{font-size:15px;line-height:1.4}
+fieldset{margin-bottom:12px}
 legend{padding:0 0 6px}
 fieldset div{display:flex}
+label{flex:1;margin:0;padding:6px 2px;border:1px solid #c5cfcf;border-radius:6px;font-size:12px;text-align:center;cursor:pointer}
 label+label{margin-left:4px}
-label{flex:1;padding:6px 2px;border:1px solid #c5cfcf;border-radius:6px;font-size:12px;text-align:center;cursor:pointer}
-label:has(:checked){border-color:#0b7468;background:#e3f4f1}
-input{display:block;margin:0 auto 2px;accent-color:#0b7468}
-textarea{width:100%;padding:8px;border:1px solid #c5cfcf;border-radius:6px;font:inherit;font-size:16px}
-button{width:100%;padding:10px;border:0;border-radius:6px;background:#0b7468;color:#fff;font:inherit;cursor:pointer}
-footer{display:flex;justify-content:space-between;margin-top:12px;color:#566364;font-size:13px}
-a{color:#0b7468}
-[role=alert]{color:#b42318}`;
-
-function escapeHtml(text: string): string {
-  return text.replaceAll(/[&<>"']/g, (character) => `&#${String(character.charCodeAt(0))};`);
-}
+input{display:block;margin:0 auto 2px}
+textarea{font-size:16px}`;
 
 function renderQuestion({ kind, texts }: FormQuestion, at: number, language: Language, given = ''): string {
   const words = TEXTS[language];
@@ -112,13 +100,8 @@ function renderContent(page: SurveyPage, language: Language, values: readonly st
 export function renderSurveyPage(page: SurveyPage, request: FormRequest): FormResponse {
   const language = request.language?.startsWith('en') === true ? 'en' : 'zh';
   const words = TEXTS[language];
-  const html = `<!doctype html>
-<html lang="${language === 'zh' ? 'zh-CN' : 'en'}"><meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${words.title}</title><style>${STYLE}</style>
-<main><h1>${words.title}</h1>${renderContent(page, language, request.values)}
-<footer><span>${words.emergency}</span>${words.other}</footer></main></html>`;
-  return { status: STATUSES[page.state], html };
+  const content = `<h1>${words.title}</h1>${renderContent(page, language, request.values)}`;
+  return { status: STATUSES[page.state], html: renderFrame(language, words, content, { style: STYLE }) };
 }
 
 /** Reads a submitted form, whose media type is application/x-www-form-urlencoded. */

@@ -1,9 +1,9 @@
 /** Serves the patient's link, one question at a time. The pages have no script, set no cookie and load nothing else. */
 import { randomBytes } from 'node:crypto';
 import { nowOf } from '#cluster/base/clock.js';
+import { escapeHtml, formOf, renderFrame } from '#cluster/base/patient-frame.js';
 import { findDate } from '#cluster/base/written-text.js';
 import type { FormResponse } from '#cluster/rules/surveys/form.js';
-import { escapeHtml } from '../../base/patient-frame.js';
 import { answer, decline, findCurrent, stepOf, verify, type Respondent } from './answers.js';
 import { retryIfChanged } from './contact-store.js';
 import { hashLink } from './link-tokens.js';
@@ -24,31 +24,20 @@ const STATUSES = {
   unavailable: 503,
 } as const;
 
+/** Many of these patients are old, so the text and the choices are large. */
 const STYLE = `
-*{box-sizing:border-box}
-body{margin:0;background:#fff;color:#1c2526;font:18px/1.5 system-ui,sans-serif}
-main{max-width:32rem;margin:auto;padding:16px}
-h1{margin:0 0 12px;color:#566364;font-size:16px}
-fieldset{min-width:0;margin:0;padding:0;border:0}
+body{font-size:18px}
+h1{color:#566364;font-size:16px}
 legend{padding:0 0 10px;font-size:20px;font-weight:600}
-fieldset label{display:block;margin-bottom:8px;padding:12px;border:1px solid #8a9797;border-radius:8px}
-label:has(:checked){border-color:#0b7468;background:#e3f4f1}
-[type=radio]{margin:0 10px 0 0;accent-color:#0b7468}
-[name=birth],textarea{display:block;width:100%;padding:10px;border:1px solid #8a9797;border-radius:8px;font:inherit}
-button{width:100%;margin-top:12px;padding:12px;border:0;border-radius:8px;background:#0b7468;color:#fff;font:inherit}
-details,footer{margin-top:20px;color:#566364;font-size:14px}
-footer{display:flex;justify-content:space-between}
-a{color:#0b7468}
-[role=alert]{padding:10px;border-radius:8px;background:#fdecea;color:#9c1f15;font-weight:600}`;
+fieldset label{margin:0 0 8px;padding:12px;border:1px solid #8a9797;border-radius:6px}
+[type=radio]{margin:0 10px 0 0}
+summary{color:#566364;font-size:14px}
+[role=alert]{font-weight:600}`;
 
 function pageOf(status: number, language: Language, content: string, hasSwitch = false): FormResponse {
-  const words = PAGE_TEXTS[language];
-  const html = `<!doctype html>
-<html lang="${language === 'zh' ? 'zh-CN' : 'en'}"><meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1"><meta name="robots" content="noindex">
-<title>${words.title}</title><style>${STYLE}</style>
-<main><h1>${words.title}</h1>${content}<footer><span>${words.footer}</span>${hasSwitch ? words.other : ''}</footer></main></html>`;
-  return { status, html };
+  const { title, footer } = PAGE_TEXTS[language];
+  const options = { hasSwitch, style: STYLE };
+  return { status, html: renderFrame(language, { title, emergency: footer }, `<h1>${title}</h1>${content}`, options) };
 }
 
 /** @param notice HTML that precedes the message. */
@@ -76,16 +65,16 @@ function questionPage(
   notice: string,
 ): FormResponse {
   const words = PAGE_TEXTS[language];
-  const form = `<form method="post" autocomplete="off"><input type="hidden" name="session" value="${escapeHtml(secret)}">`;
   const choices = options.map(
     (option, at) =>
       `<label><input type="radio" name="value" value="${String(at + 1)}" required>${escapeHtml(textIn(option.texts, language))}</label>`,
   );
   const freeText = `<textarea name="value" rows="4" maxlength="${String(TEXT_LENGTH_MAX)}" aria-labelledby="question" placeholder="${words.optional}"></textarea>`;
-  const content = `${notice}${form}<input type="hidden" name="question" value="${id}">
+  const question = `<input type="hidden" name="question" value="${id}">
 <fieldset><legend id="question">${escapeHtml(textIn(texts, language))}</legend>${choices.join('') || freeText}</fieldset>
-<button>${words.next}</button></form>
-<details><summary>${words.decline}</summary>${form}<button name="decline">${words.declineConfirm}</button></form></details>`;
+<button>${words.next}</button>`;
+  const content = `${notice}${formOf(secret, question, 'autocomplete="off"')}
+<details><summary>${words.decline}</summary>${formOf(secret, `<button name="decline">${words.declineConfirm}</button>`)}</details>`;
   return pageOf(200, language, content);
 }
 

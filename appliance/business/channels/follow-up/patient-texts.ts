@@ -48,7 +48,6 @@ export const PAGE_TEXTS = {
     closed: '链接无效或已结束。',
     unavailable: '暂时无法保存，请稍后再试。如感到不适，请致电医院或拨打 120。',
     footer: '如有急症，请立即拨打 120。',
-    other: '<a href="?lang=en" lang="en">English</a>',
   },
   en: {
     title: 'Hospital follow-up',
@@ -73,6 +72,5 @@ export const PAGE_TEXTS = {
     unavailable:
       'We cannot save your answer now. Please try again later. If you feel unwell, call the hospital or 120.',
     footer: 'In an emergency, call 120 now.',
-    other: '<a href="?lang=zh" lang="zh-CN">中文</a>',
   },
 } as const;

@@ -1,8 +1,8 @@
 /** The pages that the patient sees. They load nothing else, and work without their script, which is the signature pad. */
 import { createHash } from 'node:crypto';
+import { escapeHtml, formOf, renderFrame } from '#cluster/base/patient-frame.js';
 import type { Consent } from '#cluster/contracts/consents.js';
 import { SIGNATURE_PAD, SIGNER_RELATIONS, type DocumentKind } from '#cluster/schema/consent-types.js';
-import { escapeHtml, formOf, renderFrame } from '../../base/patient-frame.js';
 import { PATIENT_TEXTS } from './patient-texts.js';
 
 export const NAME_LENGTH_MAX = 60;
@@ -132,7 +132,7 @@ export function renderPatientPage(
 ): { readonly status: number; readonly html: string; readonly scriptSource: string } {
   const words = PATIENT_TEXTS[language];
   const session = 'session' in page ? page.session : undefined;
-  const html = renderFrame(language, words, renderContent(page, language), session);
+  const html = renderFrame(language, words, renderContent(page, language), { session });
   const status = page.step === 'end' ? STATUSES[page.message] : 200;
   return { status: 'problem' in page ? 400 : status, html, scriptSource: SCRIPT_SOURCE };
 }

@@ -1,6 +1,6 @@
 /** The pages on which a patient reads a report. They have no script, set no cookie and load nothing else. Pure. */
+import { escapeHtml, formOf, renderFrame } from '#cluster/base/patient-frame.js';
 import type { FormResponse } from '#cluster/rules/surveys/form.js';
-import { escapeHtml, formOf, renderFrame } from '../../../base/patient-frame.js';
 import type { OwnReport } from './patient-reports.js';
 
 const zh = {
@@ -146,6 +146,6 @@ export function renderReportPage(page: ReportPage, language: 'zh' | 'en'): FormR
   ];
   return {
     status: problem === undefined ? 200 : STATUSES[problem],
-    html: renderFrame(language, words, content.join(''), 'session' in page ? page.session : undefined),
+    html: renderFrame(language, words, content.join(''), 'session' in page ? { session: page.session } : {}),
   };
 }

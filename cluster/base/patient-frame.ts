@@ -1,4 +1,7 @@
-/** What the pages for consent forms and reports share. A session is a hidden form field, so it is in no URL or cookie. Pure. */
+/**
+ * The frame of every page that a patient opens by a link: surveys, follow-up, consent forms and reports. A session is a
+ * hidden form field, so it is in no URL or cookie. Pure.
+ */
 
 const STYLE = `
 *{box-sizing:border-box}
@@ -12,6 +15,9 @@ h2{margin:18px 0 6px;font-size:16px}
 label{display:block;margin:12px 0}
 input:not([type]),select,textarea{display:block;width:100%;padding:9px;border:1px solid #8a9797;border-radius:6px;background:#fff;font:inherit}
 [type=checkbox]{width:20px;height:20px;margin:0 8px 0 0;vertical-align:-4px;accent-color:#0b7468}
+fieldset{min-width:0;margin:0;padding:0;border:0}
+fieldset label:has(:checked){border-color:#0b7468;background:#e3f4f1}
+[type=radio]{accent-color:#0b7468}
 canvas{display:block;width:100%;border:1px dashed #8a9797;border-radius:6px;touch-action:none}
 button{width:100%;margin:6px 0;padding:11px;border:1px solid #0b7468;border-radius:6px;background:#0b7468;color:#fff;font:inherit;cursor:pointer}
 button.plain{background:#fff;color:#0b7468}
@@ -26,25 +32,33 @@ export const escapeHtml = (text: string): string =>
 export const formOf = (session: string, content: string, attributes = ''): string =>
   `<form method="post" ${attributes}><input type="hidden" name="session" value="${escapeHtml(session)}">${content}</form>`;
 
-/** @param content HTML. */
+interface FrameOptions {
+  /** The switch of the language posts it, so that the visit continues. */
+  readonly session?: string | undefined;
+  /** False omits the switch, for a page that a second request would not show again. */
+  readonly hasSwitch?: boolean;
+  /** The page's own CSS, which follows that of the frame. */
+  readonly style?: string;
+}
+
+function renderSwitch(language: 'zh' | 'en', session: string | undefined): string {
+  const [other, name] = language === 'zh' ? ['en', 'English'] : ['zh', '中文'];
+  return typeof session === 'string'
+    ? formOf(session, `<button class="link" lang="${other}">${name}</button>`, `action="?lang=${other}"`)
+    : `<a href="?lang=${other}" lang="${other}">${name}</a>`;
+}
+
+/** @param content HTML. Like `words`, it is not escaped here. */
 export function renderFrame(
   language: 'zh' | 'en',
   words: Readonly<Record<'title' | 'emergency', string>>,
   content: string,
-  session: string | undefined,
+  { session, hasSwitch = true, style = '' }: FrameOptions,
 ): string {
-  const [other, otherName] = language === 'zh' ? ['en', 'English'] : ['zh', '中文'];
-  const switcher =
-    typeof session === 'string'
-      ? formOf(
-          session,
-          `<button class="link" lang="${other}">${otherName}</button>`,
-          `action="?lang=${other}"`,
-        )
-      : `<a href="?lang=${other}" lang="${other}">${otherName}</a>`;
+  const switcher = hasSwitch ? renderSwitch(language, session) : '';
   return `<!doctype html>
 <html lang="${language === 'zh' ? 'zh-CN' : 'en'}"><meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1"><meta name="robots" content="noindex">
-<title>${words.title}</title><style>${STYLE}</style>
+<title>${words.title}</title><style>${STYLE}${style}</style>
 <main>${content}<footer><span>${words.emergency}</span>${switcher}</footer></main></html>`;
 }
