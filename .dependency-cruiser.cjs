@@ -185,6 +185,7 @@ const PANEL_IMPORTS = [
   '^cluster/pki/(credentials|partner-signature|signature)[.]ts$',
   '^cluster/store/(cdr/(call-numbers|rqlite-cdr-upkeep)|clock-guard|compare-replica|config/proven-settings|identity/account-trust|result-rows|retry-during-election|row-ranges|store|table-rows)[.]ts$',
   '^cluster/store/(archive|seals)/',
+  '^cluster/audit/peer-contract[.]ts$',
   '^cluster/jobs/',
   '^cluster/(archive|files|outbound|pdf|tabular)/',
   '^cluster/dr/(held-work|preconditions)[.]ts$',

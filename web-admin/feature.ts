@@ -10,6 +10,7 @@ import type { RiskWarning } from '#appliance/business/patients/screen-pop/schema
 import type { UpgradeCheck } from '#ops/upgrade/upgrade-check-port.js';
 import type { Route } from './http/route.js';
 import type { RouteParts } from './http/route-registry.js';
+import type { PeerFile } from './site-state/peer-commands.js';
 
 type Needs = readonly (keyof RouteParts)[];
 
@@ -53,6 +54,8 @@ export interface Hooks {
   readonly upgradeChecks?: Readonly<Record<string, UpgradeCheck>>;
   /** The feature's files that are copied to the backup target, and return in a rebuild. */
   readonly backedUpFiles?: () => readonly ImmutableFiles[];
+  /** Reads this node's copy of a file for another node. Returns undefined if it has none. */
+  readonly peerFiles?: Partial<Record<PeerFile['kind'], (file: PeerFile) => Promise<Buffer | undefined>>>;
   readonly onAccountChanged?: (saved: AccountRecord, by: string) => Promise<void>;
   readonly onAgentRemoved?: (agentId: string) => Promise<void>;
   /** Runs before the approval of a recording request is saved. If it rejects, the request stays pending. */

@@ -105,6 +105,7 @@ import { followRings } from './site-state/follow-rings.js';
 import { MachineMonitor } from './site-state/host-facts.js';
 import { HostMonitor } from './site-state/host-monitor.js';
 import { HttpsPeers } from './site-state/https-peers.js';
+import { readPeerFile } from './site-state/peer-commands.js';
 import { LiveMonitor } from './site-state/live-monitor.js';
 import { openLocalCommands } from './site-state/local-commands.js';
 import { mayTestEmergencyNumbers, taskAddressesOf } from './site-state/model/serving-site.js';
@@ -268,7 +269,10 @@ function openPrompts(
     folder: new RecordingFolder(panelFiles(node)),
     natural: new NaturalPrompts(panelFiles(node), clock),
     configVersions: new RqliteConfigVersions({ store, clock, deadlineMs: STORE_TIMEOUT_MS }),
-    peers: { nodeIds: () => others, fetch: (nodeId, sha256) => peers.recording(nodeId, sha256) },
+    peers: {
+      nodeIds: () => others,
+      fetch: (nodeId, sha256) => readPeerFile(peers, nodeId, { kind: 'prompt', sha256 }),
+    },
     clock,
     log: log.child({ part: 'prompts' }),
   });
@@ -342,7 +346,9 @@ function openAudit(
       .filter(({ id, role }) => id !== own.id && role === 'full')
       .map(({ id }) => ({
         id,
-        ask: createClient<AuditPeerContract>((...request) => peers.audit(id, ...request)),
+        ask: createClient<AuditPeerContract>((method, params) =>
+          peers.command(id, 'admin', method as 'auditHeads', params),
+        ),
       })),
     vaults: vaults.all.map(({ hostId, ask }) => ({
       id: hostId,

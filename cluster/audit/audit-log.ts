@@ -1,10 +1,7 @@
 /** A node's part in the audit log: it proves, replicates, co-signs, searches and verifies (ADR 52). */
 import { join } from 'node:path';
-import { baseErrors } from '../base/base-errors.js';
 import { waitAtMost, type Clock } from '../base/clock.js';
-import type { RpcMethods, RpcParams } from '../base/local-rpc.js';
 import type { Log } from '../base/log.js';
-import { implement } from '../base/contract.js';
 import { every } from '../base/every.js';
 import type { Job } from '../jobs/job.js';
 import type { Credentials } from '../pki/credentials.js';
@@ -27,7 +24,7 @@ import { writeExport } from './export-file.js';
 import { toLeafText, type LocalLog } from './local-log.js';
 import { hashLeaf, proveConsistency, proveInclusion } from './merkle.js';
 import { OwnHeads, type AuditPeer } from './own-heads.js';
-import { AUDIT_PEER_CONTRACT, type KnownHeads } from './peer-contract.js';
+import type { KnownHeads } from './peer-contract.js';
 import { Replicator } from './replicator.js';
 import { EntrySignatureChecker } from './entry-signature.js';
 import { ACCESS_ACTIONS, toFoundEntry } from './verify-log.js';
@@ -85,6 +82,11 @@ function verificationAlarms(node: string, state: VerificationState): readonly Au
 }
 
 export class AuditLog implements AuditPort {
+  readonly peerHandlers: AuditPort['peerHandlers'] = {
+    cosignAuditHead: (request) => this.#cosigner.cosign(request),
+    auditHeads: () => this.#readKnownHeads(),
+    repairAuditLog: ({ logId }) => this.#repairOwn(logId),
+  };
   readonly #options: AuditLogOptions;
   readonly #store: AuditStore;
   readonly #heads: OwnHeads;
@@ -92,7 +94,6 @@ export class AuditLog implements AuditPort {
   readonly #cosigner: Cosigner;
   readonly #sources: AuditorOptions;
   readonly #auditor: Auditor;
-  readonly #methods: RpcMethods;
   readonly #stopping = new AbortController();
 
   constructor(options: AuditLogOptions) {
@@ -116,20 +117,10 @@ export class AuditLog implements AuditPort {
     });
     const panels = [
       { id: node, readHeads: () => this.#readKnownHeads() },
-      ...peers.map(({ id, ask }) => ({ id, readHeads: () => ask('heads') })),
+      ...peers.map(({ id, ask }) => ({ id, readHeads: () => ask('auditHeads') })),
     ];
     this.#sources = { panels, vaults, store, getCredentials, clock };
     this.#auditor = new Auditor(this.#sources);
-    this.#methods = implement(
-      AUDIT_PEER_CONTRACT,
-      {
-        cosign: (request) => this.#cosigner.cosign(request),
-        heads: () => this.#readKnownHeads(),
-        repair: ({ logId }) => this.#repairOwn(logId),
-      },
-      ({ field, expected }) =>
-        baseErrors.RPC_BAD_REQUEST({ problem: `${field} must be ${expected}`, example: '{}' }),
-    );
   }
 
   /** The job that imports the entries of other processes. */
@@ -265,14 +256,7 @@ export class AuditLog implements AuditPort {
 
   async repair(logId: string): Promise<void> {
     const peer = this.#options.peers.find(({ id }) => id === nodeOfLog(logId));
-    await (peer === undefined ? this.#repairOwn(logId) : peer.ask('repair', { logId }));
-  }
-
-  async serve(method: string, params: RpcParams): Promise<unknown> {
-    const handle = Object.hasOwn(this.#methods, method) ? this.#methods[method] : undefined;
-    if (handle === undefined)
-      throw baseErrors.RPC_BAD_REQUEST({ problem: 'the method is unknown', example: '{}' });
-    return await handle(params);
+    await (peer === undefined ? this.#repairOwn(logId) : peer.ask('repairAuditLog', { logId }));
   }
 
   alarms(): readonly AuditAlarm[] {

@@ -1,5 +1,7 @@
 /** The audit log, as the panel's features use it. */
+import type { Handlers } from '../base/contract.js';
 import type { AuditEntry, AuditProof, SignedHead, TreeHead } from '../contracts/audit.js';
+import type { AuditPeerContract } from './peer-contract.js';
 
 export type { AuditProof };
 
@@ -145,6 +147,6 @@ export interface AuditPort {
    * @throws AUDIT_NOT_REPAIRABLE, PANEL_NODE_UNAVAILABLE
    */
   repair(logId: string): Promise<void>;
-  /** Handles a request from the panel of another node (cluster/audit/peer-contract.ts). */
-  serve(method: string, params: Readonly<Record<string, unknown>>): Promise<unknown>;
+  /** They serve the panels of the other nodes. */
+  readonly peerHandlers: Handlers<AuditPeerContract>;
 }

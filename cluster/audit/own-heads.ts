@@ -98,7 +98,7 @@ export class OwnHeads {
     const { head, signature } = signed;
     const send = (fromSize: number) => {
       const path = proveConsistency(this.#options.local.getFile().readSubtree, fromSize, head.size);
-      return ask('cosign', {
+      return ask('cosignAuditHead', {
         signedHead: { head, signature, cosignatures: [] },
         fromSize,
         path: path.map((hash) => hash.toString('hex')),

@@ -31,13 +31,13 @@ export interface KnownHeads {
 }
 
 export const AUDIT_PEER_CONTRACT = {
-  cosign: method({
+  cosignAuditHead: method({
     signedHead: signedHeadSchema,
     fromSize: integer(0),
     path: array(text(64)),
   }).returns<CosignAnswer>(),
-  heads: method({}).returns<KnownHeads>(),
-  repair: method({ logId: text(64) }).returns<{ readonly done: true }>(),
+  auditHeads: method({}).returns<KnownHeads>(),
+  repairAuditLog: method({ logId: text(64) }).returns<{ readonly done: true }>(),
 };
 
 export type AuditPeerContract = typeof AUDIT_PEER_CONTRACT;

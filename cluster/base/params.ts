@@ -15,6 +15,7 @@ export interface Schema<T = unknown> {
   readonly enum?: readonly unknown[];
   readonly minLength?: number;
   readonly maxLength?: number;
+  readonly pattern?: string;
   readonly minimum?: number;
   readonly maximum?: number;
   readonly items?: Schema;
@@ -60,9 +61,19 @@ export function text(maxLength?: number): Schema<string> {
   return { type: 'string', minLength: 1, maxLength, description };
 }
 
-export function integer(minimum: number): Schema<number> {
-  const description = `an integer of at least ${String(minimum)}`;
-  return { type: 'integer', minimum, maximum: Number.MAX_SAFE_INTEGER, description };
+/** @param description Completes "expected ...". */
+export function matching({ source }: RegExp, description: string): Schema<string> {
+  return { type: 'string', pattern: source, description };
+}
+
+export function integer(minimum: number, maximum = Number.MAX_SAFE_INTEGER): Schema<number> {
+  const most = maximum === Number.MAX_SAFE_INTEGER ? '' : ` and at most ${String(maximum)}`;
+  return {
+    type: 'integer',
+    minimum,
+    maximum,
+    description: `an integer of at least ${String(minimum)}${most}`,
+  };
 }
 
 export function number(minimum: number, maximum: number): Schema<number> {
@@ -111,13 +122,17 @@ function lengthOf(value: string, maxLength = Infinity): number {
 
 /** Checks a value, except for the fields of an object. */
 function matches(schema: Schema, value: unknown): boolean {
-  const { type, items, minLength, maxLength, minimum, maximum } = schema;
+  const { type, items, minLength, maxLength, pattern, minimum, maximum } = schema;
   if (type === undefined) return schema.enum?.includes(value) ?? true;
   switch (type) {
     case 'boolean':
       return typeof value === 'boolean';
     case 'string':
-      return typeof value === 'string' && isWithin(lengthOf(value, maxLength), minLength, maxLength);
+      return (
+        typeof value === 'string' &&
+        isWithin(lengthOf(value, maxLength), minLength, maxLength) &&
+        (pattern === undefined || new RegExp(pattern, 'u').test(value))
+      );
     case 'integer':
       return typeof value === 'number' && Number.isInteger(value) && isWithin(value, minimum, maximum);
     case 'number':

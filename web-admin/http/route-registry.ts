@@ -24,7 +24,6 @@ import { addWebhook } from './webhook.js';
 import type { SettingsView } from '../site-state/settings-view.js';
 import type { Identity, Session } from '../auth/identity.js';
 import type { CommandsPort } from '../site-state/commands-port.js';
-import type { PeerRequests } from '../site-state/https-peers.js';
 import type { LiveMonitor, PeersPort } from '../site-state/live-monitor.js';
 import type { PanelStatus } from '../site-state/panel-status.js';
 import type { Archives, Vaults } from '../site-state/service-group.js';
@@ -44,7 +43,7 @@ export interface PanelDependencies {
   readonly auditLog: AuditPort;
   readonly live: LiveMonitor;
   readonly commands: CommandsPort;
-  readonly peers: PeersPort & PeerRequests;
+  readonly peers: PeersPort;
   readonly records: CdrReadPort;
   /** The files of closed records. `store.history` reads them. */
   readonly recordArchive: Archive;

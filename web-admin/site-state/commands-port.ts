@@ -1,4 +1,5 @@
 /** Ports for calling the RPC methods of call control and the node service, on this node or another. */
+import type { AuditPeerContract } from '#cluster/audit/peer-contract.js';
 import type { RpcParams } from '#cluster/base/local-rpc.js';
 import type { CallControlContract } from '#cluster/contracts/call-control.js';
 import type { ArgsOf, MethodName, ResultOf } from '#cluster/base/contract.js';
@@ -11,6 +12,10 @@ import type { DrContract } from '#ops/dr/contract.js';
 import type { DrillsContract } from '#ops/drill/contract.js';
 import type { OperationsContract } from '#ops/runner/contract.js';
 import type { ShadowContract } from '#ops/shadow/contract.js';
+import type { PEER_FILES_CONTRACT } from './peer-commands.js';
+
+/** A feature adds the commands that it serves to other panels by declaration merging. */
+export interface FeatureCommands extends Readonly<typeof PEER_FILES_CONTRACT> {}
 
 /** The contracts that the panel uses, keyed by service name. */
 export interface Contracts {
@@ -26,7 +31,9 @@ export interface Contracts {
     OperationsContract &
     DrContract &
     DrillsContract &
-    FileCopiesContract;
+    FileCopiesContract &
+    AuditPeerContract &
+    Readonly<FeatureCommands>;
 }
 
 export type Service = keyof Contracts;

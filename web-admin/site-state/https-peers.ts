@@ -8,7 +8,7 @@ import type { Duplex } from 'node:stream';
 import { TLSSocket } from 'node:tls';
 import type { SiteConfig } from '#firmware-config/schema/site.js';
 import { RealClock } from '#cluster/base/clock.js';
-import { OperatingError } from '#cluster/base/errors.js';
+import { isOperatingError, OperatingError } from '#cluster/base/errors.js';
 import type { RpcParams } from '#cluster/base/local-rpc.js';
 import { createClient } from '#cluster/base/contract.js';
 import type { ControlSnapshot } from '#cluster/contracts/call-control-status.js';
@@ -19,6 +19,7 @@ import type { SessionTokens } from '../auth/session-tokens.js';
 import type { Contracts, Service } from './commands-port.js';
 import type { PeersPort } from './live-monitor.js';
 import type { NodeSnapshot } from './node-snapshot.js';
+import { PEER_LIMITS, UNKNOWN_COMMAND } from './peer-commands.js';
 import { PollTimeout } from './poll-timeout.js';
 
 export interface HttpsPeersOptions {
@@ -28,7 +29,6 @@ export interface HttpsPeersOptions {
 }
 
 const COMMAND_TIMEOUT_MS = 12_000;
-const AUDIT_TIMEOUT_MS = 5000;
 const RESPONSE_BYTES_MAX = 8 * 1024 * 1024;
 /** A network deadline passes in real time. */
 const DEADLINE_CLOCK = new RealClock();
@@ -41,16 +41,13 @@ interface PeerRequest {
   readonly timeoutMs: number;
 }
 
-/** For a feature's own node-to-node routes. */
-export interface PeerRequests {
-  /**
-   * Returns the parsed JSON response.
-   * @throws The other panel's error, or PANEL_NODE_UNAVAILABLE.
-   */
-  request(request: PeerRequest): Promise<unknown>;
-}
-
 const UNAUTHORIZED = 401;
+
+function timeoutOf(service: Service, method: string, params: RpcParams): number {
+  // A prompt is small, and does not need the time of the other files.
+  if (service !== 'admin' || params['kind'] === 'prompt') return COMMAND_TIMEOUT_MS;
+  return PEER_LIMITS.get(method)?.timeoutMs ?? COMMAND_TIMEOUT_MS;
+}
 
 function refusalOf(text: string, status: number): Error {
   // A 401 concerns this node, not the user: the peer has not read this node's key yet.
@@ -87,7 +84,7 @@ class PinnedAgent extends Agent {
   }
 }
 
-export class HttpsPeers implements PeersPort, PeerRequests {
+export class HttpsPeers implements PeersPort {
   readonly #options: HttpsPeersOptions;
   readonly #agents = new Map<string, { readonly certificate: string; readonly agent: Agent }>();
   /** The last state of each node's call control, keyed by node ID. */
@@ -113,7 +110,7 @@ export class HttpsPeers implements PeersPort, PeerRequests {
     this.#timeouts.set(nodeId, timeout);
     const startMs = DEADLINE_CLOCK.monotonicMs();
     try {
-      const answer = await this.request({ nodeId, method: 'GET', path, timeoutMs: timeout.ms });
+      const answer = await this.#request({ nodeId, method: 'GET', path, timeoutMs: timeout.ms });
       timeout.noteAnswer(DEADLINE_CLOCK.monotonicMs() - startMs);
       return answer;
     } catch (error) {
@@ -131,39 +128,35 @@ export class HttpsPeers implements PeersPort, PeerRequests {
 
   async #send(nodeId: string, service: Service, method: string, params: RpcParams): Promise<unknown> {
     const body = { service, method, params };
-    const answer = await this.request({
-      nodeId,
-      method: 'POST',
-      path: '/api/peer/command',
-      body,
-      timeoutMs: COMMAND_TIMEOUT_MS,
-    });
-    return (answer as { result: unknown }).result;
-  }
-
-  async recording(nodeId: string, sha256: string): Promise<Buffer> {
-    const path = `/api/peer/recordings/${sha256}`;
-    const answer = await this.request({ nodeId, method: 'GET', path, timeoutMs: COMMAND_TIMEOUT_MS });
-    return Buffer.from((answer as { base64: string }).base64, 'base64');
-  }
-
-  /** Calls a method of cluster/audit/peer-contract.ts. */
-  audit(nodeId: string, method: string, params: RpcParams): Promise<unknown> {
-    const body = { method, params };
-    return this.request({
-      nodeId,
-      method: 'POST',
-      path: '/api/peer/audit',
-      body,
-      timeoutMs: AUDIT_TIMEOUT_MS,
-    });
+    const timeoutMs = timeoutOf(service, method, params);
+    try {
+      const answer = await this.#request({
+        nodeId,
+        method: 'POST',
+        path: '/api/peer/command',
+        body,
+        timeoutMs,
+      });
+      return (answer as { result: unknown }).result;
+    } catch (error) {
+      if (!isOperatingError(error, 'PANEL_BAD_REQUEST') || !error.message.includes(UNKNOWN_COMMAND))
+        throw error;
+      if (method !== 'recentAlerts')
+        throw panelErrors.PANEL_NODE_UNAVAILABLE(
+          { node: nodeId, problem: `its release lacks "${method}"` },
+          error,
+        );
+      // Release 1.3 has a route instead. Two panels that do not hear each other would both send every alert.
+      const path = `/api/peer/alerts?known=${String(params['known'])}`;
+      return this.#request({ nodeId, method: 'GET', path, timeoutMs });
+    }
   }
 
   close(): void {
     for (const { agent } of this.#agents.values()) agent.destroy();
   }
 
-  async request(peerRequest: PeerRequest): Promise<unknown> {
+  async #request(peerRequest: PeerRequest): Promise<unknown> {
     const { site, tokens } = this.#options;
     const host = site.nodes.find(({ id }) => id === peerRequest.nodeId)?.address;
     const agent = this.#agentFor(peerRequest.nodeId);

@@ -32,8 +32,6 @@ import { WorkspacePresence } from './workspace-presence.js';
 export interface PeersPort extends PeerCommandsPort {
   /** Fetches a node's snapshot. Rejects if its panel does not respond or fails authentication. */
   snapshot(nodeId: string): Promise<NodeSnapshot>;
-  /** Fetches a custom prompt recording. Rejects if the panel does not respond or does not have it. */
-  recording(nodeId: string, sha256: string): Promise<Buffer>;
 }
 
 export interface LiveMonitorOptions extends OwnNodeSources {

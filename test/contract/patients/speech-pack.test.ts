@@ -6,7 +6,7 @@ import type { StorePort } from '#cluster/store/store-port.js';
 import { describeSetting, readSetting } from '#firmware-config/load/recogniser-setting.js';
 import { approvePending } from '#test/support/panel/approve-pending.js';
 import { exampleSpeechStatus } from '#test/support/panel/example-speech.js';
-import { EMPTY_CONTROL, panelWith, type OpenedPanel } from '#test/support/panel/open-panel.js';
+import { EMPTY_CONTROL, panelWith, sendAsPeer, type OpenedPanel } from '#test/support/panel/open-panel.js';
 import { assert, assertRejects, spec, type TestContext } from '#test/support/spec.js';
 import { makePack, makePackNode } from '#test/support/speech/fake-pack.js';
 import { startRqlited } from '#test/support/store/rqlited-group.js';
@@ -28,29 +28,27 @@ spec('the speech pack', { deadlineMs: 60_000 }, (it, before) => {
 
   async function openSite(t: TestContext) {
     await database.execute([['DELETE FROM config_versions']], 30_000);
-    const nodes = new Map<string, ReturnType<typeof makePackNode>>();
+    const panels = new Map<string, OpenedPanel>();
     const link = { chunksLeft: Infinity };
     async function add(nodeId: string) {
       const node = makePackNode(t);
       const { data, speechPacks } = node;
-      nodes.set(nodeId, node);
       const panel: OpenedPanel = await panelWith(
         'speech',
         'approvals',
+        'peer',
       )({
         nodeId,
         database,
         speechPacks,
         peer: async (id) => ({ ...(await panel.live.snapshot()), nodeId: id }),
-        peerRequest: async ({ nodeId: source, path }) => {
-          const query = new URL(path, 'https://peer').searchParams;
-          const chunk = await nodes
-            .get(source)!
-            .speechPacks.read(query.get('id')!, query.get('path')!, Number(query.get('offset')));
-          if (link.chunksLeft-- <= 0) throw new Error('the link is down');
-          return { base64: chunk.toString('base64') };
+        peerCommand: async (source, method, params) => {
+          const result = await sendAsPeer(panels.get(source)!, method, params);
+          if (method === 'readFile' && link.chunksLeft-- <= 0) throw new Error('the link is down');
+          return result;
         },
       });
+      panels.set(nodeId, panel);
       t.defer(() => panel.server.close());
       panel.answers.set('useSpeech', node.useSpeech);
       await panel.server.ready();
@@ -99,17 +97,17 @@ spec('the speech pack', { deadlineMs: 60_000 }, (it, before) => {
         },
       };
     }
-    return { a: await add('a'), add, nodes, link };
+    return { a: await add('a'), add, panels, link };
   }
 
   it('reaches the partner, and a DR node that joins after the first node is lost', async (t) => {
-    const { a, add, nodes } = await openSite(t);
+    const { a, add, panels } = await openSite(t);
     const b = await add('b');
     for (const name of ['first', 'second']) {
       assert.match(await a.install(await makePack(t, name)), /"state":"installed".*"offers":\[\]/);
       await b.follow();
     }
-    nodes.delete('a');
+    panels.delete('a');
     const d = await add('d');
     for (const node of [a, b, d]) {
       await node.follow();

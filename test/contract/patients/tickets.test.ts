@@ -10,6 +10,7 @@ import { BusinessNode, resetStore } from '#test/support/business/business-node.j
 import { FakeIdentityStore } from '#test/support/panel/fake-identity-store.js';
 import { callOf, prepareScreenPop, talkingAt } from '#test/support/panel/screen-pop-site.js';
 import { seedPanel } from '#test/support/panel/seed-panel.js';
+import { sendAsPeer } from '#test/support/panel/open-panel.js';
 import { assert, spec, type TestContext } from '#test/support/spec.js';
 import { openTestStore } from '#test/support/store/test-store.js';
 import { dataKey } from '#test/support/store/test-data-key.js';
@@ -202,27 +203,11 @@ spec('tickets', { deadlineMs: 120_000 }, (it, before) => {
     const accounts = new FakeIdentityStore();
     await start(t);
     for (const id of ['a', 'b', 'd']) {
-      const peerRequest = async ({
-        nodeId,
-        method,
-        path,
-        body,
-      }: {
-        nodeId: string;
-        method: 'GET' | 'POST';
-        path: string;
-        body?: object;
-      }) => {
+      const peerCommand = async (nodeId: string, method: string, params: object) => {
         if (down.has(nodeId)) throw new Error('the node is down');
-        const token = await panels.get(id)!.identity.options.tokens.issuePeer();
-        const headers = { authorization: `Bearer ${token}`, 'x-wardline': '1' };
-        const answer = await panels
-          .get(nodeId)!
-          .server.inject({ method, url: path, headers, ...(body && { payload: body }) });
-        if (answer.statusCode !== 200) throw new Error(answer.body);
-        return answer.json<unknown>();
+        return sendAsPeer(panels.get(nodeId)!, method, params, panels.get(id)!.identity);
       };
-      const panel = await openTicketPanel(t, store, { nodeId: id, store: accounts, peerRequest });
+      const panel = await openTicketPanel(t, store, { nodeId: id, store: accounts, peerCommand });
       const snapshot = panel.live.siteSnapshot();
       panel.live.siteSnapshot = () => ({
         ...snapshot,

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { AuditLog } from '#cluster/audit/audit-log.js';
 import type { LogProblem } from '#cluster/audit/audit-port.js';
 import { LocalLog } from '#cluster/audit/local-log.js';
-import type { AuditPeerContract } from '#cluster/audit/peer-contract.js';
+import { AUDIT_PEER_CONTRACT, type AuditPeerContract } from '#cluster/audit/peer-contract.js';
 import { RealClock } from '#cluster/base/clock.js';
 import { openLog } from '#cluster/base/log.js';
 import { systemRng } from '#cluster/base/rng.js';
-import { createClient } from '#cluster/base/contract.js';
+import { createClient, implement } from '#cluster/base/contract.js';
 import type { AuditEntry } from '#cluster/contracts/audit.js';
 import type { VaultStatus } from '#cluster/contracts/key-vault.js';
 import type { StorePort } from '#cluster/store/store-port.js';
@@ -70,7 +70,13 @@ export class AuditSite {
       peers: NODES.filter((other) => other !== id).map((other) => ({
         id: other,
         ask: createClient<AuditPeerContract>(async (method, params) =>
-          overTheWire(await this.node(other).serve(method, overTheWire(params))),
+          overTheWire(
+            await implement(
+              AUDIT_PEER_CONTRACT,
+              this.node(other).peerHandlers,
+              ({ field }) => new Error(field),
+            )[method]!(overTheWire(params)),
+          ),
         ),
       })),
       vaults: [{ id: 'v', readHeads: async () => this.vaultHeads }],

@@ -4,6 +4,7 @@ import { ACCESS_ACTIONS } from '#cluster/audit/verify-log.js';
 import type { FakeIdentityStore } from './fake-identity-store.js';
 
 const LOG_ID = 'a-fake';
+const hasNoTree = (): Promise<never> => Promise.reject(new Error('this audit log has no tree'));
 
 export function createFakeAudit({ entries }: FakeIdentityStore): AuditPort {
   const find = (filter: Partial<AuditFilter>): readonly FoundEntry[] =>
@@ -37,7 +38,7 @@ export function createFakeAudit({ entries }: FakeIdentityStore): AuditPort {
       },
       consistency: { fromSize, path: [] },
     }),
-    proveLog: () => Promise.reject(new Error('this audit log has no tree')),
+    proveLog: hasNoTree,
     search: async (filter) => find(filter),
     findAccesses: async (subject) => ({
       accesses: find({ subject }).filter(({ action }) => ACCESS_ACTIONS.includes(action)),
@@ -47,6 +48,6 @@ export function createFakeAudit({ entries }: FakeIdentityStore): AuditPort {
     verify: async () => undefined,
     openExport: async () => (async function* () {})(),
     repair: async () => undefined,
-    serve: async () => ({}),
+    peerHandlers: { cosignAuditHead: hasNoTree, auditHeads: hasNoTree, repairAuditLog: hasNoTree },
   };
 }

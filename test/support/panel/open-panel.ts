@@ -1,5 +1,6 @@
 /** Builds a panel without a network: the real routes and rules, with in-memory dependencies. */
 import { generateKeyPairSync } from 'node:crypto';
+import type { RpcParams } from '#cluster/base/local-rpc.js';
 import type { AuditPort } from '#cluster/audit/audit-port.js';
 import { FakeClock } from '#cluster/base/clock.js';
 import { createIdSource } from '#cluster/base/ids.js';
@@ -25,11 +26,11 @@ import { Identity } from '#web-admin/auth/identity.js';
 import type { PasskeysPort } from '#web-admin/auth/passkeys.js';
 import type { PasswordsPort } from '#web-admin/auth/passwords.js';
 import { SessionTokens } from '#web-admin/auth/session-tokens.js';
+import { PEER_LIMITS } from '#web-admin/site-state/peer-commands.js';
 import { LiveMonitor, type PeersPort } from '#web-admin/site-state/live-monitor.js';
 import type { NodeSnapshot } from '#web-admin/site-state/node-snapshot.js';
 import { AlertService } from '#web-admin/features/platform/alerts/alert-service.js';
 import { sendMessage } from '#web-admin/features/platform/alerts/send-message.js';
-import type { PeerRequests } from '#web-admin/site-state/https-peers.js';
 import { Operations } from '#web-admin/features/platform/operations/operations.js';
 import type { PromptsPort } from '#web-admin/features/telephony/prompts/prompt-port.js';
 import { PublicKeys } from '#web-admin/auth/panel-keys.js';
@@ -164,8 +165,8 @@ export interface PanelSetup {
   readonly prompts?: PromptsPort;
   readonly passkeys?: PasskeysPort;
   readonly peer?: (nodeId: string) => Promise<NodeSnapshot>;
-  /** Answers the requests to other panels. */
-  readonly peerRequest?: PeerRequests['request'];
+  /** Answers the commands that only panels send to each other. By default, they fail. */
+  readonly peerCommand?: (nodeId: string, method: string, params: RpcParams) => Promise<unknown>;
   /** Answers the requests to the processes of all nodes, in place of `answers`. */
   readonly serve?: (
     ...request: [...Parameters<CommandsPort['forward']>, peerId?: string]
@@ -300,17 +301,17 @@ function makePeers(
   asked: RecordedCommand[],
   answers: ReadonlyMap<string, unknown>,
   setup: PanelSetup,
-): PeersPort & PeerRequests {
+): PeersPort {
+  const { peerCommand = () => Promise.reject(new Error('this panel has no peer')) } = setup;
   return {
     snapshot: setup.peer ?? (() => Promise.reject(new Error('this panel has no peer'))),
     command: (node, ...request) =>
       commandsOver(async (service, method, params) => {
+        if (service === 'admin' && PEER_LIMITS.has(method)) return peerCommand(node, method, params);
         asked.push({ service: `${node} ${service}`, method, params });
         if (setup.serve !== undefined) return setup.serve(service, method, params, node);
         return answers.get(`${node} ${method}`) ?? { ok: true };
       }).ask(...request),
-    request: setup.peerRequest ?? (() => Promise.reject(new Error('this panel has no peer'))),
-    recording: () => Promise.reject(new Error('this panel has no peer')),
   };
 }
 
@@ -402,6 +403,23 @@ export function panelWith(...resources: readonly string[]): typeof openPanel {
     });
     return panel;
   };
+}
+
+/** Sends a command to a panel's route, as the panel `from` would. Rejects with the body of a refusal. */
+export async function sendAsPeer(
+  { server, identity }: OpenedPanel,
+  method: string,
+  params: object,
+  from = identity,
+): Promise<unknown> {
+  const answer = await server.inject({
+    method: 'POST',
+    url: '/api/peer/command',
+    headers: { authorization: `Bearer ${await from.options.tokens.issuePeer()}`, 'x-wardline': '1' },
+    payload: { service: 'admin', method, params },
+  });
+  if (answer.statusCode !== 200) throw new Error(answer.body);
+  return answer.json<{ result: unknown }>().result;
 }
 
 export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {

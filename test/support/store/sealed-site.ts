@@ -186,8 +186,8 @@ export class SealedSite {
       identity: { audit: () => undefined, options: { cache } },
       commands: { ask: async () => ({ own: { epoch: 0 }, refusals: [] }) },
       peers: {
-        request: async ({ nodeId, body }: { nodeId: string; body: never }) =>
-          this.running.get(nodeId)!.monitor.receive(body),
+        command: async (nodeId: string, _service: string, _method: string, message: never) =>
+          this.running.get(nodeId)!.monitor.receive(message),
       },
       backupHost: { peerIds: ['a', 'b'].filter((id) => id !== node) },
       isTaskRunner: () => true,

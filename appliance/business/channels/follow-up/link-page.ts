@@ -37,7 +37,10 @@ summary{color:#566364;font-size:14px}
 function pageOf(status: number, language: Language, content: string, hasSwitch = false): FormResponse {
   const { title, footer } = PAGE_TEXTS[language];
   const options = { hasSwitch, style: STYLE };
-  return { status, html: renderFrame(language, { title, emergency: footer }, `<h1>${title}</h1>${content}`, options) };
+  return {
+    status,
+    html: renderFrame(language, { title, emergency: footer }, `<h1>${title}</h1>${content}`, options),
+  };
 }
 
 /** @param notice HTML that precedes the message. */

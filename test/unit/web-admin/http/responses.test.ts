@@ -16,7 +16,6 @@ const ANY_OBJECT = [
   'POST /api/config-file/export',
   'POST /api/consents/:id/passkey-options',
   'POST /api/passkeys/options',
-  'POST /api/peer/audit',
   'POST /api/peer/command',
   'POST /api/session/passkey/options',
 ];

@@ -13,6 +13,7 @@ const NEEDS = [
   'identity',
   'isTaskRunner',
   'live',
+  'operations',
   'peers',
   'prompts',
   'records',
@@ -25,6 +26,12 @@ export type Parts = PartsOf<typeof NEEDS>;
 export const speech = defineFeature(NEEDS, {
   routes: { ...routes, ...packRoutes },
   setUp,
+  hooks: ({ speechPacks }) => ({
+    peerFiles: {
+      speechPack: ({ sha256, path = '', offset = 0 }) =>
+        speechPacks.read(sha256, path, offset).catch(() => undefined),
+    },
+  }),
   messages,
   errors: [speechSetupErrors],
   approvals: SPEECH_APPROVALS,

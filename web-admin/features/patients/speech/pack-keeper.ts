@@ -20,6 +20,7 @@ import {
 } from '#ops/speech/pack-file.js';
 import type { OfferedPack } from '#ops/speech/pack-folder.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
+import { readPeerFile } from '#web-admin/site-state/peer-commands.js';
 import type { PackProgress } from './schemas.js';
 
 type KeeperParts = Pick<
@@ -33,7 +34,6 @@ export interface SpeechChoice {
 }
 
 const KIND = 'speech';
-const CHUNK_TIMEOUT_MS = 30_000;
 /** Verifying and testing a pack takes seconds of CPU and a gigabyte of memory. */
 const RETRY_MS = 5 * MINUTE_MS;
 const ALARM_AFTER_MS = 10 * MINUTE_MS;
@@ -214,11 +214,9 @@ export class PackKeeper {
       .filter(({ nodeId, role, state }) => nodeId !== settings.node && role === 'full' && state !== 'silent')
       .sort((a, b) => Number(a.location !== here) - Number(b.location !== here));
     for (const { nodeId } of others)
-      sources.set(nodeId, async (entry, offset) => {
-        const path = `/api/peer/speech-pack/chunk?id=${id}&path=${entry.path}&offset=${String(offset)}`;
-        const answer = await peers.request({ nodeId, method: 'GET', path, timeoutMs: CHUNK_TIMEOUT_MS });
-        return Buffer.from((answer as { readonly base64: string }).base64, 'base64');
-      });
+      sources.set(nodeId, ({ path }, offset) =>
+        readPeerFile(peers, nodeId, { kind: 'speechPack', sha256: id, path, offset }),
+      );
     return sources;
   }
 

@@ -1,23 +1,22 @@
-/** Routes that install, decline and try the speech pack, and copy it between nodes. */
+/** Routes that install, decline and try the speech pack. */
 import Type from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
-import { flag, frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { flag, frozen, strict, text } from '#appliance/business/base/schemas.js';
 import { describeErrorChain, isOperatingError } from '#cluster/base/errors.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { PACKAGE_CHUNK_LENGTH_MAX } from '#cluster/contracts/upgrade.js';
 import { speechSetupErrors } from '#ops/speech/errors.js';
-import { bytesOf, describePack, PACK_BYTES_MAX, PACK_FILE_PATH, type Pack } from '#ops/speech/pack-file.js';
+import { bytesOf, describePack, PACK_BYTES_MAX, type Pack } from '#ops/speech/pack-file.js';
 import { withApproval } from '#web-admin/auth/approvals.js';
 import { routeWith } from '#web-admin/http/route.js';
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
 import { SPEECH_VIEWERS } from './model/roles.js';
 import { readSpeechChoice, type PackKeeper } from './pack-keeper.js';
-import { PackProgress, SpeechPackView, SpeechTestView } from './schemas.js';
+import { SpeechPackView, SpeechTestView, type PackProgress } from './schemas.js';
 import { speakForTest } from './test-audio.js';
 
-const PROGRESS_TIMEOUT_MS = 2000;
 const id = Type.String({ pattern: '^[0-9a-f]{64}$', description: requestHints.listedValue.en });
 const offset = Type.Integer({
   minimum: 0,
@@ -33,9 +32,7 @@ async function readPackView(parts: Parts, keeper: PackKeeper): Promise<SpeechPac
   const { pack, isDeclined } = await readSpeechChoice(parts);
   const ask = async (nodeId: string): Promise<PackProgress | null> => {
     if (nodeId === settings.node) return keeper.progress;
-    const path = '/api/peer/speech-pack';
-    const answer = await peers.request({ nodeId, method: 'GET', path, timeoutMs: PROGRESS_TIMEOUT_MS });
-    return (answer as { readonly progress: PackProgress | null }).progress;
+    return peers.command(nodeId, 'admin', 'speechPackProgress');
   };
   const nodes = (pack === undefined ? [] : listFullNodes(parts)).map(async ({ nodeId, state }) => {
     const progress = state === 'silent' ? null : await ask(nodeId).catch(() => null);
@@ -138,31 +135,6 @@ export const packRoutes = {
           result: speech === 'ready' ? await ask(nodeId).catch(() => null) : null,
         })),
       );
-    },
-  }),
-  'GET /api/peer/speech-pack': route({
-    summary: "Get this node's progress with the speech pack (node to node)",
-    access: 'peer',
-    response: Type.Object({ progress: nullable(PackProgress) }),
-    handle: ({ keeper }) => ({ progress: keeper.progress }),
-  }),
-  'GET /api/peer/speech-pack/chunk': route({
-    summary: "Download a part of a speech pack's file (node to node)",
-    access: 'peer',
-    query: Type.Object(
-      {
-        id,
-        path: Type.String({ pattern: PACK_FILE_PATH.source, description: requestHints.listedValue.en }),
-        offset,
-      },
-      strict,
-    ),
-    response: Type.Object({ base64: Type.String() }),
-    async handle({ speechPacks, query }) {
-      const chunk = await speechPacks.read(query.id, query.path, query.offset).catch(() => {
-        throw requestErrors.PANEL_NOT_FOUND({ what: 'speech pack', id: query.id });
-      });
-      return { base64: chunk.toString('base64') };
     },
   }),
 };

@@ -4,6 +4,7 @@ import { frozen, strict, text } from '#appliance/business/base/schemas.js';
 import type { AgentCall } from '#appliance/business/patients/access/index.js';
 import { readKeywordQuality } from '#appliance/business/patients/speech/index.js';
 import { KeywordQuality } from '#appliance/business/patients/speech/schemas.js';
+import { method } from '#cluster/base/contract.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { fillHint } from '#cluster/base/text-table.js';
 import type { LiveTranscript } from '#cluster/contracts/transcript.js';
@@ -19,7 +20,7 @@ import type { Parts } from './feature.js';
 import { hints } from './messages.js';
 import { SPEECH_VIEWERS } from './model/roles.js';
 import { PackKeeper } from './pack-keeper.js';
-import { LiveTranscriptView, LoadSample, SpeechNodeView } from './schemas.js';
+import { LiveTranscriptView, LoadSample, SpeechNodeView, type PackProgress } from './schemas.js';
 import { SpeechMonitor } from './speech-monitor.js';
 
 /** The number of recent views that are remembered, so that each is audited once. */
@@ -67,6 +68,8 @@ export async function readTranscript(
   };
 }
 
+const PEER_CONTRACT = { speechPackProgress: method({}).returns<PackProgress | null>() };
+
 export function setUp(parts: Parts) {
   const { live, schedule } = parts;
   const monitor = new SpeechMonitor(parts);
@@ -83,6 +86,7 @@ export function setUp(parts: Parts) {
   const keeper = new PackKeeper(parts);
   live.addAlarms(() => keeper.alarms());
   schedule(keeper.job);
+  parts.operations.addCommands(PEER_CONTRACT, { speechPackProgress: () => keeper.progress });
   return { views, monitor, keeper };
 }
 
@@ -140,4 +144,8 @@ export const routes = {
 
 declare module '#web-admin/http/contract.js' {
   interface Contract extends Readonly<typeof routes> {}
+}
+
+declare module '#web-admin/site-state/commands-port.js' {
+  interface FeatureCommands extends Readonly<typeof PEER_CONTRACT> {}
 }

@@ -21,15 +21,13 @@ import { AGAIN, IDLE } from '#cluster/jobs/job.js';
 import { isSm4Object, SM4_MAGIC } from '#cluster/sm/sm4.js';
 import type { ImmutableFiles } from '#ops/backup/target/immutable-files-port.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
+import { readPeerFile } from '#web-admin/site-state/peer-commands.js';
 
 type AttachmentFilesParts = Pick<
   RouteParts,
   'attachmentFolder' | 'clock' | 'context' | 'live' | 'peers' | 'settings'
 >;
 
-/** An upload does not wait longer than this for the other nodes. */
-const PUSH_TIMEOUT_MS = 4000;
-const FETCH_TIMEOUT_MS = 30_000;
 const MISSING_ALARM_MS = 15 * 60_000;
 
 export class AttachmentFiles {
@@ -45,16 +43,7 @@ export class AttachmentFiles {
     this.#folder = new HashedFolder(parts.attachmentFolder);
     this.#files = hashedCollection(this.#folder, {
       nodeIds: () => this.#peerIds(),
-      fetch: async (nodeId, sha256) => {
-        const path = `/api/peer/attachments/${sha256}`;
-        const answer = await parts.peers.request({
-          nodeId,
-          method: 'GET',
-          path,
-          timeoutMs: FETCH_TIMEOUT_MS,
-        });
-        return Buffer.from((answer as { readonly base64: string }).base64, 'base64');
-      },
+      fetch: (nodeId, sha256) => readPeerFile(parts.peers, nodeId, { kind: 'attachment', sha256 }),
     });
   }
 
@@ -71,11 +60,10 @@ export class AttachmentFiles {
   /** Stores a new file here and on every node that can be reached. */
   async distribute(content: Buffer): Promise<void> {
     await this.put(content);
-    const body = { base64: content.toString('base64') };
-    const path = '/api/peer/attachments';
+    const base64 = content.toString('base64');
     await Promise.allSettled(
       this.#peerIds().map((nodeId) =>
-        this.#parts.peers.request({ nodeId, method: 'POST', path, body, timeoutMs: PUSH_TIMEOUT_MS }),
+        this.#parts.peers.command(nodeId, 'admin', 'putAttachment', { base64 }),
       ),
     );
   }

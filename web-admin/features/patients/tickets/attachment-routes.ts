@@ -12,7 +12,8 @@ import {
 import { ATTACHMENT_BYTES_MAX } from '#appliance/business/patients/tickets/model/attachment-types.js';
 import { ticketHints } from '#appliance/business/patients/tickets/model/hints.js';
 import { TICKET_READERS } from '#appliance/business/patients/tickets/model/ticket-rules.js';
-import { requestErrors } from '#cluster/base/request-errors.js';
+import { DONE, method, type Done } from '#cluster/base/contract.js';
+import { string } from '#cluster/base/params.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { AttachmentFiles } from './attachment-files.js';
@@ -28,11 +29,19 @@ const sha256 = Type.String({
 });
 const attachmentParams = Type.Object({ ...ticketParams.properties, sha256 }, strict);
 
+const PEER_CONTRACT = {
+  /** Stores a copy of an encrypted attachment. */
+  putAttachment: method({ base64: string }).returns<Done>(),
+};
+
 export function setUpAttachments(parts: Parts) {
-  const { schedule, live } = parts;
+  const { schedule, live, operations } = parts;
   const files = new AttachmentFiles(parts);
   schedule({ name: 'attachments', topics: ['ticket_attachments'], pauseMs: 30_000, run: () => files.sync() });
   live.addAlarms(() => files.alarms());
+  operations.addCommands(PEER_CONTRACT, {
+    putAttachment: ({ base64 }) => files.put(Buffer.from(base64, 'base64')).then(() => DONE),
+  });
   return { files };
 }
 
@@ -90,24 +99,8 @@ export const attachmentRoutes = {
       audit('ticketFileRemoved', ticket.number, { attachment: sha256 });
     },
   }),
-  'GET /api/peer/attachments/:sha256': route({
-    summary: 'Download an encrypted attachment (node to node)',
-    access: 'peer',
-    params: Type.Object({ sha256 }, strict),
-    response: Type.Object({ base64: Type.String() }),
-    async handle({ files, params: { sha256 } }) {
-      const file = await files.findLocal(sha256);
-      if (file === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'attachment', id: sha256 });
-      return { base64: file.toString('base64') };
-    },
-  }),
-  'POST /api/peer/attachments': route({
-    summary: 'Store a copy of an encrypted attachment (node to node)',
-    access: 'peer',
-    body: Type.Object({ base64: Type.String({ description: ticketHints.attachmentSize.en }) }, strict),
-    bodyBytesMax: UPLOAD_BYTES_MAX,
-    async handle({ files, body }) {
-      await files.put(Buffer.from(body.base64, 'base64'));
-    },
-  }),
 };
+
+declare module '#web-admin/site-state/commands-port.js' {
+  interface FeatureCommands extends Readonly<typeof PEER_CONTRACT> {}
+}

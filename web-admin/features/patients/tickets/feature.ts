@@ -12,6 +12,7 @@ const NEEDS = [
   'hooks',
   'identity',
   'live',
+  'operations',
   'peers',
   'records',
   'schedule',
@@ -24,5 +25,8 @@ export const tickets = defineFeature(NEEDS, {
   setUp,
   messages,
   errors: [ticketErrors],
-  hooks: (parts) => ({ backedUpFiles: () => [new AttachmentFiles(parts).forBackup()] }),
+  hooks: (parts) => ({
+    backedUpFiles: () => [new AttachmentFiles(parts).forBackup()],
+    peerFiles: { attachment: ({ sha256 }) => new AttachmentFiles(parts).findLocal(sha256) },
+  }),
 });

@@ -12,7 +12,6 @@ import type { DataKeyPort } from '#cluster/store/data-key-port.js';
 import type { Seals } from '#cluster/store/seals/seals.js';
 import type { Store } from '#cluster/store/store.js';
 import type { SiteConfig } from '#firmware-config/schema/site.js';
-import type { PeerRequests } from '#web-admin/site-state/https-peers.js';
 import type { LiveMonitor } from '#web-admin/site-state/live-monitor.js';
 import { featureAlarms } from '#web-admin/site-state/service-alarms.js';
 import { AlertHistory } from './alert-history.js';
@@ -30,7 +29,7 @@ import {
 } from './model/alerts.js';
 import type { SendMessage } from './send-message.js';
 import { sendSms } from './send-sms.js';
-import type { CommandsPort } from '#web-admin/site-state/commands-port.js';
+import type { CommandsPort, PeerCommandsPort } from '#web-admin/site-state/commands-port.js';
 import type { Translations } from '#web-admin/ui/messages.js';
 
 export interface AlertServiceOptions {
@@ -38,7 +37,7 @@ export interface AlertServiceOptions {
   readonly node: string;
   readonly messages: Translations;
   readonly live: Pick<LiveMonitor, 'siteSnapshot' | 'directory' | 'addAlarms' | 'exchangeAlerts'>;
-  readonly peers: PeerRequests;
+  readonly peers: PeerCommandsPort;
   readonly store: Store;
   readonly seals: Seals;
   readonly dataKey: DataKeyPort;
@@ -59,9 +58,6 @@ const TICK_MS = 1000;
 const PEER_INTERVAL_MS = 2000;
 /** A panel is asked for its alerts regularly only if its snapshots have not told their revision for this long. */
 const TOLD_MS = 3000;
-const PEER_TIMEOUT_MS = 3000;
-/** Longer than one attempt, and shorter than a page waits. */
-const PEER_TEST_TIMEOUT_MS = 12_500;
 /** A panel that has not answered for this long is not the sender. A starting panel listens for as long. */
 const PEER_SILENCE_MS = 12_000;
 const STORE_INTERVAL_MS = 5000;
@@ -180,11 +176,10 @@ export class AlertService {
   /** Any node may become the sender, and the DR site has its own route to the receiver. Never rejects. */
   testFromEveryPanel(channel: Channel): Promise<TestResult[]> {
     const { node, peers } = this.#options;
-    const path = `/api/peer/alert-channels/${channel.channelId}/test`;
     const testFrom = async (nodeId: string): Promise<TestResult> => {
       if (nodeId === node) return { nodeId, problem: await this.sendTest(channel) };
-      return peers.request({ nodeId, method: 'POST', path, timeoutMs: PEER_TEST_TIMEOUT_MS }).then(
-        (result) => result as TestResult,
+      return peers.command(nodeId, 'admin', 'testAlertChannel', { channelId: channel.channelId }).then(
+        (problem) => ({ nodeId, problem }),
         (error: unknown) => ({ nodeId, problem: { kind: 'node', detail: describeErrorChain(error) } }),
       );
     };
@@ -223,9 +218,8 @@ export class AlertService {
 
   async #pull(id: string): Promise<void> {
     const { peers, clock } = this.#options;
-    const path = `/api/peer/alerts?known=${this.#heard.get(id)?.revision ?? ''}`;
-    const answer = await peers.request({ nodeId: id, method: 'GET', path, timeoutMs: PEER_TIMEOUT_MS });
-    const { alerts, isReady, revision } = answer as PeerAlerts;
+    const known = this.#heard.get(id)?.revision ?? '';
+    const { alerts, isReady, revision } = await peers.command(id, 'admin', 'recentAlerts', { known });
     this.history.merge(alerts);
     this.#heard.set(id, { isReady, revision, atMs: clock.monotonicMs() });
   }

@@ -2,6 +2,8 @@
 import Type from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { nullable, strict, text } from '#appliance/business/base/schemas.js';
+import { method } from '#cluster/base/contract.js';
+import * as rpc from '#cluster/base/params.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { checkDestinations } from '#web-admin/http/check-destinations.js';
 import { VIEWERS_AND_API_CLIENTS } from '#web-admin/http/endpoint.js';
@@ -21,6 +23,7 @@ import {
   PeerAlerts,
   ProblemView,
   type Delivery,
+  type DeliveryProblem,
 } from './schemas.js';
 
 const SHOWN: readonly string[] = ['host', 'port', 'security', 'username', 'from', 'to', 'caCertificate'];
@@ -79,6 +82,20 @@ function auditDetailOf({ kind, severity, isEnabled, to, url }: ChannelInput): Re
 
 function addressesOf(input: ChannelInput) {
   return input.isEnabled ? { host: input, url: input.url } : {};
+}
+
+const PEER_CONTRACT = {
+  /** @param known The revision that the requester has, or empty. */
+  recentAlerts: method({ known: rpc.matching(/^.{0,64}$/, 'a revision') }).returns<PeerAlerts>(),
+  /** Sends a test message from this node. */
+  testAlertChannel: method({ channelId: rpc.text(64) }).returns<DeliveryProblem | null>(),
+};
+
+export function setUp({ alerts, operations }: Parts): void {
+  operations.addCommands(PEER_CONTRACT, {
+    recentAlerts: ({ known }) => alerts.describeForPeer(known),
+    testAlertChannel: async ({ channelId }) => alerts.sendTest(await alerts.channels.get(channelId)),
+  });
 }
 
 const route = routeWith<Parts>();
@@ -172,25 +189,20 @@ export const routes = {
       return results;
     },
   }),
+  // Release 1.3 asks here. If it heard nothing during an upgrade, it would send every alert a second time.
   'GET /api/peer/alerts': route({
-    summary: "Get this node's recent alerts (node to node)",
+    summary: "Get this node's recent alerts (node to node, for release 1.3)",
     access: 'peer',
     query: Type.Object({ known: Type.String({ maxLength: 64 }) }),
     response: PeerAlerts,
     handle: ({ alerts, query }) => alerts.describeForPeer(query.known),
   }),
-  'POST /api/peer/alert-channels/:channelId/test': route({
-    summary: 'Send a test message from this node (node to node)',
-    access: 'peer',
-    params: ChannelParams,
-    response: TestResult,
-    handle: async ({ settings, alerts, params }) => ({
-      nodeId: settings.node,
-      problem: await alerts.sendTest(await alerts.channels.get(params.channelId)),
-    }),
-  }),
 };
 
 declare module '#web-admin/http/contract.js' {
   interface Contract extends Readonly<typeof routes> {}
+}
+
+declare module '#web-admin/site-state/commands-port.js' {
+  interface FeatureCommands extends Readonly<typeof PEER_CONTRACT> {}
 }

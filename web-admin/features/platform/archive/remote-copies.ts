@@ -1,21 +1,14 @@
 /** Reaches the archive's files on the other panels, and in S3 through a recorder, because only recorders have its secret. */
 import type { ArchivePeers, ArchiveTier } from '#cluster/archive/copies-port.js';
-import type { PeerRequests } from '#web-admin/site-state/https-peers.js';
+import type { PeerCommandsPort } from '#web-admin/site-state/commands-port.js';
+import { readPeerFile } from '#web-admin/site-state/peer-commands.js';
 import type { Archives } from '#web-admin/site-state/service-group.js';
 
-/** Enough for a chunk over a slow WAN. */
-const TIMEOUT_MS = 30_000;
-
-export function archivePeersOf(peers: PeerRequests, nodeIds: readonly string[]): ArchivePeers {
-  const get = (nodeId: string, path: string): Promise<unknown> =>
-    peers.request({ nodeId, method: 'GET', path: `/api/peer/archive/${path}`, timeoutMs: TIMEOUT_MS });
+export function archivePeersOf(peers: PeerCommandsPort, nodeIds: readonly string[]): ArchivePeers {
   return {
     nodeIds: () => nodeIds,
-    read: async (nodeId, sha256, chunk) => {
-      const { base64 } = (await get(nodeId, `${sha256}/${String(chunk)}`)) as { base64: string };
-      return Buffer.from(base64, 'base64');
-    },
-    hasIntact: async (nodeId, sha256) => ((await get(nodeId, sha256)) as { isIntact: boolean }).isIntact,
+    read: (nodeId, sha256, chunk) => readPeerFile(peers, nodeId, { kind: 'archive', sha256, chunk }),
+    hasIntact: (nodeId, sha256) => peers.command(nodeId, 'admin', 'hasIntactArchiveFile', { sha256 }),
   };
 }
 

@@ -3,8 +3,9 @@ import { Readable } from 'node:stream';
 import Type from 'typebox';
 import { actorNameOf } from '#appliance/business/base/model/audit-actors.js';
 import { AUDIT_READERS, NAME_READERS } from '#appliance/business/base/model/roles.js';
-import { frozen, nullable, opaqueObject, strict, text } from '#appliance/business/base/schemas.js';
+import { frozen, nullable, strict, text } from '#appliance/business/base/schemas.js';
 import type { AuditFilter, FoundEntry } from '#cluster/audit/audit-port.js';
+import { AUDIT_PEER_CONTRACT } from '#cluster/audit/peer-contract.js';
 import { requestErrors } from '#cluster/base/request-errors.js';
 import { requestHints } from '#cluster/base/request-hints.js';
 import { routeWith } from '#web-admin/http/route.js';
@@ -94,7 +95,8 @@ function getProblem({ auditLog }: Parts, logId: string): Readonly<Record<string,
   return { problem: problem.kind, index: String(problem.index) };
 }
 
-export function setUp({ schedule, auditLog }: Parts): void {
+export function setUp({ schedule, auditLog, operations }: Parts): void {
+  operations.addCommands(AUDIT_PEER_CONTRACT, auditLog.peerHandlers);
   // Every node runs it, because each has its own replica of the store.
   schedule({
     name: 'audit-verification',
@@ -203,20 +205,6 @@ export const routes = {
       const detail = { ...getProblem(parts, logId), reason: body.reason };
       audit('auditProblemAcknowledged', logId, detail);
     },
-  }),
-  'POST /api/peer/audit': route({
-    summary: 'Co-sign or report the heads of audit logs (node to node)',
-    access: 'peer',
-    body: Type.Object(
-      {
-        method: text(40, requestHints.methodName.en),
-        params: opaqueObject<Readonly<Record<string, unknown>>>(),
-      },
-      strict,
-    ),
-    response: opaqueObject<unknown>(),
-    isPassThrough: true,
-    handle: ({ auditLog, body }) => auditLog.serve(body.method, body.params),
   }),
 };
 

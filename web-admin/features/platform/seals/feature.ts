@@ -11,6 +11,7 @@ const NEEDS = [
   'isTaskRunner',
   'live',
   'log',
+  'operations',
   'peers',
   'schedule',
   'seals',

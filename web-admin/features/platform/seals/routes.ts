@@ -5,8 +5,8 @@ import { observeSettingsJob } from '#cluster/store/config/proven-settings.js';
 import { routeWith } from '#web-admin/http/route.js';
 import type { Parts } from './feature.js';
 import { SEAL_READERS } from './model/roles.js';
-import { NodeSeals, NodeSealsView, PeerMessage } from './schemas.js';
-import { SealMonitor } from './seal-monitor.js';
+import { NodeSeals } from './schemas.js';
+import { PEER_CONTRACT, SealMonitor } from './seal-monitor.js';
 
 export function setUp(parts: Parts) {
   const { schedule, context, live } = parts;
@@ -14,6 +14,7 @@ export function setUp(parts: Parts) {
   schedule({ name: 'seals', cron: '*/10 * * * * *', run: () => monitor.tick() });
   schedule(observeSettingsJob(context.store, context.dataKey, context.settingsVersions));
   live.addAlarms(() => monitor.alarms());
+  parts.operations.addCommands(PEER_CONTRACT, { exchangeSeals: (message) => monitor.receive(message) });
   return { monitor };
 }
 
@@ -36,14 +37,6 @@ export const routes = {
       });
       audit('sealAlarmCleared');
     },
-  }),
-  'POST /api/peer/seals': route({
-    summary: 'Exchange the state of the sealed rows (node to node)',
-    access: 'peer',
-    bodyBytesMax: 8 * 1024 * 1024,
-    body: PeerMessage,
-    response: NodeSealsView,
-    handle: ({ monitor, body }) => monitor.receive(body),
   }),
 };
 

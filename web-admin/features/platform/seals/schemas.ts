@@ -1,6 +1,6 @@
 /** Shared schemas for sealed rows: what the panels have found in the store, and clearing it. */
 import Type, { type Static } from 'typebox';
-import { frozen, strict } from '#appliance/business/base/schemas.js';
+import { frozen } from '#appliance/business/base/schemas.js';
 
 export const NodeSeals = Type.Object({
   node: Type.String(),
@@ -18,14 +18,3 @@ export const NodeSeals = Type.Object({
 });
 export const NodeSealsView = frozen(NodeSeals);
 export type NodeSealsView = Static<typeof NodeSealsView>;
-
-export const PeerMessage = Type.Object(
-  {
-    /** Release 1.3.0 requires it. */
-    isUpgraded: Type.Boolean(),
-    isCleared: Type.Optional(Type.Boolean()),
-    withheld: Type.Optional(Type.Array(Type.Object({ body: Type.String(), seal: Type.String() }))),
-  },
-  strict,
-);
-export type PeerMessage = Static<typeof PeerMessage>;

@@ -1,7 +1,9 @@
 /** Checks the sealed rows regularly, and raises the alarms. */
 import type { FeatureAlarm } from '#appliance/business/base/alarm.js';
+import { method, type ParamsOf } from '#cluster/base/contract.js';
 import { isOperatingError } from '#cluster/base/errors.js';
 import { batchesOf } from '#cluster/base/lists.js';
+import { array, boolean, object, optional, string } from '#cluster/base/params.js';
 import { checkSettings, removeForgedRows } from '#cluster/store/seals/check-settings.js';
 import type { SealFinding } from '#cluster/store/seals/ledger.js';
 import type { RowVersion } from '#cluster/store/seals/row-version.js';
@@ -14,9 +16,17 @@ import {
 import { isSealedTable } from '#cluster/store/seals/sealed-tables.js';
 import { ifDropped } from '#cluster/store/seals/seals.js';
 import type { Parts } from './feature.js';
-import type { NodeSealsView, PeerMessage } from './schemas.js';
+import type { NodeSealsView } from './schemas.js';
 
-const TIMEOUT_MS = 3000;
+export const PEER_CONTRACT = {
+  exchangeSeals: method({
+    isCleared: optional(boolean),
+    withheld: optional(array(object({ body: string, seal: string }))),
+  }).returns<NodeSealsView>(),
+};
+
+type PeerMessage = ParamsOf<typeof PEER_CONTRACT.exchangeSeals>;
+
 const FINDINGS_MAX = 100;
 const VERSIONS_PER_REQUEST = 200;
 
@@ -83,16 +93,15 @@ export class SealMonitor {
 
   /** Sends a message to all panels, including this one. */
   async broadcast(
-    message: Omit<PeerMessage, 'isUpgraded'> = {},
+    message: PeerMessage = {},
   ): Promise<{ readonly nodes: readonly NodeSealsView[]; readonly silentNodes: readonly string[] }> {
     const { peers, backupHost } = this.#parts;
-    const body = { ...message, isUpgraded: true };
     const ask = (nodeId: string): Promise<readonly NodeSealsView[]> =>
-      peers.request({ nodeId, method: 'POST', path: '/api/peer/seals', body, timeoutMs: TIMEOUT_MS }).then(
-        (view) => [view as NodeSealsView],
+      peers.command(nodeId, 'admin', 'exchangeSeals', message).then(
+        (view) => [view],
         () => [],
       );
-    const nodes = [this.receive(body), ...(await Promise.all(backupHost.peerIds.map(ask))).flat()];
+    const nodes = [this.receive(message), ...(await Promise.all(backupHost.peerIds.map(ask))).flat()];
     return { nodes, silentNodes: backupHost.peerIds.filter((id) => !nodes.some(({ node }) => node === id)) };
   }
 
@@ -162,4 +171,8 @@ export class SealMonitor {
     if (isDue && isTaskRunner())
       await reencryptSealed(seals, (field, stored) => field === 'accounts.totpKey' && isExposed(stored));
   }
+}
+
+declare module '#web-admin/site-state/commands-port.js' {
+  interface FeatureCommands extends Readonly<typeof PEER_CONTRACT> {}
 }

@@ -7,11 +7,10 @@ import { digestRange, type RowRange } from '#cluster/store/row-ranges.js';
 import type { RouteParts } from '#web-admin/http/route-registry.js';
 import { compareReplicas, type ComparePair } from './compare-replicas.js';
 import { findDisagreement, findLeaderId, listLive } from './model/decide-agreement.js';
-import type { ReplicaCheck, ReplicaDigest } from './schemas.js';
+import type { ReplicaCheck } from './schemas.js';
 
 type Parts = Pick<RouteParts, 'store' | 'replicaOf' | 'commands' | 'peers' | 'settings' | 'clock' | 'log'>;
 
-const TIMEOUT_MS = 3000;
 /** Keeps an operation short, whatever the size of the store. */
 const QUICK_RANGES = 10;
 
@@ -165,9 +164,7 @@ export class ReplicaChecker {
     const readDigest = async (nodeId: string, body: RowRange): Promise<string> => {
       if (direct.has(nodeId)) return digestRange(replicaOf(nodeId).port, body);
       try {
-        const path = '/api/peer/replica-digest';
-        const answer = await peers.request({ nodeId, method: 'POST', path, body, timeoutMs: TIMEOUT_MS });
-        return (answer as ReplicaDigest).digest;
+        return await peers.command(nodeId, 'admin', 'digestRange', body);
       } catch {
         direct.add(nodeId);
         return readDigest(nodeId, body);

@@ -2,14 +2,14 @@
 import Type from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { strict } from '#appliance/business/base/schemas.js';
+import { method } from '#cluster/base/contract.js';
 import { HOUR_MS } from '#cluster/base/durations.js';
-import { isOperatingError } from '#cluster/base/errors.js';
+import { anyValue, array, optional, string, type Schema } from '#cluster/base/params.js';
 import { digestRange } from '#cluster/store/row-ranges.js';
 import type { SqlValue } from '#cluster/store/store-port.js';
 import { SiteNodeSchema } from '#firmware-config/schema/site.js';
 import { toFailure } from '#ops/runner/execution.js';
 import { VIEWERS_AND_API_CLIENTS } from '#web-admin/http/endpoint.js';
-import { requestErrors } from '#cluster/base/request-errors.js';
 import { routeWith } from '#web-admin/http/route.js';
 import { openDrillSite } from '../drills/routes.js';
 import { AGREED_KINDS, agreementStep } from './agreement-step.js';
@@ -19,14 +19,23 @@ import { readCopies, type StoreCopy } from './read-copies.js';
 import { readReplication } from './read-replication.js';
 import { prepareRepair, REFUSALS, repairPlan } from './repair-plan.js';
 import { ReplicaChecker } from './replica-checker.js';
-import { CopyView, DrStatusView, ReplicaDigest, type DrStatus } from './schemas.js';
+import { CopyView, DrStatusView, type DrStatus } from './schemas.js';
 
 /** Three hours. Longer trends are a job for Prometheus. */
 const SAMPLES_MAX = 1080;
 const REPAIR_KIND = 'repairStore';
 
-const names = Type.Array(Type.String());
-const bound = Type.Optional(Type.Array(Type.Unsafe<SqlValue>({})));
+const bound = optional(array(anyValue as Schema<SqlValue>));
+const PEER_CONTRACT = {
+  /** Hashes a range of rows in this node's replica. */
+  digestRange: method({
+    table: string,
+    key: array(string),
+    columns: array(string),
+    from: bound,
+    below: bound,
+  }).returns<string>(),
+};
 
 function viewOf(copy: StoreCopy): CopyView {
   const { nodeId, state, leaderId, voterIds, newestCallWallMs, configChanges, rows, repair } = copy;
@@ -50,6 +59,9 @@ export function setUp(parts: Parts) {
   const trend: DrStatus['trend'][number][] = [];
   const watch = new MemberWatch();
   const site = openDrillSite(parts);
+  operations.addCommands(PEER_CONTRACT, {
+    digestRange: (range) => digestRange(parts.replicaOf(parts.settings.node).port, range),
+  });
   operations.register(REPAIR_KIND, repairPlan(site));
   operations.endWith(AGREED_KINDS, agreementStep(parts, checker));
   live.addAlarms(() => [...watch.alarms, ...checker.alarms()]);
@@ -127,23 +139,12 @@ export const routes = {
       return { operationId };
     },
   }),
-  'POST /api/peer/replica-digest': route({
-    summary: "Get the digest of a range of rows in this node's replica (node to node)",
-    access: 'peer',
-    body: Type.Object(
-      { table: Type.String(), key: names, columns: names, from: bound, below: bound },
-      strict,
-    ),
-    response: ReplicaDigest,
-    handle: async ({ replicaOf, settings, body }) => ({
-      digest: await digestRange(replicaOf(settings.node).port, body).catch((error: unknown) => {
-        if (!isOperatingError(error, 'STORE_REFUSED')) throw error;
-        throw requestErrors.PANEL_BAD_REQUEST({ problem: 'key, columns, from and below must fit the table' });
-      }),
-    }),
-  }),
 };
 
 declare module '#web-admin/http/contract.js' {
   interface Contract extends Readonly<typeof routes> {}
+}
+
+declare module '#web-admin/site-state/commands-port.js' {
+  interface FeatureCommands extends Readonly<typeof PEER_CONTRACT> {}
 }

@@ -81,6 +81,3 @@ export const CopyView = frozen(
 );
 
 export type CopyView = Static<typeof CopyView>;
-
-export const ReplicaDigest = Type.Object({ digest: Type.String() });
-export type ReplicaDigest = Static<typeof ReplicaDigest>;

@@ -3,7 +3,17 @@ import { messages } from './messages.js';
 import { NODE_APPROVALS } from './model/approvals.js';
 import { routes, setUp } from './routes.js';
 
-const NEEDS = ['clock', 'commands', 'identity', 'live', 'peers', 'readStatus', 'settings'] as const;
+const NEEDS = [
+  'clock',
+  'commands',
+  'hooks',
+  'identity',
+  'live',
+  'operations',
+  'peers',
+  'readStatus',
+  'settings',
+] as const;
 export type Parts = PartsOf<typeof NEEDS>;
 
 export const nodes = defineFeature(NEEDS, {

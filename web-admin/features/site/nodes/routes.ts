@@ -23,6 +23,7 @@ import type { StreamView } from '#web-admin/site-state/model/page-link.js';
 import { seatViewOf } from '#web-admin/site-state/model/seat-view.js';
 import type { NodeSnapshot } from '#web-admin/site-state/node-snapshot.js';
 import { PanelStatusView } from '#web-admin/site-state/panel-status.js';
+import { PEER_FILES_CONTRACT, PEER_LIMITS, UNKNOWN_COMMAND } from '#web-admin/site-state/peer-commands.js';
 import { SiteSnapshotView, type SiteSnapshot } from '#web-admin/site-state/site-snapshot.js';
 import type { Parts } from './feature.js';
 import { hints } from './messages.js';
@@ -34,7 +35,7 @@ const HEARTBEAT_INTERVAL_MS = 1000;
  * the connection for a quarter of an hour. A returning client opens a new stream.
  */
 const MISSED_HEARTBEATS_MAX = 15;
-/** The commands that another node's panel may send to this node. */
+/** The commands that another node's panel may send to this node, besides those in `PEER_LIMITS`. */
 const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
   calls: new Set<MethodName<Contracts['calls']>>([
     'waitForRing',
@@ -194,6 +195,14 @@ function sendText(reply: FastifyReply, value: object): FastifyReply {
 }
 
 export function setUp(parts: Parts) {
+  parts.operations.addCommands(PEER_FILES_CONTRACT, {
+    async readFile(file) {
+      const [read] = parts.hooks.flatMap(({ peerFiles }) => peerFiles?.[file.kind] ?? []);
+      const content = await read?.(file);
+      if (content === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: file.kind, id: file.sha256 });
+      return { base64: content.toString('base64') };
+    },
+  });
   return { streams: new Streams(parts) };
 }
 
@@ -308,6 +317,7 @@ export const routes = {
         : peers.command(node, 'node', 'restart', command));
     },
   }),
+  // An upgrade watches the nodes of both releases through this route, so it must never change.
   'GET /api/peer/snapshot': route({
     summary: "Get this node's snapshot (node to node)",
     access: 'peer',
@@ -319,7 +329,7 @@ export const routes = {
   'POST /api/peer/command': route({
     summary: 'Execute a command on this node (node to node)',
     access: 'peer',
-    bodyBytesMax: CONFIG_BYTES_MAX,
+    bodyBytesMax: Math.max(...[...PEER_LIMITS.values()].map(({ bytesMax }) => bytesMax)),
     body: Type.Object(
       {
         service: Type.Enum(['calls', 'business', 'node', 'host', 'shadow', 'admin']),
@@ -332,13 +342,17 @@ export const routes = {
       strict,
     ),
     response: Type.Object({ result: Type.Unknown() }),
-    async handle({ commands, body }) {
-      const service = body.service;
-      if (!PEER_COMMANDS[service].has(body.method))
-        throw requestErrors.PANEL_BAD_REQUEST({ problem: `"${body.method}" is not a node-to-node command` });
-      if (body.method === 'startDrOperation' && (body.params['actor'] ?? CONSOLE_ACTOR) === CONSOLE_ACTOR)
+    async handle({ commands, operations, body: { service, method, params } }) {
+      const limits = service === 'admin' ? PEER_LIMITS.get(method) : undefined;
+      if (limits === undefined && !PEER_COMMANDS[service].has(method))
+        throw requestErrors.PANEL_BAD_REQUEST({ problem: `"${method}" ${UNKNOWN_COMMAND}` });
+      if (method === 'startDrOperation' && (params['actor'] ?? CONSOLE_ACTOR) === CONSOLE_ACTOR)
         throw requestErrors.PANEL_BAD_REQUEST({ problem: "another node cannot act as this node's console" });
-      return { result: await commands.forward(service, body.method, body.params) };
+      if (Buffer.byteLength(JSON.stringify(params)) > (limits?.bytesMax ?? CONFIG_BYTES_MAX))
+        throw requestErrors.PANEL_BAD_REQUEST({ problem: `the parameters of "${method}" are too large` });
+      if (limits === undefined) return { result: await commands.forward(service, method, params) };
+      // These run in this process, because a file does not fit in a line of the local socket.
+      return { result: await operations.commands[method]?.(params) };
     },
   }),
 };

@@ -3,7 +3,6 @@ import Type from 'typebox';
 import { OPERATOR_ROLES } from '#appliance/business/base/model/roles.js';
 import { strict, text } from '#appliance/business/base/schemas.js';
 import { badField, requestErrors } from '#cluster/base/request-errors.js';
-import { requestHints } from '#cluster/base/request-hints.js';
 import { fillHint } from '#cluster/base/text-table.js';
 import { VIEWERS } from '#web-admin/http/endpoint.js';
 import { routeWith } from '#web-admin/http/route.js';
@@ -139,25 +138,6 @@ export const routes = {
         isCustomPrompt(params.name) ? 'promptDeleted' : 'promptReset',
         `${params.language}/${params.name}`,
       );
-    },
-  }),
-  'GET /api/peer/recordings/:sha256': route({
-    summary: 'Download a custom recording (node to node)',
-    access: 'peer',
-    params: Type.Object(
-      {
-        sha256: Type.String({
-          pattern: '^[0-9a-f]{64}$',
-          description: requestHints.sha256.en,
-        }),
-      },
-      strict,
-    ),
-    response: Type.Object({ base64: Type.String() }),
-    async handle({ prompts, params: { sha256 } }) {
-      const wav = await prompts.findRecording(sha256);
-      if (wav === undefined) throw requestErrors.PANEL_NOT_FOUND({ what: 'recording', id: sha256 });
-      return { base64: wav.toString('base64') };
     },
   }),
 };

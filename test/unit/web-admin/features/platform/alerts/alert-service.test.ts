@@ -83,10 +83,11 @@ class Panels {
         exchangeAlerts: (exchange) => this.#exchanges.set(node, exchange),
       },
       peers: {
-        request: async ({ nodeId, path }) => {
-          this.peerRequests += 1;
-          return this.running.get(nodeId)!.describeForPeer(path.split('=')[1]!);
-        },
+        command: (nodeId, ...request) =>
+          commandsOver(async (_service, _method, { known }) => {
+            this.peerRequests += 1;
+            return this.running.get(nodeId)!.describeForPeer(String(known));
+          }).ask(...request),
       },
       store: new Store(store, this.clock),
       seals: createSeals(store),

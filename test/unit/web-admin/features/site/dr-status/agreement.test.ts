@@ -7,7 +7,7 @@ import { compareReplicas } from '#web-admin/features/site/dr-status/compare-repl
 import { MemberWatch } from '#web-admin/features/site/dr-status/member-watch.js';
 import { decideRepair, findDisagreement } from '#web-admin/features/site/dr-status/model/decide-agreement.js';
 import { commandsOver } from '#web-admin/site-state/local-commands.js';
-import { panelWith } from '#test/support/panel/open-panel.js';
+import { panelWith, sendAsPeer } from '#test/support/panel/open-panel.js';
 import { assert, spec } from '#test/support/spec.js';
 import { exampleMembers, type ExampleMember } from '#test/support/store/example-members.js';
 
@@ -96,15 +96,9 @@ spec('agreement between the members of the store', (it) => {
       execute: async () => undefined,
       query: async (statement) => [{ key_: '', row_: JSON.stringify(statement) }],
     };
-    const { server, identity, headers } = await panelWith('peer')({ replicaOf: () => replica });
+    const panel = await panelWith('peer')({ replicaOf: () => replica });
     const range = { table: 'steps', key: ['call', 'step'], columns: ['note'], from: ['007', 7] };
-    const response = await server.inject({
-      method: 'POST',
-      url: '/api/peer/replica-digest',
-      payload: range,
-      headers: { ...headers(), authorization: `Bearer ${await identity.options.tokens.issuePeer()}` },
-    });
-    assert.equal(response.json(), { digest: await digestRange(replica, range) });
+    assert.is(await sendAsPeer(panel, 'digestRange', range), await digestRange(replica, range));
   });
 
   it('finds the majority for each table, and leaves out a replica that lags', async () => {
