@@ -4,7 +4,6 @@ import { frozen } from '#appliance/business/base/schemas.js';
 
 export const NodeSeals = Type.Object({
   node: Type.String(),
-  phase: Type.String({ description: 'Has no meaning. Release 1.3.0 requires the field.' }),
   keyId: Type.String({ description: 'Empty if the node has no seal key.' }),
   findings: Type.Array(
     Type.Object({

@@ -82,10 +82,9 @@ export class SealMonitor {
       const version = JSON.parse(body) as RowVersion;
       if (isSealedTable(version.table)) ledger.accept(version);
     }
-    const { phase, findings } = ledger.state;
+    const { findings } = ledger.state;
     return {
       node,
-      phase,
       findings,
       keyId: key.problem === undefined ? (key.cipher.ids[0] ?? '') : '',
     };
